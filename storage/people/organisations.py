@@ -34,6 +34,7 @@ _MERGE_QUERIES = (
     "delete_merged_body_memberships",
     "copy_open_poll_answers",
     "delete_merged_poll_answers",
+    "move_import_tasks",
     "mark_organisation_merged",
 )
 """The queries that merge one organisation into another, in the order in which they must run.
@@ -96,6 +97,13 @@ class OrganisationRepository(Repository):
     def list_all(self) -> list[Organisation]:
         """Return present and former participants by name, without merged and deleted ones."""
         return self._sql.list_of("list_organisations", organisation_from_row)
+
+    def list_former_names(self) -> dict[int, list[str]]:
+        """Map ids to earlier short and full names, and those of organisations merged into them."""
+        names: dict[int, list[str]] = {}
+        for row in self._sql.all("list_former_names"):
+            names.setdefault(row["id"], []).append(row["name"])
+        return names
 
     def list_unreachable(self, channels: Iterable[str]) -> dict[int, str]:
         """Return {id: name} of the participants where nobody gets messages, ordered by name."""

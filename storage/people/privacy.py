@@ -30,6 +30,7 @@ ERASURE: dict[tuple[str, str], str | None] = {
     ("files", "owner_id"): "owner_id = NULL, is_from_outsider = 0",
     ("files", "sender_id"): "sender_id = NULL",
     ("identities", "person_id"): DELETE,
+    ("import_tasks", "person_id"): DELETE,
     ("imports", "sent_by"): DELETE,
     ("inbox_items", "person_id"): DELETE,
     ("listings", "person_id"): f"""name = NULL, position = NULL, phone = NULL, power_number = NULL,

@@ -10,10 +10,13 @@ from typing import Any
 
 from bot.features.people.models import Organisation
 from bot.features.people.spreadsheets.models import (
+    IMPORT_TASK_TTL,
     IMPORT_TTL,
     EndedListing,
     Import,
+    ImportTask,
     Layout,
+    Note,
     ParsedList,
 )
 from storage.files import FileRepository
@@ -54,6 +57,7 @@ class ImportRepository(Repository):
             layout=json.dumps(asdict(pending.layout)),
             parsed=parsed_json,
             shared_mailboxes=json.dumps(pending.shared_mailboxes, ensure_ascii=False),
+            same_organisations=json.dumps(pending.same_organisations),
             revision=pending.revision,
         )
 
@@ -67,6 +71,7 @@ class ImportRepository(Repository):
 
     def delete_expired(self, now: datetime) -> None:
         self._delete_copies(self._sql.all("delete_expired_imports", before=now - IMPORT_TTL))
+        self._sql.change("delete_expired_import_tasks", before=now - IMPORT_TASK_TTL)
 
     def _delete_copies(self, deleted_rows: Sequence[Any]) -> None:
         """Delete what else holds the content of deleted imports: sent previews and the files."""
@@ -81,6 +86,30 @@ class ImportRepository(Repository):
     def list_ended_listings(self) -> list[EndedListing]:
         return self._sql.list_of("list_ended_listings", EndedListing)
 
+    def add_task(self, task: ImportTask, now: datetime) -> None:
+        self._sql.change(
+            "insert_import_task",
+            organisation_id=task.organisation_id,
+            person_id=task.person_id,
+            other_id=task.other_id,
+            row_number=task.row_number,
+            note=json.dumps(asdict(task.note), ensure_ascii=False),
+            at=now,
+        )
+
+    def list_tasks(self) -> list[ImportTask]:
+        return self._sql.list_of("list_import_tasks", _task_from_row)
+
+    def delete_task(self, task_id: int) -> None:
+        self._sql.change("delete_import_task", id=task_id)
+
+    def delete_tasks_except(self, task_ids: Sequence[int]) -> None:
+        self._sql.change("delete_other_import_tasks", ids=json.dumps(task_ids))
+
+
+def _task_from_row(row: Any) -> ImportTask:  # noqa: ANN401 - untyped database row
+    return from_row(ImportTask, row, note=Note.from_fields(json.loads(row["note"])))
+
 
 def _import_from_row(row: Any) -> Import:  # noqa: ANN401 - untyped database row
     parsed = ParsedList.from_json(row["parsed"]) if row["parsed"] else None
@@ -91,4 +120,5 @@ def _import_from_row(row: Any) -> Import:  # noqa: ANN401 - untyped database row
         layout=Layout(**json.loads(row["layout"])),
         parsed=parsed,
         shared_mailboxes=json.loads(row["shared_mailboxes"]),
+        same_organisations=json.loads(row["same_organisations"]),
     )

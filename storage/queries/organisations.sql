@@ -42,6 +42,20 @@ SELECT * FROM organisations WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_
 -- Full scan: lists, search and import need every organisation.
 SELECT * FROM organisations WHERE merged_into_id IS NULL AND deleted_at IS NULL ORDER BY folded_name, id;
 
+-- name: list_former_names
+-- List the names that organisations had before a renaming or a merge, each with the id of the one that has remained.
+-- Full scan: it reads the renamings in the activity log and the history, and every merged organisation.
+SELECT DISTINCT s.id, n.name FROM (
+    SELECT organisation_id, value AS name FROM activity WHERE act = 'organisation_renamed'
+    UNION ALL SELECT subject_id, old_value FROM changes WHERE subject_type = 'organisation' AND field = 'organisation_full_name'
+    UNION ALL SELECT id, short_name FROM organisations WHERE merged_into_id IS NOT NULL
+    UNION ALL SELECT id, full_name FROM organisations WHERE merged_into_id IS NOT NULL
+) n
+JOIN organisations o ON o.id = n.organisation_id
+JOIN organisations s ON s.id = COALESCE(o.merged_into_id, o.id)
+WHERE s.deleted_at IS NULL AND n.name NOT IN ('', s.short_name, s.full_name)
+ORDER BY s.id, n.name;
+
 -- name: list_organisations_for_person
 -- List the organisations for which a person is listed, oldest listing first.
 SELECT o.* FROM listings r JOIN organisations o ON o.id = r.organisation_id

@@ -18,7 +18,8 @@ SELECT * FROM imports WHERE parsed IS NULL ORDER BY id;
 -- name: update_import!
 -- Overwrite everything in an import that its sender can change.
 UPDATE imports
-SET messages = :messages, layout = :layout, parsed = :parsed, shared_mailboxes = :shared_mailboxes, revision = :revision
+SET messages = :messages, layout = :layout, parsed = :parsed, shared_mailboxes = :shared_mailboxes,
+    same_organisations = :same_organisations, revision = :revision
 WHERE id = :id;
 
 -- name: update_parsed_import!
@@ -51,3 +52,32 @@ WHERE r.ended_at IS NOT NULL ORDER BY r.id;
 -- name: erase_import_previews!
 -- Erase the previews that were sent to a person, because they quote the rows of their list.
 UPDATE outbox SET body = '' WHERE person_id = :person_id AND subject_type = 'import' AND finished_at IS NOT NULL;
+
+-- name: insert_import_task!
+-- Insert something that an import left for staff to do.
+INSERT INTO import_tasks (organisation_id, person_id, other_id, row_number, note, created_at)
+VALUES (:organisation_id, :person_id, :other_id, :row_number, :note, :at);
+
+-- name: list_import_tasks
+-- List the tasks that imports left, oldest first, including those whose cards have been mended since.
+-- Full scan: staff are shown all of them.
+SELECT * FROM import_tasks ORDER BY id;
+
+-- name: delete_import_task!
+-- Delete a task that staff have dismissed.
+DELETE FROM import_tasks WHERE id = :id;
+
+-- name: delete_other_import_tasks!
+-- Delete the tasks that are not in the JSON array :ids.
+-- Full scan: once for an import.
+DELETE FROM import_tasks WHERE id NOT IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
+
+-- name: delete_expired_import_tasks!
+-- Delete the tasks made before :before, because they may quote people's details.
+-- Full scan: the table has only what imports could not read.
+DELETE FROM import_tasks WHERE created_at < :before;
+
+-- name: move_import_tasks!
+-- Give the survivor of a merge the tasks that imports left for the duplicate.
+-- Full scan: once for a merge.
+UPDATE import_tasks SET organisation_id = :survivor_id WHERE organisation_id = :duplicate_id;

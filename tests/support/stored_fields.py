@@ -15,7 +15,7 @@ from bot.features.assembly.models import Bilingual, Option, PaperCount
 from bot.features.assembly.polls.models import DroppedAnswer, PollOption
 from bot.features.documents.word.rules import Comparison
 from bot.features.inbox.filing import _Undo
-from bot.features.people.spreadsheets.models import Layout, ParsedList
+from bot.features.people.spreadsheets.models import Layout, Note, ParsedList
 from bot.framework.rendered import RenderedScreen
 from bot.lib.parsing.rich_text import RichText
 from bot.sandbox.telegram.models import TelegramData
@@ -27,6 +27,7 @@ STORED_CLASSES = {
     "document_versions.comparison": Comparison,
     "drafts.message": RichText,
     "fake_telegram": TelegramData,
+    "import_tasks.note": Note,
     "imports.layout": Layout,
     "imports.parsed": ParsedList,
     "inbox_items.filings": _Undo,

@@ -235,6 +235,19 @@ class AnswerAboutAddress(Callback, tag="impaddr"):
     enabled: int
 
 
+class AnswerAboutOrganisation(Callback, tag="impsame"):
+    """Say whether a row of a list is the organisation that it resembles (`enabled`) or another."""
+
+    import_id: int
+    digest: int
+    enabled: int
+
+
+class DismissImportTask(Callback, tag="impdone"):
+    number: int
+    """The id of the task. Any organiser may dismiss any of them."""
+
+
 class ConfirmImport(Callback, tag="impyes"):
     import_id: int
     fingerprint: int

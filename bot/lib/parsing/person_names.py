@@ -64,7 +64,9 @@ JOB_TITLE = re.compile(
 )
 """A title or degree with the lower-case words that follow it: «директор по развитию»."""
 _AFTER_TITLE = re.compile(r"[ .,:;–—-]*")
-_UNIT_WORD = re.compile(rf"[{CYRILLIC_LOWER}]+\b|{_CAPITAL}{{2,6}}(?= {_WORD} {_CAPITAL})")
+_UNIT_WORD = re.compile(
+    rf"[{CYRILLIC_LOWER}]+\b|[A-Z{CYRILLIC_UPPER}&]{{2,6}}(?= {_WORD} {_CAPITAL})"
+)
 """A further word of a title: one in lower case, or an abbreviation before a name."""
 
 

@@ -28,6 +28,8 @@ _ONE_DIGIT_SHORT = re.compile(
     rf"(?:[78]{_PHONE_SEPARATOR}|(?=89)8|\+7)(?:{_PHONE_SEPARATOR}*[0-9]){{9}}"
 )
 """A Russian number with a digit missing, whose prefix 7 or 8 could be misread as part of it."""
+_AMERICAN_GROUPING = re.compile(r"\(?[2-8][0-9]{2}\)?[ .-]?[0-9]{3}[ .-][0-9]{4}")
+"""As in "(415) 555-0123". Russia has many of the same area codes, but writes 8 415 555-01-23."""
 
 _MAX_EMAIL_CHARS = 254
 _ANGLE_BRACKETS = re.compile(r".*<([^<>]*)>[\s.,;]*")
@@ -58,6 +60,8 @@ def parse_phone(text: str, *, region: str | None = "RU") -> str:
         extension_suffix = f";ext={extension['digits']}"
     if region == "RU" and _ONE_DIGIT_SHORT.fullmatch(number):
         raise Refusal("answers-phone-digit-missing")
+    if region == "RU" and _AMERICAN_GROUPING.fullmatch(number):
+        raise Refusal("answers-phone-no-country")
     number = re.sub(r"^\(\+", "+(", number)  # "(+44) 20 7946 0958"
     if not _PHONE.fullmatch(number) or _PLUS_EIGHT.match(number):
         raise _malformed_phone_refusal(number, extension_suffix=extension_suffix, region=region)

@@ -224,6 +224,8 @@ def _find_names(sections: Sequence[Section]) -> tuple[str, str]:
     if not names:
         names = _find_unlabelled_names(sections) or _find_name_before_number(sections)
     if not names:
+        names = _find_name_after_number(sections)
+    if not names:
         return "", ""
 
     full_name = full_name or expand_legal_form(names[0])
@@ -315,6 +317,16 @@ def _find_name_before_number(sections: Sequence[Section]) -> list[str]:
     if count_letters(name) <= 1 or len(name) > MAX_SHORT_NAME_CHARS:
         return []
     return [name]
+
+
+def _find_name_after_number(sections: Sequence[Section]) -> list[str]:
+    """Return the name in "INN 5499000018, Daisy LLC"; [] if there is none."""
+    for section in sections:
+        if section.label in {Label.INN, Label.INN_KPP, Label.OGRN}:
+            line = section.text.partition("\n")[0].lstrip("0123456789/")
+            if name := _find_name_in_line(_clean_value(line)):
+                return [name]
+    return []
 
 
 def _join_wrapped_names(text: str) -> list[str]:

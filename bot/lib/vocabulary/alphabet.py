@@ -54,3 +54,10 @@ CYRILLIC_TOP_LEVEL_DOMAIN = "рф"
 """Russia's top-level domain in Cyrillic letters, short for "Russian Federation"."""
 CYRILLIC_PRODUCT_NAME = "Вече"
 """The name Veche in Cyrillic letters."""
+
+ROUGH_LATIN_SPELLING = str.maketrans(
+    dict(zip("абвгдезийклмнопрстуфхыэ", "abvgdeziiklmnoprstufhie", strict=True))
+    | {"ж": "zh", "ц": "ts", "ч": "ch", "ш": "sh", "щ": "sh", "ю": "iu", "я": "ia"}
+    | {"ь": "", "ъ": "", "y": "i", "j": "i", "w": "v", "x": "ks"}
+)
+"""Brings a folded name and its usual transliterations to one spelling, for comparing them."""

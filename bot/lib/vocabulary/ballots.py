@@ -105,6 +105,15 @@ NONE_SUITS_PATTERN = (
     r"|(none|neither|never|no (date|day))\b"
 )
 """The start of a lower-case option which says that none of the dates suits."""
+NONE_SUITS_WORDS = (
+    # Me, us; the negations above; "of these dates (days, options)"; "suits", "can", "convenient".
+    r"мне|нам|я|мы|ни|не|в|из|ни(од|как)\w*|никогда|ничего|од[ин]\w*|как\w*|когда|чего"
+    r"|эт\w+|них|предложенн\w+|указанн\w+|перечисленн\w+|дат\w*|день|дн(я|и|ей)|вариант\w*"
+    r"|подход\w+|с?мо[гж]\w+|удобн\w+|устраива\w+|совсем|вообще|при(й|д)ти"
+    r"|none|neither|never|no|of|the|these|them|those|above|one|dates?|days?|options?"
+    r"|suits?|works?|fits?|is|are|suitable|convenient|for|me|us"
+)
+"""A pattern for the words of such an option. With any other word it says more, and must stay."""
 
 DAY_WORD_PREFIXES = ("дн", "день", "day")
 """How the forms of "day" begin: «день», «дня», «дней»."""

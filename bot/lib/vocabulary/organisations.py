@@ -97,9 +97,10 @@ _AUTHORITY_FORMS = tuple(LegalFormName("authority", word, word) for word in _AUT
 
 OTHER_AUTHORITIES = (
     # Ministries and departments by their short names: of health, industry, education and so on.
-    r"(?:мин|деп)(?:здрав|пром|обр|науки|просвещ|эконом|эк\b|фин|цифр|комсвяз|связи|труд|соц"
+    r"(?:\w+(?:ский|ной) )?(?:мин|деп)(?:здрав|пром|обр|науки|просвещ|эконом|эк\b"
+    r"|фин|цифр|комсвяз|связи|труд|соц"
     r"|сельхоз|строй|транс|энерго|природ|культ|спорт|юст|инвест|имущ|жкх|регион|востокразв)\w*"
-    r"|мин-во|мин\."
+    r"|мин-во|мин\.|адм\."
     # Federal services by their short names, and their regional offices.
     r"|(?:управление )?(?:рос\w+надзора?|росстандарта?|роспатента?|росстата?|росреестра?)"
     r"|(?-i:У?ФНС|ИФНС|У?ФАС|ФМБА|МЧС|МВД|МИД)"
@@ -150,6 +151,40 @@ EQUIVALENT_FORMS = {
 }
 """The abbreviations that count as another one. A joint-stock company may have changed its kind."""
 
+NAME_PREFIXES = frozenset(
+    # Research and production association (enterprise, firm, company, centre); production
+    # association (company, and commercial firm); group of companies; trading house; company, firm.
+    "нпо нпп нпф нпк нпц пк пкф гк тд компания фирма холдинг корпорация"  # noqa: SIM905
+    " company co group holding corporation ltd limited inc gmbh corp plc llp".split()
+)
+"""The words that people add to a name or leave out, as they do its legal form."""
+SPELT_OUT_NAME_PREFIXES = (
+    r"научно производственн\w+ \w+|производственн\w+ (?:объединение|компания)"
+    "|группа компаний|торговый дом"
+)
+"""A pattern for the full spellings of NAME_PREFIXES."""
+LINKING_WORDS = frozenset("и по в на при для им имени of the and for".split())  # noqa: SIM905
+"""And, for, in, at, named after: the words that an abbreviation usually leaves out."""
+KINDS = frozenset(
+    # Plant, factory, institute, university, academy, centre, clinic, hospital, laboratory, college,
+    # bank, ministry, administration; the Academy of Sciences, Russia and Novosibirsk Region.
+    "завод фабрика институт университет академия центр клиника больница лаборатория"  # noqa: SIM905
+    " колледж банк министерство администрация ран россии нсо"
+    " plant factory institute university centre center clinic hospital laboratory bank".split()
+)
+"""The words that many names contain, and that are no name by themselves."""
+INSTITUTE = "институт"
+MINISTRY = "министерство"
+MINISTRY_SYLLABLE = "мин"
+RESEARCH_INSTITUTE_INITIALS = "нии"
+RESEARCH_INSTITUTE = "нии|научно исследовательский институт"
+"""A pattern for "research institute", which people shorten to INSTITUTE."""
+PUBLIC_MAIL_DOMAINS = (
+    r"(?:gmail|googlemail|yandex|ya|mail|inbox|list|bk|internet|rambler|ngs|outlook|hotmail|live"
+    r"|yahoo|icloud|me|aol|proton|protonmail|gmx|web|qq|163|ukr|tut|vk|t|example)(?:\.co)?\.\w+"
+)
+"""A pattern for the domains at which anybody can have an address or a page."""
+
 # Labels in pasted company details
 
 
@@ -198,7 +233,8 @@ UNAMBIGUOUS_LABELS: tuple[tuple[Label, str], ...] = (
     # The three numbers. The long Russian phrase is "taxpayer identification number".
     (Label.INN_KPP, r"ИНН\s*[/\\|,и]\s*КПП|INN\s*/\s*KPP"),
     (Label.INN, r"(?:Идентификационный\s+номер\s+налогоплательщика\s*\(?)?ИНН"),
-    (Label.INN, r"INN|TIN|Tax(?:payer)?\s+(?:ID|identification\s+number|number)"),
+    (Label.INN, r"(?-i:INN|TIN)|(?:INN|TIN)(?=\W{0,4}[0-9]{5}| ?:)"),  # not "The Tin Box"
+    (Label.INN, r"Tax(?:payer)?\s+(?:ID|identification\s+number|number)"),
     (Label.KPP, r"КПП|KPP|Tax\s+registration\s+reason\s+code"),
     (Label.OGRN, r"ОГРН(?:ИП)?|OGRN(?:IP)?|PSRN|(?:State\s+)?registration\s+number"),
     # Statistical codes.

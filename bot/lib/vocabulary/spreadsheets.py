@@ -72,13 +72,19 @@ NAME_PART_HEADINGS = frozenset({"имя", "отчество", "last name", "surn
 ORGANISATION_HEADINGS = "(organi[sz]ation|company|institution|affiliation)( name)?"
 """A pattern for the English headings beside which "Name" means the person's name."""
 OTHER_THINGS_IN_HEADINGS = (
-    # Statistical codes; region, district, town, settlement, municipality, country; bank.
+    # Statistical codes; region, district, town, settlement, municipality, country.
     r"ок(?:тмо|ато|вэд|опф|фс|огу)|регион|субъекта? рф|район|город|населенн|муниципальн|стран[аы]"
-    r"|банк|ok(?:tmo|ato|ved|opf|fs|ogu)|opf|region|district|city|town|country|bank|industry"
+    r"|ok(?:tmo|ato|ved|opf|fs|ogu)|opf|region|district|city|town|country|industry"
 )
 """A pattern for the starts of words that make "name" in a heading the name of something else."""
-PARTICIPANT_IN_HEADINGS = "организаци|предприяти|компани|участник|учреждени|company|organi[sz]ation"
-"""A pattern for organisation, enterprise, company, participant and institution, in any case."""
+OTHER_ORGANISATIONS_IN_HEADINGS = "банк|головн|материнск|учредител|bank|parent|founder"
+"""A pattern for the starts of bank, head (office), parent (company) and founder."""
+PARTICIPANT_IN_HEADINGS = (
+    # Organisation, enterprise, company, participant, institution, legal entity, place of work.
+    r"организаци|предприяти|компани|участник|учреждени|юр(?:идическ\w+)? ?лиц|\bюл\b|место работы"
+    r"|company|\borg|employer|entity"
+)
+"""A pattern for the words of a heading that speak of the participant itself."""
 JOB_TITLE_HEADINGS = ("директор", "director", "ceo")
 """The headings that are just as likely to be a value in the column of positions."""
 

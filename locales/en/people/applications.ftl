@@ -67,6 +67,7 @@ application-match = <b>This organisation is already listed: { $name }</b>{ $inn 
         [none] , without an INN
        *[other] , INN { $inn }
     }. Accepting adds no second one: it only fills in what its card lacks.
+application-likely-match = { $match } If it is, accept into that organisation: its card gains what it lacks, and no second one appears. If not, accept the applicant as another organisation.
 application-match-votes = It will still have one vote.
 application-match-observes = It will remain an observer.
 application-match-former = It has left the cluster, and will return with a vote.

@@ -46,6 +46,7 @@ data-table-listings = Listings for organisations
 data-table-applications = Applications
 data-table-invitations = Invitations
 data-table-activity = Activity log
+data-table-import_tasks = What could not be read in an imported list
 data-table-imports = Uploaded lists of participants
 data-table-drafts = Unfinished forms
 data-table-text_targets = Screen awaiting your answer

@@ -48,6 +48,9 @@ import-unreadable-lost = <b>The file did not arrive.</b> Please send it again.
 
 import-preview = Check the list
 import-counts = New organisations: { $new }, people: { $people }. Cards to complete: { $completed }. Unchanged: { $unchanged }. Rows left out: { $skipped }.
+import-votes = New with a vote: { $voting }, observers: { $observing }.
+import-unread = <b>Could not be read: { $count }.</b> Whatever the cards then lack becomes a task for the organisers.
+import-likely-count = <b>Possible duplicates: { $count }.</b> Check them below.
 import-what-follows = Nothing is saved yet. Importing sends nothing to anybody.
 import-nothing-new = There is nothing new to import.
 import-sheet = Sheet
@@ -55,6 +58,12 @@ import-columns = Columns
 import-unused = Not imported
 import-column = { $title } → { $meaning }
 import-column-lines = { "\u000A" }{ $lines }
+import-likely = The same organisation?
+import-is-same-organisation = Now: the same one. The row only completes its card.
+import-is-other-organisation = Now: another one. It is added separately.
+import-is-undecided = Without an answer it is added as an observer, with a task to check it.
+import-make-same-organisation = The same one
+import-make-other-organisation = Another one
 import-shared = The same person, or a shared mailbox?
 import-shared-row = { $email }: { $names }
 import-is-shared = Now: a shared mailbox. It gets the emails, and the people join by invitation.
@@ -75,13 +84,15 @@ import-filled = + { $column }: { $value }
 import-filled-person = + { $column } ({ $name }): { $value }
 import-row = Row { NUMBER($row, useGrouping: 0) }: { $text }
 
+import-will-be-left-out = is left out
+import-was-left-out = was left out
 import-note-read-as = { $column } “{ $cell }” is read as { $value }
-import-note-formula = { $column } is left out: it holds the formula error { $cell }
-import-note-rounded = { $column } “{ $cell }” is left out: Excel has rounded the number. Format the column as text and enter the number again
-import-note-typo = { $column } “{ $cell }” is left out as a typo. Did you mean { $value }?
-import-note-checksum = { $column } “{ $cell }” is left out: the check digit does not match
-import-note-too-long = { $column } “{ $cell }” is left out: it is too long
-import-note-invalid = { $column } “{ $cell }” is left out: { $expected ->
+import-note-formula = { $column } { $outcome }: it holds the formula error { $cell }
+import-note-rounded = { $column } “{ $cell }” { $outcome }: Excel has rounded the number. Format the column as text and enter the number again
+import-note-typo = { $column } “{ $cell }” { $outcome } as a typo. Did you mean { $value }?
+import-note-checksum = { $column } “{ $cell }” { $outcome }: the check digit does not match
+import-note-too-long = { $column } “{ $cell }” { $outcome }: it is too long
+import-note-invalid = { $column } “{ $cell }” { $outcome }: { $expected ->
         [inn] 10 digits are needed, 12 for an entrepreneur
         [ogrn] 13 digits are needed, 15 for an entrepreneur
         [kpp] 9 characters are needed
@@ -90,10 +101,11 @@ import-note-invalid = { $column } “{ $cell }” is left out: { $expected ->
         [role] write “main representative”, “representative” or “contact person”
         [name] the name of a person is needed
         [phone] a number with its area code is needed
-        [country_code] the cluster’s country has no such number; begin a foreign one with + and its country code
+        [country_code] this does not look like a local number; begin it with + and the country code
         [email] an address like name@example.org is needed
        *[other] some words are needed
     }
+import-note-not-understood = “{ $cell }” { $outcome }: it is not clear what this is
 import-note-kept = { $column } stays “{ $value }”, not “{ $cell }”
 import-note-address-not-added = { $cell } is not added: { $name } already uses the bot, and can add an email to their own account
 import-note-ended = { $cell } is not added: this person or address was removed from the organisation. You can add them again on its card
@@ -106,6 +118,13 @@ import-confirm = Import
 import-change-layout = Read differently
 import-discard = Do not import
 import-done = <b>List imported.</b> New organisations: { $new }, people: { $people }. Cards completed: { $completed }.
+import-tasks-left = Still to mend or check: { $count }. See your tasks.
+import-task = { $name }: something in the imported list was not read. { $problem }
+import-task-row = A row of the imported list was left out. { $problem }
+import-task-duplicate = { $name } may be the same as { $other }, and was imported without a vote. Merge them, or give it the vote.
+import-task-open = Open the card
+import-task-dismiss = Leave as it is
+import-task-dismissed = The task is removed.
 import-discarded = The list was not imported.
 import-changed = The list or the participants have changed. Please check it again.
 import-gone = This list has been imported, discarded or replaced by a newer one.

@@ -46,6 +46,7 @@ data-table-listings = Места в организациях
 data-table-applications = Заявки
 data-table-invitations = Приглашения
 data-table-activity = Журнал изменений
+data-table-import_tasks = Что не удалось прочитать в загруженном списке
 data-table-imports = Загруженные списки участников
 data-table-drafts = Незаконченные формы
 data-table-text_targets = Экран, который ждёт вашего ответа

@@ -48,6 +48,9 @@ import-unreadable-lost = <b>Файл не удалось получить.</b> �
 
 import-preview = Проверьте список
 import-counts = Новых организаций: { $new }, людей: { $people }. Дополнится карточек: { $completed }. Без изменений: { $unchanged }. Пропущено строк: { $skipped }.
+import-votes = Новых с правом голоса: { $voting }, наблюдателей: { $observing }.
+import-unread = <b>Не удалось прочитать: { $count }.</b> Всё, чего из-за этого не хватит в карточках, попадёт в задачи организаторов.
+import-likely-count = <b>Возможных повторов: { $count }.</b> Проверьте их ниже.
 import-what-follows = Пока ничего не сохранено. При загрузке никому ничего не отправляется.
 import-nothing-new = Загружать нечего: в списке нет ничего нового.
 import-sheet = Лист
@@ -55,6 +58,12 @@ import-columns = Столбцы
 import-unused = Не загружаются
 import-column = { $title } → { $meaning }
 import-column-lines = { "\u000A" }{ $lines }
+import-likely = Та же организация?
+import-is-same-organisation = Сейчас: та же. Строка только дополнит её карточку.
+import-is-other-organisation = Сейчас: другая. Она добавится отдельно.
+import-is-undecided = Без ответа она добавится наблюдателем, с задачей это проверить.
+import-make-same-organisation = Та же самая
+import-make-other-organisation = Это другая
 import-shared = Один человек или общий ящик?
 import-shared-row = { $email }: { $names }
 import-is-shared = Сейчас: общий ящик. Письма идут на него, а люди входят по приглашениям.
@@ -75,13 +84,15 @@ import-filled = + { $column }: { $value }
 import-filled-person = + { $column } ({ $name }): { $value }
 import-row = Строка { NUMBER($row, useGrouping: 0) }: { $text }
 
+import-will-be-left-out = не загрузится
+import-was-left-out = не удалось загрузить
 import-note-read-as = { $column } «{ $cell }» — взято { $value }
-import-note-formula = { $column } не загрузится: вместо значения ошибка формулы { $cell }
-import-note-rounded = { $column } «{ $cell }» не загрузится: Excel округлил номер. Задайте столбцу формат «Текстовый» и введите номер заново
-import-note-typo = { $column } «{ $cell }» не загрузится: опечатка. Возможно, это { $value }
-import-note-checksum = { $column } «{ $cell }» не загрузится: опечатка, контрольная цифра не сходится
-import-note-too-long = { $column } «{ $cell }» не загрузится: слишком длинно
-import-note-invalid = { $column } «{ $cell }» не загрузится: { $expected ->
+import-note-formula = { $column } { $outcome }: вместо значения ошибка формулы { $cell }
+import-note-rounded = { $column } «{ $cell }» { $outcome }: Excel округлил номер. Задайте столбцу формат «Текстовый» и введите номер заново
+import-note-typo = { $column } «{ $cell }» { $outcome }: опечатка. Возможно, это { $value }
+import-note-checksum = { $column } «{ $cell }» { $outcome }: опечатка, контрольная цифра не сходится
+import-note-too-long = { $column } «{ $cell }» { $outcome }: слишком длинно
+import-note-invalid = { $column } «{ $cell }» { $outcome }: { $expected ->
         [inn] нужны 10 цифр, у предпринимателя 12
         [ogrn] нужны 13 цифр, у предпринимателя 15
         [kpp] нужны 9 знаков
@@ -90,10 +101,11 @@ import-note-invalid = { $column } «{ $cell }» не загрузится: { $ex
         [role] нужно «основной представитель», «представитель» или «контактное лицо»
         [name] нужно имя человека
         [phone] нужен номер с кодом города
-        [country_code] в стране кластера такого номера нет, а зарубежный нужен с «+» и кодом страны
+        [country_code] на местный не похож, нужен номер с «+» и кодом страны
         [email] нужен адрес вида name@example.org
        *[other] нужны слова
     }
+import-note-not-understood = «{ $cell }» { $outcome }: непонятно, что это
 import-note-kept = { $column }: остаётся «{ $value }», а не «{ $cell }»
 import-note-address-not-added = адрес { $cell } не добавится: { $name } уже пользуется ботом и может указать почту в своей учётной записи
 import-note-ended = { $cell } не добавится: этого человека или адрес убрали из организации. Вернуть можно в её карточке
@@ -106,6 +118,13 @@ import-confirm = Загрузить
 import-change-layout = Прочитать иначе
 import-discard = Не загружать
 import-done = <b>Список загружен.</b> Новых организаций: { $new }, людей: { $people }. Дополнено карточек: { $completed }.
+import-tasks-left = Осталось исправить или проверить: { $count }. Это есть в ваших задачах.
+import-task = { $name }: в загруженном списке прочитано не всё. { $problem }
+import-task-row = Строка загруженного списка пропущена. { $problem }
+import-task-duplicate = { $name } и { $other } — возможно, одна организация, поэтому первая загружена без права голоса. Объедините их или дайте ей голос.
+import-task-open = Открыть карточку
+import-task-dismiss = Оставить как есть
+import-task-dismissed = Задача снята.
 import-discarded = Список не загружен.
 import-changed = Список или карточки участников изменились. Проверьте ещё раз.
 import-gone = Этот список уже загружен, отменён или заменён новым.

@@ -191,7 +191,7 @@ _TABLES = {
     "consents identities drafts": [_SELF],
     "inbox_items applications": [_STAFF, _SELF],
     # Organisations
-    "organisers cluster_settings": [_STAFF],
+    "organisers cluster_settings import_tasks": [_STAFF],
     "imports": [Grant(STAFF, "person", "sent_by")],
     "organisations": [_STAFF, Grant(MEMBERS, "organisation", "id")],
     "listings": [_STAFF, _MAIN],

@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 
 from bot.features.people.callbacks import (
     AnswerAboutAddress,
+    AnswerAboutOrganisation,
     ChangeImportLayout,
     ConfirmImport,
     DiscardImport,
@@ -32,7 +33,15 @@ TEXTS = Translator(ZoneInfo("UTC"))
 RENDERER = Renderer(
     TEXTS,
     CallbackCodec(
-        [ShowImport, ConfirmImport, DiscardImport, ChangeImportLayout, AnswerAboutAddress, ShowPage]
+        [
+            ShowImport,
+            ConfirmImport,
+            DiscardImport,
+            ChangeImportLayout,
+            AnswerAboutAddress,
+            AnswerAboutOrganisation,
+            ShowPage,
+        ]
     ),
 )
 PARSER = RowParser(list_choice_spellings(TEXTS), "RU")

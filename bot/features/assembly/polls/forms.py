@@ -21,9 +21,9 @@ from bot.framework.screen import Text
 from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_period
 from bot.lib.parsing.text import paragraph_parser, parse_line, strip_list_markers
-from bot.lib.parsing.text_folding import fold_case
+from bot.lib.parsing.text_folding import fold_case, fold_words
 from bot.lib.refusal import Refusal
-from bot.lib.vocabulary.ballots import NONE_SUITS_PATTERN
+from bot.lib.vocabulary.ballots import NONE_SUITS_PATTERN, NONE_SUITS_WORDS
 from bot.lib.vocabulary.dates import NOT_LATER_THAN
 
 MAX_QUESTION_CHARS = 200
@@ -42,6 +42,7 @@ USUAL = "usual"
 _parse_lines = paragraph_parser(2000)
 _NONE_SUITS = re.compile(NONE_SUITS_PATTERN)
 """Matches the start of a typed option that a poll on dates has anyway."""
+_NONE_SUITS_WORD = re.compile(NONE_SUITS_WORDS)
 _NOT_LATER_THAN = re.compile(rf"\b(?:{NOT_LATER_THAN})\b")
 
 
@@ -83,6 +84,12 @@ def _parse_options(text: str, context: ParseContext) -> str:
     return "\n".join(titles)
 
 
+def _only_says_none_suits(title: str) -> bool:
+    """Return whether an option is "none of these" and no more, unlike "none, let us try April"."""
+    has_other_words = not all(map(_NONE_SUITS_WORD.fullmatch, fold_words(title)))
+    return bool(_NONE_SUITS.match(fold_case(title))) and not has_other_words
+
+
 def _convert_dates(titles: list[str], current: Sequence[str], local_now: datetime) -> list[str]:
     """Return the stored titles of dates if all options are dates, or else the titles as typed.
 
@@ -97,7 +104,7 @@ def _convert_dates(titles: list[str], current: Sequence[str], local_now: datetim
     dates = []
     other_titles = []
     for title in titles:
-        if _NONE_SUITS.match(fold_case(title)):
+        if _only_says_none_suits(title):
             continue
         date_title = title if title in current_dates else read_date(title, local_now)
         if date_title is None:

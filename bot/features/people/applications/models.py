@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 from enum import StrEnum
 
 from bot.features.people.models import Listing, Organisation
+from bot.features.people.organisations.sameness import Match
 
 ORGANISATION_KEY = "applicant_organisation"
 """The answer that holds the organisation's short name."""
@@ -62,11 +63,13 @@ class ApplicationReview:
 
     application: Application
     match: Organisation | None
-    """The present or former participant that is the same organisation."""
+    """The present or former participant that is, or may be, the same organisation."""
     listings: Sequence[Listing]
     """The people who are listed for `match`."""
     has_same_number: bool
     """Whether `match` has the same INN or OGRN, so that it cannot be a mere namesake."""
+    likely_match: Match | None = None
+    """`match` with the reasons, if it has neither the same number nor the same name."""
 
     @property
     def match_id(self) -> int:

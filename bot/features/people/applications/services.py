@@ -13,15 +13,16 @@ from bot.features.people.applications.models import (
     ApplicationStatus,
 )
 from bot.features.people.listings.services import add_listing
-from bot.features.people.models import Organisation, OrganisationStatus
-from bot.features.people.organisations.rules import fill_missing, find_same
-from bot.features.people.organisations.services import set_status, update_details
+from bot.features.people.models import ListingDetails, Organisation, OrganisationStatus
+from bot.features.people.organisations.rules import fill_missing, is_same
+from bot.features.people.organisations.services import load_index, set_status, update_details
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.views import answer_facts
 from bot.framework.messages import MessageKind
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Facts, Screen
+from bot.lib.address import EMAIL
 from bot.lib.refusal import Refusal
 
 _CLOSED_TEXT_KEYS = {
@@ -45,12 +46,18 @@ COLLEAGUE_LISTED = MessageKind("applicant listed")
 
 def load_review(context: Context, application: Application) -> ApplicationReview:
     details = forms.to_organisation(application.answers)
-    match = find_same(details, context.store.organisations.list_all())
-    if match is None:
+    people = [forms.to_listing(application.answers)]
+    for identity in context.store.people.list_identities(application.person_id):
+        if identity.channel == EMAIL:
+            people.append(ListingDetails(email=identity.address))
+    found = load_index(context).find(details, people)
+    if found is None:
         return ApplicationReview(application, None, (), has_same_number=False)
+    match = found.organisation
     same_numbers = {details.inn, details.ogrn} & {match.details.inn, match.details.ogrn}
     listings = context.store.listings.list_for(match.id)
-    return ApplicationReview(application, match, listings, has_same_number=any(same_numbers))
+    likely = None if found.is_certain else found
+    return ApplicationReview(application, match, listings, any(same_numbers), likely)
 
 
 def card(application: Application) -> Screen:
@@ -150,8 +157,10 @@ def close(
 
 def complete(request: Request, organisation: Organisation, application: Application) -> None:
     """Fill in what an existing organisation's card lacks, and give a former one its vote back."""
-    details = fill_missing(organisation.details, forms.to_organisation(application.answers))
-    update_details(request, organisation, details)
+    given = forms.to_organisation(application.answers)
+    if not is_same(given, organisation.details):  # its name may be a former one
+        given = replace(given, full_name=given.short_name)
+    update_details(request, organisation, fill_missing(organisation.details, given))
     if not organisation.is_participant:
         set_status(request, organisation, OrganisationStatus.VOTES)
 

@@ -14,6 +14,7 @@ from bot.features.people.applications.models import (
 from bot.features.people.callbacks import Admission
 from bot.features.people.listings.rules import find_listing, find_main
 from bot.features.people.models import Organisation, OrganisationStatus
+from bot.features.people.organisations.views import describe_likely_match
 from bot.framework.screen import (
     Block,
     Button,
@@ -88,12 +89,13 @@ def describe_match(review: ApplicationReview, match: Organisation) -> Text:
         effect = Text.of("application-match-colleague", main=main.name)
     else:
         effect = Text("application-match-main")
-    lines = [
-        Text.of("application-match", name=match.name, inn=match.details.inn or "none"),
-        _EFFECT_ON_MATCH[match.status],
-        effect,
-    ]
-    return Text.of("lines", lines=tuple(lines))
+    if review.likely_match:
+        found = Text.of(
+            "application-likely-match", match=describe_likely_match(review.likely_match)
+        )
+    else:
+        found = Text.of("application-match", name=match.name, inn=match.details.inn or "none")
+    return Text.of("lines", lines=(found, _EFFECT_ON_MATCH[match.status], effect))
 
 
 def _accept_button(review: ApplicationReview, label: str, admission: Admission) -> Button:
@@ -110,8 +112,13 @@ def decision_buttons(review: ApplicationReview) -> list[Button]:
         accept = _accept_button(review, "application-accept-existing", Admission.EXISTING)
     else:
         accept = _accept_button(review, "application-accept", Admission.NEW_VOTER)
-    buttons = [
-        accept.as_primary(),
+    if review.likely_match and not review.likely_match.is_probable:
+        # Neither is primary: the wrong one gives a stranger a participant's vote, or a second vote.
+        other = _accept_button(review, "application-as-other-voter", Admission.NEW_VOTER)
+        buttons = [accept, other]
+    else:
+        buttons = [accept.as_primary()]
+    buttons += [
         Button(Text("application-accept-as"), callbacks.ShowWaysToAccept(application.id)),
         Button(Text("application-write"), callbacks.WriteToApplicant(application.id)),
     ]
@@ -140,7 +147,9 @@ def ways_to_accept(review: ApplicationReview, *, has_participants: bool) -> Scre
         options.append(Button(Text("application-as-person"), callback))
     back = Button(Text("form-back"), callbacks.ShowApplication(application.id))
     blocks: list[Block] = [Heading(title(application)), Text("application-accept-how")]
-    if review.match:
+    if review.likely_match:
+        blocks.append(describe_likely_match(review.likely_match))
+    elif review.match:
         blocks.append(Text.of("application-namesake", name=review.match.name))
     return screen(
         *blocks,

@@ -30,6 +30,11 @@ PROFILE_FIELDS = (
 """What an organisation's own representatives may edit."""
 STATUS = "organisation_status"
 REASON = "organisation_reason"
+SAME = "organisation_same"
+"""The question about a likely match, which is asked only of a new organisation that has one."""
+ANOTHER = "another"
+MATCH = "likely_match"
+"""An entry of the draft, not a question: the name for which SAME is asked."""
 
 _parse_short_name = name_parser(100)
 
@@ -38,6 +43,8 @@ def _parse_name_or_details(text: str, context: ParseContext) -> dict[str, str]:
     """Take a name, or fill what is still empty from pasted company details."""
     found = extract_requisites(text)
     found.check_numbers()
+    if len(found.inns) > 1:
+        raise Refusal("organisation-several-inns", numbers=", ".join(found.inns))
     name = found.short_name or found.full_name
     if not (name and (found.inns or found.ogrn)):
         return {f"{PREFIX}short_name": _parse_short_name(text)}
@@ -48,7 +55,7 @@ def _parse_name_or_details(text: str, context: ParseContext) -> dict[str, str]:
         "legal_form": found.legal_form,
         "address": found.address,
     }
-    if len(found.inns) == 1:
+    if found.inns:
         pasted["inn"] = found.inns[0]
     answers = {}
     for field, value in pasted.items():
@@ -104,6 +111,18 @@ ORGANISATION_FORM = Form(
     ),
 )
 
+NEW_ORGANISATION_FORM = replace(
+    ORGANISATION_FORM,
+    questions=(
+        *ORGANISATION_FORM.questions,
+        questions.choice_question(
+            SAME,
+            ("same", ANOTHER),
+            when=lambda answers: answers.get(MATCH) == answers.get(f"{PREFIX}short_name", ""),
+        ),
+    ),
+)
+
 STATUS_FORM = Form(
     "status",
     (
@@ -123,6 +142,7 @@ def to_answers(organisation: Organisation) -> Answers:
 
 def from_answers(answers: Answers) -> OrganisationDetails:
     values = {key.removeprefix(PREFIX): value for key, value in answers.items() if value}
+    values.pop(SAME.removeprefix(PREFIX), None)
     return OrganisationDetails(**{"full_name": values["short_name"], **values})
 
 

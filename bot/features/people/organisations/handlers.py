@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from dataclasses import replace
 
 from bot.features.people import callbacks
 from bot.features.people.listings import views as listing_views
@@ -12,7 +13,7 @@ from bot.features.people.organisations import forms, rules, services, views
 from bot.features.people.policies import ORGANISATION_POLICY
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.engine import Answers, QuestionNeededError
 from bot.framework.permissions import Permission
 from bot.framework.records.cards import card
 from bot.framework.records.declaration import (
@@ -181,11 +182,29 @@ def merge(request: Request, organisation: Organisation, survivor: Organisation) 
 
 
 def add_from_answers(request: Request, answers: Answers) -> Screen:
-    """Add an organisation and return its card; raise Refusal if it is already there."""
+    """Add an organisation and return its card, or the card of the one that it turns out to be.
+
+    Raises:
+        Refusal: If it is certainly there already.
+        QuestionNeededError: If it may be, and staff have not said.
+    """
     details = forms.from_answers(answers)
-    if same := rules.find_same(details, request.store.organisations.list_all()):
-        status = views.status_badge(same.status)
-        raise Refusal("organisation-exists", name=views.describe(same), status=status)
+    match = services.load_index(request).find(details)
+    if match and match.is_certain:
+        status = views.status_badge(match.organisation.status)
+        raise Refusal("organisation-exists", name=views.describe(match.organisation), status=status)
+    if match and not answers.get(forms.SAME):
+        reason = Refusal("organisation-may-exist", match=views.describe_likely_match(match))
+        raise QuestionNeededError(reason, {forms.MATCH: details.short_name, forms.SAME: None})
+    if match and answers[forms.SAME] != forms.ANOTHER:
+        same = match.organisation
+        given = replace(details, full_name=details.short_name)  # it may be a former name
+        services.update_details(request, same, rules.fill_missing(same.details, given))
+        return show_by_id(request, same.id).prepend(Text("organisation-completed"))
+
+    inferred = rules.with_inferred_kind(details)
+    if inferred.cluster_role == "authority":
+        details = inferred
     status_of_role = rules.default_status(details.cluster_role)
     organisation_id = services.add_organisation(request, details, status_of_role)
     return show_by_id(request, organisation_id).prepend(Text("organisation-added"))

@@ -1,10 +1,13 @@
-"""Names of organisations, and the one test of whether two records are the same organisation."""
+"""Names of organisations, and when two records are certainly the same organisation.
+
+`sameness` adds the likely matches, and is what the rest of the product asks.
+"""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from difflib import SequenceMatcher
 from functools import lru_cache
 
@@ -13,6 +16,7 @@ from bot.features.people.models import (
     OrganisationDetails,
     OrganisationStatus,
 )
+from bot.lib.parsing.legal_forms import find_legal_form
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.vocabulary.alphabet import CYRILLIC_BASIC_LOWER, FOLDED_LATIN_TO_CYRILLIC_LOOKALIKES
 from bot.lib.vocabulary.organisations import (
@@ -77,6 +81,19 @@ def default_status(cluster_role: str | None) -> OrganisationStatus:
     return OrganisationStatus.VOTES
 
 
+def with_inferred_kind(details: OrganisationDetails) -> OrganisationDetails:
+    """Fill in the legal form that the INN or a name shows, and the role of an authority."""
+    form = details.legal_form
+    if not form and is_entrepreneur_inn(details.inn):
+        form = ENTREPRENEUR
+    if not form:
+        form = find_legal_form(details.short_name) or find_legal_form(details.full_name) or None
+    role = details.cluster_role
+    if not role and form == "authority":
+        role = "authority"
+    return replace(details, legal_form=form, cluster_role=role)
+
+
 @lru_cache(maxsize=20_000)  # an import compares every row with every organisation
 def _split_name(name: str) -> tuple[str, str]:
     """Return the legal form that a name states, or "", and the rest of it, both normalised."""
@@ -121,10 +138,16 @@ def is_same(one: OrganisationDetails, other: OrganisationDetails) -> bool:
         return one.inn == other.inn
     if one.ogrn and other.ogrn:
         return one.ogrn == other.ogrn
-    own_form, own_names = _describe_names(one.short_name, one.full_name)
-    other_form, other_names = _describe_names(other.short_name, other.full_name)
-    has_other_form = bool(own_form and other_form) and own_form != other_form
-    return not (has_other_form or own_names.isdisjoint(other_names))
+    _own_form, own_names = _describe_names(one.short_name, one.full_name)
+    _other_form, other_names = _describe_names(other.short_name, other.full_name)
+    return not (have_different_forms(one, other) or own_names.isdisjoint(other_names))
+
+
+def have_different_forms(one: OrganisationDetails, other: OrganisationDetails) -> bool:
+    """Return whether the names of both state a legal form, and not the same one."""
+    own_form, _own_names = _describe_names(one.short_name, one.full_name)
+    other_form, _other_names = _describe_names(other.short_name, other.full_name)
+    return bool(own_form and other_form) and own_form != other_form
 
 
 @lru_cache(maxsize=20_000)

@@ -16,6 +16,7 @@ from bot.features.people.models import (
     OrganisationStatus,
 )
 from bot.features.people.organisations import rules
+from bot.features.people.organisations.sameness import OrganisationIndex
 from bot.framework.records.models import Action, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Block, Button, Heading, Text, screen
@@ -36,10 +37,20 @@ def find(context: Context, organisation_id: int) -> Organisation | None:
     return organisation
 
 
+def load_index(context: Context) -> OrganisationIndex:
+    """Return what finds "the same organisation" among present, former and merged ones."""
+    organisations = context.store.organisations
+    return OrganisationIndex(
+        [*organisations.list_all(), *context.store.imports.list_merged_organisations()],
+        organisations.list_former_names(),
+        context.store.listings.list_by_organisation(),
+    )
+
+
 def add_organisation(
     context: Context, details: OrganisationDetails, status: OrganisationStatus
 ) -> int:
-    """Add an organisation and return its id. The caller must first check `rules.find_same`."""
+    """Add an organisation and return its id. The caller must first check `load_index`."""
     organisation_id = context.store.organisations.add(details, status)
     if context.actor_id:
         subject = Subject("organisation", organisation_id)

@@ -9,7 +9,9 @@ from bot.features.people.labels import CLUSTER_ROLE_LABELS, STATUS_LABELS
 from bot.features.people.listings.rules import find_main
 from bot.features.people.models import Listing, Organisation, OrganisationStatus
 from bot.features.people.organisations.rules import CLUSTER_ROLES
+from bot.features.people.organisations.sameness import Match, Reason
 from bot.framework.chat_layout import shorten_label
+from bot.framework.phones import phone_text
 from bot.framework.screen import Button, Choice, Facts, Row, Status, StatusTone, Text, Value
 
 _TONES: dict[OrganisationStatus, StatusTone] = {
@@ -116,3 +118,29 @@ def _main_choice(organisation: Organisation, people: Sequence[Listing]) -> Value
     if main is None:
         return Choice(None, options)
     return Choice(main.name or main.email, options)
+
+
+_REASON_TEXT_KEYS = {
+    Reason.FORMER_NAME: "likely-former-name",
+    Reason.SIMILAR_NAME: "likely-similar-name",
+    Reason.OTHER_LEGAL_FORM: "likely-other-legal-form",
+    Reason.SPELLING: "likely-spelling",
+    Reason.ABBREVIATION: "likely-abbreviation",
+    Reason.PART_OF_NAME: "likely-part-of-name",
+    Reason.EMAIL: "likely-email",
+    Reason.PHONE: "likely-phone",
+    Reason.PERSON: "likely-person",
+    Reason.DOMAIN: "likely-domain",
+}
+
+
+def describe_likely_match(match: Match) -> Text:
+    """Name an organisation that may be the same one, with the reasons. Only staff may see this."""
+    reasons = None
+    for reason, value in match.reasons.items():
+        shown = phone_text(value) if reason is Reason.PHONE else value
+        text = Text.of(_REASON_TEXT_KEYS[reason], value=shown)
+        if reasons:
+            text = Text.of("likely-reasons", first=reasons, second=text)
+        reasons = text
+    return Text.of("likely-match", name=match.organisation.name, reasons=reasons)

@@ -67,6 +67,8 @@ _CHOICE_SYNONYMS: Mapping[str, Mapping[str, tuple[str, ...]]] = {
 
 _MAX_NAME_CHARS = 100
 _MAX_QUOTED_CHARS = 40
+MAX_UNREAD_CHARS = 120
+"""How much of an unread value is kept. Staff mend it from that, when the list is gone."""
 _PARSERS: Mapping[str, Callable[[str], str]] = {
     "short_name": name_parser(_MAX_NAME_CHARS),
     "full_name": name_parser(300),
@@ -85,12 +87,12 @@ _IDENTIFIER_LENGTHS = {"inn": (10, 12), "kpp": (9,)}
 _NOT_IN_A_NAME = re.compile(r"[@«]|\d[\d ()-]{4}")
 
 
-def excerpt(text: str) -> str:
+def excerpt(text: str, limit: int = _MAX_QUOTED_CHARS) -> str:
     """Return the start of a cell as one line, for quoting it."""
-    line = normalise_text(text[: 2 * _MAX_QUOTED_CHARS])
-    if len(line) <= _MAX_QUOTED_CHARS:
+    line = normalise_text(text[: 2 * limit])
+    if len(line) <= limit:
         return line
-    return f"{line[:_MAX_QUOTED_CHARS].rstrip()}…"
+    return f"{line[:limit].rstrip()}…"
 
 
 def list_choice_spellings(texts: Translator) -> Spellings:
@@ -224,7 +226,7 @@ def _with_derived_cells(typed: Mapping[str, str]) -> dict[str, str]:
 
 def _explain(column: str, cell: str, refusal: Refusal) -> Note:
     """Turn a parser's refusal into a note that says how to correct the cell."""
-    values = {"cell": excerpt(cell)}
+    values = {"cell": excerpt(cell, MAX_UNREAD_CHARS)}
     if repairs.is_formula_error(cell):
         return Note(NoteKind.FORMULA, column, values)
     if repairs.is_scientific_notation(cell):
@@ -234,7 +236,7 @@ def _explain(column: str, cell: str, refusal: Refusal) -> Note:
     if refusal.key.endswith("-checksum"):
         return Note(NoteKind.CHECKSUM, column, values)
     if refusal.key.startswith("answers-too-long"):
-        return Note(NoteKind.TOO_LONG, column, values)
+        return Note(NoteKind.TOO_LONG, column, {"cell": excerpt(cell)})
     expected = column
     if refusal.key in {"answers-phone-no-country", "answers-phone-foreign"}:
         expected = "country_code"

@@ -5,9 +5,10 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 
+from bot.features.home.handlers import show_tasks
 from bot.features.people import callbacks
 from bot.features.people.listings.welcome import list_unwelcomed_ids
-from bot.features.people.spreadsheets import forms, services, views
+from bot.features.people.spreadsheets import forms, services, tasks, views
 from bot.features.people.spreadsheets.models import Import, ParsedList
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers
@@ -109,15 +110,29 @@ def answer_about_address(request: Request, import_id: int, digest: int, enabled:
     return replace(services.show(request, pending), edit_in_place=True)
 
 
+@routes.button(callbacks.AnswerAboutOrganisation, refresh=show_import)
+def answer_about_organisation(
+    request: Request, import_id: int, digest: int, enabled: int
+) -> Screen:
+    pending = _load(request, import_id)
+    answers = dict(pending.same_organisations)
+    for question in services.make_plan(request, pending).sameness_questions:
+        if question.digest == digest:
+            answers[str(digest)] = bool(enabled)
+    pending = replace(pending, same_organisations=answers)
+    request.store.imports.save(pending)
+    return replace(services.show(request, pending), edit_in_place=True)
+
+
 @routes.button(callbacks.ConfirmImport, refresh=show_import)
 def confirm_import(request: Request, import_id: int, fingerprint: int) -> Screen:
     """Import what the preview showed; if that is no longer what would happen, show it again."""
     plan = services.make_plan(request, _load(request, import_id))
     if plan.fingerprint != fingerprint:
         raise Refusal("import-changed")
-    services.apply_plan(request, plan)
+    task_count = services.apply_plan(request, plan)
     request.store.imports.delete_of_person(request.actor.id)
-    result = views.result_screen(plan, len(list_unwelcomed_ids(request)))
+    result = views.result_screen(plan, len(list_unwelcomed_ids(request)), task_count)
     return replace(result, edit_in_place=True, permanent=True)
 
 
@@ -127,11 +142,18 @@ def discard_import(request: Request) -> Screen:
     return replace(_show_home(request).prepend(Text("import-discarded")), edit_in_place=True)
 
 
+@routes.button(callbacks.DismissImportTask, refresh=_show_home)
+def dismiss_task(request: Request, number: int) -> Screen:
+    request.store.imports.delete_task(number)
+    return replace(show_tasks(request).prepend(Text("import-task-dismissed")), edit_in_place=True)
+
+
 _POLICY = Policy(only_if={Permission.MANAGE: Condition(_is_sender, "import-gone")}, load=_load)
 
 FEATURE = routes.feature(
     hooks=Feature(
         policies={"import": _POLICY},
+        tasks=(tasks.list_tasks,),
         message_handlers=(_receive_unasked_file,),
         text_handlers={callbacks.ShowImport: _receive_more_lines},
     )

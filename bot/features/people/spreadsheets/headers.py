@@ -33,6 +33,7 @@ from bot.lib.vocabulary.spreadsheets import (
     NAME_HEADING_WORDS,
     NAME_PART_HEADINGS,
     ORGANISATION_HEADINGS,
+    OTHER_ORGANISATIONS_IN_HEADINGS,
     OTHER_THINGS_IN_HEADINGS,
     PARTICIPANT_IN_HEADINGS,
     RUSSIAN_NO,
@@ -47,6 +48,7 @@ _SAMPLE_CHARS = 200
 _NAME_WORD = re.compile(rf"\b({NAME_HEADING_WORDS})\b", re.IGNORECASE)
 _ORGANISATION_HEADING = re.compile(ORGANISATION_HEADINGS)
 _OTHER_THING = re.compile(rf"\b(?:{OTHER_THINGS_IN_HEADINGS})")
+_OTHER_ORGANISATION = re.compile(rf"\b(?:{OTHER_ORGANISATIONS_IN_HEADINGS})")
 _PARTICIPANT_WORD = re.compile(PARTICIPANT_IN_HEADINGS)
 _ACTIVITY_CODE = re.compile(r"\d\d\.\d\d?\b")
 _HEAD_WORD = re.compile(HEAD_WORDS, re.IGNORECASE)
@@ -116,7 +118,7 @@ def find_header(rows: Sequence[Row], row_number: int | None = None) -> Header:
     if headers:
         return max(headers, key=lambda header: _count_known(header.headings))
     number, cells = max(top, key=lambda row: sum(map(bool, row[1])))
-    if any(map(_NAME_WORD.search, cells)):
+    if any(_NAME_WORD.search(normalise_heading(cell[:_SAMPLE_CHARS])) for cell in cells):
         return _header_at(top, number)
     return Header()
 
@@ -219,16 +221,17 @@ def _with_names_by_cells(
     best = max(rivals, key=lambda number: _score_cells("short_name", samples[number]), default=None)
     best_cells = samples[best] if best else ()
     has_legal_forms = _is_mostly(best_cells, repairs.looks_like_organisation)
+    is_announced = best is not None and _announces_names(headings[best])
 
     is_misled = False
     for number, key in known.items():
-        if key not in NAME_COLUMNS or number == best:
-            continue
         cells = samples[number]
+        if key not in NAME_COLUMNS or number == best or not any(cells):
+            continue
         if number in rivals:
-            is_wrong = has_legal_forms and _is_outdone(cells, best_cells)
+            is_wrong = has_legal_forms and _is_outdone(cells, best_cells, is_announced=is_announced)
         else:  # an exact heading may be right even so: the participants may be towns
-            is_wrong = any(cells) and (best is not None or matches[number].is_inexact)
+            is_wrong = has_legal_forms or is_announced or matches[number].is_inexact
         if not is_wrong:
             continue
         is_misled = True
@@ -242,13 +245,20 @@ def _with_names_by_cells(
     return keys
 
 
+def _announces_names(heading: str) -> bool:
+    words = normalise_heading(heading)
+    return bool(_PARTICIPANT_WORD.search(words) or _NAME_WORD.search(words))
+
+
 def _may_be_names(heading: str, cells: Sequence[str]) -> bool:
     """Return whether a column could hold the participants: not towns, codes, banks or people."""
     words = normalise_heading(heading)
-    is_about_another_thing = _OTHER_THING.search(words) and not _PARTICIPANT_WORD.search(words)
-    if is_about_another_thing or not any(cells):
+    if _OTHER_ORGANISATION.search(words):
         return False
-    return _is_mostly(cells, _may_be_name)
+    if _OTHER_THING.search(words) and not _PARTICIPANT_WORD.search(words):
+        return _is_mostly(cells, repairs.looks_like_organisation)
+    values = [cell for cell in cells if not re.fullmatch(r"\d{1,2}", cell)]  # not a column's number
+    return _is_mostly(values, _may_be_name)
 
 
 def _may_be_name(cell: str) -> bool:
@@ -260,17 +270,20 @@ def _may_be_name(cell: str) -> bool:
     return is_text and not (repairs.looks_like_place(cell) or NAME_WITH_PATRONYMIC.fullmatch(cell))
 
 
-def _is_outdone(cells: Sequence[str], rival: Sequence[str]) -> bool:
+def _is_outdone(cells: Sequence[str], rival: Sequence[str], *, is_announced: bool) -> bool:
     """Return whether a column's cells are less like names than a rival's, which have legal forms.
 
     The names of participants hardly repeat, unlike their towns, and are not people's names.
+
+    Args:
+        is_announced: Whether the rival's heading says "name" or "organisation" too.
     """
     count = len(set(cells) - {""})
     rival_count = len(set(rival) - {""})
-    if any(map(repairs.looks_like_organisation, cells)):
+    if any(map(repairs.looks_like_organisation, cells)) or _are_same_names(cells, rival):
         return False
-    if _is_mostly(cells, repairs.names_a_person) and not _are_same_names(cells, rival):
-        return rival_count > 1 or count == 1
+    if is_announced and (count <= rival_count or _is_mostly(cells, repairs.names_a_person)):
+        return True
     return 0 < count <= rival_count / 2
 
 

@@ -53,6 +53,7 @@ HEADING_TEXT_KEYS = {
 """The locale key of each column's heading."""
 
 IMPORT_TTL = timedelta(days=7)
+IMPORT_TASK_TTL = timedelta(days=180)
 
 
 class Fault(StrEnum):
@@ -78,6 +79,11 @@ class NoteKind(StrEnum):
     CHECKSUM = "checksum"
     TOO_LONG = "too-long"
     INVALID = "invalid"
+    NOT_UNDERSTOOD = "not-understood"
+    """A part of a pasted line that fits no column."""
+
+    POSSIBLE_DUPLICATE = "possible-duplicate"
+    """Only in a task: nobody said whether the row is the organisation that it resembles."""
 
     # The value is left out because of what the register already holds.
     KEPT = "kept"
@@ -91,6 +97,22 @@ class NoteKind(StrEnum):
     NOT_AN_ORGANISATION = "as-is"
 
 
+UNREAD_KINDS = frozenset(
+    {
+        NoteKind.FORMULA,
+        NoteKind.ROUNDED,
+        NoteKind.TYPO,
+        NoteKind.CHECKSUM,
+        NoteKind.TOO_LONG,
+        NoteKind.INVALID,
+        NoteKind.NOT_UNDERSTOOD,
+        NoteKind.NO_NAME,
+        NoteKind.REPEATED,
+    }
+)
+"""The notes about what could not be read. The preview counts them, and they become tasks."""
+
+
 @dataclass(frozen=True)
 class Note:
     """A remark about a row, shown in the preview."""
@@ -100,6 +122,11 @@ class Note:
     """The key of the column that it concerns, or ""."""
     values: Mapping[str, str] = field(default_factory=dict)
     """The variables of the message."""
+
+    @classmethod
+    def from_fields(cls, fields: dict[str, Any]) -> Note:
+        """Restore a note from its fields, decoded from JSON."""
+        return cls(NoteKind(fields["key"]), fields["column"], fields["values"])
 
 
 @dataclass(frozen=True)
@@ -118,9 +145,7 @@ class Entry:
     @classmethod
     def from_fields(cls, fields: dict[str, Any]) -> Entry:
         """Restore an entry from its fields, decoded from JSON."""
-        notes = [
-            Note(NoteKind(note["key"]), note["column"], note["values"]) for note in fields["notes"]
-        ]
+        notes = [Note.from_fields(note) for note in fields["notes"]]
         return cls(**fields | {"notes": notes})
 
 
@@ -205,6 +230,29 @@ class Import:
     """The answers to "the same person, or a shared mailbox?", by lower-case address."""
     revision: int
     """A counter that grows whenever the list has to be read again."""
+    same_organisations: Mapping[str, bool] = field(default_factory=dict)
+    """The answers to "the same organisation?", by the digest of the question."""
+
+
+@dataclass(frozen=True)
+class ImportTask:
+    """Something that an import left for staff to mend or dismiss."""
+
+    row_number: int
+    note: Note
+    organisation_id: int | None = None
+    """Whose card lacks the value; None if the whole row was left out."""
+    person_id: int | None = None
+    """Whose value it is, if the row listed somebody."""
+    other_id: int | None = None
+    """The organisation of which this one may be a duplicate."""
+    id: int = 0
+
+    @property
+    def identity(self) -> tuple[object, ...]:
+        """What stays the same when the list is imported again, perhaps in another order."""
+        cell = self.note.values.get("cell")
+        return self.organisation_id, self.person_id, self.other_id, self.note.column, cell
 
 
 @dataclass(frozen=True)

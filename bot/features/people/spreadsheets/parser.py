@@ -4,18 +4,22 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from itertools import islice, zip_longest
 
 from bot.features.people.spreadsheets import pasted
-from bot.features.people.spreadsheets.cells import RowParser, excerpt
+from bot.features.people.spreadsheets.cells import MAX_UNREAD_CHARS, RowParser, excerpt
 from bot.features.people.spreadsheets.headers import MAX_COLUMNS, Header, find_header, match_columns
 from bot.features.people.spreadsheets.models import (
     IDENTITY_COLUMNS,
     NAME_COLUMNS,
     PERSON_COLUMNS,
     Column,
+    Entry,
     Fault,
     Layout,
+    Note,
+    NoteKind,
     ParsedList,
 )
 from bot.lib.parsing.spreadsheet_cells import is_placeholder, normalise_heading, split_inn_and_kpp
@@ -72,6 +76,8 @@ def parse_sheets(
         fault = Fault.EMPTY
     else:
         entries = [parser.parse(number, values) for number, values in _extract_rows(keys, body)]
+        if known_keys and pasted.REST_COLUMN not in dict(layout.columns):
+            entries = list(map(_with_unrecognised_text, entries, body))
     return ParsedList(
         entries=entries,
         fault=fault,
@@ -92,6 +98,16 @@ def parse_pasted(messages: Sequence[str], layout: Layout, parser: RowParser) -> 
     rows = pasted.split_lines(text)
     sheets = {"": rows} if rows else {}
     return parse_sheets(sheets, layout, parser, pasted.LINE_KEYS)
+
+
+def _with_unrecognised_text(entry: Entry, row: Row) -> Entry:
+    """Note the part of a pasted line that fitted no column, such as a mistyped address."""
+    _number, cells = row
+    rest = cells[pasted.REST_COLUMN - 1]
+    if is_placeholder(rest):
+        return entry
+    note = Note(NoteKind.NOT_UNDERSTOOD, values={"cell": excerpt(rest, MAX_UNREAD_CHARS)})
+    return replace(entry, notes=[*entry.notes, note])
 
 
 def _score(rows: Sequence[Row], parser: RowParser) -> tuple[bool, bool]:

@@ -31,6 +31,8 @@ from bot.lib.vocabulary.spreadsheets import (
 _LINE_COLUMNS = ("short_name", "inn", "ogrn", "kpp", "name", "position", "phone", "email", "rest")
 LINE_KEYS = dict(enumerate(_LINE_COLUMNS[:-1], start=1))
 """The keys of the columns of `split_lines`. One more holds whatever was not recognised."""
+REST_COLUMN = len(_LINE_COLUMNS)
+"""The number of that column."""
 
 _Part = tuple[str, str]
 """A piece of a line: its column key, or "rest" if it was not recognised, and its text."""
@@ -60,6 +62,11 @@ _TITLE = re.compile(rf"^(?:{LIST_TITLE_WORDS})\b|:$", re.IGNORECASE)
 _POSITION = re.compile(rf"[a-z{CYRILLIC_BASIC_LOWER}]{{3}}|C[A-Z]O$")
 """The start of what may be a job title after a name: a word in lower case, or "CEO", "CTO"."""
 _NAMED_AFTER = re.compile(rf"\b({NAMED_AFTER}) ")
+_MISTYPED_CONTACT = re.compile(
+    rf"@|[a-z)]\.[a-z]{{2}}|\b(?:{PHONE_LABEL}|{PASTED_INN_LABEL}|{PASTED_OGRN_LABEL})\b|\d-\d\d",
+    re.IGNORECASE,
+)
+"""A sign that unrecognised text was meant as an address or a number."""
 _DEPARTMENT = re.compile(DEPARTMENTS, re.IGNORECASE)
 _AFTER_QUOTE = re.compile(r'(?<=[»"])[ .]+\(?(?=\w)')
 
@@ -176,6 +183,8 @@ def _split_words(text: str) -> Iterator[_Part]:
         if words.count("(") != words.count(")"):
             words = words.strip("() ")
         if not has_letters(words):
+            if re.search(r"\d.*\d.*\d", words):  # perhaps a telephone without its area code
+                yield "rest", words
             continue
         if shapes.looks_like_organisation(words):
             yield from _split_off_person(words)
@@ -197,13 +206,17 @@ def _split_off_person(words: str) -> Iterator[_Part]:
     # The person may begin after the last quote, at a full name, or after the last opening bracket.
     starts = [match.end() for match in _AFTER_QUOTE.finditer(words)][-1:]
     if not starts and detect_legal_form(words) != "ip":
-        starts = [match.start() for match in NAME_WITH_PATRONYMIC.finditer(words)]
+        starts = [match.start() for match in JOB_TITLE.finditer(words)][:1]
+        starts += [match.start() for match in NAME_WITH_PATRONYMIC.finditer(words)]
     starts += [match.end() for match in re.finditer(r" \(", words)][-1:]
     for start in starts:
         name = words[:start].rstrip(" (")
         person = words[start:].rstrip(")")
         is_part_of_name = _NAMED_AFTER.search(words[:start])
-        if shapes.names_a_person(person) and not is_part_of_name and len(name.split()) > 1:
+        is_person = shapes.names_a_person(person) or (
+            name.endswith("»") and _is_one_word_name(person)
+        )
+        if is_person and not is_part_of_name and len(name.split()) > 1:
             yield "short_name", name
             yield from _split_words(person)
             return
@@ -223,8 +236,9 @@ def _with_organisation(line: str, parts: list[_Part], *, expects_person: bool) -
     if keys == ["short_name", "rest"] and first.endswith("»") and _is_one_word_name(parts[1][1]):
         return [parts[0], ("name", parts[1][1])]
     if first_key == "position" and not JOB_TITLE.match(first):  # «Центр Специалист»
-        return [("short_name", first), *parts[1:]]
-    if set(keys) <= {"short_name", "rest", "name"} and not (is_person or has_person):
+        first_key = "rest"
+    has_contact = any(_MISTYPED_CONTACT.search(text) for _, text in parts[1:])
+    if set(keys) <= {"short_name", "rest", "name"} and not (is_person or has_person or has_contact):
         return [("short_name", line)]  # its commas, dashes and brackets are part of the name
     if "short_name" in keys:
         index = keys.index("short_name")
@@ -266,6 +280,8 @@ def _add_parts(rows: list[_NumberedRow], number: int, parts: Sequence[_Part]) ->
     previous_key = ""
     for index, (part_key, text) in enumerate(parts):
         is_position = part_key == "rest" and previous_key == "name" and _POSITION.match(text)
+        if _MISTYPED_CONTACT.search(text):
+            is_position = False
         key = "position" if is_position else part_key
         previous_key = key
         if not rows or (key == "short_name" and index == 0):

@@ -11,6 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from hashlib import blake2b
 from itertools import combinations
+from textwrap import shorten
 
 from bot.features.people.listings import rules as listing_rules
 from bot.features.people.listings.rules import is_same_name
@@ -23,19 +24,23 @@ from bot.features.people.models import (
     OrganisationStatus,
 )
 from bot.features.people.organisations import rules as organisation_rules
-from bot.features.people.organisations.rules import find_same, sameness_keys
+from bot.features.people.organisations.sameness import Match, OrganisationIndex
 from bot.features.people.spreadsheets.models import (
     NAME_COLUMNS,
     ORGANISATION_COLUMNS,
+    UNREAD_KINDS,
     EndedListing,
     Entry,
+    ImportTask,
     Note,
     NoteKind,
 )
-from bot.lib.parsing.legal_forms import find_legal_form
 from bot.lib.parsing.text_folding import fold_words
 
 _LISTED_FIELDS = ("name", "position", "phone", "email")
+_MAX_QUOTED_ROW_CHARS = 300
+_ROW_KEYS = ("short_name", "inn", "ogrn", "email")
+"""The values of a row that was left out, by which it is later found on a card."""
 
 
 @dataclass(frozen=True)
@@ -59,6 +64,8 @@ class Register:
     ended: Sequence[EndedListing] = ()
     holders: Mapping[str, Holder] = field(default_factory=dict)
     """Who already has the addresses of the list, by lower-case address."""
+    former_names: Mapping[int, Sequence[str]] = field(default_factory=dict)
+    """The names that organisations used to have, by id."""
 
 
 @dataclass
@@ -96,6 +103,10 @@ class OrganisationPlan:
     rows: list[Entry] = field(default_factory=list)
     notes: list[tuple[int, Note]] = field(default_factory=list)
     """The remarks for the preview, each with the number of its row."""
+    possible_duplicate_of: int | None = None
+    """The id of the organisation that a new one resembles, while staff have not answered."""
+    unread: list[tuple[int, Note, PersonPlan | None]] = field(default_factory=list)
+    """What could not be read, each with the number of its row and that row's person."""
 
     @property
     def filled(self) -> list[str]:
@@ -135,6 +146,28 @@ class AddressQuestion:
 
 
 @dataclass(frozen=True)
+class SamenessQuestion:
+    """Whether a row is a participant, or an earlier row, that it resembles.
+
+    Until staff answer, a probable match is taken to be the same. Any other row is added, but as an
+    observer and with a task, so that neither a second vote nor a lost row goes unnoticed.
+    """
+
+    row: int
+    name: str
+    match: Match
+    digest: int
+    """A short number that stands for the question in a button and in the stored answers."""
+    answer: bool | None
+
+    @property
+    def is_same(self) -> bool:
+        if self.answer is None:
+            return self.match.is_probable
+        return self.answer
+
+
+@dataclass(frozen=True)
 class Plan:
     """What importing a list would do."""
 
@@ -143,6 +176,16 @@ class Plan:
     skipped: Sequence[tuple[int, Note]]
     """The rows that are left out, each with its number and the reason."""
     questions: Sequence[AddressQuestion]
+    sameness_questions: Sequence[SamenessQuestion]
+
+    @property
+    def unread_rows(self) -> list[tuple[int, Note]]:
+        return [(row, note) for row, note in self.skipped if note.key in UNREAD_KINDS]
+
+    @property
+    def unread_count(self) -> int:
+        """How many values and whole rows could not be read."""
+        return len(self.unread_rows) + sum(len(plan.unread) for plan in self.organisations)
 
     @property
     def new(self) -> list[OrganisationPlan]:
@@ -181,20 +224,29 @@ def _digest(text: str) -> int:
 
 
 def plan_import(
-    entries: Sequence[Entry], register: Register, shared_mailboxes: Mapping[str, bool]
+    entries: Sequence[Entry],
+    register: Register,
+    shared_mailboxes: Mapping[str, bool],
+    same_organisations: Mapping[str, bool] | None = None,
 ) -> Plan:
     """Return what importing the entries would do.
 
     Args:
         shared_mailboxes: Staff's answers by lower-case address; the others get a default.
+        same_organisations: Their answers by `SamenessQuestion.digest`.
     """
-    plans, skipped = _group_by_organisation(entries, register)
+    grouping = _Grouping(register, same_organisations or {})
+    grouping.add_rows(entries)
+    plans = sorted(grouping.plans.values(), key=lambda plan: plan.rows[0].row)
     ended = defaultdict(list)
     for listing in register.ended:
         ended[listing.organisation_id].append(listing)
     for plan in plans:
         for entry in plan.rows:
-            _plan_person(plan, entry, ended[plan.organisation.id], register.holders)
+            person = _plan_person(plan, entry, ended[plan.organisation.id], register.holders)
+            for note in entry.notes:
+                if note.key in UNREAD_KINDS:
+                    plan.unread.append((entry.row, note, person))
     questions = {
         question.address: question
         for question in _ask_about_addresses(plans, register.holders, shared_mailboxes)
@@ -204,75 +256,111 @@ def plan_import(
         _assign_roles(plan)
         if not plan.stored:
             _apply_defaults(plan)
-    return Plan(plans, skipped, list(questions.values()))
+    skipped = sorted(grouping.skipped, key=lambda pair: pair[0])
+    return Plan(plans, skipped, list(questions.values()), list(grouping.questions.values()))
 
 
-class _OrganisationIndex:
-    """Finds the same organisation without comparing a row with all of them, which would be slow."""
+class _Grouping:
+    """Sorts the rows of a list by organisation, and asks about those that may be known ones."""
 
-    def __init__(self, organisations: Sequence[Organisation]) -> None:
-        self.by_id: dict[int, Organisation] = {}
-        self._ids_by_key: dict[str, set[int]] = defaultdict(set)
-        for organisation in organisations:
-            self.put(organisation)
+    def __init__(self, register: Register, answers: Mapping[str, bool]) -> None:
+        self.plans: dict[int, OrganisationPlan] = {}
+        self.skipped: list[tuple[int, Note]] = []
+        self.questions: dict[str, SamenessQuestion] = {}
+        """The questions, by the `_identify` of their rows."""
+        self._register = register
+        self._answers = answers
+        self._index = OrganisationIndex(
+            register.organisations, register.former_names, register.listings
+        )
+        self._first_free_id = max(self._index.by_id, default=0) + 1
 
-    def put(self, organisation: Organisation) -> None:
-        self.by_id[organisation.id] = organisation
-        for key in sameness_keys(organisation.details):
-            self._ids_by_key[key].add(organisation.id)
+    def add_rows(self, entries: Sequence[Entry]) -> None:
+        known = []
+        others = []
+        people = defaultdict(list)
+        for entry in entries:
+            if "short_name" not in entry.values:
+                self.skipped.append((entry.row, _explain_missing_name(entry)))
+                continue
+            people[_identify(entry)].append(_to_person(entry))
+            if self._index.find_certain(_to_details(entry)):
+                known.append(entry)
+            else:
+                others.append(entry)
+        self._index.ignore_common_contacts(people.values())
+        # Known organisations come first: the numbers that they gain rule out some likely matches.
+        for entry in (*known, *others):
+            self._add_row(entry, people[_identify(entry)])
 
-    def find(self, details: OrganisationDetails) -> Organisation | None:
-        """Return the same organisation or, if that was merged, the one that remained."""
-        candidate_ids: set[int] = set()
-        for key in sameness_keys(details):
-            candidate_ids |= self._ids_by_key[key]
-        found = find_same(details, [self.by_id[candidate_id] for candidate_id in candidate_ids])
-        while found and found.merged_into_id:
-            found = self.by_id.get(found.merged_into_id)
-        return found
-
-
-def _group_by_organisation(
-    entries: Sequence[Entry], register: Register
-) -> tuple[list[OrganisationPlan], list[tuple[int, Note]]]:
-    """Return a plan for each organisation of the list, and the rows that are left out."""
-    index = _OrganisationIndex(register.organisations)
-    first_free_id = max(index.by_id, default=0) + 1
-    plans: dict[int, OrganisationPlan] = {}
-    skipped = []
-    for entry in entries:
-        if "short_name" not in entry.values:
-            skipped.append((entry.row, _explain_missing_name(entry)))
-            continue
+    def _add_row(self, entry: Entry, people: Sequence[ListingDetails]) -> None:
         details = _to_details(entry)
         name = details.short_name
-        same = index.find(details)
+        same = self._find_same(entry, people)
         if same is None:
-            same = Organisation(first_free_id + len(plans), details, OrganisationStatus.VOTES)
-            plans[same.id] = OrganisationPlan(same, None, [])
+            new_id = self._first_free_id + len(self.plans)
+            same = Organisation(new_id, details, OrganisationStatus.VOTES)
+            self.plans[same.id] = OrganisationPlan(same, None, [])
+            question = self.questions.get(_identify(entry))
+            if question and question.answer is None:
+                self.plans[same.id].possible_duplicate_of = question.match.organisation.id
         elif not same.is_participant:
-            skipped.append((entry.row, Note(NoteKind.FORMER, values={"cell": name})))
-            continue
-        elif same.id not in plans:
-            listings = register.listings.get(same.id, ())
-            people = [PersonPlan(0, listing.details, listing.role, listing) for listing in listings]
-            plans[same.id] = OrganisationPlan(same, same, people)
-        plan = plans[same.id]
-        if _repeats_number(entry, plan):
-            note = Note(NoteKind.REPEATED, values={"cell": name, "name": same.name})
-            skipped.append((entry.row, note))
-            continue
+            self.skipped.append((entry.row, Note(NoteKind.FORMER, values={"cell": name})))
+            return
+        elif same.id not in self.plans:
+            listings = self._register.listings.get(same.id, ())
+            listed = [PersonPlan(0, listing.details, listing.role, listing) for listing in listings]
+            self.plans[same.id] = OrganisationPlan(same, same, listed)
+        plan = self.plans[same.id]
+        if _identify(entry) not in self.questions and _repeats_number(entry, plan):
+            values = {"cell": name, "name": same.name, "short_name": name}
+            self.skipped.append((entry.row, Note(NoteKind.REPEATED, values=values)))
+            return
         _add_row(plan, entry, details)
-        index.put(plan.organisation)
-    return list(plans.values()), skipped
+        self._index.put(plan.organisation, people)
+
+    def _find_same(self, entry: Entry, people: Sequence[ListingDetails]) -> Organisation | None:
+        """Return the organisation that a row is taken for. A likely match adds a question."""
+        details = _to_details(entry)
+        question = self.questions.get(_identify(entry))
+        if question is None:
+            match = self._index.find(details, people)
+            if match is None:
+                return None
+            if match.is_certain:
+                return match.organisation
+            digest = _digest(f"{_identify(entry)} {match.organisation.name}")
+            answer = self._answers.get(str(digest))
+            question = SamenessQuestion(entry.row, details.short_name, match, digest, answer)
+            self.questions[_identify(entry)] = question
+        if question.is_same:
+            return self._index.by_id[question.match.organisation.id]
+        own = self._index.find_certain(details)  # an earlier row may have added it
+        return own.organisation if own else None
+
+
+def _identify(entry: Entry) -> str:
+    """Return a text that the rows of one organisation's several people share."""
+    words = fold_words(entry.values["short_name"])
+    return " ".join([*words, entry.values.get("inn", ""), entry.values.get("ogrn", "")])
+
+
+def _to_person(entry: Entry) -> ListingDetails:
+    values = entry.values
+    return ListingDetails(values.get("name"), values.get("email"), phone=values.get("phone"))
 
 
 def _explain_missing_name(entry: Entry) -> Note:
+    """Return a note that quotes the row, with the values by which it can be found on a card."""
+    keys = {key: entry.values[key] for key in _ROW_KEYS if key in entry.values}
     for note in entry.notes:
         if note.column in NAME_COLUMNS:
-            return note
+            return replace(note, values={**note.values, **keys})
     cells = [*entry.values.values(), *(note.values["cell"] for note in entry.notes)]
-    return Note(NoteKind.NO_NAME, values={"cell": ", ".join(cells[:2])})
+    return Note(
+        NoteKind.NO_NAME,
+        values={"cell": shorten(", ".join(cells), _MAX_QUOTED_ROW_CHARS, placeholder="…"), **keys},
+    )
 
 
 def _to_details(entry: Entry) -> OrganisationDetails:
@@ -316,23 +404,14 @@ def _add_row(plan: OrganisationPlan, entry: Entry, details: OrganisationDetails)
 
 def _apply_defaults(plan: OrganisationPlan) -> None:
     """Infer a new organisation's legal form, and from that its role and status, unless given."""
-    details = plan.organisation.details
-    form = details.legal_form
-    if not form and organisation_rules.is_entrepreneur_inn(details.inn):
-        form = organisation_rules.ENTREPRENEUR
-    if not form:
-        form = find_legal_form(details.short_name) or None
-
-    role = details.cluster_role
-    if not role and form == "authority":
-        role = "authority"
-
-    status = organisation_rules.default_status(role)
+    details = organisation_rules.with_inferred_kind(plan.organisation.details)
+    status = organisation_rules.default_status(details.cluster_role)
     for row in plan.rows:
         if "status" in row.values:
             status = OrganisationStatus(row.values["status"])
             break
-    details = replace(details, legal_form=form, cluster_role=role)
+    if plan.possible_duplicate_of:
+        status = OrganisationStatus.OBSERVES
     plan.organisation = replace(plan.organisation, details=details, status=status)
 
 
@@ -341,8 +420,8 @@ def _plan_person(
     entry: Entry,
     ended: Sequence[EndedListing],
     holders: Mapping[str, Holder],
-) -> None:
-    """Add the row's person to the plan, or complete the one with the same name or address."""
+) -> PersonPlan | None:
+    """Add the row's person, or complete the one with the same name or address; return them."""
     name = entry.values.get("name")
     position = entry.values.get("position")
     phone = entry.values.get("phone")
@@ -350,7 +429,7 @@ def _plan_person(
     if any(person.details.name == entry.typed_name for person in plan.people):
         name = entry.typed_name
     if not (name or email or phone):
-        return
+        return None
     role = ListingRole(entry.values["role"]) if "role" in entry.values else None
     new = PersonPlan(entry.row, ListingDetails(name, email, position, phone), role)
     is_mailbox = new.address in holders and holders[new.address].is_shared_mailbox
@@ -361,14 +440,15 @@ def _plan_person(
 
     if known := _find_person(plan.people, new, at_address):
         _complete_person(plan, known, new)
-        return
+        return known
     for former in ended:
         has_same_address = email and not at_address and former.email == new.address
         if _is_named(former.name, name) or has_same_address:
             note = Note(NoteKind.ENDED, values={"cell": name or email or ""})
             plan.notes.append((entry.row, note))
-            return
+            return None
     plan.people.append(new)
+    return new
 
 
 def _is_named(one: str | None, other: str | None) -> bool:
@@ -524,3 +604,54 @@ def _assign_roles(plan: OrganisationPlan) -> None:
         elif person.role in {None, ListingRole.MAIN} and person is not main:
             plan.note_kept(person.row, "role", ListingRole.REPRESENTATIVE, person.role)
             person.role = ListingRole.REPRESENTATIVE
+
+
+def filter_open_tasks(
+    tasks: Sequence[ImportTask],
+    organisations: Mapping[int, Organisation],
+    listings: Mapping[int, Sequence[Listing]],
+) -> list[ImportTask]:
+    """Return the tasks that are not yet mended, given the organisations and listings by id.
+
+    A row that was left out is mended once a card has its name, number or address.
+    """
+    on_cards: set[str | None] = set()
+    for organisation in organisations.values():
+        on_cards |= {organisation.name, organisation.details.inn, organisation.details.ogrn}
+        on_cards |= {listing.email for listing in listings.get(organisation.id, ())}
+
+    open_tasks = []
+    for task in tasks:
+        if task.organisation_id is None:
+            keys = [task.note.values[key] for key in _ROW_KEYS if key in task.note.values]
+            if not (keys and on_cards.issuperset(keys)):
+                open_tasks.append(task)
+            continue
+        owner = organisations.get(task.organisation_id)
+        if owner is None or not owner.is_participant:
+            continue
+        if task.other_id:
+            is_separate = task.other_id in organisations and task.other_id != owner.id
+            if is_separate and not owner.votes:
+                open_tasks.append(task)
+        elif _lacks_value(task, owner, listings.get(owner.id, ())):
+            open_tasks.append(task)
+    return open_tasks
+
+
+def _lacks_value(task: ImportTask, organisation: Organisation, listings: Sequence[Listing]) -> bool:
+    """Return whether the card still lacks what was not read. True if that cannot be seen."""
+    column = task.note.column
+    if column in ORGANISATION_COLUMNS:
+        details = organisation.details
+        if column == "full_name":
+            return details.full_name == details.short_name
+        return not getattr(details, column)
+    if column == "status":
+        return not organisation.votes
+    if column not in _LISTED_FIELDS:
+        return True
+    if task.person_id is None:
+        return sum(bool(getattr(each, column)) for each in listings) <= int(task.note.values["had"])
+    listing = listing_rules.find_listing(listings, task.person_id)
+    return listing is not None and not getattr(listing, column)

@@ -2,17 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from bot.features.people.listings import services as listings
 from bot.features.people.listings.rules import is_same_name
+from bot.features.people.models import Listing
 from bot.features.people.organisations import services as organisations
-from bot.features.people.spreadsheets import rules, views
+from bot.features.people.spreadsheets import rules, tasks, views
 from bot.features.people.spreadsheets.cells import RowParser, list_choice_spellings
-from bot.features.people.spreadsheets.models import Entry, Fault, Import, ParsedList
+from bot.features.people.spreadsheets.models import (
+    PERSON_COLUMNS,
+    Entry,
+    Fault,
+    Import,
+    ImportTask,
+    Note,
+    NoteKind,
+    ParsedList,
+)
 from bot.features.people.spreadsheets.parser import parse_pasted
-from bot.features.people.spreadsheets.rules import Holder, PersonPlan, Plan
+from bot.features.people.spreadsheets.rules import Holder, OrganisationPlan, PersonPlan, Plan
 from bot.framework.messages import MessageKind
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
@@ -74,8 +84,11 @@ def make_plan(context: Context, pending: Import) -> Plan:
         store.listings.list_by_organisation(),
         store.imports.list_ended_listings(),
         _find_holders(context, entries),
+        store.organisations.list_former_names(),
     )
-    return rules.plan_import(entries, register, pending.shared_mailboxes)
+    return rules.plan_import(
+        entries, register, pending.shared_mailboxes, pending.same_organisations
+    )
 
 
 def _spell_mailboxes_alike(context: Context, entries: Sequence[Entry]) -> list[Entry]:
@@ -118,8 +131,12 @@ def _find_holders(context: Context, entries: Sequence[Entry]) -> dict[str, Holde
     return holders
 
 
-def apply_plan(request: Request, plan: Plan) -> None:
-    """Add and complete organisations and people. Only somebody who loses an address is told."""
+def apply_plan(request: Request, plan: Plan) -> int:
+    """Add and complete organisations and people, and return how many tasks staff are left with.
+
+    Only somebody who loses an address is told.
+    """
+    real_ids = {}  # by the ids in the plan, where those of new organisations are provisional
     people: list[tuple[int, PersonPlan]] = []
     for planned in plan.organisations:
         details = planned.organisation.details
@@ -129,12 +146,55 @@ def apply_plan(request: Request, plan: Plan) -> None:
         else:
             status = planned.organisation.status
             organisation_id = organisations.add_organisation(request, details, status)
+        real_ids[planned.organisation.id] = organisation_id
         people += [(organisation_id, person) for person in planned.people]
     # An address becomes a shared mailbox with its second name, so the nameless rows wait for that.
     people.sort(key=lambda pair: _is_nameless_mailbox(pair[1]))
     for organisation_id, person in people:
         _save_person(request, organisation_id, person)
     request.audit("participants imported", new=len(plan.new), completed=len(plan.completed))
+
+    left_to_do = [ImportTask(row, note) for row, note in plan.unread_rows]
+    listed = request.store.listings.list_by_organisation()
+    for planned in plan.organisations:
+        left_to_do += _list_tasks(planned, real_ids, listed)
+    return tasks.add_tasks(request, left_to_do)
+
+
+def _list_tasks(
+    plan: OrganisationPlan, real_ids: Mapping[int, int], listed: Mapping[int, Sequence[Listing]]
+) -> Iterator[ImportTask]:
+    """Yield what staff must still do for an organisation that has just been imported."""
+    organisation_id = real_ids[plan.organisation.id]
+    colleagues = listed.get(organisation_id, ())
+    if plan.possible_duplicate_of:
+        other_id = real_ids.get(plan.possible_duplicate_of, plan.possible_duplicate_of)
+        note = Note(NoteKind.POSSIBLE_DUPLICATE)
+        yield ImportTask(plan.rows[0].row, note, organisation_id, other_id=other_id)
+    for row, note, person in plan.unread:
+        person_id = None
+        if person and note.column in PERSON_COLUMNS:
+            person_id = _find_person_id(person, colleagues)
+        values = dict(note.values)
+        if person_id is None and note.column in PERSON_COLUMNS:
+            # Nobody was listed, so the task ends when one more person has such a value.
+            values["had"] = str(sum(bool(getattr(each, note.column)) for each in colleagues))
+        yield ImportTask(row, replace(note, values=values), organisation_id, person_id)
+
+
+def _find_person_id(person: PersonPlan, colleagues: Sequence[Listing]) -> int | None:
+    """Find an imported person among the listings, by their name, address or telephone."""
+    details = person.details
+    for listing in colleagues:
+        if details.name:
+            is_found = is_same_name(details.name, listing.name or "")
+        elif details.email:
+            is_found = listing.email == person.address
+        else:
+            is_found = listing.phone == details.phone
+        if is_found:
+            return listing.person_id
+    return None
 
 
 def _is_nameless_mailbox(person: PersonPlan) -> bool:

@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from functools import partial
 
+from bot.features.home.callbacks import ShowTasks
 from bot.features.people import callbacks
+from bot.features.people.organisations.views import describe_likely_match
 from bot.features.people.spreadsheets.cells import CHOICES, excerpt
 from bot.features.people.spreadsheets.models import (
     HEADING_TEXT_KEYS,
@@ -20,6 +22,7 @@ from bot.features.people.spreadsheets.rules import (
     OrganisationPlan,
     PersonPlan,
     Plan,
+    SamenessQuestion,
 )
 from bot.framework.phones import phone_text
 from bot.framework.screen import (
@@ -56,6 +59,7 @@ _NOTE_TEXT_KEYS = {
     NoteKind.CHECKSUM: "import-note-checksum",
     NoteKind.TOO_LONG: "import-note-too-long",
     NoteKind.INVALID: "import-note-invalid",
+    NoteKind.NOT_UNDERSTOOD: "import-note-not-understood",
     NoteKind.KEPT: "import-note-kept",
     NoteKind.ADDRESS_NOT_ADDED: "import-note-address-not-added",
     NoteKind.ENDED: "import-note-ended",
@@ -123,18 +127,28 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
     new_with_notes_first = sorted(plan.new, key=lambda planned: not planned.notes)
 
     blocks: list[Block] = [Heading(Text("import-preview")), Text("import-counts", counts)]
+    if plan.new:
+        voting = sum(planned.organisation.votes for planned in plan.new)
+        blocks.append(Text.of("import-votes", voting=voting, observing=len(plan.new) - voting))
+    if plan.unread_count:
+        blocks.append(Text.of("import-unread", count=plan.unread_count))
+    if plan.sameness_questions:
+        blocks.append(Text.of("import-likely-count", count=len(plan.sameness_questions)))
     if pending.file or parsed.header_row:
         blocks.append(_describe_layout(parsed))
     blocks += [
+        Table(
+            plan.sameness_questions, partial(_sameness_row, pending), caption=Text("import-likely")
+        ),
         Table(plan.questions, partial(_question_row, pending), caption=Text("import-shared")),
-        Table(skipped, lambda pair: Row(_note_text(*pair)), caption=Text("import-skipped")),
+        Table(skipped, lambda pair: Row(note_text(*pair)), caption=Text("import-skipped")),
         Table(unchanged_with_notes, _organisation_row, caption=Text("import-unchanged")),
         Table(plan.completed, _organisation_row, caption=Text("import-completed")),
         Table(new_with_notes_first, _organisation_row, caption=Text("import-new")),
     ]
 
     buttons = []
-    if plan.new or plan.completed:
+    if plan.new or plan.completed or plan.unread_count:
         blocks.append(Text("import-what-follows"))
         confirm = callbacks.ConfirmImport(pending.id, plan.fingerprint)
         buttons.append(Button(Text("import-confirm"), confirm).as_primary())
@@ -149,15 +163,19 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
     )
 
 
-def result_screen(plan: Plan, unwelcomed_count: int) -> Screen:
+def result_screen(plan: Plan, unwelcomed_count: int, task_count: int) -> Screen:
     not_joined = Button(Text("not-joined"), callbacks.ShowNotJoined())
     if unwelcomed_count:
         label = Text.of("welcome-everybody", count=unwelcomed_count)
         buttons = [Button(label, callbacks.WelcomeEverybody()).as_primary(), not_joined]
     else:
         buttons = [not_joined.as_primary()]
+    blocks = [Text("import-done", _count(plan))]
+    if task_count:
+        blocks.append(Text.of("import-tasks-left", count=task_count))
+        buttons.append(Button(Text("task-heading"), ShowTasks()))
     buttons.append(Button(Text("menu-participants"), callbacks.ShowDirectory()).as_back())
-    return screen(Text("import-done", _count(plan)), buttons=buttons)
+    return screen(*blocks, buttons=buttons)
 
 
 def _count(plan: Plan) -> dict[str, int]:
@@ -186,6 +204,25 @@ def _join_first(texts: Sequence[str]) -> str:
     if len(texts) > _MAX_LISTED:
         return f"{joined}; …"
     return joined
+
+
+def _sameness_row(pending: Import, question: SamenessQuestion) -> Row:
+    """Name the likely match of a row, say what importing would do, and offer the other answers."""
+    if question.is_same:
+        state = Text("import-is-same-organisation")
+    elif question.answer is None:
+        state = Text("import-is-undecided")
+    else:
+        state = Text("import-is-other-organisation")
+    buttons = []
+    if not question.is_same:
+        same = callbacks.AnswerAboutOrganisation(pending.id, question.digest, 1)
+        buttons.append(Button(Text("import-make-same-organisation"), same))
+    if question.is_same or question.answer is None:
+        other = callbacks.AnswerAboutOrganisation(pending.id, question.digest, 0)
+        buttons.append(Button(Text("import-make-other-organisation"), other))
+    title = Text.of("import-row", row=question.row, text=question.name)
+    return Row(title, [describe_likely_match(question.match), state], buttons=buttons)
 
 
 def _question_row(pending: Import, question: AddressQuestion) -> Row:
@@ -218,11 +255,11 @@ def _organisation_row(plan: OrganisationPlan) -> Row:
     if organisation.details.inn:
         inn = Text.of("import-inn", inn=organisation.details.inn)
     status = None
-    if plan.stored is None and not organisation.votes:
-        status = Text("sheet-status-observes")
+    if plan.stored is None:
+        status = cell_text("status", organisation.status)
     title = Text.of("import-organisation", name=organisation.name, inn=inn, status=status)
     lines = list(_describe_changes(plan))
-    lines += [_note_text(row, note) for row, note in plan.notes]
+    lines += [note_text(row, note) for row, note in plan.notes]
     return Row(title, lines)
 
 
@@ -252,9 +289,11 @@ def _describe_new_person(person: PersonPlan) -> Text:
     )
 
 
-def _note_text(row: int, note: Note) -> Text:
+def note_text(row: int, note: Note, *, is_imported: bool = False) -> Text:
+    """Word a note for the preview or, if the list `is_imported`, for a task."""
+    outcome = Text("import-was-left-out") if is_imported else Text("import-will-be-left-out")
     column = heading(note.column) if note.column else ""
-    values: dict[str, object] = {**note.values, "column": column}
+    values: dict[str, object] = {**note.values, "column": column, "outcome": outcome}
     if "value" in note.values:
         values["value"] = _value_text(note.column, note.values["value"])
     if note.key is NoteKind.KEPT:  # its cell was valid, so it is a stored value too

@@ -14,8 +14,14 @@ from bot.features.people.models import (
     OrganisationDetails,
     OrganisationStatus,
 )
-from bot.features.people.spreadsheets.models import EndedListing, Entry
-from bot.features.people.spreadsheets.rules import Holder, Plan, Register, plan_import
+from bot.features.people.spreadsheets.models import EndedListing, Entry, ImportTask, Note, NoteKind
+from bot.features.people.spreadsheets.rules import (
+    Holder,
+    Plan,
+    Register,
+    filter_open_tasks,
+    plan_import,
+)
 
 INN, OFFICE = "5499000025", "office@example.org"
 LAD = Organisation(
@@ -145,3 +151,50 @@ def test_an_organisers_address_is_never_shared() -> None:
     register = Register(holders={OFFICE: Holder("Орлова Анна", is_organiser=True)})
     result = plan(row(name="Ким Олег", email=OFFICE), register=register)
     assert people(result) == [("Ким Олег", "main", None)]
+
+
+@pytest.mark.parametrize(
+    ("name", "status"),
+    [
+        ("Минпромторг НСО", "observes"),
+        ("МИНОБРНАУКИ", "observes"),
+        ("Новосибирский Минздрав", "observes"),
+        ("мэрия г. Бердска", "observes"),
+        ("Росздравнадзор", "observes"),
+        ("ООО «Минпромторг-сервис»", "votes"),
+        ("НИИТО Минздрава России", "votes"),
+        ("Минерал", "votes"),
+    ],
+)
+def test_an_authority_is_known_by_its_short_name(name: str, status: str) -> None:
+    assert plan(row(name)).new[0].organisation.status == status
+
+
+def unread(column: str, **values: str) -> Note:
+    return Note(NoteKind.INVALID, column, {"cell": "?", **values})
+
+
+@pytest.mark.parametrize(
+    ("task", "is_open"),
+    [
+        (ImportTask(2, unread("inn"), 1), True),
+        (ImportTask(2, unread("full_name"), 1), True),
+        (ImportTask(2, unread("short_name"), 1), False),
+        (ImportTask(2, unread("inn"), 9), False),
+        (ImportTask(2, unread("status"), 1), False),
+        (ImportTask(2, unread("role"), 1), True),
+        (ImportTask(2, unread("phone"), 1, person_id=1), True),
+        (ImportTask(2, unread("email"), 1, person_id=1), False),
+        (ImportTask(2, unread("phone"), 1, person_id=9), False),
+        (ImportTask(2, unread("email", had="1"), 1), True),
+        (ImportTask(2, unread("email", had="0"), 1), False),
+        (ImportTask(2, unread("")), True),
+        (ImportTask(2, unread("", email=OFFICE)), False),
+        (ImportTask(2, unread("", inn=INN)), True),
+        (ImportTask(2, unread(""), 2, other_id=1), True),
+        (ImportTask(2, unread(""), 1, other_id=2), False),
+    ],
+)
+def test_a_task_lasts_until_the_card_is_mended(task: ImportTask, is_open: bool) -> None:
+    organisations = {1: LAD, 2: replace(LAD, id=2, status=OrganisationStatus.OBSERVES)}
+    assert bool(filter_open_tasks([task], organisations, {1: [ORLOVA]})) == is_open

@@ -14,6 +14,7 @@ from bot.features.people.spreadsheets.parser import MAX_ROWS, parse_pasted, pars
 from bot.features.people.spreadsheets.pasted import join_messages
 from bot.framework.i18n import Language, Translator
 from bot.framework.screen import Text
+from bot.lib.parsing.person_names import NameAndPosition, split_name_and_position
 from bot.lib.vocabulary.spreadsheets import HEADING_SYNONYMS
 
 INN = "5499000018"
@@ -450,3 +451,87 @@ def test_paste_survives_a_cut_at_any_character(line: str):
         joined = join_messages(parts).splitlines()
         assert len(joined) == len(lines), padding
         assert joined[cut_line].replace(" ", "") == lines[cut_line].replace(" ", "")
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        ("shortName;inn;oktmo_name", f"Лад;{INN};Город Обь", f"Луч;{OTHER_INN};Город Обь"),
+        ("region_name;okved_name;orgName", "Томская область;Торговля;Лад", "Алтай;Связь;Луч"),
+        ("Название;Юрлицо", "Новосибирск;Лад", "г. Бердск;Луч"),
+        ("Участник;Место работы", "Орлова Анна Ильинична;Лад", "Ким Олег Петрович;Луч"),
+        ("Наименование ОКВЭД;Наименование ЮЛ", "Производство;Лад", "Торговля;Луч"),
+        ("management_name;name_short;bank_name", "Ким О.П.;Лад;АО Юг", "Ли А.И.;Луч;АО Север"),
+        ("Наименование;Головная организация", "Лад;АО «Юг»", "Луч;ПАО «Север»"),
+        ("Name;Employer", "Anna Orlova;Лад LLC", "Oleg Kim;Луч LLC"),
+        ("name;title", "Город Обь;Лад LLC", "Город Обь;Луч LLC"),
+    ],
+)
+def test_cells_decide_which_column_has_the_names(lines: tuple[str, ...]):
+    assert [name.removesuffix(" LLC") for name in names(parse_lines(*lines))] == ["Лад", "Луч"]
+
+
+def test_participants_may_be_towns_or_entrepreneurs():
+    assert names(parse_lines("Наименование;Руководитель", "Город Обь;Ким Олег")) == ["Город Обь"]
+    assert names(parse_lines("Наименование;Сфера", "Ким О.П.;торговля")) == ["Ким О.П."]
+
+
+@pytest.mark.parametrize("name", ["Орлова Анна Ильинична", "И.О. Орлова", "John Smith"])
+@pytest.mark.parametrize(
+    "title",
+    [
+        "И.О. директора",
+        "врио",
+        "ВРИО генерального директора",
+        "зам. ген. директора",
+        "И.О. зав. лабораторией",
+        "Acting CEO",
+        "Head of Sales",
+        "д.м.н., проф.",
+    ],
+)
+def test_a_title_before_a_name_is_the_position(title: str, name: str):
+    cell = f"{title} {name}"
+    for entry in (parse_cells(name=cell), *paste(f"ООО «Лад» — {cell}, a@lad.ru").entries):
+        assert (entry.values["name"], entry.values["position"]) == (name, title)
+    assert split_name_and_position(cell) == NameAndPosition(name, title)
+
+
+@pytest.mark.parametrize("name", ["И.О. Орлова", "Орлова И.О.", "Д.М. Новиков"])
+def test_initials_are_no_title(name: str):
+    assert parse_cells(name=name).values["name"] == name
+    assert parse_cells(name=f"{name} директор").values["name"] == name
+
+
+def test_a_title_alone_is_no_name():
+    assert "name" not in parse_cells(name="И.О. директора").values
+
+
+@pytest.mark.parametrize(
+    ("line", "name"),
+    [
+        ("АО «Вектор» — Екатерина, kate@example.org", "Екатерина"),
+        ("АО «Вектор» Гульнара +7 913 000-00-01", "Гульнара"),
+        ("АО «Вектор», Kate, kate@example.org", "Kate"),
+        ("АО «Вектор» — Екатерина", "Екатерина"),
+        ("АО «Вектор», директор Орлова, kate@example.org", "Орлова"),
+        ("АО «Вектор», Новосибирск, kate@example.org", None),
+        ("АО «Вектор» — Приёмная, kate@example.org", None),
+    ],
+)
+def test_a_pasted_name_may_be_one_word(line: str, name: str | None):
+    [entry] = values(paste(line))
+    assert (entry["short_name"], entry.get("name")) == ("АО «Вектор»", name)
+
+
+@pytest.mark.parametrize("rest", ["тел. 12-34", "kim(at)lad.ru", "kim.lad.ru"])
+@pytest.mark.parametrize("person", ["", " — Ким Олег"])
+def test_what_is_not_understood_in_a_line_is_noted(person: str, rest: str):
+    [entry] = paste(f"ООО «Лад»{person}, {rest}").entries
+    assert entry.values["short_name"] == "ООО «Лад»"
+    assert [note.values["cell"] for note in entry.notes] == [rest]
+
+
+@pytest.mark.parametrize("label", ["INN", "TIN:", "Tax ID"])
+def test_english_labels_in_a_pasted_line(label: str):
+    assert values(paste(f"Daisy LLC, {label} {INN}")) == [{"short_name": "Daisy LLC", "inn": INN}]

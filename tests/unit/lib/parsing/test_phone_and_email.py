@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 from bot.framework.i18n import Language, Translator
 from bot.framework.phones import phone_text
 from bot.lib.parsing.phone_and_email import parse_email, parse_phone
+from bot.lib.refusal import Refusal
 from tests.support.refusal_messages import expect_refusal, parse_or_none, render_refusal
 
 TEXTS = Translator(ZoneInfo("Asia/Novosibirsk"))
@@ -197,3 +198,26 @@ def test_any_text_is_parsed_idempotently_or_refused(typed: str) -> None:
 def test_formatted_phone_number_round_trips(number: int, extension: int) -> None:
     parsed = parse_phone(f"+7{number} доб. {extension}")
     assert parse_phone(phone_as_text(parsed)) == parsed
+
+
+@pytest.mark.parametrize(
+    ("text", "home", "number"),
+    [
+        ("(212) 555-0147", "US", "+12125550147"),
+        ("020 7946 0958", "GB", "+442079460958"),
+        ("8 913 000-00-01", "RU", "+79130000001"),
+    ],
+)
+def test_a_number_gets_only_the_code_of_its_own_country(text: str, home: str, number: str):
+    assert parse_phone(text, region=home) == number
+    for region in {"US", "RU", "FR"} - {home}:
+        with pytest.raises(Refusal):
+            parse_phone(text, region=region)
+
+
+@pytest.mark.parametrize(
+    ("text", "region"), [("(212) 555-0147", "DE"), ("2125550147", "RU"), ("(812) 555-0147", "RU")]
+)
+def test_a_foreign_number_whose_digits_fit_is_refused(text: str, region: str):
+    with pytest.raises(Refusal):
+        parse_phone(text, region=region)

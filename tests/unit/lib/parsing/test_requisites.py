@@ -357,3 +357,35 @@ def test_values_are_recognised_by_their_form_if_the_columns_differ_in_length(tex
 def test_two_labels_above_two_values_are_paired():
     found = extract_requisites("ИНН\nТелефон\n5499000018\n8 383 000-00-01")
     assert (found.inns, found.phone) == (("5499000018",), "+73830000001")
+
+
+@pytest.mark.parametrize(
+    ("text", "number"),
+    [
+        ("ООО «Ромашка», ИНН 5499000273", "5499000273"),
+        ("Daisy LLC, INN 5499000273", "5499000273"),
+        ("ООО «Ромашка», 5499000273", "5499000273"),
+        ("Daisy Ltd, Tax ID 549900001", "549900001"),
+        ("Ромашка, ИНН 5499000018, ОГРН 1025400000001", "1025400000001"),
+        ("АО «Лад» ИНН 5499000273\nБИК 045004001 ИНН 5499000018", "5499000273"),
+    ],
+)
+def test_a_mistyped_number_is_reported(text: str, number: str):
+    found = extract_requisites(text)
+    assert (found.wrong_inn or found.wrong_ogrn) == number
+
+
+@pytest.mark.parametrize(
+    ("text", "name"),
+    [
+        ("Daisy LLC, INN 5499000018", "Daisy LLC"),
+        ("Daisy Ltd TIN: 5499000018", "Daisy Ltd"),
+        ("Daisy (Tax ID 5499000018)", "Daisy"),
+        ("INN 5499000018, Daisy LLC", "Daisy LLC"),
+        ("The Tin Box LLC, INN 5499000018", "The Tin Box LLC"),
+        ("Здравствуйте, наш ИНН 5499000018", ""),
+    ],
+)
+def test_a_name_on_one_line_with_its_number(text: str, name: str):
+    found = extract_requisites(text)
+    assert (found.short_name, found.inns, found.wrong_inn) == (name, ("5499000018",), "")

@@ -86,6 +86,16 @@ async def test_dates_show_the_quorum_of_voters_and_open_the_meeting_form(cluster
     )
 
 
+async def test_the_meeting_gets_the_end_of_the_winning_option(cluster: World):
+    await send_poll(cluster, "Когда?\n10 марта\n11 марта 14:00–17:30")
+    await cluster.presses(FIRST, "11 марта")
+    call = ru("poll-call-meeting", day="ср, 11 марта, 14:00–17:30")
+    await cluster.presses(ORGANISER, ru("poll-close"), call)
+    review = await cluster.says(ORGANISER, "Совет", "Зал", "Разное")
+    assert "среда, 14:00" in review
+    assert "17:30" in review
+
+
 async def test_none_suits_is_an_answer_that_excludes_the_dates(cluster: World):
     await send_poll(cluster, f"{DATES}\nНе смогу ни в один из дней")
     card = await cluster.presses(FIRST, "10 марта", ru("poll-none-suits"))
@@ -109,6 +119,11 @@ async def test_none_suits_is_an_answer_that_excludes_the_dates(cluster: World):
         ("1. завтра\n2. в пятницу в 11:00", "вт, 3 марта\nпт, 6 марта, 11:00"),
         ("завтра\n3 марта", "Два варианта одинаковы"),
         ("один", "хотя бы два варианта"),
+        ("10 марта с 10 до 12\n11 марта 14:00–17:30", "10:00–12:00\nср, 11 марта, 14:00–17:30"),
+        ("10 March 9 am to 1 pm\n11 March", "10 марта, 09:00–13:00"),
+        ("10 марта до 12:00\nк 12 марта", "10 марта до 12:00\nк 12 марта"),
+        ("10 марта 14:00, онлайн\n11 марта очно", "10 марта 14:00, онлайн\n11 марта очно"),
+        ("10 марта\n11 марта\nНе могу, давайте в апреле", "Не могу, давайте в апреле"),
     ],
 )
 async def test_preview_shows_what_was_understood(cluster: World, options: str, expected: str):

@@ -1,0 +1,378 @@
+"""The one test of "the same organisation", for imports, applications and adding by hand.
+
+The same number or the same name is certain (`rules.is_same`). Anything less is a likely match,
+about which staff are asked: a former name, a name that abbreviates or is a part of the other, or
+shared people and contact details. Different INNs or OGRNs always mean different organisations.
+
+To avoid comparing every row of a list with every organisation, each record is reduced to *clues*,
+which are looked up in a dictionary.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from enum import Enum, auto
+from functools import lru_cache
+from itertools import pairwise
+from typing import NamedTuple
+
+from bot.features.people.models import Listing, ListingDetails, Organisation, OrganisationDetails
+from bot.features.people.organisations import rules
+from bot.lib.parsing.legal_forms import abbreviate_legal_form, find_legal_form
+from bot.lib.parsing.person_names import is_full_name, surname_with_initials
+from bot.lib.parsing.text_folding import fold_case, fold_words
+from bot.lib.vocabulary import organisations as vocabulary
+from bot.lib.vocabulary.alphabet import ROUGH_LATIN_SPELLING
+
+MAX_SHARERS = 3
+"""A clue that more organisations share, such as a business park's telephone, says nothing."""
+_MIN_CLUE_CHARS = 3
+_MAX_COMPARED_WORDS = 12
+_MIN_SYLLABLE_CHARS = 3
+_MAX_SYLLABLE_CHARS = 5
+
+_FORM_WORDS = frozenset(
+    fold_words(
+        " ".join(
+            form.abbreviation for form in vocabulary.LEGAL_FORM_NAMES if form.abbreviation.isupper()
+        )
+    )
+)
+_IGNORED_WORDS = _FORM_WORDS | vocabulary.NAME_PREFIXES | vocabulary.LINKING_WORDS
+_SPELT_OUT_PREFIX = re.compile(rf"\b(?:{vocabulary.SPELT_OUT_NAME_PREFIXES})\b")
+_RESEARCH_INSTITUTE = re.compile(rf"\b(?:{vocabulary.RESEARCH_INSTITUTE})\b")
+_PUBLIC_DOMAIN = re.compile(vocabulary.PUBLIC_MAIL_DOMAINS)
+_EMAIL = re.compile(r"[\w.+-]{1,64}@[\w.-]{1,250}\w")
+_SITE = re.compile(r"(?<![\w.@-])(?:www\.)?((?:[\w-]{2,63}\.){1,3}[a-z]{2,10})(?![\w@])")
+
+
+class Reason(Enum):
+    """Why two records seem to be one organisation. The stronger reasons come first."""
+
+    NUMBER = auto()
+    NAME = auto()
+    FORMER_NAME = auto()
+    SIMILAR_NAME = auto()
+    """The names differ only in the order of words, or in words such as «НПО» and "Group"."""
+    OTHER_LEGAL_FORM = auto()
+    SPELLING = auto()
+    """The names sound the same: one is in Latin letters, or lacks a doubled letter."""
+    ABBREVIATION = auto()
+    PART_OF_NAME = auto()
+    EMAIL = auto()
+    PHONE = auto()
+    PERSON = auto()
+    DOMAIN = auto()
+
+
+@dataclass(frozen=True)
+class Match:
+    """An organisation that is, or may be, the one that was looked for."""
+
+    organisation: Organisation
+    reasons: Mapping[Reason, str]
+    """Each reason with what it rests on, such as the former name or the shared address."""
+
+    @property
+    def is_certain(self) -> bool:
+        return Reason.NUMBER in self.reasons or Reason.NAME in self.reasons
+
+    @property
+    def is_probable(self) -> bool:
+        """Whether to take them for one until staff say otherwise.
+
+        Shared people and similar names are not enough: the companies of one group have both.
+        """
+        reasons = self.reasons.keys()
+        if self.is_certain or reasons & {Reason.FORMER_NAME, Reason.SIMILAR_NAME}:
+            return True
+        return Reason.ABBREVIATION in reasons and bool(reasons & {Reason.EMAIL, Reason.PERSON})
+
+
+class _Side(Enum):
+    """Which clues fit each other: a short form fits a long one, and the others fit their like."""
+
+    SHORT = auto()
+    LONG = auto()
+    SAME = auto()
+
+
+_FITTING_SIDE = {_Side.SHORT: _Side.LONG, _Side.LONG: _Side.SHORT, _Side.SAME: _Side.SAME}
+
+
+class _Clue(NamedTuple):
+    reason: Reason
+    key: str
+    side: _Side = _Side.SAME
+
+
+class OrganisationIndex:
+    """Finds the organisation that some details describe."""
+
+    def __init__(
+        self,
+        organisations: Sequence[Organisation],
+        former_names: Mapping[int, Sequence[str]],
+        listings: Mapping[int, Sequence[Listing]],
+    ) -> None:
+        """Index organisations, with their former names and listings by id.
+
+        One that was merged stands for the one that remained.
+        """
+        self.by_id: dict[int, Organisation] = {}
+        self._ids_by_key: dict[str, set[int]] = defaultdict(set)
+        self._holders: dict[_Clue, dict[int, str]] = defaultdict(dict)
+        """For each clue, the text that gave it, by the id of the organisation."""
+        self._common_clues: set[_Clue] = set()
+        for organisation in organisations:
+            people = [listing.details for listing in listings.get(organisation.id, ())]
+            self.put(organisation, people)
+            for name in former_names.get(organisation.id, ()):
+                self._put_former_name(organisation.id, name)
+
+    def put(self, organisation: Organisation, people: Sequence[ListingDetails] = ()) -> None:
+        """Add an organisation, or more of what is known about one."""
+        details = organisation.details
+        self.by_id[organisation.id] = organisation
+        for key in rules.sameness_keys(details):
+            self._ids_by_key[key].add(organisation.id)
+        if not organisation.merged_into_id:
+            for clue, text in _list_clues(details, people):
+                self._holders[clue].setdefault(organisation.id, text)
+
+    def _put_former_name(self, organisation_id: int, name: str) -> None:
+        for clue in _list_name_clues(name):
+            if clue.reason is Reason.SIMILAR_NAME:
+                self._holders[clue._replace(reason=Reason.FORMER_NAME)][organisation_id] = name
+            else:
+                self._holders[clue].setdefault(organisation_id, name)
+
+    def ignore_common_contacts(self, groups: Iterable[Sequence[ListingDetails]]) -> None:
+        """Learn from a whole list, given as each organisation's people, which clues say nothing."""
+        counts: dict[_Clue, int] = defaultdict(int)
+        for people in groups:
+            for clue in dict(_list_contact_clues(people)):
+                counts[clue] += 1
+        self._common_clues = {clue for clue, count in counts.items() if count > MAX_SHARERS}
+
+    def find_certain(self, details: OrganisationDetails) -> Match | None:
+        """Return the organisation with the same number or name."""
+        candidate_ids: set[int] = set()
+        for key in rules.sameness_keys(details):
+            candidate_ids |= self._ids_by_key[key]
+        candidates = [self.by_id[candidate_id] for candidate_id in candidate_ids]
+        found = rules.find_same(details, [each for each in candidates if not each.merged_into_id])
+        if found is None:
+            return None
+        for number in (details.inn, details.ogrn):
+            if number and number in {found.details.inn, found.details.ogrn}:
+                return Match(found, {Reason.NUMBER: number})
+        return Match(found, {Reason.NAME: found.name})
+
+    def find(
+        self, details: OrganisationDetails, people: Sequence[ListingDetails] = ()
+    ) -> Match | None:
+        """Return the certain match, or else the likeliest one, given the people who are named."""
+        if match := self.find_certain(details) or self._find_merged(details):
+            return match
+        reasons_by_id: dict[int, dict[Reason, str]] = defaultdict(dict)
+        for clue, _text in _list_clues(details, people):
+            fitting = clue._replace(side=_FITTING_SIDE[clue.side])
+            sought = [fitting]
+            if clue.reason is Reason.SIMILAR_NAME:
+                sought.append(clue._replace(reason=Reason.FORMER_NAME))
+            for each in sought:
+                holders = self._holders.get(each, {})
+                if len(holders) > MAX_SHARERS or each in self._common_clues:
+                    continue
+                for organisation_id, text in holders.items():
+                    reasons_by_id[organisation_id].setdefault(each.reason, text)
+
+        matches = []
+        for organisation_id, reasons in reasons_by_id.items():
+            organisation = self.by_id[organisation_id]
+            if not _have_different_numbers(details, organisation.details):
+                matches.append(Match(organisation, _tidy(reasons, details, organisation.details)))
+        return min(matches, key=_rank, default=None)
+
+    def _find_merged(self, details: OrganisationDetails) -> Match | None:
+        """Return the organisation into which this one was merged.
+
+        The two may have had different numbers. But another number under the name that both had
+        is a third organisation.
+        """
+        for key in sorted(rules.sameness_keys(details)):
+            for candidate_id in sorted(self._ids_by_key[key]):
+                merged = self.by_id[candidate_id]
+                survivor = self.by_id.get(merged.merged_into_id or merged.id)
+                if not (
+                    merged.merged_into_id and survivor and rules.is_same(details, merged.details)
+                ):
+                    continue
+                without_numbers = replace(details, inn=None, ogrn=None)
+                has_its_ogrn = details.ogrn and details.ogrn == merged.details.ogrn
+                if has_its_ogrn or not rules.is_same(without_numbers, survivor.details):
+                    return Match(survivor, {Reason.FORMER_NAME: merged.name})
+        return None
+
+
+def _have_different_numbers(one: OrganisationDetails, other: OrganisationDetails) -> bool:
+    if one.inn and other.inn:
+        return one.inn != other.inn
+    return bool(one.ogrn and other.ogrn and one.ogrn != other.ogrn)
+
+
+def _tidy(
+    found: Mapping[Reason, str], one: OrganisationDetails, other: OrganisationDetails
+) -> dict[Reason, str]:
+    """Return the reasons in their order, without those that only repeat a stronger one."""
+    reasons = dict(found)
+    forms = {find_legal_form(one.short_name), find_legal_form(other.short_name)} - {""}
+    if Reason.SIMILAR_NAME in reasons and (
+        len(forms) > 1 or rules.have_different_forms(one, other)
+    ):
+        reasons[Reason.OTHER_LEGAL_FORM] = reasons.pop(Reason.SIMILAR_NAME)
+    if reasons.keys() & {Reason.FORMER_NAME, Reason.SIMILAR_NAME, Reason.OTHER_LEGAL_FORM}:
+        reasons.pop(Reason.SPELLING, None)
+        reasons.pop(Reason.ABBREVIATION, None)
+        reasons.pop(Reason.PART_OF_NAME, None)
+    if Reason.EMAIL in reasons:
+        reasons.pop(Reason.DOMAIN, None)
+    return {reason: reasons[reason] for reason in Reason if reason in reasons}
+
+
+def _rank(match: Match) -> tuple[bool, int, int, bool, int]:
+    """Return a sort key that puts the likeliest match first."""
+    strongest = min(reason.value for reason in match.reasons)
+    organisation = match.organisation
+    is_former = not organisation.is_participant
+    return not match.is_probable, -len(match.reasons), strongest, is_former, organisation.id
+
+
+def _list_clues(
+    details: OrganisationDetails, people: Sequence[ListingDetails]
+) -> Iterator[tuple[_Clue, str]]:
+    """Yield each clue with the text that gave it."""
+    for name in (details.short_name, details.full_name):
+        for clue in _list_name_clues(name):
+            yield clue, name
+    contact = fold_case(details.partner_contact or "")
+    mailboxes = [ListingDetails(email=email) for email in _EMAIL.findall(contact)]
+    yield from _list_contact_clues([*people, *mailboxes])
+    for site in _SITE.findall(contact):
+        if not _PUBLIC_DOMAIN.fullmatch(site):
+            yield _Clue(Reason.DOMAIN, site), site
+
+
+def _list_contact_clues(people: Sequence[ListingDetails]) -> Iterator[tuple[_Clue, str]]:
+    for person in people:
+        if person.email:
+            email = person.email.lower()
+            yield _Clue(Reason.EMAIL, email), email
+            domain = email.partition("@")[2]
+            if not _PUBLIC_DOMAIN.fullmatch(domain):
+                yield _Clue(Reason.DOMAIN, domain), domain
+        if person.phone:
+            yield _Clue(Reason.PHONE, person.phone.partition(";")[0]), person.phone
+        if person.name and is_full_name(person.name):
+            # «Орлова Анна Ильинична» is also «Орлова А. И.», in any order.
+            words = sorted(fold_words(surname_with_initials(person.name)))
+            yield _Clue(Reason.PERSON, " ".join(words)), person.name
+
+
+@lru_cache(maxsize=20_000)
+def _list_name_clues(name: str) -> tuple[_Clue, ...]:
+    plain = rules.normalise_name(abbreviate_legal_form(name))
+    significant = _SPELT_OUT_PREFIX.sub("", _RESEARCH_INSTITUTE.sub(vocabulary.INSTITUTE, plain))
+    words = [word for word in significant.split() if word not in _IGNORED_WORDS] or plain.split()
+    clues = [
+        _Clue(Reason.SIMILAR_NAME, "".join(words)),
+        _Clue(Reason.SIMILAR_NAME, "".join(sorted(words))),
+        _Clue(Reason.SPELLING, _spell_roughly("".join(words))),
+    ]
+    words = words[:_MAX_COMPARED_WORDS]
+    clues += _list_parts(words)
+    for key in _list_abbreviations_in(name, words):
+        clues.append(_Clue(Reason.ABBREVIATION, key, _Side.SHORT))
+    for key in _list_abbreviations_of(plain.split(), words):
+        clues.append(_Clue(Reason.ABBREVIATION, key, _Side.LONG))
+    return tuple(dict.fromkeys(clue for clue in clues if clue.key))
+
+
+def _spell_roughly(name: str) -> str:
+    latin = name.translate(ROUGH_LATIN_SPELLING).replace("kh", "h").replace("tech", "teh")
+    return re.sub(r"([a-z])\1", r"\1", re.sub("c(?!h)", "k", latin))
+
+
+def _list_parts(words: Sequence[str]) -> Iterator[_Clue]:
+    """Yield the whole name as a short form, and each run of its words as a long one's part."""
+    whole = "".join(words)
+    is_distinctive = any(word.isalpha() and word not in vocabulary.KINDS for word in words)
+    if is_distinctive and len(whole) >= _MIN_CLUE_CHARS:
+        yield _Clue(Reason.PART_OF_NAME, whole, _Side.SHORT)
+    for start in range(len(words)):
+        for end in range(start + 1, len(words) + 1):
+            if end - start < len(words):
+                yield _Clue(Reason.PART_OF_NAME, "".join(words[start:end]), _Side.LONG)
+
+
+def _list_abbreviations_in(name: str, words: Sequence[str]) -> Iterator[str]:
+    """Yield what in a name may abbreviate another: «НГТУ», «СибГУТИ», «Минпромторг»."""
+    for word in re.findall(r"[^\W\d_]+", name):
+        folded = fold_case(word)
+        capitals = fold_case("".join(filter(str.isupper, word)))
+        if folded not in words or folded in vocabulary.KINDS or len(capitals) < _MIN_CLUE_CHARS:
+            continue
+        yield capitals
+        # «НИИТО» is some "institute of T...", although its full name may be given in part.
+        _before, letters, subject = capitals.partition(vocabulary.RESEARCH_INSTITUTE_INITIALS)
+        if subject:
+            yield f"{letters} {subject[0]}"
+    if words and words[0] not in vocabulary.KINDS:
+        yield f"-{words[0]}"
+        subject = words[0].removeprefix(vocabulary.MINISTRY_SYLLABLE)
+        if subject != words[0]:  # «Минобрнауки»
+            yield f"{vocabulary.MINISTRY} {subject[:_MIN_SYLLABLE_CHARS]}"
+
+
+def _list_abbreviations_of(all_words: Sequence[str], words: Sequence[str]) -> Iterator[str]:
+    """Yield how a name may be abbreviated, in the spelling of `_list_abbreviations_in`.
+
+    Args:
+        all_words: Its words without the legal form.
+        words: The significant ones among them.
+    """
+    named = [word for word in all_words if word not in _FORM_WORDS]
+    unlinked = [word for word in named if word not in vocabulary.LINKING_WORDS]
+    for spelling in (named, unlinked, words):
+        initials = "".join(word[0] for word in spelling[:_MAX_COMPARED_WORDS])
+        for length in range(_MIN_CLUE_CHARS, len(initials) + 1):  # "named after..." is left out
+            yield initials[:length]
+    for word, following in pairwise(words):
+        if word == vocabulary.INSTITUTE:
+            yield f"{vocabulary.RESEARCH_INSTITUTE_INITIALS} {following[0]}"
+    if vocabulary.MINISTRY in words:
+        for word in words:
+            yield f"{vocabulary.MINISTRY} {word[:_MIN_SYLLABLE_CHARS]}"
+    yield from _list_compounds(words)
+
+
+def _list_compounds(words: Sequence[str]) -> Iterator[str]:
+    """Yield the first syllables of two or three words, joined: «Минздрав», «Сибмедтех»."""
+    if len(words) > 1:
+        for first in _list_syllables(words[0]):
+            for second in _list_syllables(words[1]):
+                yield f"-{first}{second}"
+                for word in words[2:3]:
+                    yield from (f"-{first}{second}{third}" for third in _list_syllables(word))
+
+
+def _list_syllables(word: str) -> set[str]:
+    """Return the starts of a word that a compound may take, and the whole word."""
+    if not word.isalpha():
+        return set()
+    lengths = range(_MIN_SYLLABLE_CHARS, _MAX_SYLLABLE_CHARS + 1)
+    return {word, *(word[:length] for length in lengths)}

@@ -1,0 +1,78 @@
+"""Staff's tasks after an import: what could not be read, and possible duplicates."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from bot.features.people import callbacks
+from bot.features.people.listings.rules import find_listing
+from bot.features.people.models import Listing, Organisation
+from bot.features.people.spreadsheets import rules, views
+from bot.features.people.spreadsheets.models import ImportTask
+from bot.framework.feature import Task
+from bot.framework.request import Context, Request
+from bot.framework.screen import Button, Text
+
+
+def list_open(context: Context) -> list[ImportTask]:
+    """Return the tasks that nobody has dismissed, and whose cards are not yet mended."""
+    stored = context.store.imports.list_tasks()
+    if not stored:
+        return []
+    organisations = {each.id: each for each in context.store.organisations.list_all()}
+    listings = context.store.listings.list_by_organisation()
+    return rules.filter_open_tasks(stored, organisations, listings)
+
+
+def add_tasks(context: Context, tasks: Sequence[ImportTask]) -> int:
+    """Store the tasks that are not there already, and return how many are now open.
+
+    Those that have been dealt with are deleted, since they quote people's details.
+    """
+    imports = context.store.imports
+    known = {task.identity for task in list_open(context)}
+    for task in tasks:
+        if task.identity not in known:
+            known.add(task.identity)
+            imports.add_task(task, context.now)
+    open_ids = [task.id for task in list_open(context)]
+    imports.delete_tasks_except(open_ids)
+    return len(open_ids)
+
+
+def list_tasks(request: Request) -> list[Task]:
+    if not request.actor.is_organiser:
+        return []
+    stored = request.store.imports.list_tasks()
+    if not stored:
+        return []
+    organisations = {each.id: each for each in request.store.organisations.list_all()}
+    listings = request.store.listings.list_by_organisation()
+    open_tasks = rules.filter_open_tasks(stored, organisations, listings)
+    return [_to_task(task, organisations, listings) for task in open_tasks]
+
+
+def _to_task(
+    task: ImportTask,
+    organisations: Mapping[int, Organisation],
+    listings: Mapping[int, Sequence[Listing]],
+) -> Task:
+    """Describe a task, with a button to the card on which it is mended."""
+    dismiss = Button(Text("import-task-dismiss"), callbacks.DismissImportTask(task.id))
+    if task.organisation_id is None:
+        problem = views.note_text(task.row_number, task.note, is_imported=True)
+        add = Button(Text("organisation-new"), callbacks.NewOrganisation())
+        return Task(None, Text.of("import-task-row", problem=problem), add, dismiss)
+
+    name = organisations[task.organisation_id].name
+    if task.other_id:
+        text = Text.of("import-task-duplicate", name=name, other=organisations[task.other_id].name)
+    else:
+        problem = views.note_text(task.row_number, task.note, is_imported=True)
+        text = Text.of("import-task", name=name, problem=problem)
+    button = Button(Text("import-task-open"), callbacks.ShowOrganisation(task.organisation_id))
+    if task.person_id:
+        listing = find_listing(listings[task.organisation_id], task.person_id)
+        if listing:
+            button = Button(Text("import-task-open"), callbacks.ShowListing(listing.id))
+    return Task(None, text, button, dismiss)

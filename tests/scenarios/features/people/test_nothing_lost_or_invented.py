@@ -1,0 +1,195 @@
+"""Likely duplicates, unread values and mistyped numbers, in the chat and on the website."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from bot.framework.request import Request
+from bot.sandbox.demo.cluster import start_and_consent
+from tests.support.labels import ru
+from tests.support.steps.people import as_organiser, register_organisers
+from tests.support.steps.spreadsheets import import_list, make_xlsx, paste_list, upload_spreadsheet
+from tests.support.users import APPLICANT, ORGANISER
+from tests.support.web_client import telegram_user_browser
+from tests.support.world import World
+
+OLD_LIST = "АО «Луч» — Орлова Анна, anna@luch.ru"
+STATUSES = "SELECT short_name, status FROM organisations ORDER BY id"
+BAD_INN = "5499000273"
+
+
+@pytest.fixture
+async def cluster(world: World) -> World:
+    await register_organisers(world)
+    return world
+
+
+async def edit(world: World, label: str, text: str) -> str:
+    """From a card, answer one field again and save."""
+    await world.presses(ORGANISER, ru("record-edit"), ru(label))
+    await world.says(ORGANISER, text)
+    return await world.presses(ORGANISER, ru("record-save"))
+
+
+async def begin_organisation(world: World, text: str) -> str:
+    await world.says(ORGANISER, "/participants")
+    await world.presses(ORGANISER, ru("organisation-new"))
+    return await world.says(ORGANISER, text)
+
+
+@pytest.mark.parametrize("old_list", [OLD_LIST, "Луч", "Акционерное общество «Луч»"])
+async def test_an_old_list_finds_a_renamed_organisation(cluster: World, old_list: str) -> None:
+    await import_list(cluster, OLD_LIST)
+    await cluster.says(ORGANISER, "/participants")
+    await cluster.presses(ORGANISER, "Луч")
+    await edit(cluster, "label-organisation_short_name", "Заря")
+    preview = await paste_list(cluster, f"{old_list}\nООО «Лад»")
+    assert "Возможно, это Заря (прежнее название — АО «Луч»" in preview
+    await cluster.presses(ORGANISER, ru("import-confirm"))
+    assert await cluster.rows(STATUSES) == [("Заря", "votes"), ("ООО «Лад»", "votes")]
+
+
+@pytest.mark.parametrize("is_page", [False, True])
+@pytest.mark.parametrize(
+    ("label", "added"),
+    [
+        ("import-make-same-organisation", []),
+        ("import-make-other-organisation", [("НИИТО", "votes")]),
+    ],
+)
+async def test_staff_answer_about_a_likely_match(
+    cluster: World, label: str, added: list[tuple[str, str]], is_page: bool
+) -> None:
+    await import_list(cluster, "ФГБУ Институт травматологии")
+    text = "НИИТО — Ким Олег, kim@niito.ru"
+    if is_page:
+        browser = await telegram_user_browser(cluster, ORGANISER)
+        await browser.opens("/participants")
+        await browser.presses(ru("directory-import"))
+        await browser.fills(import_source=text)
+        await browser.presses(ru(label), ru("import-confirm"))
+    else:
+        assert "Возможных повторов: 1" in await paste_list(cluster, text)
+        await cluster.presses(ORGANISER, ru(label), ru("import-confirm"))
+    assert (await cluster.rows(STATUSES))[1:] == added
+    assert await cluster.rows("SELECT name FROM current_listings") == [("Ким Олег",)]
+    assert await cluster.rows("SELECT id FROM import_tasks") == []
+
+
+async def test_an_unanswered_match_observes_until_its_task_is_done(cluster: World) -> None:
+    preview = await paste_list(cluster, "АО «Вектор-Бест»\nВектор\nМинпромторг НСО")
+    assert "с правом голоса: 1, наблюдателей: 2" in preview
+    await cluster.presses(ORGANISER, ru("import-confirm"))
+    assert "возможно, одна организация" in await cluster.presses(ORGANISER, ru("task-heading"))
+    await cluster.presses(ORGANISER, ru("import-task-open"), ru("merge-button"), "Вектор-Бест")
+    await cluster.presses(ORGANISER, ru("merge-yes"))
+    assert "возможно, одна организация" not in await cluster.says(ORGANISER, "/desk")
+
+
+@pytest.mark.parametrize(
+    ("label", "count"), [("organisation-same-same", 1), ("organisation-same-another", 2)]
+)
+@pytest.mark.parametrize("is_page", [False, True])
+async def test_adding_by_hand_asks_too(
+    cluster: World, label: str, count: int, is_page: bool
+) -> None:
+    await import_list(cluster, "АО НПО Медлуч")
+    if is_page:
+        browser = await telegram_user_browser(cluster, ORGANISER)
+        await browser.opens("/participants")
+        await browser.presses(ru("organisation-new"))
+        await browser.fills(organisation_short_name="Медлуч")
+        await browser.fills(organisation_same=label.rpartition("-")[2])
+    else:
+        await begin_organisation(cluster, "Медлуч")
+        question = await cluster.presses(ORGANISER, ru("form-send-organisation"))
+        assert "Возможно, это АО НПО Медлуч" in question
+        await cluster.presses(ORGANISER, ru(label), ru("form-send-organisation"))
+    assert len(await cluster.rows(STATUSES)) == count
+
+
+@pytest.mark.parametrize(
+    ("heading", "bad", "label", "good"),
+    [
+        ("ИНН", BAD_INN, "label-organisation_inn", "5499000018"),
+        ("Телефон", "12-34", "label-listing_phone", "8 913 000-00-01"),
+        ("Почта", "anna.lad.ru", "label-listing_email", "anna@lad.ru"),
+    ],
+)
+async def test_an_unread_value_is_a_task_until_it_is_mended(
+    cluster: World, heading: str, bad: str, label: str, good: str
+) -> None:
+    sheet = make_xlsx(("Название", "ФИО", heading), ("ООО «Лад»", "Орлова Анна", bad))
+    for _ in range(2):
+        assert "Не удалось прочитать: 1" in await upload_spreadsheet(cluster, sheet)
+        await cluster.presses(ORGANISER, ru("import-confirm"))
+    assert (await cluster.says(ORGANISER, "/desk")).count(bad) == 1
+    await cluster.presses(ORGANISER, ru("import-task-open"))
+    await edit(cluster, label, good)
+    assert bad not in await cluster.says(ORGANISER, "/desk")
+
+
+@pytest.mark.parametrize("row", [("", "Ким Олег", "kim@lad.ru"), ("Луч", "", "kim(lad)")])
+async def test_a_task_can_be_dismissed(cluster: World, row: tuple[str, ...]) -> None:
+    await import_list(cluster, make_xlsx(("Название", "ФИО", "Почта"), row, ("ООО «Лад»",)))
+    assert row[2] in await cluster.says(ORGANISER, "/desk")
+    assert row[2] not in await cluster.presses(ORGANISER, ru("import-task-dismiss"))
+    assert await cluster.rows("SELECT id FROM import_tasks") == []
+
+
+@pytest.mark.parametrize("text", [f"ООО «Ромашка», ИНН {BAD_INN}", f"Daisy LLC, TIN {BAD_INN}"])
+async def test_a_wrong_check_digit_is_told(cluster: World, text: str) -> None:
+    assert f"В ИНН {BAD_INN} ошибка" in await begin_organisation(cluster, text)
+
+
+@pytest.mark.parametrize(("country", "phones"), [("US", [("+12125550147",)]), ("RU", [])])
+async def test_a_listed_phone_follows_the_country(
+    cluster: World, country: str, phones: list[tuple[str]]
+) -> None:
+    await import_list(cluster, "Daisy LLC")
+
+    def set_country(request: Request) -> None:
+        settings = request.store.cluster_settings
+        settings.save(replace(settings.get(), country=country))
+
+    await as_organiser(cluster, set_country)
+    await cluster.says(ORGANISER, "/participants")
+    await cluster.presses(ORGANISER, "Daisy", ru("listing-add"))
+    await cluster.says(ORGANISER, "John Smith, john@daisy.com, (212) 555-0147")
+    if phones:
+        await cluster.presses(ORGANISER, ru("form-send-listing"))
+    assert await cluster.rows("SELECT phone FROM listings") == phones
+
+
+async def test_several_inns_are_not_dropped(cluster: World) -> None:
+    text = "ООО «Лад», ИНН 5499000018\nООО «Луч», ИНН 5499000025"
+    assert "несколько ИНН" in await begin_organisation(cluster, text)
+
+
+@pytest.mark.parametrize("text", [f"ООО «Ромашка», ИНН {BAD_INN}", f"Daisy LLC, INN {BAD_INN}"])
+async def test_an_applicant_is_told_of_a_wrong_check_digit(cluster: World, text: str) -> None:
+    await start_and_consent(cluster, APPLICANT)
+    assert f"В ИНН {BAD_INN} ошибка" in await cluster.says(APPLICANT, text)
+
+
+@pytest.mark.parametrize(
+    ("name", "label", "count"),
+    [
+        ("НПО Медлуч", "application-accept-existing", 1),
+        ("Медлуч-Сервис", "application-accept-existing", 1),
+        ("Медлуч-Сервис", "application-as-other-voter", 2),
+    ],
+)
+async def test_an_application_names_its_likely_match(
+    cluster: World, name: str, label: str, count: int
+) -> None:
+    await import_list(cluster, "АО «Медлуч»")
+    await start_and_consent(cluster, APPLICANT)
+    await cluster.says(APPLICANT, f"{name}, ИНН 5499000018", ru("cluster-role-supplier"))
+    await cluster.says(APPLICANT, "Ким Олег", "8 913 000-00-01")
+    assert "Возможно" not in await cluster.presses(APPLICANT, ru("form-send-application"))
+    assert "Возможно, это АО «Медлуч»" in cluster.screen(ORGANISER)
+    await cluster.presses(ORGANISER, ru(label))
+    assert len(await cluster.rows(STATUSES)) == count
