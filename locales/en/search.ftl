@@ -9,6 +9,7 @@ search-group = { $kind }: { $count }
 search-group-partial = { $kind } with some of the words: { $count }
 search-passage = { $before }<b>{ $word }</b>{ $after }
 search-minutes = Minutes No. { $number } of { $day }
+search-former-name = Formerly:
 search-needs = Needs:
 
 ## Under the offer to send a typed message to the organisers

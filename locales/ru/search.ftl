@@ -9,6 +9,7 @@ search-group = { $kind }: { $count }
 search-group-partial = { $kind } с частью слов: { $count }
 search-passage = { $before }<b>{ $word }</b>{ $after }
 search-minutes = Протокол № { $number } от { $day }
+search-former-name = Ранее:
 search-needs = Ищет:
 
 ## Under the offer to send a typed message to the organisers

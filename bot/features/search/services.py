@@ -82,8 +82,10 @@ def _list_participants(request: Request) -> Iterator[Entry]:
     translate = request.app.renderer.translator.for_language(request.language)
     role_names = {role: translate(label.key) for role, label in CLUSTER_ROLE_LABELS.items()}
     needs_label = translate("search-needs")
+    former_name_label = translate("search-former-name")
     is_staff = request.actor.is_organiser
     listings_by_organisation = request.store.listings.list_by_organisation()
+    former_names = request.store.organisations.list_former_names()
     for organisation in request.store.organisations.list_all():
         if not (is_staff or organisation.is_participant):
             continue
@@ -103,6 +105,8 @@ def _list_participants(request: Request) -> Iterator[Entry]:
             details.inn,
             details.ogrn,
         ]
+        for former_name in former_names.get(organisation.id, ()):
+            lines.append(f"{former_name_label} {former_name}")
         text = "\n".join(line for line in lines if line)
         name = organisation.name
         void = None if organisation.is_participant else Void.LEFT

@@ -51,6 +51,14 @@ async def test_an_old_list_finds_a_renamed_organisation(cluster: World, old_list
     assert await cluster.rows(STATUSES) == [("Заря", "votes"), ("ООО «Лад»", "votes")]
 
 
+async def test_the_search_finds_an_organisation_by_its_former_name(cluster: World) -> None:
+    await import_list(cluster, "АО «Луч»")
+    await cluster.says(ORGANISER, "/participants")
+    await cluster.presses(ORGANISER, "Луч")
+    await edit(cluster, "label-organisation_short_name", "Заря")
+    assert "Заря\nРанее: АО «Луч»" in await cluster.says(ORGANISER, "луч")
+
+
 @pytest.mark.parametrize("is_page", [False, True])
 @pytest.mark.parametrize(
     ("label", "added"),
