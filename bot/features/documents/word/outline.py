@@ -21,6 +21,7 @@ MIN_UNNUMBERED_HEADINGS = 3
 MAX_NUMBER_STEP = 3
 """The largest step between two chapter numbers. Authors skip numbers by mistake."""
 MIN_SENTENCE_CHARS = 60
+MAX_HEADING_LINES = 8
 
 # The series of numbers that have no word, such as "chapter", before them.
 _ARABIC = "arabic"
@@ -48,6 +49,12 @@ _PAGE_NUMBER = re.compile(
     rf"(?:[._…] ?[._…]|…| {vocabulary.PAGE_ABBREVIATION_PATTERN}) ?\d{{1,3}}$"
 )
 """The end of an entry in a typed table of contents, as in "General provisions ..... 3"."""
+_OPEN_END = re.compile(rf"(?:[,–—-]| (?:{vocabulary.LINKING_WORD_PATTERN}))$", re.IGNORECASE)
+"""The end of a line whose phrase must go on: a comma, a dash, a preposition or a conjunction."""
+_ITEM_MARK = re.compile(
+    r"[•·*–—−-]|\(?\w{1,3}\)|[^\W\d][.] (?!\w\.)|\d{1,2}\.\d{1,2}(?!\d|\.\d{4})"
+)
+"""The start of a list's item or of a clause: a bullet, "a)", "b. " or "3.1", but not a date."""
 
 
 @dataclass(frozen=True)
@@ -75,7 +82,14 @@ class _Candidate:
 
 
 def find_headings(lines: list[Line]) -> dict[int, str]:
-    """Return the titles in order, by the index of their line."""
+    """Return the titles in order, by the index of their first line."""
+    joined = _join_wrapped_headings(lines)
+    first_indexes = list(joined)
+    titles = _find_titles(list(joined.values()))
+    return {first_indexes[index]: title for index, title in titles.items()}
+
+
+def _find_titles(lines: list[Line]) -> dict[int, str]:
     indexes = _possible_headings(lines)
     styled = _styled_headings(lines, indexes)
     candidates = _list_candidates(lines, indexes)
@@ -99,6 +113,96 @@ def plain_title(title: str) -> str:
     number = _NUMBER.match(title) or re.match(r"[\d.]+ ", title)
     words = title[number.end() :] if number else title
     return (words or title).casefold()
+
+
+def _join_wrapped_headings(lines: list[Line]) -> dict[int, Line]:
+    """Return the lines by index, with whatever may be a wrapped heading joined into one.
+
+    Authors break a long heading with Enter or Shift+Enter. Once joined, it is judged by the same
+    rules as a heading that was typed on one line.
+    """
+    joined = {}
+    index = 0
+    while index < len(lines):
+        first = lines[index]
+        parts = _list_wrapped_lines(lines, index)
+        text = _join_texts(parts)
+        is_long_sentence = len(text) > MAX_TITLE_CHARS and text.endswith((".", ":"))
+        if len(parts) == 1 or is_long_sentence or text.endswith((";", ",")):
+            joined[index] = first
+            index += 1
+        else:
+            joined[index] = replace(first, text=shorten(text, MAX_TITLE_CHARS))
+            index += len(parts)
+    return joined
+
+
+def _list_wrapped_lines(lines: list[Line], index: int) -> list[Line]:
+    """Return a line and, if it may begin a heading, the lines that continue its phrase."""
+    first = lines[index]
+    parts = [first]
+    may_be_heading = _stands_out(first) or _NUMBER.match(first.numbered_text)
+    if not may_be_heading or _ANNEX.match(first.numbered_text) or CELL_SEPARATOR in first.text:
+        return parts
+    if index and _is_numbered(lines[index - 1]) and lines[index - 1].text.endswith((",", ";")):
+        return parts  # the next item of a list
+    for line in lines[index + 1 : index + MAX_HEADING_LINES]:
+        if not (_is_set_alike(first, line) and _continues_phrase(first, parts[-1], line)):
+            break
+        parts.append(line)
+    return parts
+
+
+def _is_set_alike(first: Line, line: Line) -> bool:
+    """Return whether a line's place and formatting allow it to belong to the heading `first`."""
+    if line.is_aside != first.is_aside or line.is_in_table != first.is_in_table:
+        return False
+    if line.number or CELL_SEPARATOR in line.text or len(line.text) > MAX_TITLE_CHARS:
+        return False
+    if line.level:
+        return line.level == first.level
+    if not _stands_out(line) and not line.text.endswith((".", ":", ";", ",")):
+        return True  # the author may have forgotten to format the rest
+    if first.look.is_bold or first.look.is_centred:
+        is_bold_too = first.look.is_bold and line.look.is_bold
+        return is_bold_too or (first.look.is_centred and line.look.is_centred)
+    return line.look == first.look
+
+
+def _continues_phrase(first: Line, previous: Line, line: Line) -> bool:
+    """Return whether `line` goes on where `previous` stopped, in the heading that `first` began."""
+    if previous.text.endswith((".", ":", ";", "!", "?")) or _PAGE_NUMBER.search(previous.text):
+        return False
+    if _begins_item_or_division(line):
+        return False
+    if _OPEN_END.search(previous.text):
+        return True
+    if not _stands_out(line) and (_stands_out(first) or _is_sentence(line.text)):
+        return False
+    if line.text.lstrip('(«"“')[:1].islower():
+        return not first.numbered_text[0].islower()  # or all lines begin so, and it says nothing
+    is_title_like = _stands_out(line) and not (_is_numbered(line) or _is_sentence(line.text))
+    return is_title_like and line.is_after_break and _is_numbered(first)
+
+
+def _begins_item_or_division(line: Line) -> bool:
+    if _ITEM_MARK.match(line.text):
+        return True
+    if line.text[0].islower():  # as in "article 5 of the law"
+        return False
+    number = _NUMBER.match(line.text)
+    has_division_number = number and (number["word"] or number["stop"].strip())
+    return bool(has_division_number or _ANNEX.match(line.text))
+
+
+def _join_texts(lines: list[Line]) -> str:
+    text = lines[0].text
+    for line in lines[1:]:
+        is_inside_word = text.endswith("-") and text[-2:-1].isalpha()
+        if not is_inside_word:
+            text += " "
+        text += line.text
+    return text
 
 
 def _possible_headings(lines: list[Line]) -> list[int]:

@@ -47,6 +47,8 @@ class Line:
     is_aside: bool
     """Whether it is in a text box or note."""
     is_in_table: bool
+    is_after_break: bool = False
+    """Whether a line break, not a paragraph mark, parts it from the line before."""
 
     @property
     def numbered_text(self) -> str:
@@ -153,12 +155,16 @@ class TextReader:
             groups = [paragraph.pieces]  # a heading or a cell stays on one line
         else:
             groups = _split_at_breaks(paragraph.pieces)
+        is_after_break = False
         for pieces in groups:
             text = wording(pieces)
             if not text:
+                is_after_break = False  # an empty line parts paragraphs
                 continue
             look = self._look(pieces, properties) if len(text) <= MAX_TITLE_CHARS else Look()
-            yield Line(text, pieces[0].position, number, level, look, is_aside, is_in_table)
+            position = pieces[0].position
+            yield Line(text, position, number, level, look, is_aside, is_in_table, is_after_break)
+            is_after_break = True
             number = ""  # only the first line has the paragraph's number
 
     def _look(self, pieces: list[Piece], properties: Element) -> Look:

@@ -183,3 +183,74 @@ def test_proper_styles_win_over_bold_numbered_lines():
 
 def test_letter_with_a_list_has_no_sections():
     assert outline("bc:Уважаемые коллеги!", TEXT, "1. Срок", "2. Взнос", "b:Директор") == []
+
+
+WRAPPED_HEADINGS = [
+    ("3. Требования к жалобе,", "содержащей сведения о нарушении"),
+    ("3. Требования к жалобе,", "содержащей сведения,", "составляющие тайну"),
+    ("3. Полномочия совета,", "Общего собрания и директора"),
+    ("3. Сведения о", "Российской Федерации"),
+    ("3. Права участников и", "Совета кластера"),
+    ("3. Совет —", "Постоянный орган кластера"),
+    ("3. Порядок выхода", "участника из кластера"),
+    ("3. Порядок выхода", "(исключения) участника"),
+    ("3. Изменения, принятые после", "15 марта 2020 года"),
+    ("3. Изменения в редакции от", "15.03.2020 года"),
+    ("3. ТРЕБОВАНИЯ К ЖАЛОБЕ,", "ПОДАННОЙ В СОВЕТ"),
+    ("3. Rights of members,", "observers and guests"),
+    ("3. Powers of the", "General Assembly"),
+]
+
+
+@pytest.mark.parametrize("parts", WRAPPED_HEADINGS, ids=" / ".join)
+@pytest.mark.parametrize("flags", ["b", "c", "bc", "1"])
+@pytest.mark.parametrize("separator", ["line break", "paragraph"])
+def test_a_wrapped_heading_is_one_section(parts, flags, separator):
+    wrapped = [f"{flags}:{part}" for part in parts]
+    if separator == "line break":
+        wrapped = [f"{flags}:" + "\n".join(parts)]
+    before = with_text(flags, CHAPTERS[:2])
+    found = outline(*before, *wrapped, TEXT, *with_text(flags, ["4. Споры"]))
+    assert found == [*CHAPTERS[:2], " ".join(parts), "4. Споры"]
+
+
+@pytest.mark.parametrize(
+    ("lines", "title"),
+    [
+        (["b:3. Полномочия\nОбщего собрания", TEXT], "3. Полномочия Общего собрания"),
+        (["b:3. Организационно-", "b:правовая форма", TEXT], "3. Организационно-правовая форма"),
+        (["3. Жалобы,", "поданные в совет", f"3.1. {TEXT}"], "3. Жалобы, поданные в совет"),
+        (["b:3. Жалобы,", "поданные в совет", TEXT], "3. Жалобы, поданные в совет"),
+        (["bc:3. Жалобы,", "c:поданные в совет.", TEXT], "3. Жалобы, поданные в совет."),
+        (["b:3. Жалоба,", "b:приложение к ней", TEXT], "3. Жалоба, приложение к ней"),
+        ([f"b:3. Жалобы,\nподанные в совет\n{TEXT}"], "3. Жалобы, поданные в совет"),
+        (["b:3. Выход", "участник выходит по заявлению", TEXT], "3. Выход"),
+        (["b:3. Выход\n\nЗаявление", TEXT], "3. Выход"),
+        (["b:3. Выход из\n3.1. Заявление", TEXT], "3. Выход из"),
+    ],
+)
+def test_where_a_heading_ends(lines, title):
+    assert outline(*with_text("b", CHAPTERS[:2]), *lines) == [*CHAPTERS[:2], title]
+
+
+def test_a_very_long_wrapped_heading_is_shortened():
+    more = "b:необходимых в соответствии с нормативными правовыми актами для вступления в кластер,"
+    lines = ["b:3. Перечень документов,", more, more, more, "b:и порядок их подачи", TEXT]
+    *_, title = outline(*with_text("b", CHAPTERS[:2]), *lines)
+    assert title.startswith("3. Перечень документов, необходимых")
+    assert title.endswith("…")
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        ["3. Жалоба подаётся в совет,", "который рассматривает её за десять дней."],
+        ["3. Жалоба подаётся в\nсовет кластера"],
+        ["b:3. Устав,", "b:4. Протокол,", "b:5. Заявление,", "и другие документы"],
+        ["b:3. Устав,", "b:заверенный нотариусом;"],
+        ["b:3. Участники,", "не уплатившие взнос, не голосуют."],
+        ["b:3. Документы,", "b:— устав"],
+    ],
+)
+def test_wrapped_clauses_and_list_items_are_not_sections(lines):
+    assert outline(*with_text("b", CHAPTERS[:2]), *lines, TEXT) == CHAPTERS[:2]
