@@ -2,11 +2,15 @@
 
 A backup is a ZIP archive with an SQLite database, the stored files, and a manifest holding the
 time, the database's SHA-256 and the totals. Both engines use the same format.
+
+An archive that was unpacked and packed again by another program is read too, and verified in the
+same way: see `_list_members`.
 """
 
 from __future__ import annotations
 
 import json
+import lzma
 import os
 import re
 import shutil
@@ -16,9 +20,9 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, date, datetime
 from hashlib import file_digest, sha256
-from pathlib import Path
+from pathlib import Path, PurePosixPath
 from tempfile import TemporaryDirectory
-from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, is_zipfile
+from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, ZipInfo, is_zipfile
 
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
@@ -41,7 +45,19 @@ ZIP_MAGIC = b"PK\x03\x04"
 UNSAVED_MESSAGE = "nothing was restored, because the present data cannot be saved"
 _BACKUP_NAME = re.compile(r"veche-(\d{4}-\d\d-\d\d)-\d{6}(?:-[0-9a-f]*)?\.zip")
 _CHUNK_BYTES = 1024 * 1024
-_READ_ERRORS = (OSError, EOFError, ValueError, KeyError, BadZipFile, zlib.error, sqlite3.Error)
+_STORED_FILE_NAME = re.compile(rf"{FILES_DIR}/([0-9a-f]{{64}})")
+_READ_ERRORS = (
+    OSError,
+    EOFError,
+    ValueError,
+    KeyError,
+    BadZipFile,
+    zlib.error,
+    lzma.LZMAError,
+    sqlite3.Error,
+)
+_REPACK_ADVICE = "unpack it and pack its contents as an ordinary ZIP archive, without a password"
+_OTHER_ARCHIVE_SUFFIXES = frozenset({".7z", ".rar", ".tar", ".gz", ".tgz", ".bz2", ".xz", ".zst"})
 
 
 class DamagedDatabaseError(FatalError):
@@ -211,12 +227,17 @@ def _extract(file: Path, snapshot: Path) -> datetime:
     if not is_zipfile(file):
         return _copy_bare_database(file, snapshot)
     with ZipFile(file) as archive:
-        manifest = json.loads(archive.read(MANIFEST_NAME))
-        with archive.open(DATABASE_NAME) as packed, snapshot.open("wb") as unpacked:
-            shutil.copyfileobj(packed, unpacked, _CHUNK_BYTES)
-        for name in archive.namelist():
-            if name.startswith(f"{FILES_DIR}/"):
-                _extract_stored_file(archive, name, snapshot.parent / FILES_DIR)
+        members = _list_members(archive)
+        try:
+            manifest = json.loads(archive.read(members[MANIFEST_NAME]))
+            _extract_member(archive, members[DATABASE_NAME], snapshot)
+            for name, member in members.items():
+                if match := _STORED_FILE_NAME.fullmatch(name):
+                    _extract_stored_file(archive, member, snapshot.parent / FILES_DIR / match[1])
+        except RuntimeError:  # how `zipfile` reports a password or an unknown compression
+            raise FatalError(
+                f"{file} has a password or an unusual compression: {_REPACK_ADVICE}"
+            ) from None
     if _sha256(snapshot) != manifest["sha256"][DATABASE_NAME]:
         raise ValueError("the database checksum does not match")
     totals = _count_totals(snapshot, _list_files(snapshot.parent / FILES_DIR))
@@ -227,14 +248,48 @@ def _extract(file: Path, snapshot: Path) -> datetime:
     return datetime.fromisoformat(manifest["made_at"])
 
 
-def _extract_stored_file(archive: ZipFile, name: str, folder: Path) -> None:
+def _list_members(archive: ZipFile) -> dict[str, ZipInfo]:
+    """Return an archive's entries by their lower-case paths from the folder of the manifest.
+
+    Other programs wrap the contents in a folder, write backslashes, and add entries of their own,
+    such as folders, __MACOSX and Thumbs.db. So the caller takes only the names that it knows, and
+    never uses a path from the archive as a path on the disk.
+
+    Raises:
+        FatalError: If the archive holds several backups, or holds a backup's archive.
+        ValueError: If it has no manifest or no database.
+    """
+    by_path = {}
+    for member in archive.infolist():
+        path = PurePosixPath(member.filename.replace("\\", "/").lower())
+        by_path[path] = member
+    folders = [path.parent for path in by_path if path.name == MANIFEST_NAME]
+    if len(folders) > 1:
+        raise FatalError(f"{archive.filename} holds several backups: pack only one of them")
+    if not folders:
+        if any(path.suffix == ".zip" for path in by_path):
+            raise FatalError(f"{archive.filename} holds another archive: unpack and restore that")
+        raise ValueError(f"it has no {MANIFEST_NAME}")
+    members = {}
+    for path, member in by_path.items():
+        if path.is_relative_to(folders[0]):
+            members[str(path.relative_to(folders[0]))] = member
+    if DATABASE_NAME not in members:
+        raise ValueError(f"it has no {DATABASE_NAME}")
+    return members
+
+
+def _extract_member(archive: ZipFile, member: ZipInfo, target: Path) -> None:
+    with archive.open(member) as packed, target.open("wb") as unpacked:
+        shutil.copyfileobj(packed, unpacked, _CHUNK_BYTES)
+
+
+def _extract_stored_file(archive: ZipFile, member: ZipInfo, target: Path) -> None:
     """Extract a file and verify it against its name, which is its SHA-256."""
-    folder.mkdir(mode=0o700, exist_ok=True)
-    target = folder / Path(name).name
-    with archive.open(name) as packed, target.open("wb") as unpacked:
-        shutil.copyfileobj(packed, unpacked)
+    target.parent.mkdir(mode=0o700, exist_ok=True)
+    _extract_member(archive, member, target)
     if _sha256(target) != target.name:
-        raise ValueError(f"the checksum of {name} does not match")
+        raise ValueError(f"the checksum of {FILES_DIR}/{target.name} does not match")
 
 
 def _copy_bare_database(file: Path, snapshot: Path) -> datetime:
@@ -244,6 +299,8 @@ def _copy_bare_database(file: Path, snapshot: Path) -> datetime:
     if header.startswith(ZIP_MAGIC):
         raise ValueError("the archive is incomplete, perhaps after an interrupted copy")
     if header != SQLITE_MAGIC:
+        if file.suffix.lower() in _OTHER_ARCHIVE_SUFFIXES:
+            raise FatalError(f"{file} is not a ZIP archive: {_REPACK_ADVICE}")
         raise ValueError("it is neither an archive nor a database")
     copy_database(file, snapshot)
     return datetime.fromtimestamp(file.stat().st_mtime, UTC)
