@@ -29,9 +29,11 @@ from bot.config.data_dir import exclusive_lock
 from bot.config.errors import FatalError, SettingsError
 from bot.config.logs import configure_logging
 from bot.config.settings import (
+    SANDBOX_DIR,
     Settings,
     check_sandbox_fallback_allowed,
     demo_settings,
+    describe_missing_channel,
     read_settings,
     sandbox_settings,
 )
@@ -140,7 +142,7 @@ def check(*, fail_points: bool, as_json: bool) -> int:
         return 0
     settings = read_settings()
     if settings.clusters_dir is None or _cluster_name():
-        return _print_problems(_check_cluster(_effective_settings()), as_json=as_json)
+        return _print_problems(_check_cluster(_existing_cluster_settings()), as_json=as_json)
     rows = []
     for cluster in read_clusters(settings):
         if cluster.settings:
@@ -154,7 +156,13 @@ def check(*, fail_points: bool, as_json: bool) -> int:
 def _check_cluster(settings: Settings) -> list[dict[str, str | None]]:
     for note in checks.list_advice(settings):
         click.echo(f"Note: {note}", err=True)
-    return _problem_rows(checks.check_cluster(settings), settings)
+    problems = checks.check_cluster(settings)
+    message = describe_missing_channel(settings)
+    if message and settings.uses_postgres:  # the workers may have settings that this console lacks
+        click.echo(f"Note: Telegram and email were not checked: {message}", err=True)
+    elif message:  # `run` would refuse to start
+        problems.insert(0, checks.settings_problem(message))
+    return _problem_rows(problems, settings)
 
 
 @veche.command(context_settings={"ignore_unknown_options": True})  # a group's id is negative
@@ -190,7 +198,7 @@ def backup(*, file: Path | None, as_json: bool) -> int:
 
     Without FILE, the archive is saved next to the daily backups.
     """
-    archive = create_backup(_cluster_settings(), file)
+    archive = create_backup(_existing_cluster_settings(), file)
     _print_rows([asdict(archive)], as_json=as_json, template=BACKED_UP_TEMPLATE)
     _warn_of_missing_files(archive.missing_files)
     return 0
@@ -222,6 +230,8 @@ def restore(*, file: Path, dry_run: bool, force: bool, as_json: bool) -> int:
         template += "\nThe previous data are saved as {kept}"
     _print_rows([asdict(result)], as_json=as_json, template=template)
     _warn_of_missing_files(result.missing_files)
+    if message := describe_missing_channel(settings):
+        click.echo(f"Warning: the data are in {settings.data_dir.absolute()}; {message}", err=True)
     if not result.has_erasure_log:
         problem = checks.lost_log_problem(settings.data_dir / LOST_LOG_MARKER)
         click.echo(f"Warning: {problem.describe()}", err=True)
@@ -239,7 +249,8 @@ def organiser(*, as_json: bool) -> int:
     template = (
         "To become an organiser, {instructions}\nValid once, until {valid_until:%d.%m.%Y %H:%M}."
     )
-    _print_rows([make_organiser_link(_cluster_settings())], as_json=as_json, template=template)
+    link = make_organiser_link(_existing_cluster_settings())
+    _print_rows([link], as_json=as_json, template=template)
     return 0
 
 
@@ -249,7 +260,7 @@ def organiser(*, as_json: bool) -> int:
 @json_option
 def export(*, table: str, file: Path, as_json: bool) -> int:
     """Export a table to FILE (CSV if its name ends in .csv, else XLSX), or the dossier as ZIP."""
-    settings = _effective_settings()
+    settings = _existing_cluster_settings()
     if table == "dossier":
         archive = exports.export_dossier(settings, file)
         row = {"path": file, "files": archive.file_count}
@@ -271,7 +282,7 @@ def journal() -> None:
 @json_option
 def verify(*, as_json: bool) -> int:
     """Verify the journal's hash chain, and compare ballots and decisions with it."""
-    settings = _effective_settings()
+    settings = _existing_cluster_settings()
     if problems := checks.verify_journal(settings):
         return _print_problems(_problem_rows(problems, settings), as_json=as_json)
     head = checks.read_database(settings, lambda store: store.journal.verify())
@@ -291,7 +302,7 @@ def ballot() -> None:
 @json_option
 def export_ballot(*, number: int, file: Path, as_json: bool) -> int:
     """Write the file of ballot NUMBER, which must have been counted."""
-    row = {"path": file, "sha256": export_ballot_file(_effective_settings(), number, file)}
+    row = {"path": file, "sha256": export_ballot_file(_existing_cluster_settings(), number, file)}
     _print_rows([row], as_json=as_json, template="{path}\nSHA-256 {sha256}")
     return 0
 
@@ -346,13 +357,22 @@ def _cluster_settings() -> Settings:
     return find_cluster(read_settings(), _cluster_name())
 
 
-def _effective_settings() -> Settings:
-    """Read the settings; use the sandbox if there is no configured channel and no real database."""
+def _existing_cluster_settings() -> Settings:
+    """Return the cluster's settings.
+
+    Raises:
+        SettingsError: If there is neither a channel nor a database, as in the wrong folder. The
+            sandbox's data are used only when DATA_DIR names them.
+    """
     settings = _cluster_settings()
     has_database = settings.uses_postgres or settings.database_path.exists()
-    if settings.has_bot_token or settings.has_email or has_database:
+    message = describe_missing_channel(settings)
+    if has_database or not message:
         return settings
-    return demo_settings(sandbox_settings(settings))
+    demo = demo_settings(settings.model_copy(update={"data_dir": settings.data_dir / SANDBOX_DIR}))
+    if demo.database_path.exists():
+        message += f". For the sandbox's data, put DATA_DIR={demo.data_dir} before the command"
+    raise SettingsError(message)
 
 
 def _print_findings(findings: Sequence[Finding], *, as_json: bool) -> int:

@@ -11,9 +11,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
-from dotenv import dotenv_values
-
-from bot.config.env_file import check_env_file, resolve_secret_files, select_values
+from bot.config.env_file import check_env_file, read_env_file, resolve_secret_files, select_values
 from bot.config.errors import SettingsError
 from bot.config.settings import Settings, allowed_env_names, secret_field_names
 
@@ -201,9 +199,8 @@ def _read_folder(folder: Path, process: Settings) -> list[ClusterConfig]:
 def _read_cluster(path: Path, process: Settings) -> ClusterConfig:
     """Read one cluster's file. Whatever is wrong with it becomes the cluster's `problem`."""
     values: dict[str, str] = {}
-    with suppress(OSError, UnicodeDecodeError):  # `check_env_file` reports these
-        variables = dotenv_values(path, interpolate=False, encoding="utf-8-sig")
-        values = {name.lower(): value.strip() for name, value in variables.items() if value}
+    with suppress(OSError, SettingsError):  # `check_env_file` reports these
+        values = {name: value for name, value in read_env_file(path).items() if value}
     cluster = ClusterConfig(
         name=os.fsencode(path.stem).decode(errors="backslashreplace"),
         settings=None,

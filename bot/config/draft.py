@@ -7,10 +7,10 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from pathlib import Path
 
-from dotenv import dotenv_values, set_key
+from dotenv import set_key
 
 from bot.config.clusters import INHERITED_SETTINGS, PROCESS_SETTINGS, cluster_file
-from bot.config.env_file import check_env_file, resolve_secret_files, select_values
+from bot.config.env_file import check_env_file, read_env_file, resolve_secret_files, select_values
 from bot.config.errors import FatalError, SettingsError
 from bot.config.settings import (
     DEFAULT_CLUSTER_ID,
@@ -109,8 +109,7 @@ def _read(path: Path) -> dict[str, str]:
     with suppress(OSError):  # `check_env_file` says what to do
         path.chmod(0o600)
     check_env_file(path, allowed_names=allowed_env_names(), secrets=secret_field_names())
-    values = dotenv_values(path, interpolate=path == ENV_FILE, encoding="utf-8-sig")
-    return {name.lower(): value.strip() for name, value in values.items() if value}
+    return {name: value for name, value in read_env_file(path).items() if value}
 
 
 def _write(path: Path, name: str, value: str) -> None:

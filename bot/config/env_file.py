@@ -1,4 +1,4 @@
-"""Validation of the `.env` file, and loading of secrets from `<NAME>_FILE` paths."""
+"""Reading and validation of the `.env` file, and loading of secrets from `<NAME>_FILE` paths."""
 
 from __future__ import annotations
 
@@ -20,14 +20,45 @@ It may be readable by its group: systemd and others grant access that way.
 """
 
 FREE_TEXT_SETTINGS = frozenset({"CLUSTER_NAME", "OPERATOR_NAME", "OPERATOR_ADDRESS"})
-"""Settings in which a # may be part of the value."""
+"""Settings in which any # may be part of the value."""
+SUFFIXES_OF_SETTINGS_WITH_SPACES = ("_URL", "_KEY", "_DIR", "_FILE", "_FROM")
+"""Passwords, paths and the sender's name. Here "a #b" may be a value, and "a # b" has a comment."""
+
+_DOUBLE_QUOTED = re.compile(r'"((?:\\.|[^"\\])*)"', re.DOTALL)
+
+
+def read_env_file(path: Path) -> dict[str, str]:
+    r"""Return the values of a `.env` file by lower-case name; {} if there is no such file.
+
+    Values are literal: `$NAME`, `${NAME}` and `\n` stay as they are written. Inside quotes, a
+    backslash escapes only that quote and another backslash.
+
+    Raises:
+        SettingsError: If the file cannot be read. For other mistakes, see `check_env_file`.
+    """
+    if not path.is_file():
+        return {}
+    values = {}
+    for binding in _parse(path):
+        if binding.key is None or binding.value is None:
+            continue
+        value = binding.value
+        if quoted := _DOUBLE_QUOTED.match(_raw_value(binding)):  # the parser has made \t a tab
+            value = re.sub(r'\\(["\\])', r"\1", quoted[1])
+        values[binding.key.lower()] = value.strip()
+    return values
+
+
+def _raw_value(binding: Binding) -> str:
+    """Return what stands after the equals sign, with its quotes and its comment."""
+    return binding.original.string.partition("=")[2].strip()
 
 
 def check_env_file(path: Path, *, allowed_names: Collection[str], secrets: Collection[str]) -> None:
     """Validate the names, syntax and permissions of a `.env` file, if it exists.
 
     Raises:
-        SettingsError: For an unknown name, a malformed line, free text cut off by an unquoted #, or
+        SettingsError: For an unknown name, a malformed line, a value cut off by an unquoted #, or
             one of `secrets` (lower-case names) in a file that other users can access.
     """
     if not path.is_file():
@@ -36,6 +67,7 @@ def check_env_file(path: Path, *, allowed_names: Collection[str], secrets: Colle
     for binding in bindings:
         _check_name(binding, path=path, allowed_names=allowed_names)
         _check_not_truncated(binding, path=path)
+        _check_data_dir_is_written_out(binding, path=path)
         if binding.key and binding.value and binding.key.lower() in secrets:
             _check_is_private(path, binding.key)
 
@@ -63,6 +95,11 @@ def _check_name(binding: Binding, *, path: Path, allowed_names: Collection[str])
     """
     name = binding.key or ""
     location = f"{path.name}, line {_line_number(binding)}"
+    if binding.error and _raw_value(binding).startswith(('"', "'")):
+        raise SettingsError(
+            f"{location}: the quotes do not enclose the whole value; allowed: single quotes around "
+            "it, with \\' for a single quote and \\\\ for a backslash inside"
+        )
     if binding.error or binding.value is None or not re.fullmatch(r"[A-Za-z_][A-Za-z0-9_]*", name):
         raise SettingsError(
             f"{location}: is not a setting; allowed: NAME=value, or # and a comment"
@@ -76,13 +113,29 @@ def _check_name(binding: Binding, *, path: Path, allowed_names: Collection[str])
 
 
 def _check_not_truncated(binding: Binding, *, path: Path) -> None:
-    """Reject unquoted free text that a # would silently cut off."""
-    raw_value = binding.original.string.partition("=")[2].strip()
-    is_quoted = raw_value.startswith(('"', "'"))
-    if binding.key in FREE_TEXT_SETTINGS and not is_quoted and re.search(r"\S\s+#", raw_value):
+    """Reject an unquoted value that a # would silently cut off."""
+    name = binding.key or ""
+    raw_value = _raw_value(binding)
+    if raw_value.startswith(('"', "'")):
+        return
+    is_cut = False
+    if name in FREE_TEXT_SETTINGS:
+        is_cut = bool(re.search(r"\S\s+#", raw_value))
+    elif name.endswith(SUFFIXES_OF_SETTINGS_WITH_SPACES) and binding.value:
+        is_cut = bool(re.match(r"\s+#\S", raw_value.removeprefix(binding.value)))
+    if is_cut:
         raise SettingsError(
             f"{path.name}, line {_line_number(binding)}: {binding.key} would end before the #; "
             "allowed: quotes around the whole value, and comments on lines of their own"
+        )
+
+
+def _check_data_dir_is_written_out(binding: Binding, *, path: Path) -> None:
+    """Reject `DATA_DIR=${HOME}/veche`, which 1.0.0 expanded: now it would name an empty folder."""
+    if binding.key == "DATA_DIR" and "${" in (binding.value or ""):
+        raise SettingsError(
+            f"{path.name}, line {_line_number(binding)}: variables are not expanded in DATA_DIR; "
+            "allowed: the path written out, with ~ for the home folder"
         )
 
 

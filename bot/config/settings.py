@@ -21,13 +21,14 @@ from pydantic import (
 from pydantic_core import ErrorDetails
 from pydantic_settings import (
     BaseSettings,
+    DotEnvSettingsSource,
     EnvSettingsSource,
     PydanticBaseSettingsSource,
     SettingsConfigDict,
 )
 
 from bot.config import validators
-from bot.config.env_file import check_env_file, resolve_secret_files
+from bot.config.env_file import check_env_file, read_env_file, resolve_secret_files
 from bot.config.errors import SettingsError
 from bot.lib.address import EMAIL, TELEGRAM
 from bot.lib.vocabulary.organisations import DEFAULT_CLUSTER_NAME
@@ -41,6 +42,7 @@ MESSAGE_BY_ERROR_TYPE = {
 }
 
 DEFAULT_CLUSTER_ID = "default"
+SANDBOX_DIR = "sandbox"
 DEMO_LANGUAGE_FILE = "language"
 EMAIL_SETTINGS_HINT = "allowed: MAIL_URL, MAIL_FROM and PUBLIC_URL together, or none of them"
 _RESET_IN_SANDBOX = (
@@ -53,6 +55,8 @@ _RESET_IN_SANDBOX = (
     "mail_from",
     "mailbox_url",
     "cluster_created",
+    "operator_contact",
+    "worker_url",
 )
 """The settings that would connect the sandbox to a real cluster."""
 
@@ -249,9 +253,11 @@ class Settings(BaseSettings):
         *args: PydanticBaseSettingsSource,
         **sources: PydanticBaseSettingsSource,
     ) -> tuple[PydanticBaseSettingsSource, ...]:
-        """Extend the environment and `.env` sources to read secrets from `<NAME>_FILE`."""
+        """Take the values of `.env` literally, and read secrets from `<NAME>_FILE`."""
         default_sources = super().settings_customise_sources(settings_cls, *args, **sources)
         for source in default_sources:
+            if isinstance(source, DotEnvSettingsSource) and isinstance(source.env_file, Path):
+                source.env_vars = read_env_file(source.env_file)
             if isinstance(source, EnvSettingsSource):
                 source.env_vars = resolve_secret_files(
                     source.env_vars, secrets=secret_field_names()
@@ -353,6 +359,19 @@ def read_settings(env_file: Path = Path(".env")) -> Settings:
         raise _settings_error(error) from None
 
 
+def describe_missing_channel(settings: Settings) -> str:
+    """Return what to tell the operator if neither Telegram nor email is set up; otherwise ""."""
+    if settings.has_bot_token or settings.has_email:
+        return ""
+    env_file = Path(".env").absolute()
+    if env_file.exists():
+        return "BOT_TOKEN: it is empty, and so is MAIL_URL; allowed: either or both; run `init`"
+    return (
+        f"there is no {env_file}, and BOT_TOKEN and MAIL_URL are empty: run this in the folder "
+        "with the cluster's .env, or set up a cluster with `init`"
+    )
+
+
 def check_sandbox_fallback_allowed(settings: Settings) -> None:
     """Raise SettingsError if PUBLIC_URL or an existing database suggests a real deployment.
 
@@ -384,7 +403,7 @@ def sandbox_settings(settings: Settings, *, port: int | None = None) -> Settings
         )
     http_port = port or settings.http_port
     overrides = {
-        "data_dir": settings.data_dir / "sandbox",
+        "data_dir": settings.data_dir / SANDBOX_DIR,
         "http_port": http_port,
         "public_url": f"http://localhost:{http_port}",
     }

@@ -46,6 +46,12 @@ Settings come from the environment, or else from `.env` in the current folder, a
 the start. An empty value means the default. A wrong value or an unknown name in `.env` stops the
 program with exit code 2.
 
+Values in `.env` are literal: `$` and `${{NAME}}` are not expanded, and `\\n` is not a line break.
+Put a value in single quotes if it begins with a quote or has a space before a `#`. Inside quotes,
+put a backslash before that quote and before a backslash: `'O\\'Neil'`. Veche reads the file
+itself. Do not also give it to Docker's `env_file` or systemd's `EnvironmentFile`: they have other
+rules, and the environment wins.
+
 Secrets are marked with \\*. A `.env` that holds one must have mode 600. Alternatively, give the
 path of a file that contains only the secret in a setting with the suffix `_FILE`, such as
 `BOT_TOKEN_FILE`.
@@ -66,6 +72,12 @@ cluster's file, or to both, in which case the file wins.
 Настройки читаются один раз, при запуске: из окружения, а если там их нет — из файла `.env` в
 текущей папке. Пустое значение означает значение по умолчанию. При неверном значении или незнакомом
 имени в `.env` программа завершается с кодом 2.
+
+Значения в `.env` читаются буквально: `$` и `${{ИМЯ}}` не подставляются, а `\\n` не означает
+перенос строки. Если значение начинается с кавычки или в нём есть пробел перед `#`, возьмите его в
+одинарные кавычки. Внутри кавычек перед такой же кавычкой и перед обратной косой чертой ставьте
+обратную косую черту: `'O\\'Neil'`. «Вече» читает этот файл само. Не передавайте его ещё и в
+`env_file` у Docker или в `EnvironmentFile` у systemd: у них другие правила, а окружение важнее.
 
 Секреты отмечены звёздочкой. Если они записаны в `.env`, у него должны быть права 600. Секрет можно
 хранить и в отдельном файле: укажите путь к нему в настройке с окончанием `_FILE`, например

@@ -205,11 +205,40 @@ def test_sandbox_starts_and_exits_cleanly_on_sigterm(demo_console):
     assert not (demo_console.folder / "data" / "veche.db").exists()
 
 
-def test_check_reports_a_healthy_sandbox_as_json(demo_console):
-    result = demo_console.run("check", "--json")
-    assert (result.returncode, json.loads(result.stdout)) == (0, [])
-    assert demo_console.run("check").stdout == "No problems found.\n"
-    assert demo_console.run("journal", "verify").returncode == 0
+@pytest.mark.parametrize(
+    "command",
+    [
+        "check",
+        "check --json",
+        "journal verify",
+        "export participants list.csv",
+        "ballot export 1 ballot.json",
+        "backup",
+        "organiser",
+    ],
+)
+def test_without_settings_no_command_takes_the_sandbox_for_the_cluster(demo_console, command):
+    result = demo_console.run(*command.split())
+    assert (result.returncode, result.stdout) == (2, "")
+    assert f"there is no {demo_console.folder / '.env'}" in result.stderr
+    assert "DATA_DIR=data/sandbox" in result.stderr
+
+
+def test_the_sandbox_is_checked_when_it_is_named_and_lacks_only_settings(demo_console):
+    result = demo_console.run("check", "--json", DATA_DIR="data/sandbox")
+    assert [problem["code"] for problem in json.loads(result.stdout)] == ["settings-invalid"]
+    assert demo_console.run("journal", "verify", DATA_DIR="data/sandbox").returncode == 0
+
+
+@pytest.mark.parametrize("env_file", [None, "", "BOT_TOKEN=\n"])
+def test_check_finds_a_problem_if_the_data_have_lost_their_settings(console, env_file):
+    (console.folder / "data").mkdir(mode=0o700)
+    migrate(console.folder / "data" / "veche.db")
+    if env_file is not None:
+        (console.folder / ".env").write_text(env_file)
+    result = console.run("check")
+    assert result.returncode == 1
+    assert "BOT_TOKEN" in result.stdout
 
 
 def test_sandbox_exits_cleanly_on_sigint(console):
@@ -288,7 +317,7 @@ def test_sandbox_of_a_development_version_starts_afresh(console):
     database.with_name("telegram.db").write_text("in another format")
 
     assert console.start_sandbox("--empty").terminate().returncode == 0
-    assert console.run("journal", "verify").returncode == 0
+    assert console.run("journal", "verify", DATA_DIR="data/sandbox").returncode == 0
 
 
 @pytest.mark.parametrize("name", ["old.zip", "old/veche.db"])
@@ -328,5 +357,6 @@ def test_a_database_of_a_development_version_is_refused_unchanged(console, comma
 
 
 def test_export_prints_json(demo_console):
-    [row] = json.loads(demo_console.run("export", "participants", "list.csv", "--json").stdout)
+    command = ("export", "participants", "list.csv", "--json")
+    [row] = json.loads(demo_console.run(*command, DATA_DIR="data/sandbox").stdout)
     assert row["path"] == "list.csv"

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 from dotenv import dotenv_values
 
+from bot.config.draft import SettingsDraft
 from bot.config.errors import SettingsError
 from bot.config.settings import Settings, read_settings, sandbox_settings
 from tests.support.paths import ROOT
@@ -303,3 +304,49 @@ def test_env_file_with_any_secret_must_be_private(name):
     message = settings_error()
     assert f"holds {name} and others can read it" in message
     assert "swordfish" not in message
+
+
+@pytest.mark.parametrize("quote", ["", "'", '"'])
+@pytest.mark.parametrize(
+    "value",
+    ["ab${cd}e", "${HOME}", "${cd:-x}", "a$HOME$$b", "$(id)`id`", "a#b", r"a\tb\new", "a  b=c"],
+)
+def test_values_that_are_written_by_hand_are_literal(value, quote):
+    write_env(f"OPERATOR_NAME={quote}{value}{quote}\r\n")
+    assert read_settings().operator_name == value
+    assert SettingsDraft(None, {})["operator_name"] == value
+
+
+def test_a_password_with_a_dollar_sign_reaches_the_mail_client():
+    url = "smtps://veche:ab${cd}e@mail.example.org:465"
+    write_env(f"MAIL_URL={url}\nMAIL_FROM=a@example.org\nPUBLIC_URL=https://example.org\n")
+    assert read_settings().mail_url.get_secret_value() == url
+
+
+@pytest.mark.parametrize(
+    "value", ["ab${cd}e", "it's", '"Луч" #1', "ends with \\", r"a\\b\n\'", "'both\"", "#first"]
+)
+def test_what_init_writes_is_read_back_unchanged(value):
+    SettingsDraft(None, {"OPERATOR_NAME": value, "OPERATOR_ADDRESS": "next"}).save()
+    settings = read_settings()
+    assert (settings.operator_name, settings.operator_address) == (value, "next")
+
+
+@pytest.mark.parametrize(
+    ("line", "message"),
+    [
+        (f"SECRET_KEY={'k' * 40} #rest", "would end before the #"),
+        ("DATA_DIR=/srv/cluster #2", "would end before the #"),
+        ("DATA_DIR=${HOME}/veche", "variables are not expanded"),
+        ('OPERATOR_NAME="АО "Луч""', "the quotes do not enclose the whole value"),
+        ("OPERATOR_NAME='O'Neil'", "the quotes do not enclose the whole value"),
+    ],
+)
+def test_a_value_that_would_be_misread_is_refused(line, message):
+    write_env(f"{line}\n")
+    assert message in settings_error()
+
+
+def test_a_comment_may_follow_a_path():
+    write_env("DATA_DIR=/srv/veche # moved in #2\n")
+    assert read_settings().data_dir == Path("/srv/veche")
