@@ -22,6 +22,7 @@ from bot.app.registry import build_app_context
 from bot.channels.email.imap import IMAP_ERRORS, ImapClient, mailbox_problem
 from bot.channels.email.smtp import SmtpClient
 from bot.channels.telegram.client import create_configured_client
+from bot.channels.telegram.local_links import is_local_url
 from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.startup import find_webhook_fault
 from bot.config import data_dir
@@ -100,7 +101,7 @@ def check_cluster(settings: Settings) -> list[Problem]:
         return problems
     except FatalError as error:
         return [*problems, database_problem(str(error))]
-    if settings.has_bot_token or settings.has_email:  # the sandbox makes no backups
+    if settings.has_bot_token or settings.has_email:  # otherwise the bot cannot run to make any
         problems += find_backup_problems(settings, now)
     return without_repeats(problems)
 
@@ -250,6 +251,12 @@ def list_advice(settings: Settings) -> list[str]:
     if has_channel and not can_reach_operator:
         notes.append(
             "nobody is told of problems: OPERATOR_CONTACT has no address that can be reached"
+        )
+    if is_local_url(settings.public_url):
+        notes.append(
+            f"PUBLIC_URL is {settings.public_url}, which opens only on this computer or network. "
+            "Telegram takes no such address on a button, so the chat gives it as text to copy: "
+            "use a full domain name, such as https://cluster.example.org"
         )
     if settings.has_mailbox and not settings.mailbox_authserv_id:
         notes.append("set MAILBOX_AUTHSERV_ID to verify the senders of replies")

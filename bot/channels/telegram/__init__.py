@@ -4,8 +4,8 @@
   with `rich_messages` and `other_content` for what is neither a plain text nor a file.
 * Going out: `replies` answers an update, `channel` serves the outbox, and `live_cards` keeps open
   cards current, taking turns with replies through `edit_locks`.
-* Making calls: `sender`, with `message_layout`, `fallbacks`, `chart_photos` and `upload_cache`.
-  Below it are `client` and `request`, and `failures` says what an error means.
+* Making calls: `sender`, with `message_layout`, `local_links`, `fallbacks`, `chart_photos` and
+  `upload_cache`. Below it are `client` and `request`, and `failures` says what an error means.
 * `startup` checks the token and sets the webhook and the bot's profile.
 
 python-telegram-bot is used only as the API client. Its `Updater` acknowledges updates before they

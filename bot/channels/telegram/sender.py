@@ -20,6 +20,7 @@ from telegram.constants import ChatAction
 from bot.channels.telegram import failures, fallbacks
 from bot.channels.telegram.chart_photos import ChartPhotos
 from bot.channels.telegram.client import BotApiClient
+from bot.channels.telegram.local_links import spell_out_local_links
 from bot.channels.telegram.message_layout import (
     MessagePart,
     fits_in_caption,
@@ -97,7 +98,7 @@ class TelegramSender:
             await self.charts.send(chat_id, rendered.chart)
             if self._rate_limiter.clock() - started_at > SLOT_LIFETIME_SECONDS:
                 await self._rate_limiter.acquire_reply_slot(chat_id)
-        parts = split_into_messages(rendered, preface, rendered.document)
+        parts = split_into_messages(spell_out_local_links(rendered), preface, rendered.document)
         parts = [replace(part, topic_id=rendered.topic_id) for part in parts]
         message_ids = await self._send_parts(chat_id, parts)
         self.charts.record_message(chat_id, message_ids[-1])
@@ -116,7 +117,7 @@ class TelegramSender:
     ) -> int:
         """Upload a file, captioned with the screen if it fits; return the last message's id."""
         file = InputFile(content, filename=name)
-        parts = split_into_messages(rendered, document=file)
+        parts = split_into_messages(spell_out_local_links(rendered), document=file)
         message_ids = await self._send_parts(chat_id, parts)
         return message_ids[-1]
 
@@ -127,6 +128,7 @@ class TelegramSender:
 
     async def edit_text(self, chat_id: int, message_id: int, rendered: RenderedScreen) -> None:
         """Replace a message's text and buttons, without any part that Telegram refuses."""
+        rendered = spell_out_local_links(rendered)
         part = MessagePart(rendered.html, inline_keyboard(rendered))
         await self._edit_part(
             chat_id, part, lambda client, part: _edit_text(client, chat_id, message_id, part)
@@ -140,6 +142,7 @@ class TelegramSender:
         The likelier edit is tried first, because a rejected call also counts towards the rate
         limit.
         """
+        rendered = spell_out_local_links(rendered)
         if fits_in_caption(rendered):
             first_choice = self._edit_caption
             fallback = self.edit_text
@@ -185,6 +188,7 @@ class TelegramSender:
         self, chat_id: int, message_id: int, rendered: RenderedScreen
     ) -> None:
         """Give a message the inline buttons of `rendered`, leaving its text unchanged."""
+        rendered = spell_out_local_links(rendered)
         await self._edit(
             chat_id,
             lambda client: client.edit_message_reply_markup(

@@ -42,6 +42,22 @@ async def chat(world: World) -> World:
     return world
 
 
+@pytest.fixture
+def unforeseen(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let links to local hosts reach Telegram, as if the bot did not know that it refuses them."""
+    monkeypatch.setattr("bot.channels.telegram.local_links.is_local_url", lambda _url: False)
+
+
+async def test_a_link_to_a_local_host_is_text_without_any_refusal(local_site: World) -> None:
+    await register_organisers(local_site)
+    await local_site.says(ORGANISER, "/menu")
+    with capture_logs() as logs:
+        text = await local_site.presses(ORGANISER, ru("menu-website"))
+    assert f"{ru('website-link-open')}: {local_site.settings.public_url}/login/link/" in text
+    assert logs == []
+
+
+@pytest.mark.usefixtures("unforeseen")
 async def test_a_refused_link_button_becomes_a_link_in_the_text(local_site: World) -> None:
     await register_organisers(local_site)
     await local_site.says(ORGANISER, "/menu")
@@ -92,6 +108,7 @@ async def test_only_the_refused_part_is_given_up(
 
 
 @pytest.mark.parametrize("word", ["слово ", "строка\n", "я"])
+@pytest.mark.usefixtures("unforeseen")
 async def test_a_full_text_with_a_refused_link_goes_as_two_messages(chat: World, word: str) -> None:
     text = (word * 4096)[:4090] + "."
     link = RenderedButton("Open", "", url="http://localhost/page")
@@ -102,6 +119,7 @@ async def test_a_full_text_with_a_refused_link_goes_as_two_messages(chat: World,
     assert chat.labels(STRANGER) == ["Press"]
 
 
+@pytest.mark.usefixtures("unforeseen")
 async def test_a_file_with_a_refused_link_button_still_arrives(chat: World) -> None:
     rendered = RenderedScreen("Minutes", ((RenderedButton("Open", "", url="https://veche/1"),),))
     await chat.app.telegram_sender.send_file(STRANGER, rendered, name="a.txt", content=b"text")
