@@ -26,6 +26,7 @@ from bot.app.server.health import STARTING, health_routes, list_problems
 from bot.channels.email.parser import IncomingEmail
 from bot.channels.telegram.client import create_client
 from bot.config import data_dir
+from bot.config.keys import web_signing_key
 from bot.config.settings import DEMO_LANGUAGE_FILE, Settings, demo_settings
 from bot.framework.i18n import Language
 from bot.framework.problems import Problem
@@ -42,12 +43,13 @@ from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.driver import ChatDriver, InstantClock
 from bot.sandbox.demo.hints import list_hints
 from bot.sandbox.event_stream import EventStreams
+from bot.sandbox.mailbox import FakeMailboxes
 from bot.sandbox.server import create_sandbox_app
 from bot.sandbox.telegram.bot_api import BotApi
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.in_process import InProcessRequest
 from bot.sandbox.telegram.persistence import TelegramPersistence
-from bot.sandbox.web_and_email import FakeMailboxes, HostRouter
+from bot.sandbox.web_and_email import HostRouter
 from storage.readonly import has_unsupported_schema
 from storage.store import Store
 
@@ -76,7 +78,7 @@ class Sandbox:
     """The running demo. It survives restarts; the page can reset it or switch its language."""
 
     def __init__(self, settings: Settings, *, is_empty: bool) -> None:
-        organisers = settings.organisers or tuple(map(telegram_address, demo.ORGANISERS))
+        organisers = tuple(map(telegram_address, demo.ORGANISERS))
         overrides = {"organisers": organisers, "mailbox_url": FAKE_MAILBOX_URL}
         self._base_settings = settings.model_copy(update=overrides)
         self._is_empty = is_empty
@@ -122,8 +124,8 @@ class Sandbox:
             self._build_chat_app(streams, bot_api),
             self._mailboxes,
             get_routes=lambda: self._web_routes,
-            addresses=demo.representative_emails(),
             public_url=self._settings.public_url,
+            chat_url=self._settings.own_url,
             on_email=self._receive_email,
         )
         server = await start_http_server(router, self._settings.http_host, self._settings.http_port)
@@ -171,11 +173,13 @@ class Sandbox:
         if not (self._has_readable_demo() and self._persistence.load()):
             await self._seed_database()
         self._app = await self._build_app()
+        now = self._clock.now()
+        await self._app.database.transaction(lambda store: demo.add_mailbox_addresses(store, now))
         self._stop = asyncio.Event()
         await self._app.telegram_startup.run_once()
         self._web_routes = build_web_routes(
             self._app,
-            secret=self._token,
+            secret=web_signing_key(self._settings, ""),
             public_url=self._settings.public_url,
             send_email=self._mailboxes.send,
             now=self._clock.now,

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import json
+import re
 from dataclasses import dataclass, fields
 from datetime import date, datetime, time, timedelta
-from functools import partial
+from functools import cache, partial
 from pathlib import Path
 from typing import Literal
 
@@ -111,9 +112,31 @@ def load_participants(language: Language = Language.RU) -> list[DemoParticipant]
     return [DemoParticipant(**row) for row in rows]
 
 
-def representative_emails() -> dict[int, str]:
-    """Return the demo representatives' email addresses by Telegram user id."""
+@cache
+def _representative_emails() -> dict[int, str]:
     return {participant.person: participant.email for participant in load_participants()}
+
+
+def mailbox_address(user_id: int) -> str:
+    """Return the address of the mailbox that the sandbox shows beside this Telegram account."""
+    return _representative_emails().get(user_id, f"p{user_id}@example.org")
+
+
+def is_demo_address(address: str) -> bool:
+    """Return whether `mailbox_address` gives this address to some account."""
+    is_numbered = re.fullmatch(r"p\d+@example\.org", address) is not None
+    return is_numbered or address in _representative_emails().values()
+
+
+def add_mailbox_addresses(store: Store, now: datetime) -> None:
+    """Let the organisers, the contact and the applicants sign in with their mailboxes too.
+
+    Whoever has an email address keeps it. The newcomers are unknown to the bot, and stay so.
+    """
+    for user_id in (*ORGANISERS, CONTACT, *_representative_emails()):
+        if person := store.people.find_by_address(telegram_address(user_id)):
+            address = email_address(mailbox_address(user_id))
+            store.people.add_verified_identity(person.id, address, now)
 
 
 def create_accounts(driver: ChatDriver) -> None:

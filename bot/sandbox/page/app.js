@@ -8,7 +8,7 @@ import { drawGuide, drawTip } from "./guide.js";
 import { drawMessages, initScroll } from "./messages.js";
 import { listen } from "./events.js";
 import { chatUrl, chooseGroup, drawPeople, newGroup, newPerson } from "./people.js";
-import { botLinkParams } from "./text.js";
+import { botLinkParams, personOrigin } from "./text.js";
 import { currentLanguage, setLanguage, setZone, translate } from "./i18n.js";
 
 const PAGE_SIZE = 100;
@@ -30,6 +30,7 @@ const actions = {
 };
 const handlers = () => ({
   bot: state.bot.username,
+  person: state.view.person.id,
   jump: state.jump,
   preserveScroll: state.preserveScroll,
   open: openLink,
@@ -209,10 +210,9 @@ function drawStartPage() {
   drawGuide({ ...state, followHint, switchDemo });
 }
 
-// A link to the person's mailbox. Each person has a separate host name.
+// A link to the person's mailbox.
 function drawChannelLinks(person) {
-  const host = `http://p${person}.localhost:${location.port}`;
-  byId("own-mail").href = `${host}/mailbox`;
+  byId("own-mail").href = `${personOrigin(person)}/mailbox`;
   byId("own-mail").hidden = false;
 }
 

@@ -26,11 +26,21 @@ export function safeUrl(url) {
   }
 }
 
-export function link(url, content, { bot, open, ...properties }) {
-  const href = safeUrl(url);
-  if (href === null) return make("span", {}, content);
+// Each person has a host name of their own, and so their own session on the website.
+export const personOrigin = (person) => `http://p${person}.localhost:${location.port}`;
+
+function inBrowserOf(person, href) {
+  const url = new URL(href);
+  const isWebsite = url.hostname === "localhost" && url.port === location.port;
+  return isWebsite ? personOrigin(person) + url.pathname + url.search + url.hash : href;
+}
+
+export function link(url, content, { bot, open, person, className }) {
+  const safeHref = safeUrl(url);
+  if (safeHref === null) return make("span", {}, content);
+  const href = inBrowserOf(person, safeHref);
   const onclick = (event) => { if (botLinkParams(url, bot)) { event.preventDefault(); open(url); } };
-  return make("a", { href, target: "_blank", rel: "noopener noreferrer", title: href, onclick, ...properties }, content);
+  return make("a", { href, target: "_blank", rel: "noopener noreferrer", title: href, onclick, className }, content);
 }
 
 // Entities nest and are sorted by offset; offsets are UTF-16 units, as in JavaScript.

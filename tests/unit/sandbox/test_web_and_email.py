@@ -1,58 +1,112 @@
-"""The sandbox's mailbox pages."""
+"""The sandbox's mailbox pages, and where its links lead."""
 
 from __future__ import annotations
 
 import re
 
 import httpx
+import pytest
 from starlette.responses import PlainTextResponse
 from starlette.routing import Route
 
 from bot.channels.email.parser import IncomingEmail
 from bot.channels.email.rendering import Attachment, OutgoingEmail
-from bot.lib.address import EMAIL, Address
-from bot.sandbox.web_and_email import FakeMailboxes, HostRouter
+from bot.lib.address import email_address
+from bot.sandbox.demo.cluster import mailbox_address
+from bot.sandbox.mailbox import FakeMailboxes
+from bot.sandbox.web_and_email import HostRouter
 from tests.support.paths import ROOT
 from tests.support.web_client import parse_forms
 
-WEB_URL, ANNA = "http://localhost:8080", Address(EMAIL, "anna@example.org")
+WEB_URL = "http://localhost:8080"
+ANNA = email_address(mailbox_address(2002))
 MEETING_EMAIL = OutgoingEmail(
     "Собрание",
     f"Ответить: {WEB_URL}/p/x",
+    html=(
+        f'<a href="{WEB_URL}/p/x" style="color: green">Буду</a>'
+        '<a href="https://t.me/veche_sandbox_bot?start=email">Telegram</a>'
+    ),
     message_id="7.abc",
-    attachments=(Attachment("a.pdf", b""),),
+    attachments=(Attachment("Собрание.ics", b"BEGIN:VCALENDAR", "text/calendar"),),
 )
 
 
-async def test_email_can_be_answered_from_the_mailbox_page() -> None:
-    mailboxes, received = FakeMailboxes(), list[IncomingEmail]()
+@pytest.fixture
+def received() -> list[IncomingEmail]:
+    return []
 
+
+@pytest.fixture
+async def mailboxes() -> FakeMailboxes:
+    mailboxes = FakeMailboxes()
+    await mailboxes.send(ANNA, MEETING_EMAIL)
+    return mailboxes
+
+
+@pytest.fixture
+async def anna(mailboxes, received):
     async def receive(email: IncomingEmail) -> None:
         received.append(email)
 
-    await mailboxes.send(ANNA, MEETING_EMAIL)
-    options = {"addresses": {2002: ANNA.value}, "public_url": WEB_URL, "on_email": receive}
-    pages = [Route("/", PlainTextResponse("page"))]
-    app = HostRouter(PlainTextResponse("chat"), mailboxes, get_routes=lambda: pages, **options)
+    app = HostRouter(
+        PlainTextResponse("chat"),
+        mailboxes,
+        get_routes=lambda: [Route("/", PlainTextResponse("page"))],
+        public_url=WEB_URL,
+        chat_url="http://127.0.0.1:8080",
+        on_email=receive,
+    )
     transport = httpx.ASGITransport(app)
-    async with httpx.AsyncClient(transport=transport, base_url="http://p2002.localhost") as anna:
-        html = (await anna.get("/mailbox")).text
-        assert 'href="http://p2002.localhost/p/x"' in html
-        assert "a.pdf" in html
-        [form] = parse_forms(html)
-        form_data = form.fields | {"text": "Придём"}
-        assert (await anna.post("/mailbox", data=form_data)).status_code == 303
-        cross_site = {"sec-fetch-site": "cross-site"}
-        await anna.post("/mailbox", data=form_data, headers=cross_site)
+    async with httpx.AsyncClient(transport=transport, base_url="http://p2002.localhost") as client:
+        yield client
+
+
+async def test_email_can_be_answered_from_the_mailbox_page(anna, received) -> None:
+    html = (await anna.get("/mailbox")).text
+    assert 'href="http://p2002.localhost/p/x"' in html
+    [form] = parse_forms(html)
+    assert (await anna.post(form.action, data={"text": "Придём"})).status_code == 303
+    await anna.post(form.action, data={"text": "Нет"}, headers={"sec-fetch-site": "cross-site"})
     [reply] = received
     assert (reply.sender, reply.text, reply.referenced_ids) == (ANNA, "Придём", ("7.abc",))
 
 
-async def test_mailbox_page_uses_only_classes_of_the_web_stylesheet() -> None:
-    mailboxes = FakeMailboxes()
-    await mailboxes.send(ANNA, MEETING_EMAIL)
-    page = mailboxes.render_inbox(ANNA.value, demo_addresses=(), public_url=WEB_URL, host="host")
-    used = set(re.findall(r'class="([^"]+)"', bytes(page.body).decode()))
-    stylesheet = (ROOT / "bot/channels/web/static/page.css").read_text(encoding="utf-8")
+async def test_email_is_shown_as_its_html_with_links_that_stay_in_the_sandbox(anna) -> None:
+    [frame] = re.findall(r'<iframe src="([^"]+)"', (await anna.get("/mailbox")).text)
+    response = await anna.get(frame)
+    assert '<a href="http://p2002.localhost/p/x" style="color: green">Буду</a>' in response.text
+    assert 'href="http://127.0.0.1:8080/?person=2002&amp;start=email"' in response.text
+    assert "sandbox" in response.headers["content-security-policy"]
+    assert "allow-scripts" not in response.headers["content-security-policy"]
+
+
+async def test_attachment_can_be_downloaded(anna) -> None:
+    [link] = re.findall(r'href="([^"]+)" download>Собрание.ics', (await anna.get("/mailbox")).text)
+    assert (await anna.get(link)).content == b"BEGIN:VCALENDAR"
+    assert (await anna.get("/mailbox/0/1")).status_code == 404
+
+
+@pytest.mark.parametrize(
+    ("address", "is_shown"),
+    [(mailbox_address(1001), False), (mailbox_address(2003), False), ("me@home.example", True)],
+)
+async def test_only_mail_to_outsiders_is_in_every_mailbox(anna, mailboxes, address, is_shown):
+    await mailboxes.send(email_address(address), OutgoingEmail("Код", "123456"))
+    assert ("123456" in (await anna.get("/mailbox")).text) == is_shown
+    assert (await anna.get("/mailbox/1")).is_success == is_shown
+
+
+@pytest.mark.parametrize("path", ["/login/link/abc", "/login?email=a", "/meetings/1"])
+async def test_a_copied_link_to_the_website_opens_it(anna, path: str) -> None:
+    response = await anna.get(WEB_URL + path)
+    assert response.headers["location"] == f"http://p0.localhost:8080{path}"
+    assert (await anna.get(f"{WEB_URL}/?person=2002")).text == "chat"
+
+
+async def test_mailbox_page_uses_only_classes_of_its_stylesheets(anna) -> None:
+    used = set(re.findall(r'class="([^"]+)"', (await anna.get("/mailbox")).text))
+    stylesheets = (ROOT / "bot/channels/web/static/page.css").read_text(encoding="utf-8")
+    stylesheets += (await anna.get("/mailbox/static/mailbox.css")).text
     assert used
-    assert used <= set(re.findall(r"\.([\w-]+)", stylesheet))
+    assert used <= set(re.findall(r"\.([\w-]+)", stylesheets))
