@@ -9,7 +9,10 @@ from datetime import timedelta
 from bot.features.assembly import callbacks as assembly
 from bot.features.assembly.ballot_words import show_question, title_words
 from bot.features.assembly.ballots import views as ballot_views
+from bot.features.assembly.ballots.cards import voter_line
+from bot.features.assembly.ballots.typed import names_a_choice
 from bot.features.assembly.ballots.voters import list_own_voters
+from bot.features.assembly.models import Ballot
 from bot.features.assembly.operations import votes
 from bot.features.inbox.choices import VOTING_TYPES
 from bot.features.search import rules
@@ -45,22 +48,31 @@ class OpenQuestion:
     title_words: str
     is_awaited: bool
     """False if it has been answered, or is not the user's to answer."""
-    is_ballot: bool = False
+    ballot: Ballot | None = None
     is_recent: bool = False
     """Whether the user has lately been told or reminded of it."""
+
+    @property
+    def is_ballot(self) -> bool:
+        return self.ballot is not None
 
     @property
     def has_options(self) -> bool:
         return any(button.kind is ButtonKind.OPTION for button in self.prompt.buttons)
 
     def is_answered_by(self, text: str) -> bool:
-        """Return whether a text only repeats words of the answers, as "association" may."""
+        """Return whether a text is a vote in words, or only repeats words of awaited answers."""
+        if self.ballot is not None and names_a_choice(self.ballot, text):
+            return True
         keywords = list_keywords(text)
-        return 0 < rules.count_known(keywords, self.answer_words) == len(keywords)
+        return self.is_awaited and 0 < rules.count_known(keywords, self.answer_words) == len(
+            keywords
+        )
 
     def is_named_in(self, text: str) -> bool:
-        """Return whether a text has a word of its answers or its kind."""
-        return rules.count_known(list_keywords(text), f"{self.answer_words} {self.kind_words}") > 0
+        """Return whether a text answers it, or has a word of its answers or its kind."""
+        words = f"{self.answer_words} {self.kind_words}"
+        return self.is_answered_by(text) or rules.count_known(list_keywords(text), words) > 0
 
     def count_title_words(self, text: str) -> int:
         return rules.count_known(list_keywords(text), self.title_words)
@@ -121,9 +133,10 @@ def _list_ballots(request: Request) -> Iterator[OpenQuestion]:
         able_voters = []
         if votes.is_taking_votes(request, meeting, ballot):
             able_voters = [voter for voter in voters if voter.may_vote and not voter.is_entered]
-        prompt = screen()
+        given_votes = [voter_line(request, ballot, voter) for voter in voters if voter.has_voted]
+        prompt = screen(*given_votes)
         if able_voters:
-            prompt = screen(buttons=ballot_views.voting_buttons(ballot))
+            prompt = prompt.append_buttons(*ballot_views.voting_buttons(ballot))
         option_words = []
         for option in ballot.options:
             words = title_words(option)
@@ -137,7 +150,7 @@ def _list_ballots(request: Request) -> Iterator[OpenQuestion]:
             kind_words=list_names(request, "record-name-ballot"),
             title_words=ballot.question,
             is_awaited=any(not voter.has_voted for voter in able_voters),
-            is_ballot=True,
+            ballot=ballot,
         )
 
 

@@ -55,8 +55,7 @@ def is_query(
     text: str, reading: Reading, results: Results, questions: Sequence[OpenQuestion]
 ) -> bool:
     """Return whether a text is meant for the search, by its shape and by what has been asked."""
-    awaited = [question for question in questions if question.is_awaited]
-    if any(question.is_answered_by(text) for question in awaited):
+    if any(question.is_answered_by(text) for question in questions):
         return False
     good_hits = list_good_hits(results)
     if any(_is_looked_for(text, reading, hit) for hit in good_hits):
@@ -64,7 +63,7 @@ def is_query(
     if reading.shape is not Shape.PHRASE or reading.possible_verbs:
         return False
     # While an answer is due, a phrase that matches badly is likelier to be one: "Tuesday morning".
-    if any(question.is_recent for question in awaited):
+    if any(question.is_awaited and question.is_recent for question in questions):
         return bool(results.hits) and _is_cited(results.hits[0])
     return not results.hits or 2 * results.hits[0].word_count >= len(results.terms)
 
@@ -120,7 +119,7 @@ def asked_part(request: Request, questions: Sequence[OpenQuestion]) -> Screen:
     if not questions:
         return screen()
     first = questions[0]
-    others = [question for question in questions[1:] if question.is_awaited]
+    others = [question for question in questions[1:] if question.is_awaited or question.is_ballot]
     blocks: list[Block] = []
     if any(question.is_ballot for question in (first, *others)):
         blocks.append(Text("search-not-a-vote"))

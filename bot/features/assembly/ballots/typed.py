@@ -10,7 +10,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import (
     title_words,
 )
-from bot.features.assembly.ballots import cards, views
+from bot.features.assembly.ballots import views
 from bot.features.assembly.ballots.voters import list_own_voters
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.counting.tracking_codes import find_tracking_code, looks_like_only_a_code
@@ -90,17 +90,12 @@ def _secret_warning(ballots: Sequence[Ballot]) -> Screen | None:
     return replace(screen(Text("ballot-secret-not-by-text"), _link_table(ballots)), is_refusal=True)
 
 
-def answer_typed_vote(request: Request, message: FreeMessage) -> Screen | None:
-    """Answer a message such as "for" with the ballot's buttons; None if it is no vote."""
-    text = strip_html(message.content.html)
-    ballots = _list_named_ballots(request, text)
-    if warning := _secret_warning(ballots):
-        return warning
-    if message.forwarded_from or not (ballots and is_typed_vote(text)):
-        return None
-    if len(ballots) > 1:
-        return screen(Text("ballot-not-by-text"), _link_table(ballots))
-    return cards.show_card(request, ballots[0]).prepend(Text("ballot-not-by-text"))
+def refuse_typed_secret_vote(request: Request, message: FreeMessage) -> Screen | None:
+    """Answer a text that reads like a vote in a secret ballot, so that it is not even held.
+
+    A typed vote in an open ballot is an ordinary message, which gets the ballot's buttons.
+    """
+    return _secret_warning(_list_named_ballots(request, strip_html(message.content.html)))
 
 
 def keep_vote_secret(request: Request, message: FreeMessage) -> Screen | None:

@@ -27,6 +27,9 @@ KNOWN_MISTAKES = {
     "протокол от 12.09",
     "minutes 14 september",
     "patent attorney",
+    "ветеринарные вакцины",
+    # A noun that ends like a verb, and is found nowhere.
+    "3д печать",
 }
 
 

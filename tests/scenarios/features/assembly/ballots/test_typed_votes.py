@@ -28,9 +28,10 @@ async def test_a_typed_vote_opens_the_ballot_and_does_not_count(cluster: World) 
     assert ru("inbox-send", count=1) in cluster.labels(FIRST_MEMBER)
     await send_vote(cluster)
     screen_text = await cluster.says(FIRST_MEMBER, "Мы за!")
-    assert screen_text.startswith("Голос не принят: голосуют кнопкой")
+    assert "Это не голос" in screen_text
     assert QUESTION in screen_text
-    assert cluster.labels(FIRST_MEMBER)[:3] == [
+    assert cluster.labels(FIRST_MEMBER)[:4] == [
+        ru("inbox-send", count=2),
         ru("ballot-choice-for"),
         ru("ballot-choice-against"),
         ru("ballot-choice-abstain"),

@@ -265,8 +265,8 @@ async def test_a_latecomer_votes_in_the_hall_with_the_same_press(cluster):
 @pytest.mark.parametrize("text", ["за", "Мы против!", "голосую за", "abstain"])
 async def test_typed_words_show_the_buttons_and_cast_no_vote(cluster, text):
     await open_remote_ballot(cluster)
-    assert "Голос не принят" in await cluster.says(FIRST, text)
-    assert cluster.labels(FIRST)[:3] == [
+    assert "Это не голос" in await cluster.says(FIRST, text)
+    assert cluster.labels(FIRST)[1:4] == [
         ru("ballot-choice-for"),
         ru("ballot-choice-against"),
         ru("ballot-choice-abstain"),
@@ -280,7 +280,7 @@ async def test_a_reply_that_reads_like_a_vote_gets_the_buttons(cluster):
         FIRST, ru("ballot-choice-for"), reply_to=cluster.messages(FIRST)[-1]["message_id"]
     )
     await cluster.settle()
-    assert "Голос не принят" in cluster.screen(FIRST)
+    assert "Это не голос" in cluster.screen(FIRST)
     assert await list_votes(cluster) == []
     assert "Голос принят" in await cluster.presses(FIRST, ru("ballot-choice-for"))
 
