@@ -51,7 +51,10 @@ def answer_text(request: Request, message: FreeMessage) -> Screen | None:
     sections = list_sections(request)
     section = find_asked(request, text, sections)
     if section is not None and typed_text.opens_section(text, reading, section):
-        return _show_section(request, section)
+        shown = _show_section(request, section)
+        if reading.is_personal:
+            return inbox.with_offer(request, shown, inbox.hold(request, message))
+        return shown
     if not request.has_permission(Permission.SEE_MEETINGS):
         return None
 

@@ -29,7 +29,7 @@ _SENTENCE_BREAK = re.compile(r"(?:\w{5}\.|[!?])\s+\w|\S\s*\n\s*\S")
 """A full stop after a short word is taken for an abbreviation's, as in "No. 8"."""
 _EXCLAMATION_OR_SMILEY = re.compile(r"!|^[^(]*[)]|[(]$|[\u2600-\u27bf\U0001f300-\U0001faff]")
 _LEAD_IN_WORDS = vocabulary.GREETINGS | vocabulary.OPENING_PARTICLES
-_SUBJECTIVE_WORDS = vocabulary.PERSONAL_WORDS | vocabulary.NEGATIONS
+_SPEECH_WORDS = vocabulary.PERSONAL_WORDS | vocabulary.NEGATIONS | vocabulary.SENTENCE_WORDS
 
 
 class Shape(Enum):
@@ -40,9 +40,9 @@ class Shape(Enum):
     LOOKUP = auto()
     """A question that a search may answer: "who does sterilisation?"."""
     QUESTION = auto()
-    """Any other question: "when is the meeting?"."""
+    """Any other text that opens with a question word: "when is the meeting?"."""
     STATEMENT = auto()
-    """Anything else that is said to somebody: "we cannot come", "ok", "+"."""
+    """Anything else that is said to somebody: "we cannot come", "is there parking?", "+"."""
 
 
 @dataclass(frozen=True)
@@ -52,6 +52,8 @@ class Reading:
     shape: Shape
     possible_verbs: tuple[str, ...] = ()
     """The folded words of a phrase that end as verbs do. If one is a verb, this is a statement."""
+    is_personal: bool = False
+    """Whether a question speaks of "me" or "you", and so may be meant for a human."""
 
     def is_phrase_in(self, text: str) -> bool:
         """Return whether it is a phrase, given a text that it was found in.
@@ -79,16 +81,11 @@ def read(text: str) -> Reading:
 
     question_shape = _find_question_shape(words)
     if question_shape is not None:
-        return Reading(question_shape)
-
-    possible_verbs = _list_possible_verbs(words)
-    is_subjective = not _SUBJECTIVE_WORDS.isdisjoint(words)
-    is_speech = is_subjective or has_lead_in or _is_speech(text, words)
-    if text.endswith("?") and not is_subjective and (is_speech or possible_verbs):
-        return Reading(Shape.QUESTION)
-    if is_speech:
+        is_personal = not vocabulary.PERSONAL_WORDS.isdisjoint(words)
+        return Reading(question_shape, is_personal=is_personal)
+    if has_lead_in or _is_speech(text, words):
         return Reading(Shape.STATEMENT)
-    return Reading(Shape.PHRASE, possible_verbs)
+    return Reading(Shape.PHRASE, _list_possible_verbs(words))
 
 
 def _list_words(text: str) -> list[str]:
@@ -125,7 +122,7 @@ def _find_question_shape(words: Sequence[str]) -> Shape | None:
 
 
 def _is_speech(text: str, words: Sequence[str]) -> bool:
-    if len(words) > MAX_PHRASE_WORDS or not vocabulary.SENTENCE_WORDS.isdisjoint(words):
+    if len(words) > MAX_PHRASE_WORDS or not _SPEECH_WORDS.isdisjoint(words):
         return True
     if words and words[0] in vocabulary.PREPOSITIONS:
         return True

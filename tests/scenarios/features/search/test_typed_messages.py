@@ -170,6 +170,16 @@ async def test_a_query_is_searched_for_while_an_answer_is_awaited(cluster: World
     assert "Счёт за аренду" in await cluster.presses(MEMBER, ru("search-these-words"))
 
 
+@pytest.mark.parametrize("text", ["Можно на собрание онлайн?", "Где мой протокол?"])
+async def test_a_question_that_a_section_may_not_answer_can_be_sent(
+    cluster: World, text: str
+) -> None:
+    await call_meeting(cluster)
+    await cluster.says(MEMBER, text)
+    await cluster.presses(MEMBER, SEND)
+    assert text in await let_staff_hear(cluster)
+
+
 async def test_a_title_that_is_a_sentence_is_still_a_query(cluster: World) -> None:
     await create_project(cluster, MEMBER, "Мы бережём сердце")
     assert (await cluster.says(MEMBER, "мы бережем сердце")).startswith("Поиск:")

@@ -33,7 +33,7 @@ def test_a_name_or_a_topic_is_a_phrase(text: str) -> None:
             "2",
         ),
         *("Здравствуйте, вопрос по взносам", "Смета готова. Скан почтой", "Иванов\nПетров"),
-        *("почему меня не позвали", "either is fine", "thx"),
+        *("почему меня не позвали", "парковка есть?", "either is fine", "thx"),
     ],
 )
 def test_what_is_said_to_somebody_is_a_statement(text: str) -> None:
@@ -46,10 +46,10 @@ def test_what_is_said_to_somebody_is_a_statement(text: str) -> None:
         ("кто у нас занимается стерилизацией", Shape.LOOKUP),
         ("Hello! Who makes implants?", Shape.LOOKUP),
         ("а во сколько начало", Shape.QUESTION),
-        ("парковка есть?", Shape.QUESTION),
+        ("how do I vote?", Shape.QUESTION),
     ],
 )
-def test_a_question_is_known_by_its_opening_or_its_mark(text: str, shape: Shape) -> None:
+def test_a_question_is_known_by_its_opening(text: str, shape: Shape) -> None:
     assert read(text).shape is shape
 
 
