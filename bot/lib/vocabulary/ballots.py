@@ -31,12 +31,14 @@ QUESTIONS_HEADING_PATTERN = r"(?:вопросы|повестка|на голос
 
 # Typed votes, in lower case
 
-VOTE_OPENING_PATTERN = r"(?:я|мы|голосу\w+|наш голос|i|we|vote)"
-"""A word that may precede the choice: "I", "we", the forms of "vote", "our vote"."""
+VOTE_OPENING_PATTERN = (
+    r"(?:я|мы|мой|наш|голос(?:у\w+)?|проголосовал\w*|i|we|my|our|vote[ds]?|is|are)"
+)
+"""A word that may precede the choice: "I", "we", "my", "our" and the forms of "vote"."""
 VOTE_CHOICE_PATTERN = r"(?:за|против(?: всех)?|воздерж\w+|for|against(?: all)?|abstain)"
 """A whole choice: "for", "against", "against all", the forms of "abstain"."""
-FOR_OR_AGAINST_PATTERN = r"(?:за|против|for|against)"
-"""The word before the name of a candidate: "for" or "against"."""
+FOR_OR_AGAINST_PATTERN = r"(?:за|против|выбор|выбира\w+|for|against|choice|choose)"
+"""The word before the name of a candidate: "for", "against", "choice" or "choose"."""
 
 # Tracking codes
 

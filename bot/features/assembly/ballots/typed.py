@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
@@ -34,6 +33,7 @@ _OPENING = rf"(?:\d+\W+)?(?:{VOTE_OPENING_PATTERN}\W+)*"
 """Matches what may precede a choice: the number of a question, and words such as "we vote"."""
 _TYPED_VOTE = re.compile(rf"{_OPENING}{VOTE_CHOICE_PATTERN}\W*")
 _VOTE_FOR_SOMEBODY = re.compile(rf"{_OPENING}{FOR_OR_AGAINST_PATTERN}\W+(.+)")
+_CLAUSE_BREAK = re.compile(r"[\n.,;!]")
 _STEM_CHARS = 3
 
 
@@ -44,17 +44,40 @@ def is_typed_vote(text: str) -> bool:
 
 def names_a_choice(ballot: Ballot, text: str) -> bool:
     """Return whether a text is a vote, an option's title, or "I vote for" and part of a title."""
-    text = fold_case(text).strip(' .!«»"')
+    text = _trim(text)
+    return text in _list_titles(ballot) or _is_vote_in(ballot, text)
+
+
+def gives_vote_away(ballot: Ballot, text: str) -> bool:
+    """Return whether a message names a choice in its first line, or votes in any clause.
+
+    Further down a bare title is no vote: a candidate's letter is signed with its name.
+    """
+    first_line = text.strip().partition("\n")[0]
+    if names_a_choice(ballot, first_line):
+        return True
+    return any(_is_vote_in(ballot, _trim(clause)) for clause in _CLAUSE_BREAK.split(text))
+
+
+def _trim(text: str) -> str:
+    return fold_case(text).strip(' .!«»"')
+
+
+def _list_titles(ballot: Ballot) -> list[str]:
     titles = []
     for option in ballot.options:
         words = title_words(option)
-        titles += [fold_case(title).strip(' .!«»"') for title in (words.ru, words.en)]
-    if is_typed_vote(text) or text in titles:
+        titles += [_trim(words.ru), _trim(words.en)]
+    return titles
+
+
+def _is_vote_in(ballot: Ballot, text: str) -> bool:
+    if is_typed_vote(text):
         return True
     match = _VOTE_FOR_SOMEBODY.fullmatch(text)
     if match is None:
         return False
-    common_stems = _stems(match[1]) & _stems(" ".join(titles))
+    common_stems = _stems(match[1]) & _stems(" ".join(_list_titles(ballot)))
     return bool(common_stems)
 
 
@@ -66,28 +89,19 @@ def _stems(text: str) -> set[str]:
     return {word[:_STEM_CHARS] for word in re.findall(r"\w{3,}", text)}
 
 
-def _list_named_ballots(request: Request, text: str) -> list[Ballot]:
-    """Return the open ballots of the user's organisations in which the text reads like a vote."""
-    named = []
+def _list_ballots_given_away(request: Request, text: str) -> list[Ballot]:
+    """Return the user's open secret ballots in which the text reads like a vote."""
+    ballots = []
     for ballot in request.store.ballots.list_unfinished():
-        if ballot.is_open and names_a_choice(ballot, text):
+        if ballot.is_open and ballot.is_secret and gives_vote_away(ballot, text):
             box = request.store.votes.load_box(ballot)
             if list_own_voters(request, ballot, box):
-                named.append(ballot)
-    return named
+                ballots.append(ballot)
+    return ballots
 
 
-def _link_table(ballots: Sequence[Ballot]) -> Table[Ballot]:
-    def to_row(ballot: Ballot) -> Row:
-        return Row(views.short_question(ballot), link=callbacks.ShowBallot(ballot.id))
-
-    return Table(ballots, to_row)
-
-
-def _secret_warning(ballots: Sequence[Ballot]) -> Screen | None:
-    if not any(ballot.is_secret for ballot in ballots):
-        return None
-    return replace(screen(Text("ballot-secret-not-by-text"), _link_table(ballots)), is_refusal=True)
+def _to_row(ballot: Ballot) -> Row:
+    return Row(views.short_question(ballot), link=callbacks.ShowBallot(ballot.id))
 
 
 def refuse_typed_secret_vote(request: Request, message: FreeMessage) -> Screen | None:
@@ -95,15 +109,18 @@ def refuse_typed_secret_vote(request: Request, message: FreeMessage) -> Screen |
 
     A typed vote in an open ballot is an ordinary message, which gets the ballot's buttons.
     """
-    return _secret_warning(_list_named_ballots(request, strip_html(message.content.html)))
+    ballots = _list_ballots_given_away(request, strip_html(message.content.html))
+    if not ballots:
+        return None
+    warning = screen(Text("ballot-secret-not-by-text"), Table(ballots, _to_row))
+    return replace(warning, is_refusal=True)
 
 
 def keep_vote_secret(request: Request, message: FreeMessage) -> Screen | None:
-    """Keep out of the inbox a reply or follow-up whose first line reads like a secret vote."""
+    """Keep out of the inbox a reply or follow-up that reads like a secret vote."""
     if not (message.quote or is_follow_up(request, message)):
         return None
-    first_line = strip_html(message.content.html).strip().partition("\n")[0]
-    return _secret_warning(_list_named_ballots(request, first_line))
+    return refuse_typed_secret_vote(request, message)
 
 
 def look_up_tracking_code(request: Request, message: FreeMessage) -> Screen | None:
