@@ -112,7 +112,8 @@ def decision_buttons(review: ApplicationReview) -> list[Button]:
         accept = _accept_button(review, "application-accept-existing", Admission.EXISTING)
     else:
         accept = _accept_button(review, "application-accept", Admission.NEW_VOTER)
-    if review.likely_match and not review.likely_match.is_probable:
+    is_doubtful = review.likely_match is not None and not review.likely_match.is_probable
+    if is_doubtful:
         # Neither is primary: the wrong one gives a stranger a participant's vote, or a second vote.
         other = _accept_button(review, "application-as-other-voter", Admission.NEW_VOTER)
         buttons = [accept, other]
@@ -122,7 +123,7 @@ def decision_buttons(review: ApplicationReview) -> list[Button]:
         Button(Text("application-accept-as"), callbacks.ShowWaysToAccept(application.id)),
         Button(Text("application-write"), callbacks.WriteToApplicant(application.id)),
     ]
-    if review.match:
+    if review.match and not is_doubtful:  # otherwise a phone has no room for it
         buttons.append(organisation_button(review.match.id))
     refuse = callbacks.RefuseApplication(application.id, application.version)
     buttons.append(Button(Text("application-refuse"), refuse).as_destructive())
