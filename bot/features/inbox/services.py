@@ -250,11 +250,14 @@ def is_follow_up(request: Request, message: FreeMessage) -> bool:
     return _quote_received_answer(request, message) is not None
 
 
-def hold(request: Request, message: FreeMessage) -> InboxItem:
+def hold(request: Request, message: FreeMessage, *, is_apart: bool = False) -> InboxItem:
     """Keep a message, after those just before it, until its sender agrees to send it.
 
     An organiser's message right after her answer is kept for the same recipient. Each such text
     is kept apart, so that a button never sends what she searched for later.
+
+    Args:
+        is_apart: Whether it joins no earlier text, as a search does not. It still joins files.
 
     Raises:
         Refusal: If a stranger sends a file or is at their daily limit.
@@ -267,7 +270,7 @@ def hold(request: Request, message: FreeMessage) -> InboxItem:
         if recent_answer is not None:
             subject = Subject("inbox_item", recent_answer.item_id)
     item = _find_recent(request, message)
-    if item is None or not _may_join_held(item, message, subject):
+    if item is None or not _may_join_held(item, message, subject) or (is_apart and not item.files):
         item = new_item(request, request.actor.id, subject)
     return request.store.inbox.save(_with_content(request, item, _content_of(request, message)))
 

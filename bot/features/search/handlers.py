@@ -8,6 +8,7 @@ from bot.features.inbox import services as inbox
 from bot.features.inbox.models import InboxItem, ItemState
 from bot.features.search import callbacks, services, shapes, typed_text, views
 from bot.features.search.open_questions import list_open_questions
+from bot.features.search.rules import Results
 from bot.features.search.sections import Section, find_asked, list_sections
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.permissions import Permission
@@ -26,16 +27,13 @@ def show_search(request: Request) -> Screen:
     section = find_asked(request, request.query, sections)
     if section is not None:
         return _show_section(request, section)
-    results = _results(request, request.query, sections)
-    return replace(results, source=callbacks.ShowSearch())
+    results = services.search(request, request.query, sections)
+    shown = views.results_screen(request.query, results, sections)
+    return replace(shown, source=callbacks.ShowSearch())
 
 
 def _show_section(request: Request, section: Section) -> Screen:
     return request.app.routes[type(section.callback)].handler(request, section.callback)
-
-
-def _results(request: Request, text: str, sections: list[Section]) -> Screen:
-    return views.results_screen(text, services.search(request, text, sections), sections)
 
 
 def answer_text(request: Request, message: FreeMessage) -> Screen | None:
@@ -58,13 +56,14 @@ def answer_text(request: Request, message: FreeMessage) -> Screen | None:
     if not request.has_permission(Permission.SEE_MEETINGS):
         return None
 
-    item = inbox.hold(request, message)
-    source = callbacks.ShowResults(item.id, index=len(item.html) - len(html), count=len(html))
     results = services.search(request, text, sections)
     questions = list_open_questions(request, text)
-    if typed_text.is_query(text, reading, results, questions):
-        found = replace(views.results_screen(text, results, sections), source=source)
-        return replace(inbox.with_offer(request, found, item), permanent=True)
+    is_query = typed_text.is_query(text, reading, results, questions)
+    item = inbox.hold(request, message, is_apart=is_query and bool(results.hits))
+    source = callbacks.ShowResults(item.id, index=len(item.html) - len(html), count=len(html))
+    if is_query:
+        shown = _chat_results(request, text, results, sections, item)
+        return replace(shown, source=source, permanent=True)
     asked = typed_text.asked_part(request, questions)
     found = typed_text.found_part(reading, results, sections, source)
     shown = asked.append(*found.blocks).append_buttons(*found.buttons)
@@ -78,10 +77,21 @@ def show_results(
     if inbox_item.email_ids:  # it may be forged, and so not the user's own words
         raise Refusal("button-expired")
     text = strip_html(inbox_item.html[callback.index : callback.index + callback.count])
-    results = _results(request, text, list_sections(request))
-    if inbox_item.state is ItemState.HELD:
-        results = inbox.with_offer(request, results, inbox_item)
-    return replace(results, source=callback, edit_in_place=True)
+    sections = list_sections(request)
+    results = services.search(request, text, sections)
+    shown = _chat_results(request, text, results, sections, inbox_item)
+    return replace(shown, source=callback, edit_in_place=True)
+
+
+def _chat_results(
+    request: Request, text: str, results: Results, sections: list[Section], item: InboxItem
+) -> Screen:
+    """Return the results, and offer to send the text unless it is plainly an organiser's search."""
+    shown = views.results_screen(text, results, sections)
+    is_staff_search = request.actor.is_organiser and results.hits and not item.answered_item_id
+    if item.state is not ItemState.HELD or is_staff_search:
+        return shown
+    return inbox.with_offer(request, shown, item)
 
 
 FEATURE = routes.feature(hooks=Feature(message_handlers=(answer_text,)))

@@ -15,8 +15,9 @@ from bot.lib.parsing.matching import (
     list_keywords,
     list_words,
 )
-from bot.lib.parsing.text_folding import fold_spelling, respell_in_lookalikes
+from bot.lib.parsing.text_folding import fold_spelling, respell_in_lookalikes, spell_roughly
 
+_MIN_SOUNDED_CHARS = 5
 _MAX_TERMS_TO_GUESS = 3
 """The most keywords in a text in which fragments are looked for and typos are corrected.
 
@@ -52,6 +53,8 @@ def search(text: str, entries: Sequence[Entry], kind_names: Mapping[Kind, str]) 
         if entry.names:
             names[position] = fold_spelling(entry.names)
 
+    correctable_texts = [*map(fold_spelling, kind_names.values()), *texts]
+
     terms = []
     corrections = []
     positions: dict[str, set[int]] = {}
@@ -63,7 +66,8 @@ def search(text: str, entries: Sequence[Entry], kind_names: Mapping[Kind, str]) 
         if not is_known and len(keywords) <= _MAX_TERMS_TO_GUESS:
             term = Fragment(word)
             in_texts = _find_positions(term, texts)
-            if not (in_texts or in_names) and (correction := _correct(word, texts)):
+            in_names = in_names or _find_in_other_alphabet(word, names)
+            if not (in_texts or in_names) and (correction := _correct(word, correctable_texts)):
                 corrections.append(correction)
                 term = Term(correction)
                 in_texts = _find_positions(term, texts)
@@ -97,6 +101,14 @@ def _correct(word: str, texts: Sequence[str]) -> str | None:
     if lookalike and _find_positions(Term(lookalike), texts):
         return lookalike
     return correct_typo(word, texts)
+
+
+def _find_in_other_alphabet(word: str, names: Mapping[int, str]) -> set[int]:
+    """Return the positions of the names in which a word sounds, as "Medluch" does in «Медлуч»."""
+    if len(word) < _MIN_SOUNDED_CHARS or not word.isalpha():
+        return set()
+    sound = spell_roughly(word)
+    return {position for position, name in names.items() if sound in spell_roughly(name)}
 
 
 def _find_positions(term: Term, texts: Sequence[str]) -> set[int]:
@@ -141,7 +153,8 @@ def _list_hits(
 
 def _list_named_kinds(word: str, kind_names: Mapping[Kind, str]) -> set[Kind]:
     """Return the kinds that a word names, as "minutes" names `Kind.MINUTES`."""
-    return {kind for kind, names in kind_names.items() if count_known([word], names)}
+    term = Term(word)
+    return {kind for kind, names in kind_names.items() if term.occurs_in(fold_spelling(names))}
 
 
 def count_known(words: Sequence[str], text: str) -> int:

@@ -17,7 +17,13 @@ from itertools import islice
 from Stemmer import Stemmer
 
 from bot.lib.parsing.text_folding import fold_spelling, fold_words, simplify_characters
-from bot.lib.vocabulary.people import EMAIL_LABEL, EXTENSION_LABEL, FILLER_WORDS, PHONE_LABEL
+from bot.lib.vocabulary.people import (
+    EMAIL_LABEL,
+    EXTENSION_LABEL,
+    FILLER_WORDS,
+    NUMBER_LABEL,
+    PHONE_LABEL,
+)
 from bot.lib.vocabulary.word_forms import (
     FIRST_PART_ENDINGS,
     FLEETING_VOWEL_ENDINGS,
@@ -61,7 +67,7 @@ _PHONE = re.compile(
 )
 """Ten digits or more in any groups, or a local number such as 555-01-47, with any extension."""
 _DATE = re.compile(r"\d\d\.\d\d\.\d{4}\b|\d{4}-\d\d-\d\d\b")
-_CONTACT_LABEL = re.compile(rf"\b(?:{PHONE_LABEL}|{EMAIL_LABEL})\b")
+_CONTACT_LABEL = re.compile(rf"\b(?:{PHONE_LABEL}|{EMAIL_LABEL}|{NUMBER_LABEL})\b")
 _DIALLING_PREFIX = re.compile(r"^(?:[178](?=\d{10}$))?0{0,2}")
 """What depends on where one dials from: the 8 or +7 of Russia, the 1 of America, or zeros."""
 

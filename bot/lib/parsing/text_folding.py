@@ -12,6 +12,7 @@ from bot.lib.vocabulary.alphabet import (
     CYRILLIC_UPPER,
     FOLDED_CYRILLIC_TO_LATIN_LOOKALIKES,
     FOLDED_LATIN_TO_CYRILLIC_LOOKALIKES,
+    ROUGH_LATIN_SPELLING,
     SHORT_I_SPELLINGS,
     YE,
     YO,
@@ -109,3 +110,9 @@ def contains_words(text: str, words: str) -> bool:
     typed = fold_spelling(words)
     wanted = _QUOTES.sub("", typed).split() or typed.split()
     return all(word in folded for word in wanted)
+
+
+def spell_roughly(name: str) -> str:
+    """Return a folded name in Latin letters, the same for most ways of transliterating it."""
+    latin = name.translate(ROUGH_LATIN_SPELLING).replace("kh", "h").replace("tech", "teh")
+    return re.sub(r"([a-z])\1", r"\1", re.sub("c(?!h)", "k", latin))

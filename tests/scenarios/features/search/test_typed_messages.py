@@ -180,6 +180,12 @@ async def test_a_question_that_a_section_may_not_answer_can_be_sent(
     assert text in await let_staff_hear(cluster)
 
 
+async def test_searches_do_not_pile_up_into_a_message(cluster: World) -> None:
+    await cluster.says(MEMBER, "аренда", "дирекция", "новости кластера выпуск")
+    assert SEND in cluster.labels(MEMBER)
+    assert "не отправлено" not in await cluster.says(ORGANISER, "аренда")
+
+
 async def test_a_title_that_is_a_sentence_is_still_a_query(cluster: World) -> None:
     await create_project(cluster, MEMBER, "Мы бережём сердце")
     assert (await cluster.says(MEMBER, "мы бережем сердце")).startswith("Поиск:")

@@ -29,6 +29,24 @@ def test_an_unrelated_text_is_not_found(typed: str, text: str) -> None:
     assert not finds(typed, text)
 
 
+@pytest.mark.parametrize(
+    ("typed", "name"), [("Medluch", "АО «Медлуч»"), ("sibtech", "Сибтех"), ("полимед", "PolyMed")]
+)
+def test_a_name_is_found_in_the_other_alphabet(typed: str, name: str) -> None:
+    assert search(typed, [Entry(Kind.PARTICIPANT, 1, name, names=name)], KIND_NAMES).hits
+
+
+@pytest.mark.parametrize("typed", ["ИНН 5499000071", "inn: 5499000071", "ОГРН 1025400000000"])
+def test_the_label_of_a_number_is_not_looked_for(typed: str) -> None:
+    assert finds(typed, "5499000071\n1025400000000")
+
+
+@pytest.mark.parametrize("typed", ["пртокол", "протаколы", "проткоолы"])
+def test_a_mistyped_kind_finds_its_records(typed: str) -> None:
+    entries = [Entry(Kind.MINUTES, 1, "Общее собрание")]
+    assert search(typed, entries, KIND_NAMES | {Kind.MINUTES: "Протоколы"}).hits
+
+
 def test_a_whole_name_comes_before_a_part_and_the_void_come_last() -> None:
     entries = [
         Entry(Kind.PARTICIPANT, 1, "Луч", void=Void.LEFT, names="Луч"),
