@@ -17,6 +17,7 @@ inbox-offer-content = { $files ->
        *[other] It holds the attachments ({ $files }) and all that you wrote in a row:
     }
     <blockquote>{ $text }</blockquote>
+inbox-still-unsent = What you wrote above has not gone to anybody yet. The button that sends it is still there.
 inbox-not-sent = All right, it is not sent.
 inbox-send = { $count ->
         [1] Send to the organisers

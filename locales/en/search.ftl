@@ -15,6 +15,7 @@ search-needs = Needs:
 ## Under the offer to send a typed message to the organisers
 
 search-not-a-vote = <b>This is not a vote:</b> only a pressed button counts in a ballot.
+search-votes-take-buttons = Words cast no vote; only a button does.
 search-awaited = Your answer is awaited: <b>{ $title }</b>
 search-changeable = You can still change your answer: <b>{ $title }</b>
 search-under-way = Now under way: <b>{ $title }</b>
@@ -59,13 +60,16 @@ search-words-decisions = decided resolutions adopted register
 search-words-menu-button = start main hi hiya hello hey good morning afternoon evening
 search-words-menu-tasks = todo action items what i we need have should to do
 search-words-menu-meetings = list past previous
-search-words-menu-ballots = vote change absentee results election won second round run off end
+search-words-menu-ballots = vote change absentee results election won second round run off end close deadline
+search-words-record-name-meeting = come attend late join
+search-words-record-name-poll = monday tuesday wednesday thursday friday saturday sunday date suit
 search-words-record-name-ballot = vote abstain against
 search-words-menu-announcements = news new latest
-search-words-menu-participants = list members cluster organisations directory
+search-words-menu-participants = list members cluster organisations directory add import
 search-words-menu-organisation = organization card details add invite colleague representative change update phone
 search-words-menu-roadmap = road map plan milestones deadlines cluster
 search-words-menu-cooperation = links
 search-words-menu-documents = library files cluster
+search-words-menu-website = site sign log in login
 search-words-menu-help = use bot what can you do
 search-words-menu-language = change switch english russian

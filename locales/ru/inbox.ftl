@@ -17,6 +17,7 @@ inbox-offer-content = { $files ->
        *[other] В нём вложения ({ $files }) и всё, что вы написали подряд:
     }
     <blockquote>{ $text }</blockquote>
+inbox-still-unsent = То, что вы написали выше, пока никому не отправлено. Кнопка для этого осталась под тем сообщением.
 inbox-not-sent = Хорошо, не отправляем.
 inbox-send = { $count ->
         [1] Отправить организаторам

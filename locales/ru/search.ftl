@@ -15,6 +15,7 @@ search-needs = Ищет:
 ## Under the offer to send a typed message to the organisers
 
 search-not-a-vote = <b>Это не голос:</b> в голосовании учитываются только нажатые кнопки.
+search-votes-take-buttons = Словами голосовать нельзя, только кнопкой.
 search-awaited = Ждём вашего ответа: <b>{ $title }</b>
 search-changeable = Ответ ещё можно изменить: <b>{ $title }</b>
 search-under-way = Сейчас идёт: <b>{ $title }</b>
@@ -62,13 +63,16 @@ search-words-menu-tasks = задания поручения дела что мн
 search-words-menu-meetings = список прошедшие прошлые
 search-words-menu-ballots =
     голос голосовать проголосовать переголосовать изменить бюллетень заочное итоги результаты выборы победил второй тур
-    закончилось
+    закончилось заканчивается срок числа
+search-words-record-name-meeting = приду придём приеду приедем буду будем быть участвую участвуем участие опоздаю опаздываю присутствовать
+search-words-record-name-poll = понедельник вторник среда четверг пятница суббота воскресенье дата удобно подходит
 search-words-record-name-ballot = голос голосовать голосую голосуем проголосовать проголосовали переголосовать воздержаться против
 search-words-menu-announcements = новости нового рассылка последние
-search-words-menu-participants = список члены кластера организации справочник
+search-words-menu-participants = список члены кластера организации справочник добавить загрузить
 search-words-menu-organisation = карточка реквизиты добавить пригласить коллегу сотрудника представителя поменять сменить изменить телефон
 search-words-menu-roadmap = план вехи сроки кластера
 search-words-menu-cooperation = связи
 search-words-menu-documents = библиотека файлы кластера
+search-words-menu-website = войти зайти вход
 search-words-menu-help = помогите справка ты умеешь пользоваться
 search-words-menu-language = сменить поменять русский русски английский

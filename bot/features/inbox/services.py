@@ -11,6 +11,7 @@ from datetime import datetime, timedelta
 from html import escape
 
 from bot.features.inbox import filing, views
+from bot.features.inbox.callbacks import SendToOrganisers
 from bot.features.inbox.choices import list_choices
 from bot.features.inbox.models import JOIN_WINDOW, MAX_TEXT_CHARS, InboxAnswer, InboxItem, ItemState
 from bot.framework.feature import FreeMessage, Quote, SourceEmail
@@ -36,6 +37,7 @@ STRANGER_DAILY_ITEMS = 5
 """The same for a stranger, and for unverified emails in a member's name, which count apart."""
 STRANGER_DAILY_HELD_MESSAGES = 50
 MAX_JOINED_MESSAGES = 20
+MAX_BARE_ANSWER_WORDS = 3
 OFFER_WINDOW = timedelta(hours=1)
 """For how long a typed "yes" answers the offer to send a message."""
 
@@ -300,6 +302,21 @@ def with_offer_first(request: Request, shown: Screen, held: InboxItem) -> Screen
     [send_button] = question.buttons
     shown = shown.prepend(*question.blocks).prepend_buttons(send_button.as_leading())
     return replace(shown, permanent=True, is_protected=True)
+
+
+def remind_of_unsent(request: Request, response: Screen) -> Screen:
+    """Say that a held message is still unsent, after its sender pressed an answer under it.
+
+    Otherwise "Ivanov will come instead" and a press on "Sending a colleague" would look like one
+    act. A word or two, such as "will come", say no more than the answer did.
+    """
+    held = request.store.inbox.find_latest(request.actor.id)
+    if held is None or held.state is not ItemState.HELD or not response.blocks:
+        return response
+    has_offer = any(isinstance(button.callback, SendToOrganisers) for button in response.buttons)
+    if has_offer or len(fold_words(strip_html(held.html))) <= MAX_BARE_ANSWER_WORDS:
+        return response
+    return response.append(Text("inbox-still-unsent"))
 
 
 def _build_offer(request: Request, held: InboxItem) -> Screen:

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from bot.features.inbox import services as inbox
 from bot.features.inbox.models import InboxItem, ItemState
+from bot.features.inbox.views import write_button
 from bot.features.search import callbacks, services, shapes, typed_text, views
 from bot.features.search.open_questions import list_open_questions
 from bot.features.search.rules import Results
@@ -29,6 +30,9 @@ def show_search(request: Request) -> Screen:
         return _show_section(request, section)
     results = services.search(request, request.query, sections)
     shown = views.results_screen(request.query, results, sections)
+    is_statement = shapes.read(request.query).shape is shapes.Shape.STATEMENT
+    if request.query and is_statement and not request.actor.is_organiser:
+        shown = shown.prepend_buttons(write_button().as_primary())
     return replace(shown, source=callbacks.ShowSearch())
 
 
@@ -64,9 +68,11 @@ def answer_text(request: Request, message: FreeMessage) -> Screen | None:
     if is_query:
         shown = _chat_results(request, text, results, sections, item)
         return replace(shown, source=source, permanent=True)
-    asked = typed_text.asked_part(request, questions)
-    found = typed_text.found_part(reading, results, sections, source)
-    shown = asked.append(*found.blocks).append_buttons(*found.buttons)
+    shown = typed_text.asked_part(request, text, questions)
+    is_answer = any(question.is_answered_by(text) for question in questions)
+    if not is_answer or reading.shape is shapes.Shape.PHRASE:
+        found = typed_text.found_part(reading, results, sections, source)
+        shown = shown.append(*found.blocks).append_buttons(*found.buttons)
     return inbox.with_offer_first(request, shown, item)
 
 

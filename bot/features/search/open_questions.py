@@ -22,7 +22,7 @@ from bot.framework.records import access, responses
 from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Subject
 from bot.framework.request import Request
-from bot.framework.screen import ButtonKind, Screen, Text, screen
+from bot.framework.screen import ButtonKind, Deadline, Screen, Text, screen
 from bot.lib.parsing.matching import list_keywords
 
 RECENT_PERIOD = timedelta(days=14)
@@ -134,7 +134,10 @@ def _list_ballots(request: Request) -> Iterator[OpenQuestion]:
         if votes.is_taking_votes(request, meeting, ballot):
             able_voters = [voter for voter in voters if voter.may_vote and not voter.is_entered]
         given_votes = [voter_line(request, ballot, voter) for voter in voters if voter.has_voted]
-        prompt = screen(*given_votes)
+        deadline = None
+        if meeting.is_remote:
+            deadline = Text.of("ballot-deadline", at=Deadline(meeting.ends_at))
+        prompt = screen(deadline, *given_votes)
         if able_voters:
             prompt = prompt.append_buttons(*ballot_views.voting_buttons(ballot))
         option_words = []

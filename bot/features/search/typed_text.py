@@ -23,6 +23,8 @@ from bot.framework.screen import Block, Button, ButtonKind, Screen, Table, Text,
 from bot.lib.parsing.matching import list_words
 
 MAX_HITS_UNDER_MESSAGE = 2
+MAX_UNASKED_ANSWERS = 6
+"""The most answers that are shown under a message which may be about something else."""
 _ROWS_OF_OFFER_AND_RESULTS = 2
 _MIN_WORDS_WITH_ONE_MISSING = 4
 """From this many keywords on, a result matches well even if it lacks one of them."""
@@ -114,33 +116,39 @@ def found_part(
     return screen()
 
 
-def asked_part(request: Request, questions: Sequence[OpenQuestion]) -> Screen:
+def asked_part(request: Request, text: str, questions: Sequence[OpenQuestion]) -> Screen:
     """Repeat the likeliest question with its answers, and link to others while there is room."""
     if not questions:
         return screen()
     first = questions[0]
     others = [question for question in questions[1:] if question.is_awaited or question.is_ballot]
+    is_named = first.is_named_in(text)
     blocks: list[Block] = []
-    if any(question.is_ballot for question in (first, *others)):
+    if first.is_ballot and is_named:
         blocks.append(Text("search-not-a-vote"))
-    if first.is_awaited:
-        blocks.append(Text.of("search-awaited", title=first.title))
-    elif first.prompt.buttons:
-        blocks.append(Text.of("search-changeable", title=first.title))
-    else:
-        blocks.append(Text.of("search-under-way", title=first.title))
+    blocks.append(_introduce(first))
     blocks += first.prompt.blocks
+    if not (first.is_ballot and is_named) and any(each.is_ballot for each in (first, *others)):
+        blocks.append(Text("search-votes-take-buttons"))
 
     buttons = []
     for button in first.prompt.buttons:
         if button.kind is not ButtonKind.FALLBACK:
             buttons.append(replace(button, hint=None))
-    if not buttons:
-        buttons.append(Button(Text("record-open"), first.show))
+    if not buttons or (len(buttons) > MAX_UNASKED_ANSWERS and not is_named):
+        buttons = [Button(Text("record-open"), first.show)]
     free_rows = MAX_ROWS - _ROWS_OF_OFFER_AND_RESULTS - _count_rows(request, buttons)
     for question in others[: max(free_rows, 0)]:
         buttons.append(Button(question.title, question.show))
     return screen(*blocks, buttons=buttons)
+
+
+def _introduce(question: OpenQuestion) -> Text:
+    if question.is_awaited:
+        return Text.of("search-awaited", title=question.title)
+    if question.prompt.buttons:
+        return Text.of("search-changeable", title=question.title)
+    return Text.of("search-under-way", title=question.title)
 
 
 def _count_rows(request: Request, buttons: Sequence[Button]) -> int:

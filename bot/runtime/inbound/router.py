@@ -83,7 +83,7 @@ class Router:
         if is_new:
             form_input.leave_abandoned_prompt(request, draft, press.data, response)
         if is_marked_protected(press.data):
-            return _without_edit(response)
+            return _without_edit(inbox.remind_of_unsent(request, response))
         return response
 
     def _route_input(

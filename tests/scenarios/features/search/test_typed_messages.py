@@ -11,11 +11,12 @@ from tests.support.steps import assembly
 from tests.support.steps.absentee import send_vote
 from tests.support.steps.announcements import send_announcement
 from tests.support.steps.cooperation import create_project
-from tests.support.steps.inbox import SEND, let_staff_hear
+from tests.support.steps.inbox import SEND, WRITE, let_staff_hear
 from tests.support.steps.meetings import TITLE, call_meeting
 from tests.support.steps.polls import DATES, send_poll
 from tests.support.steps.voters import add_voters
 from tests.support.users import ORGANISER
+from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 MEMBER = 502
@@ -80,7 +81,7 @@ async def test_a_sentence_is_not_searched_for_word_by_word(cluster: World, text:
 
 
 @pytest.mark.parametrize(
-    "text", ["I vote for association", "наш голос за АНО", "Ассоциация", "мы за первый вариант"]
+    "text", ["I vote for association", "наш голос за АНО", "Ассоциация", "воздержимся"]
 )
 async def test_a_vote_in_words_casts_nothing_and_gets_the_ballot(cluster: World, text: str) -> None:
     await open_choice(cluster)
@@ -94,12 +95,42 @@ async def test_a_vote_in_words_casts_nothing_and_gets_the_ballot(cluster: World,
     assert await count_votes(cluster) == 1
 
 
+async def test_another_message_is_not_treated_as_a_vote(cluster: World) -> None:
+    await call_meeting(cluster)
+    await cluster.presses(MEMBER, ru("rsvp-coming"))
+    await open_choice(cluster, {ru("label-ballot_options"): "Фонд\nСоюз\nАНО\nООО\nАссоциация"})
+    reply = await cluster.says(MEMBER, "нам нужен акт сверки")
+    assert NOT_A_VOTE not in reply
+    assert ru("search-votes-take-buttons") in reply
+    assert cluster.labels(MEMBER) == [SEND, ru("record-open")]
+    await cluster.says(MEMBER, "приду")
+    assert ru("rsvp-coming") in cluster.labels(MEMBER)
+
+
+async def test_an_answer_under_an_explanation_says_that_it_is_unsent(cluster: World) -> None:
+    await call_meeting(cluster)
+    await cluster.says(MEMBER, "Не смогу, вместо меня придёт Иванов")
+    assert ru("inbox-still-unsent") in await cluster.presses(MEMBER, ru("rsvp-colleague"))
+    assert ru("inbox-still-unsent") not in await cluster.presses(MEMBER, SEND)
+    cluster.clock.tick(minutes=3)
+    await cluster.says(MEMBER, "буду")
+    assert ru("inbox-still-unsent") not in await cluster.presses(MEMBER, ru("rsvp-coming"))
+
+
+async def test_a_sentence_in_the_search_box_leads_to_the_organisers(cluster: World) -> None:
+    browser = await telegram_user_browser(cluster, MEMBER)
+    await browser.opens("/")
+    query_page = await browser.searches("выход из кластера")
+    sentence_page = await browser.searches("мы хотим выйти из кластера")
+    assert sentence_page.count(WRITE) == query_page.count(WRITE) + 1
+
+
 async def test_a_ballot_in_the_hall_is_offered_too(cluster: World) -> None:
     meeting = await assembly.add_meeting(cluster)
     await assembly.check_in(cluster, meeting)
     await assembly.add_ballot(cluster, meeting, "Утвердить смету")
     reply = await cluster.says(MEMBER, "мы поддерживаем")
-    assert NOT_A_VOTE in reply
+    assert ru("search-votes-take-buttons") in reply
     assert "Утвердить смету" in reply
     await cluster.presses(MEMBER, ru("ballot-choice-for"))
     assert await count_votes(cluster) == 1
@@ -109,7 +140,7 @@ async def test_a_secret_ballot_shows_no_choices_under_a_message(cluster: World) 
     meeting = await assembly.add_meeting(cluster)
     await assembly.check_in(cluster, meeting)
     await assembly.add_ballot(cluster, meeting, "Утвердить смету", procedure=Procedure.SECRET)
-    assert NOT_A_VOTE in await cluster.says(MEMBER, "у меня не работает кнопка")
+    assert "Утвердить смету" in await cluster.says(MEMBER, "у меня не работает кнопка")
     assert cluster.labels(MEMBER) == [SEND, ru("ballot-go-vote")]
 
 
