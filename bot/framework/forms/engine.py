@@ -417,6 +417,18 @@ def apply_answer(form: Form, draft: Draft, text: str, *, now: datetime) -> Draft
     return advance(form, replace(draft, answers=valid_answers))
 
 
+class PartlyReadError(Refusal):
+    """Refuses one value of a text that answers several questions. The chat keeps the others.
+
+    Attributes:
+        updates: What was read, as `Question.parse_many` would have returned it.
+    """
+
+    def __init__(self, key: str, updates: Mapping[str, str | None], **details: object) -> None:
+        super().__init__(key, suggestion=None, **details)
+        self.updates = updates
+
+
 def merge(answers: Answers, updates: Mapping[str, str | None]) -> dict[str, str]:
     """Return the updated answers, without those whose update is None."""
     merged = {**answers, **updates}

@@ -262,6 +262,10 @@ def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
         if question:
             text = resolve_answer(request, question, draft, text)
         updated = engine.apply_answer(route.form, draft, text, now=request.local_now)
+    except engine.PartlyReadError as refusal:
+        draft = replace(draft, answers=engine.merge(draft.answers, refusal.updates))
+        save_draft(request, draft)
+        return show_step(request, draft, refusal=refusal)
     except Refusal as refusal:
         return show_step(request, draft, refusal=refusal)
     # One text may answer several questions.

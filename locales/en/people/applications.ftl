@@ -31,6 +31,7 @@ label-applicant_position = Position
 label-applicant_phone = Phone
 application-head = The details name: { $head }
 application-me = That’s me
+application-inn-wrong = There is a mistake in the INN { $number }: its check digit or its length is wrong. Compare it with the document and correct the number.
 application-not-read = This text has neither a name nor a valid INN. Type just the organisation’s name.
 application-sent = <b>{ $title }</b>
     The organisers have your application. You will get a message with their decision.

@@ -31,6 +31,7 @@ label-applicant_position = Должность
 label-applicant_phone = Телефон
 application-head = В реквизитах: { $head }
 application-me = Это я
+application-inn-wrong = В ИНН { $number } ошибка: не сходится контрольное число или количество цифр. Сверьте его с документом и исправьте номер.
 application-not-read = В этом тексте не нашлось ни названия, ни верного ИНН. Напишите только название, например: ООО «Ромашка».
 application-sent = <b>{ $title }</b>
     Заявка у организаторов. О решении вам придёт сообщение.

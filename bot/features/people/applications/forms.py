@@ -19,6 +19,7 @@ from bot.framework.forms.engine import (
     Answers,
     Form,
     ParseContext,
+    PartlyReadError,
     Question,
     Suggestions,
     Widget,
@@ -107,9 +108,16 @@ def _has_details(text: str) -> bool:
 def _read_details(text: str, context: ParseContext) -> _Updates:
     """Fill what the text gives. Details with another INN replace all the earlier ones."""
     found = requisites.extract_requisites(text, phone_region=context.answers.get(COUNTRY))
+    if found.wrong_inn and found.short_name and not found.wrong_ogrn:
+        updates = _to_updates(found, context)
+        raise PartlyReadError("application-inn-wrong", updates, number=found.wrong_inn)
     found.check_numbers()
     if not (found.inns or found.full_name):
         raise Refusal("application-not-read")
+    return _to_updates(found, context)
+
+
+def _to_updates(found: requisites.Requisites, context: ParseContext) -> _Updates:
     full_name = found.full_name
     if full_name == expand_legal_form(found.short_name):  # it adds nothing to the short one
         full_name = ""

@@ -180,6 +180,10 @@ async def test_several_inns_are_not_dropped(cluster: World) -> None:
 async def test_an_applicant_is_told_of_a_wrong_check_digit(cluster: World, text: str) -> None:
     await start_and_consent(cluster, APPLICANT)
     assert f"В ИНН {BAD_INN} ошибка" in await cluster.says(APPLICANT, text)
+    await cluster.says(APPLICANT, "5499000018", ru("cluster-role-supplier"), "Ким Олег")
+    review = await cluster.says(APPLICANT, "8 913 000-00-01")
+    assert text.partition(",")[0] in review
+    assert "5499000018" in review
 
 
 @pytest.mark.parametrize(
