@@ -53,6 +53,9 @@ EMAILS_PER_NETWORK = 60
 
 One more is allowed each hour. A code that is entered does not count, so a hall is not held up.
 """
+EXTRA_EMAILS_PER_LISTED_ADDRESS = 2
+"""How many codes one network may get beyond those limits for a listed address that nobody has
+proved, and then one a day. A member can list strangers, so a listing alone does not lift them."""
 CODE_PATH = "/login/code"
 OLD_LINK_PARAMETER = "expired"
 """Makes /login explain that the visitor came by an emailed link that no longer works."""
@@ -71,7 +74,7 @@ class EmailLimits:
 
     A code works only in the browser that asked for it, so a limit that others can use up would
     lock the owner of an address out. The strict limits therefore count per network, or do not
-    apply to the addresses that the cluster knows.
+    apply to the addresses that their owners have proved.
     """
 
     def __init__(self, clock: Callable[[], float]) -> None:
@@ -84,6 +87,7 @@ class EmailLimits:
         self._addresses = limit(burst=EMAILS_PER_ADDRESS, interval_seconds=180)
         self._mailboxes = limit(burst=EMAILS_PER_MAILBOX, interval_seconds=600)
         self._networks = limit(burst=EMAILS_PER_NETWORK, interval_seconds=3600)
+        self._listed = limit(burst=EXTRA_EMAILS_PER_LISTED_ADDRESS, interval_seconds=24 * 3600)
         self._refundable: RecentDict[tuple[str, str], bool] = RecentDict()
         """The emails that counted against their network. Signing in earns no others."""
 
@@ -97,6 +101,10 @@ class EmailLimits:
             return False
         self._refundable[network, mailbox_key(email)] = True
         return True
+
+    def charge_for_listed_email(self, email: str, network: str) -> bool:
+        """Count an email to a listed address that the limits for unknown ones have stopped."""
+        return _charge_all([(self._listed, f"{network} {mailbox_key(email)}")])
 
     def refund(self, email: str, network: str) -> None:
         """Stop counting an email that was not sent, or whose code its recipient has entered."""
@@ -220,7 +228,7 @@ class EmailLogin:
         if not self.limits.charge_for_unknown_email(email, network):
             response = self._to_code_page(code_request, "?note=many")
             # After the response, so that its timing does not reveal who is known either.
-            response.background = BackgroundTask(self._send_if_known, email, message)
+            response.background = BackgroundTask(self._send_if_known, email, network, message)
             return response
         if error := await self._try_send(email, message):
             self.limits.refund(email, network)
@@ -239,9 +247,13 @@ class EmailLogin:
         message = views.code_email(app.cluster_name, code, Text("code-email-to-sign-in"))
         return render_email(app.renderer.render(message, language), to_url=str, footer="")
 
-    async def _send_if_known(self, email: str, message: OutgoingEmail) -> None:
+    async def _send_if_known(self, email: str, network: str, message: OutgoingEmail) -> None:
         address = email_address(email)
-        if await self.actions.database.read(lambda store: store.people.find_by_address(address)):
+        read = self.actions.database.read
+        if not await read(lambda store: store.people.find_by_address(address)):
+            return
+        is_proved = await read(lambda store: store.people.find_role_facts(address)) is not None
+        if is_proved or self.limits.charge_for_listed_email(email, network):
             await self._try_send(email, message)
 
     async def _try_send(self, email: str, message: OutgoingEmail) -> Text | None:

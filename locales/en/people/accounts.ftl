@@ -61,7 +61,7 @@ code-used-up = That is not the code, and no attempts are left. Ask for a new one
 code-expired = The code is no longer valid. Ask for a new one.
 code-not-asked-here = This looks like a code from an email. It works for a short time, and only where you asked for it: on the website or in this chat.
 code-too-many = Too many codes have been requested. Enter one that has already come, try again in an hour, or ask the organisers for an invitation.
-code-only-if-known = A great many codes are being requested. If your address is on the list, or you have signed in with it before, the email will still arrive. If not, try again later.
+code-only-if-known = A great many codes are being requested. If your address is on the list, or you have signed in with it before, the email should still arrive. If it does not, try again later or ask the organisers for an invitation.
 code-email-subject = Your code to confirm this address: { $cluster }
 # bot/lib/vocabulary/people.py recognises these words.
 code-email-code = One-time code: <b>{ $code }</b>
