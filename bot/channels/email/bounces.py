@@ -32,9 +32,11 @@ _OTHER_ADDRESS_LINE = re.compile(
     r"|(?:x-)?original-[\w-]+|delivered-to):.*",
     re.MULTILINE,
 )
-_HELP_ADDRESS = re.compile(rf"\b(?:{vocabulary.ASK_FOR_HELP})\W{{1,5}}{ADDRESS.pattern}")
+_HELP_ADDRESS = re.compile(rf"\b(?:{vocabulary.ASK_FOR_HELP})[^\w.+-]{{1,5}}{ADDRESS.pattern}")
 _SERVICE_ADDRESS = re.compile(r"postmaster@|mailer-daemon@|abuse@")
 _FINAL_RECIPIENT = re.compile(r"^final-recipient:.*", re.MULTILINE)
+_ACTUAL_RECIPIENT = re.compile(r"^x-actual-recipient:.*", re.MULTILINE)
+_EXPANDED_ADDRESS = re.compile(rf"(?:generated|expanded)\s+from\W{{1,20}}({ADDRESS.pattern})")
 _DIAGNOSTIC_CODE = re.compile(r"^diagnostic-code:.*(?:\n[ \t].*)*", re.MULTILINE)
 _SMTP_FAILURE = re.compile(r"\b5[0-9]{2}\b|\b5\.[0-9]\.[0-9]")
 _ACTION = re.compile(r"^action: *(\w+)", re.MULTILINE)
@@ -87,12 +89,38 @@ def read_failures(message: Message, report: str) -> dict[str, str]:
         action = _ACTION.search(entry)
         if action and action[1] in _HARMLESS_ACTIONS:
             continue
-        recipients = ADDRESS.findall("".join(_FINAL_RECIPIENT.findall(entry)))
-        # Some servers call the forwarding address final, and name the one that failed only here.
-        named = _list_addresses("".join(_DIAGNOSTIC_CODE.findall(entry)), own_addresses)
-        for address in (named or recipients)[-1:]:
+        if address := _find_failed_address(entry, report, own_addresses):
             failures[address] = report if len(entries) == 1 else entry
     return failures
+
+
+def list_forwarding_addresses(report: str) -> list[str]:
+    """Return the addresses that passed the email on, as Exim, Postfix and Sendmail name them."""
+    return _EXPANDED_ADDRESS.findall(report)
+
+
+def _find_failed_address(entry: str, report: str, own_addresses: Collection[str]) -> str | None:
+    """Return the address that one recipient's fields are about; None if the server hides it.
+
+    Exim and Sendmail call a forwarding address final, and name the one that failed elsewhere.
+    """
+    final = ADDRESS.findall("".join(_FINAL_RECIPIENT.findall(entry)))
+    actual = ADDRESS.findall("".join(_ACTUAL_RECIPIENT.findall(entry)))
+    if final and actual and _is_same_user(final[0], actual[0]):
+        actual = []
+    diagnosis = "".join(_DIAGNOSTIC_CODE.findall(entry))
+    named = _list_addresses(diagnosis, own_addresses)
+    forwarding = list_forwarding_addresses(report)
+    for address in [*actual, *reversed(named), *final]:
+        if address not in forwarding:
+            return str(address)
+    return None
+
+
+def _is_same_user(address: str, on_host: str) -> bool:
+    """Return whether the second address only adds a server's name: vera@mx.example.org."""
+    user, _, domain = address.partition("@")
+    return on_host.startswith(f"{user}@") and on_host.endswith(f".{domain}")
 
 
 def _split_recipient_entries(report: str) -> list[str]:
@@ -131,12 +159,16 @@ def _read_failures_in_words(report: str, own_addresses: Collection[str]) -> dict
 
 
 def _list_addresses(text: str, excluded: Collection[str]) -> list[str]:
-    """Return the addresses in a text that may be recipients of the returned email."""
+    """Return the possible recipients in the first sentence that names any. The rest is advice."""
+    text = _HELP_ADDRESS.sub("", _FORWARDING_ADDRESS.sub("", text))
     addresses = []
-    for address in ADDRESS.findall(_HELP_ADDRESS.sub("", _FORWARDING_ADDRESS.sub("", text))):
-        is_message_id = re.match(r"[0-9]+\.[0-9a-f]{20}@", address)
-        if not (address in excluded or _SERVICE_ADDRESS.match(address) or is_message_id):
-            addresses.append(address.strip("'"))
+    for sentence in re.split(r"[.!]\s", text):
+        for address in ADDRESS.findall(sentence):
+            is_message_id = re.match(r"[0-9]+\.[0-9a-f]{20}@", address)
+            if not (address in excluded or _SERVICE_ADDRESS.match(address) or is_message_id):
+                addresses.append(address.strip("'"))
+        if addresses:
+            break
     return addresses
 
 

@@ -72,8 +72,14 @@ FORWARDED_FROM = (
 The Russian is "forwarded from (the address)" and "original recipient (address)".
 """
 
-ASK_FOR_HELP = r"ask|contact|write to|(?:обратитесь|пишите|напишите)(?: на| по адресу)?"
-"""The words before the address of a provider's support. The Russian is "turn (write) to"."""
+ASK_FOR_HELP = (
+    r"ask|contact|write to|questions|support|help"
+    r"|(?:обратитесь|пишите|напишите)(?: на| по адресу)?|вопросы|поддержк[аи]"
+)
+"""The words before the address of a provider's support.
+
+The Russian is "turn (write) to", "questions" and "support".
+"""
 
 RETURNED_EMAIL = (
     r"below this line|this is a copy of|original message|the header of the original"

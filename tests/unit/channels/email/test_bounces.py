@@ -73,3 +73,31 @@ def test_standard_report(entries: list[str], gone: list[str]) -> None:
 def test_report_in_words(text: str, gone: list[str]) -> None:
     rule = "--- Below this line is a copy of the message."
     assert list_gone(f"{HEADERS}\n{text}\n\n{rule}\n\n{RETURNED}") == gone
+
+
+@pytest.mark.parametrize(
+    ("words", "diagnosis", "actual", "gone"),
+    [
+        (f"{GONE}\n (expanded from: <{VERA}>)", "550 User unknown", GONE, [GONE]),
+        ("", "550 User unknown", GONE, [GONE]),
+        ("", "550 User unknown", "vera@mx.lad.example", [VERA]),
+        (f"{GONE}\n (generated from {VERA})", "550 User unknown", "", []),
+        (f"an undisclosed address\n (ultimately generated from {VERA})", "", "", []),
+        ("", f"550 <{VERA}> User unknown. Questions: support@lad.example", "", [VERA]),
+        ("", f"550 <{VERA}> User unknown. Our desk is it@lad.example", "", [VERA]),
+        ("", "550 User unknown, support: it@lad.example", "", [VERA]),
+    ],
+)
+def test_final_recipient_is_gone_unless_it_only_forwards(
+    words: str, diagnosis: str, actual: str, gone: list[str]
+) -> None:
+    fields = entry(VERA, "5.1.1", diagnosis=diagnosis)
+    if actual:
+        fields += f"X-Actual-Recipient: rfc822; {actual}\n"
+    source = (
+        f"{HEADERS}Content-Type: multipart/report; report-type=delivery-status; boundary=b\n\n"
+        f"--b\n\n{words}\n"
+        f"--b\nContent-Type: message/delivery-status\n\nReporting-MTA: dns; mx\n\n{fields}\n"
+        f"--b\nContent-Type: text/rfc822-headers\n\n{RETURNED}\n--b--\n"
+    )
+    assert list_gone(source) == gone
