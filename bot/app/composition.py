@@ -40,7 +40,9 @@ from bot.channels.web.sessions import Authenticator, SessionGuard
 from bot.config.errors import SettingsError
 from bot.config.keys import web_signing_key
 from bot.config.settings import Settings
+from bot.features.people.accounts.codes import is_secret_token
 from bot.framework.app_context import AppContext
+from bot.framework.request import Context
 from bot.framework.screen import Text
 from bot.lib.address import EMAIL, TELEGRAM, Address
 from bot.runtime.delivery.outbox import OutboxWorker
@@ -189,7 +191,13 @@ def build_app(
     limiter = rate_limiter or RateLimiter(settings.messages_per_second)
     throttle = Throttle(throttle_clock)
     sender = TelegramSender(client, limiter)
-    files = FileStore(open_file_contents(settings), database, sender.download_file, now=now)
+    files = FileStore(
+        open_file_contents(settings),
+        database,
+        sender.download_file,
+        now=now,
+        is_secret_token=lambda store, token: is_secret_token(Context(now(), store, context), token),
+    )
     sender.uploads = UploadCache(files, database, context, now=now)
     create_dispatcher = partial(Dispatcher, database, context, throttle=throttle)
     dispatcher = create_dispatcher(

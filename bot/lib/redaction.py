@@ -4,14 +4,16 @@ from __future__ import annotations
 
 import re
 
+from bot.lib.credentials import TOKEN_PREFIX
+
 REDACTED = "[hidden]"
 BOT_TOKEN_PATTERN = re.compile(r"(?<!\d)\d{6,}(?::|%3[Aa])[A-Za-z0-9_-]{30,}")
 
 _SLASH = "(?:/|%2F)"
 _AFTER_PREFIX = re.compile(
-    rf"({_SLASH}(?:login{_SLASH}link|projector){_SLASH}"  # a link that signs in, or shows a hall
-    r"|start(?:group)?(?:=|%3D)"  # a link to the bot: an invitation, or a group's code
-    r"|/start(?:@\w+)? )"  # the same code in a command
+    rf"({TOKEN_PREFIX}"
+    rf"|{_SLASH}projector{_SLASH}"  # a link that shows a hall
+    r"|startgroup(?:=|%3D)|/start@\w+ )"  # a group's code, in a link and in a command
     r"[\w.~-]+",
     re.IGNORECASE,
 )

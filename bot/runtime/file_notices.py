@@ -11,7 +11,7 @@ from bot.framework.messages import MessageKind
 from bot.framework.request import Context, Recipient
 from bot.framework.screen import Text, screen
 from bot.lib.address import Address
-from storage.files import FileRecord
+from storage.files import FileRecord, FileState
 
 NOT_RECEIVED = MessageKind("file not received")
 NOT_SENT = MessageKind("file not sent")
@@ -90,6 +90,8 @@ def report_not_sent(context: Context, to: Address | None, reference: str) -> Non
         responsible.pop(recipient.person_id, None)
         notice = screen(Text.of("file-not-sent-to-you", name=file.name))
         context.notify(recipient, notice, kind=NOT_SENT, key=context.app.new_ref())
+    if file.state == FileState.REJECTED:  # its sender was told why; sending it again is no use
+        return
     notice = screen(Text.of("file-not-sent", name=file.name))
     key = f"{file.id}:{context.now.date()}"
     context.notify_all(responsible.values(), notice, kind=NOT_SENT, key=key)

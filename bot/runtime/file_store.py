@@ -21,7 +21,7 @@ from pathlib import PurePath
 import structlog
 
 from bot.config.settings import Settings
-from bot.lib.credentials import file_has_credentials
+from bot.lib import credentials
 from bot.lib.threads import run_in_thread
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from storage.database import Database
@@ -102,12 +102,14 @@ class FileStore:
         download: Callable[[str], Awaitable[bytes]] | None,
         *,
         now: Callable[[], datetime],
+        is_secret_token: Callable[[Store, str], bool] = lambda _store, _token: False,
     ) -> None:
         """Keep the bytes in `contents` and the records in `database`.
 
         `download` takes a reference and returns the bytes from Telegram, or raises DeliveryError.
-        Console commands pass None.
+        Console commands pass None, and need no `is_secret_token`, which checks what people send.
         """
+        self._is_secret_token = is_secret_token
         self._download = download
         self.contents = contents
         self._database = database
@@ -262,6 +264,16 @@ class FileStore:
             return local_copy.content
         raise DeliveryError(_MISSING)
 
+    async def has_credentials(self, content: bytes) -> bool:
+        """Return whether others could read a sign-in code or a secret link of ours in a file."""
+        text = await run_in_thread(credentials.read_file_for_search, content)
+        if await run_in_thread(credentials.quotes_our_email, text):
+            return True
+        tokens = await run_in_thread(credentials.list_possible_tokens, text)
+        return await self._database.read(
+            lambda store: any(self._is_secret_token(store, token) for token in tokens)
+        )
+
     async def _find(self, reference: str) -> FileRecord | None:
         return await self._database.read(lambda store: store.files.find(reference, channel=""))
 
@@ -276,7 +288,7 @@ class FileStore:
         is_document = file.reference.startswith("document:")
         if is_document and not content_matches_extension(file.name, content):
             raise WrongContentError("file-wrong-content")
-        if is_document and await run_in_thread(file_has_credentials, content):
+        if is_document and await self.has_credentials(content):
             raise WrongContentError("file-has-credentials")
         return content
 

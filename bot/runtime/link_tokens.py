@@ -11,7 +11,7 @@ from datetime import datetime, timedelta
 from bot.framework.records.models import Subject
 from bot.framework.request import Sender
 from bot.lib.address import Address, email_address
-from bot.lib.credentials import mask_secret_links
+from bot.lib.credentials import mask_emailed_signatures
 from storage.emails import EmailRecipient
 from storage.store import Store
 
@@ -89,5 +89,5 @@ class LinkTokens:
 
 
 def remove_link_tokens(text: str) -> str:
-    """Turn emailed links into ordinary ones, and hide the secret part of any other link."""
-    return mask_secret_links(_TOKEN_IN_URL.sub("", text))
+    """Turn emailed links into ordinary ones, or hide the signature if one is wrapped."""
+    return mask_emailed_signatures(_TOKEN_IN_URL.sub("", text))

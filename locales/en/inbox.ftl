@@ -115,4 +115,5 @@ inbox-send-staff = Save to the inbox
 inbox-offer-answer = This message has not gone to anybody yet. Send it after your answer, to { $to }?
 inbox-send-answer = Send after the answer
 inbox-answer-sent = Sent.
+inbox-invitation-by-email = The answer was not sent: it would go by email, and the bot never emails an invitation. Remove the link and pass it on yourself, from your own mailbox or in a messenger.
 inbox-unverified-answer = Your answer was not sent: the sender of the email is not verified. Open the message in the inbox and press “Reply”.

@@ -12,6 +12,7 @@ from bot.channels.email.rendering import OutgoingEmail, render_email
 from bot.channels.web import urls
 from bot.framework.app_context import AppContext
 from bot.framework.i18n import Language
+from bot.framework.invitation_links import has_invitation, mask_invitations
 from bot.framework.rendered import RenderedButton, RenderedScreen
 from bot.framework.screen import Text
 from bot.lib.address import EMAIL, Address
@@ -106,6 +107,9 @@ class EmailChannel:
             whole_list = RenderedButton(translate(Text("page-read-more")), rendered.source)
             rendered = replace(rendered, actions=(whole_list, *rendered.actions))
         footer = []
+        if has_invitation(store, rendered.html):  # it was meant for a chat that cannot be reached
+            rendered = _without_invitations(store, rendered)
+            footer.append(Text("invitation-not-emailed"))
         if self.accepts_replies:
             footer.append(Text("email-footer-reply"))
         stop_button = None
@@ -158,6 +162,11 @@ class EmailChannel:
         parent_id, subject = store.emails.find_thread_parent(delivery)
         language = Language(delivery.language)
         return ThreadContext(language, delivery.message_id, parent_id, subject, delivery)
+
+
+def _without_invitations(store: Store, rendered: RenderedScreen) -> RenderedScreen:
+    blocks = [replace(block, html=mask_invitations(store, block.html)) for block in rendered.blocks]
+    return replace(rendered, html=mask_invitations(store, rendered.html), blocks=tuple(blocks))
 
 
 def _describe_listings(store: Store, recipient: EmailRecipient) -> list[Text]:

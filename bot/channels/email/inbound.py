@@ -120,7 +120,7 @@ class EmailReceiver:
 
     async def _dispatch(self, email: IncomingEmail, sender: Sender, person_id: int) -> bool:
         """Hand an email to the handlers, save its files and reply; False if it was not taken."""
-        email = await self.database.read(partial(_mask_secret_codes, email))
+        email = await self.database.read(partial(self._mask_secret_codes, email))
         event, files = await self.database.read(partial(self._build_event, email, person_id))
         # Not the Message-ID alone, which a forger could guess and use first.
         update_id = derive_update_id(self._hash_for(email, f"{email.message_id} {email.text}"))
@@ -136,6 +136,19 @@ class EmailReceiver:
             )
         await self._send_reply(email, reply)
         return not reply.refused
+
+    def _mask_secret_codes(self, email: IncomingEmail, store: Store) -> IncomingEmail:
+        """Mask an email. An organiser's keeps invitations, since it may be an answer to a chat."""
+        facts = store.people.find_role_facts(email.sender)
+        is_from_staff = facts is not None and facts.is_organiser and email.is_verified
+        mask = CodeMask(Context(self.now(), store, self.app), keeps_invitations=is_from_staff)
+        return replace(
+            email,
+            subject=mask.text(email.subject),
+            text=mask.text(email.text),
+            attachments=[(mask.text(name), content) for name, content in email.attachments],
+            withheld_names=[mask.text(name) for name in email.withheld_names],
+        )
 
     async def _record_calendar_reply(
         self, email: IncomingEmail, person_id: int
@@ -241,7 +254,7 @@ class EmailReceiver:
             if delivery is None or delivery.person_id != person_id or not delivery.body:
                 continue
             sent_html = RenderedScreen.from_json(delivery.body).html
-            sent_text = CodeMask(store).text(strip_html(sent_html))
+            sent_text = CodeMask(Context(self.now(), store, self.app)).text(strip_html(sent_html))
             subject = message_subject(self.app, delivery)
             known_subject = subject if subject.type else None
             original = self.channel.plain_text(store, email.sender, delivery)
@@ -295,17 +308,6 @@ class EmailReceiver:
         return await self.database.transaction(
             lambda store: store.handled_updates.mark_handled(EMAIL_BOT_ID, update_id, now)
         )
-
-
-def _mask_secret_codes(email: IncomingEmail, store: Store) -> IncomingEmail:
-    mask = CodeMask(store)
-    return replace(
-        email,
-        subject=mask.text(email.subject),
-        text=mask.text(email.text),
-        attachments=[(mask.text(name), content) for name, content in email.attachments],
-        withheld_names=[mask.text(name) for name in email.withheld_names],
-    )
 
 
 def _find_listed_person(email: IncomingEmail, store: Store) -> Person | None:

@@ -13,11 +13,9 @@ from email.message import Message
 from email.utils import getaddresses
 from functools import partial
 from hashlib import sha256
-from io import BytesIO
 from itertools import count
 from mimetypes import guess_extension
 from typing import cast
-from zipfile import ZipFile
 
 from imap_tools import MailAttachment
 
@@ -42,9 +40,6 @@ MAX_SUBJECT_CHARS = 500
 MAX_TEXT_CHARS = 1_000_000
 
 _OUR_MESSAGE_ID = r"\b([0-9]{1,15}\.[0-9a-f]{20})@"
-_TEXT_IN_ARCHIVE = re.compile(
-    r"(?:document|sharedStrings|sheet1|content)\.xml(?:\.rels)?$|\.(?:txt|eml|html?|csv)$"
-)
 _CALENDAR_TYPES = ("text/calendar", "application/ics")
 _AUTO_REPLY_HEADERS = ("X-Autoreply", "X-Autorespond", "X-Auto-Reply")
 _AUTO_REPLY_SUBJECT = re.compile(AUTO_REPLY_SUBJECT, re.IGNORECASE)
@@ -77,7 +72,7 @@ class IncomingEmail:
     withheld_names: Sequence[str] = ()
     """The files that are left out, because they hold a sign-in code or a secret link."""
     attachment_codes: Sequence[Sequence[str]] = ()
-    """For each of `attachments`, whatever in it may be a sign-in code."""
+    """For each of `attachments`, whatever in it may be a sign-in code or a link's token."""
     is_automatic: bool = False
     """Whether a program sent it, so that replying could start a loop."""
     is_auto_reply: bool = False
@@ -165,14 +160,14 @@ def parse_email(content: bytes, *, authserv_id: str = "") -> IncomingEmail | Bou
     withheld_names = []
     possible_codes = list(_find_possible_codes(message))
     for name, file in _read_files(message, except_types=skipped_types):
-        file_text = credentials.read_file_for_search(_unpack_document(file))
+        file_text = credentials.read_file_for_search(file)
         codes = credentials.list_possible_codes(file_text)
         possible_codes += codes
-        if credentials.has_credentials(file_text):
+        if credentials.quotes_our_email(file_text):
             withheld_names.append(name)
         else:
             attachments.append((name, b64encode(file).decode()))
-            attachment_codes.append(codes)
+            attachment_codes.append(codes + credentials.list_possible_tokens(file_text))
 
     return IncomingEmail(
         address=_decode_domain(address),
@@ -220,7 +215,10 @@ def _list_gone_addresses(message: Message, report: str, verifying_server: str | 
 def _list_failed_addresses(message: Message, report: str | None) -> list[str] | None:
     """Return who did not get our email; None if a person wrote this, or a bounce names nobody."""
     if report is not None:
-        return sorted(map(_decode_domain, bounces.read_failures(message, report))) or None
+        failed = sorted(map(_decode_domain, bounces.read_failures(message, report)))
+        if failed or bounces.list_forwarding_addresses(report):
+            return failed
+        return None
     if _is_auto_reply(message) or bounces.is_server_report(message):
         return []
     return None
@@ -349,21 +347,6 @@ def _read_files(message: Message, *, except_types: Sequence[str]) -> list[tuple[
         if content := body.read_bytes(part):
             files.append((_file_name(part), content))
     return files
-
-
-def _unpack_document(content: bytes) -> bytes:
-    """Return the start of what a Word file, a spreadsheet or a ZIP archive holds; else the file."""
-    if not content.startswith(b"PK"):
-        return content
-    unpacked = b""
-    # A damaged or encrypted archive raises errors of many kinds. It is passed on as it is.
-    with suppress(Exception), ZipFile(BytesIO(content)) as archive:
-        for name in archive.namelist()[:MAX_PARTS]:
-            bytes_left = credentials.MAX_SCANNED_BYTES - len(unpacked)
-            if bytes_left > 0 and _TEXT_IN_ARCHIVE.search(name):
-                with archive.open(name) as member:
-                    unpacked += member.read(bytes_left) + b"\n"
-    return unpacked
 
 
 def _is_inline(part: Message) -> bool:

@@ -12,7 +12,7 @@ import structlog
 from bot.channels.email.imap import IMAP_ERRORS, ImapClient, PostponedError, mailbox_problem
 from bot.channels.email.inbound import EmailReceiver
 from bot.channels.email.parser import Bounce, IncomingEmail
-from bot.features.people.accounts.codes import revoke_codes
+from bot.features.people.accounts.codes import is_secret_token, revoke_codes
 from bot.framework.request import Context
 from bot.lib.address import EMAIL, Address
 from bot.lib.threads import wait_for_event
@@ -72,6 +72,7 @@ class MailboxPoller(Worker):
             if isinstance(email, Bounce):
                 await self._database.transaction(partial(self._handle_bounce, email))
             else:
+                codes += await self._database.read(partial(self._list_attached_tokens, email))
                 is_handled = await self._receiver.receive(_without_codes(email, codes))
         except FileNotSavedError as error:
             raise PostponedError from error
@@ -105,21 +106,34 @@ class MailboxPoller(Worker):
         context = Context(self._now(), store, self._receiver.app)
         return revoke_codes(context, email.possible_codes, only_sent_to=email.failed_addresses)
 
+    def _list_attached_tokens(self, email: IncomingEmail, store: Store) -> list[str]:
+        """Return the tokens of our secret links that the attachments hold."""
+        context = Context(self._now(), store, self._receiver.app)
+        candidates = set().union(*email.attachment_codes)
+        return [token for token in candidates if is_secret_token(context, token)]
+
     def _handle_bounce(self, bounce: Bounce, store: Store) -> None:
         """Reroute the message if possible; mark the address unreachable only if it is gone."""
         now = self._now()
         delivery = store.emails.find_by_message_id(bounce.message_id)
         if delivery is None:
             return
+        failed = bounce.failed_addresses
+        if failed is not None and not _has_address_of(store, delivery.person_id, failed):
+            return  # only a forwarded copy has failed
         has_fallback = store.people.is_reachable(delivery.person_id, self._fallback_channels)
         fallback = self._fallback_channels[0] if has_fallback else ""
-        owners = (store.people.find_by_address(Address(EMAIL, to)) for to in bounce.gone_addresses)
-        is_gone = any(owner and owner.id == delivery.person_id for owner in owners)
+        is_gone = _has_address_of(store, delivery.person_id, bounce.gone_addresses)
         is_new = store.emails.mark_bounced(
             delivery, now, fallback_channel=fallback, is_address_gone=is_gone
         )
         if is_new and is_gone:
             store.people.mark_unreachable(delivery.person_id, now, channel=EMAIL)
+
+
+def _has_address_of(store: Store, person_id: int, addresses: Sequence[str]) -> bool:
+    owners = (store.people.find_by_address(Address(EMAIL, address)) for address in addresses)
+    return any(owner and owner.id == person_id for owner in owners)
 
 
 def _without_codes(email: IncomingEmail, codes: Sequence[str]) -> IncomingEmail:

@@ -33,9 +33,7 @@ from bot.framework.permissions import is_outsider
 from bot.framework.policies import authorise_form
 from bot.framework.request import Request
 from bot.framework.screen import Text
-from bot.lib.credentials import file_has_credentials
 from bot.lib.refusal import Refusal
-from bot.lib.threads import run_in_thread
 from bot.runtime.file_quota import remaining_bytes
 from bot.runtime.file_store import (
     FILE_HEADER_BYTES,
@@ -192,7 +190,7 @@ class FormPages:
             return file
         if not content_matches_extension(file.name, content[:FILE_HEADER_BYTES]):
             return replace(file, rejection_key="file-wrong-content")
-        if await run_in_thread(file_has_credentials, content):
+        if await self.actions.file_store.has_credentials(content):
             return replace(file, rejection_key="file-has-credentials")
         owner_id, quota, is_from_outsider = await self.pages.read_as(visitor, _load_uploader)
         if file.size > quota:

@@ -14,6 +14,7 @@ from bot.features.inbox.policies import ANSWER_POLICY, ITEM_POLICY
 from bot.framework.feature import Feature, FreeMessage, Task
 from bot.framework.forms.engine import HIDDEN_KEY, Answers
 from bot.framework.forms.services import fit_to_form, show_step
+from bot.framework.invitation_links import mask_invitations
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise_callback, authorise_form
 from bot.framework.records import access
@@ -189,6 +190,10 @@ def list_tasks(request: Request) -> list[Task]:
 )
 def show_answer(request: Request, inbox_answer: InboxAnswer) -> Screen:
     item = ITEM.get(request, inbox_answer.item_id)
+    if request.actor.link_subject is not None:  # an emailed link must not lead to an invitation
+        inbox_answer = replace(
+            inbox_answer, html=mask_invitations(request.store, inbox_answer.html)
+        )
     blocks: list[Block | None] = [
         views.formatted(inbox_answer.html),
         Facts({"inbox-written-at": inbox_answer.sent_at}),

@@ -16,6 +16,7 @@ from bot.features.inbox.choices import list_choices
 from bot.features.inbox.models import JOIN_WINDOW, MAX_TEXT_CHARS, InboxAnswer, InboxItem, ItemState
 from bot.framework.feature import FreeMessage, Quote, SourceEmail
 from bot.framework.forms.questions import MAX_FILES
+from bot.framework.invitation_links import has_invitation
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Role
 from bot.framework.records import access
@@ -24,7 +25,7 @@ from bot.framework.records.editing import created
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.screen import Screen, Text, screen
-from bot.lib.address import EMAIL
+from bot.lib.address import EMAIL, TELEGRAM
 from bot.lib.parsing.rich_text import RichText, sanitise_html, strip_html
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.refusal import Refusal
@@ -529,7 +530,12 @@ def _answer_by_reply(request: Request, item: InboxItem, message: FreeMessage) ->
 
 
 def answer(request: Request, item: InboxItem, content: RichText) -> Screen:
-    """Send an answer, by email if the item came that way; close the item; return the card."""
+    """Send an answer, by email if the item came that way; close the item; return the card.
+
+    Raises:
+        Refusal: If an invitation in it would go by email.
+    """
+    _check_invitation(request, item, content)
     answer_id = request.store.inbox.add_answer(
         item.id, request.actor.id, content.html, content.file, request.now
     )
@@ -539,6 +545,13 @@ def answer(request: Request, item: InboxItem, content: RichText) -> Screen:
     if item.email_ids:
         request.store.emails.prefer_channel_about(item.person_id, EMAIL, subject)
     return answer_card.prepend(Text("inbox-answer-sent"))
+
+
+def _check_invitation(request: Request, item: InboxItem, content: RichText) -> None:
+    """Refuse an invitation in an answer that goes by email: the bot never emails one."""
+    goes_to_chat = request.store.people.is_reachable(item.person_id, (TELEGRAM,))
+    if (item.email_ids or not goes_to_chat) and has_invitation(request.store, content.html):
+        raise Refusal("inbox-invitation-by-email")
 
 
 def write_first(request: Request, person_id: int, subject: Subject, content: RichText) -> Screen:
@@ -578,4 +591,6 @@ def answer_notice(context: Context, inbox_answer: InboxAnswer) -> Screen:
 
 
 def save_answer(request: Request, inbox_answer: InboxAnswer, content: RichText) -> None:
+    item = access.load(request, Subject("inbox_item", inbox_answer.item_id))
+    _check_invitation(request, item, content)
     request.store.inbox.update_answer(inbox_answer.id, content.html, content.file)

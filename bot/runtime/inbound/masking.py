@@ -10,18 +10,19 @@ from html import escape
 from typing import TypeVar
 
 from bot.features.assembly.counting.tracking_codes import mask_tracking_codes
-from bot.features.people.accounts.codes import revoke_codes
+from bot.features.inbox.forms import ANSWER_TEXT
+from bot.features.people.accounts.codes import is_secret_token, revoke_codes
 from bot.features.people.accounts.rules import (
+    WEBSITE_LINK_PATH,
     extract_link_code,
-    hash_text,
     is_bare_code,
     mask_codes,
 )
-from bot.features.people.accounts.services import requester_of
 from bot.framework.feature import Command
 from bot.framework.forms.engine import Draft
-from bot.framework.request import Request
-from bot.lib.credentials import list_possible_codes
+from bot.framework.invitation_links import is_invitation
+from bot.framework.request import Context, Request
+from bot.lib.credentials import list_possible_codes, mask_tokens
 from bot.lib.parsing.rich_text import strip_html
 from bot.runtime.inbound.events import (
     FileMessage,
@@ -33,10 +34,6 @@ from bot.runtime.inbound.events import (
     TextMessage,
 )
 from bot.runtime.link_tokens import remove_link_tokens
-from storage.sql import EPOCH
-from storage.store import Store
-
-_BARE_TOKEN = re.compile(r"(?<![\w-])(?:[\w-]{32}|[\w-]{22})(?![\w-])", re.ASCII)
 
 Event = TypeVar("Event", bound=InboundEvent | None)
 
@@ -45,22 +42,31 @@ class CodeMask:
     """Masks the codes in one update. It loads the existing secret codes at most once."""
 
     def __init__(
-        self, store: Store, revoke_codes: Callable[[list[str]], list[str]] | None = None
+        self,
+        context: Context,
+        revoke_codes: Callable[[list[str]], list[str]] | None = None,
+        *,
+        keeps_invitations: bool = False,
     ) -> None:
         """`revoke_codes` cancels and returns the sign-in codes among some numbers.
 
         Without it, only codes that are quoted from our email are masked: hiding a valid code would
         tell somebody who sends many numbers which of them is right.
         """
-        self._store = store
-        self._load_codes = cache(store.votes.list_secret_codes)
+        self.has_cut_invitation = False
+        self._context = context
+        self._keeps_invitations = keeps_invitations
+        self._load_codes = cache(context.store.votes.list_secret_codes)
         self._revoke_codes = revoke_codes
         self._revoked: list[str] = []
 
     def text(self, text: str) -> str:
         """Mask a plain text."""
         text = remove_link_tokens(text)
-        text = _BARE_TOKEN.sub(self._mask_if_token, text)
+        text = mask_tokens(text, self._should_hide)
+        # A link to our own website is hidden even if it is cut short, as the rest may be guessed.
+        own_link = re.escape(self._context.app.public_url + WEBSITE_LINK_PATH)
+        text = re.sub(rf"(?<![\w/])({own_link})[\w-]+", r"\1…", text)
         text = mask_codes(text)
         if self._revoke_codes:
             self._revoked += self._revoke_codes(list_possible_codes(text))
@@ -68,13 +74,13 @@ class CodeMask:
             text = text.replace(code, "…")
         return mask_tracking_codes(text, self._load_codes)
 
-    def _mask_if_token(self, word: re.Match[str]) -> str:
-        """Mask the token of an invitation or a sign-in link that came without its address."""
-        token_hash = hash_text(word[0])
-        is_invitation = self._store.invitations.find(token_hash) is not None
-        if is_invitation or self._store.sessions.find_link(token_hash, EPOCH):
-            return "…"
-        return word[0]
+    def _should_hide(self, token: str) -> bool:
+        if not is_invitation(self._context.store, token):
+            return is_secret_token(self._context, token)
+        if self._keeps_invitations:
+            return False
+        self.has_cut_invitation = True
+        return True
 
     def _html(self, html: str) -> str:
         """Mask a formatted text. One with a code loses its formatting: tags may split the code."""
@@ -122,24 +128,45 @@ class CodeMask:
         return replace(event, **changes)  # type: ignore[type-var]
 
 
-def mask_input(
-    request: Request, event: InboundEvent, draft: Draft | None, *, is_new: bool
-) -> InboundEvent:
-    """Mask an event from the chat or the website, and cancel the sign-in codes that it gives away.
+def find_start_command(
+    request: Request, event: InboundEvent, draft: Draft | None
+) -> Command | None:
+    """Return the /start command for a message that is only an invitation or an organiser's link.
 
-    A message that is only an invitation or an organiser's link becomes its /start command, unless
-    a form would store it. A code stays valid if the message is taken as an attempt to enter it.
+    A form takes such a message as its answer, and an organiser's reply passes the link on.
     """
-    is_code_attempt = False
-    if isinstance(event, TextMessage):
-        start_code = extract_link_code(event.text)
-        is_typed_in_chat = event.forwarded_from is None and not event.target
-        if start_code and is_typed_in_chat and draft is None:
-            return Command("start", start_code)
-        is_code_attempt = is_bare_code(event.text) and draft is None
-    if not is_new or is_code_attempt:
-        return CodeMask(request.store).event(event)
-    has_asked_here = request.store.accounts.list_codes(requester_of(request), request.now)
-    if has_asked_here and isinstance(event, TextMessage | FileMessage):
-        return CodeMask(request.store).event(event)
-    return CodeMask(request.store, partial(revoke_codes, request)).event(event)
+    if not isinstance(event, TextMessage) or draft or event.forwarded_from or event.target:
+        return None
+    start_code = extract_link_code(event.text)
+    if not start_code or _is_staff_answer(request, event, draft):
+        return None
+    return Command("start", start_code)
+
+
+def create_mask(
+    request: Request, event: InboundEvent, draft: Draft | None, *, is_new: bool
+) -> CodeMask:
+    """Return the mask for an event from the chat or the website.
+
+    It cancels the sign-in codes that the event gives away. A code that is sent alone stays valid:
+    its sender is told where to enter it, and nothing is stored.
+    """
+    keeps_invitations = _is_staff_answer(request, event, draft)
+    is_code = isinstance(event, TextMessage) and is_bare_code(event.text)
+    if not is_new or (is_code and draft is None):
+        return CodeMask(request, keeps_invitations=keeps_invitations)
+    return CodeMask(request, partial(revoke_codes, request), keeps_invitations=keeps_invitations)
+
+
+def _is_staff_answer(request: Request, event: InboundEvent, draft: Draft | None) -> bool:
+    """Return whether an organiser is writing an answer in the inbox, by its form or by a reply."""
+    if not request.actor.is_organiser:
+        return False
+    if isinstance(event, FormPost):
+        return ANSWER_TEXT in event.texts
+    if not isinstance(event, TextMessage | FileMessage):
+        return False
+    if draft is None:
+        return event.replied_to is not None
+    route = request.app.forms.get(draft.form)
+    return route is not None and route.form.questions[0].key == ANSWER_TEXT

@@ -33,7 +33,7 @@ from bot.runtime.inbound.events import (
     TextMessage,
 )
 from bot.runtime.inbound.form_post import handle_form_post
-from bot.runtime.inbound.masking import mask_input
+from bot.runtime.inbound.masking import create_mask, find_start_command
 
 MAX_ALERT_CHARS = 200
 """Telegram's limit for the pop-up that answers a button press."""
@@ -91,7 +91,21 @@ class Router:
     ) -> Screen | None:
         """Route a command, a posted form or a message, with any secret codes in it masked."""
         draft = form_input.leave_forgotten_review(request, draft, is_new=is_new)
-        event = mask_input(request, incoming.event, draft, is_new=is_new)
+        event = find_start_command(request, incoming.event, draft) or incoming.event
+        if isinstance(event, TextMessage | FileMessage):
+            # Only the confidential handlers get the original, because they look the codes up.
+            unmasked_message = self._to_message(request, event, draft)
+            if response := self._handle_confidential_message(request, unmasked_message):
+                return response
+        mask = create_mask(request, event, draft, is_new=is_new)
+        response = self._route_masked(request, mask.event(event), draft, is_new=is_new)
+        if response and mask.has_cut_invitation and request.actor.is_organiser:
+            return response.prepend(Text("invitation-cut"))
+        return response
+
+    def _route_masked(
+        self, request: Request, event: InboundEvent, draft: Draft | None, *, is_new: bool
+    ) -> Screen | None:
         if isinstance(event, TextMessage):
             event, draft = free_messages.rewind(request, event, draft)
         if isinstance(event, Command):
@@ -100,12 +114,6 @@ class Router:
             return handle_form_post(request, event, is_new=is_new)
         if rejection := _rejected_file_screen(event):
             return rejection
-        if isinstance(event, OtherContent):  # a telephone number in it is no code
-            return self._handle_message(request, event, draft, is_new=is_new)
-        # Only the confidential handlers get the original, because they look the codes up.
-        unmasked_message = self._to_message(request, incoming.event, draft)
-        if response := self._handle_confidential_message(request, unmasked_message):
-            return response
         return self._handle_message(request, event, draft, is_new=is_new)
 
     def _route_link(self, request: Request, event: InboundEvent, *, is_new: bool) -> Screen:

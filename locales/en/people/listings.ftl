@@ -113,6 +113,8 @@ welcome-on-website = Sign in on the website
 welcome-in-telegram = Open in Telegram
 invitation-button = Invitation
 invitation-title = Invitation
+invitation-cut = The invitation link was removed from the text: it is personal, and any reader could use it. Pass it on yourself, or put it in your answer to the person’s message from Telegram.
+invitation-not-emailed = Invitations are never emailed, so the link was removed. Ask the organisers to pass it on in another way.
 invitation-text = { $name }, { $organisation }: follow the link to get the messages of { $cluster } and take part.
     { $links }
     This invitation is personal and works once, until { $day }.

@@ -321,7 +321,7 @@ async def test_bounce_about_another_address_leaves_this_one_reachable(
     await cluster.says(ANNA, "/menu")  # Telegram reaches her again
     await inbox.deliver(bounce.replace(ANNA_EMAIL, ORGANISER_EMAIL).encode())
     await poll_inbox(cluster)
-    assert ANNOUNCEMENT_TEXT in cluster.screen(ANNA)
+    assert ANNOUNCEMENT_TEXT not in cluster.screen(ANNA)  # her own email has arrived
     assert await cluster.rows("SELECT 1 FROM identities WHERE unreachable_since > 0") == []
 
 

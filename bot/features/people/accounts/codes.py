@@ -11,6 +11,8 @@ import secrets
 from collections.abc import Collection, Iterable
 
 from bot.features.people.accounts import rules
+from bot.features.people.staff import links
+from bot.framework.invitation_links import is_invitation
 from bot.framework.request import Context
 from bot.lib.mailboxes import is_same_mailbox
 from bot.lib.refusal import Refusal
@@ -76,6 +78,13 @@ def revoke_codes(
             accounts.delete_code(code_hash)
             revoked.append(text)
     return revoked
+
+
+def is_secret_token(context: Context, token: str) -> bool:
+    """Return whether this ends an invitation, an organiser's link or a link that signs in."""
+    if is_invitation(context.store, token) or links.is_valid(context, token):
+        return True
+    return context.store.sessions.find_link(rules.hash_text(token), context.now) is not None
 
 
 def _hash_code(context: Context, code: str) -> str:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 from bot.features.home.views import menu_button
 from bot.features.people import activity, callbacks
 from bot.features.people.accounts import codes, rules, services, start, views
@@ -24,6 +26,7 @@ from bot.lib.refusal import Refusal
 
 EMAIL_START_CODE = "email"
 """The /start code of the link that leads straight to the question about the email address."""
+_ADDRESS = re.compile(r"[\w.+-]{1,64}@[\w.-]+")
 
 routes = Routes(Permission.USE_OWN_DATA, section=callbacks.ShowAccount)
 
@@ -120,14 +123,33 @@ def _answer_repeated_code(request: Request) -> Screen | None:
 
 
 def take_code(request: Request, message: FreeMessage) -> Screen | None:
-    """Check a message that holds a code, before a form or the inbox could store it."""
-    text = strip_html(message.content.html)
-    is_address = "@" in text and not rules.is_bare_code(text)
-    if is_address or message.forwarded_from or not rules.find_code(text):
+    """Check a message that may hold the awaited code, before a form or the inbox could store it.
+
+    A wrong number always costs an attempt, or sentences would be a way to guess. But it may be an
+    amount or a date, so the message goes its usual way unless it was plainly meant as the code.
+    """
+    text = _ADDRESS.sub("", strip_html(message.content.html))  # an address may have eight digits
+    if message.forwarded_from or not rules.find_code(text):
         return None
-    if request.store.accounts.list_codes(services.requester_of(request), request.now):
+    requester = services.requester_of(request)
+    if not request.store.accounts.list_codes(requester, request.now):
+        return None
+    answers_question = _is_at_code_question(request) and _is_short_number(text)
+    if rules.is_bare_code(text) or message.is_from_field or answers_question:
         return _enter_code(request, text)
-    return None
+    email = codes.redeem_code(request, requester, text)
+    if isinstance(email, Refusal):
+        return None
+    return _confirmed_screen(services.add_proven_email(request, email), email)
+
+
+def _is_at_code_question(request: Request) -> bool:
+    target = request.store.drafts.find_text_target(request.actor.id)
+    return target == request.app.renderer.codec.encode(callbacks.EnterCode())
+
+
+def _is_short_number(text: str) -> bool:
+    return any(map(str.isdecimal, text)) and len(text.split()) <= rules.CODE_DIGITS
 
 
 def explain_stray_code(request: Request, message: FreeMessage) -> Screen | None:
@@ -150,8 +172,7 @@ def take_other_text(
     text = strip_html(message.content.html)
     if "@" in text:
         return _send_code(request, parse_email(text).lower())
-    is_number = any(map(str.isdecimal, text)) and len(text.split()) <= rules.CODE_DIGITS
-    if is_number or message.is_from_field:
+    if _is_short_number(text) or message.is_from_field:
         return _enter_code(request, text)
     return None
 

@@ -32,6 +32,8 @@ CODE_BYTES = 16
 _CODE_OR_LINK_PATTERN = re.compile(r"(?:\S+\?start=)?([A-Za-z0-9_-]{22})")
 
 _LABELLED_CODE = re.compile(LABELLED_SIGN_IN_CODE, re.IGNORECASE)
+_BARE_CODE = re.compile(r"[0-9]{4} ?[0-9]{4}|[0-9]{2}(?:[ -][0-9]{2}){3}|[0-9](?: [0-9]){7}")
+"""A code in equal groups. Amounts, dates and ranges of years are written otherwise."""
 _SPACED_NUMBER = re.compile(r"[0-9]+(?:[ \t–-]+[0-9]+)*")
 
 
@@ -116,8 +118,7 @@ def hash_text(text: str) -> str:
 
 def find_code(text: str) -> str:
     """Return the code in a text, which may have spaces in it and words around it; "" if none."""
-    visible = (char for char in text if unicodedata.category(char) != "Cf")
-    text = unicodedata.normalize("NFKC", "".join(visible))
+    text = _normalise(text)
     if labelled := _LABELLED_CODE.search(text):
         return labelled[1]
     joined = [re.sub(r"\D", "", number) for number in _SPACED_NUMBER.findall(text)]
@@ -130,8 +131,14 @@ def find_code(text: str) -> str:
 
 def is_bare_code(text: str) -> bool:
     """Return whether the text is a code and nothing else, or quotes the email that gave one."""
-    has_no_words = not any(char.isalpha() or char in "./" for char in text.strip(" ."))
-    return bool(_LABELLED_CODE.search(text) or (has_no_words and find_code(text)))
+    text = _normalise(text)
+    bare = " ".join(text.split()).strip(" .,!?*'\"«»")
+    return bool(_LABELLED_CODE.search(text) or _BARE_CODE.fullmatch(bare))
+
+
+def _normalise(text: str) -> str:
+    visible = (char for char in text if unicodedata.category(char) != "Cf")
+    return unicodedata.normalize("NFKC", "".join(visible))
 
 
 def mask_codes(text: str) -> str:

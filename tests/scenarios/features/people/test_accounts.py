@@ -68,7 +68,7 @@ async def test_welcome_link_leads_through_consent_and_a_code_to_the_listing(worl
     assert ru("menu-on-the-list") not in await world.all_labels(VERA)
 
 
-@pytest.mark.parametrize("text", ["{}", "вот код: {}", "Одноразовый код: {}"])
+@pytest.mark.parametrize("text", ["{}", "Одноразовый код: {}"])
 async def test_forwarded_code_proves_nothing(world: World, text: str) -> None:
     await start_and_consent(world, VERA)
     code = await request_code(world, VERA, EMAIL)
@@ -76,6 +76,16 @@ async def test_forwarded_code_proves_nothing(world: World, text: str) -> None:
     await world.settle()
     assert "подтверждена" not in world.screen(VERA)
     assert "подтверждена" in await world.says(VERA, code)
+
+
+async def test_code_in_a_forwarded_sentence_is_cancelled_and_not_stored(world: World) -> None:
+    await start_and_consent(world, VERA)
+    code = await request_code(world, VERA, EMAIL)
+    world.telegram.forward(VERA, f"вот код: {code}", author="Ян")
+    await world.settle()
+    assert "подтверждена" not in world.screen(VERA)
+    assert code not in str(await world.rows("SELECT html FROM inbox_items"))
+    assert "подтверждена" not in await world.says(VERA, code)
 
 
 async def test_person_without_a_role_is_first_offered_the_list(world: World) -> None:

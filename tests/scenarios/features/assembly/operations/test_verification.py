@@ -18,8 +18,9 @@ from bot.features.assembly.models import Ballot, BallotKind, Procedure, Threshol
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.integrity import find_mismatches
 from bot.framework.records.callbacks import GetGeneratedFile
+from bot.framework.request import Context
 from bot.lib.refusal import Refusal
-from bot.runtime.inbound.events import FileMessage, FormPost, RepliedTo, TextMessage
+from bot.runtime.inbound.events import FileMessage, FormPost, InboundEvent, RepliedTo, TextMessage
 from bot.runtime.inbound.masking import CodeMask
 from bot.runtime.workers.monitor import find_current_problems
 from storage.database import load_queries
@@ -251,12 +252,17 @@ async def test_a_secret_code_in_a_sentence_is_masked(secret: World, code: str) -
 
 async def test_a_secret_code_is_masked_in_every_kind_of_input(secret: World) -> None:
     text = "код A1B2-C3D4-E5F6"
-    events = [
+    events: list[InboundEvent] = [
         TextMessage(text, html="<b>A1B2</b>-C3D4-E5F6", replied_to=RepliedTo(1, text)),
         FileMessage("photo:1", "", 1, caption=text, replied_to=RepliedTo(1, text)),
         FormPost("inbox_item", 0, 0, {"text": text}, {}, (), saves_only=False),
     ]
-    masked = await secret.app.database.read(lambda store: [*map(CodeMask(store).event, events)])
+
+    def mask(store: Store) -> list[InboundEvent]:
+        context = Context(secret.clock.now(), store, secret.app.context)
+        return [CodeMask(context).event(event) for event in events]
+
+    masked = await secret.app.database.read(mask)
     assert "C3D4" not in repr(masked)
     assert repr(masked).count("код …") == 5
 
