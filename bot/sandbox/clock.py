@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
 
@@ -36,6 +37,10 @@ class SandboxClock:
     def now(self) -> datetime:
         """Return the sandbox time in UTC."""
         return self._real() + self._offset
+
+    def monotonic(self) -> float:
+        """Return seconds for rate limits, so that skipping an hour also ends an hour's wait."""
+        return time.monotonic() + self._offset.total_seconds()
 
     def advance(self, delta: timedelta) -> None:
         """Move the clock forward.

@@ -183,6 +183,7 @@ class Sandbox:
             public_url=self._settings.public_url,
             send_email=self._mailboxes.send,
             now=self._clock.now,
+            clock=self._clock.monotonic,
         )
         self._bot_task = asyncio.create_task(self._run_bot(self._app))
         self._autosave_task = asyncio.create_task(self._persistence.autosave())
