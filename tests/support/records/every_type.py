@@ -36,6 +36,7 @@ FIELD_SAMPLE_TYPES = {"announcement"}
 FIXED_FIELDS = {
     "document_file": "It becomes version 1, whose own form replaces it.",
     "action_done_on": "A new item is not done. The road map's scenarios correct it afterwards.",
+    "organisation_same": "It decides whether a record is added at all. A merge corrects it.",
 }
 """Question key -> the product's rule by which no state of the record lets it be edited."""
 REPLACING_FIELDS = {"listing_email", "listing_holder"}

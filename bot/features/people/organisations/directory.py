@@ -114,7 +114,7 @@ def show_my_organisation(request: Request) -> Screen:
     )
 
 
-@routes.form(callbacks.NewOrganisation, forms.NEW_ORGANISATION_FORM, refresh=show_directory)
+@routes.form(callbacks.NewOrganisation, forms.ORGANISATION_FORM, refresh=show_directory)
 def submit_organisation(request: Request, answers: Answers) -> Screen:
     return add_from_answers(request, answers)
 

@@ -108,13 +108,6 @@ ORGANISATION_FORM = Form(
         _optional_choice(
             "legal_form", rules.LEGAL_FORMS, LEGAL_FORM_LABELS, label_prefix="legal-form"
         ),
-    ),
-)
-
-NEW_ORGANISATION_FORM = replace(
-    ORGANISATION_FORM,
-    questions=(
-        *ORGANISATION_FORM.questions,
         questions.choice_question(
             SAME,
             ("same", ANOTHER),
