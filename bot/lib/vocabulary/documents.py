@@ -19,11 +19,13 @@ LOWER_CASE_LETTER_PATTERN = "[a-zа-я]"
 """A letter that shows that a sentence goes on, as in "Annex 2 lists the fees"."""
 
 LINKING_WORD_PATTERN = (
-    "а|без|в|во|для|до|за|и|из|или|к|ко|либо|между|на|над|не|но|о|об|обо|от|перед|по|под|после|при"
+    "а|без|в|во|для|до|за|и|из|или|и/или|к|ко|либо|между|на|над|не|но|о|об|обо|от|перед|по|под|после|при"
     "|с|со|также|у|через|их|его|её|ее"
-    "|an|and|at|between|by|for|from|in|its|of|on|or|the|their|to|under|with|within|without"
+    "|an|and|and/or|at|between|by|for|from|in|its|of|on|or|the|their|to|under|with|within|without"
 )
 """Prepositions, conjunctions and the like, with which no heading ends."""
+OBLIQUE_ENDING_PATTERN = "[кн]ой|ого|[ыи]х|ому|[ыи]ми?|ов"
+"""Endings of cases with which no title begins, as in «Новосибирской области» ("of the region")."""
 
 CONTENTS_TITLE_PATTERN = "содержание|оглавление|(?:table of )?contents"
 """The title of a table of contents. Both Russian words mean "contents"."""

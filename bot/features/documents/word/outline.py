@@ -49,8 +49,10 @@ _PAGE_NUMBER = re.compile(
     rf"(?:[._…] ?[._…]|…| {vocabulary.PAGE_ABBREVIATION_PATTERN}) ?\d{{1,3}}$"
 )
 """The end of an entry in a typed table of contents, as in "General provisions ..... 3"."""
-_OPEN_END = re.compile(rf"(?:[,–—-]| (?:{vocabulary.LINKING_WORD_PATTERN}))$", re.IGNORECASE)
+_OPEN_END = re.compile(rf"(?:[,&/+–—-]| (?:{vocabulary.LINKING_WORD_PATTERN}))$", re.IGNORECASE)
 """The end of a line whose phrase must go on: a comma, a dash, a preposition or a conjunction."""
+_OPEN_START = re.compile(rf"[«“\"(]|\w+(?:{vocabulary.OBLIQUE_ENDING_PATTERN})\b")
+"""The start of a line that must continue a phrase, although it has a capital letter."""
 _ITEM_MARK = re.compile(
     r"[•·*–—−-]|\(?\w{1,3}\)|[^\W\d][.] (?!\w\.)|\d{1,2}\.\d{1,2}(?!\d|\.\d{4})"
 )
@@ -171,10 +173,12 @@ def _is_set_alike(first: Line, line: Line) -> bool:
 
 def _continues_phrase(first: Line, previous: Line, line: Line) -> bool:
     """Return whether `line` goes on where `previous` stopped, in the heading that `first` began."""
-    if previous.text.endswith((".", ":", ";", "!", "?")) or _PAGE_NUMBER.search(previous.text):
+    is_finished = previous.text.endswith((".", "!", "?")) or _PAGE_NUMBER.search(previous.text)
+    if is_finished or _begins_item_or_division(line):
         return False
-    if _begins_item_or_division(line):
-        return False
+    is_set_the_same = _stands_out(line) and line.look == first.look and _is_numbered(first)
+    if previous.text.endswith((":", ";")):
+        return is_set_the_same and line.text[0].islower() and not line.text.endswith((".", ";"))
     if _OPEN_END.search(previous.text):
         return True
     if not _stands_out(line) and (_stands_out(first) or _is_sentence(line.text)):
@@ -182,7 +186,8 @@ def _continues_phrase(first: Line, previous: Line, line: Line) -> bool:
     if line.text.lstrip('(«"“')[:1].islower():
         return not first.numbered_text[0].islower()  # or all lines begin so, and it says nothing
     is_title_like = _stands_out(line) and not (_is_numbered(line) or _is_sentence(line.text))
-    return is_title_like and line.is_after_break and _is_numbered(first)
+    cannot_be_title = is_set_the_same and _OPEN_START.match(line.text) is not None
+    return is_title_like and _is_numbered(first) and (line.is_after_break or cannot_be_title)
 
 
 def _begins_item_or_division(line: Line) -> bool:
