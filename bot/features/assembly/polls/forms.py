@@ -44,13 +44,18 @@ _NONE_SUITS = re.compile(NONE_SUITS_PATTERN)
 """Matches the start of a typed option that a poll on dates has anyway."""
 _NONE_SUITS_WORD = re.compile(NONE_SUITS_WORDS)
 _NOT_LATER_THAN = re.compile(rf"\b(?:{NOT_LATER_THAN})\b")
+_NOT_A_DATE = re.compile(r"""\d+[.,/-]\d|[«"“„'].*""")
+"""A number such as 1.5, 1/2 or 2-3, whose month would have one digit, or anything in quotes."""
 
 
 def read_date(title: str, local_now: datetime) -> str | None:
     """Return the stored title of the future date that an option names.
 
     A time alone names none. Nor does "by 12 March", which says something else than "12 March".
+    Quotation marks are how the author says that "1.05" is not a date.
     """
+    if _NOT_A_DATE.fullmatch(title):
+        return None
     zone = cast("ZoneInfo", local_now.tzinfo)
     tokens = tokenise(title)
     if "end" not in tokens and _NOT_LATER_THAN.search(fold_case(title)):
