@@ -38,6 +38,7 @@ answers-inn-is-ogrn = You entered { $count } digits: this looks like an { $count
     }. Send the INN: 10 digits for an organisation, 12 for an entrepreneur.
 answers-inn-zeros = An INN cannot be all zeros. Send your organisation’s INN.
 answers-pasted-inn-wrong = There is a mistake in the INN { $number }: its check digit or its length is wrong. Compare it with the document, then send the text again with the right number, or without it.
+answers-pasted-kpp-wrong = There is a mistake in the KPP { $number }: it needs 9 characters in a row. Compare it with the document, then send the text again with the right number, or without it.
 answers-pasted-ogrn-wrong = There is a mistake in the OGRN { $number }: its check digit or its length is wrong. Compare it with the document, then send the text again with the right number, or without it.
 answers-inn-checksum = There is a mistake in the INN: its check digits do not match. Compare every digit with the document and send it again.
 

@@ -98,6 +98,8 @@ class Requisites:
     """What is written as the organisation's INN, if that is no valid one."""
     wrong_ogrn: str = ""
     """The same for the OGRN."""
+    wrong_kpp: str = ""
+    """The same for the KPP."""
 
     def check_numbers(self) -> None:
         """Raise Refusal if a number is mistyped, so that it is not left out unnoticed."""
@@ -105,6 +107,8 @@ class Requisites:
             raise Refusal("answers-pasted-inn-wrong", number=self.wrong_inn)
         if self.wrong_ogrn:
             raise Refusal("answers-pasted-ogrn-wrong", number=self.wrong_ogrn)
+        if self.wrong_kpp:
+            raise Refusal("answers-pasted-kpp-wrong", number=self.wrong_kpp)
 
 
 def extract_requisites(text: str, *, phone_region: str | None = "RU") -> Requisites:
@@ -122,12 +126,14 @@ def extract_requisites(text: str, *, phone_region: str | None = "RU") -> Requisi
     if short_name and not (inns or wrong_inn):
         unlabelled = _UNLABELLED_INN.search(sections[0].text)
         wrong_inn = unlabelled[0] if unlabelled else ""
+    kpp = _find_kpp(sections, own_inn)
     return Requisites(
         inns=inns,
         ogrn=ogrn,
         wrong_inn=wrong_inn,
         wrong_ogrn=_find_wrong_number(non_bank, {Label.OGRN}, is_valid_ogrn),
-        kpp=_find_kpp(sections, own_inn),
+        kpp=kpp,
+        wrong_kpp="" if kpp else _find_wrong_kpp(non_bank),
         full_name=full_name,
         short_name=short_name,
         legal_form=detect_legal_form(full_name) or detect_legal_form(short_name),
@@ -177,6 +183,21 @@ def _find_wrong_number(
     for section in sections:
         written = _WRITTEN_NUMBER.match(section.text)
         if section.label in labels and written:
+            return written[1]
+    return ""
+
+
+def _find_wrong_kpp(sections: Sequence[Section]) -> str:
+    """Return what is written as the KPP, alone or after the INN, if that is no valid one."""
+    for section in sections:
+        text = ""
+        if section.label is Label.KPP:
+            text = section.text
+        elif section.label in {Label.INN, Label.INN_KPP}:
+            text = section.text.partition("\n")[0].lstrip("0123456789 ")
+            text = text[1:] if text.startswith("/") else ""
+        written = _WRITTEN_NUMBER.match(text)
+        if written and not is_valid_kpp(written[1]) and not is_valid_inn(written[1]):
             return written[1]
     return ""
 

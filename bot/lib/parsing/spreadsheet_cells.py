@@ -12,8 +12,8 @@ from bot.lib.parsing.text import normalise_text
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.alphabet import CYRILLIC_UPPER
-from bot.lib.vocabulary.organisations import FOREIGN_LEGAL_FORMS
-from bot.lib.vocabulary.people import NAME_PARTICLES
+from bot.lib.vocabulary.organisations import FOREIGN_LEGAL_FORMS, FORMS_AFTER_COMMA
+from bot.lib.vocabulary.people import AND, NAME_PARTICLES
 from bot.lib.vocabulary.spreadsheets import FORMULA_ERRORS, PLACEHOLDERS, PLACES
 
 _SCIENTIFIC_NOTATION = re.compile(r"[0-9][.,][0-9]+E\+?[0-9]+", re.IGNORECASE)
@@ -34,6 +34,8 @@ _CAMEL_CASE_JOINT = re.compile("(?<=[a-z]{2})(?=[A-Z])")
 _NAME_WORD = re.compile(r"[^\s.,]+")
 _MAX_NAME_WORDS = 4
 _FOREIGN_LEGAL_FORM = re.compile(rf"\b(?:{FOREIGN_LEGAL_FORMS})\b", re.IGNORECASE)
+_FORM_AFTER_COMMA = re.compile(rf", ?(?:{FORMS_AFTER_COMMA})\.?$")
+_PERSON_SEPARATOR = re.compile(rf"[,;/\n()]| (?:{AND}) ")
 
 
 def is_placeholder(cell: str) -> bool:
@@ -47,6 +49,7 @@ def looks_like_organisation(text: str) -> bool:
     if not words or "@" in text:
         return False
     has_suffix = is_abbreviation(words[-1].strip("().")) or _FOREIGN_LEGAL_FORM.search(words[-1])
+    has_suffix = has_suffix or _FORM_AFTER_COMMA.search(text)
     return bool(has_suffix or "«" in text or detect_legal_form(text))
 
 
@@ -67,6 +70,21 @@ def names_a_person(cell: str, *, min_words: int = 2) -> bool:
     """Return whether a cell has a person's name, perhaps with a job title or contact details."""
     name, _position = split_first_person(cell)
     return looks_like_person(name, min_words=min_words)
+
+
+def list_people(cell: str) -> list[str]:
+    """Return the parts of a cell that each name a person, without their contact details."""
+    text = cell
+    for pattern in CONTACT_PATTERNS.values():
+        text = pattern.sub(";", text)
+    parts = [part.strip(" –—-") for part in _PERSON_SEPARATOR.split(text)]
+    return [part for part in parts if names_a_person(part)]
+
+
+def list_contacts(cell: str) -> list[str]:
+    """Return the parts of a cell that are meant as addresses or telephones, valid or not."""
+    parts = _VALUE_SEPARATOR.split(separate_phones(cell))
+    return [part.strip() for part in parts if re.search(r"@|\d(?:[ ()-]{0,2}\d){4}", part)]
 
 
 def has_job_title(text: str) -> bool:

@@ -120,6 +120,12 @@ LEGAL_FORM_NAMES = (*_COMPANY_FORMS, *_INSTITUTION_FORMS, *_OTHER_FORMS, *_AUTHO
 
 FOREIGN_LEGAL_FORMS = "Ltd|Inc|GmbH|Corp|PLC|LLP"
 """A pattern for the abbreviations that end the names of foreign companies."""
+FORMS_AFTER_COMMA = (
+    rf"(?i:{FOREIGN_LEGAL_FORMS}|Limited|Incorporated|Corporation|L\.L\.[CP]|[OC]JSC|Pty|Pte)"
+    r"|Co|L\.?P|P\.?C|PLLC|S\.?A\.?[SU]?|S\.?L|S\.?[pP]\.?A|S\.?[rR]\.?[lL]|SARL|[BN]\.?V"
+    r"|AG|KG|SE|AB|A/?S|Oy|s\.r\.o|ТОО|ОДО|ЧУП|УП"
+)
+"""A pattern for the legal forms in "Acme, S.A.". Without the comma many could be initials."""
 
 # Comparing names, which are in lower case by then
 
@@ -173,6 +179,26 @@ KINDS = frozenset(
     " plant factory institute university centre center clinic hospital laboratory bank".split()
 )
 """The words that many names contain, and that are no name by themselves."""
+WORD_BY_SIGN = {"+": "plus", "плюс": "plus", "&": "and"}
+"""The signs that are a part of a name, and the Russian "plus", with the words they count as."""
+COMMON_NAME_WORDS = (
+    # State, federal, national, regional, municipal, of a town or district, clinical; a region.
+    r"(?:государственн|федеральн|национальн|областн|краев|региональн|муниципальн|городск|районн"
+    r"|клиническ)\w{2,3}|гос|област[ьи]|кра[йя]|город|со|state|national|federal|city|general"
+    # Russia, Siberia and other large parts of it.
+    r"|росси\w+|рф|сибир\w+|урал(?:ьск\w+)?|алтай\w*|байкал|волга|север|юг|восток|запад|евразия"
+    r"|russian?|siberian?|urals?|north|south|east|west|europe|british|american"
+    # Towns, in any case and as adjectives, and those that universities are named after.
+    r"|\w{2,}(?:бирск|омск|ярск|утск|бург|град)\w{0,3}|[то]{1,2}мск\w{0,3}|москв\w|московск\w+"
+    r"|oxford|cambridge|bristol|leeds|manchester|birmingham|edinburgh|glasgow|york|chicago"
+)
+"""A pattern for the words that unrelated names share, besides KINDS and the names of towns."""
+COMMON_NOUN_ENDINGS = "[иыйе]|ая|[ыи]х|ого|al|s"
+"""A pattern for the endings of adjectives and subjects: «медицинский», «физики», "systems"."""
+REGION_WORDS = frozenset(
+    "область обл край район р округ республика россия region oblast district county russia".split()  # noqa: SIM905
+)
+"""The words that make a part of an address larger than a town."""
 INSTITUTE = "институт"
 MINISTRY = "министерство"
 MINISTRY_SYLLABLE = "мин"

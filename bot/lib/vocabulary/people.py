@@ -12,6 +12,9 @@ UPPER_CASE_PATRONYMIC_ENDINGS = "ВИЧ|ВНА|ЧНА"
 NAME_PARTICLES = frozenset({"оглы", "кызы", "van", "von", "de", "der", "al"})
 """The words of a name that have no capital. The first two mean "son of" and "daughter of"."""
 
+AND = "и|and|&"
+"""A pattern for the word between the names of two people."""
+
 DATIVE_ENDINGS = (
     # Men's names in -y and -i: Белый, Горький, Василий, Толстой, Сергей.
     ("ый", "ому"),

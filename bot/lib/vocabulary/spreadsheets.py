@@ -142,6 +142,12 @@ TOTAL_LABELS = r"(итого|всего)\b|total[\d ]*$"
 
 LIST_TITLE_WORDS = "список|реестр|перечень|участники|list of"
 """The first word of a title: list, register, index, participants."""
+COURTESIES = (
+    # "Respectfully", "with best wishes", "thanks", "hello", "good day", "dear colleagues".
+    "с уважением|с наилучшими|(?:заранее )?спасибо|здравствуйте|добрый (?:день|вечер)|уважаем\\w+"
+    "|(?:(?:best|kind|warm) )?regards|best wishes|(?:yours )?sincerely|thanks|thank you|sent from"
+)
+"""The first words of a greeting or a signature that was pasted with the list."""
 PASTED_EMAIL_LABEL = r"e-?mail|эл\. ?почта|почта"
 """The words "email" and "mail"."""
 PASTED_INN_LABEL = r"инн|\b(?:inn|tin|tax ?id|tax number)"

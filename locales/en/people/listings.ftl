@@ -26,6 +26,7 @@ listing-address-known = The address { $email } is already listed under another n
 listing-mailbox-of-organiser = An organiser signs in with this address: { $name }. Give another email, or leave it empty and pass on an invitation.
 listing-mailbox-has-no-name = This is a shared mailbox and has no name. To name a person, add them to the organisation separately.
 listing-mailbox-notice = The address { $email } is now marked as a shared mailbox: it gets the cluster’s messages but cannot vote. { $name } is still listed, and needs Telegram or a personal email to sign in: ask the organisers for an invitation.
+listing-surplus-contact = A person can have one phone and one email address, so there is no place for { $value }. Keep one of each and send it again.
 listing-power-ends-early = A power of attorney cannot end before it was issued. Check the dates.
 question-listing_name = <b>Full name.</b> You can add the position, email and telephone after commas.
 field-listing_name = <b>Full name</b>

@@ -59,6 +59,7 @@ import-unused = Not imported
 import-column = { $title } → { $meaning }
 import-column-lines = { "\u000A" }{ $lines }
 import-likely = The same organisation?
+import-likely-row = { $name } (row { NUMBER($row, useGrouping: 0) })
 import-is-same-organisation = Now: the same one. The row only completes its card.
 import-is-other-organisation = Now: another one. It is added separately.
 import-is-undecided = Without an answer it is added as an observer, with a task to check it.
@@ -106,6 +107,11 @@ import-note-invalid = { $column } “{ $cell }” { $outcome }: { $expected ->
        *[other] some words are needed
     }
 import-note-not-understood = “{ $cell }” { $outcome }: it is not clear what this is
+import-note-surplus = “{ $cell }” { $outcome }: a person can have one phone and one email address
+import-note-several-people = “{ $cell }” { $outcome }: the cell names several people, and only the first is taken, without contact details. Add the rest on the card
+import-note-other-sheet = The sheet “{ $cell }” { $outcome }, and it has participants too. Send the file again and choose that sheet under “Read differently”.
+import-note-other-people = The column “{ $cell }” { $outcome }, and it has people too. To add them, send the file again and choose their columns under “Read differently”.
+import-note-doubtful = { $cell } looks like a subheading or a signature. If it is a participant, add it separately
 import-note-kept = { $column } stays “{ $value }”, not “{ $cell }”
 import-note-address-not-added = { $cell } is not added: { $name } already uses the bot, and can add an email to their own account
 import-note-ended = { $cell } is not added: this person or address was removed from the organisation. You can add them again on its card

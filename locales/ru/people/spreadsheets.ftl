@@ -59,6 +59,7 @@ import-unused = Не загружаются
 import-column = { $title } → { $meaning }
 import-column-lines = { "\u000A" }{ $lines }
 import-likely = Та же организация?
+import-likely-row = { $name } (строка { NUMBER($row, useGrouping: 0) })
 import-is-same-organisation = Сейчас: та же. Строка только дополнит её карточку.
 import-is-other-organisation = Сейчас: другая. Она добавится отдельно.
 import-is-undecided = Без ответа она добавится наблюдателем, с задачей это проверить.
@@ -106,6 +107,11 @@ import-note-invalid = { $column } «{ $cell }» { $outcome }: { $expected ->
        *[other] нужны слова
     }
 import-note-not-understood = «{ $cell }» { $outcome }: непонятно, что это
+import-note-surplus = «{ $cell }» { $outcome }: у человека может быть один телефон и один адрес почты
+import-note-several-people = «{ $cell }» { $outcome }: в ячейке несколько человек, взят только первый и без контактов. Остальное добавьте в карточке
+import-note-other-sheet = Лист «{ $cell }» { $outcome }, а на нём тоже есть участники. Пришлите файл ещё раз и выберите этот лист через «Прочитать иначе».
+import-note-other-people = Столбец «{ $cell }» { $outcome }, а в нём тоже есть люди. Чтобы добавить их, пришлите файл ещё раз и укажите их столбцы через «Прочитать иначе».
+import-note-doubtful = { $cell } — похоже на подзаголовок или подпись. Если это участник, добавьте его отдельно
 import-note-kept = { $column }: остаётся «{ $value }», а не «{ $cell }»
 import-note-address-not-added = адрес { $cell } не добавится: { $name } уже пользуется ботом и может указать почту в своей учётной записи
 import-note-ended = { $cell } не добавится: этого человека или адрес убрали из организации. Вернуть можно в её карточке

@@ -16,6 +16,7 @@ from bot.lib.parsing.person_names import MAX_POSITION_CHARS, split_name_and_posi
 from bot.lib.parsing.phone_and_email import parse_email
 from bot.lib.parsing.text import line_parser, name_parser
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.people import EXTENSION_LABEL
 
 NAME = "listing_name"
 EMAIL = "listing_email"
@@ -35,8 +36,13 @@ SHARED_MAILBOX = "shared_mailbox"
 KNOWN_EMAIL = "known_email"
 """An entry of the draft, not a question: the address for which HOLDER is asked."""
 
-_EMAIL = re.compile(r"(?<![^\s,;<(])[^\s,;<>()@]+@[^\s,;<>()]+")
-_PHONE = re.compile(r"\+?[0-9][0-9 ()-]{8,20}[0-9]")
+_EMAIL = re.compile(r"(?<![^\s,;<(])[^\s,;<>()@]+@[^\s,;<>()]+(?:,[a-z]{2,3}(?![^\s,;>)]))?")
+"""What is meant as an address, even with a comma for its last dot."""
+_PHONE = re.compile(
+    r"\+?\(?[0-9](?:[ ()-]{0,3}[0-9]){4,19}"
+    rf"(?:,? \(?(?i:{EXTENSION_LABEL})\.? ?[0-9]+\)?)?"
+)
+"""What is meant as a telephone, even one that is too short."""
 _parse_name = name_parser(150)
 _parse_position = line_parser(MAX_POSITION_CHARS)
 
@@ -46,14 +52,22 @@ def _parse_address(text: str) -> str:
 
 
 def parse_person(text: str, context: ParseContext) -> dict[str, str]:
-    """Take a name, and any position, address and telephone written beside it."""
+    """Take a name, and any position, address and telephone written beside it.
+
+    Raises:
+        Refusal: If one of them is invalid, or there is a second address or telephone.
+    """
     answers = {}
     if email := _EMAIL.search(text):
         answers[EMAIL] = _parse_address(email[0])
         text = text.replace(email[0], ",")
+    if surplus := _EMAIL.search(text):
+        raise Refusal("listing-surplus-contact", value=surplus[0])
     if phone := _PHONE.search(text):
         answers[PHONE] = parse_local_phone(phone[0], context)
         text = text.replace(phone[0], ",")
+    if surplus := _PHONE.search(text):
+        raise Refusal("listing-surplus-contact", value=surplus[0])
     person = split_name_and_position(re.sub(r"[\s,;<(]*,[\s,;>)]*", ", ", text))
     if person.position:
         answers[POSITION] = _parse_position(person.position)

@@ -12,7 +12,8 @@ from bot.features.people.organisations import rules
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Widget
 from bot.framework.screen import Text
-from bot.lib.parsing.requisites import extract_requisites
+from bot.lib.parsing.requisites import Requisites, extract_requisites
+from bot.lib.parsing.spreadsheet_cells import list_people
 from bot.lib.parsing.tax_numbers import parse_inn, parse_kpp, parse_ogrn
 from bot.lib.parsing.text import line_parser, name_parser, paragraph_parser, reason_parser
 from bot.lib.refusal import Refusal
@@ -35,11 +36,14 @@ SAME = "organisation_same"
 ANOTHER = "another"
 MATCH = "likely_match"
 """An entry of the draft, not a question: the name for which SAME is asked."""
+_PERSONAL = "pasted_person"
+"""Another such entry: the head, telephone and email in pasted details, which no field takes."""
 
+_GROUPED_PHONE = re.compile(r"\b(?:[0-9][0-9 ()-]{2,12}-[0-9]{2}-[0-9]{2}|89[0-9]{9})\b")
 _parse_short_name = name_parser(100)
 
 
-def _parse_name_or_details(text: str, context: ParseContext) -> dict[str, str]:
+def _parse_name_or_details(text: str, context: ParseContext) -> dict[str, str | None]:
     """Take a name, or fill what is still empty from pasted company details."""
     found = extract_requisites(text)
     found.check_numbers()
@@ -47,7 +51,7 @@ def _parse_name_or_details(text: str, context: ParseContext) -> dict[str, str]:
         raise Refusal("organisation-several-inns", numbers=", ".join(found.inns))
     name = found.short_name or found.full_name
     if not (name and (found.inns or found.ogrn)):
-        return {f"{PREFIX}short_name": _parse_short_name(text)}
+        return {f"{PREFIX}short_name": _parse_short_name(text), _PERSONAL: None}
     pasted = {
         "full_name": found.full_name,
         "ogrn": found.ogrn,
@@ -57,12 +61,27 @@ def _parse_name_or_details(text: str, context: ParseContext) -> dict[str, str]:
     }
     if found.inns:
         pasted["inn"] = found.inns[0]
-    answers = {}
+    answers: dict[str, str | None] = {_PERSONAL: _quote_personal(text, found) or None}
     for field, value in pasted.items():
         if value and not context.answers.get(PREFIX + field):
             answers[PREFIX + field] = value
     answers[f"{PREFIX}short_name"] = _parse_short_name(name)
     return answers
+
+
+def _quote_personal(text: str, found: Requisites) -> str:
+    """Return the person and the contact details that a text has."""
+    people = [found.person.name] if found.person else list_people(text)[:1]
+    phone = found.phone
+    if not phone and (unlabelled := _GROUPED_PHONE.search(text)):
+        phone = unlabelled[0]
+    return ", ".join(part for part in (*people, phone, found.email) if part)
+
+
+def _note_personal(answers: Answers) -> list[Text]:
+    if not answers.get(_PERSONAL):
+        return []
+    return [Text.of("organisation-person-not-saved", details=answers[_PERSONAL])]
 
 
 def _parse_percent(text: str) -> str:
@@ -89,6 +108,7 @@ ORGANISATION_FORM = Form(
         replace(
             questions.text_question(f"{PREFIX}short_name", _parse_short_name),
             parse_many=_parse_name_or_details,
+            notes=_note_personal,
         ),
         questions.optional_text(f"{PREFIX}full_name", name_parser(300)),
         questions.optional_text(f"{PREFIX}inn", parse_inn),

@@ -17,12 +17,13 @@ from bot.features.people.models import (
     OrganisationStatus,
 )
 from bot.lib.parsing.legal_forms import find_legal_form
-from bot.lib.parsing.text_folding import fold_words
+from bot.lib.parsing.text_folding import fold_case
 from bot.lib.vocabulary.alphabet import CYRILLIC_BASIC_LOWER, FOLDED_LATIN_TO_CYRILLIC_LOOKALIKES
 from bot.lib.vocabulary.organisations import (
     ABBREVIATION_BY_SPELT_OUT_FORM,
     COMMON_FORM_ABBREVIATIONS,
     EQUIVALENT_FORMS,
+    WORD_BY_SIGN,
 )
 
 CLUSTER_ROLES = (
@@ -94,10 +95,16 @@ def with_inferred_kind(details: OrganisationDetails) -> OrganisationDetails:
     return replace(details, legal_form=form, cluster_role=role)
 
 
+def split_words(name: str) -> list[str]:
+    """Return the folded words of a name. "+" and "&" count: «Альфа+» is not «Альфа»."""
+    words = re.findall(r"[^\W_]+|[+&]", fold_case(name))
+    return [WORD_BY_SIGN.get(word, word) for word in words]
+
+
 @lru_cache(maxsize=20_000)  # an import compares every row with every organisation
 def _split_name(name: str) -> tuple[str, str]:
     """Return the legal form that a name states, or "", and the rest of it, both normalised."""
-    folded = " ".join(_replace_lookalikes(word) for word in fold_words(name))
+    folded = " ".join(_replace_lookalikes(word) for word in split_words(name))
     abbreviated = _SPELT_OUT_FORM.sub(
         lambda match: ABBREVIATION_BY_SPELT_OUT_FORM[match[1]], folded
     )

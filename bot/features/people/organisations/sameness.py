@@ -3,6 +3,8 @@
 The same number or the same name is certain (`rules.is_same`). Anything less is a likely match,
 about which staff are asked: a former name, a name that abbreviates or is a part of the other, or
 shared people and contact details. Different INNs or OGRNs always mean different organisations.
+Without a number, even the same name is only likely if the towns or the mail domains differ and
+nobody is shared: many towns have a «Городская больница».
 
 To avoid comparing every row of a list with every organisation, each record is reduced to *clues*,
 which are looked up in a dictionary.
@@ -16,19 +18,24 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum, auto
 from functools import lru_cache
-from itertools import pairwise
+from itertools import pairwise, permutations, product
 from typing import NamedTuple
 
 from bot.features.people.models import Listing, ListingDetails, Organisation, OrganisationDetails
-from bot.features.people.organisations import rules
+from bot.features.people.organisations import name_likeness, rules
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, find_legal_form
 from bot.lib.parsing.person_names import is_full_name, surname_with_initials
-from bot.lib.parsing.text_folding import fold_case, fold_words
+from bot.lib.parsing.spreadsheet_cells import looks_like_place
+from bot.lib.parsing.text_folding import fold_case, fold_words, simplify_characters
 from bot.lib.vocabulary import organisations as vocabulary
 from bot.lib.vocabulary.alphabet import ROUGH_LATIN_SPELLING
 
 MAX_SHARERS = 3
 """A clue that more organisations share, such as a business park's telephone, says nothing."""
+_MAX_WORD_SHARERS = 20
+"""Names are compared word by word if they share a word that at most so many have."""
+_MIN_MISTYPED_CHARS = 7
+"""In a shorter word one letter makes another name: «Биотех», «Биотек»."""
 _MIN_CLUE_CHARS = 3
 _MAX_COMPARED_WORDS = 12
 _MIN_SYLLABLE_CHARS = 3
@@ -54,18 +61,25 @@ class Reason(Enum):
 
     NUMBER = auto()
     NAME = auto()
+    NAMESAKE = auto()
+    """The name is the same, but something speaks against it."""
     FORMER_NAME = auto()
     SIMILAR_NAME = auto()
     """The names differ only in the order of words, or in words such as «НПО» and "Group"."""
     OTHER_LEGAL_FORM = auto()
     SPELLING = auto()
-    """The names sound the same: one is in Latin letters, or lacks a doubled letter."""
+    """The names sound the same: one is in Latin letters, or has a typo."""
     ABBREVIATION = auto()
     PART_OF_NAME = auto()
+    SHARED_WORD = auto()
     EMAIL = auto()
     PHONE = auto()
     PERSON = auto()
     DOMAIN = auto()
+
+    # What speaks against a match that would otherwise be taken for granted.
+    OTHER_TOWN = auto()
+    OTHER_DOMAIN = auto()
 
 
 @dataclass(frozen=True)
@@ -87,6 +101,8 @@ class Match:
         Shared people and similar names are not enough: the companies of one group have both.
         """
         reasons = self.reasons.keys()
+        if reasons & {Reason.OTHER_TOWN, Reason.OTHER_DOMAIN}:
+            return False
         if self.is_certain or reasons & {Reason.FORMER_NAME, Reason.SIMILAR_NAME}:
             return True
         return Reason.ABBREVIATION in reasons and bool(reasons & {Reason.EMAIL, Reason.PERSON})
@@ -109,6 +125,53 @@ class _Clue(NamedTuple):
     side: _Side = _Side.SAME
 
 
+class Traces:
+    """The people, mail domains and towns that tell organisations of one name apart."""
+
+    def __init__(self) -> None:
+        self._contacts: set[_Clue] = set()
+        self._domains: dict[str, str] = {}
+        """The corporate domains, by `_domain_owner`."""
+        self._towns: dict[str, str] = {}
+        """The towns as they are written, by their folded names."""
+
+    def add(self, details: OrganisationDetails, people: Sequence[ListingDetails]) -> Traces:
+        """Take in an address and some people, and return these traces."""
+        for clue, text in _list_contact_clues(people):
+            if clue.reason is Reason.DOMAIN:
+                self._domains[_domain_owner(text)] = text
+            else:
+                self._contacts.add(clue)
+        for part in (details.address or "").split(","):
+            words = fold_words(part)
+            is_town = looks_like_place(part.strip()) and vocabulary.REGION_WORDS.isdisjoint(words)
+            if words and is_town:
+                self._towns[words[-1]] = part.strip()
+                break
+        return self
+
+    def overlaps(self, other: Traces) -> bool:
+        """Return whether the two share a person, an address, a telephone or a mail domain."""
+        return bool(self._contacts & other._contacts or self._domains.keys() & other._domains)
+
+    def find_conflicts(self, other: Traces) -> dict[Reason, str]:
+        """Return what shows that `other` is another organisation's, with its town or domain."""
+        conflicts: dict[Reason, str] = {}
+        if self.overlaps(other):
+            return conflicts
+        if self._towns and other._towns and self._towns.keys().isdisjoint(other._towns):
+            conflicts[Reason.OTHER_TOWN] = min(other._towns.values())
+        if self._domains and other._domains:
+            conflicts[Reason.OTHER_DOMAIN] = min(other._domains.values())
+        return conflicts
+
+
+def _domain_owner(domain: str) -> str:
+    """Return "lad" for lad.ru, lad.com, mail.lad.ru and lad.co.uk."""
+    name = re.sub(r"(?:\.(?:ac|co|com|org|net|edu|gov))?\.[^.]+$", "", domain)
+    return name.rpartition(".")[2]
+
+
 class OrganisationIndex:
     """Finds the organisation that some details describe."""
 
@@ -127,6 +190,8 @@ class OrganisationIndex:
         self._holders: dict[_Clue, dict[int, str]] = defaultdict(dict)
         """For each clue, the text that gave it, by the id of the organisation."""
         self._common_clues: set[_Clue] = set()
+        self._traces: dict[int, Traces] = defaultdict(Traces)
+        self._ids_by_word: dict[str, set[int]] = defaultdict(set)
         for organisation in organisations:
             people = [listing.details for listing in listings.get(organisation.id, ())]
             self.put(organisation, people)
@@ -140,6 +205,9 @@ class OrganisationIndex:
         for key in rules.sameness_keys(details):
             self._ids_by_key[key].add(organisation.id)
         if not organisation.merged_into_id:
+            self._traces[organisation.id].add(details, people)
+            for word in _list_words(details.short_name) + _list_words(details.full_name):
+                self._ids_by_word[word].add(organisation.id)
             for clue, text in _list_clues(details, people):
                 self._holders[clue].setdefault(organisation.id, text)
 
@@ -158,26 +226,59 @@ class OrganisationIndex:
                 counts[clue] += 1
         self._common_clues = {clue for clue, count in counts.items() if count > MAX_SHARERS}
 
-    def find_certain(self, details: OrganisationDetails) -> Match | None:
-        """Return the organisation with the same number or name."""
+    def find_same(
+        self, details: OrganisationDetails, people: Sequence[ListingDetails] = ()
+    ) -> Match | None:
+        """Return the organisation with the same number or name; of namesakes, the fitting one."""
         candidate_ids: set[int] = set()
         for key in rules.sameness_keys(details):
             candidate_ids |= self._ids_by_key[key]
         candidates = [self.by_id[candidate_id] for candidate_id in candidate_ids]
-        found = rules.find_same(details, [each for each in candidates if not each.merged_into_id])
+        candidates = [each for each in candidates if not each.merged_into_id]
+        found = rules.find_same(details, candidates)
         if found is None:
             return None
         for number in (details.inn, details.ogrn):
             if number and number in {found.details.inn, found.details.ogrn}:
                 return Match(found, {Reason.NUMBER: number})
-        return Match(found, {Reason.NAME: found.name})
+
+        traces = Traces().add(details, people)
+        fitting = [each for each in candidates if not self._traces[each.id].find_conflicts(traces)]
+        sharing = [each for each in fitting if self._traces[each.id].overlaps(traces)]
+        if same := rules.find_same(details, sharing) or rules.find_same(details, fitting):
+            return Match(same, {Reason.NAME: same.name})
+        conflicts = self._traces[found.id].find_conflicts(traces)
+        return Match(found, {Reason.NAMESAKE: found.name, **conflicts})
 
     def find(
         self, details: OrganisationDetails, people: Sequence[ListingDetails] = ()
     ) -> Match | None:
         """Return the certain match, or else the likeliest one, given the people who are named."""
-        if match := self.find_certain(details) or self._find_merged(details):
+        if match := self.find_same(details, people) or self._find_merged(details):
             return match
+        traces = Traces().add(details, people)
+        matches = []
+        for organisation_id, reasons in self._collect_reasons(details, people).items():
+            organisation = self.by_id[organisation_id]
+            if _have_different_numbers(details, organisation.details):
+                continue
+            match = Match(organisation, _tidy(reasons, details, organisation.details))
+            if match.is_probable:
+                conflicts = self._traces[organisation_id].find_conflicts(traces)
+                match = Match(organisation, {**match.reasons, **conflicts})
+            matches.append(match)
+        return min(matches, key=_rank, default=None)
+
+    def contradicts(
+        self, organisation_id: int, details: OrganisationDetails, people: Sequence[ListingDetails]
+    ) -> bool:
+        """Return whether the town or the mail domain is another, and nobody is shared."""
+        return bool(self._traces[organisation_id].find_conflicts(Traces().add(details, people)))
+
+    def _collect_reasons(
+        self, details: OrganisationDetails, people: Sequence[ListingDetails]
+    ) -> dict[int, dict[Reason, str]]:
+        """Return what speaks for each organisation that resembles these details, by its id."""
         reasons_by_id: dict[int, dict[Reason, str]] = defaultdict(dict)
         for clue, _text in _list_clues(details, people):
             fitting = clue._replace(side=_FITTING_SIDE[clue.side])
@@ -191,12 +292,18 @@ class OrganisationIndex:
                 for organisation_id, text in holders.items():
                     reasons_by_id[organisation_id].setdefault(each.reason, text)
 
-        matches = []
-        for organisation_id, reasons in reasons_by_id.items():
-            organisation = self.by_id[organisation_id]
-            if not _have_different_numbers(details, organisation.details):
-                matches.append(Match(organisation, _tidy(reasons, details, organisation.details)))
-        return min(matches, key=_rank, default=None)
+        for organisation_id in self._list_sharing_a_word(details):
+            reasons = _compare_names(details, self.by_id[organisation_id].details)
+            for reason, text in reasons.items():
+                reasons_by_id[organisation_id].setdefault(reason, text)
+        return reasons_by_id
+
+    def _list_sharing_a_word(self, details: OrganisationDetails) -> set[int]:
+        ids: set[int] = set()
+        for word in _list_words(details.short_name) + _list_words(details.full_name):
+            if len(self._ids_by_word[word]) <= _MAX_WORD_SHARERS:
+                ids |= self._ids_by_word[word]
+        return ids
 
     def _find_merged(self, details: OrganisationDetails) -> Match | None:
         """Return the organisation into which this one was merged.
@@ -225,6 +332,30 @@ def _have_different_numbers(one: OrganisationDetails, other: OrganisationDetails
     return bool(one.ogrn and other.ogrn and one.ogrn != other.ogrn)
 
 
+def _compare_names(one: OrganisationDetails, other: OrganisationDetails) -> dict[Reason, str]:
+    """Return the reason that a comparison of the names word by word gives, if there is one."""
+    for name, other_name in product(_list_names(one), _list_names(other)):
+        for short, long in permutations([_list_words(name), _list_words(other_name)]):
+            if name_likeness.is_shortened(short, long):
+                return {Reason.ABBREVIATION: other_name}
+            if word := name_likeness.find_rare_word(short, long):
+                return {Reason.SHARED_WORD: word.capitalize()}
+    return {}
+
+
+def _list_names(details: OrganisationDetails) -> list[str]:
+    return list(dict.fromkeys([details.short_name, details.full_name]))
+
+
+def _have_different_prefixes(one: str, other: str) -> bool:
+    """Return whether each name has its own prefix, as «ТД Сибирь» and «НПО Сибирь» have."""
+    prefixes = vocabulary.NAME_PREFIXES.intersection(fold_words(one))
+    other_prefixes = vocabulary.NAME_PREFIXES.intersection(fold_words(other))
+    if {*prefixes, *other_prefixes} <= {"ltd", "limited"}:
+        return False
+    return bool(prefixes and other_prefixes) and prefixes.isdisjoint(other_prefixes)
+
+
 def _tidy(
     found: Mapping[Reason, str], one: OrganisationDetails, other: OrganisationDetails
 ) -> dict[Reason, str]:
@@ -236,9 +367,17 @@ def _tidy(
     ):
         reasons[Reason.OTHER_LEGAL_FORM] = reasons.pop(Reason.SIMILAR_NAME)
     if reasons.keys() & {Reason.FORMER_NAME, Reason.SIMILAR_NAME, Reason.OTHER_LEGAL_FORM}:
+        reasons.pop(Reason.SHARED_WORD, None)
         reasons.pop(Reason.SPELLING, None)
         reasons.pop(Reason.ABBREVIATION, None)
         reasons.pop(Reason.PART_OF_NAME, None)
+    if Reason.SIMILAR_NAME in reasons and _have_different_prefixes(
+        one.short_name, other.short_name
+    ):
+        reasons[Reason.SHARED_WORD] = " ".join(_list_words(one.short_name)).capitalize()
+        del reasons[Reason.SIMILAR_NAME]
+    if Reason.PART_OF_NAME in reasons:
+        reasons.pop(Reason.SHARED_WORD, None)
     if Reason.EMAIL in reasons:
         reasons.pop(Reason.DOMAIN, None)
     return {reason: reasons[reason] for reason in Reason if reason in reasons}
@@ -284,25 +423,74 @@ def _list_contact_clues(people: Sequence[ListingDetails]) -> Iterator[tuple[_Clu
 
 
 @lru_cache(maxsize=20_000)
-def _list_name_clues(name: str) -> tuple[_Clue, ...]:
-    plain = rules.normalise_name(abbreviate_legal_form(name))
+def _to_plain(name: str) -> str:
+    """Return a name without its legal form, punctuation and accents. "Mary's" is one word."""
+    simple = re.sub(r"['’](?=s\b)", "", simplify_characters(name))
+    return rules.normalise_name(abbreviate_legal_form(simple))
+
+
+def _list_significant_words(name: str) -> list[str]:
+    plain = _to_plain(name)
     significant = _SPELT_OUT_PREFIX.sub("", _RESEARCH_INSTITUTE.sub(vocabulary.INSTITUTE, plain))
-    words = [word for word in significant.split() if word not in _IGNORED_WORDS] or plain.split()
+    words = significant.split()
+    kept = [word for word in words if word not in _IGNORED_WORDS]
+    if find_legal_form(name) == rules.ENTREPRENEUR:  # their «И.» and «В.» are initials
+        kept = [word for word in words if word not in _FORM_WORDS]
+    return kept or plain.split()
+
+
+@lru_cache(maxsize=20_000)
+def _list_words(name: str) -> tuple[str, ...]:
+    """Return the words by which `name_likeness` compares a name."""
+    words = name_likeness.split_compounds(_list_significant_words(name))
+    return tuple(words[:_MAX_COMPARED_WORDS])
+
+
+@lru_cache(maxsize=20_000)
+def _list_name_clues(name: str) -> tuple[_Clue, ...]:
+    words = _list_significant_words(name)
     clues = [
         _Clue(Reason.SIMILAR_NAME, "".join(words)),
         _Clue(Reason.SIMILAR_NAME, "".join(sorted(words))),
         _Clue(Reason.SPELLING, _spell_roughly("".join(words))),
     ]
     words = words[:_MAX_COMPARED_WORDS]
+    clues += _list_typos(words)
     clues += _list_parts(words)
+    number = "".join(filter(str.isdigit, words))  # «ГКБ № 1» abbreviates only hospital No. 1
     for key in _list_abbreviations_in(name, words):
-        clues.append(_Clue(Reason.ABBREVIATION, key, _Side.SHORT))
-    for key in _list_abbreviations_of(plain.split(), words):
+        clues.append(_Clue(Reason.ABBREVIATION, key + number, _Side.SHORT))
+    for key in _list_abbreviations_of(_to_plain(name).split(), words):
         clues.append(_Clue(Reason.ABBREVIATION, key, _Side.LONG))
+        clues.append(_Clue(Reason.ABBREVIATION, key + number, _Side.LONG))
+    quoted = re.search('[«"].+', name)  # what stands before it is the form and the owner
+    if quoted and len(_list_words(quoted[0])) < len(_list_words(name)):
+        clues += [clue for clue in _list_name_clues(quoted[0]) if _is_long_form(clue)]
     return tuple(dict.fromkeys(clue for clue in clues if clue.key))
 
 
+def _is_long_form(clue: _Clue) -> bool:
+    return clue.reason is Reason.ABBREVIATION and clue.side is _Side.LONG
+
+
+def _list_typos(words: Sequence[str]) -> Iterator[_Clue]:
+    """Yield the name without each letter of its long words in turn.
+
+    Two names that differ by one added, replaced or moved letter have one of these in common, or
+    one of them is the other's. Source: the "symmetric delete" method of SymSpell.
+    """
+    yield _Clue(Reason.SPELLING, "".join(words))
+    for index, word in enumerate(words):
+        if len(word) < _MIN_MISTYPED_CHARS or not word.isalpha():
+            continue
+        before = "".join(words[:index])
+        after = "".join(words[index + 1 :])
+        for position in range(1, len(word)):  # people seldom mistype the first letter
+            yield _Clue(Reason.SPELLING, before + word[:position] + word[position + 1 :] + after)
+
+
 def _spell_roughly(name: str) -> str:
+    name = re.sub("(?<=[aou])e", "", name)  # "Mueller" is "Müller"
     latin = name.translate(ROUGH_LATIN_SPELLING).replace("kh", "h").replace("tech", "teh")
     return re.sub(r"([a-z])\1", r"\1", re.sub("c(?!h)", "k", latin))
 
@@ -310,7 +498,7 @@ def _spell_roughly(name: str) -> str:
 def _list_parts(words: Sequence[str]) -> Iterator[_Clue]:
     """Yield the whole name as a short form, and each run of its words as a long one's part."""
     whole = "".join(words)
-    is_distinctive = any(word.isalpha() and word not in vocabulary.KINDS for word in words)
+    is_distinctive = any(word.isalpha() and not name_likeness.is_common(word) for word in words)
     if is_distinctive and len(whole) >= _MIN_CLUE_CHARS:
         yield _Clue(Reason.PART_OF_NAME, whole, _Side.SHORT)
     for start in range(len(words)):
@@ -347,7 +535,7 @@ def _list_abbreviations_of(all_words: Sequence[str], words: Sequence[str]) -> It
     """
     named = [word for word in all_words if word not in _FORM_WORDS]
     unlinked = [word for word in named if word not in vocabulary.LINKING_WORDS]
-    for spelling in (named, unlinked, words):
+    for spelling in (named, unlinked, words, name_likeness.split_compounds(words)):
         initials = "".join(word[0] for word in spelling[:_MAX_COMPARED_WORDS])
         for length in range(_MIN_CLUE_CHARS, len(initials) + 1):  # "named after..." is left out
             yield initials[:length]

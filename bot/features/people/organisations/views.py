@@ -121,16 +121,20 @@ def _main_choice(organisation: Organisation, people: Sequence[Listing]) -> Value
 
 
 _REASON_TEXT_KEYS = {
+    Reason.NAMESAKE: "likely-namesake",
     Reason.FORMER_NAME: "likely-former-name",
     Reason.SIMILAR_NAME: "likely-similar-name",
     Reason.OTHER_LEGAL_FORM: "likely-other-legal-form",
     Reason.SPELLING: "likely-spelling",
     Reason.ABBREVIATION: "likely-abbreviation",
     Reason.PART_OF_NAME: "likely-part-of-name",
+    Reason.SHARED_WORD: "likely-shared-word",
     Reason.EMAIL: "likely-email",
     Reason.PHONE: "likely-phone",
     Reason.PERSON: "likely-person",
     Reason.DOMAIN: "likely-domain",
+    Reason.OTHER_TOWN: "likely-other-town",
+    Reason.OTHER_DOMAIN: "likely-other-domain",
 }
 
 

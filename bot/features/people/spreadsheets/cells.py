@@ -84,6 +84,10 @@ _PARSERS: Mapping[str, Callable[[str], str]] = {
     "email": parse_email,
 }
 _IDENTIFIER_LENGTHS = {"inn": (10, 12), "kpp": (9,)}
+_OWN_COLUMNS = ("name", "position", "phone", "email")
+"""The cells that belong to one person."""
+_COMMA_FOR_DOT = re.compile(r"[^\s@]+@[\w.-]+,[a-z]{2,4}")
+"""One mistyped address, which must not be split at its comma."""
 _NOT_IN_A_NAME = re.compile(r"[@«]|\d[\d ()-]{4}")
 
 
@@ -128,9 +132,16 @@ class RowParser:
 
     def parse(self, row: int, typed: Mapping[str, str]) -> Entry:
         """Parse the non-empty cells of a row, given by column key. Never raises."""
+        notes = []
+        people = repairs.list_people(typed.get("name", "")[:MAX_MESSAGE_UTF16_UNITS])
+        if len(people) > 1:
+            unread = [typed[key] for key in _OWN_COLUMNS if key in typed]
+            quote = excerpt("; ".join(unread), 2 * MAX_UNREAD_CHARS)
+            notes.append(Note(NoteKind.SEVERAL_PEOPLE, values={"cell": quote}))
+            typed = {key: cell for key, cell in typed.items() if key not in _OWN_COLUMNS}
+            typed["name"] = people[0]
         cells = _with_derived_cells(typed)
         values: dict[str, str] = {}
-        notes = []
         for column in COLUMNS:
             if column not in cells:
                 continue
@@ -143,10 +154,28 @@ class RowParser:
             if is_altered:
                 details = {"cell": excerpt(cell), "value": values[column]}
                 notes.append(Note(NoteKind.READ_AS, column, details))
+            if is_altered and column in {"phone", "email"}:
+                notes += self._note_surplus(column, cell, values[column])
         values.update(self._find_misplaced_contacts(cells))
         if "status" in cells:  # a status that was not understood must not give the vote
             values.setdefault("status", OrganisationStatus.OBSERVES)
         return Entry(row, values, notes, normalise_text(typed.get("name", "")[:_MAX_NAME_CHARS]))
+
+    def _note_surplus(self, column: str, cell: str, taken: str) -> list[Note]:
+        """Return a note about any other addresses or telephones in a cell, valid or not."""
+        surplus = []
+        for part in repairs.list_contacts(cell):
+            with suppress(Refusal):
+                if self._parsers[column](part) == taken:
+                    continue
+            if column == "phone" and "@" in part:  # see `_find_misplaced_contacts`
+                continue
+            if column == "phone" or "@" in part:
+                surplus.append(part)
+        if not surplus:
+            return []
+        quote = excerpt(", ".join(surplus), MAX_UNREAD_CHARS)
+        return [Note(NoteKind.SURPLUS, values={"cell": quote})]
 
     def _find_misplaced_contacts(self, cells: Mapping[str, str]) -> dict[str, str]:
         """Return a telephone or an address that has no cell, but is written in a related one."""
@@ -178,6 +207,8 @@ class RowParser:
         if column in {"phone", "email"}:
             if column == "phone":
                 cell = repairs.separate_phones(cell)
+            if column == "email" and _COMMA_FOR_DOT.fullmatch(cell.strip()):
+                return parse(cell), False
             with suppress(Refusal):
                 return parse(cell), False
             return repairs.parse_first_valid(cell, parse), True

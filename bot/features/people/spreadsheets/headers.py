@@ -138,6 +138,12 @@ def has_known_headings(row: Sequence[str]) -> bool:
     return _count_known(cells) > 1
 
 
+def is_column_of_people(heading: str, cells: Sequence[str]) -> bool:
+    """Return whether a column's heading and its cells both say that it has people's names."""
+    samples = [_sample(cell) for cell in cells]
+    return _best_key(heading) == "name" and _is_mostly(samples, repairs.names_a_person)
+
+
 def _header_at(rows: Sequence[Row], number: int) -> Header:
     """Read the headings of a row, and of the next if it subdivides merged headings."""
     by_number = dict(rows)

@@ -81,6 +81,15 @@ class NoteKind(StrEnum):
     INVALID = "invalid"
     NOT_UNDERSTOOD = "not-understood"
     """A part of a pasted line that fits no column."""
+    SURPLUS = "surplus"
+    """A further address or telephone in a cell. A listing has one of each."""
+    SEVERAL_PEOPLE = "several-people"
+    """A cell names several people, so nobody can say whose the row's contact details are."""
+
+    # A whole part of the file is left out. Such a note has no row.
+    OTHER_SHEET = "other-sheet"
+    OTHER_PEOPLE = "other-people"
+    """A second column of people, such as the directors beside the contact persons."""
 
     POSSIBLE_DUPLICATE = "possible-duplicate"
     """Only in a task: nobody said whether the row is the organisation that it resembles."""
@@ -94,6 +103,8 @@ class NoteKind(StrEnum):
     NO_NAME = "no-name"
     FORMER = "former"
     REPEATED = "repeated"
+    DOUBTFUL = "doubtful"
+    """Bare words among fuller rows: probably a subheading or a signature."""
     NOT_AN_ORGANISATION = "as-is"
 
 
@@ -108,6 +119,9 @@ UNREAD_KINDS = frozenset(
         NoteKind.NOT_UNDERSTOOD,
         NoteKind.NO_NAME,
         NoteKind.REPEATED,
+        NoteKind.DOUBTFUL,
+        NoteKind.SURPLUS,
+        NoteKind.SEVERAL_PEOPLE,
     }
 )
 """The notes about what could not be read. The preview counts them, and they become tasks."""
@@ -141,6 +155,8 @@ class Entry:
     """One for each cell that was left out or read as something else."""
     typed_name: str = ""
     """The person's name as the cell has it, by which an exported person is found again."""
+    is_continuation: bool = False
+    """Whether the row names only a person, and has its organisation from the row above."""
 
     @classmethod
     def from_fields(cls, fields: dict[str, Any]) -> Entry:
@@ -200,6 +216,8 @@ class ParsedList:
     """The number and start of each of the first rows, among which the header can be picked."""
     skipped: Sequence[tuple[int, str]] = ()
     """The number and start of each row that is no organisation, such as a title or a total."""
+    left_out: Sequence[Note] = ()
+    """The other sheets with participants, and the other columns with people."""
 
     def to_json(self) -> str:
         return json.dumps(asdict(self), ensure_ascii=False)
@@ -209,6 +227,7 @@ class ParsedList:
         fields = json.loads(text)
         fields["columns"] = [Column(**column) for column in fields["columns"]]
         fields["entries"] = [Entry.from_fields(entry) for entry in fields["entries"]]
+        fields["left_out"] = [Note.from_fields(note) for note in fields.get("left_out", ())]
         return cls(**fields)
 
 

@@ -9,7 +9,13 @@ from itertools import islice, zip_longest
 
 from bot.features.people.spreadsheets import pasted
 from bot.features.people.spreadsheets.cells import MAX_UNREAD_CHARS, RowParser, excerpt
-from bot.features.people.spreadsheets.headers import MAX_COLUMNS, Header, find_header, match_columns
+from bot.features.people.spreadsheets.headers import (
+    MAX_COLUMNS,
+    Header,
+    find_header,
+    is_column_of_people,
+    match_columns,
+)
 from bot.features.people.spreadsheets.models import (
     IDENTITY_COLUMNS,
     NAME_COLUMNS,
@@ -22,13 +28,20 @@ from bot.features.people.spreadsheets.models import (
     NoteKind,
     ParsedList,
 )
-from bot.lib.parsing.spreadsheet_cells import is_placeholder, normalise_heading, split_inn_and_kpp
+from bot.lib.parsing.spreadsheet_cells import (
+    is_placeholder,
+    looks_like_organisation,
+    normalise_heading,
+    split_inn_and_kpp,
+)
 from bot.lib.parsing.tax_numbers import is_valid_inn
 from bot.lib.reports.spreadsheet_reader import Row, UnreadableReason
 from bot.lib.vocabulary.spreadsheets import TOTAL_LABELS
 
 MAX_ROWS = 5000
 _HEADER_CHOICES = 10
+_GLANCED_ROWS = 60
+"""How much of an unread sheet or column shows whether it has participants or people."""
 _TOTAL_LABEL = re.compile(TOTAL_LABELS)
 
 
@@ -75,7 +88,7 @@ def parse_sheets(
     elif not body:
         fault = Fault.EMPTY
     else:
-        entries = [parser.parse(number, values) for number, values in _extract_rows(keys, body)]
+        entries = list(_parse_rows(keys, body, parser))
         if known_keys and pasted.REST_COLUMN not in dict(layout.columns):
             entries = list(map(_with_unrecognised_text, entries, body))
     return ParsedList(
@@ -87,7 +100,36 @@ def parse_sheets(
         columns=list(_describe_columns(header, keys, body)),
         top_rows=_summarise(rows[:_HEADER_CHOICES]),
         skipped=_summarise(skipped),
+        left_out=[
+            *_note_other_sheets(sheets, sheet, parser),
+            *_note_other_people(header, {*keys, *dict(layout.columns)}, body),
+        ],
     )
+
+
+def _note_other_sheets(
+    sheets: Mapping[str, Sequence[Row]], read_sheet: int, parser: RowParser
+) -> Iterator[Note]:
+    """Yield a note for each unread sheet with participants, with the name of one of them."""
+    for number, (title, rows) in enumerate(sheets.items(), start=1):
+        if number == read_sheet or not rows:
+            continue
+        parsed = parse_sheets({title: rows[:_GLANCED_ROWS]}, Layout(), parser)
+        names = [
+            each.values["short_name"] for each in parsed.entries if "short_name" in each.values
+        ]
+        if names and (parsed.header_row or any(map(looks_like_organisation, names))):
+            yield Note(NoteKind.OTHER_SHEET, values={"cell": title, "short_name": names[-1]})
+
+
+def _note_other_people(header: Header, settled: set[int], body: Sequence[Row]) -> Iterator[Note]:
+    """Yield a note for each column of people, unless it is read or staff left it out."""
+    for index, heading in enumerate(header.headings[:MAX_COLUMNS]):
+        if index + 1 in settled:
+            continue
+        column = [cells[index] for _, cells in body[:_GLANCED_ROWS] if index < len(cells)]
+        if is_column_of_people(heading, column):
+            yield Note(NoteKind.OTHER_PEOPLE, values={"cell": excerpt(header.titles[index])})
 
 
 def parse_pasted(messages: Sequence[str], layout: Layout, parser: RowParser) -> ParsedList:
@@ -97,7 +139,19 @@ def parse_pasted(messages: Sequence[str], layout: Layout, parser: RowParser) -> 
         return parse_sheets({"": rows}, layout, parser)
     rows = pasted.split_lines(text)
     sheets = {"": rows} if rows else {}
-    return parse_sheets(sheets, layout, parser, pasted.LINE_KEYS)
+    parsed = parse_sheets(sheets, layout, parser, pasted.LINE_KEYS)
+    return replace(parsed, entries=list(_mark_continuations(parsed.entries, text.splitlines())))
+
+
+def _mark_continuations(entries: Sequence[Entry], lines: Sequence[str]) -> Iterator[Entry]:
+    """Mark the further people of a line, and those whose own line names no organisation."""
+    previous_row = 0
+    for entry in entries:
+        last_word = normalise_heading(entry.values.get("short_name", "")).rpartition(" ")[2]
+        is_named = last_word in normalise_heading(lines[entry.row - 1]).split()
+        is_further = entry.row == previous_row or not is_named
+        yield replace(entry, is_continuation=is_further)
+        previous_row = entry.row
 
 
 def _with_unrecognised_text(entry: Entry, row: Row) -> Entry:
@@ -128,21 +182,22 @@ def _is_organisation_row(cells: Sequence[str], keys: Mapping[int, str], header: 
     return bool(values or not keys)
 
 
-def _extract_rows(keys: Mapping[int, str], body: Sequence[Row]) -> list[tuple[int, dict[str, str]]]:
-    """Return the number of each row, and its cells by column key.
+def _parse_rows(keys: Mapping[int, str], body: Sequence[Row], parser: RowParser) -> Iterator[Entry]:
+    """Yield an entry for each row.
 
     A row with only a person continues the organisation above it, as under merged cells.
     """
-    rows: list[tuple[int, dict[str, str]]] = []
+    number_above = 0
+    values_above: dict[str, str] = {}
     for number, cells in body:
         values = _extract_values(keys, cells)
         is_only_person = not cells[0] and values.keys() <= set(PERSON_COLUMNS)
-        if is_only_person and rows:
-            number_above, values_above = rows[-1]
-            if number - number_above <= 1:
-                values |= _pick_identity(values_above)
-        rows.append((number, values))
-    return rows
+        is_continuation = is_only_person and number - number_above <= 1
+        if is_continuation:
+            values |= _pick_identity(values_above)
+        yield replace(parser.parse(number, values), is_continuation=is_continuation)
+        number_above = number
+        values_above = values
 
 
 def _pick_identity(values: Mapping[str, str]) -> dict[str, str]:

@@ -10,13 +10,13 @@ from itertools import pairwise
 from bot.features.people.spreadsheets.headers import has_known_headings
 from bot.features.people.spreadsheets.models import IDENTITY_COLUMNS
 from bot.lib.parsing import spreadsheet_cells as shapes
-from bot.lib.parsing.legal_forms import detect_legal_form, is_abbreviation
+from bot.lib.parsing.legal_forms import ABBREVIATIONS_PATTERN, detect_legal_form, is_abbreviation
 from bot.lib.parsing.person_names import JOB_TITLE, NAME_WITH_PATRONYMIC
 from bot.lib.parsing.tax_numbers import is_valid_inn
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS, has_letters, utf16_length
 from bot.lib.reports.spreadsheet_reader import Row, UnreadableSpreadsheetError, read_sheets
 from bot.lib.vocabulary.alphabet import CYRILLIC_BASIC_LOWER
-from bot.lib.vocabulary.organisations import NAMED_AFTER
+from bot.lib.vocabulary.organisations import FORMS_AFTER_COMMA, NAMED_AFTER
 from bot.lib.vocabulary.people import PHONE_LABEL, SHORT_EXTENSION_LABEL
 from bot.lib.vocabulary.spreadsheets import (
     DEPARTMENTS,
@@ -45,7 +45,8 @@ _MAX_HEADER_ROW = 5
 _MARKER = re.compile(r"^ *(?:\d{1,4}(?:\)|\.(?!\d))|[•·▪●*–—-])[ \t]*", re.MULTILINE)
 """The number or bullet at the start of a line."""
 _VALUE = re.compile(
-    rf"(?:(?i:{PASTED_EMAIL_LABEL})[ :]*+)?<?(?P<email>[\w.+'-]{{1,64}}@[\w.-]{{1,250}}\w)>?"
+    rf"(?:(?i:{PASTED_EMAIL_LABEL})[ :]*+)?<?(?P<email>[\w.+'-]{{1,64}}@[\w.-]{{1,250}}\w"
+    r"(?:,[a-z]{2,3}(?![\w@-]|\.\w))?)>?"  # with a comma typed for the last dot
     rf"|(?i:{PASTED_INN_LABEL})(?i:{PASTED_KPP_AFTER_INN})?[ :№]*"
     r"(?P<inn>\d{5,14}(?: ?/ ?\d{9})?\b|\d(?: ?\d){9}\b|\d\w{2,14})"
     rf"|(?i:{PASTED_OGRN_LABEL})[ :№]*(?P<ogrn>\d+)"
@@ -56,8 +57,11 @@ _VALUE = re.compile(
     rf"(?:,? \(?(?i:{SHORT_EXTENSION_LABEL}|ext)\.? ?\d+\)?)?)"
 )
 """An address or a number with its label, in a group named after its column, or bare "digits"."""
-_PIECE = re.compile(r"""(?:«[^«»]*»|"[^"]*"|(?! [-–] | {2})[^,;|\t:—])+""")
-"""The text between two separators. A separator in quotes does not count."""
+_PIECE = re.compile(
+    rf"(?:, ?(?:{FORMS_AFTER_COMMA}|{ABBREVIATIONS_PATTERN})\.?(?= ?(?:$|[,;|\t:—–(]|- ))"
+    r"""|«[^«»]*»|"[^"]*"|(?! [-–] | {2})[^,;|\t:—])+"""
+)
+"""The text between two separators. One in quotes does not count, nor the comma of "Acme, Inc."."""
 _TITLE = re.compile(rf"^(?:{LIST_TITLE_WORDS})\b|:$", re.IGNORECASE)
 _POSITION = re.compile(rf"[a-z{CYRILLIC_BASIC_LOWER}]{{3}}|C[A-Z]O$")
 """The start of what may be a job title after a name: a word in lower case, or "CEO", "CTO"."""
@@ -144,7 +148,7 @@ def split_lines(text: str) -> list[Row]:
             if first_key == "short_name":
                 is_bare = keys.isdisjoint({"name", "email", "phone"})
                 organisation_lacks_person = is_bare and shapes.looks_like_organisation(first_text)
-            _add_parts(rows, number, _with_one_word_name(parts))
+            _add_parts(rows, number, _without_unclear_contacts(_with_one_word_name(parts)))
             has_begun = True
     return [(number, _to_cells(row)) for number, row in rows]
 
@@ -266,6 +270,21 @@ def _with_one_word_name(parts: Sequence[_Part]) -> list[_Part]:
                 named[index : index + 1] = [("name", name), ("position", position)]
                 break
     return named
+
+
+def _without_unclear_contacts(parts: Sequence[_Part]) -> list[_Part]:
+    """Leave unread the contact details that follow several names, since they may be anybody's."""
+    checked = []
+    name_count = 0
+    previous_key = ""
+    for key, text in parts:
+        if key == "name":
+            name_count = name_count + 1 if previous_key == "name" else 1
+        if key in {"name", "email", "phone"}:
+            previous_key = key
+        is_unclear = key in {"email", "phone"} and name_count > 1
+        checked.append(("rest" if is_unclear else key, text))
+    return checked
 
 
 def _is_one_word_name(text: str) -> bool:

@@ -24,7 +24,8 @@ from bot.features.people.models import (
     OrganisationStatus,
 )
 from bot.features.people.organisations import rules as organisation_rules
-from bot.features.people.organisations.sameness import Match, OrganisationIndex
+from bot.features.people.organisations.sameness import Match, OrganisationIndex, Traces
+from bot.features.people.spreadsheets.doubtful_rows import find_doubtful_names
 from bot.features.people.spreadsheets.models import (
     NAME_COLUMNS,
     ORGANISATION_COLUMNS,
@@ -125,7 +126,8 @@ class OrganisationPlan:
 
     def note_kept(self, row: int, column: str, kept: str | None, cell: str | None) -> None:
         """Note that a value stays although the row has a really different one."""
-        if kept and cell and fold_words(kept) != fold_words(cell):
+        split = organisation_rules.split_words
+        if kept and cell and split(kept) != split(cell):
             self.notes.append((row, Note(NoteKind.KEPT, column, {"value": kept, "cell": cell})))
 
 
@@ -177,6 +179,8 @@ class Plan:
     """The rows that are left out, each with its number and the reason."""
     questions: Sequence[AddressQuestion]
     sameness_questions: Sequence[SamenessQuestion]
+    left_out: Sequence[Note] = ()
+    """The sheets and columns that are not read, although they have participants or people."""
 
     @property
     def unread_rows(self) -> list[tuple[int, Note]]:
@@ -184,8 +188,9 @@ class Plan:
 
     @property
     def unread_count(self) -> int:
-        """How many values and whole rows could not be read."""
-        return len(self.unread_rows) + sum(len(plan.unread) for plan in self.organisations)
+        """How many values, and whole rows, columns and sheets, could not be read."""
+        value_count = sum(len(plan.unread) for plan in self.organisations)
+        return value_count + len(self.unread_rows) + len(self.left_out)
 
     @property
     def new(self) -> list[OrganisationPlan]:
@@ -267,7 +272,8 @@ class _Grouping:
         self.plans: dict[int, OrganisationPlan] = {}
         self.skipped: list[tuple[int, Note]] = []
         self.questions: dict[str, SamenessQuestion] = {}
-        """The questions, by the `_identify` of their rows."""
+        """The questions, by the key that `_identify_rows` gave their rows."""
+        self._ids_by_key: dict[str, int] = {}
         self._register = register
         self._answers = answers
         self._index = OrganisationIndex(
@@ -276,73 +282,127 @@ class _Grouping:
         self._first_free_id = max(self._index.by_id, default=0) + 1
 
     def add_rows(self, entries: Sequence[Entry]) -> None:
+        named = []
+        for entry in entries:
+            if "short_name" in entry.values:
+                named.append(entry)
+            else:
+                self.skipped.append((entry.row, _explain_missing_name(entry)))
+
         known = []
         others = []
         people = defaultdict(list)
-        for entry in entries:
-            if "short_name" not in entry.values:
-                self.skipped.append((entry.row, _explain_missing_name(entry)))
-                continue
-            people[_identify(entry)].append(_to_person(entry))
-            if self._index.find_certain(_to_details(entry)):
-                known.append(entry)
+        for key, entry in zip(_identify_rows(named), named, strict=True):
+            people[key].append(_to_person(entry))
+            if self._index.find_same(_to_details(entry)):
+                known.append((key, entry))
             else:
-                others.append(entry)
+                others.append((key, entry))
         self._index.ignore_common_contacts(people.values())
+        doubtful_names = find_doubtful_names(named)
         # Known organisations come first: the numbers that they gain rule out some likely matches.
-        for entry in (*known, *others):
-            self._add_row(entry, people[_identify(entry)])
+        for key, entry in (*known, *others):
+            name = entry.values["short_name"]
+            if name in doubtful_names and not self._index.find(_to_details(entry)):
+                note = Note(NoteKind.DOUBTFUL, values={"cell": name, "short_name": name})
+                self.skipped.append((entry.row, note))
+            else:
+                self._add_row(key, entry, people[key])
 
-    def _add_row(self, entry: Entry, people: Sequence[ListingDetails]) -> None:
+    def _add_row(self, key: str, entry: Entry, people: Sequence[ListingDetails]) -> None:
         details = _to_details(entry)
         name = details.short_name
-        same = self._find_same(entry, people)
+        same = self._find_same(key, entry, people)
         if same is None:
             new_id = self._first_free_id + len(self.plans)
             same = Organisation(new_id, details, OrganisationStatus.VOTES)
             self.plans[same.id] = OrganisationPlan(same, None, [])
-            question = self.questions.get(_identify(entry))
+            question = self.questions.get(key)
             if question and question.answer is None:
                 self.plans[same.id].possible_duplicate_of = question.match.organisation.id
         elif not same.is_participant:
             self.skipped.append((entry.row, Note(NoteKind.FORMER, values={"cell": name})))
+            return
+        elif key not in self.questions and self._has_only_its_number(same, entry, people):
+            values = {"cell": name, "name": same.name, "short_name": name}
+            self.skipped.append((entry.row, Note(NoteKind.REPEATED, values=values)))
             return
         elif same.id not in self.plans:
             listings = self._register.listings.get(same.id, ())
             listed = [PersonPlan(0, listing.details, listing.role, listing) for listing in listings]
             self.plans[same.id] = OrganisationPlan(same, same, listed)
         plan = self.plans[same.id]
-        if _identify(entry) not in self.questions and _repeats_number(entry, plan):
-            values = {"cell": name, "name": same.name, "short_name": name}
-            self.skipped.append((entry.row, Note(NoteKind.REPEATED, values=values)))
-            return
         _add_row(plan, entry, details)
+        self._ids_by_key[key] = same.id
         self._index.put(plan.organisation, people)
 
-    def _find_same(self, entry: Entry, people: Sequence[ListingDetails]) -> Organisation | None:
-        """Return the organisation that a row is taken for. A likely match adds a question."""
+    def _has_only_its_number(
+        self, same: Organisation, entry: Entry, people: Sequence[ListingDetails]
+    ) -> bool:
+        """Return whether a row seems to be a stranger's, with a number copied by mistake."""
         details = _to_details(entry)
-        question = self.questions.get(_identify(entry))
-        if question is None:
-            match = self._index.find(details, people)
-            if match is None:
-                return None
-            if match.is_certain:
-                return match.organisation
-            digest = _digest(f"{_identify(entry)} {match.organisation.name}")
-            answer = self._answers.get(str(digest))
-            question = SamenessQuestion(entry.row, details.short_name, match, digest, answer)
-            self.questions[_identify(entry)] = question
-        if question.is_same:
-            return self._index.by_id[question.match.organisation.id]
-        own = self._index.find_certain(details)  # an earlier row may have added it
-        return own.organisation if own else None
+        if same.id in self.plans and _repeats_number(entry, self.plans[same.id]):
+            return True
+        has_its_number = organisation_rules.is_same(details, same.details)
+        if not has_its_number or _has_same_name(details, same.details):
+            return False
+        return self._index.contradicts(same.id, details, people)
+
+    def _find_same(
+        self, key: str, entry: Entry, people: Sequence[ListingDetails]
+    ) -> Organisation | None:
+        """Return the organisation that a row is taken for. A likely match adds a question."""
+        if key in self._ids_by_key:
+            return self._index.by_id[self._ids_by_key[key]]
+        details = _to_details(entry)
+        match = self._index.find(details, people)
+        if match is None:
+            return None
+        if match.is_certain:
+            return match.organisation
+        digest = _digest(f"{key} {match.organisation.name}")
+        answer = self._answers.get(str(digest))
+        question = SamenessQuestion(entry.row, details.short_name, match, digest, answer)
+        self.questions.setdefault(key, question)
+        return match.organisation if question.is_same else None
 
 
-def _identify(entry: Entry) -> str:
-    """Return a text that the rows of one organisation's several people share."""
-    words = fold_words(entry.values["short_name"])
-    return " ".join([*words, entry.values.get("inn", ""), entry.values.get("ogrn", "")])
+def _identify_rows(entries: Sequence[Entry]) -> list[str]:
+    """Return for each row a key that the rows of one organisation's several people share.
+
+    Rows with one name and no number get different keys if their towns or mail domains conflict.
+    """
+    keys: list[str] = []
+    namesakes: dict[str, list[Traces]] = defaultdict(list)
+    previous_identity = None
+    position = 0
+    for entry in entries:
+        details = _to_details(entry)
+        people = [_to_person(entry)]
+        words = organisation_rules.split_words(details.short_name)
+        identity = " ".join([*words, details.inn or "", details.ogrn or ""])
+        groups = namesakes[identity]
+        if details.inn or details.ogrn:
+            position = 0
+        elif not (entry.is_continuation and identity == previous_identity):
+            position = _pick_namesake(groups, Traces().add(details, people))
+        if position == len(groups):
+            groups.append(Traces())
+        groups[position].add(details, people)
+        keys.append(f"{identity} {position}")
+        previous_identity = identity
+    return keys
+
+
+def _pick_namesake(groups: Sequence[Traces], row: Traces) -> int:
+    """Return the position of the group that a row belongs to; the next free one if none fits."""
+    for position, group in enumerate(groups):
+        if group.overlaps(row):
+            return position
+    for position in reversed(range(len(groups))):  # the nearest above it
+        if not groups[position].find_conflicts(row):
+            return position
+    return len(groups)
 
 
 def _to_person(entry: Entry) -> ListingDetails:

@@ -86,9 +86,15 @@ def make_plan(context: Context, pending: Import) -> Plan:
         _find_holders(context, entries),
         store.organisations.list_former_names(),
     )
-    return rules.plan_import(
+    plan = rules.plan_import(
         entries, register, pending.shared_mailboxes, pending.same_organisations
     )
+    names = {organisation.name for organisation in register.organisations}
+    names |= {planned.organisation.name for planned in plan.organisations}
+    notes = pending.parsed.left_out if pending.parsed else ()
+    # A sheet whose last participant is known has been imported already.
+    left_out = [note for note in notes if note.values.get("short_name") not in names]
+    return replace(plan, left_out=left_out)
 
 
 def _spell_mailboxes_alike(context: Context, entries: Sequence[Entry]) -> list[Entry]:
@@ -155,6 +161,7 @@ def apply_plan(request: Request, plan: Plan) -> int:
     request.audit("participants imported", new=len(plan.new), completed=len(plan.completed))
 
     left_to_do = [ImportTask(row, note) for row, note in plan.unread_rows]
+    left_to_do += [ImportTask(0, note) for note in plan.left_out]
     listed = request.store.listings.list_by_organisation()
     for planned in plan.organisations:
         left_to_do += _list_tasks(planned, real_ids, listed)
@@ -173,7 +180,7 @@ def _list_tasks(
         yield ImportTask(plan.rows[0].row, note, organisation_id, other_id=other_id)
     for row, note, person in plan.unread:
         person_id = None
-        if person and note.column in PERSON_COLUMNS:
+        if person and note.column in {*PERSON_COLUMNS, ""}:
             person_id = _find_person_id(person, colleagues)
         values = dict(note.values)
         if person_id is None and note.column in PERSON_COLUMNS:

@@ -62,17 +62,21 @@ def _to_task(
     if task.organisation_id is None:
         problem = views.note_text(task.row_number, task.note, is_imported=True)
         add = Button(Text("organisation-new"), callbacks.NewOrganisation())
+        if not task.row_number:  # a whole sheet or column
+            return Task(None, problem, views.import_button(), dismiss)
         return Task(None, Text.of("import-task-row", problem=problem), add, dismiss)
 
     name = organisations[task.organisation_id].name
+    button = Button(Text("import-task-open"), callbacks.ShowOrganisation(task.organisation_id))
+    if task.person_id:
+        listing = find_listing(listings.get(task.organisation_id, ()), task.person_id)
+        if listing:
+            button = Button(Text("import-task-open"), callbacks.ShowListing(listing.id))
+        if listing and listing.name:
+            name = f"{name}, {listing.name}"
     if task.other_id:
         text = Text.of("import-task-duplicate", name=name, other=organisations[task.other_id].name)
     else:
         problem = views.note_text(task.row_number, task.note, is_imported=True)
         text = Text.of("import-task", name=name, problem=problem)
-    button = Button(Text("import-task-open"), callbacks.ShowOrganisation(task.organisation_id))
-    if task.person_id:
-        listing = find_listing(listings[task.organisation_id], task.person_id)
-        if listing:
-            button = Button(Text("import-task-open"), callbacks.ShowListing(listing.id))
     return Task(None, text, button, dismiss)

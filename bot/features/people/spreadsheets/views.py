@@ -60,6 +60,11 @@ _NOTE_TEXT_KEYS = {
     NoteKind.TOO_LONG: "import-note-too-long",
     NoteKind.INVALID: "import-note-invalid",
     NoteKind.NOT_UNDERSTOOD: "import-note-not-understood",
+    NoteKind.SURPLUS: "import-note-surplus",
+    NoteKind.SEVERAL_PEOPLE: "import-note-several-people",
+    NoteKind.OTHER_SHEET: "import-note-other-sheet",
+    NoteKind.OTHER_PEOPLE: "import-note-other-people",
+    NoteKind.DOUBTFUL: "import-note-doubtful",
     NoteKind.KEPT: "import-note-kept",
     NoteKind.ADDRESS_NOT_ADDED: "import-note-address-not-added",
     NoteKind.ENDED: "import-note-ended",
@@ -132,6 +137,7 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
         blocks.append(Text.of("import-votes", voting=voting, observing=len(plan.new) - voting))
     if plan.unread_count:
         blocks.append(Text.of("import-unread", count=plan.unread_count))
+    blocks += [note_text(0, note) for note in plan.left_out[:_MAX_LISTED]]
     if plan.sameness_questions:
         blocks.append(Text.of("import-likely-count", count=len(plan.sameness_questions)))
     if pending.file or parsed.header_row:
@@ -221,7 +227,7 @@ def _sameness_row(pending: Import, question: SamenessQuestion) -> Row:
     if question.is_same or question.answer is None:
         other = callbacks.AnswerAboutOrganisation(pending.id, question.digest, 0)
         buttons.append(Button(Text("import-make-other-organisation"), other))
-    title = Text.of("import-row", row=question.row, text=question.name)
+    title = Text.of("import-likely-row", name=question.name, row=question.row)
     return Row(title, [describe_likely_match(question.match), state], buttons=buttons)
 
 
@@ -290,7 +296,7 @@ def _describe_new_person(person: PersonPlan) -> Text:
 
 
 def note_text(row: int, note: Note, *, is_imported: bool = False) -> Text:
-    """Word a note for the preview or, if the list `is_imported`, for a task."""
+    """Word a note for the preview or, if the list `is_imported`, for a task. Row 0 is none."""
     outcome = Text("import-was-left-out") if is_imported else Text("import-will-be-left-out")
     column = heading(note.column) if note.column else ""
     values: dict[str, object] = {**note.values, "column": column, "outcome": outcome}
@@ -298,7 +304,10 @@ def note_text(row: int, note: Note, *, is_imported: bool = False) -> Text:
         values["value"] = _value_text(note.column, note.values["value"])
     if note.key is NoteKind.KEPT:  # its cell was valid, so it is a stored value too
         values["cell"] = _value_text(note.column, note.values["cell"])
-    return Text.of("import-row", row=row, text=Text(_NOTE_TEXT_KEYS[note.key], values))
+    text = Text(_NOTE_TEXT_KEYS[note.key], values)
+    if not row:
+        return text
+    return Text.of("import-row", row=row, text=text)
 
 
 def _value_text(column: str, value: str) -> Text:

@@ -205,3 +205,81 @@ async def test_an_application_names_its_likely_match(
     assert "Возможно, это АО «Медлуч»" in cluster.screen(ORGANISER)
     await cluster.presses(ORGANISER, ru(label))
     assert len(await cluster.rows(STATUSES)) == count
+
+
+async def test_namesakes_are_found_again_by_their_people(cluster: World) -> None:
+    text = "ООО «Вектор» — Ким Олег, kim@one.ru\nООО «Вектор» — Ли Ян, li@two.ru"
+    assert "но люди и домен почты другие: two.ru" in await paste_list(cluster, text)
+    await cluster.presses(ORGANISER, ru("import-make-other-organisation"), ru("import-confirm"))
+    await import_list(cluster, "ООО «Вектор» — Сомов Пётр, somov@two.ru")
+    listed = await cluster.rows("SELECT organisation_id FROM current_listings ORDER BY id")
+    assert listed == [(1,), (2,), (2,)]
+
+
+async def test_a_stranger_with_a_copied_number_is_not_listed(cluster: World) -> None:
+    await import_list(cluster, "ООО «Лад», ИНН 5499000018 — Ким Олег, kim@lad.ru")
+    await import_list(cluster, "ООО «Заря», ИНН 5499000018 — Ли Ян, li@zarya.ru")
+    assert await cluster.rows("SELECT name FROM current_listings") == [("Ким Олег",)]
+    assert "тот же ИНН" in await cluster.says(ORGANISER, "/desk")
+
+
+async def test_the_buttons_of_questions_name_the_organisation(cluster: World) -> None:
+    await import_list(cluster, "Альфа\nДента")
+    await paste_list(cluster, "НПО Альфа\nНПО Дента")
+    assert "Это другая: НПО Альфа" in " ".join(cluster.labels(ORGANISER))
+    assert not any("Строка" in label for label in cluster.labels(ORGANISER))
+
+
+async def test_a_task_names_the_person(cluster: World) -> None:
+    await import_list(cluster, "ООО «Лад» — Сомов Пётр, somov@kp,ru")
+    assert (await cluster.says(ORGANISER, "/desk")).count("ООО «Лад», Сомов Пётр") == 1
+
+
+async def test_an_unread_sheet_is_a_task_until_it_is_imported(cluster: World) -> None:
+    book = make_xlsx(("Название",), ("ООО «Лад»",), Вузы=[("Название",), ("НГУ",)])
+    assert "Лист «Вузы» не загрузится" in await upload_spreadsheet(cluster, book)
+    await cluster.presses(ORGANISER, ru("import-confirm"))
+    assert "Лист «Вузы»" in await cluster.says(ORGANISER, "/desk")
+    await import_list(cluster, "НГУ")
+    assert "Лист «Вузы»" not in await cluster.says(ORGANISER, "/desk")
+
+
+async def test_a_surplus_contact_is_not_a_job_title(cluster: World) -> None:
+    await import_list(cluster, "ООО «Лад»")
+    await cluster.says(ORGANISER, "/participants")
+    await cluster.presses(ORGANISER, "Лад", ru("listing-add"))
+    for surplus in ("8 913 111-22-34", "oleg@mail.ru", "222-33-44"):
+        reply = await cluster.says(ORGANISER, f"Ким Олег, kim@lad.ru, 8 913 111-22-33, {surplus}")
+        assert f"{surplus} записать некуда" in reply
+    reply = await cluster.says(ORGANISER, "Ким Олег, kim@lad.ru, 8 (383) 222-33-44 доб. 12")
+    assert "Телефон: +7 383 222-33-44" in reply
+    assert "Должность" not in reply
+
+
+@pytest.mark.parametrize(
+    "numbers", ["ИНН 5499000018, КПП 54990100", "ИНН/КПП 5499000018/54990100", "КПП: 5499010011"]
+)
+async def test_a_mistyped_kpp_is_reported(cluster: World, numbers: str) -> None:
+    assert "В КПП 54990100" in await begin_organisation(cluster, f"ООО «Лад», {numbers}")
+
+
+@pytest.mark.parametrize("is_page", [False, True])
+async def test_a_pasted_director_is_said_to_be_left_out(cluster: World, is_page: bool) -> None:
+    text = "ООО «Лад», ИНН 5499000018, тел. 8 913 111-22-33, lad@lad.ru, директор Ким Олег"
+    if is_page:
+        browser = await telegram_user_browser(cluster, ORGANISER)
+        await browser.opens("/participants")
+        await browser.presses(ru("organisation-new"))
+        reply = await browser.fills(organisation_short_name=text)
+    else:
+        reply = await begin_organisation(cluster, text)
+    assert "не попадёт: Ким Олег, +79131112233" in reply
+    assert "lad@lad.ru. Людей" in reply
+    if not is_page:
+        await cluster.presses(ORGANISER, ru("form-send-organisation"))
+        assert await cluster.rows(STATUSES) == [("ООО «Лад»", "votes")]
+
+
+@pytest.mark.parametrize("options", ["1.5\n2.5", "1/4\n1/3", "10,5\n12,5", "«1.05»\n«2.05»"])
+async def test_numbers_in_a_poll_are_not_dates(cluster: World, options: str) -> None:
+    assert options in await cluster.says(ORGANISER, f"/poll Взнос, тыс. руб.?\n{options}")

@@ -234,10 +234,12 @@ def test_altered_values_are_reported():
     [entry] = parse_lines(
         "Название;ИНН;Почта", "Лад;549900018;a@example.org, b@example.org"
     ).entries
-    assert {note.column: note.values["value"] for note in entry.notes} == {
+    *altered, surplus = entry.notes
+    assert {note.column: note.values["value"] for note in altered} == {
         "inn": "0549900018",
         "email": "a@example.org",
     }
+    assert (surplus.key, surplus.values) == ("surplus", {"cell": "b@example.org"})
 
 
 def test_short_rows_are_accepted_and_total_rows_are_skipped():
