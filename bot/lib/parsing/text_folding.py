@@ -114,5 +114,6 @@ def contains_words(text: str, words: str) -> bool:
 
 def spell_roughly(name: str) -> str:
     """Return a folded name in Latin letters, the same for most ways of transliterating it."""
+    name = re.sub("(?<=[aou])e", "", name)  # "Mueller" is "Müller"
     latin = name.translate(ROUGH_LATIN_SPELLING).replace("kh", "h").replace("tech", "teh")
     return re.sub(r"([a-z])\1", r"\1", re.sub("c(?!h)", "k", latin))

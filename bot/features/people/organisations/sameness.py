@@ -26,9 +26,8 @@ from bot.features.people.organisations import name_likeness, rules
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, find_legal_form
 from bot.lib.parsing.person_names import is_full_name, surname_with_initials
 from bot.lib.parsing.spreadsheet_cells import looks_like_place
-from bot.lib.parsing.text_folding import fold_case, fold_words, simplify_characters
+from bot.lib.parsing.text_folding import fold_case, fold_words, simplify_characters, spell_roughly
 from bot.lib.vocabulary import organisations as vocabulary
-from bot.lib.vocabulary.alphabet import ROUGH_LATIN_SPELLING
 
 MAX_SHARERS = 3
 """A clue that more organisations share, such as a business park's telephone, says nothing."""
@@ -452,7 +451,7 @@ def _list_name_clues(name: str) -> tuple[_Clue, ...]:
     clues = [
         _Clue(Reason.SIMILAR_NAME, "".join(words)),
         _Clue(Reason.SIMILAR_NAME, "".join(sorted(words))),
-        _Clue(Reason.SPELLING, _spell_roughly("".join(words))),
+        _Clue(Reason.SPELLING, spell_roughly("".join(words))),
     ]
     words = words[:_MAX_COMPARED_WORDS]
     clues += _list_typos(words)
@@ -487,12 +486,6 @@ def _list_typos(words: Sequence[str]) -> Iterator[_Clue]:
         after = "".join(words[index + 1 :])
         for position in range(1, len(word)):  # people seldom mistype the first letter
             yield _Clue(Reason.SPELLING, before + word[:position] + word[position + 1 :] + after)
-
-
-def _spell_roughly(name: str) -> str:
-    name = re.sub("(?<=[aou])e", "", name)  # "Mueller" is "Müller"
-    latin = name.translate(ROUGH_LATIN_SPELLING).replace("kh", "h").replace("tech", "teh")
-    return re.sub(r"([a-z])\1", r"\1", re.sub("c(?!h)", "k", latin))
 
 
 def _list_parts(words: Sequence[str]) -> Iterator[_Clue]:
