@@ -25,7 +25,7 @@ MAX_SCANNED_BYTES = 512 * 1024
 """How much of a file is searched. The text of a saved email comes before its attachments."""
 
 _LABELLED_CODE = re.compile(LABELLED_SIGN_IN_CODE, re.IGNORECASE)
-_POSSIBLE_CODE = re.compile(r"(?<![0-9])(?=([0-9](?:[\s-]?[0-9]){7})(?![0-9]))")
+_POSSIBLE_CODE = re.compile(r"(?<![0-9])(?=([0-9](?:[\s\u2010-\u2015-]?[0-9]){7})(?![0-9]))")
 """Eight digits, which somebody may have typed in groups. Matches may overlap."""
 
 _GAP = r"(?:=(?=\r?\n))?[\s>\\\u00ad\u200b-\u200d\u2060]{0,20}+"
@@ -68,7 +68,7 @@ _EMAILED_SIGNATURE = re.compile(
 """The end of a token that `LinkTokens` makes: `.<last day>.key<signature>`."""
 
 _TEXT_IN_ARCHIVE = re.compile(
-    r"(?:document|sharedStrings|sheet1|content)\.xml(?:\.rels)?$|\.(?:txt|eml|html?|csv)$"
+    r"(?:document|sharedStrings|sheet1|content|slide\d+)\.xml(?:\.rels)?$|\.(?:txt|eml|html?|csv)$"
 )
 _BASE64_BLOCK = re.compile(rb"^(?:[A-Za-z0-9+/]{40,}+={0,2}\r?\n)++[A-Za-z0-9+/=]*+", re.MULTILINE)
 _HTML_TAG = re.compile(r"<[^<>]{1,500}>|&nbsp;")
@@ -154,7 +154,7 @@ def _decode_every_way(content: bytes) -> list[str]:
 
 
 def _unpack_document(content: bytes) -> bytes:
-    """Return the start of what a Word file, a spreadsheet or a ZIP archive holds; else the file."""
+    """Return the start of what an office file or a ZIP archive holds; else the file."""
     if not content.startswith(b"PK\x03\x04"):
         return content
     unpacked = b""

@@ -20,7 +20,8 @@ from bot.features.people.accounts.rules import (
 )
 from bot.framework.feature import Command
 from bot.framework.forms.engine import Draft
-from bot.framework.invitation_links import is_invitation
+from bot.framework.invitation_links import find_invitation, is_invitation
+from bot.framework.permissions import Permission
 from bot.framework.request import Context, Request
 from bot.lib.credentials import list_possible_codes, mask_tokens
 from bot.lib.parsing.rich_text import strip_html
@@ -59,6 +60,10 @@ class CodeMask:
         self._load_codes = cache(context.store.votes.list_secret_codes)
         self._revoke_codes = revoke_codes
         self._revoked: list[str] = []
+
+    @property
+    def has_revoked_code(self) -> bool:
+        return bool(self._revoked)
 
     def text(self, text: str) -> str:
         """Mask a plain text."""
@@ -134,10 +139,14 @@ def find_start_command(
     """Return the /start command for a message that is only an invitation or an organiser's link.
 
     A form takes such a message as its answer, and an organiser's reply passes the link on.
+    A newcomer may also forward an invitation, or paste it with the words around it. That only shows
+    the invitation: taking it is a press.
     """
-    if not isinstance(event, TextMessage) or draft or event.forwarded_from or event.target:
+    if not isinstance(event, TextMessage) or draft or event.target:
         return None
-    start_code = extract_link_code(event.text)
+    start_code = "" if event.forwarded_from else extract_link_code(event.text)
+    if not (start_code or event.replied_to or request.has_permission(Permission.READ)):
+        start_code = find_invitation(request.store, event.html)
     if not start_code or _is_staff_answer(request, event, draft):
         return None
     return Command("start", start_code)

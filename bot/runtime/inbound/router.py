@@ -100,7 +100,9 @@ class Router:
         mask = create_mask(request, event, draft, is_new=is_new)
         response = self._route_masked(request, mask.event(event), draft, is_new=is_new)
         if response and mask.has_cut_invitation and request.actor.is_organiser:
-            return response.prepend(Text("invitation-cut"))
+            response = response.prepend(Text("invitation-cut"))
+        if response and mask.has_revoked_code:
+            response = response.prepend(Text("code-cancelled"))
         return response
 
     def _route_masked(

@@ -271,6 +271,41 @@ async def test_website_says_that_a_text_loses_an_invitation(cluster: EmailWorld)
     assert ru("invitation-cut") in await browser.fills(announcement_text=link)
 
 
+@pytest.mark.parametrize("way", ["forwarded", "pasted", "forwarded before consent"])
+async def test_newcomer_is_shown_an_invitation_inside_a_message(
+    cluster: EmailWorld, way: str
+) -> None:
+    text = f"Ваше приглашение: {await make_invitation(cluster)}"
+    if way == "forwarded before consent":
+        await cluster.says(users.STRANGER, "/start")
+    else:
+        await start_and_consent(cluster, users.STRANGER)
+    if way == "pasted":
+        cluster.telegram.say(users.STRANGER, text)
+    else:
+        cluster.telegram.forward(users.STRANGER, text, author="Секретарь")
+    await cluster.settle()
+    if way == "forwarded before consent":
+        await cluster.presses(users.STRANGER, ru("consent-agree"))
+    assert "АО «Луч»" in await cluster.presses(users.STRANGER, ru("invitation-take"))
+
+
+@pytest.mark.parametrize(
+    "text", ["код {}{}", "Пришёл код {} {}, куда вводить?", "код {}–{} неверен"]
+)
+async def test_sender_is_told_that_a_code_was_cancelled(cluster: EmailWorld, text: str) -> None:
+    _browser, _email, code = await ask_for_code(cluster)
+    assert ru("code-cancelled") in await cluster.says(ANNA, text.format(code[:4], code[4:]))
+    assert code[4:] not in await read_inbox(cluster)
+
+
+async def test_code_of_the_website_survives_being_sent_alone(cluster: EmailWorld) -> None:
+    browser, _email, code = await ask_for_code(cluster)
+    assert ru("code-not-asked-here") in await cluster.says(ANNA, f"{code[:4]} {code[4:]}")
+    assert ru("code-not-asked-here") in await cluster.says(ANNA, "3365-6744")
+    assert ru("page-logout") in await browser.types_code(code)
+
+
 async def ask_for_code_in_chat(world: EmailWorld) -> str:
     await world.says(ANNA, "/menu")
     await world.presses(

@@ -32,7 +32,10 @@ CODE_BYTES = 16
 _CODE_OR_LINK_PATTERN = re.compile(r"(?:\S+\?start=)?([A-Za-z0-9_-]{22})")
 
 _LABELLED_CODE = re.compile(LABELLED_SIGN_IN_CODE, re.IGNORECASE)
-_BARE_CODE = re.compile(r"[0-9]{4} ?[0-9]{4}|[0-9]{2}(?:[ -][0-9]{2}){3}|[0-9](?: [0-9]){7}")
+_BARE_CODE = re.compile(
+    r"[0-9]{4} ?[0-9]{4}|(?!(?:19|20)..-20)[0-9]{4}-[0-9]{4}"
+    r"|[0-9]{2}(?:[ -][0-9]{2}){3}|[0-9](?: [0-9]){7}"
+)
 """A code in equal groups. Amounts, dates and ranges of years are written otherwise."""
 _SPACED_NUMBER = re.compile(r"[0-9]+(?:[ \t–-]+[0-9]+)*")
 
