@@ -32,6 +32,8 @@ _AMERICAN_GROUPING = re.compile(r"\(?[2-8][0-9]{2}\)?[ .-]?[0-9]{3}[ .-][0-9]{4}
 """As in "(415) 555-0123". Russia has many of the same area codes, but writes 8 415 555-01-23."""
 
 _MAX_EMAIL_CHARS = 254
+_EMAIL_AFTER_WORDS = re.compile(r"(?:[^\W\d_]+[,:]? (?:[—–-] )?){2,8}([^\s@]+@\S+)")
+"""As in "my email is nina@example.org". One word before it may be a part of a mistyped address."""
 _ANGLE_BRACKETS = re.compile(r".*<([^<>]*)>[\s.,;]*")
 _EMAIL_LABEL = re.compile(rf"^(?:{EMAIL_LABEL})\s*:\s*", re.IGNORECASE)
 _AT_IN_WORDS = re.compile(rf"[(\[](?:{AT_SIGN_NAMES})[)\]]", re.IGNORECASE)
@@ -164,6 +166,8 @@ def parse_email(text: str) -> str:
 def _extract_email(value: str) -> str:
     match = _ANGLE_BRACKETS.fullmatch(value)
     inside = match[1] if match else value
+    if sentence := _EMAIL_AFTER_WORDS.fullmatch(inside):
+        inside = sentence[1]
     return _EMAIL_LABEL.sub("", inside, count=1).strip(" .,;<>")
 
 

@@ -30,6 +30,7 @@ from bot.lib.vocabulary.organisations import (
     BEFORE_SHORT_NAME,
     FOREIGN_LEGAL_FORMS,
     PARTY_CLAUSE_START,
+    STREET,
     Label,
 )
 from bot.lib.vocabulary.people import DEFAULT_HEAD_POSITION, FILLER_WORDS, SHORT_EXTENSION_LABEL
@@ -62,6 +63,8 @@ _WRITTEN_NUMBER = re.compile(r"[#(\s]*((?=\w*[0-9])\w{2,20}(?:[ -][0-9]{1,6}\b){
 """What follows the label of a number, even with a letter or a space among the digits."""
 _UNLABELLED_INN = re.compile(r"(?<![\w.+/])[0-8][0-9]{9}(?![\w@])")
 """Ten digits that are not a mobile number, which starts with 9."""
+_STREET = re.compile(rf"(?<!\w)(?:{STREET})(?!\w)", re.IGNORECASE)
+_NUMBER_OR_QUOTE = re.compile(r'[0-9]{7}|[«"“]')
 _ADDRESS_WITH_POSTCODE = re.compile(
     r"(?<![0-9])[1-6][0-9]{5},? [^\n\t;]{0,300}[^\W\d_]{3}[^\n\t;]*"
 )
@@ -422,6 +425,23 @@ def _find_address(sections: Sequence[Section]) -> str:
     for section in sections:
         if match := _ADDRESS_WITH_POSTCODE.search(section.text):
             return _clean_value(match[0])[:MAX_ADDRESS_CHARS]
+    for section in sections:
+        for line in section.text.splitlines():
+            if address := _find_street_address(line):
+                return address
+    return ""
+
+
+def _find_street_address(line: str) -> str:
+    """Return the end of a line that has a street and a house, after any name and numbers."""
+    parts: list[str] = []
+    for part in reversed(line[-MAX_ADDRESS_CHARS:].split(",")):
+        if _NUMBER_OR_QUOTE.search(part) or detect_legal_form(part):
+            break
+        parts.insert(0, part)
+    address = _clean_value(",".join(parts))
+    if _STREET.search(address) and any(map(str.isdigit, address)):
+        return address
     return ""
 
 

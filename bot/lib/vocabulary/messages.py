@@ -23,7 +23,7 @@ OPENING_PARTICLES = _words("а и ну так вот пожалуйста плз
 
 LOOKUP_OPENINGS = _words(
     # who, whom, what, where, which
-    "кто кого что где какой какая какое какие",
+    "кто кого что где какой какая какое какие какого какому каком какую",
     # find, show, open, looking for, search
     "найди найдите найти покажи покажите показать открой откройте ищу ищем поиск",
     "who what where which find show open search looking",

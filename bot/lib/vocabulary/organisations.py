@@ -385,3 +385,9 @@ GENERIC_OFFER_WORDS = (
 
 DEFAULT_CLUSTER_NAME = "Кластер"
 """The name of a cluster until the operator or an organiser gives it one. It means "Cluster"."""
+
+STREET = (
+    r"ул|улица|пр-к?т|просп|проспект|пер|переулок|шоссе|бульвар|наб"
+    r"|\d{1,5} \w{1,40} (?:st|street|ave|avenue|rd|road)"
+)
+"""What marks an address: street, avenue, lane, highway, boulevard, embankment, or "5 Lenin St"."""

@@ -134,6 +134,8 @@ def test_cyrillic_local_part_with_a_latin_domain_is_refused() -> None:
         ("  Org01@Example.ORG. ", "Org01@example.org"),
         ("mailto:org01@example.org", "org01@example.org"),
         ("E-mail: org01@example.org,", "org01@example.org"),
+        ("моя почта org01@example.org", "org01@example.org"),
+        ("my email is org01@example.org.", "org01@example.org"),
         ("<org01@example.org>", "org01@example.org"),
         ("Образцов О. О. <org01@example.org>;", "org01@example.org"),
         ("org01\u200b@example.org", "org01@example.org"),

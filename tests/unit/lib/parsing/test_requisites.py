@@ -389,3 +389,24 @@ def test_a_mistyped_number_is_reported(text: str, number: str):
 def test_a_name_on_one_line_with_its_number(text: str, name: str):
     found = extract_requisites(text)
     assert (found.short_name, found.inns, found.wrong_inn) == (name, ("5499000018",), "")
+
+
+@pytest.mark.parametrize(
+    ("text", "address"),
+    [
+        (
+            "ООО «Лад», ИНН 5499000280, г. Обь, ул. Мира 5, тел. 8 913 123 45 67",
+            "г. Обь, ул. Мира 5",
+        ),
+        ("Daisy LLC, INN 5499000280, 5 Lenin St, Novosibirsk", "5 Lenin St, Novosibirsk"),
+        (
+            "ООО Лад\nИНН 5499000280\nБердск, Красный проспект, д. 5",
+            "Бердск, Красный проспект, д. 5",
+        ),
+        ("ООО Лад, ул. Мира 3, ИНН 5499000280", "ул. Мира 3"),
+        ("ООО «Улица 8», ИНН 5499000280", ""),
+        ("ООО Проспект 2, ИНН 5499000280", ""),
+    ],
+)
+def test_an_address_without_a_label_is_known_by_its_street(text: str, address: str) -> None:
+    assert extract_requisites(text).address == address
