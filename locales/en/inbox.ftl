@@ -13,8 +13,8 @@ label-inbox_files = Files
 inbox-empty-message = Write a text or attach a file.
 inbox-offer = This message has not gone to anybody yet.
 inbox-offer-content = { $files ->
-        [0] It holds all that you wrote in a row:
-       *[other] It holds the attachments ({ $files }) and all that you wrote in a row:
+        [0] These messages will go together:
+       *[other] The attachments ({ $files }) and these messages will go together:
     }
     <blockquote>{ $text }</blockquote>
 inbox-still-unsent = What you wrote above has not gone to anybody yet. The button that sends it is still there.

@@ -295,9 +295,15 @@ routes.menu_entry(
 
 def take_reply(request: Request, message: FreeMessage) -> Screen | None:
     """Put a reply to a notice, or a follow-up, in the inbox; return None for any other message."""
-    if message.quote or services.is_follow_up(request, message):
-        return services.receive(request, message)
-    return None
+    if not (message.quote or services.is_follow_up(request, message)):
+        return None
+    receipt = services.receive(request, message)
+    if receipt is None or receipt.buttons or message.forwarded_from:
+        return receipt
+    for build_hint in request.app.features.reply_hints:
+        hint = build_hint(request, message)
+        receipt = receipt.append(*hint.blocks).append_buttons(*hint.buttons)
+    return receipt
 
 
 FEATURE = routes.feature(

@@ -6,6 +6,7 @@ The two ways in, `receive` and `hold`, are described in the package's docstring.
 from __future__ import annotations
 
 import re
+from collections.abc import Callable
 from dataclasses import replace
 from datetime import datetime, timedelta
 from html import escape
@@ -253,14 +254,16 @@ def is_follow_up(request: Request, message: FreeMessage) -> bool:
     return _quote_received_answer(request, message) is not None
 
 
-def hold(request: Request, message: FreeMessage, *, is_apart: bool = False) -> InboxItem:
+def hold(
+    request: Request, message: FreeMessage, may_follow: Callable[[str], bool] = lambda _text: True
+) -> InboxItem:
     """Keep a message, after those just before it, until its sender agrees to send it.
 
     An organiser's message right after her answer is kept for the same recipient. Each such text
     is kept apart, so that a button never sends what she searched for later.
 
     Args:
-        is_apart: Whether it joins no earlier text, as a search does not. It still joins files.
+        may_follow: Tells whether it belongs with a held text. One search does not continue another.
 
     Raises:
         Refusal: If a stranger sends a file or is at their daily limit.
@@ -273,7 +276,9 @@ def hold(request: Request, message: FreeMessage, *, is_apart: bool = False) -> I
         if recent_answer is not None:
             subject = Subject("inbox_item", recent_answer.item_id)
     item = _find_recent(request, message)
-    if item is None or not _may_join_held(item, message, subject) or (is_apart and not item.files):
+    if item is not None and not (item.files or may_follow(strip_html(item.html))):
+        item = None
+    if item is None or not _may_join_held(item, message, subject):
         item = new_item(request, request.actor.id, subject)
     return request.store.inbox.save(_with_content(request, item, _content_of(request, message)))
 

@@ -63,7 +63,10 @@ def answer_text(request: Request, message: FreeMessage) -> Screen | None:
     results = services.search(request, text, sections)
     questions = list_open_questions(request, text)
     is_query = typed_text.is_query(text, reading, results, questions)
-    item = inbox.hold(request, message, is_apart=is_query and bool(results.hits))
+    if is_query and results.hits:
+        item = inbox.hold(request, message, may_follow=shapes.may_be_speech)
+    else:
+        item = inbox.hold(request, message)
     source = callbacks.ShowResults(item.id, index=len(item.html) - len(html), count=len(html))
     if is_query:
         shown = _chat_results(request, text, results, sections, item)
@@ -74,6 +77,19 @@ def answer_text(request: Request, message: FreeMessage) -> Screen | None:
         found = typed_text.found_part(reading, results, sections, source)
         shown = shown.append(*found.blocks).append_buttons(*found.buttons)
     return inbox.with_offer_first(request, shown, item)
+
+
+def hint_at_questions(request: Request, message: FreeMessage) -> Screen:
+    """Return the open questions that a message names, although it has gone to the organisers.
+
+    A reply stands under its notice's buttons, so it is only warned that words cast no vote.
+    """
+    text = strip_html(message.content.html)
+    named = []
+    for question in list_open_questions(request, text):
+        if question.is_named_in(text) and (question.is_ballot or message.quote is None):
+            named.append(question)
+    return typed_text.asked_part(request, text, named)
 
 
 @routes.page(callbacks.ShowResults, permission=Permission.USE_OWN_DATA)
@@ -100,4 +116,6 @@ def _chat_results(
     return inbox.with_offer(request, shown, item)
 
 
-FEATURE = routes.feature(hooks=Feature(message_handlers=(answer_text,)))
+FEATURE = routes.feature(
+    hooks=Feature(message_handlers=(answer_text,), reply_hints=(hint_at_questions,))
+)

@@ -128,7 +128,7 @@ def asked_part(request: Request, text: str, questions: Sequence[OpenQuestion]) -
         blocks.append(Text("search-not-a-vote"))
     blocks.append(_introduce(first))
     blocks += first.prompt.blocks
-    if not (first.is_ballot and is_named) and any(each.is_ballot for each in (first, *others)):
+    if not is_named and any(each.is_ballot for each in (first, *others)):
         blocks.append(Text("search-votes-take-buttons"))
 
     buttons = []

@@ -217,6 +217,23 @@ async def test_searches_do_not_pile_up_into_a_message(cluster: World) -> None:
     assert "не отправлено" not in await cluster.says(ORGANISER, "аренда")
 
 
+async def test_a_name_after_a_message_is_sent_with_it(cluster: World) -> None:
+    await cluster.says(MEMBER, "Просим включить вопрос в повестку", "аренда", "Это срочно")
+    await cluster.presses(MEMBER, ru("inbox-send", count=3))
+    assert "повестку\n\nаренда\n\nЭто срочно" in await let_staff_hear(cluster)
+
+
+@pytest.mark.parametrize("text", ["голосую за ассоциацию", "против всех", "I vote for association"])
+async def test_a_vote_in_words_after_a_sent_message_is_warned_of(cluster: World, text: str) -> None:
+    await open_choice(cluster)
+    await cluster.says(MEMBER, "Прошу акт сверки")
+    await cluster.presses(MEMBER, SEND)
+    assert await cluster.says(MEMBER, "за весь прошлый год") == ru("inbox-added")
+    assert NOT_A_VOTE in await cluster.says(MEMBER, text)
+    await cluster.presses(MEMBER, "АНО")
+    assert await count_votes(cluster) == 1
+
+
 async def test_a_title_that_is_a_sentence_is_still_a_query(cluster: World) -> None:
     await create_project(cluster, MEMBER, "Мы бережём сердце")
     assert (await cluster.says(MEMBER, "мы бережем сердце")).startswith("Поиск:")
