@@ -106,6 +106,17 @@ class Match:
             return True
         return Reason.ABBREVIATION in reasons and bool(reasons & {Reason.EMAIL, Reason.PERSON})
 
+    @property
+    def is_only_part_alike(self) -> bool:
+        """Whether they share a part of the name, but no person, mailbox or telephone.
+
+        A mail domain may be shared, as the companies of one group do. An abbreviation may be too:
+        «КНИТУ» is a part of «КНИТУ-КАИ».
+        """
+        parts = {Reason.PART_OF_NAME, Reason.SHARED_WORD}
+        others = self.reasons.keys() - parts - {Reason.ABBREVIATION, Reason.DOMAIN}
+        return not others and not parts.isdisjoint(self.reasons)
+
 
 class _Side(Enum):
     """Which clues fit each other: a short form fits a long one, and the others fit their like."""
@@ -255,6 +266,12 @@ class OrganisationIndex:
         """Return the certain match, or else the likeliest one, given the people who are named."""
         if match := self.find_same(details, people) or self._find_merged(details):
             return match
+        return next(iter(self.list_likely(details, people)), None)
+
+    def list_likely(
+        self, details: OrganisationDetails, people: Sequence[ListingDetails]
+    ) -> list[Match]:
+        """Return the organisations that resemble these details, the likeliest first."""
         traces = Traces().add(details, people)
         matches = []
         for organisation_id, reasons in self._collect_reasons(details, people).items():
@@ -266,7 +283,7 @@ class OrganisationIndex:
                 conflicts = self._traces[organisation_id].find_conflicts(traces)
                 match = Match(organisation, {**match.reasons, **conflicts})
             matches.append(match)
-        return min(matches, key=_rank, default=None)
+        return sorted(matches, key=_rank)
 
     def contradicts(
         self, organisation_id: int, details: OrganisationDetails, people: Sequence[ListingDetails]

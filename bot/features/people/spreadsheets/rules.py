@@ -10,7 +10,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from hashlib import blake2b
-from itertools import combinations
+from itertools import combinations, product
 from textwrap import shorten
 
 from bot.features.people.listings import rules as listing_rules
@@ -153,6 +153,7 @@ class SamenessQuestion:
 
     Until staff answer, a probable match is taken to be the same. Any other row is added, but as an
     observer and with a task, so that neither a second vote nor a lost row goes unnoticed.
+    The exception is a row that `is_listed_apart`.
     """
 
     row: int
@@ -161,6 +162,15 @@ class SamenessQuestion:
     digest: int
     """A short number that stands for the question in a button and in the stored answers."""
     answer: bool | None
+    is_listed_apart: bool = False
+    """Whether the list has both, with only part-alike names and each with its own people.
+
+    Whoever made the list meant two organisations, so the row is another one, with its vote.
+    """
+
+    @property
+    def is_undecided(self) -> bool:
+        return self.answer is None and not self.is_listed_apart
 
     @property
     def is_same(self) -> bool:
@@ -318,7 +328,7 @@ class _Grouping:
             same = Organisation(new_id, details, OrganisationStatus.VOTES)
             self.plans[same.id] = OrganisationPlan(same, None, [])
             question = self.questions.get(key)
-            if question and question.answer is None:
+            if question and question.is_undecided:
                 self.plans[same.id].possible_duplicate_of = question.match.organisation.id
         elif not same.is_participant:
             self.skipped.append((entry.row, Note(NoteKind.FORMER, values={"cell": name})))
@@ -360,11 +370,40 @@ class _Grouping:
             return None
         if match.is_certain:
             return match.organisation
+        is_apart = self._is_listed_apart(match, people)
+        if is_apart:  # it may also resemble somebody else, and then that is the question
+            for other in self._index.list_likely(details, people):
+                if not self._is_listed_apart(other, people):
+                    match = other
+                    is_apart = False
+                    break
         digest = _digest(f"{key} {match.organisation.name}")
         answer = self._answers.get(str(digest))
-        question = SamenessQuestion(entry.row, details.short_name, match, digest, answer)
+        question = SamenessQuestion(entry.row, details.short_name, match, digest, answer, is_apart)
         self.questions.setdefault(key, question)
         return match.organisation if question.is_same else None
+
+    def _is_listed_apart(self, match: Match, people: Sequence[ListingDetails]) -> bool:
+        """Return whether the match is another row, only part-alike and with other people."""
+        plan = self.plans.get(match.organisation.id)
+        if plan is None or not match.is_only_part_alike:
+            return False
+        return _are_different_people(people, [_to_person(entry) for entry in plan.rows])
+
+
+def _are_different_people(ones: Sequence[ListingDetails], others: Sequence[ListingDetails]) -> bool:
+    """Return whether there are names, addresses or telephones to compare, and all of them differ."""
+    is_compared = False
+    for one, other in product(ones, others):
+        for column in ("name", "email", "phone"):
+            value = getattr(one, column)
+            other_value = getattr(other, column)
+            if not (value and other_value):
+                continue
+            if value.lower() == other_value.lower():
+                return False
+            is_compared = True
+    return is_compared
 
 
 def _identify_rows(entries: Sequence[Entry]) -> list[str]:

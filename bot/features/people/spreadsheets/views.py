@@ -216,7 +216,7 @@ def _sameness_row(pending: Import, question: SamenessQuestion) -> Row:
     """Name the likely match of a row, say what importing would do, and offer the other answers."""
     if question.is_same:
         state = Text("import-is-same-organisation")
-    elif question.answer is None:
+    elif question.is_undecided:
         state = Text("import-is-undecided")
     else:
         state = Text("import-is-other-organisation")
@@ -224,7 +224,7 @@ def _sameness_row(pending: Import, question: SamenessQuestion) -> Row:
     if not question.is_same:
         same = callbacks.AnswerAboutOrganisation(pending.id, question.digest, 1)
         buttons.append(Button(Text("import-make-same-organisation"), same))
-    if question.is_same or question.answer is None:
+    if question.is_same or question.is_undecided:
         other = callbacks.AnswerAboutOrganisation(pending.id, question.digest, 0)
         buttons.append(Button(Text("import-make-other-organisation"), other))
     title = Text.of("import-likely-row", name=question.name, row=question.row)

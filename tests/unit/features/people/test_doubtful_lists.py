@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import permutations
+
 import pytest
 
 from bot.features.people.spreadsheets.models import Layout, NoteKind, ParsedList
@@ -37,15 +39,53 @@ def voters(plan: Plan) -> list[str]:
         f"ООО «Вектор» — {KIM}\nООО «Вектор» — {LI}",
         f"Городская больница — {KIM}\nГородская больница — {LI}",
         "Acme Ltd — Bob Ray, b@acme.co.uk\nAcme Ltd — Ann Lee, a@other.co.uk",
-        f"АО «НПО Сибирь» — {KIM}\nАО «ТД Сибирь» — {LI}",
         "АО «НПП Луч»\nАО «ТД Луч»",
         f"ООО «Вектор» — {KIM}\nООО «ГК Вектор» — {LI}",
+        f"Институт травматологии — {KIM}\nНИИТО — {LI}",
+        f"ООО «Эйдос» — {KIM}\nООО «Эйдос-Медицина»",
+        f"ООО «Эйдос» — {KIM}\nООО «Эйдос-Медицина» — Ким Олег, oleg@two.ru",
+        f"ООО «Эйдос» — {KIM}\nООО «Эйдос-Медицина» — Ли Ян, kim@one.ru",
+        f"ООО «Эйдос» — {KIM}, 8 913 111-22-33\nООО «Эйдос-Медицина» — {LI}, +79131112233",
     ],
 )
 def test_conflicting_rows_are_asked_about_and_not_merged(text: str) -> None:
     plan = to_plan(paste(text))
     assert [question.is_same for question in plan.sameness_questions] == [False]
     assert [each.organisation.status for each in plan.new] == ["votes", "observes"]
+
+
+@pytest.mark.parametrize("other_person", [LI, "Ли Ян, li@one.ru"])
+@pytest.mark.parametrize(
+    "names",
+    [
+        ("КНИТУ", "КНИТУ-КАИ"),
+        ("ООО «Эйдос»", "ООО «Эйдос-Медицина»"),
+        (
+            "ГАУЗ «Республиканская клиническая больница МЗ РТ»",
+            "ГАУЗ «Детская республиканская клиническая больница МЗ РТ»",
+        ),
+        ("АО «НПО Сибирь»", "АО «ТД Сибирь»"),
+        ("Acme Ltd", "Acme Medical Ltd"),
+    ],
+)
+def test_part_alike_rows_with_their_own_people_both_vote(
+    names: tuple[str, str], other_person: str
+) -> None:
+    for one, other in permutations(names):
+        entries = paste(f"{one} — {KIM}\n{other} — {other_person}").entries
+        plan = plan_import(entries, Register(), {})
+        assert voters(plan) == [one, other]
+        assert plan.new[1].possible_duplicate_of is None
+        [question] = plan.sameness_questions
+        assert voters(plan_import(entries, Register(), {}, {str(question.digest): True})) == [one]
+
+
+@pytest.mark.parametrize("first_line", ["", f"ООО «Эйдос-Медицина Урал» — {KIM}\n"])
+def test_a_row_that_is_part_alike_with_a_participant_observes(first_line: str) -> None:
+    entries = paste(f"{first_line}ООО «Эйдос-Медицина» — {LI}").entries
+    plan = plan_import(entries, Register([organisation(1, "ООО «Эйдос»")]), {})
+    assert plan.new[-1].organisation.status == "observes"
+    assert plan.new[-1].possible_duplicate_of == 1
 
 
 @pytest.mark.parametrize(
