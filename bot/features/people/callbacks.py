@@ -236,7 +236,11 @@ class AnswerAboutAddress(Callback, tag="impaddr"):
 
 
 class AnswerAboutOrganisation(Callback, tag="impsame"):
-    """Say whether a row of a list is the organisation that it resembles (`enabled`) or another."""
+    """Say yes (`enabled`) or no about a row of a list.
+
+    The question is whether it is the organisation that it resembles or, if it may be a subheading,
+    whether it is a participant.
+    """
 
     import_id: int
     digest: int

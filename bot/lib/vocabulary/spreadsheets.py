@@ -148,6 +148,39 @@ COURTESIES = (
     "|(?:(?:best|kind|warm) )?regards|best wishes|(?:yours )?sincerely|thanks|thank you|sent from"
 )
 """The first words of a greeting or a signature that was pasted with the list."""
+SUBHEADINGS = (
+    # "Section", "category".
+    r"секция|раздел|категория|section|category"
+    # Plural adjectives, "IT" or "research institutes and", and then one of the nouns below.
+    r"|(?:\w+[ыи]е,? (?:и )?|\w+о-|ит-|нии(?: и|,) ){0,4}"
+    # Enterprises, organisations, institutions, companies, manufacturers, suppliers, participants,
+    # members, partners, residents, entities, bodies, observers.
+    r"(?:предприятия|организации|учреждения|компании|производители|поставщики|участники|члены"
+    r"|партн[её]ры|резиденты|субъекты|органы|наблюдатели"
+    # Universities, institutes, plants, clinics, hospitals, centres, banks; science, business,
+    # others.
+    r"|вузы|университеты|институты|заводы|клиники|больницы|центры|банки|наука|бизнес$|прочие$)"
+    r"|(?:(?:industrial|research|other|associate|full|new|it) )?(?:manufacturers|suppliers|members"
+    r"|partners|companies|universities|institutes|institutions|organi[sz]ations|hospitals|others)"
+)
+"""A pattern for the first words of a subheading, which names a group of participants."""
+ORGANISATION_WORDS = (
+    # Plant, factory, works, institute, university, academy, college, centre, clinic, hospital,
+    # laboratory, bank and park, also as the end of a word: «Сбербанк», «Технопарк».
+    r"\w*(?:завод|фабрика|комбинат|институт|университет|академия|колледж|центр|клиника|больница"
+    r"|лаборатория|банк|парк)"
+    # Chamber, corporation, company, firm, holding, concern, association, society, agency, bureau,
+    # enterprise, foundation, union, incubator, school, technical school, two kinds of hospital.
+    r"|палата|корпорация|компания|фирма|холдинг|концерн|объединение|ассоциация|общество|агентство"
+    r"|бюро|предприятие|фонд|союз|инкубатор|школа|техникум|госпиталь|диспансер"
+    r"|plant|factory|institute|university|academy|college|centre|center|clinic|hospital|laboratory"
+    r"|bank|park|chamber|corporation|company|association|society|agency|foundation|trust|school"
+)
+"""A pattern for the kinds of organisation, in the singular. A subheading has them in the plural."""
+DITTO_WORDS = "то ?же|та же|тот же|он[аи]? же|(?:the )?same(?: as above)?|as above|ditto"
+"""A pattern for "the same", written in place of what the row above has."""
+DITTO_MARKS = r"""[-–—]+ ?[/"«»„“”'〃]{1,2} ?[-–—]+|〃"""
+"""A pattern for the signs that mean the same, such as «—//—»."""
 PASTED_EMAIL_LABEL = r"e-?mail|эл\. ?почта|почта"
 """The words "email" and "mail"."""
 PASTED_INN_LABEL = r"инн|\b(?:inn|tin|tax ?id|tax number)"

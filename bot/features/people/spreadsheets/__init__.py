@@ -7,7 +7,8 @@ An import goes through these steps:
 2. `parser` turns it into entries. It uses `pasted` to split a text into cells, `headers` to find
    what each column means, and `cells` to validate the values. A bad cell only gives a note.
 3. `rules` compares the entries with the register and makes a `Plan`, which `views` shows as a
-   preview, with a question for each likely duplicate (`organisations.sameness`).
+   preview, with a question for each likely duplicate (`organisations.sameness`) and for each row
+   that may be a subheading (`doubtful_rows`).
    The organiser can correct how the list is read with a form from `forms`.
 4. `services` applies the plan. The plan is never stored: it is made again when the button is
    pressed, and is refused if its fingerprint differs from that of the preview.

@@ -1,4 +1,8 @@
-"""Finds the rows of a list that may be subheadings or a signature rather than participants."""
+"""Finds the rows of a list that may be subheadings or a signature rather than participants.
+
+The preview asks about each of them. Leaving out a real participant is worse than asking, so any
+sign of an organisation is enough, unless the words are plainly those of a subheading.
+"""
 
 from __future__ import annotations
 
@@ -8,39 +12,48 @@ from collections.abc import Sequence
 from bot.features.people.spreadsheets.models import NAME_COLUMNS, Entry
 from bot.lib.parsing.legal_forms import find_legal_form
 from bot.lib.parsing.spreadsheet_cells import looks_like_organisation
-from bot.lib.parsing.text_folding import fold_words
-from bot.lib.vocabulary.organisations import KINDS
-from bot.lib.vocabulary.spreadsheets import COURTESIES
+from bot.lib.vocabulary.spreadsheets import COURTESIES, ORGANISATION_WORDS, SUBHEADINGS
 
+_MIN_ACRONYM_CAPITALS = 3
 _MAX_ACRONYM_CHARS = 6
 _COURTESY = re.compile(rf"(?:{COURTESIES})\b", re.IGNORECASE)
+_SUBHEADING = re.compile(rf"(?:[IVX\d.]+[.) ] ?)?(?:{SUBHEADINGS})\b", re.IGNORECASE)
+_ORGANISATION_WORD = re.compile(rf"\b(?:{ORGANISATION_WORDS})\b", re.IGNORECASE)
+_QUOTE = re.compile('[«"“„]')
 
 
 def find_doubtful_names(entries: Sequence[Entry]) -> set[str]:
-    """Return the names that have no legal form and nothing beside them, if that is unusual here.
+    """Return the names of greetings, signatures and subheadings, and bare names among fuller rows.
 
-    It is unusual unless such rows outnumber the others, as in a list of bare names. A row with
-    people or numbers counts twice, since it shows more clearly what the list's rows look like.
-    A greeting or a signature is doubtful in any list, even with a telephone.
+    A bare name has no list number, nothing beside it and no sign of an organisation. Such names
+    are not doubtful if they outnumber the others. A row with people or numbers counts twice, since
+    it shows more clearly what the list's rows look like.
     """
     names = set()
     detailed = set()
+    numbered = set()
     for entry in entries:
-        names.add(entry.values["short_name"])
+        name = entry.values["short_name"]
+        names.add(name)
         if entry.notes or entry.values.keys() - NAME_COLUMNS:
-            detailed.add(entry.values["short_name"])
+            detailed.add(name)
+        if entry.is_numbered:
+            numbered.add(name)
 
-    courtesies = {name for name in names if _COURTESY.match(name) and not _has_legal_form(name)}
+    doubtful = set()
     bare = set()
-    is_among_bare_names = 2 * len(detailed) < len(names)
-    for name in names - detailed:
-        if _has_legal_form(name) or not KINDS.isdisjoint(fold_words(name)):
+    for name in names:
+        if _has_legal_form(name):
             continue
-        if not (is_among_bare_names and (_is_acronym(name) or "«" in name)):
+        is_alone = name not in detailed
+        # A signature may have a telephone beside it, and a subheading has nothing.
+        if _COURTESY.match(name) or (is_alone and _SUBHEADING.match(name)):
+            doubtful.add(name)
+        elif is_alone and name not in numbered and not _has_sign_of_organisation(name):
             bare.add(name)
-    if len(bare) > len(names - bare) + len(detailed):
-        return courtesies
-    return bare | courtesies
+    if len(bare) > len(names - bare - doubtful) + len(detailed):
+        return doubtful
+    return doubtful | bare
 
 
 def _has_legal_form(name: str) -> bool:
@@ -48,6 +61,13 @@ def _has_legal_form(name: str) -> bool:
     return bool(find_legal_form(name)) or looks_like_organisation(name.replace("«", ""))
 
 
-def _is_acronym(name: str) -> bool:
-    """Return whether a name is like «НГУ» or «ИЯФ СО РАН», and not a heading in capitals."""
-    return name.isupper() and max(map(len, name.split())) <= _MAX_ACRONYM_CHARS
+def _has_sign_of_organisation(name: str) -> bool:
+    return bool(_QUOTE.search(name) or _ORGANISATION_WORD.search(name)) or _has_acronym(name)
+
+
+def _has_acronym(name: str) -> bool:
+    """Return whether a name is like «НГУ» or «СибГУТИ», and not a heading in capitals."""
+    words = re.findall(r"\w+", name)
+    if name.isupper():
+        return all(len(word) <= _MAX_ACRONYM_CHARS for word in words)
+    return any(sum(map(str.isupper, word)) >= _MIN_ACRONYM_CAPITALS for word in words)

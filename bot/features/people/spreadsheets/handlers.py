@@ -116,9 +116,11 @@ def answer_about_organisation(
 ) -> Screen:
     pending = _load(request, import_id)
     answers = dict(pending.same_organisations)
-    for question in services.make_plan(request, pending).sameness_questions:
-        if question.digest == digest:
-            answers[str(digest)] = bool(enabled)
+    plan = services.make_plan(request, pending)
+    digests = {question.digest for question in plan.sameness_questions}
+    digests |= {row.digest for row in plan.doubtful_rows}
+    if digest in digests:
+        answers[str(digest)] = bool(enabled)
     pending = replace(pending, same_organisations=answers)
     request.store.imports.save(pending)
     return replace(services.show(request, pending), edit_in_place=True)

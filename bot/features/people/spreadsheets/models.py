@@ -157,6 +157,8 @@ class Entry:
     """The person's name as the cell has it, by which an exported person is found again."""
     is_continuation: bool = False
     """Whether the row names only a person, and has its organisation from the row above."""
+    is_numbered: bool = False
+    """Whether the row has its own number in the list, which a subheading seldom has."""
 
     @classmethod
     def from_fields(cls, fields: dict[str, Any]) -> Entry:
@@ -250,7 +252,7 @@ class Import:
     revision: int
     """A counter that grows whenever the list has to be read again."""
     same_organisations: Mapping[str, bool] = field(default_factory=dict)
-    """The answers to "the same organisation?", by the digest of the question."""
+    """The answers to "the same organisation?" and "a participant?", by the question's digest."""
 
 
 @dataclass(frozen=True)

@@ -36,13 +36,15 @@ from bot.lib.parsing.spreadsheet_cells import (
 )
 from bot.lib.parsing.tax_numbers import is_valid_inn
 from bot.lib.reports.spreadsheet_reader import Row, UnreadableReason
-from bot.lib.vocabulary.spreadsheets import TOTAL_LABELS
+from bot.lib.vocabulary.spreadsheets import DITTO_MARKS, DITTO_WORDS, TOTAL_LABELS
 
 MAX_ROWS = 5000
 _HEADER_CHOICES = 10
 _GLANCED_ROWS = 60
 """How much of an unread sheet or column shows whether it has participants or people."""
 _TOTAL_LABEL = re.compile(TOTAL_LABELS)
+_DITTO = re.compile(rf"(?:{DITTO_WORDS})\.?|{DITTO_MARKS}|//|[\"»]", re.IGNORECASE)
+_LIST_NUMBER = re.compile(r"\d{1,4}(?:\.\d{1,3})?[.)]?")
 
 
 def parse_sheets(
@@ -140,17 +142,18 @@ def parse_pasted(messages: Sequence[str], layout: Layout, parser: RowParser) -> 
     rows = pasted.split_lines(text)
     sheets = {"": rows} if rows else {}
     parsed = parse_sheets(sheets, layout, parser, pasted.LINE_KEYS)
-    return replace(parsed, entries=list(_mark_continuations(parsed.entries, text.splitlines())))
+    return replace(parsed, entries=list(_mark_lines(parsed.entries, text.splitlines())))
 
 
-def _mark_continuations(entries: Sequence[Entry], lines: Sequence[str]) -> Iterator[Entry]:
-    """Mark the further people of a line, and those whose own line names no organisation."""
+def _mark_lines(entries: Sequence[Entry], lines: Sequence[str]) -> Iterator[Entry]:
+    """Mark the numbered lines, a line's further people, and people without an organisation."""
     previous_row = 0
     for entry in entries:
+        line = lines[entry.row - 1]
         last_word = normalise_heading(entry.values.get("short_name", "")).rpartition(" ")[2]
-        is_named = last_word in normalise_heading(lines[entry.row - 1]).split()
+        is_named = last_word in normalise_heading(line).split()
         is_further = entry.row == previous_row or not is_named
-        yield replace(entry, is_continuation=is_further)
+        yield replace(entry, is_continuation=is_further, is_numbered=pasted.has_number(line))
         previous_row = entry.row
 
 
@@ -185,7 +188,8 @@ def _is_organisation_row(cells: Sequence[str], keys: Mapping[int, str], header: 
 def _parse_rows(keys: Mapping[int, str], body: Sequence[Row], parser: RowParser) -> Iterator[Entry]:
     """Yield an entry for each row.
 
-    A row with only a person continues the organisation above it, as under merged cells.
+    A row with only a person continues the organisation above it, as under merged cells. So does
+    one with "the same" for a name.
     """
     number_above = 0
     values_above: dict[str, str] = {}
@@ -193,11 +197,24 @@ def _parse_rows(keys: Mapping[int, str], body: Sequence[Row], parser: RowParser)
         values = _extract_values(keys, cells)
         is_only_person = not cells[0] and values.keys() <= set(PERSON_COLUMNS)
         is_continuation = is_only_person and number - number_above <= 1
+        for key, cell in list(values.items()):
+            if _DITTO.fullmatch(cell.strip()):
+                is_continuation = is_continuation or key in NAME_COLUMNS
+                del values[key]
+                if key in values_above:
+                    values[key] = values_above[key]
         if is_continuation:
-            values |= _pick_identity(values_above)
-        yield replace(parser.parse(number, values), is_continuation=is_continuation)
+            values = _pick_identity(values_above) | values
+        entry = parser.parse(number, values)
+        yield replace(entry, is_continuation=is_continuation, is_numbered=_has_number(cells))
         number_above = number
         values_above = values
+
+
+def _has_number(cells: Sequence[str]) -> bool:
+    """Return whether a row's first filled cell is its number in the list."""
+    first = next(filter(str.strip, cells), "")
+    return bool(_LIST_NUMBER.fullmatch(first.strip()))
 
 
 def _pick_identity(values: Mapping[str, str]) -> dict[str, str]:

@@ -20,6 +20,8 @@ from bot.lib.vocabulary.organisations import FORMS_AFTER_COMMA, NAMED_AFTER
 from bot.lib.vocabulary.people import PHONE_LABEL, SHORT_EXTENSION_LABEL
 from bot.lib.vocabulary.spreadsheets import (
     DEPARTMENTS,
+    DITTO_MARKS,
+    DITTO_WORDS,
     LIST_TITLE_WORDS,
     PASTED_EMAIL_LABEL,
     PASTED_INN_LABEL,
@@ -44,6 +46,10 @@ _MAX_INN_DIGITS = 12
 _MAX_HEADER_ROW = 5
 _MARKER = re.compile(r"^ *(?:\d{1,4}(?:\)|\.(?!\d))|[•·▪●*–—-])[ \t]*", re.MULTILINE)
 """The number or bullet at the start of a line."""
+_DITTO = re.compile(
+    rf" *(?:\d{{1,4}}[.)] *)?({DITTO_MARKS}|(?i:{DITTO_WORDS})(?=\.? ?[,;:|\t—–]| - ))"
+)
+"""The start of a line whose organisation is the one above."""
 _VALUE = re.compile(
     rf"(?:(?i:{PASTED_EMAIL_LABEL})[ :]*+)?<?(?P<email>[\w.+'-]{{1,64}}@[\w.-]{{1,250}}\w"
     r"(?:,[a-z]{2,3}(?![\w@-]|\.\w))?)>?"  # with a comma typed for the last dot
@@ -138,7 +144,12 @@ def split_lines(text: str) -> list[Row]:
         parts = list(_split_line(line))
         keys = {key for key, _ in parts}
         is_unnumbered = is_numbered and not _MARKER.match(raw_line)
-        if not has_begun and keys <= {"rest", "name"} and (is_unnumbered or _is_title(line, parts)):
+        if ditto := _DITTO.match(raw_line):
+            parts = [("short_name", ditto[1]), *_split_line(raw_line[ditto.end() :])]
+            _add_parts(rows, number, _without_unclear_contacts(_with_one_word_name(parts)))
+        elif (
+            not has_begun and keys <= {"rest", "name"} and (is_unnumbered or _is_title(line, parts))
+        ):
             rows.append((number, {"rest": line}))
         elif parts:
             has_contacts = bool(keys & {"email", "phone", "position"} or _VALUE.match(next_line))
@@ -151,6 +162,12 @@ def split_lines(text: str) -> list[Row]:
             _add_parts(rows, number, _without_unclear_contacts(_with_one_word_name(parts)))
             has_begun = True
     return [(number, _to_cells(row)) for number, row in rows]
+
+
+def has_number(line: str) -> bool:
+    """Return whether a line begins with its number in the list. A bullet is none."""
+    marker = _MARKER.match(line)
+    return bool(marker and re.search(r"\d", marker[0]))
 
 
 def _to_cells(row: dict[str, str]) -> tuple[str, ...]:

@@ -180,6 +180,17 @@ class SamenessQuestion:
 
 
 @dataclass(frozen=True)
+class DoubtfulRow:
+    """A row that may be a subheading. It is left out unless staff say that it is a participant."""
+
+    row: int
+    name: str
+    digest: int
+    """A short number that stands for the name in a button and in the stored answers."""
+    is_participant: bool
+
+
+@dataclass(frozen=True)
 class Plan:
     """What importing a list would do."""
 
@@ -189,6 +200,7 @@ class Plan:
     """The rows that are left out, each with its number and the reason."""
     questions: Sequence[AddressQuestion]
     sameness_questions: Sequence[SamenessQuestion]
+    doubtful_rows: Sequence[DoubtfulRow] = ()
     left_out: Sequence[Note] = ()
     """The sheets and columns that are not read, although they have participants or people."""
 
@@ -248,7 +260,7 @@ def plan_import(
 
     Args:
         shared_mailboxes: Staff's answers by lower-case address; the others get a default.
-        same_organisations: Their answers by `SamenessQuestion.digest`.
+        same_organisations: Their answers by the digest of a `SamenessQuestion` or `DoubtfulRow`.
     """
     grouping = _Grouping(register, same_organisations or {})
     grouping.add_rows(entries)
@@ -272,7 +284,13 @@ def plan_import(
         if not plan.stored:
             _apply_defaults(plan)
     skipped = sorted(grouping.skipped, key=lambda pair: pair[0])
-    return Plan(plans, skipped, list(questions.values()), list(grouping.questions.values()))
+    return Plan(
+        plans,
+        skipped,
+        list(questions.values()),
+        list(grouping.questions.values()),
+        grouping.doubtful_rows,
+    )
 
 
 class _Grouping:
@@ -283,6 +301,7 @@ class _Grouping:
         self.skipped: list[tuple[int, Note]] = []
         self.questions: dict[str, SamenessQuestion] = {}
         """The questions, by the key that `_identify_rows` gave their rows."""
+        self.doubtful_rows: list[DoubtfulRow] = []
         self._ids_by_key: dict[str, int] = {}
         self._register = register
         self._answers = answers
@@ -313,11 +332,19 @@ class _Grouping:
         # Known organisations come first: the numbers that they gain rule out some likely matches.
         for key, entry in (*known, *others):
             name = entry.values["short_name"]
-            if name in doubtful_names and not self._index.find(_to_details(entry)):
+            is_doubtful = name in doubtful_names and not self._index.find(_to_details(entry))
+            if is_doubtful and not self._ask_if_participant(entry.row, name):
                 note = Note(NoteKind.DOUBTFUL, values={"cell": name, "short_name": name})
                 self.skipped.append((entry.row, note))
             else:
                 self._add_row(key, entry, people[key])
+
+    def _ask_if_participant(self, row: int, name: str) -> bool:
+        """Add the question about a doubtful row, and return the answer in force."""
+        digest = _digest(f"participant {name}")
+        is_participant = self._answers.get(str(digest), False)
+        self.doubtful_rows.append(DoubtfulRow(row, name, digest, is_participant))
+        return is_participant
 
     def _add_row(self, key: str, entry: Entry, people: Sequence[ListingDetails]) -> None:
         details = _to_details(entry)
@@ -392,7 +419,7 @@ class _Grouping:
 
 
 def _are_different_people(ones: Sequence[ListingDetails], others: Sequence[ListingDetails]) -> bool:
-    """Return whether there are names, addresses or telephones to compare, and all of them differ."""
+    """Return whether there are names, addresses or telephones to compare, and all differ."""
     is_compared = False
     for one, other in product(ones, others):
         for column in ("name", "email", "phone"):

@@ -19,6 +19,7 @@ from bot.features.people.spreadsheets.models import (
 )
 from bot.features.people.spreadsheets.rules import (
     AddressQuestion,
+    DoubtfulRow,
     OrganisationPlan,
     PersonPlan,
     Plan,
@@ -128,6 +129,9 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
         skipped.append((row, Note(NoteKind.NOT_AN_ORGANISATION, values={"cell": text})))
     skipped.sort(key=lambda pair: pair[0])
     counts = _count(plan) | {"unchanged": len(plan.unchanged), "skipped": len(skipped)}
+    skipped_unasked = [pair for pair in skipped if pair[1].key is not NoteKind.DOUBTFUL]
+    # A chat shows only the first few, so those that were let in make room for the others.
+    doubtful_rows = sorted(plan.doubtful_rows, key=lambda row: row.is_participant)
     unchanged_with_notes = [planned for planned in plan.unchanged if planned.notes]
     new_with_notes_first = sorted(plan.new, key=lambda planned: not planned.notes)
 
@@ -140,14 +144,17 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
     blocks += [note_text(0, note) for note in plan.left_out[:_MAX_LISTED]]
     if plan.sameness_questions:
         blocks.append(Text.of("import-likely-count", count=len(plan.sameness_questions)))
+    if doubtful_count := sum(not row.is_participant for row in doubtful_rows):
+        blocks.append(Text.of("import-doubtful-count", count=doubtful_count))
     if pending.file or parsed.header_row:
         blocks.append(_describe_layout(parsed))
     blocks += [
+        Table(doubtful_rows, partial(_doubtful_row, pending), caption=Text("import-doubtful")),
         Table(
             plan.sameness_questions, partial(_sameness_row, pending), caption=Text("import-likely")
         ),
         Table(plan.questions, partial(_question_row, pending), caption=Text("import-shared")),
-        Table(skipped, lambda pair: Row(note_text(*pair)), caption=Text("import-skipped")),
+        Table(skipped_unasked, lambda pair: Row(note_text(*pair)), caption=Text("import-skipped")),
         Table(unchanged_with_notes, _organisation_row, caption=Text("import-unchanged")),
         Table(plan.completed, _organisation_row, caption=Text("import-completed")),
         Table(new_with_notes_first, _organisation_row, caption=Text("import-new")),
@@ -210,6 +217,19 @@ def _join_first(texts: Sequence[str]) -> str:
     if len(texts) > _MAX_LISTED:
         return f"{joined}; …"
     return joined
+
+
+def _doubtful_row(pending: Import, row: DoubtfulRow) -> Row:
+    """Say whether a row that may be a subheading is imported, and offer the other answer."""
+    if row.is_participant:
+        state = Text("import-is-participant")
+        label = Text("import-make-subheading")
+    else:
+        state = Text("import-is-subheading")
+        label = Text("import-make-participant")
+    answer = callbacks.AnswerAboutOrganisation(pending.id, row.digest, int(not row.is_participant))
+    title = Text.of("import-likely-row", name=row.name, row=row.row)
+    return Row(title, [state], buttons=[Button(label, answer)])
 
 
 def _sameness_row(pending: Import, question: SamenessQuestion) -> Row:

@@ -86,6 +86,36 @@ async def test_staff_answer_about_a_likely_match(
     assert await cluster.rows("SELECT id FROM import_tasks") == []
 
 
+@pytest.mark.parametrize("is_page", [False, True])
+async def test_one_press_makes_a_doubtful_row_a_participant(cluster: World, is_page: bool) -> None:
+    text = f"{OLD_LIST}\nРоснано"
+    labels = [ru("import-make-participant"), ru("import-make-subheading")]
+    labels += [ru("import-make-participant"), ru("import-confirm")]
+    if is_page:
+        browser = await telegram_user_browser(cluster, ORGANISER)
+        await browser.opens("/participants")
+        await browser.presses(ru("directory-import"))
+        await browser.fills(import_source=text)
+        await browser.presses(*labels)
+    else:
+        await paste_list(cluster, text)
+        await cluster.presses(ORGANISER, *labels)
+    assert await cluster.rows(STATUSES) == [("АО «Луч»", "votes"), ("Роснано", "votes")]
+    assert await cluster.rows("SELECT id FROM import_tasks") == []
+
+
+async def test_each_of_many_doubtful_rows_can_be_answered_in_the_chat(cluster: World) -> None:
+    names = ["Роснано", "Siemens Healthineers", "Татнефть", "Ростех", "Химград", "Яндекс", "Нэфис"]
+    fuller = [f"ООО «Завод {number}» — a{number}@z{number}.ru" for number in range(5)]
+    await paste_list(cluster, "\n".join([*fuller, *names, "Вузы и НИИ"]))
+    for name in names:
+        [label] = [label for label in cluster.labels(ORGANISER) if name[:6] in label]
+        await cluster.presses(ORGANISER, label)
+    await cluster.presses(ORGANISER, ru("import-confirm"))
+    assert (await cluster.rows(STATUSES))[len(fuller) :] == [(name, "votes") for name in names]
+    assert "Вузы и НИИ" in await cluster.presses(ORGANISER, ru("task-heading"))
+
+
 async def test_an_unanswered_match_observes_until_its_task_is_done(cluster: World) -> None:
     preview = await paste_list(cluster, "АО «Вектор-Бест»\nВектор\nМинпромторг НСО")
     assert "с правом голоса: 1, наблюдателей: 2" in preview

@@ -34,7 +34,6 @@ def voters(plan: Plan) -> list[str]:
 @pytest.mark.parametrize(
     "text",
     [
-        f"ООО «Альфа» — {KIM}\nООО «Альфа+» — {LI}",
         "ООО «Дента»\nООО «Дента +»",
         f"ООО «Вектор» — {KIM}\nООО «Вектор» — {LI}",
         f"Городская больница — {KIM}\nГородская больница — {LI}",
@@ -65,6 +64,7 @@ def test_conflicting_rows_are_asked_about_and_not_merged(text: str) -> None:
             "ГАУЗ «Детская республиканская клиническая больница МЗ РТ»",
         ),
         ("АО «НПО Сибирь»", "АО «ТД Сибирь»"),
+        ("ООО «Альфа»", "ООО «Альфа+»"),
         ("Acme Ltd", "Acme Medical Ltd"),
     ],
 )
@@ -143,6 +143,12 @@ def test_a_legal_form_after_a_comma_belongs_to_the_name(form: str) -> None:
         "ВУЗЫ",
         "Секция «Наука»",
         "Manufacturers",
+        "НИИ и вузы",
+        "Субъекты МСП",
+        "НАУКА И ОБРАЗОВАНИЕ",
+        "III. Научные организации",
+        "Медицинские расходные материалы",
+        "Service Providers",
         "С уважением, Мария",
         "Best regards, Mary",
         "Kind regards, Mary Lee, +7 913 111-22-33",
@@ -152,6 +158,72 @@ def test_a_subheading_or_signature_is_counted_and_does_not_vote(line: str) -> No
     plan = to_plan(paste(f"ООО «Лад» — {KIM}\n{line}\nООО «Юг» — {LI}"))
     assert voters(plan) == ["ООО «Лад»", "ООО «Юг»"]
     assert [note.key for _, note in plan.unread_rows] == [NoteKind.DOUBTFUL]
+
+
+@pytest.mark.parametrize("layout", ["Лад\nЗаря\n{}\nКедр\nDaisy", "1. Лад\n2. {}\n3. Кедр"])
+@pytest.mark.parametrize(
+    "line", ["Промышленные предприятия", "Вузы и НИИ", "Manufacturers", "С уважением, Мария"]
+)
+def test_a_plain_subheading_is_asked_about_in_any_list(layout: str, line: str) -> None:
+    plan = to_plan(paste(layout.format(line)))
+    assert [row.name for row in plan.doubtful_rows] == [line]
+    assert line not in voters(plan)
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "КНИТУ",
+        "НГУ",
+        "СибГУТИ",
+        "ИЯФ СО РАН",
+        "Технопарк «Идея»",
+        'Санаторий "Сосны"',
+        "Торгово-промышленная палата Республики Татарстан",
+        "Корпорация развития Республики Татарстан",
+        "Сбербанк",
+        "Leeds Chamber of Commerce",
+    ],
+)
+def test_a_sign_of_an_organisation_is_enough(name: str) -> None:
+    pasted = paste(f"ООО «Лад» — {KIM}\n{name}\nООО «Юг» — {LI}")
+    sheet = parse_rows(("Название", "ФИО"), ("Лад", "Ким Олег"), (name, ""), ("Юг", "Ли Ян"))
+    assert len(voters(to_plan(pasted))) == 3
+    assert len(voters(to_plan(sheet))) == 3
+
+
+@pytest.mark.parametrize("name", ["Роснано", "Siemens Healthineers", "Leeds Teaching Hospitals"])
+def test_a_row_with_its_own_number_is_a_participant(name: str) -> None:
+    pasted = paste(f"1. ООО «Лад» — {KIM}\n2) {name}\nИнфраструктура\n3. ООО «Юг» — {LI}")
+    sheet = parse_lines(
+        "№;Название;ФИО",
+        "1;ООО «Лад»;Ким Олег",
+        f"2;{name};",
+        ";Инфраструктура;",
+        "3;ООО «Юг»;Ли Ян",
+    )
+    assert voters(to_plan(pasted)) == ["ООО «Лад»", name, "ООО «Юг»"]
+    assert voters(to_plan(sheet)) == ["ООО «Лад»", name, "ООО «Юг»"]
+
+
+@pytest.mark.parametrize("ditto", ["то же", "То же.", "—//—", "-//-", "— » —", "same", "Ditto"])
+def test_ditto_is_the_organisation_above(ditto: str) -> None:
+    pasted = paste(f"ООО «Лад» — {KIM}\n{ditto} — {LI}\n{ditto}, Сомов Пётр, s@three.ru")
+    sheet = parse_rows(
+        ("№", "Название", "ИНН", "ФИО", "Почта"),
+        ("1", "ООО «Лад»", "5499000018", "Ким Олег", "kim@one.ru"),
+        ("2", ditto, ditto, "Ли Ян", "li@two.ru"),
+        ("3", ditto, "", "Сомов Пётр", "s@three.ru"),
+    )
+    for plan in (to_plan(pasted), to_plan(sheet)):
+        assert [each.organisation.name for each in plan.new] == ["ООО «Лад»"]
+        assert (plan.new_people_count, plan.unread_count, plan.sameness_questions) == (3, 0, [])
+
+
+def test_ditto_with_nothing_above_is_no_name() -> None:
+    plan = to_plan(paste(f"то же — {KIM}\nSame Day Couriers — {LI}"))
+    assert voters(plan) == ["Same Day Couriers"]
+    assert [note.key for _, note in plan.unread_rows] == [NoteKind.NO_NAME]
 
 
 @pytest.mark.parametrize(
