@@ -247,9 +247,12 @@ class AnswerAboutOrganisation(Callback, tag="impsame"):
     enabled: int
 
 
-class DismissImportTask(Callback, tag="impdone"):
+class AnswerImportTask(Callback, tag="impdone"):
+    """Begin to add the organisation of a row that was left out (`enabled`), or dismiss a task."""
+
     number: int
-    """The id of the task. Any organiser may dismiss any of them."""
+    """The id of the task. Any organiser may answer any of them."""
+    enabled: int
 
 
 class ConfirmImport(Callback, tag="impyes"):

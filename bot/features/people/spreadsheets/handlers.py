@@ -8,10 +8,12 @@ from dataclasses import replace
 from bot.features.home.handlers import show_tasks
 from bot.features.people import callbacks
 from bot.features.people.listings.welcome import list_unwelcomed_ids
+from bot.features.people.organisations.forms import ORGANISATION_FORM, PREFIX
 from bot.features.people.spreadsheets import forms, services, tasks, views
 from bot.features.people.spreadsheets.models import Import, ParsedList
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers
+from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.permissions import Permission
 from bot.framework.policies import Condition, Policy
 from bot.framework.request import Request
@@ -144,8 +146,21 @@ def discard_import(request: Request) -> Screen:
     return replace(_show_home(request).prepend(Text("import-discarded")), edit_in_place=True)
 
 
-@routes.button(callbacks.DismissImportTask, refresh=_show_home)
-def dismiss_task(request: Request, number: int) -> Screen:
+def _add_left_out_row(request: Request, task_id: int) -> Screen:
+    """Open the form of a new organisation, with the row's name if it had one."""
+    for task in tasks.list_open(request):
+        if task.id == task_id:
+            answers = {}
+            if name := task.note.values.get("short_name"):
+                answers[f"{PREFIX}short_name"] = name
+            return open_form_with_defaults(request, ORGANISATION_FORM, answers=answers)
+    raise Refusal("button-expired")
+
+
+@routes.button(callbacks.AnswerImportTask, refresh=_show_home)
+def answer_task(request: Request, number: int, enabled: int) -> Screen:
+    if enabled:
+        return _add_left_out_row(request, number)
     request.store.imports.delete_task(number)
     return replace(show_tasks(request).prepend(Text("import-task-dismissed")), edit_in_place=True)
 

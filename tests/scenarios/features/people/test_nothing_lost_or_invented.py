@@ -104,6 +104,23 @@ async def test_one_press_makes_a_doubtful_row_a_participant(cluster: World, is_p
     assert await cluster.rows("SELECT id FROM import_tasks") == []
 
 
+@pytest.mark.parametrize("is_page", [False, True])
+async def test_the_task_of_a_doubtful_row_adds_it_without_typing(
+    cluster: World, is_page: bool
+) -> None:
+    await import_list(cluster, f"{OLD_LIST}\nРоснано")
+    if is_page:
+        browser = await telegram_user_browser(cluster, ORGANISER)
+        await browser.opens("/tasks")
+        await browser.presses(ru("organisation-new"))
+        await browser.fills()
+    else:
+        await cluster.presses(ORGANISER, ru("task-heading"), ru("organisation-new"))
+        await cluster.presses(ORGANISER, ru("form-send-organisation"))
+    assert await cluster.rows(STATUSES) == [("АО «Луч»", "votes"), ("Роснано", "votes")]
+    assert "Роснано" not in await cluster.says(ORGANISER, "/desk")
+
+
 async def test_each_of_many_doubtful_rows_can_be_answered_in_the_chat(cluster: World) -> None:
     names = ["Роснано", "Siemens Healthineers", "Татнефть", "Ростех", "Химград", "Яндекс", "Нэфис"]
     fuller = [f"ООО «Завод {number}» — a{number}@z{number}.ru" for number in range(5)]
