@@ -22,7 +22,7 @@ from bot.features.people.spreadsheets.models import COLUMNS, Import, Layout, Par
 from bot.features.people.spreadsheets.parser import parse_pasted, parse_sheets
 from bot.features.people.spreadsheets.rules import Register, plan_import
 from bot.features.people.spreadsheets.views import preview_screen
-from bot.framework.callbacks import CallbackCodec, ShowPage
+from bot.framework.callbacks import CallbackCodec, ShowMoreButtons, ShowPage
 from bot.framework.i18n import Language, Translator
 from bot.framework.rendering import Renderer
 from bot.lib.reports.spreadsheet_reader import UnreadableSpreadsheetError, read_sheets
@@ -40,6 +40,7 @@ RENDERER = Renderer(
             ChangeImportLayout,
             AnswerAboutAddress,
             AnswerAboutOrganisation,
+            ShowMoreButtons,
             ShowPage,
         ]
     ),
