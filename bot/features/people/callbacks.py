@@ -247,12 +247,16 @@ class AnswerAboutOrganisation(Callback, tag="impsame"):
     enabled: int
 
 
-class AnswerImportTask(Callback, tag="impdone"):
-    """Begin to add the organisation of a row that was left out (`enabled`), or dismiss a task."""
+class AddLeftOutRow(Callback, tag="impadd"):
+    """Begin to add the organisation of a row that an import left out."""
 
     number: int
-    """The id of the task. Any organiser may answer any of them."""
-    enabled: int
+    """The id of the row's task."""
+
+
+class DismissImportTask(Callback, tag="impdone"):
+    number: int
+    """The id of the task. Any organiser may dismiss any of them."""
 
 
 class ConfirmImport(Callback, tag="impyes"):

@@ -87,6 +87,11 @@ STATES = (
     ),
     State([people.StartApplication()], sql="UPDATE cluster_settings SET requires_identifiers = 0"),
     State([home.ChangeTimeZone(option_id("Europe/Moscow"))]),
+    State(
+        [people.AddLeftOutRow(1)],
+        sql="""INSERT INTO import_tasks (id, row_number, note, created_at)
+            VALUES (1, 2, '{"key": "doubtful", "column": "", "values": {"cell": "Роснано"}}', 0)""",
+    ),
     State([home.ShowChecklist()], sql="UPDATE listings SET ended_at = 1"),
     # Meetings, ballots and minutes
     *(

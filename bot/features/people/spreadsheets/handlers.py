@@ -146,10 +146,11 @@ def discard_import(request: Request) -> Screen:
     return replace(_show_home(request).prepend(Text("import-discarded")), edit_in_place=True)
 
 
-def _add_left_out_row(request: Request, task_id: int) -> Screen:
+@routes.button(callbacks.AddLeftOutRow, refresh=_show_home)
+def add_left_out_row(request: Request, number: int) -> Screen:
     """Open the form of a new organisation, with the row's name if it had one."""
     for task in tasks.list_open(request):
-        if task.id == task_id:
+        if task.id == number:
             answers = {}
             if name := task.note.values.get("short_name"):
                 answers[f"{PREFIX}short_name"] = name
@@ -157,10 +158,8 @@ def _add_left_out_row(request: Request, task_id: int) -> Screen:
     raise Refusal("button-expired")
 
 
-@routes.button(callbacks.AnswerImportTask, refresh=_show_home)
-def answer_task(request: Request, number: int, enabled: int) -> Screen:
-    if enabled:
-        return _add_left_out_row(request, number)
+@routes.button(callbacks.DismissImportTask, refresh=_show_home)
+def dismiss_task(request: Request, number: int) -> Screen:
     request.store.imports.delete_task(number)
     return replace(show_tasks(request).prepend(Text("import-task-dismissed")), edit_in_place=True)
 

@@ -58,10 +58,10 @@ def _to_task(
     listings: Mapping[int, Sequence[Listing]],
 ) -> Task:
     """Describe a task, with a button to the card on which it is mended."""
-    dismiss = Button(Text("import-task-dismiss"), callbacks.AnswerImportTask(task.id, 0))
+    dismiss = Button(Text("import-task-dismiss"), callbacks.DismissImportTask(task.id))
     if task.organisation_id is None:
         problem = views.note_text(task.row_number, task.note, is_imported=True)
-        add = Button(Text("organisation-new"), callbacks.AnswerImportTask(task.id, 1))
+        add = Button(Text("organisation-new"), callbacks.AddLeftOutRow(task.id))
         if not task.row_number:  # a whole sheet or column
             return Task(None, problem, views.import_button(), dismiss)
         return Task(None, Text.of("import-task-row", problem=problem), add, dismiss)
