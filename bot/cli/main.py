@@ -158,10 +158,10 @@ def _check_cluster(settings: Settings) -> list[dict[str, str | None]]:
         click.echo(f"Note: {note}", err=True)
     problems = checks.check_cluster(settings)
     message = describe_missing_channel(settings)
-    if message and settings.uses_postgres:  # the workers may have settings that this console lacks
-        click.echo(f"Note: Telegram and email were not checked: {message}", err=True)
-    elif message:  # `run` would refuse to start
+    if message and not settings.uses_postgres:  # `run` would refuse to start
         problems.insert(0, checks.settings_problem(message))
+    elif message and not problems:  # the workers may have settings that this console lacks
+        click.echo(f"Note: Telegram and email were not checked: {message}", err=True)
     return _problem_rows(problems, settings)
 
 
@@ -230,7 +230,8 @@ def restore(*, file: Path, dry_run: bool, force: bool, as_json: bool) -> int:
         template += "\nThe previous data are saved as {kept}"
     _print_rows([asdict(result)], as_json=as_json, template=template)
     _warn_of_missing_files(result.missing_files)
-    if message := describe_missing_channel(settings):
+    is_place_chosen = settings.uses_postgres or "data_dir" in settings.model_fields_set
+    if not is_place_chosen and (message := describe_missing_channel(settings)):
         click.echo(f"Warning: the data are in {settings.data_dir.absolute()}; {message}", err=True)
     if not result.has_erasure_log:
         problem = checks.lost_log_problem(settings.data_dir / LOST_LOG_MARKER)

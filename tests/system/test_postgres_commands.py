@@ -70,6 +70,7 @@ class Cluster:
         clock.write_text((NOW + timedelta(minutes=self.minutes_passed)).isoformat())
         inherited = {k: v for k, v in os.environ.items() if k not in allowed_env_names()}
         settings = {"DATABASE_URL": self.url, "VECHE_ENV": "test", "TEST_CLOCK_FILE": str(clock)}
+        settings["DATA_DIR"] = "data"
         settings |= {"SECRET_KEY": self.secret_key} if self.secret_key else {}
         process = fork_server.start(
             *(fork_server.run_cli, *map(str, arguments)),
@@ -237,8 +238,15 @@ def test_reading_commands_print_the_same_as_on_sqlite_while_a_worker_owns_the_cl
     assert (demo.folder / "list.csv").read_text() == (reference.folder / "list.csv").read_text()
 
 
+def test_a_restore_without_any_settings_says_where_the_data_went(tmp_path: Path, demo_backup: Path):
+    report = Cluster(tmp_path / "elsewhere").run("restore", demo_backup, DATA_DIR="")
+    assert f"Warning: the data are in {tmp_path / 'elsewhere' / 'data'}" in report
+
+
 def test_commands_explain_themselves_before_the_first_start(cluster: Cluster):
-    assert "No problems found" in cluster.run("check")
+    report = cluster.run("check")
+    assert "No problems found" in report
+    assert "Telegram and email were not checked" in report
     assert "SECRET_KEY: it is required" in replace(cluster, secret_key="").run("check", exit_code=1)
     assert "nothing to back up" in cluster.run("backup", exit_code=1)
     assert "first start" in cluster.run("organiser", exit_code=1)
