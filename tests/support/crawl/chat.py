@@ -15,6 +15,7 @@ from itertools import chain, islice, product
 from bot.app.registry import ALL_FEATURES
 from bot.features.assembly.callbacks import ShowHands, ShowMeeting
 from bot.features.inbox.callbacks import SetItemClosed, ShowInboxItem
+from bot.features.search.callbacks import ShowResults
 from bot.framework.acting import PickOrganisation
 from bot.framework.callbacks import Callback, ShowMoreButtons, ShowPage
 from bot.framework.confirmation import Confirm
@@ -123,8 +124,13 @@ class ChatCrawler:
                 with self._rolled_back():
                     self._cluster.copy.execute(_CLOSE_INBOX)
                     self._changes.take()
-                    visit = self._send(role, text, "search")
-                yield visit
+                    visits = [self._send(role, text, "search")]
+                    # A text that is taken for a message has its results one press further.
+                    for data in visits[0].buttons:
+                        callback = self._app.renderer.codec.find(data)
+                        if isinstance(callback, ShowResults):
+                            visits.append(self._send(role, callback, "search"))
+                yield from visits
 
     @contextmanager
     def enter(self, state: State) -> Iterator[list[Callback]]:

@@ -52,7 +52,7 @@ def count_words(blocks: Sequence[RenderedBlock]) -> int:
 
 
 def measure(shown: RenderedScreen, *, is_receipt: bool) -> Size:
-    visible = [each.data.lstrip("=") or each.url for row in shown.buttons for each in row]
+    visible = [each.data.lstrip("=#") or each.url for row in shown.buttons for each in row]
     kinds = [action.kind for action in shown.actions if (action.data or action.url) in visible]
     has_more = any(data.startswith(f"{ShowMoreButtons.TAG}:") for data in visible)
     is_menu = shown.source == ShowMenu.TAG

@@ -74,7 +74,7 @@ class Visit:
         """The callback data of the reply's buttons, including those under "More"."""
         shown = self.reply.rendered if self.reply else RenderedScreen("")
         buttons = chain(*shown.buttons, shown.actions)
-        return [data.removeprefix("=") for _, data, *_ in buttons if data]
+        return [data.lstrip("=#") for _, data, *_ in buttons if data]
 
     @property
     def is_accepted(self) -> bool:

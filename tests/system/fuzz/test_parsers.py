@@ -158,5 +158,4 @@ def test_any_telegram_message_is_decoded(text: str, data: st.DataObject) -> None
     ):
         assert decode_update(parse_update({"update_id": 1, "message": envelope | content}))
         edit = envelope | content | {"edit_date": 2}
-        decoded = decode_update(parse_update({"update_id": 1, "edited_message": edit}))
-        assert bool(decoded) == bool(content.get("text") or content.get("caption"))
+        assert decode_update(parse_update({"update_id": 1, "edited_message": edit}))
