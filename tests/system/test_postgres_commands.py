@@ -56,6 +56,7 @@ class Cluster:
     url: str = ""
     minutes_passed: int = 0
     secret_key: str = "k" * 32
+    data_dir: str = "data"
 
     @property
     def settings(self) -> Settings:
@@ -70,7 +71,7 @@ class Cluster:
         clock.write_text((NOW + timedelta(minutes=self.minutes_passed)).isoformat())
         inherited = {k: v for k, v in os.environ.items() if k not in allowed_env_names()}
         settings = {"DATABASE_URL": self.url, "VECHE_ENV": "test", "TEST_CLOCK_FILE": str(clock)}
-        settings["DATA_DIR"] = "data"
+        settings |= {"DATA_DIR": self.data_dir} if self.data_dir else {}
         settings |= {"SECRET_KEY": self.secret_key} if self.secret_key else {}
         process = fork_server.start(
             *(fork_server.run_cli, *map(str, arguments)),
@@ -239,7 +240,7 @@ def test_reading_commands_print_the_same_as_on_sqlite_while_a_worker_owns_the_cl
 
 
 def test_a_restore_without_any_settings_says_where_the_data_went(tmp_path: Path, demo_backup: Path):
-    report = Cluster(tmp_path / "elsewhere").run("restore", demo_backup, DATA_DIR="")
+    report = Cluster(tmp_path / "elsewhere", data_dir="").run("restore", demo_backup)
     assert f"Warning: the data are in {tmp_path / 'elsewhere' / 'data'}" in report
 
 
