@@ -29,9 +29,13 @@ def show_search(request: Request) -> Screen:
     if section is not None:
         return _show_section(request, section)
     results = services.search(request, request.query, sections)
+    is_statement = (
+        bool(results.terms) and shapes.read(request.query).shape is shapes.Shape.STATEMENT
+    )
+    if is_statement:  # nearly everything has some word of a sentence
+        results = replace(results, hits=typed_text.list_good_hits(results))
     shown = views.results_screen(request.query, results, sections)
-    is_statement = shapes.read(request.query).shape is shapes.Shape.STATEMENT
-    if request.query and is_statement and not request.actor.is_organiser:
+    if is_statement and not request.actor.is_organiser:
         shown = shown.prepend_buttons(write_button().as_primary())
     return replace(shown, source=callbacks.ShowSearch())
 

@@ -123,6 +123,8 @@ async def test_a_sentence_in_the_search_box_leads_to_the_organisers(cluster: Wor
     query_page = await browser.searches("выход из кластера")
     sentence_page = await browser.searches("мы хотим выйти из кластера")
     assert sentence_page.count(WRITE) == query_page.count(WRITE) + 1
+    assert "Новости кластера" in query_page
+    assert "Новости кластера" not in sentence_page
 
 
 async def test_a_ballot_in_the_hall_is_offered_too(cluster: World) -> None:
