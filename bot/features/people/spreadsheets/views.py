@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from functools import partial
+from typing import TypeVar
 
 from bot.features.home.callbacks import ShowTasks
 from bot.features.people import callbacks
@@ -40,6 +41,8 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.reports.spreadsheet_reader import UnreadableReason
+
+T = TypeVar("T")
 
 _MAX_LISTED = 5
 """How many names at one address, or columns that are left out, are shown."""
@@ -130,8 +133,6 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
     skipped.sort(key=lambda pair: pair[0])
     counts = _count(plan) | {"unchanged": len(plan.unchanged), "skipped": len(skipped)}
     skipped_unasked = [pair for pair in skipped if pair[1].key is not NoteKind.DOUBTFUL]
-    # A chat shows only the first few, so those that were let in make room for the others.
-    doubtful_rows = sorted(plan.doubtful_rows, key=lambda row: row.is_participant)
     unchanged_with_notes = [planned for planned in plan.unchanged if planned.notes]
     new_with_notes_first = sorted(plan.new, key=lambda planned: not planned.notes)
 
@@ -144,14 +145,16 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
     blocks += [note_text(0, note) for note in plan.left_out[:_MAX_LISTED]]
     if plan.sameness_questions:
         blocks.append(Text.of("import-likely-count", count=len(plan.sameness_questions)))
-    if doubtful_count := sum(not row.is_participant for row in doubtful_rows):
+    if doubtful_count := sum(not row.is_participant for row in plan.doubtful_rows):
         blocks.append(Text.of("import-doubtful-count", count=doubtful_count))
     if pending.file or parsed.header_row:
         blocks.append(_describe_layout(parsed))
     blocks += [
-        Table(doubtful_rows, partial(_doubtful_row, pending), caption=Text("import-doubtful")),
-        Table(
-            plan.sameness_questions, partial(_sameness_row, pending), caption=Text("import-likely")
+        _questions_table(
+            plan.doubtful_rows, partial(_doubtful_row, pending), Text("import-doubtful")
+        ),
+        _questions_table(
+            plan.sameness_questions, partial(_sameness_row, pending), Text("import-likely")
         ),
         Table(plan.questions, partial(_question_row, pending), caption=Text("import-shared")),
         Table(skipped_unasked, lambda pair: Row(note_text(*pair)), caption=Text("import-skipped")),
@@ -217,6 +220,11 @@ def _join_first(texts: Sequence[str]) -> str:
     if len(texts) > _MAX_LISTED:
         return f"{joined}; …"
     return joined
+
+
+def _questions_table(questions: Sequence[T], to_row: Callable[[T], Row], caption: Text) -> Table[T]:
+    """Return a list that numbers several questions, so that a button says which it answers."""
+    return Table(questions, to_row, caption=caption, is_numbered=len(questions) > 1)
 
 
 def _doubtful_row(pending: Import, row: DoubtfulRow) -> Row:

@@ -125,9 +125,11 @@ async def test_each_of_many_doubtful_rows_can_be_answered_in_the_chat(cluster: W
     names = ["Роснано", "Siemens Healthineers", "Татнефть", "Ростех", "Химград", "Яндекс", "Нэфис"]
     fuller = [f"ООО «Завод {number}» — a{number}@z{number}.ru" for number in range(5)]
     await paste_list(cluster, "\n".join([*fuller, *names, "Вузы и НИИ"]))
-    for name in names:
-        [label] = [label for label in cluster.labels(ORGANISER) if name[:6] in label]
-        await cluster.presses(ORGANISER, label)
+    for number, name in enumerate(names, 1):
+        if f"{number}. {name}" not in cluster.screen(ORGANISER):
+            await cluster.presses(ORGANISER, "→")
+        answered = await cluster.presses(ORGANISER, f"{number}. {ru('import-make-participant')}")
+        assert f"{number}. {name}" in answered  # no other row has moved under the finger
     await cluster.presses(ORGANISER, ru("import-confirm"))
     assert (await cluster.rows(STATUSES))[len(fuller) :] == [(name, "votes") for name in names]
     assert "Вузы и НИИ" in await cluster.presses(ORGANISER, ru("task-heading"))
