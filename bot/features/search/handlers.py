@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 
 from bot.features.inbox import services as inbox
 from bot.features.inbox.models import InboxItem, ItemState
@@ -19,6 +20,9 @@ from bot.framework.screen import Screen
 from bot.lib.parsing.rich_text import sanitise_html, strip_html
 from bot.lib.refusal import Refusal
 
+_MAX_WORDS_OF_ASSENT = 3
+"""A text this short, such as "we agree", may be meant as a vote without naming one."""
+
 routes = Routes(Permission.SEE_MEETINGS)
 
 
@@ -29,13 +33,13 @@ def show_search(request: Request) -> Screen:
     if section is not None:
         return _show_section(request, section)
     results = services.search(request, request.query, sections)
-    is_statement = (
-        bool(results.terms) and shapes.read(request.query).shape is shapes.Shape.STATEMENT
-    )
+    reading = shapes.read(request.query)
+    is_statement = reading.shape is shapes.Shape.STATEMENT
     if is_statement:  # nearly everything has some word of a sentence
         results = replace(results, hits=typed_text.list_good_hits(results))
     shown = views.results_screen(request.query, results, sections)
-    if is_statement and not request.actor.is_organiser:
+    may_be_message = request.query and (is_statement or reading.possible_verbs)
+    if may_be_message and not request.actor.is_organiser:
         shown = shown.prepend_buttons(write_button().as_primary())
     return replace(shown, source=callbacks.ShowSearch())
 
@@ -68,7 +72,7 @@ def answer_text(request: Request, message: FreeMessage) -> Screen | None:
     questions = list_open_questions(request, text)
     is_query = typed_text.is_query(text, reading, results, questions)
     if is_query and results.hits:
-        item = inbox.hold(request, message, may_follow=shapes.may_be_speech)
+        item = inbox.hold(request, message, may_follow=partial(_may_be_message, request, sections))
     else:
         item = inbox.hold(request, message)
     source = callbacks.ShowResults(item.id, index=len(item.html) - len(html), count=len(html))
@@ -83,17 +87,27 @@ def answer_text(request: Request, message: FreeMessage) -> Screen | None:
     return inbox.with_offer_first(request, shown, item)
 
 
+def _may_be_message(request: Request, sections: list[Section], text: str) -> bool:
+    """Return whether a text is anything but a name or a topic that the search finds well."""
+    if shapes.read(text) != shapes.Reading(shapes.Shape.PHRASE):
+        return True
+    return not typed_text.list_good_hits(services.search(request, text, sections))
+
+
 def hint_at_questions(request: Request, message: FreeMessage) -> Screen:
     """Return the open questions that a message names, although it has gone to the organisers.
 
     A reply stands under its notice's buttons, so it is only warned that words cast no vote.
     """
     text = strip_html(message.content.html)
-    named = []
+    is_short = 0 < len(text.split()) <= _MAX_WORDS_OF_ASSENT
+    questions = []
     for question in list_open_questions(request, text):
-        if question.is_named_in(text) and (question.is_ballot or message.quote is None):
-            named.append(question)
-    return typed_text.asked_part(request, text, named)
+        may_be_vote = is_short and question.is_ballot and question.is_awaited and not message.quote
+        is_named = question.is_named_in(text) and (question.is_ballot or not message.quote)
+        if may_be_vote or is_named:
+            questions.append(question)
+    return typed_text.asked_part(request, text, questions)
 
 
 @routes.page(callbacks.ShowResults, permission=Permission.USE_OWN_DATA)

@@ -88,11 +88,6 @@ def read(text: str) -> Reading:
     return Reading(Shape.PHRASE, _list_possible_verbs(words))
 
 
-def may_be_speech(text: str) -> bool:
-    """Return whether a text is anything but a plain name or topic."""
-    return read(text) != Reading(Shape.PHRASE)
-
-
 def _list_words(text: str) -> list[str]:
     """Return the folded words, without the abbreviations among them, such as "IT"."""
     is_shouted = text.isupper()

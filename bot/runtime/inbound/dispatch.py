@@ -14,7 +14,7 @@ import structlog
 from bot.features.groups import events as groups
 from bot.features.groups.models import GroupCommand, GroupEvent, GroupPress
 from bot.framework.app_context import AppContext
-from bot.framework.callbacks import is_marked_permanent
+from bot.framework.callbacks import is_marked_permanent, is_marked_protected
 from bot.framework.email_links import load_link_actor
 from bot.framework.feature import Command
 from bot.framework.forms.engine import Draft
@@ -225,7 +225,7 @@ class Dispatcher:
             case ThrottleDecision.WARN:
                 warning = _alert_or_message(Text("flood-warning"), incoming.event)
                 return self._build_reply(request, warning, incoming.event)
-        if isinstance(incoming.event, ButtonPress | Command):
+        if _starts_something_else(incoming.event):
             self._last_pressed_at[address] = request.now
         limit = max_text_length(incoming.event)
         if text_length(incoming.event) > limit:
@@ -431,3 +431,13 @@ def _save_reachability(request: Request, change: ReachabilityChange) -> None:
         reopen_address(request, person_id, request.sender.address.channel)
     else:
         request.store.people.mark_unreachable(person_id, request.now)
+
+
+def _starts_something_else(event: InboundEvent) -> bool:
+    """Return whether the next message no longer continues the one before this event.
+
+    It still does after an answer that was pressed under it, such as "Sending a colleague".
+    """
+    if isinstance(event, ButtonPress):
+        return not is_marked_protected(event.data)
+    return isinstance(event, Command)

@@ -123,6 +123,7 @@ async def test_a_sentence_in_the_search_box_leads_to_the_organisers(cluster: Wor
     query_page = await browser.searches("выход из кластера")
     sentence_page = await browser.searches("мы хотим выйти из кластера")
     assert sentence_page.count(WRITE) == query_page.count(WRITE) + 1
+    assert (await browser.searches("Пришлите договор")).count(WRITE) == sentence_page.count(WRITE)
     assert "Новости кластера" in query_page
     assert "Новости кластера" not in sentence_page
 
@@ -219,8 +220,19 @@ async def test_searches_do_not_pile_up_into_a_message(cluster: World) -> None:
     assert "не отправлено" not in await cluster.says(ORGANISER, "аренда")
 
 
-async def test_a_name_after_a_message_is_sent_with_it(cluster: World) -> None:
-    await cluster.says(MEMBER, "Просим включить вопрос в повестку", "аренда", "Это срочно")
+async def test_a_name_after_an_answer_under_a_message_is_sent_with_it(cluster: World) -> None:
+    await call_meeting(cluster)
+    await cluster.says(MEMBER, "вместо меня придёт коллега")
+    cluster.clock.tick(seconds=5)
+    await cluster.presses(MEMBER, ru("rsvp-colleague"))
+    await cluster.says(MEMBER, "Иванов Пётр")
+    await cluster.presses(MEMBER, ru("inbox-send", count=2))
+    assert "коллега\n\nИванов Пётр" in await let_staff_hear(cluster)
+
+
+@pytest.mark.parametrize("text", ["Просим включить вопрос в повестку", "Дополнение в повестку"])
+async def test_a_name_after_a_message_is_sent_with_it(cluster: World, text: str) -> None:
+    await cluster.says(MEMBER, text, "аренда", "Это срочно")
     await cluster.presses(MEMBER, ru("inbox-send", count=3))
     assert "повестку\n\nаренда\n\nЭто срочно" in await let_staff_hear(cluster)
 
@@ -231,6 +243,7 @@ async def test_a_vote_in_words_after_a_sent_message_is_warned_of(cluster: World,
     await cluster.says(MEMBER, "Прошу акт сверки")
     await cluster.presses(MEMBER, SEND)
     assert await cluster.says(MEMBER, "за весь прошлый год") == ru("inbox-added")
+    assert ru("search-votes-take-buttons") in await cluster.says(MEMBER, "согласны")
     assert NOT_A_VOTE in await cluster.says(MEMBER, text)
     await cluster.presses(MEMBER, "АНО")
     assert await count_votes(cluster) == 1
