@@ -13,12 +13,11 @@ from functools import lru_cache
 from itertools import accumulate
 from unicodedata import east_asian_width
 
-from bot.framework.i18n import escape_user_text, html_to_plain_text
-from bot.framework.rendered import ButtonRow, RenderedBlock, RenderedButton, RenderedRow, Style
+from bot.framework.block_text import list_lines, list_table_lines, row_text
+from bot.framework.i18n import html_to_plain_text
+from bot.framework.rendered import ButtonRow, RenderedBlock, RenderedButton, RenderedRow
 from bot.framework.screen import ButtonKind
 
-BAR_CHARS = 8
-"""The length of a bar that is drawn with characters."""
 MAX_ROWS = 6
 """The most rows of buttons in a message. Only a ballot's options may add to them."""
 MAX_LABEL_WIDTH = 36
@@ -43,11 +42,15 @@ _GROUP_BY_KIND: dict[str, int] = {
     ButtonKind.PRIMARY: 2,
     ButtonKind.SECONDARY: 3,
     ButtonKind.SECTION: 3,
+    ButtonKind.TAB: 3,
+    ButtonKind.RARE: 3,
     ButtonKind.DESTRUCTIVE: 4,
     ButtonKind.FALLBACK: 5,
     ButtonKind.BACK: 5,
 }
 """The order of the keyboard. Only buttons of one group share a row."""
+_ORDINARY_KINDS = (ButtonKind.SECONDARY, ButtonKind.SECTION, ButtonKind.TAB)
+"""The kinds that are shown in their given order for as long as there is room."""
 
 
 def lay_out_blocks(blocks: Sequence[RenderedBlock], max_rows: int) -> tuple[str, list[ButtonRow]]:
@@ -56,43 +59,22 @@ def lay_out_blocks(blocks: Sequence[RenderedBlock], max_rows: int) -> tuple[str,
     A list that needs more than `max_rows` gets numbers for buttons, if its items are only links.
     Items that still find no room are listed without buttons.
     """
-    paragraphs = []
+    text = ""
     keyboard: list[ButtonRow] = []
+    is_after_caption = False
+    has_title = False
     for block in blocks:
-        match block.kind:
-            case "heading":
-                lines = [f"<b>{block.html}</b>"]
-            case "facts":
-                lines = [f"<b>{row.cells[0]}:</b> {row.cells[1]}" for row in block.rows]
-            case "table":
-                lines, rows = _lay_out_table(block, max_rows - len(keyboard))
-                keyboard += rows
-            case "bars":
-                lines = [f"{_text_bar(row.styles[0])} {row.cells[0]}" for row in block.rows]
-            case "text" | "chart":
-                lines = [block.html]
-        paragraph = "\n".join(lines)
-        if paragraph:
-            paragraphs.append(paragraph)
-    return "\n\n".join(paragraphs), keyboard
-
-
-def lay_out_hints(buttons: Sequence[RenderedButton]) -> str:
-    """Return the HTML of a line for each button that has a hint, since a button holds only one."""
-    lines = []
-    for button in buttons:
-        if button.hint:
-            label = escape_user_text(button.label)
-            lines.append(f"• <b>{label}.</b> {escape_user_text(button.hint)}")
-    return "\n".join(lines)
-
-
-def _text_bar(share: Style) -> str:
-    """Draw a share as "■■■□□□□□". Rounding never makes a bar empty or full."""
-    filled = round(BAR_CHARS * share.done / max(share.total, share.done, 1))
-    if 0 < share.done < share.total:
-        filled = min(max(filled, 1), BAR_CHARS - 1)
-    return "■" * filled + "□" * (BAR_CHARS - filled)
+        if block.kind == "table":
+            lines, rows = _lay_out_table(block, max_rows - len(keyboard))
+            keyboard += rows
+        else:
+            lines = list_lines(block)
+        if lines:
+            text += "\n" if is_after_caption and block.kind != "heading" else "\n\n"
+            text += "\n".join(lines)
+        is_after_caption = has_title and block.kind == "heading"
+        has_title = has_title or block.kind == "heading"
+    return text.lstrip("\n"), keyboard
 
 
 def _lay_out_table(table: RenderedBlock, max_rows: int) -> tuple[list[str], list[ButtonRow]]:
@@ -114,28 +96,28 @@ def _lay_out_table(table: RenderedBlock, max_rows: int) -> tuple[list[str], list
         is_numbered = True
         keyboard = _number_grid(table.rows)
 
-    lines = []
-    if table.html:
-        lines.append(f"<b>{table.html}</b>")
-    texts = [_row_text(table, row) for row in table.rows]
+    texts = [row_text(table, row) for row in table.rows]
     # A plain choice among short titles is not repeated above its buttons, unless it has a caption.
     is_plain_choice = labels == [html_to_plain_text(text) for text in texts]
-    if is_numbered or table.html or not is_plain_choice or len(keyboard) > max_rows:
-        for row, text in zip(table.rows, texts, strict=True):
-            marker = f"{row.number}." if is_numbered else "•"
-            lines.append(f"{marker} {text}")
-    return lines, keyboard[: max(max_rows, 0)]
+    has_captions = bool(table.html) or any(row.group for row in table.rows)
+    if is_plain_choice and not (is_numbered or has_captions or len(keyboard) > max_rows):
+        return [], keyboard
+    items = []
+    for row, text in zip(table.rows, texts, strict=True):
+        marker = f"{row.number}." if is_numbered else "•"
+        items.append(f"{marker} {text}")
+    return list_table_lines(table, items), keyboard[: max(max_rows, 0)]
 
 
 def _list_buttons_by_row(table: RenderedBlock) -> list[Sequence[RenderedButton]]:
     """Return each row's buttons, with the row's title in the label where that tells them apart."""
     first_labels = [row.buttons[0].label for row in table.rows if row.buttons]
     add_title = bool(table.columns) or _has_duplicates(first_labels)
-    buttons_by_row = [_row_buttons(row, add_title=add_title) for row in table.rows]
+    buttons_by_row = [_row_buttons(table, row, add_title=add_title) for row in table.rows]
     titled_labels = [buttons[0].label for buttons in buttons_by_row if buttons]
     if not table.columns and _are_cut_alike(titled_labels):
         # Titles that are cut before they differ add nothing to the numbers.
-        return [_row_buttons(row, add_title=False) for row in table.rows]
+        return [_row_buttons(table, row, add_title=False) for row in table.rows]
     return buttons_by_row
 
 
@@ -146,14 +128,13 @@ def _number_grid(rows: Sequence[RenderedRow]) -> list[ButtonRow]:
     return [tuple(links[start : start + _NUMBERS_PER_ROW]) for start in starts]
 
 
-def _row_text(table: RenderedBlock, row: RenderedRow) -> str:
-    if table.columns:
-        return " · ".join(cell for cell in row.cells[: table.main_columns] if cell)
-    return "\n".join(cell for cell in row.cells if cell)
-
-
-def _row_buttons(row: RenderedRow, *, add_title: bool) -> Sequence[RenderedButton]:
-    title = " ".join(html_to_plain_text(row.cells[0]).split())
+def _row_buttons(
+    table: RenderedBlock, row: RenderedRow, *, add_title: bool
+) -> Sequence[RenderedButton]:
+    title = html_to_plain_text(row.cells[0])
+    if table.columns:  # the further lines of a cell are notes
+        title = title.partition("\n")[0]
+    title = " ".join(title.split())
     if row.link:
         return [RenderedButton(title, row.link)]
     if row.buttons and add_title:
@@ -218,7 +199,8 @@ def list_movable(buttons: Sequence[RenderedButton]) -> list[RenderedButton]:
     fixed_rows = list(wrap_buttons(options))[:_FIXED_OPTION_ROWS]
     fixed_count = sum(len(row) for row in fixed_rows)
     return [
-        *_of_kind(buttons, ButtonKind.SECONDARY, ButtonKind.SECTION),
+        *_of_kind(buttons, *_ORDINARY_KINDS),
+        *_of_kind(buttons, ButtonKind.RARE),
         *_of_kind(buttons, ButtonKind.DESTRUCTIVE),
         *_of_kind(buttons, ButtonKind.BACK)[1:],
         *options[fixed_count:],
@@ -249,15 +231,16 @@ def find_overflow(
 def _count_allowed_on_card(
     buttons: Sequence[RenderedButton], movable: Sequence[RenderedButton]
 ) -> int:
-    """Return how many of the movable buttons MAX_OTHER_BUTTONS lets stay in view."""
+    """Return how many of the movable buttons may stay in view; see MAX_OTHER_BUTTONS."""
+    ordinary_count = len(_of_kind(buttons, *_ORDINARY_KINDS))
+    has_rare = bool(_of_kind(buttons, ButtonKind.RARE))
     if not _of_kind(buttons, ButtonKind.BACK):  # the menu has none, and may fill its rows
-        return len(movable)
+        return ordinary_count if has_rare else len(movable)
     fallback_count = len(_of_kind(buttons, ButtonKind.FALLBACK))
     free_places = MAX_OTHER_BUTTONS - fallback_count - 1  # one place is for "Back"
-    if sum(button.kind != ButtonKind.OPTION for button in movable) <= free_places:
+    if not has_rare and sum(button.kind != ButtonKind.OPTION for button in movable) <= free_places:
         return len(movable)
-    secondary = _of_kind(buttons, ButtonKind.SECONDARY, ButtonKind.SECTION)
-    return min(free_places - 1, len(secondary))  # and one for "More"
+    return max(min(free_places - 1, ordinary_count), 0)  # and one for "More"
 
 
 def count_rows(

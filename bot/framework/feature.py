@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from datetime import datetime
+from enum import StrEnum
 from itertools import chain
 from typing import TYPE_CHECKING, Any
 
@@ -129,7 +130,7 @@ class Route:
     path: str = ""
     """The address of the page, with "{}" for each field of the callback."""
     section: type[Callback] | None = None
-    """The page of the menu under which this one belongs, as `ShowMeetings` for a meeting's card.
+    """The menu entry's page under which this one belongs, as `ShowMeetings` for a meeting's card.
 
     The website highlights it. Without one, it highlights the section that Back leads to.
     """
@@ -192,16 +193,29 @@ class FormRoute:
         return self.form.is_irreversible or self.warning is not None
 
 
+class MenuSection(StrEnum):
+    """The sections of the menu, in their order; see `bot.framework.menu`."""
+
+    HOME = "home"
+    MEETINGS = "meetings"
+    BALLOTS = "ballots"
+    DECISIONS = "decisions"
+    ROADMAP = "roadmap"
+    PARTICIPANTS = "participants"
+    DOCUMENTS = "documents"
+    MESSAGES = "messages"
+
+
 @dataclass(frozen=True)
 class MenuEntry:
-    """A button of the main menu, shown to users who have its permission."""
+    """A tab of a section or another button of the menu, for users who have its permission."""
 
     label: str
     """The locale key of the label."""
     callback: Callback
     permission: Permission
     position: int
-    """Sort order; lower values come first."""
+    """Sort order; lower values come first. A negative one even precedes the chat's sections."""
     is_hidden: Callable[[Request], bool] = lambda _request: False
     """Whether a user with the permission has no use for it, or reaches the screen another way."""
 
@@ -209,6 +223,10 @@ class MenuEntry:
     """Whether it is listed under "Settings" instead of in the menu itself."""
     is_pinned: bool = False
     """Whether the chat shows it last, and never moves it under "More"."""
+    section: MenuSection | None = None
+    """The section of which it is a tab. Without one, the website lists it under the avatar."""
+    count: Callable[[Request], int] = lambda _request: 0
+    """Returns how many things in it wait for the user. It runs for every page."""
 
     def is_visible_to(self, request: Request) -> bool:
         return is_allowed(request.actor, self.permission) and not self.is_hidden(request)

@@ -15,6 +15,7 @@ from babel.dates import format_date
 from fluent.runtime import FluentBundle, FluentResource
 
 from bot.framework.screen import (
+    Capitalised,
     Choice,
     Deadline,
     Linkified,
@@ -48,6 +49,7 @@ _EMAIL = re.compile(r"[\w.+-]+@[\w-]+(?:\.[\w-]+)+")
 """Matches an email address. It gets no word joiners, so that it can be copied."""
 
 _TAGS = re.compile(r"</?[a-z][^<>]*>")
+_FIRST_LETTER = re.compile(rf"\A((?:{_TAGS.pattern})*)(\w)")
 _SENTENCE_END_MARK = "\ue001"
 _REDUNDANT_FULL_STOP = re.compile(rf"{_SENTENCE_END_MARK}+((?:</[a-z]+>)*)\.")
 """A full stop after a value that already ends in punctuation, such as «2027 г.»."""
@@ -168,6 +170,9 @@ class Translator:
                 return html.escape(value.text, quote=False)
             case Status() | Progress():
                 return self._format_value(value.text, language)
+            case Capitalised():
+                line = str(self._format_value(value.text, language))
+                return _FIRST_LETTER.sub(lambda match: match[1] + match[2].upper(), line)
             case Choice(text=None):
                 return ""
             case Choice():
@@ -178,7 +183,7 @@ class Translator:
                 return self._format(self._short_time_text(value, language), language)
             case Deadline(time):
                 instant = time.at if isinstance(time, ShortTime) else time
-                text = self._format_value(time, language)
+                text = self._format_value(value.words or time, language)
                 return f'<tg-time unix="{int(instant.timestamp())}">{text}</tg-time>'
             case tuple():
                 return "\n".join(self._format(line, language) for line in value)

@@ -8,13 +8,13 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass, replace
 from itertools import takewhile
 from typing import Any, Literal, NamedTuple
 
 from bot.framework.callbacks import mark_permanent, mark_protected
-from bot.framework.screen import ButtonKind
+from bot.framework.screen import ButtonKind, Look
 from bot.lib.chart import Chart, load_chart
 
 _dump_json = json.JSONEncoder(default=vars, ensure_ascii=False, check_circular=False).encode
@@ -32,6 +32,15 @@ class RenderedButton(NamedTuple):
     is_ballot_option: bool = False
     hint: str = ""
     """Plain text; see `Button.hint`."""
+    item_count: int = 0
+    """See `Button.count`."""
+    is_in_block: bool = False
+    """Whether one of the blocks has it, where a page shows it."""
+
+    @property
+    def target(self) -> str:
+        """Its callback data or its URL."""
+        return self.data or self.url
 
 
 ButtonRow = tuple[RenderedButton, ...]
@@ -50,6 +59,45 @@ class Style(NamedTuple):
     """The value of a `Choice`'s date field, which its only option submits."""
 
 
+class RenderedLead(NamedTuple):
+    """What stands before a title; see `Lead`."""
+
+    kind: Literal["icon", "person", "organisation", "day"]
+    text: str
+    """The icon's name, the initials, or the day of the month."""
+    month: str = ""
+    """Of a day, as it follows the number: «марта» or "March"."""
+    short_month: str = ""
+    hue: int = 0
+    """Which of four colours an avatar has. A name always gets the same one."""
+
+
+class ColumnStyle(NamedTuple):
+    """The fields of a `Column` besides its label."""
+
+    lead: RenderedLead | None = None
+    is_main: bool = True
+    is_numeric: bool = False
+    is_highlighted: bool = False
+
+
+class RenderedFigure(NamedTuple):
+    """A `Figure` whose texts are HTML."""
+
+    label: str
+    number: str
+    unit: str = ""
+    note: str = ""
+    done: int = 0
+    total: int = 0
+    mark: int = 0
+    mark_label: str = ""
+    """Plain text; "" if there is no mark."""
+    tone: str = "good"
+    link: str = ""
+    """Encoded callback data, or ""."""
+
+
 @dataclass(frozen=True)
 class RenderedRow:
     cells: tuple[str, ...]
@@ -61,22 +109,59 @@ class RenderedRow:
     buttons: tuple[RenderedButton, ...] = ()
     styles: tuple[Style, ...] = ()
     """One for each cell, or none."""
+    lead: RenderedLead | None = None
+    status: str = ""
+    """HTML."""
+    status_style: Style | None = None
+    tone: str = "neutral"
+    group: str = ""
+    """HTML."""
+    span: tuple[str, ...] = ()
+    """The first and the last day in ISO format, or none."""
+
+
+BlockKind = Literal[
+    "heading", "text", "options", "callout", "figures", "facts", "table", "section", "bars", "chart"
+]
 
 
 @dataclass(frozen=True)
 class RenderedBlock:
-    """A translated block. For the fields of a table, see `Table`."""
+    """A translated block. Its texts are HTML; for their meaning, see the class of its kind."""
 
-    kind: Literal["heading", "text", "facts", "table", "bars", "chart"]
+    kind: BlockKind
     html: str = ""
-    """The heading, the text or the table's caption."""
+    """The heading, the text, the prompt, the callout's title or the table's caption."""
     rows: tuple[RenderedRow, ...] = ()
+    """Those of a table, the facts, or the `Heading.meta`."""
     columns: tuple[str, ...] = ()
+    """Their labels, in plain text."""
     main_columns: int = 0
+    """Only in messages that version 1.0 queued. Nothing reads it."""
     is_numbered: bool = False
     chart: Chart[str] | None = None
     style: Style | None = None
-    """That of a text."""
+    """That of a text, of a heading's status, or of a callout."""
+    text: str = ""
+    """The heading's summary, the note of options, or the callout's text."""
+    eyebrow: str = ""
+    status: str = ""
+    """The heading's status, or the receipt of options."""
+    quote: str = ""
+    lead: RenderedLead | None = None
+    buttons: tuple[RenderedButton, ...] = ()
+    """The options, the callout's buttons, the heading's link, the filters or the section's one."""
+    figures: tuple[RenderedFigure, ...] = ()
+    look: str = Look.PLAIN
+    """A table's `Look`, "bars" for figures as bars, or "multiple" for options of that kind."""
+    column_styles: tuple[ColumnStyle, ...] = ()
+    totals: RenderedRow | None = None
+    search: str = ""
+    """Plain text."""
+    today: str = ""
+    """In ISO format."""
+    is_aside: bool = False
+    """Whether it is part of the `Aside`."""
 
 
 @dataclass(frozen=True)
@@ -95,7 +180,7 @@ class RenderedScreen:
     """The encoded `Screen.live` callback, or ""."""
     blocks: tuple[RenderedBlock, ...] = ()
     actions: tuple[RenderedButton, ...] = ()
-    """All of `Screen.buttons`, including those under "More"."""
+    """All of `Screen.actions`, including those under "More"."""
     source: str = ""
     """The encoded `Screen.source` callback, or ""."""
     page: int = 0
@@ -105,6 +190,8 @@ class RenderedScreen:
     """See `Screen.calendar`."""
     topic_id: int | None = None
     """The forum topic to send it to. It is set just before sending."""
+    row_count: int = 0
+    """The rows on all pages together."""
 
     @property
     def files(self) -> tuple[str, ...]:
@@ -117,16 +204,28 @@ class RenderedScreen:
         return next((block.chart for block in self.blocks if block.chart), None)
 
     @property
+    def heading(self) -> RenderedBlock | None:
+        """The first heading outside the aside, which names the screen."""
+        for block in self.blocks:
+            if block.kind == "heading" and not block.is_aside:
+                return block
+        return None
+
+    @property
     def title(self) -> str:
-        """The HTML of the first heading; "" if there is none."""
-        return next((block.html for block in self.blocks if block.kind == "heading"), "")
+        """The HTML of `heading`; "" if there is none."""
+        heading = self.heading
+        if heading is None:
+            return ""
+        return heading.html
 
     @property
     def status(self) -> tuple[RenderedBlock, ...]:
         """The blocks above the title, which report what was done."""
         if not self.title:
             return ()
-        return tuple(takewhile(lambda block: block.kind != "heading", self.blocks))
+        heading = self.heading
+        return tuple(takewhile(lambda block: block is not heading, self.blocks))
 
     @property
     def body(self) -> tuple[RenderedBlock, ...]:
@@ -149,6 +248,18 @@ class RenderedScreen:
     def has_only_buttons(self) -> bool:
         """Whether there are buttons but no text, so that the pressed message keeps its text."""
         return bool(self.buttons) and not self.html
+
+    def without_actions(self, targets: Collection[str]) -> RenderedScreen:
+        """Return a copy without the actions whose callback data or URL is among `targets`.
+
+        The blocks lose them too. The chat's `buttons` stay as they are.
+        """
+
+        def keep(buttons: Iterable[RenderedButton]) -> tuple[RenderedButton, ...]:
+            return tuple(button for button in buttons if button.target not in targets)
+
+        blocks = tuple(replace(block, buttons=keep(block.buttons)) for block in self.blocks)
+        return replace(self, actions=keep(self.actions), blocks=blocks)
 
     def as_permanent(self) -> RenderedScreen:
         """Return a copy whose buttons respond with a new message instead of replacing this one."""
@@ -192,12 +303,19 @@ def _mark_button(button: RenderedButton, mark: Callable[[str], str]) -> Rendered
 
 
 def _load_block(fields: dict[str, Any]) -> RenderedBlock:
+    """Load a block. One that an earlier version stored lacks the fields that were added since."""
     fields["rows"] = tuple(_load_row(row) for row in fields["rows"])
     fields["columns"] = tuple(fields["columns"])
     if fields["chart"] is not None:
         fields["chart"] = load_chart(fields["chart"])
     if fields["style"] is not None:
         fields["style"] = _load_style(fields["style"])
+    if fields.get("totals") is not None:
+        fields["totals"] = _load_row(fields["totals"])
+    fields["lead"] = _load_lead(fields.get("lead"))
+    fields["buttons"] = _load_buttons(fields.get("buttons", ()))
+    fields["figures"] = tuple(RenderedFigure(*values) for values in fields.get("figures", ()))
+    fields["column_styles"] = tuple(map(_load_column_style, fields.get("column_styles", ())))
     return RenderedBlock(**fields)
 
 
@@ -205,7 +323,22 @@ def _load_row(fields: dict[str, Any]) -> RenderedRow:
     fields["cells"] = tuple(fields["cells"])
     fields["buttons"] = _load_buttons(fields["buttons"])
     fields["styles"] = tuple(_load_style(style) for style in fields["styles"])
+    if fields.get("status_style") is not None:
+        fields["status_style"] = _load_style(fields["status_style"])
+    fields["lead"] = _load_lead(fields.get("lead"))
+    fields["span"] = tuple(fields.get("span", ()))
     return RenderedRow(**fields)
+
+
+def _load_lead(values: list[Any] | None) -> RenderedLead | None:
+    if values is None:
+        return None
+    return RenderedLead(*values)
+
+
+def _load_column_style(values: list[Any]) -> ColumnStyle:
+    lead, *flags = values
+    return ColumnStyle(_load_lead(lead), *flags)
 
 
 def _load_style(values: list[Any]) -> Style:

@@ -5,40 +5,29 @@ Views return whole lists and all their buttons; no other module pages them.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, datetime
 from html import escape
 from typing import Any
 
 from bot.framework import chat_layout
+from bot.framework.block_rendering import BlockRenderer
+from bot.framework.block_text import lay_out_hints
 from bot.framework.callbacks import Callback, CallbackCodec, ShowMoreButtons, ShowPage
 from bot.framework.chat_layout import MAX_ITEMS_PER_PAGE, MAX_ROWS
 from bot.framework.i18n import Language, Translator, html_to_plain_text
-from bot.framework.rendered import (
-    RenderedBlock,
-    RenderedButton,
-    RenderedRow,
-    RenderedScreen,
-    Style,
-)
+from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedScreen
 from bot.framework.screen import (
+    Aside,
     Attachments,
-    Bars,
     Block,
     Button,
-    Choice,
-    Facts,
-    Heading,
-    Progress,
+    ButtonKind,
     Screen,
-    ShortTime,
-    Status,
     Table,
     Text,
-    Value,
 )
-from bot.lib.chart import Chart
+from bot.lib.parsing.text_folding import fold_case
 
 
 @dataclass(frozen=True)
@@ -51,6 +40,8 @@ class Viewport:
     """The size of a page; None for as many rows as suit a chat."""
     more_count: int = 0
     """The number of buttons under "More" to show instead of the screen; 0 shows the screen."""
+    query: str = ""
+    """The words typed into a table's `search` field. Only rows that have them all are shown."""
 
 
 FIRST_PAGE = Viewport()
@@ -78,50 +69,76 @@ class Renderer:
             MissingTextError: If a locale key or variable is missing.
             ValueError: If a callback has no route or cannot be encoded.
         """
-        rendering = _Rendering(
-            self.translator, self.codec, self.page_url, language, viewport, is_available
-        )
-        return rendering.render(screen)
+        parts = BlockRenderer(self.translator, self.codec, language, is_available)
+        return _Rendering(parts, self.page_url, viewport).render(screen)
 
 
 @dataclass(frozen=True)
 class _Rendering:
     """One call of `Renderer.render`, with the arguments that all its steps need."""
 
-    translator: Translator
-    codec: CallbackCodec
+    parts: BlockRenderer
     page_url: Callable[[str], str] | None
-    language: Language
     viewport: Viewport
-    is_available: Callable[[Callback], bool]
 
     def render(self, screen: Screen) -> RenderedScreen:
-        blocks = list(screen.blocks)
-        tables = [block for block in blocks if isinstance(block, Table) and block.items]
-        actions = self._buttons(screen.buttons)
+        if self.viewport.query:
+            screen = replace(screen, blocks=tuple(map(self._narrow_to_query, screen.blocks)))
+        tables = self._list_paged_tables(screen)
+        actions = self._actions(screen)
         pages = self._split_into_pages(tables, actions, has_source=screen.source is not None)
         page = min(self.viewport.page, len(pages) - 1)
-        files = [block.references for block in blocks if isinstance(block, Attachments)]
+        files = [block.references for block in screen.flat_blocks if isinstance(block, Attachments)]
         live = screen.live
         if page > 0:  # a refresh would return to the first page
             live = None
         rendered = RenderedScreen(
             html="",
-            alert=self._plain_text(screen.alert),
+            alert=self.parts.plain_text(screen.alert),
             document=" ".join(files),
-            live=self._encode(live),
-            blocks=tuple(self._blocks(blocks, pages[page].start, pages[page].stop)),
+            live=self.parts.encode(live),
+            blocks=tuple(self._blocks(screen, tables, pages[page])),
             actions=actions,
-            source=self._encode(screen.source),
+            source=self.parts.encode(screen.source),
             page=page,
             page_count=len(pages),
             calendar=screen.calendar,
+            row_count=sum(len(table.items) for table in tables),
         )
         if rendered.source and self.viewport.more_count:
             more_screen = self._more_screen(rendered)
             if more_screen is not None:
                 return more_screen
         return self._with_chat_layout(rendered)
+
+    def _narrow_to_query(self, block: Block) -> Block:
+        """Keep those items of a table with a search field whose rows have all the typed words."""
+        if not (isinstance(block, Table) and block.search):
+            return block
+        words = fold_case(self.viewport.query).split()
+        found = []
+        for item in block.items:
+            row = self.parts.row(block.to_row(item))
+            text = fold_case(html_to_plain_text(" ".join([*row.cells, row.status, row.group])))
+            if all(word in text for word in words):
+                found.append(item)
+        return replace(block, items=found, totals=None)
+
+    def _list_paged_tables(self, screen: Screen) -> list[Table[Any]]:
+        """Return the tables whose rows are split into pages. Each web page has the whole aside."""
+        blocks: Sequence[Block] = screen.flat_blocks
+        if self.viewport.rows_per_page:
+            blocks = screen.blocks
+        return [block for block in blocks if isinstance(block, Table) and block.items]
+
+    def _actions(self, screen: Screen) -> tuple[RenderedButton, ...]:
+        block_targets = [(button.callback, button.url) for button in screen.block_buttons]
+        actions = []
+        for button in screen.actions:
+            is_in_block = (button.callback, button.url) in block_targets
+            for action in self.parts.buttons([button]):
+                actions.append(action._replace(is_in_block=is_in_block))
+        return tuple(actions)
 
     def _split_into_pages(
         self, tables: list[Table[Any]], actions: tuple[RenderedButton, ...], *, has_source: bool
@@ -137,76 +154,43 @@ class _Rendering:
         for table in tables:
             heights += _estimate_heights(table)
         min_rows = min(table.min_chat_rows for table in tables)
-        return chat_layout.split_into_pages(heights, actions, min(min_rows, sum(heights)))
+        chat_actions = _list_chat_actions(actions)
+        return chat_layout.split_into_pages(heights, chat_actions, min(min_rows, sum(heights)))
 
-    def _blocks(self, blocks: list[Block], start: int, end: int) -> Iterator[RenderedBlock]:
-        """Translate the blocks, keeping the rows from `start` to `end` of all tables together."""
-        for block in blocks:
-            match block:
-                case Heading():
-                    yield RenderedBlock("heading", self._html(block.text))
-                case Text() | Progress():
-                    yield RenderedBlock("text", self._html(block), style=_style(block))
-                case Facts():
-                    yield self._facts(block)
-                case Bars():
-                    yield RenderedBlock("bars", rows=tuple(map(self._row, block.items)))
-                case Chart():
-                    yield RenderedBlock("chart", chart=block.translate(self._plain_text))
-                case Table():
-                    positions = range(max(start, 0), min(end, len(block.items)))
-                    if positions:
-                        yield self._table(block, positions)
-                    # Count from the first row of the next table.
-                    start -= len(block.items)
-                    end -= len(block.items)
-
-    def _facts(self, facts: Facts) -> RenderedBlock:
-        rows = []
-        for label_key, value in facts.values.items():
-            if value is not None:
-                rows.append(self._row(Text(label_key), value))
-        return RenderedBlock("facts", rows=tuple(rows))
-
-    def _table(self, table: Table[Any], positions: range) -> RenderedBlock:
-        rows = []
-        for position in positions:
-            row = table.to_row(table.items[position])
-            cells = self._row(row.title, *row.details)
-            buttons = self._buttons(row.buttons)
-            link = ""
-            if row.link and self.is_available(row.link):
-                link = self._encode(row.link)
-            rows.append(replace(cells, number=position + 1, link=link, buttons=buttons))
-        return RenderedBlock(
-            "table",
-            self._html(table.caption),
-            tuple(rows),
-            tuple(self._plain_text(Text(key)) for key in table.columns),
-            table.main_columns,
-            table.is_numbered,
-        )
-
-    def _row(self, *values: Value) -> RenderedRow:
-        cells = tuple(self._html(value) for value in values)
-        styles = tuple(self._cell_style(value) for value in values)
-        return RenderedRow(cells, styles=styles)
-
-    def _cell_style(self, value: Value) -> Style:
-        if not isinstance(value, Choice):
-            return _style(value)
-        style = _style(value.text)
-        if value.date_button:
-            options = self._buttons([value.date_button])
-            return style._replace(options=options, field_date=str(value.text))
-        return style._replace(options=self._buttons(value.options))
+    def _blocks(
+        self, screen: Screen, paged_tables: list[Table[Any]], page: range
+    ) -> list[RenderedBlock]:
+        """Translate the blocks. Of the paged tables together, only the rows of `page` are kept."""
+        blocks: list[RenderedBlock] = []
+        earlier_row_count = 0
+        for block, is_aside in _walk_blocks(screen):
+            if not isinstance(block, Table):
+                rendered = self.parts.block(block)
+            elif any(block is table for table in paged_tables):
+                first = max(page.start - earlier_row_count, 0)
+                end = min(page.stop - earlier_row_count, len(block.items))
+                earlier_row_count += len(block.items)
+                if first >= end:
+                    _drop_caption(blocks)
+                    continue
+                rendered = self.parts.table(block, range(first, end))
+            elif block.items or block.filters or (block.search and self.viewport.query):
+                rendered = self.parts.table(block, range(len(block.items)))
+            else:
+                continue
+            if rendered is None:
+                continue
+            if is_aside:
+                rendered = replace(rendered, is_aside=True)
+            blocks.append(rendered)
+        return blocks
 
     def _with_chat_layout(self, rendered: RenderedScreen) -> RenderedScreen:
         """Fill in `html` and `buttons`, adding "More" and the buttons that turn pages."""
-        actions = rendered.actions
+        actions = _list_chat_actions(rendered.actions)
         is_paged = rendered.page_count > 1
         blocks = list(rendered.blocks)
-        if hints := chat_layout.lay_out_hints(actions):
+        if hints := lay_out_hints([action for action in actions if not action.is_in_block]):
             # The last block stays next to the buttons: a ballot with many puts its question there.
             blocks.insert(-1, RenderedBlock("text", hints))
         if rendered.source:
@@ -231,9 +215,10 @@ class _Rendering:
 
     def _more_screen(self, rendered: RenderedScreen) -> RenderedScreen | None:
         """Return the buttons under "More", with a further "More" if needed; None if none is."""
-        hidden = chat_layout.list_movable(rendered.actions)[-self.viewport.more_count :]
+        movable = chat_layout.list_movable(_list_chat_actions(rendered.actions))
+        hidden = movable[-self.viewport.more_count :]
         back = Button(Text("form-back"), ShowPage(rendered.page, rendered.source)).as_back()
-        back_button = self._buttons([back])
+        back_button = self.parts.buttons([back])
         for count in range(len(hidden), 0, -1):
             more = self._more_button(len(hidden) - count, rendered.source)
             rows = chat_layout.lay_out_buttons([*hidden[:count], *back_button], more)
@@ -246,7 +231,7 @@ class _Rendering:
         if count == 0:
             return ()
         more = Button(Text("more-button"), ShowMoreButtons(count, source)).as_back()
-        return self._buttons([more])
+        return self.parts.buttons([more])
 
     def _page_button(
         self, rendered: RenderedScreen, label: Text, page: int
@@ -254,48 +239,46 @@ class _Rendering:
         """Return the button that turns to a page; () if there is no such page."""
         if not 0 <= page < rendered.page_count:
             return ()
-        return self._buttons([Button(label, ShowPage(page, rendered.source))])
+        return self.parts.buttons([Button(label, ShowPage(page, rendered.source))])
 
     def _page_footer(self, rendered: RenderedScreen) -> str:
         """Return the HTML of "Page 1 of 5", with a link to the website if there is one."""
         position = Text.of("page-position", page=rendered.page + 1, total=rendered.page_count)
         if self.page_url is None:
-            return self._html(position)
+            return self.parts.html(position)
         url = escape(self.page_url(rendered.source))
-        label = self._html(Text("page-whole-list"))
-        return f'{self._html(position)} · <a href="{url}">{label}</a>'
+        label = self.parts.html(Text("page-whole-list"))
+        return f'{self.parts.html(position)} · <a href="{url}">{label}</a>'
 
-    def _buttons(self, buttons: Iterable[Button]) -> tuple[RenderedButton, ...]:
-        """Translate and encode those of the buttons that are available."""
-        rendered = []
-        for button in buttons:
-            if button.callback is None or self.is_available(button.callback):
-                rendered.append(self._button(button))
-        return tuple(rendered)
 
-    def _button(self, button: Button) -> RenderedButton:
-        return RenderedButton(
-            self._plain_text(button.label),
-            self._encode(button.callback),
-            button.url,
-            button.kind,
-            button.is_chosen,
-            button.is_ballot_option,
-            self._plain_text(button.hint),
-        )
+def _walk_blocks(screen: Screen) -> Iterator[tuple[Block, bool]]:
+    """Yield each of `Screen.flat_blocks`, and whether it is part of the aside."""
+    for block in screen.blocks:
+        if isinstance(block, Aside):
+            for inner_block in block.blocks:
+                yield inner_block, True
+        else:
+            yield block, False
 
-    def _html(self, value: Value) -> str:
-        if value is None:
-            return ""
-        return self.translator.to_html(value, self.language)
 
-    def _plain_text(self, value: Value) -> str:
-        return html_to_plain_text(self._html(value))
+def _drop_caption(blocks: list[RenderedBlock]) -> None:
+    """Remove the last block if it is a caption, whose table has no rows on this page."""
+    headings = [block for block in blocks if block.kind == "heading"]
+    if len(headings) > 1 and blocks[-1] is headings[-1]:
+        blocks.pop()
 
-    def _encode(self, callback: Callback | None) -> str:
-        if callback is None:
-            return ""
-        return self.codec.encode(callback)
+
+def _list_chat_actions(actions: Sequence[RenderedButton]) -> list[RenderedButton]:
+    """Leave out the current tab and filter, and add each count to its label."""
+    chat_actions = []
+    for action in actions:
+        if action.kind == ButtonKind.TAB and action.is_chosen:
+            continue
+        if action.item_count:
+            chat_actions.append(action._replace(label=f"{action.label} · {action.item_count}"))
+        else:
+            chat_actions.append(action)
+    return chat_actions
 
 
 def _estimate_heights(table: Table[Any]) -> list[int]:
@@ -315,13 +298,3 @@ def _estimate_heights(table: Table[Any]) -> list[int]:
             heights.append(len(row.buttons))
     unmeasured_count = len(table.items) - len(heights)
     return heights + [max(heights)] * unmeasured_count
-
-
-def _style(value: Value) -> Style:
-    if isinstance(value, Status):
-        return Style(value.tone)
-    if isinstance(value, Progress):
-        return Style("progress", value.done, value.total)
-    if isinstance(value, date | ShortTime) and not isinstance(value, datetime):
-        return Style("date")
-    return Style("")

@@ -31,6 +31,7 @@ from bot.framework.feature import (
     FormRoute,
     JobHandler,
     MenuEntry,
+    MenuSection,
     Route,
     merge_features,
 )
@@ -83,7 +84,7 @@ class Routes:
         Args:
             path: Its address on the web, with "{}" for each field of the callback.
             command: A chat command that shows it too.
-            menu: The locale key and the position of an entry in the main menu.
+            menu: The locale key and the position of an entry that follows the menu's sections.
             setting: The same for an entry under "Settings".
             dashboard: The same for a section of the start page; see `DashboardSection`.
             required_channel: Its buttons are hidden unless this channel is configured.
@@ -158,6 +159,28 @@ class Routes:
         """Declare an entry that `page` cannot; for the arguments, see `MenuEntry`."""
         permission = permission or self._permission
         entry = MenuEntry(label, callback, permission, position, is_hidden, is_setting, is_pinned)
+        self._parts.append(Feature(menu=(entry,)))
+
+    def tab(
+        self,
+        section: MenuSection,
+        callback: Callback,
+        label: str,
+        position: int,
+        *,
+        permission: Permission | None = None,
+        is_hidden: Callable[[Request], bool] = lambda _request: False,
+        count: Callable[[Request], int] = lambda _request: 0,
+    ) -> None:
+        """Declare a page as a tab of a section; for the arguments, see `MenuEntry`.
+
+        The menu opens a section at the first tab that the user has. The page itself adds
+        `bot.framework.menu.list_tabs` to its buttons.
+        """
+        permission = permission or self._permission
+        entry = MenuEntry(
+            label, callback, permission, position, is_hidden, section=section, count=count
+        )
         self._parts.append(Feature(menu=(entry,)))
 
     def button(

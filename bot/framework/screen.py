@@ -1,12 +1,13 @@
 """The channel-independent response of a handler: typed blocks and buttons.
 
 A view returns whole lists and all its buttons, marked by purpose. `rendering.py` translates and
-pages them, and each channel lays out the result in its own way.
+pages them, and each channel lays out the result in its own way. "Building a screen" in
+CONTRIBUTING.md shows what each part looks like on the website, in the chat and in an email.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from enum import StrEnum
@@ -71,6 +72,8 @@ class Deadline:
     """A time in the cluster's zone, which Telegram also shows in the reader's own at a tap."""
 
     time: datetime | ShortTime
+    words: Text | None = None
+    """How to write the time, if not in the usual way; see `bot.framework.dates`."""
 
 
 @dataclass(frozen=True)
@@ -82,7 +85,15 @@ class ShortDate:
     """A CLDR date pattern, such as "d MMM"."""
 
 
+@dataclass(frozen=True)
+class Capitalised:
+    """A value that starts a line, and so gets a capital: «До пятницы» from «до пятницы»."""
+
+    text: Value
+
+
 StatusTone = Literal["neutral", "active", "good", "warning", "bad"]
+"""The colour of a state. Late is "warning"; "bad" is only "against", "rejected" or an error."""
 
 
 @dataclass(frozen=True)
@@ -122,6 +133,7 @@ Value = (
     | ShortTime
     | Deadline
     | ShortDate
+    | Capitalised
     | Status
     | Progress
     | Choice
@@ -131,6 +143,42 @@ Value = (
     | None
 )
 """The content of a heading, fact or cell, formatted like a variable of a `Text`."""
+
+
+class Icon(StrEnum):
+    """The symbols of the website's `icons.svg` that a screen can ask for."""
+
+    ALERT = "circle-alert"
+    BODY = "landmark"
+    CALENDAR = "calendar-days"
+    CHECK = "check"
+    CLOCK = "clock"
+    COOPERATION = "handshake"
+    DECISION = "stamp"
+    EYE = "eye"
+    FILE = "file-text"
+    HOME = "house"
+    INFO = "info"
+    LOCK = "lock"
+    MAIL = "mail"
+    MILESTONE = "milestone"
+    PEOPLE = "users"
+    PERSON = "user"
+    PHONE = "phone"
+    PLACE = "map-pin"
+    VOTE = "vote"
+
+
+@dataclass(frozen=True)
+class Avatar:
+    """The initials of a person, in a circle, or of an organisation, in a square."""
+
+    name: str
+    is_organisation: bool = False
+
+
+Lead = Icon | Avatar | date | None
+"""What stands before a title on the web. A chat and an email show only a row's date."""
 
 
 class ButtonKind(StrEnum):
@@ -143,8 +191,13 @@ class ButtonKind(StrEnum):
     PRIMARY = "primary"
     """The most likely next step; at most one per screen."""
     SECONDARY = "secondary"
+    """A page shows the first one beside the primary button, and the others under "…"."""
     SECTION = "section"
-    """Opens a read-only screen that is part of this one. A web page includes that screen."""
+    """The button that a chat shows for a `Section`."""
+    TAB = "tab"
+    """Opens a sibling list. A chat leaves out the current one, and an email all of them."""
+    RARE = "rare"
+    """Seldom needed, such as "Merge" or "History": always under "More" or "…"."""
     DESTRUCTIVE = "destructive"
     FALLBACK = "fallback"
     """Helps whoever finds no answer on this screen. Last, but never under "More"."""
@@ -166,9 +219,11 @@ class Button:
     """Whether it is an option of a ballot or poll, which a chat never moves under "More"."""
     hint: Text | None = None
     """A line that explains an option: inside its button on a page, above the buttons elsewhere."""
+    count: int = 0
+    """How many items are behind a tab or a filter. It follows the label unless it is 0."""
 
     def as_option(self, *, is_chosen: bool = False) -> Button:
-        return Button(self.label, self.callback, self.url, ButtonKind.OPTION, is_chosen)
+        return replace(self, kind=ButtonKind.OPTION, is_chosen=is_chosen)
 
     def as_ballot_option(self, *, is_chosen: bool = False) -> Button:
         return replace(self, kind=ButtonKind.OPTION, is_chosen=is_chosen, is_ballot_option=True)
@@ -182,6 +237,12 @@ class Button:
     def as_section(self) -> Button:
         return replace(self, kind=ButtonKind.SECTION)
 
+    def as_tab(self, *, is_chosen: bool = False) -> Button:
+        return replace(self, kind=ButtonKind.TAB, is_chosen=is_chosen)
+
+    def as_rare(self) -> Button:
+        return replace(self, kind=ButtonKind.RARE)
+
     def as_destructive(self) -> Button:
         return replace(self, kind=ButtonKind.DESTRUCTIVE)
 
@@ -193,17 +254,119 @@ class Button:
 
 
 @dataclass(frozen=True)
+class Meta:
+    """A short fact under a title, such as the deadline. It must make sense without its icon."""
+
+    icon: Icon
+    text: Value
+    """None leaves the fact out."""
+
+
+@dataclass(frozen=True)
 class Heading:
-    """A title. The first one names the page or email, and text above it reports what was done."""
+    """A title. The first one names the page or email, and text above it reports what was done.
+
+    A later one is the caption of the blocks after it, and has only `text` and `link`.
+    """
 
     text: Value
+    """The subject itself, such as a ballot's question."""
+    eyebrow: Value = None
+    """What kind of thing the subject is. A page puts it above the title, after the way back."""
+    summary: Value = None
+    """One or two sentences under the title."""
+    status: Status | None = None
+    meta: Sequence[Meta] = ()
+    lead: Lead = None
+    link: Button | None = None
+    """A small action beside a caption, such as "Add"."""
+
+
+@dataclass(frozen=True)
+class Options:
+    """What the reader must answer. One press saves, and a page has at most one such panel."""
+
+    prompt: Value
+    buttons: Sequence[Button]
+    """The answers. Those in force have `is_chosen`."""
+    note: Value = None
+    """A line under the prompt, such as the deadline."""
+    receipt: Value = None
+    """Confirms the answer in force."""
+    is_multiple: bool = False
+    """Whether several answers can be in force together."""
+    is_ballot: bool = False
+    """Whether they are those of a ballot or poll, which a chat shows beyond its six rows."""
+
+    @property
+    def actions(self) -> list[Button]:
+        return [
+            replace(button, kind=ButtonKind.OPTION, is_ballot_option=self.is_ballot)
+            for button in self.buttons
+        ]
+
+
+@dataclass(frozen=True)
+class Callout:
+    """Something to notice: a verdict, a motion, a warning, or what to do about an empty list."""
+
+    tone: StatusTone
+    title: Value
+    quote: Value = None
+    """The words of a resolution or motion."""
+    text: Value = None
+    buttons: Sequence[Button] = ()
+
+
+@dataclass(frozen=True)
+class Mark:
+    """A threshold on a figure's meter, such as the quorum."""
+
+    position: int
+    """In the units of `Figure.total`."""
+    label: Value
+
+
+@dataclass(frozen=True)
+class Figure:
+    """A number to see at a glance. A chat writes it as "Label: 17 of 27"."""
+
+    label: Value
+    number: Value
+    unit: Value = None
+    """The words after the number, such as "of 27 organisations"."""
+    note: Value = None
+    """A sentence below, such as what is still missing."""
+    done: int = 0
+    total: int = 0
+    """With a total, a page draws a meter that is filled up to `done`."""
+    mark: Mark | None = None
+    """Only a page draws it, so the unit or the note must say what matters about it."""
+    tone: StatusTone = "good"
+    link: Callback | None = None
+    """The page that the label leads to. A chat has no button for it."""
+
+
+@dataclass(frozen=True)
+class Figures:
+    """Numbers side by side or, with `as_bars`, shares to compare. An email draws no bars."""
+
+    items: Sequence[Figure]
+    as_bars: bool = False
 
 
 @dataclass(frozen=True)
 class Facts:
-    """Labelled values, as {locale key of the label: value}. A value of None is left out."""
+    """Labelled values. A value of None is left out, and a page lists one of several lines."""
 
-    values: Mapping[str, Value]
+    values: Mapping[str, Value] | Sequence[tuple[Value, Value]]
+    """{locale key of the label: value}, or (label, value) pairs if the labels are data."""
+
+    @property
+    def pairs(self) -> Sequence[tuple[Value, Value]]:
+        if isinstance(self.values, Mapping):
+            return [(Text(key), value) for key, value in self.values.items()]
+        return self.values
 
 
 @dataclass(frozen=True)
@@ -212,11 +375,49 @@ class Row:
 
     title: Value
     details: Sequence[Value] = ()
-    """The other cells of a table, or further lines of a list item; None is an empty one."""
+    """The other cells of a table, or further lines of a list item; None is an empty one.
+
+    In a cell, the title's too, a page prints every line after the first in small type.
+    """
     link: Callback | None = None
     """Opens or chooses the item."""
     buttons: Sequence[Button] = ()
-    """Actions on the item. A chat shows them only if there is no `link`."""
+    """Actions on the item. A chat and a phone show them only if there is no `link`."""
+    lead: Lead = None
+    status: Value = None
+    """What follows the title of a list item: a `Status`, a `Choice`, or a word such as a time."""
+    tone: StatusTone = "neutral"
+    """The colour of the item's icon, number or timeline bar."""
+    group: Value = None
+    """The subheading that neighbouring list items share."""
+    span: tuple[date, date] | None = None
+    """The first and the last day of its bar on a timeline."""
+
+
+@dataclass(frozen=True)
+class Column:
+    """The head of a table's column."""
+
+    label: Value
+    lead: Lead = None
+    is_main: bool = True
+    """Whether a chat and a phone show the column."""
+    is_numeric: bool = False
+    is_highlighted: bool = False
+    """Whether it stands out in a grid, as the best date of a poll does."""
+
+
+class Look(StrEnum):
+    """How a page draws a `Table`. A chat and an email always make a list of it."""
+
+    PLAIN = "plain"
+    """A list or, with columns, a table."""
+    GRID = "grid"
+    """A table of answers: a "good" `Status` is a tick, and a `Choice` shows all its options."""
+    TIMELINE = "timeline"
+    """A list with each row's `span` on an axis of months."""
+    THREAD = "thread"
+    """A discussion: the title is the author, and the last detail is the comment."""
 
 
 @dataclass(frozen=True)
@@ -229,16 +430,55 @@ class Table(Generic[T]):
 
     It is called within the transaction, and only for the rows that are needed, so items may be ids.
     """
-    columns: Sequence[str] = ()
-    """Locale keys of the column headings, starting with that of `Row.title`."""
-    main_columns: int = 3
-    """How many of the columns a chat shows."""
+    columns: Sequence[Column] = ()
+    """They start with that of `Row.title`."""
     caption: Text | None = None
     """A title that is shown above the rows, unless there are none."""
     is_numbered: bool = False
     """Whether the positions mean something, as in an agenda."""
     min_chat_rows: int = 3
     """The keyboard rows that a chat keeps for the list, moving other buttons under "More"."""
+    look: Look = Look.PLAIN
+    totals: Row | None = None
+    filters: Sequence[Button] = ()
+    """They show other selections of the items. The current one has `is_chosen`."""
+    search: Text | None = None
+    """Names a field on the page that narrows the list to the rows with the typed words."""
+    today: date | None = None
+    """The day that a timeline marks."""
+
+
+@dataclass(frozen=True)
+class Section:
+    """Another read-only screen as a part of this one: in place on a page, a button in a chat.
+
+    A page takes its title as the caption, and leaves it out if it is refused or has no blocks. It
+    has its own paging, buttons and `TextInput`.
+    """
+
+    label: Text
+    """That of the chat's button."""
+    callback: Callback
+    max_rows: int | None = None
+    """How many rows a page shows before it links to the whole list; None pages them in place."""
+
+    @property
+    def button(self) -> Button:
+        return Button(self.label, self.callback, kind=ButtonKind.SECTION)
+
+
+@dataclass(frozen=True, init=False)
+class Aside:
+    """Background to the main blocks: the right column of a wide page, and in place elsewhere.
+
+    If a screen is put together from parts that each have one, a page joins them at the first.
+    """
+
+    blocks: tuple[Block, ...]
+
+    def __init__(self, *blocks: Block | None) -> None:
+        """Take the blocks that are not None."""
+        object.__setattr__(self, "blocks", tuple(block for block in blocks if block))
 
 
 @dataclass(frozen=True)
@@ -276,10 +516,15 @@ class LazyFile:
 Block = (
     Heading
     | Text
+    | Options
+    | Callout
+    | Figures
     | Progress
     | Bars
     | Facts
     | Table[Any]
+    | Section
+    | Aside
     | Chart[Value]
     | Attachments
     | TextFile
@@ -294,7 +539,14 @@ class TextInput:
     target: Callback
     """Selects a handler in `Feature.text_handlers`, and is authorised like a button."""
     label: Text | None = None
-    """Names the field on a web page, which every action then submits. None for no field."""
+    """Names the field on a web page; None for no field.
+
+    Every action of the page submits the field first, unless that belongs to a `Section`.
+    """
+    submit_label: Text | None = None
+    """That of the field's button, unless the screen has a button for `target` itself."""
+    is_in_aside: bool = False
+    """Whether a page puts the field at the end of the `Aside`, not of the main blocks."""
 
 
 @dataclass(frozen=True)
@@ -308,7 +560,11 @@ class Screen:
     blocks: tuple[Block, ...]
     """The content. If empty, only the buttons of the pressed message change."""
     buttons: tuple[Button, ...] = ()
-    """The actions, most useful first: a chat moves those that do not fit under "More"."""
+    """The actions besides those of the blocks, most useful first.
+
+    A chat moves those that do not fit under "More". A page puts them beside the title or, if there
+    is no `source`, below the blocks.
+    """
     source: Callback | None = None
     """The read-only callback that shows this screen, and so its address on the web.
 
@@ -361,9 +617,61 @@ class Screen:
     def append_buttons(self, *buttons: Button) -> Screen:
         return replace(self, buttons=(*self.buttons, *buttons))
 
+    def keep_buttons(self, is_kept: Callable[[Button], bool]) -> Screen:
+        """Return a copy with only those of the `actions` for which `is_kept` is true."""
+        blocks = tuple(_keep_buttons(self.blocks, is_kept))
+        return replace(self, blocks=blocks, buttons=tuple(filter(is_kept, self.buttons)))
+
+    @property
+    def flat_blocks(self) -> list[Block]:
+        """The blocks, with those of an `Aside` in its place."""
+        blocks: list[Block] = []
+        for block in self.blocks:
+            if isinstance(block, Aside):
+                blocks += block.blocks
+            else:
+                blocks.append(block)
+        return blocks
+
+    @property
+    def heading(self) -> Heading | None:
+        """The first heading, which names the screen."""
+        for block in self.blocks:
+            if isinstance(block, Heading):
+                return block
+        return None
+
+    @property
+    def block_buttons(self) -> list[Button]:
+        """The buttons of the blocks, without those of a table's rows."""
+        buttons: list[Button] = []
+        for block in self.flat_blocks:
+            buttons += list_block_buttons(block)
+        return buttons
+
+    @property
+    def actions(self) -> list[Button]:
+        """All buttons but those of rows, in the order in which a chat offers them.
+
+        Those of options and callouts come first, then `buttons`, then links, sections and filters.
+        To move a block's button in the chat, repeat it in `buttons`; a page still shows it once.
+        """
+        first: list[Button] = []
+        last: list[Button] = []
+        own_targets = [(button.callback, button.url) for button in self.buttons]
+        for block in self.flat_blocks:
+            for button in list_block_buttons(block):
+                if (button.callback, button.url) in own_targets:
+                    continue
+                if isinstance(block, Options | Callout):
+                    first.append(button)
+                else:
+                    last.append(button)
+        return [*first, *self.buttons, *last]
+
     @property
     def primary_button(self) -> Button | None:
-        for button in self.buttons:
+        for button in self.actions:
             if button.kind is ButtonKind.PRIMARY:
                 return button
         return None
@@ -374,6 +682,39 @@ class Screen:
             if isinstance(block, TextFile | LazyFile):
                 return block
         return None
+
+
+def list_block_buttons(block: Block) -> Sequence[Button]:
+    """Return a block's own buttons, each with the kind that the block gives it."""
+    match block:
+        case Heading(link=Button() as link):
+            return [link]
+        case Options():
+            return block.actions
+        case Callout():
+            return block.buttons
+        case Section():
+            return [block.button]
+        case Table():
+            return [button.as_tab(is_chosen=button.is_chosen) for button in block.filters]
+    return []
+
+
+def _keep_buttons(blocks: Sequence[Block], is_kept: Callable[[Button], bool]) -> Iterator[Block]:
+    """Yield the blocks with only the kept buttons. Options or a section without any are dropped."""
+    for block in blocks:
+        buttons = list_block_buttons(block)
+        kept = [button for button in buttons if is_kept(button)]
+        if isinstance(block, Aside):
+            yield Aside(*_keep_buttons(block.blocks, is_kept))
+        elif len(kept) == len(buttons):
+            yield block
+        elif isinstance(block, Heading):
+            yield replace(block, link=None)
+        elif isinstance(block, Table):
+            yield replace(block, filters=kept)
+        elif isinstance(block, Callout) or (isinstance(block, Options) and kept):
+            yield replace(block, buttons=kept)
 
 
 def screen(
@@ -391,6 +732,26 @@ def screen(
         live=live,
         text_input=text_input,
     )
+
+
+def lines(*values: Value) -> Text:
+    """Return the values that are not None or "", one per line."""
+    return Text.of("lines", lines=tuple(_list_as_texts(values)))
+
+
+def joined(*values: Value) -> Text | None:
+    """Return the values that are not None or "" in one line, "a · b"; None if there are none."""
+    line = None
+    for text in _list_as_texts(values):
+        if line is None:
+            line = text
+        else:
+            line = Text.of("joined", first=line, second=text)
+    return line
+
+
+def _list_as_texts(values: Sequence[Value]) -> list[Text]:
+    return [Text.of("as-is", text=value) for value in values if value not in (None, "")]
 
 
 _WEEKDAY_LABELS = {

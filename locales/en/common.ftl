@@ -26,6 +26,8 @@ error-clock-jump = <b>The server clock jumped by { $minutes } min. Tell whoever 
 
 
 lines = { $lines }
+joined = { $first } · { $second }
+of-total = of { $total }
 as-is = { $text }
 missing-value = { $variable ->
         [name] name not provided
@@ -53,6 +55,18 @@ zone-asia-novosibirsk = { "" }
 zone-europe-moscow = { "" }
 
 day-and-weekday = { $weekday } { $day }
+weekday-and-day = { $weekday } { $day }
+day-and-time = { $day }, { $time }
+# $weekday is the ISO number, from 1 for Monday.
+until-day = until { $weekday ->
+        [1] Monday
+        [2] Tuesday
+        [3] Wednesday
+        [4] Thursday
+        [5] Friday
+        [6] Saturday
+       *[7] Sunday
+    } { $day }
 weekday-1 = Monday
 weekday-2 = Tuesday
 weekday-3 = Wednesday

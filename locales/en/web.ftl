@@ -23,7 +23,6 @@ page-link-expired = This link has already been used, has expired or is incomplet
 page-logged-out = You are signed out. To come back, ask for a code.
 page-my-data = My data
 page-logout = Sign out
-page-menu = Menu
 page-read-more = Read more
 page-next = Continue
 page-confirm-hint = To open this, press “Continue”.
@@ -46,11 +45,17 @@ page-forbidden = No access
 page-forbidden-hint = This page is not open to your role. If you need it, write to the organisers.
 page-home = Home
 page-filter = Search this list
+page-sections = Sections
+page-tabs = Subsections
+page-filters = Filters
+page-aside = Details
+page-other-actions = Other actions
+page-account = Profile and settings, { $name }
+page-search-hint = Decisions, meetings, participants
+page-today = today
+page-all-rows = All { $count }
+page-no-rows = No row has the words “{ $query }”. Try another word, or a part of it.
 page-skip = Skip to content
-page-close = Close menu
-page-task-count = { $count ->
-    [one] { $count } task
-   *[other] { $count } tasks
 }
 page-unfinished = Unfinished draft: { $form }.
 page-confirm-title = One more step

@@ -26,6 +26,8 @@ error-clock-jump = <b>Часы сервера сдвинулись на { $minut
 
 
 lines = { $lines }
+joined = { $first } · { $second }
+of-total = из { $total }
 as-is = { $text }
 missing-value = { $variable ->
         [name] имя не указано
@@ -53,6 +55,18 @@ zone-asia-novosibirsk = НСК
 zone-europe-moscow = МСК
 
 day-and-weekday = { $day }, { $weekday }
+weekday-and-day = { $weekday }, { $day }
+day-and-time = { $day }, { $time }
+# $weekday is the ISO number, from 1 for Monday.
+until-day = до { $weekday ->
+        [1] понедельника
+        [2] вторника
+        [3] среды
+        [4] четверга
+        [5] пятницы
+        [6] субботы
+       *[7] воскресенья
+    }, { $day }
 weekday-1 = понедельник
 weekday-2 = вторник
 weekday-3 = среда

@@ -23,7 +23,6 @@ page-link-expired = Ссылка уже использована, устарел
 page-logged-out = Вы вышли. Чтобы войти снова, запросите код.
 page-my-data = Мои данные
 page-logout = Выйти
-page-menu = Меню
 page-read-more = Читать полностью
 page-next = Продолжить
 page-confirm-hint = Чтобы открыть это, нажмите «Продолжить».
@@ -46,12 +45,17 @@ page-forbidden = Нет доступа
 page-forbidden-hint = Для вашей роли эта страница закрыта. Если она вам нужна, напишите организаторам.
 page-home = Главная
 page-filter = Поиск по списку
+page-sections = Разделы
+page-tabs = Подразделы
+page-filters = Отбор
+page-aside = Сведения
+page-other-actions = Другие действия
+page-account = Профиль и настройки, { $name }
+page-search-hint = Решения, собрания, участники
+page-today = сегодня
+page-all-rows = Все { $count }
+page-no-rows = Строк со словами «{ $query }» нет. Попробуйте другое слово или его часть.
 page-skip = К содержанию
-page-close = Закрыть меню
-page-task-count = { $count ->
-    [one] { $count } задача
-    [few] { $count } задачи
-   *[many] { $count } задач
 }
 page-unfinished = Вы не закончили: { $form }.
 page-confirm-title = Ещё один шаг

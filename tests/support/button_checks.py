@@ -29,8 +29,8 @@ def _has_user_text(value: object) -> bool:
 
 def _find_overlong_labels(rendering: _Rendering, screen: Screen) -> Iterator[str]:
     """Report labels that a phone would truncate, unless they contain user-supplied text."""
-    for button in screen.buttons:
-        label = rendering.translator.to_plain_text(button.label, rendering.language)
+    for button in screen.actions:
+        label = rendering.parts.plain_text(button.label)
         if label_width(label) > _MAX_OWN_LABEL_WIDTH and not _has_user_text(button.label):
             yield f"{button.label.key}: {label!r} has {label_width(label)}"
 

@@ -165,8 +165,15 @@ class EmailChannel:
 
 
 def _without_invitations(store: Store, rendered: RenderedScreen) -> RenderedScreen:
-    blocks = [replace(block, html=mask_invitations(store, block.html)) for block in rendered.blocks]
-    return replace(rendered, html=mask_invitations(store, rendered.html), blocks=tuple(blocks))
+    def mask(html: str) -> str:
+        return mask_invitations(store, html)
+
+    blocks = []
+    for block in rendered.blocks:
+        rows = tuple(replace(row, cells=tuple(map(mask, row.cells))) for row in block.rows)
+        masked = replace(block, html=mask(block.html), rows=rows)
+        blocks.append(replace(masked, text=mask(block.text), quote=mask(block.quote)))
+    return replace(rendered, html=mask(rendered.html), blocks=tuple(blocks))
 
 
 def _describe_listings(store: Store, recipient: EmailRecipient) -> list[Text]:

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import html
 import re
-from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from collections.abc import Callable
+from dataclasses import dataclass, replace
 
 from bot.features.home.callbacks import ShowMenu
-from bot.framework.chat_layout import lay_out_hints
+from bot.framework.block_text import lay_out_hints, list_lines, list_table_lines, row_text
 from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedScreen
 from bot.framework.screen import ButtonKind
 from bot.lib.parsing.rich_text import html_to_text_with_urls, sanitise_html, strip_html
@@ -66,13 +66,14 @@ def render_email(
     paragraphs = [preface]
     for block in rendered.blocks:
         paragraphs.append("\n".join(_block_lines(block, to_url)))
-    paragraphs.append(lay_out_hints(rendered.actions))
+    loose_actions = [action for action in rendered.actions if not action.is_in_block]
+    paragraphs.append(lay_out_hints(loose_actions))
     body = "\n\n".join(paragraph for paragraph in paragraphs if paragraph)
 
     link_lines = []
     buttons_html = ""
     for action in sorted(rendered.actions, key=_position_of_kind):
-        if action.data == ShowMenu.TAG:
+        if action.data == ShowMenu.TAG or action.kind == ButtonKind.TAB:
             continue
         url = action.url or to_url(action.data)
         link_lines.append(f"{action.label}: {url}")
@@ -97,30 +98,25 @@ def _position_of_kind(button: RenderedButton) -> int:
     return _KIND_ORDER.index(button.kind)
 
 
-def _block_lines(block: RenderedBlock, to_url: Callable[[str], str]) -> Iterator[str]:
-    """Yield lines of HTML. A table becomes a list with all its columns, links and buttons."""
+def _block_lines(block: RenderedBlock, to_url: Callable[[str], str]) -> list[str]:
+    """Return lines of HTML. A table becomes a list with all its columns, links and buttons."""
+    if block.kind != "table":
+        return list_lines(block, has_bars=False)
 
     def link(button: RenderedButton) -> str:
         url = button.url or to_url(button.data)
         return f'<a href="{html.escape(url)}">{html.escape(button.label, quote=False)}</a>'
 
-    if block.html and block.kind == "text":
-        yield block.html
-    elif block.html:
-        yield f"<b>{block.html}</b>"
+    items = []
     for row in block.rows:
         title, *details = row.cells
-        if block.kind == "facts":
-            yield f"<b>{title}:</b> {details[0]}"
-            continue
         if row.link:
             title = link(RenderedButton(strip_html(title), row.link))
+        text = row_text(block, replace(row, cells=(title, *details)), has_all_columns=True)
         marker = f"{row.number}." if block.is_numbered else "•"
-        parts = [f"{marker} {title}"]
-        parts += [detail for detail in details if detail]
-        parts += [link(button) for button in row.buttons]
         separator = " · " if block.columns else "\n"
-        yield separator.join(parts)
+        items.append(separator.join([f"{marker} {text}", *map(link, row.buttons)]))
+    return list_table_lines(block, items)
 
 
 def _layout_html(body: str, buttons: str, footer: str) -> str:

@@ -1,7 +1,8 @@
 """The website, which shows the same screens as the chat and has no handlers of its own.
 
-* A GET request: `routes` finds the screen that the path names (`urls`), `cards` lays it out with
-  its sections, and `rendering` fills a template, with the help of `navigation` and `markup`.
+* A GET request: `routes` finds the screen that the path names (`urls`), `cards` loads it with its
+  sections, `layout` arranges its blocks and buttons, and `rendering` fills a template, with the
+  help of `navigation`, `markup` and `timeline`. No template or style names a page.
   `files` makes the responses for downloads and recordings.
 * A POST request: `actions` turns it into an event for the dispatcher, and `redirects` chooses the
   page that shows the reply. The reply waits for that page in `screen_cache`.

@@ -72,7 +72,7 @@ class WebActions:
         """Show a reply as the status of the page, and put the typed text back into its field."""
         viewer = await self.pages.read_as(visitor, basic_viewer)
         typed_text = await read_form_field(request, "typed")
-        entered = {"typed": typed_text[:_MAX_REFILLED_CHARS]}
+        entered = {await read_form_field(request, "target"): typed_text[:_MAX_REFILLED_CHARS]}
         status = SavedReply(reply, viewer.access, entered=entered)
         self.pages.screens.set_status(visitor.session_key, status)
         return redirect(path or referring_url(request))

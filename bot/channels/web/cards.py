@@ -1,28 +1,30 @@
-"""Finds the screen at a path and lays it out as cards: its own and one for each section."""
+"""Finds the screen at a path, and loads the sections and the name of the way back with it."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from bot.channels.web import urls
 from bot.channels.web.navigation import is_waiting_applicant
-from bot.features.home.callbacks import ShowDashboard
+from bot.features.home.callbacks import ShowDashboard, ShowMenu
 from bot.framework import acting
 from bot.framework.callbacks import CallbackCodec
 from bot.framework.feature import Command
-from bot.framework.i18n import Language
+from bot.framework.i18n import Language, html_to_plain_text
+from bot.framework.menu import find_tab, name_tab_page
 from bot.framework.permissions import Permission
 from bot.framework.policies import decode_and_authorise
 from bot.framework.rendered import RenderedButton, RenderedScreen
 from bot.framework.rendering import Viewport
 from bot.framework.request import Request
-from bot.framework.screen import ButtonKind, LazyFile, Screen, TextFile, TextInput
+from bot.framework.screen import ButtonKind, LazyFile, Screen, Section, TextFile, TextInput, Value
 from bot.runtime.inbound.events import IncomingUpdate
 from bot.runtime.inbound.router import Router
+from storage.database import suppress_write_attempt
 
 ROWS_PER_PAGE = 50
-MIN_LONG_LIST_ROWS = 10
+MAX_ROW_QUERY_CHARS = 200
 
 
 @dataclass(frozen=True)
@@ -39,20 +41,21 @@ class Card:
     """The HTML id of a section; "" for the page's main card."""
     sections: tuple[Card, ...] = ()
     text_input: TextInput | None = None
-
-    @property
-    def has_long_list(self) -> bool:
-        """Whether the card can be reopened by itself, and has a list of many rows or pages."""
-        rendered = self.rendered
-        if not rendered.source:
-            return False
-        row_count = sum(len(block.rows) for block in rendered.blocks if block.kind == "table")
-        return row_count >= MIN_LONG_LIST_ROWS or rendered.page_count > 1
+    field_targets: tuple[str, ...] = ()
+    """The encoded target of `text_input` if the page has a field for it; otherwise none."""
+    row_query: str = ""
+    """The text in the search field of its table."""
+    is_excerpt: bool = False
+    """Whether it is a section that shows only its first rows; see `Section.max_rows`."""
+    section_data: str = ""
+    """The callback data of the button that this section replaces."""
+    parent_title: str = ""
+    """The title of the page that the first Back button leads to, in plain text."""
 
     @property
     def targets(self) -> set[str]:
         """The callback data and URLs that this card and its sections already show or offer."""
-        targets = {button.data or button.url for button in self.rendered.actions}
+        targets = {button.target for button in self.rendered.actions}
         targets.add(self.rendered.source)
         for section in self.sections:
             targets |= section.targets
@@ -89,36 +92,96 @@ def _home_path(request: Request) -> str:
 def load_card(request: Request, path: str, query: Mapping[str, str]) -> Card:
     """Render the screen at a path with the sections that the user may see; see `load_screen`.
 
-    The parameter `page` applies to the section named by `in`, or else to the main card.
+    The parameters `page` and `find` apply to the section named by `in`, or else to the main card.
     """
     request = replace(request, query=query.get("q", "").strip())
-
-    def render(screen: Screen, path: str, anchor: str = "") -> Card:
-        is_paged_card = query.get("in", "") == anchor
-        page = page_index(query) if is_paged_card else 0
-        viewport = Viewport(page, ROWS_PER_PAGE)
-        rendered = request.render(screen, Language(screen.language or request.language), viewport)
-        return Card(
-            rendered, path, screen.file, request.query, anchor, text_input=screen.text_input
-        )
+    screen = load_screen(request, path)
+    card = _render_card(request, screen, Card(RenderedScreen(""), path), query)
+    if screen.source:
+        card = replace(card, parent_title=_load_parent_title(request, card.rendered))
 
     codec = request.app.renderer.codec
-    card = render(load_screen(request, path), path)
+    row_limits = {}
+    for block in screen.flat_blocks:
+        if isinstance(block, Section):
+            row_limits[codec.encode(block.callback)] = block.max_rows
     links = [button.data for button in card.rendered.actions if button.kind == ButtonKind.SECTION]
     for data in links:
-        if screen := Router(request.app).refresh_screen(request, data):
-            section = render(screen, urls.to_path(codec, data), urls.to_anchor(codec, data))
-            section = replace(section, rendered=without_actions(section.rendered, card.targets))
-            card = replace(card, sections=(*card.sections, section))
-    return replace(card, rendered=without_actions(card.rendered, links))
+        section_screen = Router(request.app).refresh_screen(request, data)
+        if section_screen is None or not section_screen.blocks:
+            continue
+        section = Card(
+            RenderedScreen(""),
+            urls.to_path(codec, data),
+            anchor=urls.to_anchor(codec, data),
+            section_data=data,
+        )
+        section = _render_card(request, section_screen, section, query, row_limits.get(data))
+        section = replace(section, rendered=_without_repeats(section.rendered, card.targets))
+        card = replace(card, sections=(*card.sections, section))
+    return card
 
 
-def without_actions(rendered: RenderedScreen, targets: Collection[str]) -> RenderedScreen:
-    """Remove the actions whose callback data or URL is among `targets`."""
-    remaining = (
-        button for button in rendered.actions if (button.data or button.url) not in targets
+def _render_card(
+    request: Request,
+    screen: Screen,
+    card: Card,
+    query: Mapping[str, str],
+    max_rows: int | None = None,
+) -> Card:
+    """Fill in a card that has only its address."""
+    viewport = Viewport(rows_per_page=max_rows or ROWS_PER_PAGE)
+    if query.get("in", "") == card.anchor:
+        row_query = query.get("find", "").strip()[:MAX_ROW_QUERY_CHARS]
+        viewport = replace(viewport, page=page_index(query), query=row_query)
+    if screen.text_input and screen.text_input.label:
+        target = request.app.renderer.codec.encode(screen.text_input.target)
+        card = replace(card, text_input=screen.text_input, field_targets=(target,))
+    return replace(
+        card,
+        rendered=request.render(screen, Language(screen.language or request.language), viewport),
+        file=screen.file,
+        query=request.query,
+        row_query=viewport.query,
+        is_excerpt=max_rows is not None,
     )
-    return replace(rendered, actions=tuple(remaining))
+
+
+def _without_repeats(section: RenderedScreen, shown_targets: set[str]) -> RenderedScreen:
+    """Remove a section's loose buttons that the page has already, and its own navigation."""
+    repeats = set()
+    for button in section.actions:
+        is_navigation = button.kind in {ButtonKind.BACK, ButtonKind.TAB, ButtonKind.SECTION}
+        if not button.is_in_block and (is_navigation or button.target in shown_targets):
+            repeats.add(button.target)
+    return section.without_actions(repeats)
+
+
+def find_way_back(rendered: RenderedScreen) -> RenderedButton | None:
+    """Return the first Back button that leads elsewhere than to the menu."""
+    for button in rendered.actions:
+        if button.kind == ButtonKind.BACK and button.data != ShowMenu.TAG:
+            return button
+    return None
+
+
+def _load_parent_title(request: Request, rendered: RenderedScreen) -> str:
+    """Name the page that a screen's way back leads to; "" if it has none, or no title."""
+    back = find_way_back(rendered)
+    parent = request.app.renderer.codec.find(back.data) if back else None
+    if back is None or parent is None or not request.app.routes[type(parent)].is_read_only:
+        return ""
+    title: Value = None
+    if tab := find_tab(request, type(parent)):  # a long list need not be loaded for its name
+        title = name_tab_page(request, tab)
+    else:
+        with suppress_write_attempt(request.store):
+            parent_screen = Router(request.app).refresh_screen(request, back.data)
+            if parent_screen and parent_screen.heading:
+                title = parent_screen.heading.text
+    if title is None:
+        return ""
+    return html_to_plain_text(request.app.renderer.translator.to_html(title, request.language))
 
 
 def find_linked_button(
@@ -151,11 +214,9 @@ def find_linked_button(
 
 def without_offered(card: Card, offered: RenderedButton) -> Card:
     """Remove the button that the page offers separately, unless it is one of several options."""
-    remaining = []
-    for button in card.rendered.actions:
-        if button.kind == ButtonKind.OPTION or button.data != offered.data:
-            remaining.append(button)
-    return replace(card, rendered=replace(card.rendered, actions=tuple(remaining)))
+    if offered.kind == ButtonKind.OPTION:
+        return card
+    return replace(card, rendered=card.rendered.without_actions([offered.data]))
 
 
 def page_index(query: Mapping[str, str]) -> int:

@@ -26,7 +26,6 @@ from bot.channels.web.cards import (
     find_linked_button,
     load_card,
     load_screen,
-    without_actions,
     without_offered,
 )
 from bot.channels.web.double_clicks import new_form_nonce
@@ -35,7 +34,6 @@ from bot.channels.web.login import OLD_LINK_PARAMETER, EmailLogin
 from bot.channels.web.redirects import to_status
 from bot.channels.web.security_headers import SECURITY_HEADERS, redirect
 from bot.channels.web.sessions import is_same_origin, read_form_field
-from bot.features.home.callbacks import ShowMenu
 from bot.framework.email_links import find_subject_page, is_open_to_link
 from bot.framework.i18n import Language, refusal_text
 from bot.framework.policies import decode_and_authorise
@@ -271,7 +269,7 @@ class EmailLinkPages:
         return self.actions.pages.render_template(
             "email_link.html",
             language,
-            parts=parts,
+            card=_join_parts(parts),
             status=status,
             shown_targets=shown_targets,
             prefix=prefix,
@@ -282,8 +280,6 @@ class EmailLinkPages:
             has_code_buttons=any(is_code_needed(button.data) for button in buttons),
             to_path=lambda data: prefix + urls.to_path(self._codec, data),
             is_read_only=is_plain_link,
-            without_actions=without_actions,
-            menu_data=self._codec.encode(ShowMenu()),
         )
 
     async def _stop_mail(self, request: HttpRequest) -> Response:
@@ -321,10 +317,18 @@ class EmailLinkPages:
         return response
 
 
+def _join_parts(parts: list[Card]) -> Card | None:
+    """Return the first card with the others as its sections; None if there are none."""
+    if not parts:
+        return None
+    main_card, *sections = parts
+    return replace(main_card, sections=tuple(sections))
+
+
 def _for_link_page(
     request: Request, card: Card, prefix: str, is_open: Callable[[str], bool]
 ) -> Card:
-    """Link a card's files, and drop its charts and those ways back that need a session."""
+    """Link a card's files, and drop its charts, its field and navigation that needs a session."""
     rendered = card.rendered
     stored_files = request.store.files.list_by_reference(rendered.files)
     file_names = {str(file.id): file.name for file in stored_files}
@@ -337,9 +341,10 @@ def _for_link_page(
         blocks.append(RenderedBlock("text", file_link))
     actions = []
     for button in rendered.actions:
-        if button.kind != ButtonKind.BACK or is_open(button.data):
+        if button.kind not in {ButtonKind.BACK, ButtonKind.TAB} or is_open(button.data):
             actions.append(button)
-    return replace(card, rendered=replace(rendered, blocks=tuple(blocks), actions=tuple(actions)))
+    rendered = replace(rendered, blocks=tuple(blocks), actions=tuple(actions), document="")
+    return replace(card, rendered=rendered, path=prefix + card.path, file=None, field_targets=())
 
 
 def _find_file(

@@ -6,7 +6,6 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
-from bot.channels.web.cards import without_actions
 from bot.framework.forms import engine, fields, pickers, services, text_keys
 from bot.framework.forms.callbacks import LeaveForm
 from bot.framework.forms.engine import Answers, Draft, Form, Question, Widget
@@ -156,6 +155,6 @@ def without_chat_step(request: Request, draft: Draft, reply: Reply) -> Reply:
     """Keep only what a reply adds to the draft's question or review, such as a list of matches."""
     step = request.render(services.show_step(request, draft), request.language)
     step_targets = [step.source, *(button.data for button in step.actions)]
-    rendered = without_actions(reply.rendered, step_targets)
+    rendered = reply.rendered.without_actions(step_targets)
     blocks = tuple(block for block in rendered.blocks if block not in step.blocks)
     return replace(reply, rendered=replace(rendered, blocks=blocks, source=""))

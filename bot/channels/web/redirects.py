@@ -52,7 +52,7 @@ def find_destination(request: Request, reply: Reply, origin: str) -> str | None:
     if screen.source:
         url = urls.to_path(codec, codec.encode(screen.source)) + separator + query
         sections = [
-            button.callback for button in screen.buttons if button.kind is ButtonKind.SECTION
+            button.callback for button in screen.actions if button.kind is ButtonKind.SECTION
         ]
         if not source or codec.decode(source) == screen.source:
             return url
@@ -86,6 +86,11 @@ def to_status(reply: Reply) -> Reply:
     if rendered.source == ShowMenu.TAG:
         navigation_kinds = set(ButtonKind)
     else:
-        navigation_kinds = {ButtonKind.SECTION, ButtonKind.BACK}
-    actions = tuple(button for button in rendered.actions if button.kind not in navigation_kinds)
-    return replace(reply, rendered=replace(rendered, blocks=rendered.status, actions=actions))
+        navigation_kinds = {ButtonKind.SECTION, ButtonKind.TAB, ButtonKind.BACK}
+    actions = []
+    for button in rendered.actions:
+        if not (button.is_in_block or button.kind in navigation_kinds):
+            actions.append(button)
+    return replace(
+        reply, rendered=replace(rendered, blocks=rendered.status, actions=tuple(actions))
+    )

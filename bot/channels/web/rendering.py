@@ -14,15 +14,16 @@ from jinja2 import Environment
 from starlette.requests import Request as HttpRequest
 from starlette.responses import HTMLResponse, Response
 
-from bot.channels.web import navigation, urls
-from bot.channels.web.cards import Card, find_linked_button, without_actions, without_offered
+from bot.channels.web import layout, navigation, urls
+from bot.channels.web.cards import Card, find_linked_button, find_way_back, without_offered
 from bot.channels.web.files import is_inline_image, recording_type
 from bot.channels.web.markup import name_sections, to_page_html
 from bot.channels.web.navigation import Viewer
 from bot.channels.web.screen_cache import ScreenCache
 from bot.channels.web.security_headers import SECURITY_HEADERS, redirect
 from bot.channels.web.sessions import Authenticator, Visitor
-from bot.features.home.callbacks import ShowMenu
+from bot.channels.web.static_files import static_url
+from bot.channels.web.timeline import build_axis
 from bot.framework.app_context import AppContext
 from bot.framework.forms.callbacks import ResumeForm
 from bot.framework.i18n import Language, html_to_plain_text, language_from_code, restore_links
@@ -40,13 +41,25 @@ T = TypeVar("T")
 
 @cache
 def _template_environment() -> Environment:
-    return jinja2.Environment(
+    environment = jinja2.Environment(
         loader=jinja2.FileSystemLoader(WEB_DIR / "templates"),
         autoescape=True,
         undefined=jinja2.StrictUndefined,
         trim_blocks=True,
         lstrip_blocks=True,
     )
+    environment.globals.update(
+        arrange_actions=layout.arrange_actions,
+        arrange_body=layout.arrange_body,
+        build_axis=build_axis,
+        find_way_back=find_way_back,
+        group_blocks=layout.group_blocks,
+        is_inline_image=is_inline_image,
+        plain_text=html_to_plain_text,
+        recording_type=recording_type,
+        static_url=static_url,
+    )
+    return environment
 
 
 @dataclass
@@ -72,11 +85,12 @@ class PageRenderer:
         files = list(card.rendered.files)
         for section in card.sections:
             files += section.rendered.files
+        way_back = find_way_back(card.rendered)
         load_viewer = partial(
             navigation.load_viewer,
             callback_data=card.rendered.source or data,
             files=files,
-            parent_data=_find_parent_data(card),
+            parent_data=way_back.data if way_back else "",
         )
         viewer = await self.read_as(visitor, load_viewer)
 
@@ -99,19 +113,20 @@ class PageRenderer:
     def _text_field_variables(self, card: Card) -> dict[str, object]:
         """Return the template's variables for a card with a text field; {} for any other.
 
-        All its actions except Back are then posted, because a link would drop the typed text.
+        All its actions except Back and the tabs are then posted, because a link would drop the
+        typed text.
         """
-        if not (card.text_input and card.text_input.label):
+        if not card.field_targets:
             return {}
-        posted = {button.data for button in card.rendered.actions if button.kind != ButtonKind.BACK}
+        posted = set()
+        for button in card.rendered.actions:
+            if button.kind not in {ButtonKind.BACK, ButtonKind.TAB}:
+                posted.add(button.data)
 
         def is_link(data: str) -> bool:
             return data not in posted and self.dispatcher.is_read_only_callback(data)
 
-        return {
-            "text_target": self.app_context.renderer.codec.encode(card.text_input.target),
-            "is_read_only": is_link,
-        }
+        return {"is_read_only": is_link}
 
     def render_in_layout(
         self, visitor: Visitor, viewer: Viewer, template: str, **variables: object
@@ -130,13 +145,9 @@ class PageRenderer:
             csrf_token=csrf_token,
             file_token=partial(self.auth.create_file_token, visitor, viewer.access),
             request_chart=_request_chart,
-            is_inline_image=is_inline_image,
-            recording_type=recording_type,
             form_path=urls.form_path,
             status=self.screens.pop_status(visitor.session_key, viewer.access),
             to_path=partial(urls.to_path, self.app_context.renderer.codec),
-            without_actions=without_actions,
-            menu_data=self.app_context.renderer.codec.encode(ShowMenu()),
             **variables,
         )
 
@@ -169,21 +180,12 @@ class PageRenderer:
             language=language,
             translate=translate,
             format_datetime=lambda at: translator.format_datetime(at, language),
-            plain_text=html_to_plain_text,
             page_html=page_html,
             name_sections=partial(name_sections, translate=translate),
             text_html=lambda text: page_html(translator.to_html(text, language)),
             **variables,
         )
         return HTMLResponse(restore_links(page), headers=SECURITY_HEADERS)
-
-
-def _find_parent_data(card: Card) -> str:
-    """Return the data of the card's first Back button that leads elsewhere than to the menu."""
-    for button in card.rendered.actions:
-        if button.kind == ButtonKind.BACK and button.data != ShowMenu.TAG:
-            return button.data
-    return ""
 
 
 def _request_chart(chart: Chart[str]) -> str:

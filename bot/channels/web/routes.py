@@ -12,7 +12,6 @@ from http import HTTPStatus
 from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import Mount, Route
-from starlette.staticfiles import StaticFiles
 
 from bot.channels.web import urls
 from bot.channels.web.actions import WebActions
@@ -30,9 +29,10 @@ from bot.channels.web.navigation import (
     is_forbidden,
     load_viewer,
 )
-from bot.channels.web.rendering import WEB_DIR, PageRenderer
+from bot.channels.web.rendering import PageRenderer
 from bot.channels.web.security_headers import SECURITY_HEADERS, redirect
 from bot.channels.web.sessions import Visitor
+from bot.channels.web.static_files import STATIC_PATH, CachedStaticFiles
 from bot.framework.i18n import refusal_text
 from bot.framework.policies import decode_and_authorise
 from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile
@@ -87,7 +87,7 @@ class WebRoutes:
             Route("/picture/{signed}", protected(partial(self._download_stored_file, inline=True))),
             Route("/leave", protected(self._sign_out), methods=["POST"]),
             Route("/logo", self._show_logo),
-            Mount("/static", StaticFiles(directory=WEB_DIR / "static")),
+            Mount(STATIC_PATH, CachedStaticFiles()),
             Route("/{path:path}", protected(self._show_page)),
         ]
 

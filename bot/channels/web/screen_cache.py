@@ -23,7 +23,7 @@ class SavedReply:
     origin: str = ""
     """The local URL to return to after it; for a status message, where it is shown."""
     entered: Mapping[str, str] = field(default_factory=dict)
-    """Refused input to put back, by the name of its field."""
+    """Refused input to put back, by the name of its field or the target of its `TextInput`."""
     draft_version: int = 0
     """The version of the form's draft. The reply is shown on its page until that changes."""
 

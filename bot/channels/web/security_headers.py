@@ -8,6 +8,7 @@ _CSP_DIRECTIVES = {
     "default-src": "'none'",
     "script-src": "'self'",
     "style-src": "'self'",
+    "font-src": "'self'",
     "img-src": "'self'",
     "media-src": "'self'",
     "connect-src": "'self'",

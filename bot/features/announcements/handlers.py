@@ -11,6 +11,7 @@ from bot.features.announcements.policies import POLICY
 from bot.features.home.views import menu_button
 from bot.features.people.reachability import unreachable_lines
 from bot.framework.acting import Acting, ActingFor
+from bot.framework.feature import MenuSection
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.pickers import in_words
 from bot.framework.forms.questions import to_picked
@@ -67,12 +68,13 @@ _ASKED_ORGANISATION = Acting(among=services.list_asked_ids, by_contacts=True)
 """The source of a handler's `acting_for`: an organisation that is asked to confirm reading."""
 
 routes = Routes(Permission.READ, section=callbacks.ShowAnnouncements)
+routes.tab(MenuSection.MESSAGES, callbacks.ShowAnnouncements(), "menu-announcements", 1)
 
 
 # Reading
 
 
-@routes.page(callbacks.ShowAnnouncements, path="/announcements", menu=("menu-announcements", 4))
+@routes.page(callbacks.ShowAnnouncements, path="/announcements")
 def show_announcements(request: Request) -> Screen:
     """List all announcements for staff, and for a member those that were sent to them."""
     own_ids = [organisation.id for organisation in request.list_own_organisations()]
@@ -118,7 +120,9 @@ def show_announcement(request: Request, announcement: Announcement) -> Screen:
         buttons.append(views.ask_button(announcement))
 
     # `card` adds what every record has: its files, Edit, History, Delete and the way back.
-    return card(request, announcement, *blocks, heading=views.number(announcement), buttons=buttons)
+    return card(
+        request, announcement, *blocks, heading=Heading(views.number(announcement)), buttons=buttons
+    )
 
 
 def _facts(request: Request, announcement: Announcement) -> Facts:

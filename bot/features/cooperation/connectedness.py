@@ -9,7 +9,7 @@ from bot.features.cooperation import rules, services
 from bot.features.cooperation.models import Link
 from bot.features.cooperation.rules import Connectedness, find_neighbours, order_for_map
 from bot.framework.request import Context
-from bot.framework.screen import Facts, Text, Value
+from bot.framework.screen import Text, Value
 from bot.lib.chart import Arc, Chart, Node, Tone
 
 MAX_NODES = 30
@@ -20,29 +20,27 @@ def load(context: Context) -> Connectedness:
     return rules.measure(services.list_participants(context), context.store.links.list_current())
 
 
-def figures_facts(figures: Connectedness) -> Facts:
-    """Return the figures that every member may see."""
+def list_figures(figures: Connectedness) -> dict[str, Value]:
+    """Return the figures that every member may see, by the locale key of their label."""
     whole, tenths = f"{figures.density_percent:.1f}".split(".")
-    return Facts(
-        {
-            "connectedness-links": Text.of(
-                "connectedness-links-value", total=len(figures.links), active=figures.active_count
-            ),
-            "connectedness-pairs": figures.pair_count,
-            "connectedness-group": Text.of(
-                "connectedness-part", part=figures.largest_group_size, total=figures.eligible_count
-            ),
-            "connectedness-density": Text.of("connectedness-decimal", whole=whole, tenths=tenths),
-            "connectedness-industrial": Text.of(
-                "connectedness-industrial-value",
-                count=len(figures.industrial),
-                unknown=len(figures.without_role),
-            ),
-        }
-    )
+    return {
+        "connectedness-links": Text.of(
+            "connectedness-links-value", total=len(figures.links), active=figures.active_count
+        ),
+        "connectedness-pairs": figures.pair_count,
+        "connectedness-group": Text.of(
+            "connectedness-part", part=figures.largest_group_size, total=figures.eligible_count
+        ),
+        "connectedness-density": Text.of("connectedness-decimal", whole=whole, tenths=tenths),
+        "connectedness-industrial": Text.of(
+            "connectedness-industrial-value",
+            count=len(figures.industrial),
+            unknown=len(figures.without_role),
+        ),
+    }
 
 
-def share_facts(figures: Connectedness) -> Facts:
+def list_shares(figures: Connectedness) -> dict[str, Value]:
     """Return how many industrial participants reach the benchmark. Only for staff."""
     shares = None
     if figures.industrial:
@@ -53,7 +51,7 @@ def share_facts(figures: Connectedness) -> Facts:
             below=len(figures.below_share_benchmark),
             unknown=len(figures.without_share),
         )
-    return Facts({"connectedness-shares": shares})
+    return {"connectedness-shares": shares}
 
 
 def cluster_map(figures: Connectedness, own_ids: Collection[int] = ()) -> Chart[Value] | None:

@@ -26,7 +26,7 @@ from bot.features.roadmap.services import create as create_item
 from bot.features.roadmap.views import item_table
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.confirmation import Confirmation
-from bot.framework.feature import Feature
+from bot.framework.feature import Feature, MenuSection
 from bot.framework.forms.engine import HIDDEN_KEY, Answers
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.permissions import Permission
@@ -46,6 +46,7 @@ from bot.framework.routing import Routes
 from bot.framework.screen import (
     Block,
     Button,
+    Column,
     Facts,
     Heading,
     LazyFile,
@@ -135,6 +136,7 @@ PROJECT = RecordType[Project](
 )
 
 routes = Routes(Permission.READ, section=callbacks.ShowCooperation)
+routes.tab(MenuSection.PARTICIPANTS, callbacks.ShowCooperation(), "menu-cooperation", 4)
 
 
 def _may_create(request: Request, *, min_participants: int) -> bool:
@@ -149,7 +151,6 @@ def _may_create(request: Request, *, min_participants: int) -> bool:
 @routes.page(
     callbacks.ShowCooperation,
     path="/cooperation",
-    menu=("menu-cooperation", 7),
     command="cooperation",
 )
 def show_cooperation(request: Request) -> Screen:
@@ -192,10 +193,10 @@ def show_connectedness(request: Request) -> Screen:
 
     blocks: list[Block | None] = [
         Heading(Text("connectedness-title")),
-        connectedness.figures_facts(figures),
+        Facts(connectedness.list_figures(figures)),
     ]
     if is_staff:
-        blocks.append(connectedness.share_facts(figures))
+        blocks.append(Facts(connectedness.list_shares(figures)))
     blocks += [
         Text("connectedness-basis"),
         connectedness.cluster_map(figures, request.list_acting_ids()),
@@ -279,7 +280,7 @@ def show_link(request: Request, link: Link) -> Screen:
         request,
         link,
         views.link_facts(link, with_contract=with_contract),
-        heading=LINK.label,
+        heading=Heading(LINK.label),
         buttons=buttons,
         has_progress=link.state is LinkState.PROPOSED,
     )
@@ -347,7 +348,15 @@ def show_needs(request: Request) -> Screen:
     return screen(
         Heading(Text("needs")),
         hint,
-        Table(needs, to_row, ("need-column", "need-owner", "need-partners")),
+        Table(
+            needs,
+            to_row,
+            (
+                Column(Text("need-column")),
+                Column(Text("need-owner")),
+                Column(Text("need-partners")),
+            ),
+        ),
         buttons=buttons,
         source=callbacks.ShowNeeds(),
     )
@@ -359,16 +368,16 @@ def show_needs(request: Request) -> Screen:
 @routes.page(callbacks.ShowProjects, path="/projects")
 def show_projects(request: Request) -> Screen:
     projects = request.store.projects.list_all()
-    columns = (
-        "project-column",
-        "label-project_priority",
-        "label-project_stage",
-        "label-project_lead",
-        "label-project_participants",
-    )
+    columns = [
+        Column(Text("project-column")),
+        Column(Text("label-project_priority")),
+        Column(Text("label-project_stage")),
+        Column(Text("label-project_lead")),
+        Column(Text("label-project_participants"), is_main=False),
+    ]
     blocks: list[Block] = [
         Heading(Text("projects")),
-        Table(projects, views.project_row, columns, main_columns=4),
+        Table(projects, views.project_row, columns),
     ]
     if not projects:
         blocks.append(Text("projects-none"))

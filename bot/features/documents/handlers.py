@@ -24,7 +24,7 @@ from bot.features.home.views import menu_button
 from bot.features.people.reachability import unreachable_lines
 from bot.features.roadmap.rules import find_document_code
 from bot.framework.confirmation import Confirmation
-from bot.framework.feature import BallotSubject, Feature, merge_features
+from bot.framework.feature import BallotSubject, Feature, MenuSection, merge_features
 from bot.framework.forms.engine import HIDDEN_KEY, Answers
 from bot.framework.forms.questions import NO, YES, list_participants
 from bot.framework.messages import MessageKind
@@ -44,7 +44,18 @@ from bot.framework.records.files import file_table
 from bot.framework.records.models import Audience
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Facts, Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Column,
+    Facts,
+    Heading,
+    Row,
+    Screen,
+    Table,
+    Text,
+    screen,
+)
 from bot.lib.refusal import Refusal
 
 UPLOADED = MessageKind("version uploaded")
@@ -144,11 +155,10 @@ VERSION = RecordType[DocumentVersion](
 )
 
 routes = Routes(Permission.READ, section=callbacks.ShowDocuments)
+routes.tab(MenuSection.DOCUMENTS, callbacks.ShowDocuments(), "menu-documents", 1)
 
 
-@routes.page(
-    callbacks.ShowDocuments, path="/documents", menu=("menu-documents", 7), command="documents"
-)
+@routes.page(callbacks.ShowDocuments, path="/documents", command="documents")
 def show_documents(request: Request) -> Screen:
     """List the documents of which the user may read a version, and those that they draft."""
     is_staff = request.actor.is_organiser
@@ -169,7 +179,11 @@ def show_documents(request: Request) -> Screen:
 
     blocks: list[Block] = [Heading(Text("menu-documents"))]
     if documents:
-        columns = ("label-document_title", "document-status", "label-document_drafter")
+        columns = [
+            Column(Text("label-document_title")),
+            Column(Text("document-status")),
+            Column(Text("label-document_drafter")),
+        ]
         blocks.append(Table(documents, to_row, columns))
     else:
         blocks.append(Text("documents-none"))
@@ -195,7 +209,11 @@ def show_document(request: Request, document: Document) -> Screen:
     blocks: list[Block | None] = [views.cancellation(document.cancel_reason), Facts(facts)]
     if uncancelled:
         blocks.append(file_table(request, _choose_current(uncancelled)))
-    columns = ("record-name-document_version", "document-status", "label-version_note")
+    columns = [
+        Column(Text("record-name-document_version")),
+        Column(Text("document-status")),
+        Column(Text("label-version_note")),
+    ]
     blocks.append(Table(versions, views.version_row, columns, min_chat_rows=2))
 
     buttons = []

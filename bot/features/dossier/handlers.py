@@ -8,6 +8,7 @@ from bot.features.dossier.contents import load_contents
 from bot.features.dossier.models import ALL_TIME, ClusterProfile, Period
 from bot.features.dossier.summary import profile_facts
 from bot.features.home.views import menu_button
+from bot.framework.feature import MenuSection
 from bot.framework.forms.engine import Answers, Draft
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
@@ -16,9 +17,10 @@ from bot.framework.screen import Block, Button, Facts, Heading, LazyFile, Screen
 from bot.lib.parsing.tax_numbers import parse_ogrn
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowDossier)
+routes.tab(MenuSection.DOCUMENTS, callbacks.ShowDossier(), "dossier", 2)
 
 
-@routes.page(callbacks.ShowDossier, path="/dossier", menu=("dossier", 9))
+@routes.page(callbacks.ShowDossier, path="/dossier")
 def show_dossier(request: Request) -> Screen:
     profile = request.store.dossier.get_profile()
     blocks: list[Block] = [Heading(Text("dossier")), Text("dossier-about")]

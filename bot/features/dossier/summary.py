@@ -245,10 +245,10 @@ class Summary:
         chart = connectedness.cluster_map(figures)
         if chart is None:
             return
-        facts = dict(connectedness.figures_facts(figures).values)
+        facts = connectedness.list_figures(figures)
         # On paper this is the bare number, without the note on those whose role is unknown.
         facts["connectedness-industrial"] = len(figures.industrial)
-        facts.update(connectedness.share_facts(figures).values)
+        facts.update(connectedness.list_shares(figures))
         yield self._facts(facts)
         yield from self._note(self._translate("connectedness-basis"))
 

@@ -11,12 +11,13 @@ from bot.framework.feature import (
     URGENT,
     DashboardSection,
     Feature,
-    MenuEntry,
+    MenuSection,
     Task,
     merge_features,
 )
 from bot.framework.forms.services import find_unfinished_draft
 from bot.framework.i18n import Language
+from bot.framework.menu import list_entries
 from bot.framework.permissions import Permission, Role
 from bot.framework.request import Request
 from bot.framework.routing import Routes
@@ -43,6 +44,14 @@ _STATUS_LABELS = {
 """The names of the values of `OrganisationStatus`, whose package this one may not import."""
 
 routes = Routes(Permission.USE_OWN_DATA)
+routes.tab(
+    MenuSection.HOME,
+    callbacks.ShowTasks(),
+    "menu-tasks",
+    1,
+    permission=Permission.READ,
+    count=my_tasks.count_tasks,
+)
 
 
 @routes.page(callbacks.ShowDashboard, permission=Permission.READ, path="/")
@@ -114,18 +123,13 @@ def show_menu(request: Request) -> Screen:
         blocks.append(Text("menu-newcomer"))
     if is_unlisted_email and draft is None:
         blocks.append(Text.of("menu-email-not-listed", email=request.actor.address.value))
-    buttons = views.menu_buttons(_list_entries(request))
+    buttons = views.menu_buttons(list_entries(request))
     urgent = _find_urgent_section(request)
     if urgent is not None and urgent.primary_button is not None:
         blocks += urgent.blocks
         buttons.insert(0, urgent.primary_button.as_option())
     menu = screen(*blocks, buttons=buttons, source=callbacks.ShowMenu())
     return views.with_unfinished_form(request, menu, draft)
-
-
-def _list_entries(request: Request) -> list[MenuEntry]:
-    entries = [entry for entry in request.app.features.menu if entry.is_visible_to(request)]
-    return sorted(entries, key=lambda entry: entry.position)
 
 
 @routes.command("cancel")
@@ -139,20 +143,16 @@ def cancel(request: Request) -> Screen:
     permission=Permission.READ,
     path="/tasks",
     command="desk",
-    menu=("menu-tasks", 0),
     dashboard=("menu-tasks", 10),
 )
 def show_tasks(request: Request) -> Screen:
-    tasks: list[Task] = []
-    for list_feature_tasks in request.app.features.tasks:
-        tasks += list_feature_tasks(request)
-    return my_tasks.tasks_screen(tasks, now=request.now)
+    return my_tasks.tasks_screen(my_tasks.list_tasks(request), now=request.now)
 
 
 @routes.page(callbacks.ShowHelp, permission=Permission.PUBLIC, path="/help", command="help")
 def show_help(request: Request) -> Screen:
     write_button = None
-    for entry in _list_entries(request):
+    for entry in list_entries(request):
         if (
             entry.label == "inbox-write"
         ):  # the inbox is above this package, so its entry is borrowed
@@ -166,7 +166,7 @@ routes.menu_entry(callbacks.ShowHelp(), "menu-help", 90)
 
 @routes.page(callbacks.ShowSettingsMenu, path="/settings", menu=("menu-preferences", 85))
 def show_settings_menu(request: Request) -> Screen:
-    return views.settings_screen(_list_entries(request))
+    return views.settings_screen(list_entries(request))
 
 
 @routes.page(

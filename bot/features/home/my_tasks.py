@@ -30,6 +30,18 @@ MAX_TASKS_IN_NOTICE = 8
 _NO_DEADLINE = datetime.max.replace(tzinfo=UTC)
 
 
+def list_tasks(request: Request) -> list[Task]:
+    """Return the user's open tasks from all features, in no particular order."""
+    tasks: list[Task] = []
+    for list_feature_tasks in request.app.features.tasks:
+        tasks += list_feature_tasks(request)
+    return tasks
+
+
+def count_tasks(request: Request) -> int:
+    return len(list_tasks(request))
+
+
 def sort_tasks(tasks: Sequence[Task]) -> list[Task]:
     """Return tasks sorted by priority, then by deadline with undated ones last."""
     return sorted(tasks, key=lambda task: (task.priority, task.deadline or _NO_DEADLINE))

@@ -11,7 +11,7 @@ from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.choices import list_choices
 from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.features.inbox.policies import ANSWER_POLICY, ITEM_POLICY
-from bot.framework.feature import Feature, FreeMessage, Task
+from bot.framework.feature import Feature, FreeMessage, MenuSection, Task
 from bot.framework.forms.engine import HIDDEN_KEY, Answers
 from bot.framework.forms.services import fit_to_form, show_step
 from bot.framework.invitation_links import mask_invitations
@@ -86,13 +86,14 @@ ANSWER = RecordType[InboxAnswer](
 )
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowInbox)
+routes.tab(MenuSection.MESSAGES, callbacks.ShowInbox(), "menu-inbox", 2)
 routes.job(services.NOTIFY_JOB)(services.notify_staff)
 
 
 # For staff
 
 
-@routes.page(callbacks.ShowInbox, path="/inbox", menu=("menu-inbox", 5))
+@routes.page(callbacks.ShowInbox, path="/inbox")
 def show_inbox(request: Request) -> Screen:
     """List the open items, oldest first, and then the closed ones, newest first."""
     items = request.store.inbox.list_sent()
@@ -132,7 +133,7 @@ def show_item(request: Request, inbox_item: InboxItem) -> Screen:
         Facts({"inbox-state": views.status(item), "inbox-filed-as": filed_as}),
         views.answer_table(request.store.inbox.list_answers(item.id)),
         *filing_part.blocks,
-        heading=views.item_heading(item),
+        heading=Heading(views.item_heading(item)),
         buttons=buttons,
     )
     return item_card.prepend_buttons(*filing_part.buttons, *views.action_buttons(item))
@@ -203,7 +204,7 @@ def show_answer(request: Request, inbox_answer: InboxAnswer) -> Screen:
             Facts({"inbox-to": views.sender(item), "inbox-answered-by": inbox_answer.author_name})
         )
     heading = Text.of("inbox-answer-heading", count=item.message_count)
-    answer_card = card(request, inbox_answer, *blocks, heading=heading)
+    answer_card = card(request, inbox_answer, *blocks, heading=Heading(heading))
     if request.actor.is_organiser:
         return answer_card
     return replace(answer_card, buttons=(views.write_button(), menu_button()))

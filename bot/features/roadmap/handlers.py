@@ -14,7 +14,7 @@ from bot.features.roadmap.chart import gantt_chart
 from bot.features.roadmap.labels import STAGE_LABELS
 from bot.features.roadmap.models import ActionItem, Report, Stage, State
 from bot.framework.acting import Acting, ActingFor
-from bot.framework.feature import Feature, Task
+from bot.framework.feature import Feature, MenuSection, Task
 from bot.framework.forms.engine import HIDDEN_KEY, Answers, ParseContext
 from bot.framework.forms.fields import as_typed
 from bot.framework.forms.questions import list_participants
@@ -120,7 +120,19 @@ REPORT = RecordType[Report](
     files=lambda report: report.files.split(),
 )
 
+_EXPORT_COLUMNS = (
+    Text("action-what"),
+    Text("label-action_due"),
+    Text("action-state"),
+    Text("action-who"),
+    Text("label-action_phase"),
+    Text("label-action_done_on"),
+)
+
 routes = Routes(Permission.MANAGE, section=callbacks.ShowRoadmap)
+routes.tab(
+    MenuSection.ROADMAP, callbacks.ShowRoadmap(), "menu-roadmap", 1, permission=Permission.READ
+)
 routes.job(news.JOB)(news.tell)
 
 
@@ -132,7 +144,6 @@ routes.job(news.JOB)(news.tell)
     permission=Permission.READ,
     path="/roadmap",
     command="roadmap",
-    menu=("menu-roadmap", 3),
 )
 def show_roadmap(request: Request) -> Screen:
     today = request.today
@@ -194,7 +205,7 @@ def show_progress(request: Request) -> Screen:
     return screen(
         Heading(Text("menu-roadmap")),
         views.progress_facts(milestones, request.today),
-        replace(table, columns=table.columns[: table.main_columns]),
+        replace(table, columns=[column for column in table.columns if column.is_main]),
         buttons=[Button(Text("roadmap-all"), callbacks.ShowRoadmap()), menu_button()],
         source=callbacks.ShowProgress(),
     )
@@ -435,7 +446,7 @@ def export_roadmap(context: Context, language: Language) -> spreadsheet_writer.T
         assignee = translate(views.assignee_text(item))
         phase = translate(Text.of("as-is", text=views.phase_text(item)))
         rows.append((item.text, item.due, stage, assignee, phase, item.done_on))
-    headers = tuple(translate(Text(key)) for key in (*views.COLUMNS, "label-action_done_on"))
+    headers = tuple(map(translate, _EXPORT_COLUMNS))
     title = translate(Text("table-roadmap"))
     return spreadsheet_writer.Table(title, headers, tuple(rows), context.local_now)
 

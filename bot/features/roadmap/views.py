@@ -17,6 +17,7 @@ from bot.framework.records.models import Response
 from bot.framework.screen import (
     Button,
     Choice,
+    Column,
     Facts,
     Progress,
     Row,
@@ -35,7 +36,13 @@ MAX_EXCERPT_CHARS = 300
 MAX_OWNERS_IN_ROW = 40
 """How many owners a row offers. The others are found by Edit, whose picker can be searched."""
 
-COLUMNS = ("action-what", "label-action_due", "action-state", "action-who", "label-action_phase")
+COLUMNS = [
+    Column(Text("action-what")),
+    Column(Text("label-action_due")),
+    Column(Text("action-state")),
+    Column(Text("action-who"), is_main=False),
+    Column(Text("label-action_phase"), is_main=False),
+]
 _TONES: dict[Stage, StatusTone] = {
     Stage.SOON: "active",
     Stage.REPORTED: "warning",

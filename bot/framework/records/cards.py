@@ -10,14 +10,14 @@ from bot.framework.records.files import file_table
 from bot.framework.records.models import Record
 from bot.framework.records.responses import as_text_button, with_progress
 from bot.framework.request import Request
-from bot.framework.screen import Block, Button, Heading, Screen, Text, Value, screen
+from bot.framework.screen import Aside, Block, Button, Heading, Screen, Text, screen
 
 
 def card(
     request: Request,
     record: Record,
     *blocks: Block | None,
-    heading: Value = None,
+    heading: Heading | None = None,
     buttons: Sequence[Button | None] = (),
     has_file_table: bool = True,
     has_progress: bool = True,
@@ -36,9 +36,9 @@ def card(
     """
     record_type = type_of(request, record)
     source = record_type.show(record.id)
-    content = screen(Heading(heading or record_type.title(record)), *blocks)
+    content = screen(heading or Heading(record_type.title(record)), *blocks)
     if has_file_table:
-        content = content.append(file_table(request, record))
+        content = content.append(Aside(file_table(request, record)))
     is_live = is_being_read and request.actor.is_organiser
     if has_progress:
         content_with_progress = with_progress(request, record, content)
@@ -55,7 +55,8 @@ def card(
     if not content.buttons:  # the call list offers "Copy as text" too, which saves a place here
         all_buttons.append(as_text_button(request, record))
     if access.may_see_history(request, record):
-        all_buttons.append(Button(Text("record-history"), callbacks.ShowHistory.of(record)))
+        history = Button(Text("record-history"), callbacks.ShowHistory.of(record))
+        all_buttons.append(history.as_rare())
     if is_editable:
         all_buttons.append(_remove_button(request, record))
     all_buttons.append(Button(Text("form-back"), record_type.back_from(record)).as_back())

@@ -20,7 +20,7 @@ from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Action, Addressee, Audience, Change, Copy, Record, Subject
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context, JobContext, Notification
-from bot.framework.screen import Attachments, Screen, Text, screen
+from bot.framework.screen import Attachments, Button, Screen, Text, screen
 from bot.lib.parsing.rich_text import html_text_length
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
 
@@ -175,12 +175,11 @@ def list_guest_ids(context: Context, record: Record) -> set[int]:
 
 def for_guest(context: Context, message: Screen) -> Screen:
     """Return a message without the buttons that act for an organisation."""
-    buttons = []
-    for button in message.buttons:
-        if button.callback and context.app.routes[type(button.callback)].list_acting:
-            continue
-        buttons.append(button)
-    return replace(message, buttons=tuple(buttons))
+
+    def is_for_guests(button: Button) -> bool:
+        return not (button.callback and context.app.routes[type(button.callback)].list_acting)
+
+    return message.keep_buttons(is_for_guests)
 
 
 def _list_answered_ids(context: Context, subject: Subject) -> set[int]:
@@ -202,8 +201,8 @@ def _build_notice(
     notice = notice.append(Attachments(" ".join(record_type.files(record))))
     primary = notice.primary_button
     if is_answered and primary:
-        others = [button for button in notice.buttons if button != primary]
-        notice = replace(notice, buttons=(primary.as_option(is_chosen=True), *others))
+        notice = notice.keep_buttons(lambda button: button != primary)
+        notice = notice.prepend_buttons(primary.as_option(is_chosen=True))
     if is_guest:
         return for_guest(context, notice)
     return notice
@@ -445,7 +444,7 @@ def _queue_again(
 
 def _list_files(message: Screen) -> set[str]:
     references: set[str] = set()
-    for block in message.blocks:
+    for block in message.flat_blocks:
         if isinstance(block, Attachments):
             references.update(block.references.split())
     return references

@@ -13,7 +13,17 @@ from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Addressee, Record, StoredFile, Subject
 from bot.framework.rendered import RenderedBlock, RenderedRow, RenderedScreen
 from bot.framework.request import Context, Request
-from bot.framework.screen import Attachments, LazyFile, Row, Screen, Table, Text, TextFile, screen
+from bot.framework.screen import (
+    Attachments,
+    Icon,
+    LazyFile,
+    Row,
+    Screen,
+    Table,
+    Text,
+    TextFile,
+    screen,
+)
 from bot.lib.address import TELEGRAM
 from bot.lib.refusal import Refusal
 
@@ -29,7 +39,8 @@ def file_table(context: Context, record: Record) -> Table[StoredFile]:
     subject = Subject.of(record)
 
     def to_row(file: StoredFile) -> Row:
-        return Row(file.name, link=callbacks.GetStoredFile(subject.id, file.id, subject.type))
+        download = callbacks.GetStoredFile(subject.id, file.id, subject.type)
+        return Row(file.name, link=download, lead=Icon.FILE)
 
     return Table(list_files(context, record), to_row, caption=Text("record-files"))
 

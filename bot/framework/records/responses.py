@@ -20,20 +20,23 @@ from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Audience, Contact, Delivered, Record, Response, Subject
 from bot.framework.request import Context, JobContext, Notification, Request
 from bot.framework.screen import (
+    Aside,
     Block,
     Button,
     ButtonKind,
+    Column,
     Deadline,
     Facts,
+    Figure,
+    Figures,
     Heading,
     Linkified,
-    Progress,
     Row,
     Screen,
     Status,
     Table,
     Text,
-    Value,
+    lines,
     screen,
 )
 from bot.lib.parsing.rich_text import html_to_text_with_urls
@@ -294,15 +297,21 @@ def _build_reminder(context: Context, record: Record, due_at: datetime) -> Scree
 
 
 def repeat_question(context: Context, record: Record) -> Screen:
-    """Return the first facts of a record's notice and the buttons that answer it, if it has any."""
+    """Return the key facts of a record's notice and the buttons that answer it, if it has any.
+
+    The facts are those under its title or, if there are none, its first `Facts`.
+    """
     build_notice = type_of(context, record).messages.notice
     if build_notice is None:
         return screen()
     notice = build_notice(context, record)
     facts = [block for block in notice.blocks if isinstance(block, Facts)]
     answer_kinds = {ButtonKind.PRIMARY, ButtonKind.OPTION, ButtonKind.FALLBACK}
-    buttons = [button for button in notice.buttons if button.kind in answer_kinds]
-    return screen(*facts[:1], buttons=buttons)
+    buttons = [button for button in notice.actions if button.kind in answer_kinds]
+    heading = notice.heading
+    if heading is None or not heading.meta:
+        return screen(*facts[:1], buttons=buttons)
+    return screen(lines(*(fact.text for fact in heading.meta)), buttons=buttons)
 
 
 def _may_remind_by_hand(request: Request, responses: Sequence[Response]) -> bool:
@@ -422,14 +431,16 @@ def with_progress(request: Request, record: Record, card: Screen) -> Screen:
 
     arrived_count = sum(delivery.has_arrived for delivery in deliveries)
     missing_count = len(_missing(responses))
-    facts: dict[str, Value] = {}
+    figures = []
     if has_notice:
-        facts["record-delivered"] = _progress(arrived_count, len(deliveries))
+        figures.append(_share(Text("record-delivered"), arrived_count, len(deliveries)))
     if responses:
-        answered_count = len(responses) - missing_count
-        facts[record_type.responding.answered_label] = _progress(answered_count, len(responses))
-    facts["record-in-group"] = _describe_posts(request, record)
-    card = card.append(Facts(facts))
+        answered_label = Text(record_type.responding.answered_label)
+        figures.append(_share(answered_label, len(responses) - missing_count, len(responses)))
+    posts = _describe_posts(request, record)
+    card = card.append(
+        Aside(Figures(figures, as_bars=True), Facts({"record-in-group": posts}) if posts else None)
+    )
 
     has_entries = any(response.is_entered for response in responses)
     if arrived_count < len(deliveries) or missing_count or has_entries:
@@ -437,8 +448,8 @@ def with_progress(request: Request, record: Record, card: Screen) -> Screen:
     return card
 
 
-def _progress(done: int, total: int) -> Progress:
-    return Progress(Text.of("record-progress", done=done, total=total), done, total)
+def _share(label: Text, done: int, total: int) -> Figure:
+    return Figure(label, done, Text.of("of-total", total=total), done=done, total=total)
 
 
 def _describe_posts(context: Context, record: Record) -> Status | None:
@@ -470,14 +481,14 @@ def whom_to_call(request: Request, record: Record) -> tuple[Text, ...]:
     contacts = request.store.responses.list_contacts(organisation_ids.intersection(unreachable))
     if not contacts:
         return ()
-    lines = [
+    calls = [
         Text.of("pending-line", name=contact.organisation, contact=_describe_contact(contact))
         for contact in contacts[:MAX_CALLS_ON_CARD]
     ]
-    omitted_count = len(contacts) - len(lines)
+    omitted_count = len(contacts) - len(calls)
     if omitted_count:
-        lines.append(Text.of("pending-more", count=omitted_count))
-    return (Text.of("pending-whom-to-phone", count=len(contacts), lines=tuple(lines)),)
+        calls.append(Text.of("pending-more", count=omitted_count))
+    return (Text.of("pending-whom-to-phone", count=len(contacts), lines=tuple(calls)),)
 
 
 def as_text_button(request: Request, record: Record) -> Button | None:
@@ -486,7 +497,7 @@ def as_text_button(request: Request, record: Record) -> Button | None:
         return None
     if access.is_cancelled(request, record):
         return None
-    return Button(Text("record-as-text"), callbacks.CopyAsText.of(record))
+    return Button(Text("record-as-text"), callbacks.CopyAsText.of(record)).as_rare()
 
 
 def show_as_text(request: Request, callback: callbacks.CopyAsText) -> Screen:
@@ -566,7 +577,7 @@ def call_list_screen(request: Request, record: Record) -> Screen:
         return replace(row, buttons=[entry_button])
 
     blocks: list[Block] = [Heading(Text.of("call-list-title", title=record_type.title(record)))]
-    columns = ("call-list-organisation", "call-list-contact")
+    columns = (Column(Text("call-list-organisation")), Column(Text("call-list-contact")))
     for group, contacts in groups.items():
         blocks.append(Table(contacts, to_row, columns, caption=_CALL_GROUP_CAPTIONS[group]))
     if not any(groups.values()):

@@ -26,6 +26,8 @@ help = You can simply ask: “when is the meeting?”, “agenda”, “who does
     The information here is for reference only and is not legal advice.
 help-line = /{ $command } — { $does }
 menu-participants = Participants
+menu-decisions = Decisions
+menu-messages = Messages
 menu-meetings = Meetings
 menu-tasks = My tasks
 menu-ballots = Ballots

@@ -26,6 +26,8 @@ help = Можно просто спросить: «когда собрание?�
     Сведения здесь справочные и не являются юридической консультацией.
 help-line = /{ $command } — { $does }
 menu-participants = Участники
+menu-decisions = Решения
+menu-messages = Сообщения
 menu-meetings = Собрания
 menu-tasks = Мои задачи
 menu-ballots = Голосования

@@ -4,8 +4,8 @@ const currentPath = () => location.pathname + location.search;
 const isBusy = () => document.body.hasAttribute("aria-busy");
 const isTyping = () => [...document.querySelectorAll("input, textarea")].some((field) => field === document.activeElement || field.value !== field.defaultValue);
 const pageText = (page) => page.body.textContent.replace(/\s+/g, "");
-const listRows = () => [...document.querySelectorAll("tbody tr, .items li")];
-const optionButtons = (group) => [...group?.children ?? []];
+const listRows = () => [...document.querySelectorAll("tbody tr, .rows > li, .timeline li")];
+const optionButtons = (group) => [...group?.querySelectorAll(".option") ?? []];
 const searchUrl = (form) => Object.assign(new URL(form.action), { search: new URLSearchParams(new FormData(form)) }).href;
 let shownPath = currentPath();
 let navigationCount = 0;
@@ -63,8 +63,8 @@ function focusContent() {
 
 // Explain on the current page, so that typed text stays in its field.
 function showRefusal(alertBox) {
-  document.querySelector("main > p.alert")?.remove();
-  document.querySelector("main").prepend(alertBox);
+  document.querySelector(".body > [role=alert]")?.remove();
+  document.querySelector("main > .body").prepend(alertBox);
   document.body.removeAttribute("aria-busy");
   scrollTo(0, 0);
 }
@@ -80,16 +80,16 @@ async function navigate(url, options, button) {
     const { finalUrl, isRefused, page } = await fetchPage(url, options);
     // The user has followed another link meanwhile. As in a full page load, the last one wins.
     if (navigationNumber !== navigationCount) return;
-    if (isRefused) return showRefusal(page.querySelector("p.alert").cloneNode(true));
+    if (isRefused) return showRefusal(page.querySelector("[role=alert]").cloneNode(true));
     const isNewUrl = finalUrl !== location.href.split("#")[0];
     replacePage(page);
     const optionsAfter = optionButtons(/\/now\//.test(finalUrl) ? document.querySelector(".options") : null);
     const option = optionsAfter.length === optionsBefore.length ? optionsAfter[optionsBefore.indexOf(button)] : null;
     history[isNewUrl && !(option && /\/now\//.test(shownPath)) ? "pushState" : "replaceState"](null, "", finalUrl + new URL(url).hash);
     shownPath = currentPath();
-    const row = isNewUrl || document.querySelector("#status.alert") ? null : listRows()[rowIndex];
+    const row = isNewUrl || document.querySelector("#status[role=alert]") ? null : listRows()[rowIndex];
     if (row) row.querySelector("button, a")?.focus();
-    else if (option && !document.querySelector("main > .alert")) {
+    else if (option && !document.querySelector(".body > [role=alert]")) {
       option.focus({ preventScroll: true });
       scrollBy(0, option.getBoundingClientRect().top - top);
     } else focusContent();
@@ -122,10 +122,25 @@ document.addEventListener("input", ({ target }) => {
 });
 document.addEventListener("keydown", (event) => { if (event.key === "Enter" && event.target.matches(".option-filter")) event.preventDefault(); });
 
+// A table's search field hides the other rows at once if the page has them all. Enter asks the server.
+document.addEventListener("input", ({ target }) => {
+  const form = target.closest("[data-has-all-rows]");
+  if (!form) return;
+  const fold = (text) => text.toLowerCase().replaceAll("\u0451", "\u0435");
+  const words = fold(target.value).split(/\s+/);
+  const section = form.closest("section");
+  for (const row of section.querySelectorAll("tbody tr:not(.totals), .rows > li")) {
+    row.hidden = false;
+    const text = fold(row.innerText);
+    row.hidden = !words.every((word) => text.includes(word));
+  }
+  for (const group of section.querySelectorAll(".group")) group.hidden = !group.nextElementSibling.querySelector("li:not([hidden])");
+});
+
 document.addEventListener("click", (event) => {
   const link = event.target.closest("a");
   const isPlainClick = link && !event.ctrlKey && !event.metaKey && !event.shiftKey;
-  if (!isPlainClick || link.target || link.matches("[download], .file") || link.origin !== location.origin || link.getAttribute("href").startsWith("#")) return;
+  if (!isPlainClick || link.target || link.matches("[download]") || link.origin !== location.origin || link.getAttribute("href").startsWith("#")) return;
   event.preventDefault();
   navigate(link.href);
 });
@@ -135,10 +150,10 @@ document.addEventListener("keydown", (event) => {
   if (event.key === "Enter" && (event.ctrlKey || event.metaKey) && event.target.matches("textarea")) event.target.form.requestSubmit();
 });
 
-// "More" closes on Escape or a click elsewhere.
+// A menu closes on Escape or a click elsewhere.
 for (const type of ["click", "keydown"]) {
   document.addEventListener(type, ({ key, target }) => {
-    for (const menu of document.querySelectorAll(".more[open]")) menu.open = key !== "Escape" && menu.contains(target);
+    for (const menu of document.querySelectorAll(".menu[open]")) menu.open = key !== "Escape" && menu.contains(target);
   });
 }
 
@@ -152,7 +167,7 @@ setInterval(async () => {
   if (!canRefresh() || isRefused || finalUrl !== location.href.split("#")[0]) return;
   // The server sends a status only once, so keep it until the user navigates.
   const status = document.querySelector("#status");
-  if (status && !page.querySelector("#status")) page.getElementById(status.parentNode.id)?.prepend(status.cloneNode(true));
+  if (status && !page.querySelector("#status")) (page.getElementById(status.parentNode.id) ?? page.querySelector("main > .body")).prepend(status.cloneNode(true));
   if (pageText(page) === pageText(document)) return;
   const focusKey = document.activeElement.getAttribute("value") ?? document.activeElement.getAttribute("href") ?? "";
   const wasOpen = [...document.querySelectorAll("details")].map((element) => element.open);

@@ -11,7 +11,18 @@ from bot.features.assembly.models import Ballot
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Facts, Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Column,
+    Facts,
+    Heading,
+    Row,
+    Screen,
+    Table,
+    Text,
+    screen,
+)
 from bot.lib.refusal import Refusal
 
 _SUITABILITY_LABELS = {
@@ -34,7 +45,11 @@ def show_guide(request: Request) -> Screen:
         link = callbacks.ShowLegalForm(guide.forms.index(form))
         return Row(form.short_name[language], details, link)
 
-    columns = ("guide-column-form", "guide-column-fit", "guide-column-reason")
+    columns = [
+        Column(Text("guide-column-form")),
+        Column(Text("guide-column-fit")),
+        Column(Text("guide-column-reason"), is_main=False),
+    ]
     buttons = []
     if request.actor.is_organiser:
         put_to_vote = Button(Text("guide-put-to-vote"), callbacks.NewLegalFormBallot())
@@ -43,7 +58,7 @@ def show_guide(request: Request) -> Screen:
     return screen(
         Heading(Text("guide")),
         Text("guide-body"),
-        Table(guide.forms, to_row, columns, main_columns=2),
+        Table(guide.forms, to_row, columns),
         Text.of("as-is", text=guide.disclaimer[language]),
         buttons=buttons,
         source=callbacks.ShowGuide(),
@@ -114,8 +129,13 @@ def compare_forms(request: Request, ballot: Ballot) -> Screen:
 
     buttons = []
     if request.sender.session or request.actor.link_subject:
-        columns = ("guide-column-form", "guide-pros", "guide-cons", "guide-founders")
-        table = Table(forms, to_page_row, columns, main_columns=1)
+        columns = [
+            Column(Text("guide-column-form")),
+            Column(Text("guide-pros"), is_main=False),
+            Column(Text("guide-cons"), is_main=False),
+            Column(Text("guide-founders"), is_main=False),
+        ]
+        table = Table(forms, to_page_row, columns)
     else:
         table = Table(forms, to_chat_row)
         for form in forms:

@@ -43,7 +43,17 @@ from bot.framework.records.editing import created
 from bot.framework.records.models import Response
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Facts, Row, Screen, Table, Text, Value, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Facts,
+    Row,
+    Screen,
+    Table,
+    Text,
+    Value,
+    screen,
+)
 from bot.lib.refusal import Refusal
 
 
@@ -133,7 +143,7 @@ def show_vote(request: Request, absentee_vote: AbsenteeVote) -> Screen:
     blocks += part.blocks
     blocks.append(Facts(facts))
     blocks.append(Table(_list_links(vote), lambda row: row))
-    return card(request, vote, *blocks, heading=views.heading(vote).text, buttons=part.buttons)
+    return card(request, vote, *blocks, heading=views.heading(vote), buttons=part.buttons)
 
 
 def _list_links(vote: AbsenteeVote) -> list[Row]:

@@ -15,7 +15,7 @@ from bot.features.assembly.models import Ballot, Meeting, Stage
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.policies import may_see
 from bot.features.home.views import menu_button
-from bot.framework.feature import PRIORITY_AT_RISK, Feature, Task
+from bot.framework.feature import PRIORITY_AT_RISK, Feature, MenuSection, Task
 from bot.framework.permissions import Permission
 from bot.framework.records import responses
 from bot.framework.records.callbacks import ShowCallList
@@ -25,6 +25,7 @@ from bot.framework.screen import Block, Button, Heading, Row, Screen, Status, Ta
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.READ, section=callbacks.ShowBallots)
+routes.tab(MenuSection.BALLOTS, callbacks.ShowBallots(), "menu-ballots", 1)
 
 
 def _to_row(item: Meeting | Ballot, now: datetime) -> Row:
@@ -49,7 +50,7 @@ def _list_open(request: Request) -> list[Meeting | Ballot]:
     return [*in_halls, *running]
 
 
-@routes.page(callbacks.ShowBallots, path="/ballots", command="ballots", menu=("menu-ballots", 2))
+@routes.page(callbacks.ShowBallots, path="/ballots", command="ballots")
 def show_ballots(request: Request) -> Screen:
     """List what is open, every result that awaits a signature, and the other absentee votes."""
     store = request.store

@@ -30,6 +30,7 @@ from bot.framework.screen import (
     Block,
     Button,
     Facts,
+    Heading,
     Row,
     Screen,
     Table,
@@ -168,7 +169,7 @@ def item_screen(request: Request, item: AgendaItem) -> Screen:
         request,
         item,
         *_item_blocks(request, state),
-        heading=_heading(item, state.agenda),
+        heading=Heading(_heading(item, state.agenda)),
         buttons=_other_buttons(request, state),
     )
     if state.is_minuting:

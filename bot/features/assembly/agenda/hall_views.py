@@ -31,6 +31,7 @@ from bot.framework.screen import (
     Block,
     Button,
     Choice,
+    Column,
     Heading,
     Row,
     Screen,
@@ -158,7 +159,7 @@ def hall_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[in
         blocks.append(_hint(hall))
     if is_paged:
         blocks.append(Text("hall-hint-search"))
-    columns = ("hall-column-name", "hall-column-vote")
+    columns = [Column(Text("hall-column-name")), Column(Text("hall-column-vote"))]
     blocks.append(
         Table(entries, lambda entry: _row(hall, entry, row_marks), columns, min_chat_rows=page_rows)
     )

@@ -25,6 +25,7 @@ from bot.framework.screen import (
     Block,
     Button,
     Choice,
+    Column,
     Facts,
     Heading,
     Linkified,
@@ -217,9 +218,9 @@ def _invitee_table(
     invitees: list[Seat | Guest] = [*seats, *request.store.meetings.list_guests(meeting.id)]
     if not is_runner:
         invitees = [invitee for invitee in invitees if _is_coming_or_came(invitee, stage)]
-    columns: tuple[str, ...] = ("attendance-organisation", "attendance-status")
+    columns = [Column(Text("attendance-organisation")), Column(Text("attendance-status"))]
     if stage is not Stage.BEFORE:
-        columns += ("attendance-person",)
+        columns.append(Column(Text("attendance-person")))
     return Table(invitees, to_row, columns)
 
 

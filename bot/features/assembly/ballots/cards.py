@@ -26,7 +26,17 @@ from bot.framework.permissions import Permission
 from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.records.cards import card
 from bot.framework.request import Request
-from bot.framework.screen import Block, Button, ButtonKind, Deadline, Progress, Screen, Text, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    ButtonKind,
+    Deadline,
+    Heading,
+    Progress,
+    Screen,
+    Text,
+    screen,
+)
 
 MAX_CHOICES_BELOW_STATE = 4
 """With more buttons than this, a chat shows the question last, below the ballot's state.
@@ -51,7 +61,7 @@ def show_card(request: Request, ballot: Ballot) -> Screen:
         blocks.append(Text.of("ballot-cancelled-because", reason=ballot.cancel_reason))
     blocks += part.blocks
     blocks += _dissent_lines(request, ballot)
-    record_card = card(request, ballot, *blocks, heading=views.number(ballot))
+    record_card = card(request, ballot, *blocks, heading=Heading(views.number(ballot)))
 
     staff_buttons = _list_staff_buttons(request, meeting, ballot, box)
     if any(button.kind in {ButtonKind.PRIMARY, ButtonKind.OPTION} for button in part.buttons):

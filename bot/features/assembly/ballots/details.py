@@ -31,6 +31,7 @@ from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Block,
     Button,
+    Column,
     Facts,
     Heading,
     Row,
@@ -43,7 +44,11 @@ from bot.framework.screen import (
 )
 from bot.lib.reports import spreadsheet_writer
 
-_VOTE_COLUMNS = ("ballot-column-organisation", "ballot-column-vote", "ballot-column-source")
+_VOTE_COLUMNS = (
+    Column(Text("ballot-column-organisation")),
+    Column(Text("ballot-column-vote")),
+    Column(Text("ballot-column-source")),
+)
 _LEGAL_FORCE_LABELS = {
     LegalForce.ADVISORY: Text("ballot-force-advisory"),
     LegalForce.FOUNDING_PREPARATORY: Text("ballot-force-founding_preparatory"),
@@ -255,7 +260,12 @@ def export_votes(context: Context, language: Language) -> spreadsheet_writer.Tab
             vote = translate(line.vote)
             source = translate(line.source) if line.source else ""
             rows.append((str(ballot.id), ballot.question, result, line.organisation, vote, source))
-    columns = ("table-vote-number", "table-vote-question", "table-vote-result", *_VOTE_COLUMNS)
-    header = tuple(translate(Text(key)) for key in columns)
+    labels: list[Value] = [
+        Text("table-vote-number"),
+        Text("table-vote-question"),
+        Text("table-vote-result"),
+    ]
+    labels += [column.label for column in _VOTE_COLUMNS]
+    header = tuple(translate(Text.of("as-is", text=label)) for label in labels)
     title = translate(Text("table-votes"))
     return spreadsheet_writer.Table(title, header, tuple(rows), context.local_now)

@@ -18,7 +18,7 @@ from bot.features.assembly.operations.ballots import decision_date
 from bot.features.assembly.policies import BODY_POLICY, may_see
 from bot.features.assembly.views import body_name, show_meeting
 from bot.features.home.views import menu_button
-from bot.framework.feature import BallotSubject, Feature
+from bot.framework.feature import BallotSubject, Feature, MenuSection
 from bot.framework.forms.engine import Answers
 from bot.framework.permissions import Permission
 from bot.framework.records.cards import card
@@ -73,9 +73,10 @@ BODY = RecordType[Body](
 )
 
 routes = Routes(Permission.READ, section=callbacks.ShowBodies)
+routes.tab(MenuSection.PARTICIPANTS, callbacks.ShowBodies(), "bodies", 3)
 
 
-@routes.page(callbacks.ShowBodies, path="/bodies", setting=("bodies", 19))
+@routes.page(callbacks.ShowBodies, path="/bodies")
 def show_bodies(request: Request) -> Screen:
     bodies = sorted(request.store.bodies.list_all(), key=lambda body: bool(body.cancel_reason))
     participant_count = len(request.store.bodies.list_members(ASSEMBLY_ID))

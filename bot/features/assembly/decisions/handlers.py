@@ -11,7 +11,7 @@ from bot.features.assembly.decisions.wording import citation, decision_source, d
 from bot.features.assembly.models import ASSEMBLY_ID, Decision, LegalForce
 from bot.features.assembly.operations.votes import load_accessible_box
 from bot.features.assembly.views import body_name, show_meeting
-from bot.framework.feature import Feature, merge_features
+from bot.framework.feature import Feature, MenuSection, merge_features
 from bot.framework.forms.engine import Answers, Form
 from bot.framework.forms.questions import in_user_language, pick, picked_ids
 from bot.framework.i18n import Language
@@ -49,6 +49,13 @@ _EXPORT_COLUMNS = (
 )
 
 routes = Routes(Permission.SEE_MEETINGS)
+routes.tab(
+    MenuSection.DECISIONS,
+    callbacks.ShowDecisions(),
+    "menu-decisions",
+    1,
+    permission=Permission.READ,
+)
 
 
 @routes.page(callbacks.ShowDecisions, permission=Permission.READ, path="/decisions")

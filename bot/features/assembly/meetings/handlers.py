@@ -15,7 +15,7 @@ from bot.features.assembly.operations.meetings import has_final_result
 from bot.features.assembly.policies import MEETING_POLICY, runs_meeting
 from bot.features.home.views import menu_button
 from bot.features.people.reachability import unreachable_lines
-from bot.framework.feature import Feature
+from bot.framework.feature import Feature, MenuSection
 from bot.framework.forms.engine import Answers, ParseContext
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.permissions import Permission
@@ -74,6 +74,7 @@ MEETING = RecordType[Meeting](
 )
 
 routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowMeetings)
+routes.tab(MenuSection.MEETINGS, callbacks.ShowMeetings(), "menu-meetings", 1)
 routes.job(services.INVITE_JOB)(services.update_invitations)
 routes.job(services.REMIND_JOB)(services.remind_those_coming)
 routes.job(services.CLOSE_JOB)(services.close_overrun)
@@ -85,9 +86,7 @@ def _new_button(request: Request) -> Button | None:
     return Button(Text("meeting-new"), callbacks.NewMeeting()).as_primary()
 
 
-@routes.page(
-    callbacks.ShowMeetings, path="/meetings", command="meetings", menu=("menu-meetings", 1)
-)
+@routes.page(callbacks.ShowMeetings, path="/meetings", command="meetings")
 def show_meetings(request: Request) -> Screen:
     """List the coming meetings, nearest first, and then the past ones. A guest sees their own."""
     store = request.store

@@ -18,6 +18,7 @@ from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Button,
+    Column,
     Facts,
     Heading,
     Linkified,
@@ -214,7 +215,12 @@ def _status(meeting: Meeting, now: datetime) -> Status | None:
     return None
 
 
-LIST_COLUMNS = ("label-meeting_title", "meeting-when", "meeting-status", "label-body")
+LIST_COLUMNS = (
+    Column(Text("label-meeting_title")),
+    Column(Text("meeting-when")),
+    Column(Text("meeting-status")),
+    Column(Text("label-body"), is_main=False),
+)
 
 
 def list_row(meeting: Meeting, bodies: Mapping[int, Body], now: datetime) -> Row:

@@ -112,7 +112,7 @@ def show_poll(request: Request, poll: Poll) -> Screen:
     heading = views.heading(poll)
     if poll.cancel_reason:
         reason = Text.of("poll-cancelled-because", reason=poll.cancel_reason)
-        return card(request, poll, reason, heading=heading)
+        return card(request, poll, reason, heading=Heading(heading))
     is_open = poll.is_open(request.now)
     is_staff = request.actor.is_organiser
     answers = request.store.polls.list_answers(poll.id)
@@ -139,7 +139,9 @@ def show_poll(request: Request, poll: Poll) -> Screen:
         buttons.append(Button(Text("poll-answers"), show_all_answers))
     if is_staff and not body.cancel_reason:
         buttons += views.meeting_buttons(poll, best_starts)
-    return card(request, poll, *blocks, heading=heading, has_progress=is_open, buttons=buttons)
+    return card(
+        request, poll, *blocks, heading=Heading(heading), has_progress=is_open, buttons=buttons
+    )
 
 
 def _list_own_answers(request: Request, answers: Sequence[PollAnswer]) -> list[PollAnswer]:

@@ -25,7 +25,7 @@ from bot.framework.records.declaration import (
 from bot.framework.records.editing import created
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Facts, LazyFile, Progress, Screen, Text
+from bot.framework.screen import Block, Button, Facts, Heading, LazyFile, Progress, Screen, Text
 from bot.lib.refusal import Refusal
 
 
@@ -254,7 +254,7 @@ def show_comment(request: Request, comment: Comment) -> Screen:
         request,
         comment,
         *blocks,
-        heading=heading,
+        heading=Heading(heading),
         buttons=buttons,
         is_being_read=not comment.is_read,
     )

@@ -15,6 +15,7 @@ from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Block,
     Button,
+    Column,
     Heading,
     LazyFile,
     Markup,
@@ -170,7 +171,12 @@ def comments_table(comments: Sequence[Comment]) -> Table[Comment]:
         cells = (comment.organisation, status, comment.section or None)
         return Row(excerpt(comment), cells, callbacks.ShowComment(comment.id))
 
-    columns = ("comment-wording", "comment-organisation", "comment-answer", "comment-section")
+    columns = [
+        Column(Text("comment-wording")),
+        Column(Text("comment-organisation")),
+        Column(Text("comment-answer")),
+        Column(Text("comment-section"), is_main=False),
+    ]
     return Table(comments, to_row, columns, min_chat_rows=2)
 
 

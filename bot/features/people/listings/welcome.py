@@ -24,6 +24,7 @@ from bot.framework.routing import Routes
 from bot.framework.screen import (
     Block,
     Button,
+    Column,
     Heading,
     Row,
     Screen,
@@ -38,12 +39,12 @@ from bot.lib.address import EMAIL
 from bot.lib.refusal import Refusal
 
 RECIPIENTS = "welcome_recipients"
-_COLUMN_TEXT_KEYS = (
-    "label-listing_name",
-    "directory-organisation",
-    "welcome-column",
-    "label-listing_email",
-    "label-listing_phone",
+_COLUMNS = (
+    Column(Text("label-listing_name")),
+    Column(Text("directory-organisation")),
+    Column(Text("welcome-column")),
+    Column(Text("label-listing_email"), is_main=False),
+    Column(Text("label-listing_phone"), is_main=False),
 )
 
 
@@ -130,7 +131,7 @@ def show_not_joined(request: Request) -> Screen:
     return screen(
         Heading(Text("not-joined")),
         hint,
-        Table(listings, to_row, _COLUMN_TEXT_KEYS),
+        Table(listings, to_row, _COLUMNS),
         buttons=buttons,
         source=callbacks.ShowNotJoined(),
     )

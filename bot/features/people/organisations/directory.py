@@ -12,22 +12,30 @@ from bot.features.people.models import Organisation, OrganisationStatus
 from bot.features.people.organisations import forms, services, views
 from bot.features.people.organisations.handlers import add_from_answers, show_organisation
 from bot.features.people.organisations.rules import CLUSTER_ROLES
+from bot.framework.feature import MenuSection
 from bot.framework.forms.engine import Answers
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import Button, Column, Heading, Row, Screen, Table, Text, screen
 from bot.lib.refusal import Refusal
 
-_COLUMN_TEXT_KEYS = (
-    "directory-organisation",
-    "label-organisation_cluster_role",
-    "label-organisation_status",
-    "listing-role-main",
-)
+_COLUMNS = [
+    Column(Text("directory-organisation")),
+    Column(Text("label-organisation_cluster_role")),
+    Column(Text("label-organisation_status")),
+    Column(Text("listing-role-main"), is_main=False),
+]
 
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory)
+routes.tab(
+    MenuSection.PARTICIPANTS,
+    callbacks.ShowDirectory(),
+    "menu-participants",
+    1,
+    permission=Permission.READ,
+)
 
 
 @routes.page(
@@ -35,7 +43,6 @@ routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory)
     permission=Permission.READ,
     path="/participants",
     command="participants",
-    menu=("menu-participants", 6),
 )
 def show_directory(request: Request) -> Screen:
     """List the participants. Staff also see the former ones, at the end."""
@@ -43,13 +50,13 @@ def show_directory(request: Request) -> Screen:
     people = request.store.listings.list_by_organisation()
     everybody = request.store.organisations.list_all()
     organisations = [organisation for organisation in everybody if organisation.is_participant]
-    columns: Sequence[str] = _COLUMN_TEXT_KEYS
+    columns = list(_COLUMNS)
     buttons = []
     if is_staff:
         organisations += [
             organisation for organisation in everybody if not organisation.is_participant
         ]
-        columns = (*_COLUMN_TEXT_KEYS, "directory-joined")
+        columns.append(Column(Text("directory-joined"), is_main=False))
         buttons = _staff_buttons(is_empty=not organisations)
     buttons += [Button(Text("activity-log"), callbacks.ShowActivity()), menu_button()]
 

@@ -1,0 +1,137 @@
+"""Arranges a screen's flat list of blocks and buttons as the parts of a page."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+
+from bot.channels.web.cards import Card
+from bot.features.home.callbacks import ShowMenu
+from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedScreen
+from bot.framework.screen import ButtonKind
+
+_PANEL_KINDS = {"options", "callout"}
+"""The blocks that have a frame and a title of their own."""
+
+
+@dataclass
+class Group:
+    """What a page sets apart with space: a caption with its blocks, a panel, or a section."""
+
+    caption: RenderedBlock | None = None
+    blocks: list[RenderedBlock] = field(default_factory=list)
+    section: Card | None = None
+
+    @property
+    def is_panel(self) -> bool:
+        return self.caption is None and bool(self.blocks) and self.blocks[0].kind in _PANEL_KINDS
+
+
+@dataclass(frozen=True)
+class Body:
+    """The groups under a page's head. A phone shows them in the order of these fields."""
+
+    before_aside: list[Group]
+    aside: list[Group]
+    after_aside: list[Group]
+
+
+@dataclass(frozen=True)
+class Actions:
+    """The buttons that belong to no block, by their place."""
+
+    options: list[RenderedButton]
+    shown: list[RenderedButton]
+    folded: list[RenderedButton]
+    """Those under "…"."""
+    fallbacks: list[RenderedButton]
+    tabs: list[RenderedButton]
+
+
+def arrange_body(card: Card) -> Body:
+    """Group the blocks below a card's title. A section without a block of its own comes last."""
+    blocks = card.rendered.body
+    aside_positions = [position for position, block in enumerate(blocks) if block.is_aside]
+    split = min(aside_positions, default=len(blocks))
+    after_aside = group_blocks([block for block in blocks[split:] if not block.is_aside], card)
+    placed_data = {button.data for button in card.rendered.actions if button.is_in_block}
+    for section in card.sections:
+        if section.section_data not in placed_data:
+            after_aside.append(Group(section=section))
+    return Body(
+        before_aside=group_blocks(blocks[:split], card),
+        aside=group_blocks([block for block in blocks if block.is_aside], card),
+        after_aside=after_aside,
+    )
+
+
+def group_blocks(blocks: Sequence[RenderedBlock], card: Card | None = None) -> list[Group]:
+    """Put each block under the caption before it, and texts that follow each other together.
+
+    The sections among the blocks are taken from `card`. One that it lacks is left out.
+    """
+    groups: list[Group] = []
+    for block in blocks:
+        if block.kind == "section":
+            groups += _list_section_groups(block, card)
+        elif block.kind == "heading":
+            groups.append(Group(caption=block))
+        elif block.kind == "facts" and not block.rows:
+            continue
+        elif groups and _belongs_to(groups[-1], block):
+            groups[-1].blocks.append(block)
+        elif block.kind == "table" and block.html:
+            groups.append(Group(RenderedBlock("heading", block.html), [block]))
+        else:
+            groups.append(Group(blocks=[block]))
+    return groups
+
+
+def _list_section_groups(block: RenderedBlock, card: Card | None) -> list[Group]:
+    if card is None:
+        return []
+    targets = [button.data for button in block.buttons]
+    return [Group(section=section) for section in card.sections if section.section_data in targets]
+
+
+def _belongs_to(group: Group, block: RenderedBlock) -> bool:
+    if group.section or (block.kind == "table" and block.html):
+        return False
+    if block.kind in _PANEL_KINDS:  # right under a caption, it stands for an empty list
+        return not group.blocks
+    if group.caption:
+        return True
+    return block.kind == "text" and group.blocks[-1].kind == "text"
+
+
+def arrange_actions(rendered: RenderedScreen) -> Actions:
+    """Choose one primary and one secondary button to show, and fold the others under "…".
+
+    A screen without an address is a question or a receipt. It shows all its buttons, and its way
+    back too, which other screens have as a breadcrumb.
+    """
+
+    def of_kind(*kinds: ButtonKind) -> list[RenderedButton]:
+        buttons = []
+        for button in rendered.actions:
+            if button.kind in kinds and not button.is_in_block and button.data != ShowMenu.TAG:
+                buttons.append(button)
+        return buttons
+
+    primary = of_kind(ButtonKind.LEADING, ButtonKind.PRIMARY)
+    secondary = of_kind(ButtonKind.SECONDARY)
+    rare = [*of_kind(ButtonKind.RARE), *of_kind(ButtonKind.DESTRUCTIVE)]
+    if rendered.source:
+        shown = [*primary, *secondary[:1]]
+        folded = [*secondary[1:], *rare]
+    else:
+        shown = [*primary, *secondary, *of_kind(ButtonKind.SECTION), *rare]
+        shown += of_kind(ButtonKind.BACK)
+        folded = []
+    return Actions(
+        options=of_kind(ButtonKind.OPTION),
+        shown=shown,
+        folded=folded,
+        fallbacks=of_kind(ButtonKind.FALLBACK),
+        tabs=of_kind(ButtonKind.TAB),
+    )

@@ -1,0 +1,281 @@
+"""Translates single blocks, rows and buttons. `rendering.py` puts them together as a screen."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, replace
+from datetime import date, datetime
+from typing import Any
+from zlib import crc32
+
+from babel.dates import format_date
+
+from bot.framework.callbacks import Callback, CallbackCodec
+from bot.framework.i18n import Language, Translator, html_to_plain_text
+from bot.framework.rendered import (
+    ColumnStyle,
+    RenderedBlock,
+    RenderedButton,
+    RenderedFigure,
+    RenderedLead,
+    RenderedRow,
+    Style,
+)
+from bot.framework.screen import (
+    Avatar,
+    Bars,
+    Block,
+    Button,
+    Callout,
+    Choice,
+    Column,
+    Facts,
+    Figure,
+    Figures,
+    Heading,
+    Icon,
+    Lead,
+    Options,
+    Progress,
+    Row,
+    Section,
+    ShortTime,
+    Status,
+    Table,
+    Text,
+    Value,
+    list_block_buttons,
+)
+from bot.lib.chart import Chart
+from bot.lib.initials import organisation_initials, person_initials
+
+_AVATAR_HUES = 4
+_SHORT_MONTH_CHARS = 3
+
+
+@dataclass(frozen=True)
+class BlockRenderer:
+    """Translates into one language, without the buttons and links that are not available."""
+
+    translator: Translator
+    codec: CallbackCodec
+    language: Language
+    is_available: Callable[[Callback], bool]
+
+    def block(self, block: Block) -> RenderedBlock | None:  # noqa: PLR0911 - one case per block
+        """Translate any block but a table or an aside. A file has no block, and gives None."""
+        match block:
+            case Text() | Progress():
+                return RenderedBlock("text", self.html(block), style=_style(block))
+            case Heading():
+                return self._heading(block)
+            case Options():
+                return self._options(block)
+            case Callout():
+                return self._callout(block)
+            case Figures(items=[_, *_]):
+                return self._figures(block)
+            case Facts():
+                return self._facts(block)
+            case Bars():
+                return RenderedBlock("bars", rows=tuple(map(self._cells, block.items)))
+            case Section():
+                return RenderedBlock("section", buttons=self._block_buttons(block))
+            case Chart():
+                return RenderedBlock("chart", chart=block.translate(self.plain_text))
+        return None
+
+    def _heading(self, heading: Heading) -> RenderedBlock:
+        meta = []
+        for fact in heading.meta:
+            if fact.text:
+                meta.append(replace(self._cells(fact.text), lead=self._lead(fact.icon)))
+        return RenderedBlock(
+            "heading",
+            self.html(heading.text),
+            rows=tuple(meta),
+            eyebrow=self.html(heading.eyebrow),
+            text=self.html(heading.summary),
+            status=self.html(heading.status),
+            style=_style(heading.status),
+            lead=self._lead(heading.lead),
+            buttons=self._block_buttons(heading),
+        )
+
+    def _options(self, options: Options) -> RenderedBlock:
+        block = RenderedBlock(
+            "options",
+            self.html(options.prompt),
+            text=self.html(options.note),
+            status=self.html(options.receipt),
+            buttons=self._block_buttons(options),
+        )
+        if options.is_multiple:
+            return replace(block, look="multiple")
+        return block
+
+    def _callout(self, callout: Callout) -> RenderedBlock:
+        return RenderedBlock(
+            "callout",
+            self.html(callout.title),
+            style=Style(callout.tone),
+            quote=self.html(callout.quote),
+            text=self.html(callout.text),
+            buttons=self._block_buttons(callout),
+        )
+
+    def _figures(self, figures: Figures) -> RenderedBlock:
+        block = RenderedBlock("figures", figures=tuple(map(self._figure, figures.items)))
+        if figures.as_bars:
+            return replace(block, look="bars")
+        return block
+
+    def _figure(self, figure: Figure) -> RenderedFigure:
+        rendered = RenderedFigure(
+            label=self.html(figure.label),
+            number=self.html(figure.number),
+            unit=self.html(figure.unit),
+            note=self.html(figure.note),
+            done=figure.done,
+            total=figure.total,
+            tone=figure.tone,
+            link=self._link(figure.link),
+        )
+        if figure.mark is None:
+            return rendered
+        label = self.plain_text(figure.mark.label)
+        return rendered._replace(mark=figure.mark.position, mark_label=label)
+
+    def _facts(self, facts: Facts) -> RenderedBlock:
+        rows = [self._cells(label, value) for label, value in facts.pairs if value is not None]
+        return RenderedBlock("facts", rows=tuple(rows))
+
+    def table(self, table: Table[Any], positions: Iterable[int]) -> RenderedBlock:
+        """Translate a table with only the items at these positions, counted from 0."""
+        rows = []
+        for position in positions:
+            row = self.row(table.to_row(table.items[position]))
+            rows.append(replace(row, number=position + 1))
+        block = RenderedBlock(
+            "table",
+            self.html(table.caption),
+            rows=tuple(rows),
+            columns=tuple(self.plain_text(column.label) for column in table.columns),
+            column_styles=tuple(map(self._column_style, table.columns)),
+            is_numbered=table.is_numbered,
+            look=table.look.value,
+            buttons=self._block_buttons(table),
+            search=self.plain_text(table.search),
+        )
+        if table.totals:
+            block = replace(block, totals=self.row(table.totals))
+        if table.today:
+            block = replace(block, today=table.today.isoformat())
+        return block
+
+    def _column_style(self, column: Column) -> ColumnStyle:
+        lead = self._lead(column.lead)
+        return ColumnStyle(lead, column.is_main, column.is_numeric, column.is_highlighted)
+
+    def row(self, row: Row) -> RenderedRow:
+        values = (row.title, *row.details)
+        status_style = None
+        if row.status is not None:
+            status_style = self._cell_style(row.status)
+        return RenderedRow(
+            cells=tuple(map(self.html, values)),
+            styles=tuple(map(self._cell_style, values)),
+            link=self._link(row.link),
+            buttons=self.buttons(row.buttons),
+            lead=self._lead(row.lead),
+            status=self.html(row.status),
+            status_style=status_style,
+            tone=row.tone,
+            group=self.html(row.group),
+            span=tuple(day.isoformat() for day in row.span or ()),
+        )
+
+    def _cells(self, *values: Value) -> RenderedRow:
+        cells = tuple(map(self.html, values))
+        return RenderedRow(cells, styles=tuple(map(self._cell_style, values)))
+
+    def _cell_style(self, value: Value) -> Style:
+        if not isinstance(value, Choice):
+            return _style(value)
+        style = _style(value.text)
+        if value.date_button:
+            options = self.buttons([value.date_button])
+            return style._replace(options=options, field_date=str(value.text))
+        return style._replace(options=self.buttons(value.options))
+
+    def _lead(self, lead: Lead) -> RenderedLead | None:
+        match lead:
+            case Icon():
+                return RenderedLead("icon", lead.value)
+            case Avatar():
+                return render_avatar(lead)
+            case date():
+                month = format_date(lead, "MMMM", self.language)
+                return RenderedLead("day", str(lead.day), month, month[:_SHORT_MONTH_CHARS])
+        return None
+
+    def _block_buttons(self, block: Block) -> tuple[RenderedButton, ...]:
+        return self.buttons(list_block_buttons(block))
+
+    def buttons(self, buttons: Iterable[Button]) -> tuple[RenderedButton, ...]:
+        """Translate and encode those of the buttons that are available."""
+        rendered = []
+        for button in buttons:
+            if button.callback is None or self.is_available(button.callback):
+                rendered.append(self._button(button))
+        return tuple(rendered)
+
+    def _button(self, button: Button) -> RenderedButton:
+        return RenderedButton(
+            self.plain_text(button.label),
+            self.encode(button.callback),
+            button.url,
+            button.kind,
+            button.is_chosen,
+            button.is_ballot_option,
+            self.plain_text(button.hint),
+            button.count,
+        )
+
+    def _link(self, callback: Callback | None) -> str:
+        if callback is None or not self.is_available(callback):
+            return ""
+        return self.encode(callback)
+
+    def html(self, value: Value) -> str:
+        if value is None:
+            return ""
+        return self.translator.to_html(value, self.language)
+
+    def plain_text(self, value: Value) -> str:
+        if value is None:
+            return ""
+        return html_to_plain_text(self.html(value))
+
+    def encode(self, callback: Callback | None) -> str:
+        if callback is None:
+            return ""
+        return self.codec.encode(callback)
+
+
+def render_avatar(avatar: Avatar) -> RenderedLead:
+    """Return the initials of a name and their colour."""
+    hue = crc32(avatar.name.encode()) % _AVATAR_HUES
+    if avatar.is_organisation:
+        return RenderedLead("organisation", organisation_initials(avatar.name), hue=hue)
+    return RenderedLead("person", person_initials(avatar.name), hue=hue)
+
+
+def _style(value: Value) -> Style:
+    if isinstance(value, Status):
+        return Style(value.tone)
+    if isinstance(value, Progress):
+        return Style("progress", value.done, value.total)
+    if isinstance(value, date | ShortTime) and not isinstance(value, datetime):
+        return Style("date")
+    return Style("")

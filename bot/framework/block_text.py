@@ -1,0 +1,132 @@
+"""Writes translated blocks as lines of Telegram HTML, for a chat message or an email."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from bot.framework.i18n import escape_user_text
+from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedFigure, RenderedRow
+from bot.framework.screen import Look
+
+BAR_CHARS = 8
+"""The length of a bar that is drawn with characters."""
+
+
+def list_lines(block: RenderedBlock, *, has_bars: bool = True) -> list[str]:
+    """Return the lines of any block but a table, whose rows each channel lists in its own way."""
+    match block.kind:
+        case "heading":
+            meta = [row.cells[0] for row in block.rows]
+            lines = [bold(block.html), block.eyebrow, block.text, block.status, *meta]
+        case "options":
+            lines = [bold(block.html), block.text, lay_out_hints(block.buttons), block.status]
+        case "callout":
+            lines = [bold(block.html), _quotation(block.quote), block.text]
+        case "figures":
+            is_drawn = has_bars and block.look == "bars"
+            lines = [_figure_text(figure, has_bar=is_drawn) for figure in block.figures]
+        case "facts":
+            lines = [f"<b>{row.cells[0]}:</b> {row.cells[1]}" for row in block.rows]
+        case "bars" if has_bars:
+            lines = [
+                f"{_text_bar(row.styles[0].done, row.styles[0].total)} {row.cells[0]}"
+                for row in block.rows
+            ]
+        case "bars":
+            lines = [f"• {row.cells[0]}" for row in block.rows]
+        case _:
+            lines = [block.html]
+    return [line for line in lines if line]
+
+
+def bold(html: str) -> str:
+    if not html:
+        return ""
+    return f"<b>{html}</b>"
+
+
+def _quotation(html: str) -> str:
+    if not html:
+        return ""
+    return f"<blockquote>{html}</blockquote>"
+
+
+def lay_out_hints(buttons: Sequence[RenderedButton]) -> str:
+    """Return a line for each button that has a hint, since a chat's button holds only a label."""
+    lines = []
+    for button in buttons:
+        if button.hint:
+            label = escape_user_text(button.label)
+            lines.append(f"• <b>{label}</b> — {escape_user_text(button.hint)}")
+    return "\n".join(lines)
+
+
+def _figure_text(figure: RenderedFigure, *, has_bar: bool) -> str:
+    text = f"{figure.label}: {figure.number} {figure.unit}".rstrip()
+    if has_bar:
+        text = f"{_text_bar(figure.done, figure.total)} {text}"
+    if figure.note:
+        text += f"\n{figure.note}"
+    return text
+
+
+def _text_bar(done: int, total: int) -> str:
+    """Draw a share as "■■■□□□□□". Rounding never makes a bar empty or full."""
+    filled = round(BAR_CHARS * done / max(total, done, 1))
+    if 0 < done < total:
+        filled = min(max(filled, 1), BAR_CHARS - 1)
+    return "■" * filled + "□" * (BAR_CHARS - filled)
+
+
+def row_text(table: RenderedBlock, row: RenderedRow, *, has_all_columns: bool = False) -> str:
+    """Return a row's day, title and status, and then its details or the cells of main columns."""
+    title, *details = row.cells
+    if row.lead and row.lead.kind == "day":
+        title = f"{row.lead.text} {row.lead.month} · {title}"
+    if row.status:
+        title += f" — {row.status}"
+    if not table.columns:
+        return "\n".join(line for line in [title, *details] if line)
+    if table.look == Look.GRID:
+        details = _list_grid_cells(table, row)
+    elif not has_all_columns:
+        columns = zip(details, table.column_styles[1:], strict=False)
+        details = [cell for cell, column in columns if column.is_main]
+    return " · ".join(cell.replace("\n", " · ") for cell in [title, *details] if cell)
+
+
+def _list_grid_cells(table: RenderedBlock, row: RenderedRow) -> list[str]:
+    """Name the ticked columns, and keep the cells that are not ticks."""
+    cells = []
+    for index in range(1, len(row.cells)):
+        style = row.styles[index]
+        is_tick = style.kind in {"good", "neutral"} and not style.options
+        if row is table.totals:
+            cells.append(f"{_column_name(table, index)}: {row.cells[index]}")
+        elif not is_tick:
+            cells.append(row.cells[index])
+        elif style.kind == "good":
+            cells.append(_column_name(table, index))
+    return cells
+
+
+def _column_name(table: RenderedBlock, index: int) -> str:
+    name = escape_user_text(" ".join(table.columns[index].split()))
+    lead = table.column_styles[index].lead
+    if lead and lead.kind == "day":
+        return f"{lead.text} {lead.month}, {name}".removesuffix(", ")
+    return name
+
+
+def list_table_lines(table: RenderedBlock, items: Sequence[str]) -> list[str]:
+    """Return a table's caption, then the text of each row under its group, then the totals."""
+    lines = [bold(table.html)]
+    group = ""
+    for row, item in zip(table.rows, items, strict=True):
+        if row.group != group:
+            group = row.group
+            lines.append(bold(group))
+        lines.append(item)
+    if table.totals:
+        lines.append(bold(row_text(table, table.totals)))
+    return [line for line in lines if line]

@@ -1,0 +1,56 @@
+"""Words dates as people say them: with the weekday, and with the year only if it is another one.
+
+The results start in lower case, to fit into a sentence. At the start of a line, wrap them in
+`Capitalised`. Minutes and resolutions need complete dates, so they take a plain `date`.
+"""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+
+from bot.framework.request import Context
+from bot.framework.screen import Capitalised, Deadline, ShortDate, Text
+
+
+def short_day(context: Context, day: date) -> ShortDate:
+    """Return «19 марта» or "19 March"."""
+    if day.year == context.today.year:
+        return ShortDate(day, "d MMMM")
+    return ShortDate(day, "d MMMM y")
+
+
+def local_day(context: Context, instant: datetime) -> date:
+    """Return the day of an instant in the cluster's time zone."""
+    return instant.astimezone(context.app.zone).date()
+
+
+def clock_time(context: Context, instant: datetime) -> str:
+    """Return "18:00" in the cluster's time zone."""
+    return f"{instant.astimezone(context.app.zone):%H:%M}"
+
+
+def weekday_and_day(context: Context, day: date) -> Text:
+    """Return «четверг, 25 марта» or "Thursday 25 March"."""
+    return Text.of("weekday-and-day", weekday=ShortDate(day, "EEEE"), day=short_day(context, day))
+
+
+def weekday_and_time(context: Context, instant: datetime) -> Deadline:
+    """Return «четверг, 25 марта, 11:00» or "Thursday 25 March, 11:00"."""
+    day = weekday_and_day(context, local_day(context, instant))
+    return Deadline(instant, Text.of("day-and-time", day=day, time=clock_time(context, instant)))
+
+
+def until_day(context: Context, day: date) -> Text:
+    """Return «до пятницы, 19 марта» or "until Friday 19 March"."""
+    return Text.of("until-day", weekday=day.isoweekday(), day=short_day(context, day))
+
+
+def until_time(context: Context, instant: datetime) -> Deadline:
+    """Return «до пятницы, 19 марта, 18:00» or "until Friday 19 March, 18:00"."""
+    day = until_day(context, local_day(context, instant))
+    return Deadline(instant, Text.of("day-and-time", day=day, time=clock_time(context, instant)))
+
+
+def month_and_year(day: date) -> Capitalised:
+    """Return «Март 2027» or "March 2027", as the subheading of a list."""
+    return Capitalised(ShortDate(day, "LLLL y"))
