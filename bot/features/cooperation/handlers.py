@@ -397,7 +397,7 @@ def show_project(request: Request, project: Project) -> Screen:
     for caption_key, lines in views.project_texts(project).items():
         if lines:
             blocks.append(views.captioned_list(caption_key, lines))
-    milestones = item_table(request.store.action_items.list_for_project(project.id), request.today)
+    milestones = item_table(request, request.store.action_items.list_for_project(project.id))
     blocks.append(replace(milestones, caption=Text("project-milestones")))
 
     buttons = [Button(Text("project-passport"), GetGeneratedFile.of(project, "passport"))]

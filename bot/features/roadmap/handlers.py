@@ -12,6 +12,7 @@ from bot.features.roadmap import callbacks, forms, lifecycle, news, policies, ru
 from bot.features.roadmap.callbacks import Place
 from bot.features.roadmap.chart import gantt_chart
 from bot.features.roadmap.labels import STAGE_LABELS
+from bot.features.roadmap.lateness import visible_stages
 from bot.features.roadmap.models import ActionItem, Report, Stage, State
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.feature import Feature, MenuSection, Task
@@ -159,11 +160,11 @@ def show_roadmap(request: Request) -> Screen:
 
     if is_staff:
         participants = list_participants(request)
-        milestone_table = views.editable_table(milestones, today, participants)
-        other_table = views.editable_table(other_items, today, participants)
+        milestone_table = views.editable_table(request, milestones, participants)
+        other_table = views.editable_table(request, other_items, participants)
     else:
-        milestone_table = views.item_table(milestones, today)
-        other_table = views.item_table(other_items, today)
+        milestone_table = views.item_table(request, milestones)
+        other_table = views.item_table(request, other_items)
 
     blocks: list[Block] = [Heading(Text("menu-roadmap"))]
     if uncancelled:
@@ -201,7 +202,7 @@ def show_progress(request: Request) -> Screen:
     if not milestones:
         raise Refusal("roadmap-empty")
     coming = [item for item in milestones if item.is_open][:MAX_NEXT_MILESTONES]
-    table = views.item_table(coming, request.today)
+    table = views.item_table(request, coming)
     return screen(
         Heading(Text("menu-roadmap")),
         views.progress_facts(milestones, request.today),
@@ -297,7 +298,7 @@ def show_action_item(request: Request, action_item: ActionItem) -> Screen:
     if item.decision_id:
         decision = request.app.features.citations["decision"](request, item.decision_id)
 
-    blocks: list[Block] = [views.item_facts(item, decision, request.today)]
+    blocks: list[Block] = [views.item_facts(item, decision, visible_stages(request)(item))]
     if not item.published_on:
         blocks.append(Text("action-told-with-minutes"))
     blocks.append(_report_table(request, reports))

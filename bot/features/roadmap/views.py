@@ -9,11 +9,13 @@ from textwrap import shorten
 
 from bot.features.roadmap import callbacks
 from bot.features.roadmap.labels import PHASE_LABELS, STAGE_LABELS
+from bot.features.roadmap.lateness import visible_stages
 from bot.features.roadmap.models import ActionItem, Report, Stage, State
 from bot.features.roadmap.rules import Event
 from bot.framework.chat_layout import shorten_label
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.records.models import Response
+from bot.framework.request import Request
 from bot.framework.screen import (
     Button,
     Choice,
@@ -45,8 +47,8 @@ COLUMNS = [
 ]
 _TONES: dict[Stage, StatusTone] = {
     Stage.SOON: "active",
-    Stage.REPORTED: "warning",
-    Stage.OVERDUE: "bad",
+    Stage.REPORTED: "active",
+    Stage.OVERDUE: "warning",
     Stage.DONE: "good",
 }
 
@@ -98,8 +100,8 @@ def item_line(item: ActionItem) -> Text:
     return Text.of("action-with-assignee", who=assignee_text(item), text=item.text, due=item.due)
 
 
-def status(item: ActionItem, today: date) -> Status:
-    stage = item.stage(today)
+def status(stage: Stage) -> Status:
+    """Return the badge of a stage, which must come from `lateness.visible_stages`."""
     return Status(STAGE_LABELS[stage], _TONES.get(stage, "neutral"))
 
 
@@ -111,14 +113,14 @@ def phase_text(item: ActionItem) -> Text | None:
     return None
 
 
-def item_facts(item: ActionItem, decision: Row | None, today: date) -> Facts:
+def item_facts(item: ActionItem, decision: Row | None, stage: Stage) -> Facts:
     """Return the facts on an item's card. `decision` cites the one that completed it, if any."""
     citation = None
     if decision:
         citation = decision.title
     return Facts(
         {
-            "action-state": status(item, today),
+            "action-state": status(stage),
             "action-who": assignee_text(item),
             "label-action_due": item.due,
             "label-action_done_on": item.done_on,
@@ -129,11 +131,12 @@ def item_facts(item: ActionItem, decision: Row | None, today: date) -> Facts:
     )
 
 
-def item_table(items: Sequence[ActionItem], today: date) -> Table[ActionItem]:
-    """Return a table that opens the cards. It shows phases if any of the items has one."""
+def item_table(request: Request, items: Sequence[ActionItem]) -> Table[ActionItem]:
+    """Return a table that opens the cards, with each state as the user may see it."""
+    find_stage = visible_stages(request)
 
     def to_row(item: ActionItem) -> Row:
-        cells = (item.due, status(item, today), assignee_text(item), phase_text(item))
+        cells = (item.due, status(find_stage(item)), assignee_text(item), phase_text(item))
         return Row(item.text, cells, callbacks.ShowActionItem(item.id))
 
     columns = COLUMNS if any(item.phase for item in items) else COLUMNS[:-1]
@@ -141,7 +144,7 @@ def item_table(items: Sequence[ActionItem], today: date) -> Table[ActionItem]:
 
 
 def editable_table(
-    items: Sequence[ActionItem], today: date, participants: Mapping[int, str]
+    request: Request, items: Sequence[ActionItem], participants: Mapping[int, str]
 ) -> Table[ActionItem]:
     """Return `item_table`, in whose rows a page changes the date, the state and the owner."""
     owner_ids = {item.organisation_id for item in items}
@@ -157,13 +160,13 @@ def editable_table(
             due = Choice(item.due, (), date_button=save)
         cells = (
             due,
-            Choice(status(item, today), state_buttons(item, callbacks.Place.TABLE)),
+            Choice(status(item.stage(request.today)), state_buttons(item, callbacks.Place.TABLE)),
             Choice(assignee_text(item), _owner_buttons(item, labels)),
             phase_text(item),
         )
         return Row(item.text, cells, callbacks.ShowActionItem(item.id))
 
-    return replace(item_table(items, today), to_row=to_row)
+    return replace(item_table(request, items), to_row=to_row)
 
 
 def _owner_buttons(item: ActionItem, labels: Mapping[int, Text]) -> list[Button]:

@@ -35,7 +35,7 @@ def show_action_items(request: Request, agenda_item: AgendaItem) -> Screen:
     items = services.list_visible(request, meeting, agenda_item.id)
     listing: Block = Text("action-none")
     if items:
-        listing = item_table(items, request.today)
+        listing = item_table(request, items)
 
     buttons = []
     if runs_meeting(request, meeting) and not meeting.cancel_reason:

@@ -1,0 +1,46 @@
+"""Who may see that a milestone or action item is late: only its owner and the staff.
+
+Whatever shows an item's state to a member must take it from here, not from `ActionItem.stage`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import cache
+
+from bot.features.roadmap.models import ActionItem, Stage
+from bot.framework.records.models import Subject
+from bot.framework.request import Request
+
+StageFinder = Callable[[ActionItem], Stage]
+
+
+def visible_stages(request: Request) -> StageFinder:
+    """Return a function that gives the stage of an item as the user may see it.
+
+    To anybody but its owner and the staff, an overdue item is one that is due soon. An item for
+    everybody is late only to those who still owe their report. Call this once for a whole list:
+    the function then makes at most two queries.
+    """
+
+    @cache
+    def list_own_ids() -> set[int]:
+        return {organisation.id for organisation in request.list_own_organisations()}
+
+    @cache
+    def list_owed() -> set[Subject]:
+        awaited = request.store.responses.list_awaited_from(request.actor.id)
+        return {response.subject for response in awaited}
+
+    def is_owner(item: ActionItem) -> bool:
+        if item.is_for_everybody:
+            return Subject.of(item) in list_owed()
+        return not item.has_owner_left and item.organisation_id in list_own_ids()
+
+    def find_stage(item: ActionItem) -> Stage:
+        stage = item.stage(request.today)
+        if stage is not Stage.OVERDUE or request.actor.is_organiser or is_owner(item):
+            return stage
+        return Stage.SOON
+
+    return find_stage
