@@ -34,6 +34,9 @@ class InboxRepository(Repository):
         closed = self._sql.list_of("list_closed_inbox_items", InboxItem, limit=MAX_LISTED_ITEMS)
         return open_items + closed
 
+    def find_oldest_open(self) -> InboxItem | None:
+        return self._sql.find("find_oldest_open_inbox_item", InboxItem)
+
     def count_open(self) -> int:
         return int(self._sql.value("count_open_inbox_items"))
 

@@ -134,6 +134,8 @@ def _row_buttons(
     title = html_to_plain_text(row.cells[0])
     if table.columns:  # the further lines of a cell are notes
         title = title.partition("\n")[0]
+    elif row.buttons and not row.link and row.cells[1:] and _has_same_title_as_another(table, row):
+        title = html_to_plain_text(row.cells[1]) or title
     title = " ".join(title.split())
     if row.link:
         return [RenderedButton(title, row.link)]
@@ -144,6 +146,11 @@ def _row_buttons(
             title = title[len(prefix) :]
         return [first._replace(label=prefix + title), *others]
     return row.buttons
+
+
+def _has_same_title_as_another(table: RenderedBlock, row: RenderedRow) -> bool:
+    """Return whether only its details tell a row from another, as with two tasks of one kind."""
+    return sum(other.cells[0] == row.cells[0] for other in table.rows) > 1
 
 
 def _are_cut_alike(labels: Sequence[str]) -> bool:

@@ -18,7 +18,7 @@ from bot.framework.policies import ObjectIds, Policy
 from bot.framework.problems import Problem
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, JobContext, Request
-from bot.framework.screen import Button, Row, Screen, Text
+from bot.framework.screen import Button, Icon, Row, Screen, Text, Value
 from bot.lib.parsing.rich_text import RichText
 
 if TYPE_CHECKING:
@@ -259,11 +259,17 @@ class Task:
 
     deadline: datetime | None
     text: Text
+    """A sentence that says what has happened, or the subject of a request."""
     button: Button
     secondary_button: Button | None = None
     """Dismisses the task or offers an alternative action."""
     priority: int = PRIORITY_NORMAL
     """The sort order, lower values first. Tasks of equal priority are sorted by deadline."""
+    detail: Value = None
+    """A quiet second line, such as what the task is about. The list adds the deadline to it."""
+    icon: Icon = Icon.INFO
+    is_late: bool = False
+    """Whether it is about somebody else's deadline that has passed."""
 
     @property
     def buttons(self) -> tuple[Button, ...]:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from bot.framework.callbacks import Callback
 from bot.framework.feature import MenuEntry, MenuSection
-from bot.framework.request import Request
+from bot.framework.request import Context, Request
 from bot.framework.screen import Button, Icon, Text
 
 SECTION_LABELS = {
@@ -51,12 +51,20 @@ def group_tabs(entries: list[MenuEntry]) -> dict[MenuSection, list[MenuEntry]]:
     return tabs_by_section
 
 
-def find_tab(request: Request, page: type[Callback] | None) -> MenuEntry | None:
+def find_tab(context: Context, page: type[Callback] | None) -> MenuEntry | None:
     """Return the first tab that shows a page of this type, whether or not the user has it."""
-    for entry in request.app.features.menu:
+    for entry in context.app.features.menu:
         if entry.section and type(entry.callback) is page:
             return entry
     return None
+
+
+def find_section_icon(context: Context, page: Callback) -> Icon:
+    """Return the icon of the section under which a page belongs."""
+    tab = find_tab(context, context.app.routes[type(page)].section)
+    if tab is None or tab.section is None:
+        return Icon.INFO
+    return SECTION_ICONS[tab.section]
 
 
 def name_tab_page(request: Request, tab: MenuEntry) -> Text:

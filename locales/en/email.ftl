@@ -22,8 +22,9 @@ email-stop-confirm = Stop these emails
 email-stopped-title = No more emails
 email-stopped-text = We no longer write to { $address }. If you change your mind, sign in on the website with this address, and the emails will resume.
 email-stop-invalid = This link no longer works. If emails still arrive, use the link in the latest one.
-email-stopped-task = { $organisation }: the owner of { $address } has stopped our emails. Enter another address or remove the person from the list.
-email-bounced-task = { $organisation }: the address { $address } does not exist. Correct it or remove the person from the list.
+email-stopped-task = The owner of { $address } has stopped our emails
+email-bounced-task = The address { $address } does not exist
+email-closed-task-hint = enter another address, or remove the person from the list
 email-closed-open = Correct the address
 
 ## The page of an emailed link

@@ -43,7 +43,12 @@ inbox-you-wrote = You wrote:
 menu-inbox = Inbox
 record-name-inbox_item = Message
 record-name-inbox_answer = Organisers’ answer
-inbox-task = go through the inbox: { $count }
+inbox-task = { $count ->
+        [one] { $count } message is
+       *[other] { $count } messages are
+    } waiting for an answer
+inbox-task-button = Go through
+inbox-task-quote = { $name }: “{ $text }”
 inbox-open-count = { $count ->
         [0] No new messages. Whatever people write to the organisers comes here: from the chat, the website and email.
        *[other] Waiting for you: { $count }.

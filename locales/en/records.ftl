@@ -73,8 +73,15 @@ history-erase-body = The history will keep only who changed which field, and whe
 history-erase-yes = Yes, erase
 
 response-task = { $type ->
-        [action_item] Do and report: “{ $title }”
-       *[other] Your answer is awaited: “{ $title }”
+        [action_item] Do and report
+       *[other] Your answer is awaited
+    }
+response-task-button = { $type ->
+        [absentee_vote] Vote
+        [action_item] Report
+        [announcement] Read
+        [review] Read
+       *[other] Answer
     }
 response-entered = The organisers entered an answer for your organisation ({ $name }): “{ $title }”.
 response-answer = Answer
@@ -91,10 +98,15 @@ reminder-later = Quiet hours are in effect. The reminder goes out on { $at }.
 reminder-not-now = They were already reminded today, or everybody has answered. You can remind once a day.
 call-list-button = Call list
 call-list-title = Call list: { $title }
-call-list-task = “{ $title }”: past the deadline, { $type ->
+call-list-task = { $count ->
+        [one] { $count } organisation has
+       *[other] { $count } organisations have
+    } { $type ->
         [action_item] not reported
+        [meeting] not answered the invitation
        *[other] not answered
-    }: { $count }
+    }
+call-list-task-late = past the deadline
 call-list-unreached = Not delivered
 call-list-waiting = Still being sent
 call-list-silent = Received, but not answered

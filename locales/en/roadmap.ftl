@@ -51,9 +51,10 @@ action-done-late = It is recorded as done on { $day }. To correct the day, press
 action-is-done = This is already done. If that is a mistake, an organiser can reopen it.
 action-is-cancelled = This item is cancelled and needs no report.
 action-not-theirs = Another organisation is responsible for this, so the message cannot be filed as a report.
-task-reported = read the report and mark as done: { $text }
-task-unattended = mark as done or set a new date: { $text }
-task-owner-left = choose who is responsible now: { $text }
+task-reported = The report has come: read it and mark the item as done
+task-reported-button = Read the report
+task-unattended = The date has passed. Mark it as done, or set a new one
+task-owner-left = Somebody else must take it over
 
 ## Its form
 

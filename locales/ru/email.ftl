@@ -22,8 +22,9 @@ email-stop-confirm = Не писать мне
 email-stopped-title = Писем больше не будет
 email-stopped-text = Мы больше не пишем на { $address }. Если передумаете, войдите на сайт с этим адресом: письма возобновятся.
 email-stop-invalid = Эта ссылка больше не действует. Если письма ещё приходят, откройте ссылку из последнего.
-email-stopped-task = { $organisation }: владелец адреса { $address } отказался от писем. Укажите другой адрес или уберите человека из списка.
-email-bounced-task = { $organisation }: адреса { $address } не существует. Исправьте его или уберите человека из списка.
+email-stopped-task = Владелец адреса { $address } отказался от писем
+email-bounced-task = Адреса { $address } не существует
+email-closed-task-hint = укажите другой адрес или уберите человека из списка
 email-closed-open = Исправить адрес
 
 ## The page of an emailed link

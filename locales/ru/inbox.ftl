@@ -43,7 +43,13 @@ inbox-you-wrote = Вы писали:
 menu-inbox = Входящие
 record-name-inbox_item = Сообщение
 record-name-inbox_answer = Ответ организаторов
-inbox-task = разобрать входящие: { $count }
+inbox-task = { $count ->
+        [one] { $count } сообщение ждёт ответа
+        [few] { $count } сообщения ждут ответа
+       *[other] { $count } сообщений ждут ответа
+    }
+inbox-task-button = Разобрать
+inbox-task-quote = { $name }: «{ $text }»
 inbox-open-count = { $count ->
         [0] Новых сообщений нет. Сюда приходит всё, что пишут организаторам: в чате, на сайте и по почте.
        *[other] Ждут вас: { $count }.

@@ -73,8 +73,15 @@ history-erase-body = В истории останутся только свед�
 history-erase-yes = Да, стереть
 
 response-task = { $type ->
-        [action_item] Выполнить и сообщить: «{ $title }»
-       *[other] Ждём вашего ответа: «{ $title }»
+        [action_item] Выполнить и сообщить
+       *[other] Ждём вашего ответа
+    }
+response-task-button = { $type ->
+        [absentee_vote] Проголосовать
+        [action_item] Отчитаться
+        [announcement] Прочитать
+        [review] Прочитать
+       *[other] Ответить
     }
 response-entered = Организаторы внесли ответ за вашу организацию ({ $name }): «{ $title }».
 response-answer = Ответ
@@ -91,10 +98,24 @@ reminder-later = Сейчас тихие часы. Напоминание уйд
 reminder-not-now = Сегодня уже напоминали, или все ответили. Напоминать можно раз в день.
 call-list-button = Кому позвонить
 call-list-title = Кому позвонить: { $title }
-call-list-task = «{ $title }»: срок прошёл, { $type ->
-        [action_item] нет отчёта
-       *[other] не ответили
-    }: { $count }
+call-list-task = { $type ->
+        [action_item] { $count ->
+            [one] Не отчиталась { $count } организация
+            [few] Не отчитались { $count } организации
+           *[other] Не отчитались { $count } организаций
+        }
+        [meeting] { $count ->
+            [one] На приглашение не ответила { $count } организация
+            [few] На приглашение не ответили { $count } организации
+           *[other] На приглашение не ответили { $count } организаций
+        }
+       *[other] { $count ->
+            [one] Не ответила { $count } организация
+            [few] Не ответили { $count } организации
+           *[other] Не ответили { $count } организаций
+        }
+    }
+call-list-task-late = срок прошёл
 call-list-unreached = Не доставлено
 call-list-waiting = Ещё отправляется
 call-list-silent = Получили, но не ответили

@@ -26,6 +26,10 @@ WHERE i.person_id = :person_id ORDER BY i.changed_at DESC, i.id DESC LIMIT 1;
 -- List the open inbox items, oldest first.
 SELECT i.*, p.name FROM inbox_items i JOIN people p ON p.id = i.person_id WHERE i.state = 'open' ORDER BY i.id;
 
+-- name: find_oldest_open_inbox_item^
+-- Find the open inbox item that has waited longest, which the organisers' task quotes.
+SELECT i.*, p.name FROM inbox_items i JOIN people p ON p.id = i.person_id WHERE i.state = 'open' ORDER BY i.id LIMIT 1;
+
 -- name: list_closed_inbox_items
 -- List the latest closed inbox items, newest first.
 SELECT i.*, p.name FROM inbox_items i JOIN people p ON p.id = i.person_id

@@ -12,7 +12,7 @@ from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Screen, Text, screen
+from bot.framework.screen import Button, Icon, Screen, Text, screen
 from bot.lib.refusal import Refusal
 
 RESTORE_NOTICE_DELAY = timedelta(seconds=10)
@@ -103,7 +103,7 @@ def list_restore_tasks(request: Request) -> list[Task]:
     if not (may_decide and request.store.held_messages.find_pending_restore_time()):
         return []
     button = Button(Text("task-restored-open"), callbacks.ShowHeldMessages())
-    return [Task(None, Text("task-restored"), button)]
+    return [Task(None, Text("task-restored"), button, icon=Icon.ALERT)]
 
 
 FEATURE = routes.feature(hooks=Feature(tasks=(list_restore_tasks,)))

@@ -146,7 +146,7 @@ def cancel(request: Request) -> Screen:
     dashboard=("menu-tasks", 10),
 )
 def show_tasks(request: Request) -> Screen:
-    return my_tasks.tasks_screen(my_tasks.list_tasks(request), now=request.now)
+    return my_tasks.tasks_screen(request)
 
 
 @routes.page(callbacks.ShowHelp, permission=Permission.PUBLIC, path="/help", command="help")

@@ -5,24 +5,29 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import UTC, datetime
+from functools import partial
 
 from bot.features.home import callbacks
 from bot.features.home.views import menu_button
-from bot.framework.feature import Task
+from bot.framework.dates import local_day, short_day, until_time
+from bot.framework.feature import PRIORITY_AT_RISK, Task
 from bot.framework.forms.engine import Draft, Form
 from bot.framework.forms.services import list_resumable_drafts
 from bot.framework.forms.views import delete_draft_button, resume_draft_button
-from bot.framework.request import Request
+from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Block,
-    Deadline,
+    Callout,
+    Capitalised,
     Heading,
+    Icon,
     Row,
     Screen,
-    ShortTime,
-    Status,
+    StatusTone,
     Table,
     Text,
+    Value,
+    joined,
     screen,
 )
 
@@ -47,45 +52,55 @@ def sort_tasks(tasks: Sequence[Task]) -> list[Task]:
     return sorted(tasks, key=lambda task: (task.priority, task.deadline or _NO_DEADLINE))
 
 
-def tasks_notice(title: Text, tasks: Sequence[Task], *, now: datetime) -> Screen:
-    """List the most urgent tasks with full dates, and count the rest."""
+def tasks_notice(context: Context, title: Text, tasks: Sequence[Task]) -> Screen:
+    """List the most urgent tasks, and count the rest."""
     listed = sort_tasks(tasks)[:MAX_TASKS_IN_NOTICE]
-    blocks: list[Block] = [
-        Heading(title),
-        Table(listed, lambda task: _task_row(task, now, task.deadline)),
-    ]
+    blocks: list[Block] = [Heading(title), Table(listed, partial(task_row, context))]
     if len(tasks) > len(listed):
         blocks.append(Text.of("task-more", count=len(tasks) - len(listed)))
     return screen(*blocks)
 
 
-def _task_row(task: Task, now: datetime, until: datetime | ShortTime | None) -> Row:
-    """Return the row of a task. `until` is its deadline in the form in which to show it."""
-    if task.deadline and task.deadline < now:
-        late = Status(Text.of("task-late", until=until), "bad")
-        return Row(task.text, [late], buttons=task.buttons)
-    due = Text.of("task-until", until=Deadline(until)) if until else None
-    return Row(task.text, [due], buttons=task.buttons)
+def task_row(context: Context, task: Task) -> Row:
+    """Return a task with its deadline. One that is late or at risk is amber."""
+    tone: StatusTone = "neutral"
+    if task.is_late or task.priority == PRIORITY_AT_RISK:
+        tone = "warning"
+    due: Value = None
+    if task.deadline and task.deadline < context.now:
+        tone = "warning"
+        due = Text.of("task-late", day=short_day(context, local_day(context, task.deadline)))
+    elif task.deadline:
+        due = until_time(context, task.deadline)
+    details = []
+    if second_line := joined(task.detail, due):
+        details.append(Capitalised(second_line))
+    return Row(task.text, details, buttons=task.buttons, lead=task.icon, tone=tone)
 
 
 def draft_task(form: Form, draft: Draft) -> Task:
     """Return the task of resuming or deleting an unfinished form."""
-    text = Text.of("task-draft", form=form.title)
+    resume = resume_draft_button(draft)
     delete = replace(delete_draft_button(draft), label=Text("task-delete"))
-    return Task(None, text, resume_draft_button(draft), secondary_button=delete)
+    return Task(None, Text("task-draft"), resume, delete, detail=form.title, icon=Icon.FILE)
 
 
-def tasks_screen(tasks: Sequence[Task], *, now: datetime) -> Screen:
-    """List the tasks by priority and then deadline."""
+def no_tasks_callout() -> Callout:
+    return Callout("good", Text("task-empty"), text=Text("task-empty-hint"))
 
-    def to_row(task: Task) -> Row:
-        until = ShortTime(task.deadline, now) if task.deadline else None
-        return _task_row(task, now, until)
 
-    blocks: list[Block] = [Heading(Text("task-heading")), Table(sort_tasks(tasks), to_row)]
-    if not tasks:
-        blocks.append(Text("task-empty"))
-    return screen(*blocks, buttons=[menu_button()], source=callbacks.ShowTasks())
+def tasks_screen(request: Request) -> Screen:
+    """List the user's tasks by priority and then deadline."""
+    tasks = sort_tasks(list_tasks(request))
+    content: Block = no_tasks_callout()
+    if tasks:
+        content = Table(tasks, partial(task_row, request))
+    return screen(
+        Heading(Text("task-heading")),
+        content,
+        buttons=[menu_button()],
+        source=callbacks.ShowTasks(),
+    )
 
 
 def list_draft_tasks(request: Request) -> list[Task]:

@@ -28,7 +28,18 @@ from bot.framework.records.declaration import (
 from bot.framework.records.models import Action, Audience, Subject
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Facts, Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Facts,
+    Heading,
+    Icon,
+    Row,
+    Screen,
+    Table,
+    Text,
+    screen,
+)
 from bot.lib.refusal import Refusal
 
 _ANYBODY = Permission.USE_OWN_DATA
@@ -176,11 +187,13 @@ def submit_answer(request: Request, inbox_item: InboxItem, answers: Answers) -> 
 def list_tasks(request: Request) -> list[Task]:
     if not request.actor.is_organiser:
         return []
-    open_count = request.store.inbox.count_open()
-    if not open_count:
+    oldest = request.store.inbox.find_oldest_open()
+    if oldest is None:
         return []
-    button = Button(Text("menu-inbox"), callbacks.ShowInbox())
-    return [Task(None, Text.of("inbox-task", count=open_count), button)]
+    button = Button(Text("inbox-task-button"), callbacks.ShowInbox())
+    detail = Text.of("inbox-task-quote", name=oldest.name, text=views.title(oldest))
+    text = Text.of("inbox-task", count=request.store.inbox.count_open())
+    return [Task(None, text, button, detail=detail, icon=Icon.MAIL)]
 
 
 # For senders

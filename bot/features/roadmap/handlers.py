@@ -40,6 +40,7 @@ from bot.framework.screen import (
     Button,
     Facts,
     Heading,
+    Icon,
     Markup,
     Row,
     Screen,
@@ -417,18 +418,27 @@ def list_tasks(request: Request) -> list[Task]:
         return []
     tasks = []
     for item in request.store.action_items.list_open():
-        button = Button(Text("record-open"), callbacks.ShowActionItem(item.id))
-        deadline = lifecycle.deadline(request, item)
-        is_forgotten = deadline < request.now - OVERDUE_TASK_TTL
-        if item.is_reported:
-            tasks.append(Task(None, Text.of("task-reported", text=item.text), button))
-        elif item.has_owner_left:
-            tasks.append(Task(None, Text.of("task-owner-left", text=item.text), button))
-        elif item.is_backdated or is_forgotten:
-            tasks.append(Task(None, Text.of("task-unattended", text=item.text), button))
-        elif _is_for_this_organiser(request, item):
-            tasks.append(Task(deadline, Text.of("as-is", text=item.text), button))
+        if task := _find_task(request, item):
+            tasks.append(task)
     return tasks
+
+
+def _find_task(request: Request, item: ActionItem) -> Task | None:
+    deadline = lifecycle.deadline(request, item)
+    is_forgotten = deadline < request.now - OVERDUE_TASK_TTL
+    title = Text.of("as-is", text=item.text)
+    button = Button(Text("record-open"), callbacks.ShowActionItem(item.id))
+    task = Task(None, title, button, icon=Icon.MILESTONE)
+    if item.is_reported:
+        read = replace(button, label=Text("task-reported-button"))
+        return replace(task, detail=Text("task-reported"), button=read)
+    if item.has_owner_left:
+        return replace(task, detail=Text("task-owner-left"))
+    if item.is_backdated or is_forgotten:
+        return replace(task, detail=Text("task-unattended"), is_late=True)
+    if _is_for_this_organiser(request, item):
+        return replace(task, deadline=deadline)
+    return None
 
 
 def _is_for_this_organiser(request: Request, item: ActionItem) -> bool:

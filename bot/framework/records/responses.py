@@ -13,6 +13,7 @@ from enum import Enum, auto
 from bot.framework.acting import ActingFor
 from bot.framework.feature import Task
 from bot.framework.i18n import restore_links
+from bot.framework.menu import find_section_icon
 from bot.framework.messages import MessageKind
 from bot.framework.phones import phone_text
 from bot.framework.records import access, callbacks, copies
@@ -30,12 +31,14 @@ from bot.framework.screen import (
     Figure,
     Figures,
     Heading,
+    Icon,
     Linkified,
     Row,
     Screen,
     Status,
     Table,
     Text,
+    joined,
     lines,
     screen,
 )
@@ -343,8 +346,9 @@ def remind_by_hand(request: Request, callback: callbacks.RemindByHand) -> Screen
 # Tasks and the call list
 
 
-def _title(context: Context, subject: Subject) -> object:
-    return type_of(context, subject).title(access.load(context, subject))
+def _title(context: Context, subject: Subject) -> Text:
+    title = type_of(context, subject).title(access.load(context, subject))
+    return Text.of("as-is", text=title)
 
 
 def _to_tasks(context: Context, awaited: Sequence[Response]) -> dict[Subject, Task]:
@@ -352,9 +356,14 @@ def _to_tasks(context: Context, awaited: Sequence[Response]) -> dict[Subject, Ta
     deadlines = {response.subject: response.due_at for response in awaited}
     tasks = {}
     for subject, due_at in deadlines.items():
-        text = Text.of("response-task", type=subject.type, title=_title(context, subject))
-        button = Button(Text("record-open"), type_of(context, subject).show(subject.id))
-        tasks[subject] = Task(due_at, text, button)
+        card = type_of(context, subject).show(subject.id)
+        tasks[subject] = Task(
+            due_at,
+            _title(context, subject),
+            Button(Text.of("response-task-button", type=subject.type), card),
+            detail=Text.of("response-task", type=subject.type),
+            icon=find_section_icon(context, card),
+        )
     return tasks
 
 
@@ -387,8 +396,10 @@ def list_tasks(request: Request) -> list[Task]:
     overdue = request.store.responses.count_overdue(request.now - OVERDUE_TASK_TTL, request.now)
     for subject, count in overdue.items():
         title = _title(request, subject)
-        text = Text.of("call-list-task", type=subject.type, title=title, count=count)
-        tasks.append(Task(deadline=None, text=text, button=_call_button(subject)))
+        text = Text.of("call-list-task", type=subject.type, count=count)
+        detail = joined(title, Text("call-list-task-late"))
+        button = _call_button(subject)
+        tasks.append(Task(None, text, button, detail=detail, icon=Icon.PHONE, is_late=True))
     return tasks
 
 

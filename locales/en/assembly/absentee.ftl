@@ -79,7 +79,10 @@ absentee-close = Count now
 absentee-close-sure = <b>Every organisation has voted. Close the vote early?</b> Votes can then no longer be changed, and everybody gets the result.
 absentee-close-yes = Yes, close it
 absentee-not-all-voted = A vote can be closed early only while it is open, once every organisation has cast its own vote on every question.
-absentee-task-call = Last day of voting, { $count } yet to answer: “{ $title }”
+absentee-task-call = It is the last day of voting, and { $count ->
+        [one] { $count } organisation has
+       *[other] { $count } organisations have
+    } not answered
 
 # The result.
 
@@ -93,4 +96,4 @@ absentee-next-round = { $count ->
         [1] Next round
        *[other] Next round: question { $number }
     }
-absentee-task-next-round = A next round is needed: “{ $question }”
+absentee-task-next-round = The ballot needs another round

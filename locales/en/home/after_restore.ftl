@@ -16,5 +16,5 @@ restored-sent = <b>The messages will be sent.</b> Number of messages: { $message
 restored-dropped = <b>The messages will not be sent.</b> Number of messages: { $messages }. No one will receive them.
 restored-decided = This has already been decided: nothing is waiting to be sent.
 
-task-restored = decide whether to send the messages from the backup
-task-restored-open = Messages from the backup
+task-restored = Messages from the backup are waiting for your decision
+task-restored-open = Decide

@@ -1,10 +1,10 @@
 # My tasks.
 
-task-heading = My tasks
-task-empty = You have no tasks right now.
-task-more = And { $count } more: /desk
+task-heading = Waiting for you
+task-empty = Nothing is needed from you right now
+task-empty-hint = When your answer or vote is needed, we will write to you, and it will appear here.
+task-more = And { $count } more.
 task-delete = Delete
-task-draft = draft: { $form }
-task-until = Due: { $until }
-task-late = <b>Overdue:</b> { $until }
-task-next-step = continue setting up the cluster
+task-draft = You have an unfinished draft
+task-late = <b>overdue</b> since { $day }
+task-next-step = The cluster is not fully set up yet

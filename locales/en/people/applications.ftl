@@ -62,7 +62,9 @@ application-is-withdrawn = This application has been withdrawn.
 
 menu-applications = Applications
 applications-none = No application awaits a decision.
-task-application = decide on the application of { $name }
+task-application = { $name } asks to join the cluster
+task-application-button = Review
+task-application-sent = Applied on { $day }
 application-known-as = Name of the account
 application-match = <b>This organisation is already listed: { $name }</b>{ $inn ->
         [none] , without an INN

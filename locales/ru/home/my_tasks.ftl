@@ -1,10 +1,14 @@
 # My tasks.
 
 task-heading = Ждёт вас
-task-empty = Сейчас от вас ничего не нужно.
-task-more = И ещё { $count }: /desk
+task-empty = Сейчас от вас ничего не нужно
+task-empty-hint = Когда понадобится ваш ответ или голос, мы напишем, и это появится здесь.
+task-more = И ещё { $count ->
+        [one] { $count } задача
+        [few] { $count } задачи
+       *[other] { $count } задач
+    }.
 task-delete = Удалить
-task-draft = черновик: { $form }
-task-until = Срок: { $until }
-task-late = <b>Срок прошёл:</b> { $until }
-task-next-step = продолжить запуск кластера
+task-draft = Остался черновик
+task-late = <b>срок прошёл</b> { $day }
+task-next-step = Запуск кластера ещё не закончен

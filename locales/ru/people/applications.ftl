@@ -62,7 +62,9 @@ application-is-withdrawn = Эта заявка отозвана.
 
 menu-applications = Заявки
 applications-none = Заявок, которые ждут решения, нет.
-task-application = рассмотреть заявку: { $name }
+task-application = { $name } хочет вступить в кластер
+task-application-button = Рассмотреть
+task-application-sent = Заявка от { $day }
 application-known-as = Имя в учётной записи
 application-match = <b>Эта организация уже есть: { $name }</b>{ $inn ->
         [none] , без ИНН

@@ -21,7 +21,18 @@ from bot.framework.records import responses
 from bot.framework.records.callbacks import ShowCallList
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Heading, Row, Screen, Status, Table, Text, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Heading,
+    Icon,
+    Row,
+    Screen,
+    Status,
+    Table,
+    Text,
+    screen,
+)
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.READ, section=callbacks.ShowBallots)
@@ -104,18 +115,29 @@ def _list_staff_tasks(request: Request) -> list[Task]:
         return []
     tasks = []
     for ballot in request.store.absentee_votes.list_undecided():
-        text = Text.of("absentee-task-next-round", question=show_question(ballot.question, shorten))
+        text = Text("absentee-task-next-round")
+        question = show_question(ballot.question, shorten)
         next_round = Button(Text("ballot-call-next-round"), callbacks.NextRound(ballot.id))
-        tasks.append(Task(None, text, next_round))
+        tasks.append(Task(None, text, next_round, detail=question, icon=Icon.VOTE))
     for vote in request.store.absentee_votes.list_running():
         is_last_day = vote.ends_at - request.now <= rules.LAST_DAY
         if not is_last_day or vote.stage(request.now) is not Stage.RUNNING:
             continue
         awaited = sum(not response.answered_at for response in responses.list_for(request, vote))
         if awaited:
-            text = Text.of("absentee-task-call", title=show_question(vote.title), count=awaited)
+            text = Text.of("absentee-task-call", count=awaited)
             call = Button(Text("call-list-button"), ShowCallList.of(vote))
-            tasks.append(Task(vote.ends_at, text, call, priority=PRIORITY_AT_RISK))
+            title = show_question(vote.title)
+            tasks.append(
+                Task(
+                    vote.ends_at,
+                    text,
+                    call,
+                    priority=PRIORITY_AT_RISK,
+                    detail=title,
+                    icon=Icon.PHONE,
+                )
+            )
     return tasks
 
 

@@ -34,6 +34,7 @@ from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import body_name
 from bot.features.home.views import menu_button
 from bot.framework.callbacks import Callback
+from bot.framework.dates import short_day
 from bot.framework.feature import PRIORITY_AT_RISK, Feature, Task
 from bot.framework.forms import engine
 from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, Draft
@@ -51,11 +52,13 @@ from bot.framework.screen import (
     Block,
     Button,
     Heading,
+    Icon,
     LazyFile,
     Row,
     Screen,
     Table,
     Text,
+    joined,
     screen,
 )
 from bot.lib.refusal import Refusal
@@ -513,12 +516,13 @@ def list_tasks(request: Request) -> list[Task]:
 
 
 def _task(
-    request: Request, meeting: Meeting, duty: _Duty, callback: Callback, **values: str | None
+    request: Request, meeting: Meeting, duty: _Duty, callback: Callback, contact: Text | None = None
 ) -> Task:
     text_key, button_key = _TASK_TEXT_KEYS[duty]
-    day = minutes_date(meeting, request.app.zone)
-    text = Text.of(text_key, title=show_question(meeting.title), day=day, **values)
-    return Task(None, text, Button(Text(button_key), callback))
+    day = short_day(request, minutes_date(meeting, request.app.zone))
+    detail = joined(show_question(meeting.title), day, contact)
+    button = Button(Text(button_key), callback)
+    return Task(None, Text(text_key), button, detail=detail, icon=Icon.DECISION)
 
 
 def _find_issuer_task(request: Request, state: MinutesState) -> Task | None:
@@ -550,7 +554,8 @@ def _find_issuer_task(request: Request, state: MinutesState) -> Task | None:
         return None
     signer = name_person(request, edition.asked_id).name
     phone = _find_phone(request, edition.asked_id)
-    return _task(request, meeting, _Duty.CALL_SIGNER, show, signer=signer, phone=phone)
+    contact = Text.of("task-minutes-signer", signer=signer, phone=phone)
+    return replace(_task(request, meeting, _Duty.CALL_SIGNER, show, contact), is_late=True)
 
 
 def _find_phone(request: Request, person_id: int) -> str | None:

@@ -25,7 +25,17 @@ from bot.framework.records.declaration import (
 from bot.framework.records.editing import created
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Facts, Heading, LazyFile, Progress, Screen, Text
+from bot.framework.screen import (
+    Block,
+    Button,
+    Facts,
+    Heading,
+    Icon,
+    LazyFile,
+    Progress,
+    Screen,
+    Text,
+)
 from bot.lib.refusal import Refusal
 
 
@@ -340,9 +350,11 @@ def list_tasks(request: Request) -> list[Task]:
     tasks = []
     for version in request.store.documents.list_with_unanswered_comments():
         if version.review_id is not None and version.drafter_id in drafter_ids:
-            text = Text.of("review-answer-task", title=version_title(version))
-            button = Button(Text("record-open"), callbacks.ShowReview(version.review_id))
-            tasks.append(Task(None, text, button))
+            text = Text("review-answer-task")
+            button = Button(
+                Text("review-answer-task-button"), callbacks.ShowReview(version.review_id)
+            )
+            tasks.append(Task(None, text, button, detail=version_title(version), icon=Icon.FILE))
     return tasks
 
 

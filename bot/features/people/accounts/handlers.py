@@ -17,7 +17,7 @@ from bot.framework.i18n import refusal_text
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Linkified, Screen, Text, screen
+from bot.framework.screen import Button, Heading, Icon, Linkified, Screen, Text, screen
 from bot.lib.address import EMAIL, TELEGRAM
 from bot.lib.mailboxes import is_same_mailbox
 from bot.lib.parsing.phone_and_email import parse_email
@@ -61,7 +61,8 @@ def list_name_task(request: Request) -> list[Task]:
     if request.actor.name or not request.has_permission(Permission.READ):
         return []
     button = Button(Text("account-give-name"), callbacks.EditOwnName())
-    return [Task(None, Text("task-own-name"), button)]
+    detail = Text("task-own-name-why")
+    return [Task(None, Text("task-own-name"), button, detail=detail, icon=Icon.PERSON)]
 
 
 def _require_email(request: Request) -> Answers:

@@ -14,6 +14,7 @@ from bot.features.people.applications.policies import POLICY
 from bot.features.people.callbacks import Admission
 from bot.features.people.models import OrganisationStatus
 from bot.features.people.organisations.services import add_organisation
+from bot.framework.dates import local_day, short_day
 from bot.framework.feature import Feature, FreeMessage, Task
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import YES, list_participants
@@ -23,7 +24,7 @@ from bot.framework.permissions import Permission, Role
 from bot.framework.records.models import Subject
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Row, Screen, ShortTime, Table, Text, screen
+from bot.framework.screen import Button, Heading, Icon, Row, Screen, ShortTime, Table, Text, screen
 from bot.lib.address import EMAIL
 from bot.lib.parsing.requisites import extract_requisites
 from bot.lib.parsing.rich_text import strip_html
@@ -237,8 +238,10 @@ def list_tasks(request: Request) -> list[Task]:
     tasks = []
     for application in request.store.applications.list_pending():
         text = Text.of("task-application", name=application.organisation_name)
-        button = Button(Text("application-open"), callbacks.ShowApplication(application.id))
-        tasks.append(Task(None, text, button))
+        button = Button(Text("task-application-button"), callbacks.ShowApplication(application.id))
+        sent_on = short_day(request, local_day(request, application.sent_at))
+        detail = Text.of("task-application-sent", day=sent_on)
+        tasks.append(Task(None, text, button, detail=detail, icon=Icon.PEOPLE))
     return tasks
 
 

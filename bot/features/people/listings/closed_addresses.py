@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.features.people.callbacks import ShowListing
 from bot.framework.feature import Feature, Task
 from bot.framework.request import Request
-from bot.framework.screen import Button, Text
+from bot.framework.screen import Button, Icon, Text, joined
 
 
 def list_tasks(request: Request) -> list[Task]:
@@ -14,10 +14,13 @@ def list_tasks(request: Request) -> list[Task]:
         return []
     tasks = []
     for closed in request.store.emails.list_closed_addresses():
-        key = "email-stopped-task" if closed.is_stopped else "email-bounced-task"
-        text = Text.of(key, organisation=closed.organisation, address=closed.address)
+        if closed.is_stopped:
+            text = Text.of("email-stopped-task", address=closed.address)
+        else:
+            text = Text.of("email-bounced-task", address=closed.address)
+        detail = joined(closed.organisation, Text("email-closed-task-hint"))
         button = Button(Text("email-closed-open"), ShowListing(closed.listing_id))
-        tasks.append(Task(None, text, button))
+        tasks.append(Task(None, text, button, detail=detail, icon=Icon.MAIL))
     return tasks
 
 

@@ -219,7 +219,7 @@ def _welcome_screen(
 
     if task_by_callback:
         open_tasks = list(task_by_callback.values())
-        blocks.extend(tasks_notice(Text("task-heading"), open_tasks, now=context.now).blocks)
+        blocks.extend(tasks_notice(context, Text("task-heading"), open_tasks).blocks)
     return screen(*blocks, buttons=buttons)
 
 

@@ -11,7 +11,7 @@ from bot.features.people.spreadsheets import rules, views
 from bot.features.people.spreadsheets.models import ImportTask
 from bot.framework.feature import Task
 from bot.framework.request import Context, Request
-from bot.framework.screen import Button, Text
+from bot.framework.screen import Button, Icon, Text
 
 
 def list_open(context: Context) -> list[ImportTask]:
@@ -63,8 +63,9 @@ def _to_task(
         problem = views.note_text(task.row_number, task.note, is_imported=True)
         add = Button(Text("organisation-new"), callbacks.AddLeftOutRow(task.id))
         if not task.row_number:  # a whole sheet or column
-            return Task(None, problem, views.import_button(), dismiss)
-        return Task(None, Text.of("import-task-row", problem=problem), add, dismiss)
+            text = Text("import-task-part")
+            return Task(None, text, views.import_button(), dismiss, detail=problem, icon=Icon.FILE)
+        return Task(None, Text("import-task-row"), add, dismiss, detail=problem, icon=Icon.FILE)
 
     name = organisations[task.organisation_id].name
     button = Button(Text("import-task-open"), callbacks.ShowOrganisation(task.organisation_id))
@@ -76,7 +77,8 @@ def _to_task(
             name = f"{name}, {listing.name}"
     if task.other_id:
         text = Text.of("import-task-duplicate", name=name, other=organisations[task.other_id].name)
+        problem = Text("import-task-duplicate-hint")
     else:
         problem = views.note_text(task.row_number, task.note, is_imported=True)
-        text = Text.of("import-task", name=name, problem=problem)
-    return Task(None, text, button, dismiss)
+        text = Text.of("import-task", name=name)
+    return Task(None, text, button, dismiss, detail=problem, icon=Icon.PEOPLE)

@@ -145,7 +145,7 @@ async def test_the_silent_are_reminded_and_then_become_a_task_for_staff(asked: W
 
     await wait(asked, days=7)
     assert [len(texts(asked, person, "Напоминание")) for person in (ANNA, BORIS)] == [0, 1]
-    assert "срок прошёл, не ответили: 1" in await asked.says(ORGANISER, "/desk")
+    assert "Не ответила 1 организация" in await asked.says(ORGANISER, "/desk")
     assert "+7 383 000-00-07" in await asked.presses(ORGANISER, ru("call-list-button"))
     await asked.presses(BORIS, ru("announcement-acknowledge"))
     assert "срок прошёл" not in await asked.says(ORGANISER, "/desk")

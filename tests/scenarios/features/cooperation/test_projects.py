@@ -60,7 +60,7 @@ async def test_milestone_of_a_participant_that_leaves_goes_to_staff(cluster: Wor
     await cluster.presses(CERAMICS, ru("project-leave"), ru("project-leave"))
 
     assert "Отлить раму" not in await cluster.says(CERAMICS, "/desk")
-    assert "нового ответственного: Отлить раму" in await cluster.says(ORGANISER, "/desk")
+    assert f"Отлить раму\n{ru('task-owner-left')}" in await cluster.says(ORGANISER, "/desk")
     await open_item(cluster, ORGANISER, "Отлить раму")
     await edit_fields(cluster, ORGANISER, {ru("label-action_organisation"): PACKAGING_NAME})
     assert "Отлить раму" not in await cluster.says(ORGANISER, "/desk")

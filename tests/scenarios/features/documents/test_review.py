@@ -98,8 +98,8 @@ async def test_only_those_who_have_not_answered_are_reminded(cluster: World):
     tasks = [await cluster.says(each, "/desk") for each in people]
     assert ["Ждём вашего ответа" in text for text in tasks] == [False, False, True]
     staff_tasks = await cluster.says(ORGANISER, "/desk")
-    assert "не ответили: 1" in staff_tasks
-    assert "Ответить на замечания" in staff_tasks
+    assert "Не ответила 1 организация" in staff_tasks
+    assert ru("review-answer-task") in staff_tasks
 
 
 async def test_staff_enter_no_comments_or_a_comment_for_an_organisation(cluster: World):
@@ -125,7 +125,7 @@ async def test_late_comments_count_until_staff_close_and_a_new_deadline_reopens(
     await show_review(cluster)
     await cluster.presses(ORGANISER, ru("review-close"))
     assert "завершён" in await press_old(cluster, SECOND, callbacks.ConfirmNoComments(1, 0))
-    assert "не ответили" not in await cluster.says(ORGANISER, "/desk")
+    assert "Не ответил" not in await cluster.says(ORGANISER, "/desk")
     assert "Не ответили (2)" in await read_table(cluster)
 
     await show_review(cluster)

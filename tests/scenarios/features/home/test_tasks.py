@@ -23,12 +23,12 @@ MEMBER = VOTER_BASE + 2
 
 async def test_organiser_accepts_an_application_from_tasks(world: World) -> None:
     await register_organisers(world)
-    assert "рассмотреть заявку" not in await world.says(users.ORGANISER, "/desk")
+    assert "хочет вступить" not in await world.says(users.ORGANISER, "/desk")
     await submit_application(world, users.participant(2))
     tasks = await world.says(users.ORGANISER, "/desk")
-    assert "рассмотреть заявку: ООО «Обь-Имплант»" in tasks
-    await world.presses(users.ORGANISER, ru("application-open"), ru("application-accept"))
-    assert "рассмотреть заявку" not in await world.says(users.ORGANISER, "/desk")
+    assert "ООО «Обь-Имплант» хочет вступить" in tasks
+    await world.presses(users.ORGANISER, ru("task-application-button"), ru("application-accept"))
+    assert "хочет вступить" not in await world.says(users.ORGANISER, "/desk")
 
 
 async def test_tasks_is_the_first_menu_button(world: World) -> None:
@@ -47,7 +47,7 @@ async def test_draft_can_be_deleted_from_tasks(world: World) -> None:
     await world.says(users.ORGANISER, "/meetings")
     await world.presses(users.ORGANISER, ru("meeting-new"))
     await world.says(users.ORGANISER, "Совет кластера")
-    assert "черновик: созыв собрания" in await world.says(users.ORGANISER, "/desk")
+    assert "черновик\nСозыв собрания" in await world.says(users.ORGANISER, "/desk")
     assert world.labels(users.ORGANISER)[1:3] == [ru("form-resume"), ru("task-delete")]
     await world.presses(users.ORGANISER, ru("task-delete"), ru("form-yes-delete"))
     assert "черновик" not in await world.says(users.ORGANISER, "/desk")

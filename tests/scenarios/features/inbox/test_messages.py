@@ -71,15 +71,15 @@ async def test_reply_reaches_staff_with_its_subject_and_the_answer_comes_back(
 
 async def test_open_items_are_a_task_until_closed_and_can_be_reopened(cluster: World) -> None:
     await write_to_organisers(cluster, ANNA, QUESTION)
-    assert "разобрать входящие: 1" in await cluster.says(SECOND_ORGANISER, "/desk")
+    assert "1 сообщение ждёт ответа" in await cluster.says(SECOND_ORGANISER, "/desk")
     assert re.search(f"{QUESTION[:-1]}.*Обь-Имплант", await open_inbox(cluster), re.DOTALL)
     receipts = texts(cluster, ANNA)
     await cluster.presses(ORGANISER, QUESTION, ru("inbox-close"))
     await let_staff_hear(cluster)
     assert not texts(cluster, SECOND_ORGANISER, QUESTION), "it was dealt with first"
-    assert "входящие" not in await cluster.says(SECOND_ORGANISER, "/desk")
+    assert "ждёт ответа" not in await cluster.says(SECOND_ORGANISER, "/desk")
     await cluster.presses(ORGANISER, ru("inbox-reopen"))
-    assert "разобрать входящие: 1" in await cluster.says(SECOND_ORGANISER, "/desk")
+    assert "1 сообщение ждёт ответа" in await cluster.says(SECOND_ORGANISER, "/desk")
     assert texts(cluster, ANNA) == receipts
 
 

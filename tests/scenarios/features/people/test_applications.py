@@ -64,10 +64,10 @@ async def test_accepting_gives_the_vote_at_once(cluster: World) -> None:
     assert MAKER.inn in card
     assert "+7 383 000-00-02" in card
     assert cluster.screen(SECOND_ORGANISER) == card
-    assert "рассмотреть заявку: ООО «Обь-Имплант»" in await cluster.says(ORGANISER, "/desk")
+    assert "ООО «Обь-Имплант» хочет вступить" in await cluster.says(ORGANISER, "/desk")
 
     assert "Состояние: принята" in await cluster.presses(
-        ORGANISER, ru("application-open"), ru("application-accept")
+        ORGANISER, ru("task-application-button"), ru("application-accept")
     )
 
     assert await cluster.rows(ORGANISATIONS) == [(MAKER.short_name, MAKER.inn, "votes")]
@@ -77,7 +77,7 @@ async def test_accepting_gives_the_vote_at_once(cluster: World) -> None:
     assert await cluster.rows(LISTINGS) == [("Борис Заречный", "main")], "not the Telegram name"
     assert "с правом голоса" in cluster.screen(APPLICANT)
     assert MAKER.inn in await cluster.presses(APPLICANT, ru("application-organisation"))
-    assert "рассмотреть заявку" not in await cluster.says(ORGANISER, "/desk")
+    assert "хочет вступить" not in await cluster.says(ORGANISER, "/desk")
     await let_cards_update(cluster)
     assert "Состояние: принята" in cluster.screen(SECOND_ORGANISER)
     assert ru("application-accept") not in cluster.labels(SECOND_ORGANISER)

@@ -48,7 +48,7 @@ async def test_each_organisation_answers_an_item_for_everybody(cluster: World) -
     await send_report(cluster, OWNER, "Выручка 5 млн")
 
     assert "Прислать данные" not in await cluster.says(OWNER, "/desk")
-    assert "Выполнить и сообщить: «Прислать данные»" in await cluster.says(OTHER, "/desk")
+    assert "Прислать данные\nВыполнить и сообщить" in await cluster.says(OTHER, "/desk")
     assert "Отчёты: 1 из 3" in await open_item(cluster, ORGANISER, "Прислать данные")
     assert "Выручка" not in await open_item(cluster, OTHER, "Прислать данные")
     assert "Выручка" not in await press(cluster, OTHER, ShowReport(1))
@@ -81,7 +81,9 @@ async def test_forgotten_item_is_reminded_of_twice_and_then_reaches_staff(cluste
     assert [text.partition("\n")[0] for text in owner] == ["Напоминание: Справка"] * 2
     assert "ещё не сообщила о выполнении. Срок: " in owner[0]
     assert other == staff == []
-    assert "«Справка»: срок прошёл, нет отчёта: 1" in await cluster.says(ORGANISER, "/desk")
+    assert "Не отчиталась 1 организация\nСправка · срок прошёл" in await cluster.says(
+        ORGANISER, "/desk"
+    )
     assert OWNER_NAME in await cluster.presses(ORGANISER, ru("call-list-button"))
 
 
@@ -102,7 +104,7 @@ async def test_reported_milestone_waits_for_staff_and_is_not_reminded_of(cluster
     await cluster.presses(OWNER, ru("form-send-report"))
 
     assert await list_messages_of_days(cluster, 8, OWNER, OTHER) == [[], []]
-    assert "отметить выполнение: Каталог" in await cluster.says(SECOND_ORGANISER, "/desk")
+    assert "Каталог\nПришёл отчёт" in await cluster.says(SECOND_ORGANISER, "/desk")
     await open_item(cluster, ORGANISER, "Каталог")
     await cluster.presses(ORGANISER, ru("action-done"))
     assert "Каталог" not in await cluster.says(SECOND_ORGANISER, "/desk")
@@ -209,7 +211,7 @@ async def test_new_owner_is_asked_and_the_old_one_released(cluster: World) -> No
 async def test_item_of_a_former_participant_goes_to_staff(cluster: World) -> None:
     await add_item(cluster, "Справка", OWNER_NAME, "20.03.2026")
     await change_status(cluster, OWNER_NAME, OrganisationStatus.FORMER)
-    assert "нового ответственного: Справка" in await cluster.says(ORGANISER, "/desk")
+    assert f"Справка\n{ru('task-owner-left')}" in await cluster.says(ORGANISER, "/desk")
     [messages] = await list_messages_of_days(cluster, 20, OWNER)
     assert "Справка" not in str(messages)
 

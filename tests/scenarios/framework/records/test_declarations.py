@@ -329,7 +329,7 @@ async def list_reminder_days(world: World, *, days: int) -> list[int]:
 async def test_reminders_come_three_working_days_before_and_on_the_day(cluster: World) -> None:
     await plan_visit(cluster, "17.03.2026")  # a Tuesday
     assert await list_reminder_days(cluster, days=20) == [12, 17]
-    assert "срок прошёл, не ответили: 2" in await cluster.says(ORGANISER, "/desk")
+    assert "Не ответили 2 организации" in await cluster.says(ORGANISER, "/desk")
 
 
 async def test_a_moved_deadline_adds_no_third_reminder(cluster: World) -> None:

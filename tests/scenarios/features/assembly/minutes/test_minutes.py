@@ -461,7 +461,7 @@ async def test_reminder_signs_in_one_press_and_is_then_not_repeated(world: World
 async def test_task_buttons_name_the_job_once_and_the_meeting(world: World, meeting: Meeting):
     for each in (meeting, await hold_meeting(world, title="Совет")):
         await as_organiser(world, lambda request, each=each: close_meeting(request, each))
-    assert "Совет, 2 марта 2026 г." in await world.says(ORGANISER, "/desk")
+    assert "Совет · 2 марта" in await world.says(ORGANISER, "/desk")
     assert any(
         label.startswith(f"{ru('task-minutes-issue-button')}: Совет")
         for label in world.labels(ORGANISER)
