@@ -61,9 +61,9 @@ class FormPages:
         if draft is None:
             path = await self.pages.read_as(visitor, partial(_subject_path, address=address))
             return redirect(path)
-        viewer = await self.pages.read_as(visitor, load_viewer)
+        access = (await self.pages.read_as(visitor, basic_viewer)).access
         path = urls.form_path(draft.form, draft.subject)
-        saved = self.pages.screens.find(visitor.session_key, viewer.access, path)
+        saved = self.pages.screens.find(visitor.session_key, access, path)
         reply = None
         entered: Mapping[str, str] = {}
         if saved and saved.draft_version == draft.version:
@@ -73,6 +73,8 @@ class FormPages:
         view = await self.pages.read_as(visitor, load)
         if "edit" in request.query_params or (reply and reply.field_errors):
             view = replace(view, last_step=None)
+        subject_data = view.subject.source if view.subject else ""
+        viewer = await self.pages.read_as(visitor, partial(load_viewer, callback_data=subject_data))
         return self.pages.render_in_layout(
             visitor, viewer, "form.html", form_view=view, path=path, reply=reply
         )

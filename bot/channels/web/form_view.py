@@ -6,13 +6,13 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
-from bot.framework.forms import engine, fields, pickers, services, text_keys
+from bot.framework.forms import engine, fields, pickers, services, text_keys, views
 from bot.framework.forms.callbacks import LeaveForm
 from bot.framework.forms.engine import Answers, Draft, Form, Question, Widget
 from bot.framework.phones import spell_out_extension
-from bot.framework.rendered import RenderedScreen
+from bot.framework.rendered import RenderedBlock, RenderedScreen
 from bot.framework.request import Request
-from bot.framework.screen import Text
+from bot.framework.screen import Look, Text
 from bot.lib.refusal import Refusal
 from bot.runtime.inbound.reply import Reply
 from storage.database import suppress_write_attempt
@@ -47,9 +47,14 @@ class FormView:
     draft: Draft
     fields: list[Field]
     submit_label: Text
+    cancel_label: Text
     cancel_data: str
     subject: RenderedScreen | None
-    """The card of the meeting, ballot or other object that the form concerns."""
+    """The card of the record that the form concerns, or the list that it adds to."""
+    background: list[RenderedBlock]
+    """What the record's card says, to be read beside the fields."""
+    is_editable_later: bool
+    """Whether it creates a record at once, which the same form can then edit."""
     last_step: RenderedScreen | None
     """The confirmation to show instead of the fields."""
 
@@ -59,8 +64,11 @@ def load_form_view(request: Request, draft: Draft, entered: Mapping[str, str]) -
     route = request.app.forms[draft.form]
     subject = None
     with suppress(Refusal), suppress_write_attempt(request.store):
-        if draft.subject:
-            subject = request.render(route.refresh(request, draft.subject), request.language)
+        subject = request.render(route.refresh(request, draft.subject), request.language)
+    background = []
+    if subject and draft.subject and not route.form.is_edit:
+        background = _list_background(subject)
+    record_forms = [each.editing.form.name for each in request.app.record_types.values()]
     submit_key = request.app.renderer.translator.choose_key(
         text_keys.submit_key(route.form), "form-complete"
     )
@@ -74,10 +82,26 @@ def load_form_view(request: Request, draft: Draft, entered: Mapping[str, str]) -
         draft,
         [_load_field(request, draft, question, entered) for question in questions],
         submit_label,
-        request.app.renderer.codec.encode(LeaveForm(draft.version)),
-        subject,
-        _render_last_step(request, draft),
+        cancel_label=views.leave_button(route.form, draft).label,
+        cancel_data=request.app.renderer.codec.encode(LeaveForm(draft.version)),
+        subject=subject,
+        background=background,
+        is_editable_later=draft.form in record_forms and not route.needs_confirmation,
+        last_step=_render_last_step(request, draft),
     )
+
+
+def _list_background(subject: RenderedScreen) -> list[RenderedBlock]:
+    """Return a card's summary, and its texts, facts and thread up to the first caption."""
+    blocks = []
+    if subject.heading and subject.heading.text:
+        blocks.append(RenderedBlock("text", subject.heading.text))
+    for block in subject.body:
+        if block.kind == "heading":
+            break
+        if block.kind in {"text", "facts"} or block.look == Look.THREAD:
+            blocks.append(block)
+    return blocks
 
 
 def _load_field(

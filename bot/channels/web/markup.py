@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
+from dataclasses import dataclass
 
 from markupsafe import Markup, escape
 
@@ -24,6 +25,9 @@ _LINKABLE = re.compile(
 
 URLs and commands in user input do not match unless it is `Linkified`; see `Text.values`.
 """
+
+_BOLD_START = re.compile(r"<b>(?P<label>.*?)</b>\s*(?P<rest>.*)", re.DOTALL)
+_SENTENCE_END = re.compile(r"(?<=[.?!])\s|\n")
 
 SECTION_TEXT_KEYS = {
     "/applications": "menu-applications",
@@ -81,3 +85,30 @@ def name_sections(text: str, *, translate: Callable[[str], str]) -> str:
         return translate(key)
 
     return _LINKABLE.sub(section_name, text)
+
+
+@dataclass(frozen=True)
+class Prompt:
+    """A form's question as a page shows it."""
+
+    label: Markup
+    hint: Markup
+
+
+def split_prompt(html: Markup) -> Prompt:
+    """Divide the safe HTML of a question, which a chat shows as one paragraph.
+
+    The label is the bold start. If the sentence goes on after that, or nothing is bold, it is the
+    first sentence.
+    """
+    text = str(html).strip()
+    match = _BOLD_START.fullmatch(text)
+    if match and (not match["rest"] or match["rest"][0].isupper()):
+        label = match["label"]
+        hint = match["rest"]
+    else:
+        if match:
+            text = text.replace("<b>", "", 1).replace("</b>", "", 1)
+        label, *rest = _SENTENCE_END.split(text, maxsplit=1)
+        hint = "".join(rest).strip()
+    return Prompt(Markup(label.rstrip(".:,")), Markup(hint))  # noqa: S704 - parts of safe HTML

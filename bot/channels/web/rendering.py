@@ -17,7 +17,7 @@ from starlette.responses import HTMLResponse, Response
 from bot.channels.web import layout, navigation, urls
 from bot.channels.web.cards import Card, find_linked_button, find_way_back, without_offered
 from bot.channels.web.files import is_inline_image, recording_type
-from bot.channels.web.markup import name_sections, to_page_html
+from bot.channels.web.markup import name_sections, split_prompt, to_page_html
 from bot.channels.web.navigation import Viewer
 from bot.channels.web.screen_cache import ScreenCache
 from bot.channels.web.security_headers import SECURITY_HEADERS, redirect
@@ -57,6 +57,7 @@ def _template_environment() -> Environment:
         is_inline_image=is_inline_image,
         plain_text=html_to_plain_text,
         recording_type=recording_type,
+        split_prompt=split_prompt,
         static_url=static_url,
     )
     return environment

@@ -147,6 +147,8 @@ class Question:
     """Converts input to the stored value or raises Refusal. A stored value must parse to itself."""
     choices: tuple[str, ...] = ()
     """Values offered as buttons."""
+    choice_hints: Mapping[str, Text] = field(default_factory=dict, hash=False)
+    """A line that explains a choice, for those that need one."""
     offers: Callable[[str, Answers], bool] = lambda _choice, _answers: True
     """Whether a chat shows a choice, given the earlier answers. A page shows all choices."""
     label_prefix: str = ""

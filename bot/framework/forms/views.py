@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 from bot.framework.forms import callbacks, engine, text_keys
 from bot.framework.forms.engine import Draft, Form, Question, Widget
@@ -133,7 +134,8 @@ def _question_buttons(
     for choice in question.choices:
         if question.offers(choice, draft.answers):
             label = Text(text_keys.choice_key(question, choice))
-            buttons.append(_answer_button(draft, label, choice))
+            button = _answer_button(draft, label, choice)
+            buttons.append(replace(button, hint=question.choice_hints.get(choice)))
     if draft.answers.get(draft.step):
         return buttons + _navigation_with_answer(form, draft, question)
     return buttons + _navigation_without_answer(form, draft, question)

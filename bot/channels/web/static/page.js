@@ -17,6 +17,35 @@ async function fetchPage(url, options) {
   return { finalUrl: response.url, isRefused: !response.ok && ![403, 404].includes(response.status), page: new DOMParser().parseFromString(await response.text(), "text/html") };
 }
 
+// A picker is a plain list without this script, which filters it and repeats above it what is chosen.
+function updatePicker(picker) {
+  const fold = (text) => text.normalize("NFKD").toLowerCase().replace(/[\p{M}\p{Cf}\p{Pi}\p{Pf}"'„]/gu, "").replace(/\p{Pd}/gu, "-");
+  const search = picker.querySelector("[type=search]");
+  const words = fold(search.value).split(/\s+/);
+  const labels = [...picker.querySelectorAll(".picks label:not(.ruled-out)")];
+  for (const label of labels) label.hidden = !words.every((word) => fold(label.textContent).includes(word));
+  const chosen = labels.filter((label) => label.control.checked);
+  const chips = picker.querySelector(".chips");
+  chips?.replaceChildren(...chosen.map((label) => createChip(label, chips.dataset.remove, search)));
+  if (chosen.length) picker.querySelector("summary span")?.replaceChildren(chosen[0].textContent.trim());
+  picker.querySelector(".chosen b")?.replaceChildren(chosen.length);
+  picker.querySelector(".chosen")?.toggleAttribute("hidden", !chosen.length);
+  picker.querySelector(".shown span").replaceChildren(labels.filter((label) => !label.hidden && label.control.value).length);
+  for (const part of picker.querySelectorAll(".search, [role=status]")) part.hidden = false;
+}
+
+function createChip(label, removeText, search) {
+  const name = label.textContent.trim();
+  const chip = Object.assign(document.createElement("button"), { type: "button", innerHTML: '<svg class="icon" aria-hidden="true"><use href="#i-x"/></svg>' });
+  chip.prepend(name);
+  chip.setAttribute("aria-label", `${removeText} ${name}`);
+  chip.addEventListener("click", (event) => {
+    label.control.click();
+    if (event.detail === 0) search.focus(); // pressed by keyboard, and the chip has gone
+  });
+  return chip;
+}
+
 // Hide the questions that the choices rule out, and keep unsent input for a reload of this tab.
 function updateForm({ restore }) {
   const form = document.querySelector("#form");
@@ -40,6 +69,7 @@ function updateForm({ restore }) {
     option.classList.toggle("ruled-out", isRuledOut);
     option.control.disabled = isRuledOut;
   }
+  form.querySelectorAll(".picker").forEach(updatePicker);
 }
 updateForm({ restore: true });
 document.addEventListener("input", () => updateForm({ restore: false }));
@@ -109,18 +139,27 @@ document.addEventListener("submit", (event) => {
   if ([...form.elements].some((field) => field.offsetParent && field.validity.badInput && !field.reportValidity())) return;
   const body = new FormData(form, button);
   // The server limits the number of fields, so a picker's ticks go as one.
-  for (const { name } of form.querySelectorAll(".options-list label:first-child [type=checkbox]")) body.set(name, body.getAll(name).join(" "));
+  for (const { name } of form.querySelectorAll(".picks label:first-child [type=checkbox]")) body.set(name, body.getAll(name).join(" "));
   if (form.method === "post") navigate(url, { method: "POST", body }, button);
   else navigate(searchUrl(form));
 });
 
-// A picker's search field hides the options that are neither ticked nor matching.
-document.addEventListener("input", ({ target }) => {
-  if (!target.matches(".option-filter")) return;
-  const fold = (text) => text.normalize("NFKD").toLowerCase().replace(/[\p{M}\p{Cf}\p{Pi}\p{Pf}"'„]/gu, "").replace(/\p{Pd}/gu, "-"), words = fold(target.value).split(/\s+/);
-  for (const label of target.nextElementSibling.children) label.hidden = !label.control.checked && !words.every((word) => fold(label.textContent).includes(word));
+// Enter in a picker does not send the form. A folded one closes on Enter or a click on an option, but not on arrow keys.
+function foldPicker(option) {
+  const picker = option.closest("details.picker");
+  if (!picker) return;
+  picker.open = false;
+  picker.querySelector("summary").focus();
+}
+document.addEventListener("keydown", (event) => {
+  if (event.key !== "Enter" || !event.target.matches(".picker input")) return;
+  event.preventDefault();
+  if (event.target.checked) foldPicker(event.target);
 });
-document.addEventListener("keydown", (event) => { if (event.key === "Enter" && event.target.matches(".option-filter")) event.preventDefault(); });
+document.addEventListener("click", ({ target, detail }) => {
+  const label = target.closest(".picks label");
+  if (label && detail > 0) setTimeout(() => foldPicker(label));
+});
 
 // A table's search field hides the other rows at once if the page has them all. Enter asks the server.
 document.addEventListener("input", ({ target }) => {

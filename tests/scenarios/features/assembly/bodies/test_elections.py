@@ -226,7 +226,7 @@ async def test_page_proposes_a_by_election_and_takes_no_sitting_member(cluster: 
     assert page.html.count("data-unless") == 1
     await page.fills(ballot_candidates="1 2 3", ballot_elected_seats="1")
     assert f"в довыборах не участвуют: {NAMES[0]}" in await page.presses(ru("form-send-proposal"))
-    assert page.html.count('class="ruled-out"') == 1
+    assert page.html.count('class="check ruled-out"') == 1
     await page.fills(ballot_candidates="2 3")
     await page.presses(ru("form-send-proposal"))
 
