@@ -109,7 +109,7 @@ class _Rendering:
             more_screen = self._more_screen(rendered)
             if more_screen is not None:
                 return more_screen
-        return self._with_chat_layout(rendered)
+        return self._with_chat_layout(rendered, screen.more_label)
 
     def _narrow_to_query(self, block: Block) -> Block:
         """Keep those items of a table with a search field whose rows have all the typed words."""
@@ -185,7 +185,9 @@ class _Rendering:
             blocks.append(rendered)
         return blocks
 
-    def _with_chat_layout(self, rendered: RenderedScreen) -> RenderedScreen:
+    def _with_chat_layout(
+        self, rendered: RenderedScreen, more_label: Text | None
+    ) -> RenderedScreen:
         """Fill in `html` and `buttons`, adding "More" and the buttons that turn pages."""
         actions = _list_chat_actions(rendered.actions)
         is_paged = rendered.page_count > 1
@@ -205,7 +207,7 @@ class _Rendering:
 
         action_rows = chat_layout.lay_out_buttons(
             [action for action in actions if action not in overflow],
-            self._more_button(len(overflow), rendered.source),
+            self._more_button(len(overflow), rendered.source, more_label),
             self._page_button(rendered, Text("page-earlier-arrow"), rendered.page - 1),
             self._page_button(rendered, Text("page-later-arrow"), rendered.page + 1),
         )
@@ -226,11 +228,13 @@ class _Rendering:
                 return RenderedScreen("", tuple(rows))
         return None
 
-    def _more_button(self, count: int, source: str) -> tuple[RenderedButton, ...]:
+    def _more_button(
+        self, count: int, source: str, label: Text | None = None
+    ) -> tuple[RenderedButton, ...]:
         """Return the button that shows `count` hidden ones; () if there are none."""
         if count == 0:
             return ()
-        more = Button(Text("more-button"), ShowMoreButtons(count, source)).as_back()
+        more = Button(label or Text("more-button"), ShowMoreButtons(count, source)).as_back()
         return self.parts.buttons([more])
 
     def _page_button(

@@ -602,6 +602,8 @@ class Screen:
     """
     edit_in_place: bool = False
     """Whether this is the pressed card, updated, and so replaces even a permanent message."""
+    more_label: Text | None = None
+    """Replaces "More" in a chat, where the buttons under it have one purpose."""
     calendar: str = ""
     """An .ics file for an email to attach, where no button can lead to it any more."""
 

@@ -28,6 +28,7 @@ page-next = Continue
 page-confirm-hint = To open this, press “Continue”.
 page-out-of-date = This page was out of date and has been refreshed.
 page-download = Download { $name }
+page-download-started = The file is saved by itself. If it is not:
 page-refused = Request not accepted
 page-return = Go back
 page-too-large = The text is too long or the files are too large. At a time you can send up to { $characters } characters and { $files } files: 20 MB each, 60 MB in total. Shorten the text or send fewer files.
@@ -57,7 +58,8 @@ page-all-rows = All { $count }
 page-no-rows = No row has the words “{ $query }”. Try another word, or a part of it.
 page-skip = Skip to content
 }
-page-unfinished = Unfinished draft: { $form }.
+page-unfinished = { $form }, { $day }.
+page-hide-draft = Hide this reminder
 page-confirm-title = One more step
 page-login-by-chat = To sign in, press “Open the website” in the bot’s menu.
 page-files = Files

@@ -16,13 +16,14 @@ form-skip = Пропустить
 form-keep = Оставить как есть
 form-remove = Удалить
 form-cancel = Отмена
-form-correct = Исправить
+form-correct = Изменить
 form-accept-suggestion = Да, { $value }
 form-saved = Ваши ответы сохранены в черновике.
 
 form-step = <i>Шаг { $number } из { $total }</i>
 form-review = Проверьте ответы
 form-write-again = Чтобы исправить написанное, пришлите новый текст.
+form-may-attach = <i>Чтобы приложить файлы, просто пришлите их.</i>
 form-original = Исходный текст
 form-left-out = <b>Не вошло:</b>
     { $lines }
@@ -32,8 +33,8 @@ form-no-answer = нет
 form-file-attached = файл приложен
 
 form-left-empty = Закрыто: ответов ещё не было, сохранять нечего.
-form-draft-found = У вас есть неотправленный черновик: { $form }.
-form-draft-changed-at = Последнее изменение: { $at }.
+form-draft-found = Остался черновик
+form-draft-changed-at = { $form }, { $at }. Продолжить с того же места?
 form-resume = Продолжить
 form-start-over = Начать заново
 form-start-over-sure = Начать заново? Все ответы этого черновика будут удалены.
@@ -43,7 +44,7 @@ form-delete-sure = <b>Удалить черновик: { $form }?</b> Его о�
 form-yes-delete = Да, удалить
 form-deleted = Черновик удалён.
 
-form-review-takes-buttons = Все ответы уже есть. Отправьте их кнопкой или выберите, что исправить.
+form-review-takes-buttons = Все ответы уже есть. Отправьте их или измените: кнопки ниже.
 form-not-optional = Этот вопрос пропустить нельзя. Ответьте на него сейчас или вернитесь к нему позже: черновик сохранится.
 form-not-answered = На этот вопрос вы ещё не отвечали. Ответьте на него.
 form-first-question = Это первый вопрос, перед ним ничего нет. Ответьте на него.
@@ -63,14 +64,22 @@ form-out-of-date = Эта кнопка устарела. Показываем, �
 switch-yes = да
 switch-no = нет
 send-time-now = Сейчас
-form-text-too-long = Текст длиннее { $limit } знаков, лишних: { $excess }. Сократите его или приложите как файл.
+form-text-too-long = Текст длиннее { $limit } знаков на { $excess }. Сократите его или приложите как файл.
 form-too-many-files = Можно приложить не больше { $limit } файлов. Уберите лишний или соберите файлы в архив.
-files-remove = Убрать: { $name }
-files-none = Файлов нет.
+files-remove = Убрать { $name }
+files-none = Файлов пока нет.
 pick-none = Не нужно
 pick-chosen = <b>Выбрано:</b> { $names }
-pick-hint = Всего вариантов: { $count }. Чтобы не листать, напишите часть названия.
-pick-fitting = Подходит вариантов: { $count }. Выберите кнопкой или напишите точнее.
+pick-hint = В списке { $count } { $count ->
+        [one] вариант
+        [few] варианта
+       *[many] вариантов
+    }. Чтобы не листать, напишите часть названия.
+pick-fitting = { $count ->
+        [one] Подходит { $count } вариант
+        [few] Подходят { $count } варианта
+       *[many] Подходят { $count } вариантов
+    }. Выберите кнопкой или напишите точнее.
 pick-no-match = Ничего не нашлось. Вот весь список.
 pick-not-found = «{ $words }» нет в списке. Напишите часть названия или выберите кнопкой.
 pick-gone = Одного из выбранных вариантов больше нет. Проверьте выбор.

@@ -26,6 +26,7 @@ async def start_broadcast(api: StubApi) -> None:
     api.say(ORGANISER, "/announce")
     api.say(ORGANISER, f"Собрание переносится на 5 июля, 10:00. {BROADCAST_MARK}")
     for label in (
+        ru("form-correct"),
         ru("label-announcement_send_at"),
         ru("send-time-now"),
         ru("form-send-announcement"),

@@ -12,6 +12,7 @@ from functools import partial
 from starlette.requests import Request
 from starlette.responses import Response
 
+from bot.channels.web.cards import Card
 from bot.channels.web.form_view import without_chat_step
 from bot.channels.web.navigation import Viewer, basic_viewer
 from bot.channels.web.redirects import find_destination, referring_url, to_status
@@ -176,6 +177,10 @@ class WebActions:
             screens.set_status(visitor.session_key, status)
         else:
             url = screens.add(visitor.session_key, SavedReply(reply, viewer.access, origin))
+            if download_path := Card(reply.rendered, url, reply.file).download_path:
+                no_text = Reply(RenderedScreen(""))
+                status = SavedReply(no_text, viewer.access, download_path=download_path)
+                screens.set_status(visitor.session_key, status)
         response.headers["location"] = url
         return response
 

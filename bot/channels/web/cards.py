@@ -61,6 +61,31 @@ class Card:
             targets |= section.targets
         return targets
 
+    def offers(self, data: str) -> bool:
+        """Return whether a button or a row of this card or its sections has this callback data."""
+        for block in self.rendered.blocks:
+            if any(row.link == data for row in block.rows):
+                return True
+        if any(button.data == data for button in self.rendered.all_buttons):
+            return True
+        return any(section.offers(data) for section in self.sections)
+
+    @property
+    def is_only_file(self) -> bool:
+        """Whether it is one file with the line that names it, so that its address is a download."""
+        rendered = self.rendered
+        file_count = len(rendered.files) + bool(self.file)
+        has_only_text = all(block.kind == "text" for block in rendered.blocks)
+        has_no_action = all(button.kind == ButtonKind.BACK for button in rendered.actions)
+        return file_count == 1 and has_only_text and has_no_action and not rendered.source
+
+    @property
+    def download_path(self) -> str:
+        """Where its generated file is, if the card exists to deliver that; otherwise ""."""
+        if self.file is None or self.rendered.source:
+            return ""
+        return urls.GENERATED_FILE_PATH + self.path
+
 
 def load_screen(request: Request, path: str) -> Screen:
     """Return the current screen at a path, without performing the action that it may name.

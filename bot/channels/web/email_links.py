@@ -162,6 +162,8 @@ class EmailLinkPages:
         card = await self._read_as(link.sender, load)
         if status:
             return await self._render(link, card, status=status)
+        if card and card.is_only_file:
+            return await self._download(request, link, data, link.sender)
         return await self._render(link, card, wanted=data)
 
     async def _press(self, request: HttpRequest, link: EmailLink) -> Response:
@@ -363,10 +365,11 @@ def _find_file(
     if isinstance(callback, GetGeneratedFile):
         return build_file(request, callback)
     screen = load_screen(request, urls.to_path(request.app.renderer.codec, data))
-    if query["file"] == _GENERATED_FILE and screen.file:
+    wanted = query.get("file")  # none is named if the page is nothing but its file
+    if wanted in {None, _GENERATED_FILE} and screen.file:
         return screen.file
     references = request.render(screen, request.language).files
     for file in request.store.files.list_by_reference(references):
-        if str(file.id) == query["file"]:
+        if wanted in {None, str(file.id)}:
             return file
     raise Refusal("record-file-is-deleted")

@@ -89,3 +89,8 @@ def download_response(name: str, content: bytes, headers: Mapping[str, str]) -> 
     """Return a file that the browser saves rather than displays."""
     headers = {**headers, "Content-Disposition": f"attachment; filename*=UTF-8''{quote(name)}"}
     return Response(content, media_type="application/octet-stream", headers=headers)
+
+
+def start_download(page: Response, path: str) -> None:
+    """Make the browser show a page and then save the file at `path`, even without JavaScript."""
+    page.headers["Refresh"] = f"0; url={quote(path, safe='/:=%')}"

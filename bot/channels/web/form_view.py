@@ -27,6 +27,8 @@ class Field:
     value: str
     options: Mapping[str, Text]
     """The labels of radio buttons or checkboxes, by value."""
+    option_notes: Mapping[str, str]
+    """The line under the label of a picker's option, by value."""
     files: Mapping[str, str]
     """The names of saved files, by reference."""
     condition: Mapping[str, list[str]]
@@ -68,7 +70,8 @@ def load_form_view(request: Request, draft: Draft, entered: Mapping[str, str]) -
     background = []
     if subject and draft.subject and not route.form.is_edit:
         background = _list_background(subject)
-    record_forms = [each.editing.form.name for each in request.app.record_types.values()]
+    record_types = request.app.features.record_types.values()
+    record_forms = [record_type.editing.form.name for record_type in record_types]
     submit_key = request.app.renderer.translator.choose_key(
         text_keys.submit_key(route.form), "form-complete"
     )
@@ -139,6 +142,7 @@ def _load_field(
         Text(label_key),
         entered.get(question.key, value),
         options,
+        {str(id_): note for id_, note in question.describe_options(request, labels).items()},
         {reference: request.store.files.get_name(reference) for reference in files},
         fields.find_condition(form, question, draft.answers),
         option_conditions,

@@ -16,7 +16,7 @@ from starlette.responses import HTMLResponse, Response
 
 from bot.channels.web import layout, navigation, urls
 from bot.channels.web.cards import Card, find_linked_button, find_way_back, without_offered
-from bot.channels.web.files import is_inline_image, recording_type
+from bot.channels.web.files import is_inline_image, recording_type, start_download
 from bot.channels.web.markup import name_sections, split_prompt, to_page_html
 from bot.channels.web.navigation import Viewer
 from bot.channels.web.screen_cache import ScreenCache
@@ -139,18 +139,21 @@ class PageRenderer:
         csrf_token = self.auth.create_csrf_token(visitor)
         self.throttle.grant_free_press(session_chat_id(visitor), page_message_id(csrf_token))
         variables.setdefault("is_read_only", self.dispatcher.is_read_only_callback)
-        return self.render_template(
+        status = self.screens.pop_status(visitor.session_key, viewer.access)
+        page = self.render_template(
             template,
             viewer.language,
             viewer=viewer,
             csrf_token=csrf_token,
             file_token=partial(self.auth.create_file_token, visitor, viewer.access),
             request_chart=_request_chart,
-            form_path=urls.form_path,
-            status=self.screens.pop_status(visitor.session_key, viewer.access),
+            status=status,
             to_path=partial(urls.to_path, self.app_context.renderer.codec),
             **variables,
         )
+        if status and status.download_path:
+            start_download(page, status.download_path)
+        return page
 
     async def read_as(self, visitor: Visitor, load: Callable[[Request], T]) -> T:
         """Call `load` with the visitor's permissions on a read-only connection."""

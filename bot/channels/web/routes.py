@@ -22,6 +22,7 @@ from bot.channels.web.files import (
     failure_text,
     recording_response,
     recording_type,
+    start_download,
 )
 from bot.channels.web.form_pages import FormPages
 from bot.channels.web.navigation import (
@@ -80,7 +81,9 @@ class WebRoutes:
             Route("/now/{token}", protected(self._show_saved_reply)),
             Route("/c/{name}/{code}", protected(self._show_deep_link)),
             Route("/press", protected(self.actions.submit_button), methods=["POST"]),
-            Route("/paper/{path:path}", protected(self._download_generated_file)),
+            Route(
+                urls.GENERATED_FILE_PATH + "/{path:path}", protected(self._download_generated_file)
+            ),
             Route("/file/{signed}", protected(self._download_stored_file)),
             Route(urls.FILES_PATH + "{data}", protected(self._download_record_file)),
             Route("/chart/{signed}", protected(self._show_chart)),
@@ -100,7 +103,29 @@ class WebRoutes:
             return await self._show_refusal(visitor, path, refusal)
         except ReadOnlyError:
             return await self._offer_action(visitor, path)
-        return await self.pages.render_card(visitor, card)
+        if card.is_only_file:
+            return await self._download_card_file(request, visitor, card)
+        response = await self.pages.render_card(visitor, card)
+        if card.download_path:  # the page has something to be read about its file
+            start_download(response, card.download_path)
+        return response
+
+    async def _download_card_file(self, request: Request, visitor: Visitor, card: Card) -> Response:
+        if card.file:
+            return await self._render_file(request, visitor, card.file)
+        access = (await self.pages.read_as(visitor, basic_viewer)).access
+        token = self.sessions.auth.create_file_token(visitor, access, card.rendered.files[0])
+        return redirect(f"/file/{token}")
+
+    async def _render_file(
+        self, request: Request, visitor: Visitor, file: TextFile | LazyFile
+    ) -> Response:
+        """Return a generated file, or lead to the start page and say that it has failed."""
+        try:
+            content = await render_download(file, visitor.address)
+        except RenderError as error:
+            return await self.actions.redirect_with_alert(request, visitor, failure_text(error))
+        return download_response(file.name, content, SECURITY_HEADERS)
 
     async def _show_refusal(self, visitor: Visitor, path: str, refusal: Refusal) -> Response:
         """Answer 403 if no such page is open to the user's roles, otherwise 404.
@@ -155,13 +180,7 @@ class WebRoutes:
                 file = screen.file
         if file is None:
             return redirect("/")
-        try:
-            content = await render_download(file, visitor.address)
-            return download_response(file.name, content, SECURITY_HEADERS)
-        except RenderError:
-            return await self.actions.redirect_with_alert(
-                request, visitor, Text("page-without-file"), path=path
-            )
+        return await self._render_file(request, visitor, file)
 
     async def _download_stored_file(
         self, request: Request, visitor: Visitor, *, inline: bool = False

@@ -26,6 +26,8 @@ class SavedReply:
     """Refused input to put back, by the name of its field or the target of its `TextInput`."""
     draft_version: int = 0
     """The version of the form's draft. The reply is shown on its page until that changes."""
+    download_path: str = ""
+    """The file that the browser saves when the status is shown."""
 
 
 class ScreenCache:

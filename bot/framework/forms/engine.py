@@ -184,6 +184,10 @@ class Question:
     """Replaces `options` where they depend on the form's subject, which it gets."""
     labels: Callable[[Context], Mapping[int, str]] | None = None
     """The same with those that are no longer offered, which a record may still have."""
+    describe_options: Callable[[Context, Collection[int]], Mapping[int, str]] = (
+        lambda _context, _ids: {}
+    )
+    """Returns {id: a line that a page shows under the label} for some of these options."""
     find_new_label: Callable[[Answers], str | None] = lambda _answers: None
     """Returns the label of the picked option if another answer, not yet submitted, renames it."""
     exclusions: Callable[[Context], Sequence[Exclusion]] = lambda _context: ()
@@ -237,6 +241,8 @@ class Form:
     is_edit: bool = False
     """It edits a record, so only the answers that were changed are checked."""
     custom_title: Text | None = None
+    summary: Text | None = None
+    """A sentence under the title of its page."""
     submit_label: Text | None = None
     """Replaces the message `form-send-<name>`."""
     find_unusable_choices: Callable[[Context, Draft], UnusableChoices] = lambda _context, _draft: {}
@@ -296,6 +302,8 @@ class Draft:
     initial_answers: Mapping[str, str] = field(default_factory=dict)
     """The initial answers, prefilled from existing data."""
     changed_at: datetime | None = field(default=None, compare=False)
+    is_banner_hidden: bool = field(default=False, compare=False)
+    """Whether the user has closed the website's reminder of it."""
 
     @property
     def has_changes(self) -> bool:

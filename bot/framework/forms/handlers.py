@@ -134,7 +134,15 @@ def submit_form(request: Request, callback: callbacks.SubmitForm) -> Screen:
     return services.submit_draft(request, route, revalidated)
 
 
-@routes.button(callbacks.ResumeForm, refresh=services.show_open_form)
+def show_named_draft(request: Request, callback: callbacks.ResumeForm) -> Screen:
+    """Show a draft's step, even if another form has been opened since."""
+    for draft in services.list_resumable_drafts(request):
+        if draft.form == callback.form_name and draft.subject == callback.form_subject:
+            return services.show_step(request, draft)
+    return services.show_open_form(request)
+
+
+@routes.button(callbacks.ResumeForm, refresh=show_named_draft)
 def resume_form(request: Request, callback: callbacks.ResumeForm) -> Screen:
     draft = request.store.drafts.find(request.actor.id, callback.form_name, callback.form_subject)
     if draft is None:
@@ -169,6 +177,12 @@ def _confirm_deletion(request: Request, callback: callbacks.DeleteDraft) -> Conf
 def delete_draft(request: Request, callback: callbacks.DeleteDraft) -> Screen:
     request.store.drafts.delete(request.actor.id, _get_draft(request, callback))
     return request.app.show_home(request, None).prepend(Text("form-deleted"))
+
+
+@routes.button(callbacks.HideDraftBanner, refresh=show_draft)
+def hide_draft_banner(request: Request, callback: callbacks.HideDraftBanner) -> Screen:
+    request.store.drafts.hide_banner(request.actor.id, _get_draft(request, callback))
+    return Screen(())
 
 
 FEATURE = routes.feature()

@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import UTC, date, datetime
 from functools import partial
-from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.framework.forms.engine import (
@@ -19,13 +18,11 @@ from bot.framework.forms.engine import (
     Widget,
     always_ask,
 )
+from bot.framework.request import Context, Request
 from bot.framework.screen import Markup, Text, date_with_weekday
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime
 from bot.lib.parsing.rich_text import html_text_length, sanitise_html
 from bot.lib.refusal import Refusal
-
-if TYPE_CHECKING:
-    from bot.framework.request import Context
 
 YES = "yes"
 NO = "no"
@@ -125,7 +122,7 @@ def choice_question(
 
 
 def switch(key: str, *, default: bool, tell: Tell = Tell.ON_REQUEST) -> Question:
-    """Build a checkbox, whose answer is YES or NO. In a chat one press in the review flips it."""
+    """Build a checkbox, whose answer is YES or NO. In a chat its button flips it at once."""
     default_answer = YES if default else NO
     return replace(
         choice_question(key, (YES, NO), default=default_answer, tell=tell),
@@ -135,12 +132,13 @@ def switch(key: str, *, default: bool, tell: Tell = Tell.ON_REQUEST) -> Question
     )
 
 
-def pick(
+def pick(  # noqa: PLR0913 - named options
     key: str,
     *,
     options: Callable[[Context], Mapping[int, str]] | None = None,
     subject_options: Callable[[Context, int], Mapping[int, str]] | None = None,
     labels: Callable[[Context], Mapping[int, str]] | None = None,
+    describe_options: Callable[[Context, Collection[int]], Mapping[int, str]] = lambda *_: {},
     many: bool = False,
     optional: bool = False,
     when: Condition = always_ask,
@@ -180,6 +178,7 @@ def pick(
         options=options,
         subject_options=subject_options,
         labels=labels,
+        describe_options=describe_options,
         tell=tell,
     )
 
@@ -203,7 +202,20 @@ def list_organisation_names(context: Context) -> dict[int, str]:
     return {organisation.id: organisation.name for organisation in organisations}
 
 
-pick_organisation = partial(pick, options=list_participants, labels=list_organisation_names)
+def name_representatives(context: Context, organisation_ids: Collection[int]) -> dict[int, str]:
+    """Return {id: the name of whom to call there} for staff, who often remember only that."""
+    if not (isinstance(context, Request) and context.actor.is_organiser):
+        return {}
+    contacts = context.store.responses.list_contacts(organisation_ids)
+    return {contact.organisation_id: contact.name for contact in contacts if contact.name}
+
+
+pick_organisation = partial(
+    pick,
+    options=list_participants,
+    labels=list_organisation_names,
+    describe_options=name_representatives,
+)
 """Builds a `pick` question whose options are the participants."""
 
 

@@ -9,12 +9,22 @@ from bot.framework.forms import callbacks, engine, text_keys
 from bot.framework.forms.engine import Draft, Form, Question, Widget
 from bot.framework.forms.questions import YES
 from bot.framework.phones import spell_out_extension
-from bot.framework.screen import Block, Button, Facts, Heading, Linkified, Screen, Text, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Capitalised,
+    Facts,
+    Heading,
+    Linkified,
+    Screen,
+    Text,
+    screen,
+)
 from bot.lib.parsing.rich_text import html_to_text_with_urls
 from bot.lib.refusal import Refusal
 
 MAX_FIELD_BUTTONS = 8
-"""The most buttons for answers that a review can show.
+"""The most buttons for answers that a chat shows at once.
 
 If there are more, those that are rarely changed come last, and so go under "More".
 """
@@ -78,15 +88,14 @@ def answer_facts(questions: Sequence[Question], answers: Mapping[str, str]) -> F
 
 def saved_draft_screen(form: Form, draft: Draft) -> Screen:
     """Describe a draft that the user left, with buttons to resume, restart or delete it."""
-    text = Text.of("form-draft-found", form=form.title)
-    last_changed = Text.of("form-draft-changed-at", at=draft.changed_at)
+    summary = Text.of("form-draft-changed-at", form=Capitalised(form.title), at=draft.changed_at)
     restart = Button(Text("form-start-over"), callbacks.RestartForm(draft.version))
     buttons = [
         resume_draft_button(draft).as_primary(),
         restart,
         delete_draft_button(draft).as_destructive(),
     ]
-    return screen(text, last_changed, buttons=buttons)
+    return screen(Heading(Text("form-draft-found"), summary=summary), buttons=buttons)
 
 
 def delete_draft_button(draft: Draft) -> Button:
@@ -207,7 +216,11 @@ def confirmation_screen(
 
 
 def review_screen(form: Form, draft: Draft, confirmation: Screen) -> Screen:
-    """Add the ways to correct an answer in a chat to the confirmation."""
+    """Add the way to correct an answer in a chat to the confirmation.
+
+    The questions are under one button, "Change". An edit lists them at once: whoever opens it has
+    already asked to change something.
+    """
     questions = engine.applicable_questions(form, draft.answers)
     if form.has_single_question:
         if not form.questions[0].is_picker:
@@ -216,6 +229,11 @@ def review_screen(form: Form, draft: Draft, confirmation: Screen) -> Screen:
     if len(questions) > MAX_FIELD_BUTTONS:
         questions = tuple(sorted(questions, key=_is_rarely_changed))
     fields = [_field_button(question, draft) for question in questions]
+    if not form.is_edit:
+        fields = [field.as_rare() for field in fields]
+        confirmation = replace(confirmation, more_label=Text("form-correct"))
+        if any(question.is_file_list for question in questions):
+            confirmation = confirmation.append(Text("form-may-attach"))
     return confirmation.append_buttons(*fields, leave_button(form, draft))
 
 

@@ -144,7 +144,7 @@ STATES = (
         sql="""INSERT INTO restore_times (name, at)
             VALUES ('pending restore', 1000000), ('backup', 0), ('restore', 1000000)""",
     ),
-    State([forms.RestartForm, forms.DeleteDraft], _FIND_DRAFT),
+    State([forms.RestartForm, forms.DeleteDraft, forms.HideDraftBanner], _FIND_DRAFT),
     State([Confirm], [*_FIND_DRAFT, forms.RestartForm]),
     State([Confirm], [*_FIND_DRAFT, forms.DeleteDraft]),
 )

@@ -10,11 +10,22 @@ const searchUrl = (form) => Object.assign(new URL(form.action), { search: new UR
 let shownPath = currentPath();
 let navigationCount = 0;
 
+// The answer is a page, a file, or a page that asks the browser to save a file as well.
 async function fetchPage(url, options) {
   const response = await fetch(url, options);
+  const fileName = response.headers.get("content-disposition")?.split("UTF-8''")[1];
+  if (fileName) return { file: new File([await response.blob()], decodeURIComponent(fileName), { type: "application/octet-stream" }) };
   if (!/html/.test(response.headers.get("content-type"))) throw new TypeError("not an HTML response");
-  if (response.headers.has("refresh")) throw new TypeError("reloads only after a full page load");
-  return { finalUrl: response.url, isRefused: !response.ok && ![403, 404].includes(response.status), page: new DOMParser().parseFromString(await response.text(), "text/html") };
+  const downloadUrl = response.headers.get("refresh")?.match(/url=(\/paper\/.*)/)?.[1];
+  if (response.headers.has("refresh") && !downloadUrl) throw new TypeError("reloads only after a full page load");
+  return { finalUrl: response.url, downloadUrl, isRefused: !response.ok && ![403, 404].includes(response.status), page: new DOMParser().parseFromString(await response.text(), "text/html") };
+}
+
+function saveFile(file) {
+  const link = Object.assign(document.createElement("a"), { href: URL.createObjectURL(file), download: file.name });
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 60000);
+  document.body.removeAttribute("aria-busy");
 }
 
 // A picker is a plain list without this script, which filters it and repeats above it what is chosen.
@@ -27,7 +38,7 @@ function updatePicker(picker) {
   const chosen = labels.filter((label) => label.control.checked);
   const chips = picker.querySelector(".chips");
   chips?.replaceChildren(...chosen.map((label) => createChip(label, chips.dataset.remove, search)));
-  if (chosen.length) picker.querySelector("summary span")?.replaceChildren(chosen[0].textContent.trim());
+  if (chosen.length) picker.querySelector("summary span")?.replaceChildren(chosen[0].querySelector(".name").textContent);
   picker.querySelector(".chosen b")?.replaceChildren(chosen.length);
   picker.querySelector(".chosen")?.toggleAttribute("hidden", !chosen.length);
   picker.querySelector(".shown span").replaceChildren(labels.filter((label) => !label.hidden && label.control.value).length);
@@ -35,7 +46,7 @@ function updatePicker(picker) {
 }
 
 function createChip(label, removeText, search) {
-  const name = label.textContent.trim();
+  const name = label.querySelector(".name").textContent;
   const chip = Object.assign(document.createElement("button"), { type: "button", innerHTML: '<svg class="icon" aria-hidden="true"><use href="#i-x"/></svg>' });
   chip.prepend(name);
   chip.setAttribute("aria-label", `${removeText} ${name}`);
@@ -107,7 +118,8 @@ async function navigate(url, options, button) {
   const navigationNumber = ++navigationCount;
   document.body.setAttribute("aria-busy", "true");
   try {
-    const { finalUrl, isRefused, page } = await fetchPage(url, options);
+    const { finalUrl, isRefused, page, file, downloadUrl } = await fetchPage(url, options);
+    if (file) return saveFile(file);
     // The user has followed another link meanwhile. As in a full page load, the last one wins.
     if (navigationNumber !== navigationCount) return;
     if (isRefused) return showRefusal(page.querySelector("[role=alert]").cloneNode(true));
@@ -123,6 +135,7 @@ async function navigate(url, options, button) {
       option.focus({ preventScroll: true });
       scrollBy(0, option.getBoundingClientRect().top - top);
     } else focusContent();
+    if (downloadUrl && isNewUrl) location.assign(downloadUrl);
   } catch {
     location.assign(options ? location.href : url);
   }

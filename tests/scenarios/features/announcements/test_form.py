@@ -95,7 +95,7 @@ async def test_formatting_is_kept_and_typed_tags_are_text(cluster: World) -> Non
 
 
 async def test_the_longest_text_passes_every_screen(cluster: World) -> None:
-    assert "лишних: 1." in await compose_announcement(cluster, "ж" * 3801)
+    assert "знаков на 1." in await compose_announcement(cluster, "ж" * 3801)
     await wait(cluster)  # or it would be the rest of the same paste
     await cluster.says(ORGANISER, "ж" * 3800)
     await attach(cluster, *(f"{'приложение ' * 5}{n}.pdf" for n in range(10)))
@@ -244,7 +244,7 @@ async def test_only_ticked_organisations_get_it_and_can_read_it(cluster: World) 
 async def test_ticks_are_kept_across_pages(cluster: World) -> None:
     await add_organisations(cluster, *(f"Завод {n}" for n in range(1, 6)))
     await compose_announcement(cluster)
-    assert "Всего вариантов: 7" in await cluster.presses(
+    assert "В списке 7 вариантов" in await cluster.presses(
         ORGANISER, ru("label-announcement_audience"), ru("announcement-audience-0")
     )
     assert BORISS_ORGANISATION not in cluster.labels(ORGANISER)
@@ -267,7 +267,7 @@ async def test_typing_ticks_clear_names_and_filters_by_the_others(cluster: World
 
     picker = await cluster.says(ORGANISER, "имплант, стериупак\nбета")
     assert f"Выбрано: {ANNAS_ORGANISATION}, {BORISS_ORGANISATION}, Бета\n" in picker
-    assert "Подходит вариантов: 2" in await cluster.says(ORGANISER, "завод")
+    assert "Подходят 2 варианта" in await cluster.says(ORGANISER, "завод")
     assert cluster.labels(ORGANISER)[:2] == ["Завод Альфа", "Завод Бета"]
     assert "для 4 организаций" in await cluster.presses(
         ORGANISER, "Завод Альфа", ru("form-complete")
@@ -393,3 +393,13 @@ async def test_files_outlast_the_erasure_of_their_sender(cluster: World) -> None
     await cluster.says(ORGANISER, "/forget")
     await cluster.presses(ORGANISER, cluster.labels(ORGANISER)[0])
     assert "agenda.pdf" in await open_card(cluster, person=ANNA)
+
+
+async def test_review_has_the_questions_under_one_button(cluster: World):
+    await compose_announcement(cluster, "Зал меняется")
+    review = [ru("form-send-announcement"), ru("form-correct"), ru("form-cancel")]
+    assert cluster.labels(ORGANISER) == review
+
+    await cluster.presses(ORGANISER, ru("form-correct"), ru("label-announcement_confirm"))
+
+    assert "С отметкой: да" in cluster.screen(ORGANISER)

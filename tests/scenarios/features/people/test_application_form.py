@@ -242,7 +242,7 @@ async def test_unexpected_input_at_review_points_to_the_buttons(world: World) ->
         await world.says(APPLICANT, "всё верно"),
         await world.sends_file(APPLICANT, "card.pdf", b"%PDF", mime="application/pdf"),
     ):
-        assert "Все ответы уже есть. Отправьте их кнопкой или выберите, что исправить" in answer
+        assert "Все ответы уже есть. Отправьте их или измените: кнопки ниже" in answer
         assert answer.endswith(review)
 
 

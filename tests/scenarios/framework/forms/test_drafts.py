@@ -61,7 +61,7 @@ async def test_applying_again_offers_the_draft(world: World) -> None:
     prompt = await fill_application_until(world, "name")
     await world.says(APPLICANT, "/menu")
     offer = await world.presses(APPLICANT, ru("menu-apply"))
-    assert "неотправленный черновик: заявка организации" in offer
+    assert "Остался черновик\nЗаявка организации" in offer
     assert world.labels(APPLICANT) == [ru("form-resume"), ru("form-start-over"), ru("form-delete")]
     assert await world.presses(APPLICANT, ru("form-resume")) == prompt
 

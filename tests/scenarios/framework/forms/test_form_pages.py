@@ -189,6 +189,8 @@ async def test_pasted_requisites_are_shown_for_checking_before_sending(world: Wo
 async def test_chat_review_offers_to_attach_files(world: World) -> None:
     await meetings.set_up_members(world)
     await meetings.fill_meeting_form(world)
+    assert "Чтобы приложить файлы" in world.screen(users.ORGANISER)
+    await world.presses(users.ORGANISER, ru("form-correct"))
     assert ru("label-meeting_files") in world.labels(users.ORGANISER)
 
 
@@ -229,3 +231,16 @@ async def test_saving_pasted_details_fills_in_the_fields_without_reporting_the_e
     await page.submits(page.button(ru("form-save")), applicant_organisation=text)
     assert not page.errors
     assert {participant.short_name, participant.inn} < {*page.input_form.fields.values()}
+
+
+async def test_closed_banner_stays_closed_and_keeps_the_draft(world: World, page: WebClient):
+    await page.submits(page.button(ru("form-save")), meeting_title="Общее собрание")
+    assert "Остался черновик Созыв собрания" in await page.opens("/announcements")
+
+    assert "Остался черновик" not in await page.presses(ru("page-hide-draft"))
+
+    assert page.url == "/announcements"
+    other_browser = await telegram_user_browser(world, users.ORGANISER)
+    assert "Остался черновик" not in await other_browser.opens("/announcements")
+    await other_browser.opens("/forms/meeting")
+    assert other_browser.input_form.fields["meeting_title"] == "Общее собрание"

@@ -240,7 +240,7 @@ async def change(world: World, label: str, answer: str) -> str:
 
 async def test_a_picker_of_one_takes_a_typed_name_once_it_is_clear(cluster: World) -> None:
     await cluster.says(ORGANISER, "/visit", "Экскурсия", "20.03.2026")
-    assert "Подходит вариантов: 2" in await cluster.says(ORGANISER, "ООО")
+    assert "Подходят 2 варианта" in await cluster.says(ORGANISER, "ООО")
     assert f"Кто принимает: {BORISS_ORGANISATION}" in await cluster.says(ORGANISER, "стери")
 
     await make_former(cluster, BORISS_ORGANISATION)

@@ -227,7 +227,7 @@ async def test_prefilled_form_is_sent_unchanged_from_the_website(cluster: World)
     staff = await PageClient.connect(cluster, ORGANISER)
     await staff.send(callbacks.ShowGuide())
     await staff.press(callbacks.NewLegalFormBallot)
-    assert "Исправить" in staff.text
+    assert ru("form-correct") in staff.text
     await staff.press(SubmitForm)
 
     assert (await latest_vote(cluster)).ballots[0].is_on_legal_form

@@ -1,0 +1,67 @@
+"""One press saves a file on the website, even without JavaScript."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import httpx
+
+from bot.channels.web import urls
+from bot.features.assembly import callbacks as assembly
+from bot.features.dossier import callbacks as dossier
+from bot.features.people import callbacks as people
+from bot.framework.callbacks import Callback
+from bot.framework.i18n import Language
+from bot.framework.records.callbacks import GetGeneratedFile
+from bot.framework.request import Request
+from tests.support.demo import open_demo
+from tests.support.labels import ru
+from tests.support.web_client import WebClient, telegram_user_browser
+
+SECRETARY = 1001
+
+
+def list_file_buttons(request: Request) -> Iterator[Callback]:
+    for name in request.app.features.exports:
+        yield people.DownloadExport(name)
+    edition = request.store.minutes.find_latest(1)
+    assert edition
+    yield assembly.GetMinutesFile(edition.meeting_id, edition.number, Language.RU)
+    yield GetGeneratedFile.of(request.store.meetings.get(1), "calendar")
+    yield dossier.DownloadDossier()
+    yield people.InviteEverybody()
+
+
+async def press(browser: WebClient, request: Request, callback: Callback) -> httpx.Response:
+    codec = request.app.renderer.codec
+    data = codec.encode(callback)
+    if request.app.routes[type(callback)].is_read_only:
+        return await browser.client.get(urls.to_path(codec, data))
+    form = next(form for form in browser.forms if form.action == "/press")
+    return await browser.client.post("/press", data={**form.fields, "data": data})
+
+
+async def find_saved_file(browser: WebClient, response: httpx.Response) -> str:
+    """Do what a browser does by itself, and return the header that names the file, or ""."""
+    if refresh := response.headers.get("refresh"):
+        response = await browser.client.get(refresh.removeprefix("0; url="))
+    return response.headers.get("content-disposition", "")
+
+
+async def test_every_file_is_saved_with_one_press(tmp_path) -> None:
+    async with open_demo(tmp_path, Language.RU) as world:
+        browser = await telegram_user_browser(world, SECRETARY)
+        await browser.opens("/language")
+        read = world.app.database.read
+        request = await read(lambda store: world.request_of(store, SECRETARY))
+        buttons = await read(lambda store: [*list_file_buttons(world.request_of(store, SECRETARY))])
+        for button in buttons:
+            response = await press(browser, request, button)
+            assert "attachment" in await find_saved_file(browser, response), button
+
+        assert "Передайте каждому только его ссылку" in response.text
+        assert "refresh" not in (await browser.client.get(response.url)).headers
+
+        response = await browser.client.get("/c/mydata")
+        assert ru("mydata-erase") in response.text
+        assert "my-data.html" in await find_saved_file(browser, response)
