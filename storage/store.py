@@ -9,6 +9,7 @@ from typing import TypeVar
 from storage.announcements import AnnouncementRepository
 from storage.assembly.absentee import AbsenteeRepository
 from storage.assembly.attendance import AttendanceRepository
+from storage.assembly.ballot_comments import BallotCommentRepository
 from storage.assembly.ballots import BallotRepository, VoteRepository
 from storage.assembly.bodies import BodyRepository
 from storage.assembly.decisions import DecisionRepository, DissentRepository
@@ -74,6 +75,7 @@ class Store:
     announcements = _repository(AnnouncementRepository)
     applications = _repository(ApplicationRepository)
     attendance = _repository(AttendanceRepository)
+    ballot_comments = _repository(BallotCommentRepository)
     ballots = _repository(BallotRepository)
     bodies = _repository(BodyRepository)
     changes = _repository(ChangeRepository)

@@ -43,6 +43,8 @@ _FIELDS_WITHOUT_POLICY = frozenset(
         "acting_for",
         # Looked up only on the roll of the ballot or meeting of the same callback.
         *("voter", "invitee"),
+        # Looked up only among the user's comments under the ballot of the same callback.
+        "own_comment",
     }
 )
 

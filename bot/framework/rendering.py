@@ -23,11 +23,17 @@ from bot.framework.screen import (
     Block,
     Button,
     ButtonKind,
+    Look,
+    Row,
     Screen,
     Table,
     Text,
 )
+from bot.lib.parsing.text import utf16_length
 from bot.lib.parsing.text_folding import fold_case
+
+_COMMENT_UNITS_PER_ROW = 400
+"""In UTF-16 units. A chat page has at most five rows, and its message 4,096 units."""
 
 
 @dataclass(frozen=True)
@@ -143,12 +149,25 @@ class _Rendering:
     def _split_into_pages(
         self, tables: list[Table[Any]], actions: tuple[RenderedButton, ...], *, has_source: bool
     ) -> list[range]:
-        """Return the positions on each page, counted through the rows of all tables."""
+        """Return the positions on each page, counted through the rows of all tables.
+
+        A thread is split from its end, so that the first page has the newest comments.
+        """
         count = sum(len(table.items) for table in tables)
         if not (count and has_source):
             return [range(count)]
+        if tables[-1].look is not Look.THREAD:
+            return self._fill_pages(tables, actions)
+        backwards = [replace(table, items=table.items[::-1]) for table in reversed(tables)]
+        pages = self._fill_pages(backwards, actions)
+        return [range(max(count - page.stop, 0), count - page.start) for page in pages]
+
+    def _fill_pages(
+        self, tables: list[Table[Any]], actions: tuple[RenderedButton, ...]
+    ) -> list[range]:
         page_size = self.viewport.rows_per_page
         if page_size:
+            count = sum(len(table.items) for table in tables)
             return [range(start, start + page_size) for start in range(0, count, page_size)]
         heights = []
         for table in tables:
@@ -291,6 +310,8 @@ def _estimate_heights(table: Table[Any]) -> list[int]:
     Building a row may cost queries, so only the first ones are built. The rest are assumed to be as
     high as the highest of those.
     """
+    if table.look is Look.THREAD:
+        return [_estimate_comment_height(table.to_row(item)) for item in table.items]
     if table.to_row(table.items[0]).link:
         return [1] * len(table.items)
     heights = []
@@ -302,3 +323,11 @@ def _estimate_heights(table: Table[Any]) -> list[int]:
             heights.append(len(row.buttons))
     unmeasured_count = len(table.items) - len(heights)
     return heights + [max(heights)] * unmeasured_count
+
+
+def _estimate_comment_height(row: Row) -> int:
+    """Count a long comment as several rows, so that a page of them fits one chat message."""
+    comment = row.details[-1]
+    if not isinstance(comment, str):
+        return 1
+    return 1 + utf16_length(comment) // _COMMENT_UNITS_PER_ROW

@@ -417,7 +417,10 @@ class Look(StrEnum):
     TIMELINE = "timeline"
     """A list with each row's `span` on an axis of months."""
     THREAD = "thread"
-    """A discussion: the title is the author, and the last detail is the comment."""
+    """A discussion: the title is the author, and the last detail is the comment.
+
+    The items come oldest first, and the first page has the last of them.
+    """
 
 
 @dataclass(frozen=True)

@@ -46,7 +46,7 @@ class BallotRepository(Repository):
         self._sql.change("update_ballot_correction", id=ballot_id, correction=correction)
 
     def delete(self, ballot_id: int) -> None:
-        """Delete a ballot with its roll. It must have no votes and no dissents."""
+        """Delete a ballot with its roll. It must have no votes, dissents or comments."""
         self._sql.change("delete_ballot_roll", ballot_id=ballot_id)
         self._sql.change("delete_ballot", id=ballot_id)
 

@@ -64,6 +64,7 @@ class AccountRepository(Repository):
         self._sql.change("absorb_applications", **ids)
         self._sql.change("absorb_invitations", **ids)
         self._sql.change("absorb_inbox_items", **ids)
+        self._sql.change("absorb_ballot_comments", **ids)
         self._sql.change("absorb_deliveries", **ids)
         self._sql.change("absorb_live_cards", **ids)
         self._sql.change("absorb_offices", **ids)

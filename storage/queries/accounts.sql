@@ -63,6 +63,10 @@ UPDATE invitations SET made_by = :target_id WHERE made_by = :source_id;
 -- Move the source person's inbox items to the target, so that the answers reach them.
 UPDATE inbox_items SET person_id = :target_id WHERE person_id = :source_id;
 
+-- name: absorb_ballot_comments!
+-- Make the target the author of the source person's comments under ballots.
+UPDATE ballot_comments SET author_id = :target_id WHERE author_id = :source_id;
+
 -- name: absorb_deliveries!
 -- Move to the target the source person's unsent messages, and chat messages that may yet be corrected, unless the
 -- target has the same one.

@@ -71,6 +71,7 @@ Each imports only from those below it, and links to those above it through callb
 * `action_items`: giving action items under an agenda item.
 * `ballots`: a ballot's form and card, voting, results and verification.
 * `decisions`: the register of decisions, and dissents.
+* `discussion`: the comments under a remote ballot.
 * `polls`: informal questions to a body.
 * `bodies`: bodies, their rules and their election.
 * `operations`: the changes to meetings, attendance, ballots and votes that the others share.

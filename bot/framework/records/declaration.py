@@ -136,6 +136,8 @@ class Responding(Generic[R]):
     """Returns the call list's button with which staff enter or correct a response."""
     filing: Filing[R] | None = None
     """Lets staff file an item of the inbox as an answer to the record."""
+    reminder_part: Callable[[Context, R], Screen] = lambda _context, _record: Screen(())
+    """Returns the blocks and buttons that a reminder has besides those of the notice."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -291,12 +291,14 @@ def _send_reminders(
 def _build_reminder(context: Context, record: Record, due_at: datetime) -> Screen:
     record_type = type_of(context, record)
     question = repeat_question(context, record)
-    return screen(
+    addition = record_type.responding.reminder_part(context, record)
+    reminder = screen(
         Heading(Text.of("reminder-title", title=record_type.title(record))),
         *question.blocks,
         Text.of("reminder-due", type=record_type.name, at=Deadline(due_at)),
         buttons=[*question.buttons, Button(Text("record-open"), record_type.show(record.id))],
     )
+    return reminder.append(*addition.blocks).append_buttons(*addition.buttons)
 
 
 def repeat_question(context: Context, record: Record) -> Screen:

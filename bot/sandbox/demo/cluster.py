@@ -199,6 +199,7 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
     await _seed_activities(driver, in_telegram, clock, dates)
     await assembly.call_second_assembly()
     await assembly.open_legal_form_ballot()
+    await assembly.discuss_legal_form()
     await assembly.send_date_poll()
     await _connect_group(driver, clock, in_telegram[0].person)
 

@@ -85,6 +85,7 @@ class DemoContent(BaseModel):
     absentee_ranking: list[str]
     """The question and its options."""
     agenda_motion: str
+    legal_form_comments: tuple[str, ...]
     date_poll: str
     overdue_milestone: tuple[str, str]
     announcement: str

@@ -60,6 +60,7 @@ data-table-meeting_guests = Invitations to meetings as a guest
 data-table-seats = RSVPs and attendance at meetings
 data-table-votes = Votes
 data-table-dissents = Dissents
+data-table-ballot_comments = Comments under ballots
 data-table-minutes = Issuing and signing of minutes
 data-table-action_items = Action items
 data-table-inbox_items = Messages to the organisers

@@ -60,6 +60,7 @@ data-table-meeting_guests = Приглашения на собрания гос�
 data-table-seats = Ответы на приглашения и участие в собраниях
 data-table-votes = Голоса
 data-table-dissents = Особые мнения
+data-table-ballot_comments = Комментарии к голосованиям
 data-table-minutes = Оформление и подписание протоколов
 data-table-action_items = Поручения
 data-table-inbox_items = Сообщения организаторам

@@ -257,6 +257,9 @@ async def _add_absentee_votes(cluster: Cluster) -> None:
     for ballot_id in (REMOTE_BALLOT, REMOTE_SECRET_BALLOT):
         await cluster.act(Role.MAIN, callbacks.CastVote(ballot_id, OWN, 0, FOR))
     await act(callbacks.CastVote(REMOTE_BALLOT, NEIGHBOUR, 0, FOR))
+    for own_comment, text in enumerate(("EarlierComment", "RemoteComment")):
+        write = callbacks.WriteBallotComment(REMOTE_BALLOT, own_comment)
+        await cluster.act(Role.MAIN, write, text, SubmitForm)
     await _add_absentee_vote(cluster, UNSENT_VOTE)
 
 

@@ -45,6 +45,8 @@ _SECRETS = {
     "ForeignMeeting ForeignPlace ForeignAgenda ForeignEnclosure ForeignReason": INSIDERS,
     "ForeignMotion ForeignOption ForeignDissent ForeignMinute ForeignTask ForeignScan": INSIDERS,
     "BodyName DissolvingReason PollQuestion RemoteQuestion RemoteEnclosure": INSIDERS,
+    "RemoteComment": INSIDERS,
+    "EarlierComment": STAFF | {Role.MAIN},
     # Until the minutes are issued, notes and action items are for those who run the meeting.
     "SharedNote DraftTask": STAFF | OFFICERS,
     "ForeignNote ForeignDraft": STAFF,
@@ -211,6 +213,7 @@ _TABLES = {
     "action_items": [_STAFF, _MEMBERS, Grant(OFFICERS, "agenda_item")],
     "ballot_rolls votes": [_STAFF, _TELLERS, _VOTERS],
     "dissents": [_STAFF, _VOTERS],
+    "ballot_comments": [_STAFF, Grant(MEMBERS, "person", "author_id")],
     # Joint projects
     "projects": [_STAFF, Grant(MEMBERS, "organisation", "lead_id")],
     "project_participants": [_STAFF, _MEMBERS, Grant(MEMBERS, "project")],

@@ -14,7 +14,7 @@ action_items.changed_by action_items.assignee_id activity.actor_id activity.pers
 changes.author_id dissents.author_id group_chats.id inbox_answers.author_id invitations.made_by
 listings.listed_by meetings.chair_id meetings.secretary_id minutes.asked_id minutes.issued_by
 minutes.scanned_by minutes.signed_by people.merged_into_id responses.answered_by
-minutes.awaited_scan_by seats.attendee_id seats.rsvp_by votes.person_id
+minutes.awaited_scan_by seats.attendee_id seats.rsvp_by votes.person_id ballot_comments.author_id
 """
 
 

@@ -18,6 +18,7 @@ from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.ballots.new_body import add_new_body
 from bot.features.assembly.counting.majorities import fit_to_body
 from bot.features.assembly.decisions.wording import voted_resolution
+from bot.features.assembly.discussion.views import reminder_part
 from bot.features.assembly.minutes.views import card_part
 from bot.features.assembly.models import AbsenteeVote, Ballot, Body, LegalForce, Stage
 from bot.features.assembly.operations import absentee, ballots
@@ -105,7 +106,7 @@ ABSENTEE_VOTE = RecordType[AbsenteeVote](
         chooses_own_time=True,
         cancellation_notice=views.cancellation_notice,
     ),
-    responding=Responding(entry_button=_entry_button),
+    responding=Responding(entry_button=_entry_button, reminder_part=reminder_part),
     rescheduling=Rescheduling(
         list_scheduled_ids=_list_scheduled_ids,
         only_moves_later=lambda vote: bool(vote.called_at),

@@ -16,6 +16,7 @@ from bot.features.assembly.ballots.voters import (
 from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot_file
 from bot.features.assembly.counting.rules import count_box, is_unsettled, may_have_next_round
 from bot.features.assembly.decisions import views as decisions
+from bot.features.assembly.discussion.views import discussion_section
 from bot.features.assembly.models import Ballot, BallotBox, Meeting, Stage
 from bot.features.assembly.operations import integrity, votes
 from bot.features.assembly.policies import runs_meeting
@@ -61,6 +62,8 @@ def show_card(request: Request, ballot: Ballot) -> Screen:
         blocks.append(Text.of("ballot-cancelled-because", reason=ballot.cancel_reason))
     blocks += part.blocks
     blocks += _dissent_lines(request, ballot)
+    if discussion := discussion_section(request, ballot):
+        blocks.append(discussion)
     record_card = card(request, ballot, *blocks, heading=Heading(views.number(ballot)))
 
     staff_buttons = _list_staff_buttons(request, meeting, ballot, box)

@@ -220,8 +220,10 @@ def cancel_ballot(context: Context, ballot: Ballot, reason: str) -> Ballot:
 
 
 def is_relied_on(context: Context, ballot: Ballot) -> bool:
-    """Return whether it was voted on, counted or objected to, so that it cannot be deleted."""
+    """Return whether it was voted on, counted, discussed or objected to, and cannot be deleted."""
     if ballot.is_pressed or ballot.verdict or context.store.votes.load_box(ballot).votes:
+        return True
+    if ballot.id in context.store.ballot_comments.count_by_ballot(ballot.meeting_id):
         return True
     dissents = context.store.dissents.list_for_meeting(ballot.meeting_id)
     return any(dissent.ballot_id == ballot.id for dissent in dissents)
