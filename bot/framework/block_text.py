@@ -13,8 +13,10 @@ BAR_CHARS = 8
 
 
 def list_lines(block: RenderedBlock, *, has_bars: bool = True) -> list[str]:
-    """Return the lines of any block but a table, whose rows each channel lists in its own way."""
+    """Return the lines of any block but a list, whose rows each channel marks in its own way."""
     match block.kind:
+        case "table":  # of the look CLAUSES
+            lines = [bold(block.html), "\n\n".join(row_text(block, row) for row in block.rows)]
         case "heading":
             meta = [row.cells[0] for row in block.rows]
             lines = [bold(block.html), block.eyebrow, block.text, block.status, *meta]

@@ -16,7 +16,7 @@ from unicodedata import east_asian_width
 from bot.framework.block_text import list_lines, list_table_lines, row_text
 from bot.framework.i18n import html_to_plain_text
 from bot.framework.rendered import ButtonRow, RenderedBlock, RenderedButton, RenderedRow
-from bot.framework.screen import ButtonKind
+from bot.framework.screen import ButtonKind, Look
 
 MAX_ROWS = 6
 """The most rows of buttons in a message. Only a ballot's options may add to them."""
@@ -64,7 +64,7 @@ def lay_out_blocks(blocks: Sequence[RenderedBlock], max_rows: int) -> tuple[str,
     is_after_caption = False
     has_title = False
     for block in blocks:
-        if block.kind == "table":
+        if block.kind == "table" and block.look != Look.CLAUSES:
             lines, rows = _lay_out_table(block, max_rows - len(keyboard))
             keyboard += rows
         else:

@@ -135,7 +135,8 @@ class _Rendering:
         blocks: Sequence[Block] = screen.flat_blocks
         if self.viewport.rows_per_page:
             blocks = screen.blocks
-        return [block for block in blocks if isinstance(block, Table) and block.items]
+        tables = [block for block in blocks if isinstance(block, Table) and block.items]
+        return [table for table in tables if table.look is not Look.CLAUSES]
 
     def _actions(self, screen: Screen) -> tuple[RenderedButton, ...]:
         block_targets = [(button.callback, button.url) for button in screen.block_buttons]

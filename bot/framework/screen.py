@@ -421,6 +421,8 @@ class Look(StrEnum):
 
     The items come oldest first, and the first page has the last of them.
     """
+    CLAUSES = "clauses"
+    """Paragraphs that must be read whole, such as resolutions. They are never split into pages."""
 
 
 @dataclass(frozen=True)

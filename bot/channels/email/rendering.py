@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from bot.features.home.callbacks import ShowMenu
 from bot.framework.block_text import lay_out_hints, list_lines, list_table_lines, row_text
 from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedScreen
-from bot.framework.screen import ButtonKind
+from bot.framework.screen import ButtonKind, Look
 from bot.lib.parsing.rich_text import html_to_text_with_urls, sanitise_html, strip_html
 
 MAX_SUBJECT_CHARS = 70
@@ -100,7 +100,7 @@ def _position_of_kind(button: RenderedButton) -> int:
 
 def _block_lines(block: RenderedBlock, to_url: Callable[[str], str]) -> list[str]:
     """Return lines of HTML. A table becomes a list with all its columns, links and buttons."""
-    if block.kind != "table":
+    if block.kind != "table" or block.look == Look.CLAUSES:
         return list_lines(block, has_bars=False)
 
     def link(button: RenderedButton) -> str:

@@ -1,41 +1,60 @@
 # Issuing, signing and reading minutes. They serve absentee votes too, so they avoid "meeting".
 
 minutes-all = Minutes
-minutes-none = There are no minutes yet.
+minutes-none = There are no minutes yet
+minutes-none-hint = They appear here after the first meeting or absentee vote.
+minutes-search = Title or number
 minutes-title = Minutes No. { $number } of { $day }{ $edition ->
         [1] {""}
        *[other] , edition { $edition }
     }
-minutes-subject = { $title }, { $body }
+minutes-number = Minutes No. { $number }{ $edition ->
+        [1] {""}
+       *[other] , edition { $edition }
+    }
+minutes-took-part = { $count } of { $of } { $of ->
+        [one] organisation
+       *[other] organisations
+    } took part
 minutes-draft = Draft minutes
 minutes-not-issued = The minutes are not issued yet
-minutes-resolutions = <b>Resolved</b>
+minutes-come-later = They will be here once they are issued.
+minutes-draft-hint = Check the draft. Once issued, the minutes get a number and go to the members.
+minutes-resolutions = Resolved
+minutes-no-resolutions = These minutes have no resolutions. The agenda and the discussion are in their file.
 minutes-clause = <b>{ $clause }.</b> { $text }
-minutes-without-quorum = <b>Noted, but not a decision: there was no quorum</b>
-minutes-assignments = <b>Assigned</b>
-minutes-assignment = • { $text } — { $assignee }, due { $due }
-minutes-other-results = <b>Ballots without a resolution</b>
-minutes-other-result = • { $question }
-minutes-dissents = <b>Dissents: { $count }</b>
+minutes-without-quorum = Noted, but not a decision: there was no quorum
+minutes-assignments = Assigned
+minutes-assignment = { $assignee }, by { $due }
+minutes-other-results = Ballots without a resolution
+minutes-dissents = { $count ->
+        [1] Dissent
+       *[other] Dissents
+    }
 minutes-dissent-by = { $name }, on “{ $question }”
-    { $text }
-minutes-status-signed = signed
-minutes-status-unsigned = awaiting signature
-minutes-status-automatic = no signature needed
-minutes-status-replaced = replaced
-minutes-card-line = <b>{ $title }</b>
-    { $status }
+minutes-status-signed = Signed
+minutes-status-unsigned = Awaiting signature
+minutes-status-automatic = No signature needed
+minutes-status-replaced = Replaced
+minutes-status-cancelled = Not in force
+minutes-state-signed = The minutes are signed
+minutes-state-scanned = The minutes are signed on paper
+minutes-state-unsigned = The minutes are not signed yet
+minutes-state-automatic = No signature is needed
+minutes-state-outdated = The minutes are out of date
+minutes-state-edited = The records have changed since the issue
+minutes-state-cancelled = The minutes are not in force
 minutes-line-not-issued = The minutes are not issued yet.
-minutes-line-asked = Awaiting the signature of { $name }.
-minutes-line-paper = To be signed on paper.
+minutes-line-asked = { $name } has been asked to sign them.
+minutes-line-paper = They are to be signed on paper, and all members will get the scan.
 minutes-line-awaiting-scan = The scan is still being received. The minutes count as signed once it has arrived.
-minutes-line-automatic = The members’ own votes decided the results, so no signature is needed.
-minutes-line-signed = Signed by { $name } on { $at }.
+minutes-line-automatic = The members’ own votes decided the results, which are already final.
+minutes-line-signed = { $name } · { $at }
 minutes-signer-is-organiser = organiser
 minutes-signer-is-guest = guest of the meeting
-minutes-line-scanned = Signed on paper. { $name } uploaded the scan on { $at }.
-minutes-line-cancelled = Not in force. Reason for the cancellation: { $reason }.
-minutes-line-edited = The records have changed since the issue. Reissue the minutes to include the changes.
+minutes-line-scanned = Scan uploaded by { $name } · { $at }
+minutes-line-cancelled = Reason for the cancellation: { $reason }.
+minutes-line-edited = Reissue the minutes to include the changes.
 
 minutes-open = Minutes
 minutes-issue = Issue the minutes
@@ -45,14 +64,14 @@ minutes-sign = Sign
 minutes-add-scan = Upload the signed scan
 minutes-get-file = Download the minutes
 minutes-get-draft = Download the draft
-minutes-get-scan = Signed scan
+minutes-get-scan = Download the scan
 minutes-files = Extracts and editions
 minutes-to-ballot = Go to the ballot
 minutes-in-ru = Minutes in Russian
 minutes-in-en = Minutes in English
 
-minutes-extracts = Extract of one item
-minutes-editions = Editions
+minutes-extracts = Extracts by item
+minutes-editions = The whole minutes
 minutes-edition = Edition { $edition }
 minutes-edition-scan = Scan of edition { $edition }
 minutes-edition-typo = Typo fixed: { $typo }
@@ -69,11 +88,11 @@ question-minutes_chair = <b>Who is the chair?</b> If you choose nobody, the minu
 label-minutes_chair = Chair
 question-minutes_signer = <b>Who should be asked to sign?</b> The chair of a meeting, or a representative of an organisation that took part. Choose nobody if they will be signed on paper.
 label-minutes_signer = Signer
-question-minutes_secretary_name = <b>How should the minutes name the secretary?</b> Enter the full name. The bot will remember it.
+question-minutes_secretary_name = <b>How should the minutes name the secretary?</b> Enter the full name. We will remember it.
 label-minutes_secretary_name = Secretary
-question-minutes_chair_name = <b>How should the minutes name the chair?</b> Enter the full name. The bot will remember it. Without an answer, the minutes leave a blank.
+question-minutes_chair_name = <b>How should the minutes name the chair?</b> Enter the full name. We will remember it. Without an answer, the minutes leave a blank.
 label-minutes_chair_name = Chair’s name
-question-minutes_signer_name = <b>How should the minutes name the person who signs them?</b> Enter the full name. The bot will remember it. Without an answer, the minutes leave a blank.
+question-minutes_signer_name = <b>How should the minutes name the person who signs them?</b> Enter the full name. We will remember it. Without an answer, the minutes leave a blank.
 label-minutes_signer_name = Signer’s name
 minutes-name-known = Known so far as { $name }.
 minutes-name-not-full = Enter at least the first name and the surname, with capital letters. For example: Olga Orlova.
@@ -86,8 +105,8 @@ field-minutes_ended = <b>End</b> If empty, the time that was recorded during the
 label-minutes_ended = End
 minutes-time-in-future = That time is still to come: { $at }. Enter the time again.
 minutes-date-is-signed = The minutes were signed with the date { $day }, by which their decisions are cited. The time can still be corrected, but not the day.
-minutes-will-state-times = Date and time: { $day }, { $hours }.
-minutes-will-state-no-times = Date: { $day }. The times of the beginning and the end are not known: enter them, or the minutes will leave them out.
+minutes-will-state-times = The meeting was held on { $day }, { $hours }.
+minutes-will-state-no-times = The meeting was held on { $day }. The times of the beginning and the end are not known: enter them, or the minutes will leave them out.
 minutes-beginning-unknown = { $line } The time of the beginning is not known: enter it, or the minutes will leave it out.
 minutes-end-unknown = { $line } The time of the end is not known: enter it, or the minutes will leave it out.
 question-minutes_counters = <b>Who counted the votes,</b> if not the secretary? For example: A. Orlova, D. Kim
@@ -98,7 +117,7 @@ minutes-will-issue = <b>Issue Minutes No. { $number }?</b>
 minutes-will-reissue = <b>Issue edition { $edition } of Minutes No. { $number }?</b> The earlier one stays readable.
 minutes-will-close = This closes the meeting.
 minutes-will-be-sent = All members will get the minutes.
-minutes-turnout = Present: { $count } of { $of }.
+minutes-turnout = { $count } of { $of } were present.
 minutes-no-chair = No chair is named. Choose one, or the minutes will leave a blank.
 minutes-skipped = { $count ->
         [1] Item { $numbers } will be minuted as not considered.
@@ -111,7 +130,7 @@ minutes-changed-meanwhile = While the form was open, the minutes were issued or 
 minutes-will-resolve = Without a vote, clause { $clause }: { $text }
 minutes-stray-resolution = The notes of item { $number } say that something was decided, but it will not be a decision. To make it one, open the item, press “Edit” and move those words to “Resolved”.
 minutes-will-not-resolve = There is no quorum, so what was typed under “Resolved” will not be a decision. If more came, enter them first.
-minutes-will-cover = Ballot: { $question }
+minutes-will-cover = The minutes will cover the ballot “{ $question }”.
 
 form-name-minutes_typo = typo in the minutes
 form-send-minutes_typo = Fix and reissue
@@ -120,7 +139,10 @@ label-minutes_wrong = It says
 question-minutes_right = <b>What should it say?</b>
 label-minutes_right = It should say
 minutes-typo-not-found = “{ $text }” is not in the title, venue, agenda, notes or decisions. Check the spelling, and use whole words. Correct a person’s or an organisation’s name, or a vote, on its own card and then reissue the minutes.
-minutes-will-read = Corrections: { $count }. It will read:
+minutes-will-read = { $count ->
+        [one] One place will be corrected.
+       *[other] { $count } places will be corrected.
+    } It will read:
     { $lines }
 minutes-place = • { $text }
 minutes-will-note = The result does not change. The minutes will have the corrected text, with the old one in a note; the register of decisions shows both.
@@ -133,17 +155,20 @@ label-minutes_scan = Scan
 question-minutes_pages = <b>The other pages,</b> if they are separate files.
 label-minutes_pages = Other pages
 minutes-will-scan = <b>Take “{ $name }” as the signed minutes?</b> The results become final. All members get the scan with your name, and it cannot be deleted.
-minutes-scan-by = The scan of the signed minutes, uploaded by { $name }.
+minutes-scan-by = This is the scan of the signed minutes, uploaded by { $name }.
 
 minutes-final-when-signed = The results are final once the minutes are signed.
-minutes-you-are-asked = <b>You are asked to sign the minutes.</b>
-minutes-reminder = <b>Reminder: the minutes await your signature.</b>
+minutes-you-are-asked = You are asked to sign the minutes
+minutes-you-may-sign = You can sign the minutes
+minutes-sign-effect = By signing you confirm that all this is recorded correctly. The decisions then become final.
+minutes-sign-is-optional = This is optional: a signature only confirms that all this is recorded correctly.
+minutes-reminder = A reminder that the minutes await your signature.
 minutes-entered = <b>Entered for your organisation ({ $name }):</b>
     { $lines }
     If anything is wrong, tell the organisers.
 minutes-entered-presence = • present, { $name }
 minutes-entered-vote = • { $question } — { $choice }
-minutes-signed = Signed: { $title }
+minutes-signed = { $title } are signed
 
 minutes-not-issuer = Minutes are issued by an organiser or the secretary.
 minutes-too-early = The minutes can be issued once the meeting has begun.

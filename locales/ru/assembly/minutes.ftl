@@ -1,41 +1,63 @@
 # Issuing, signing and reading minutes. They serve absentee votes too, so they avoid «собрание».
 
 minutes-all = Протоколы
-minutes-none = Протоколов пока нет.
+minutes-none = Протоколов пока нет
+minutes-none-hint = Они появятся здесь после первого собрания или заочного голосования.
+minutes-search = Название или номер
 minutes-title = Протокол № { $number } от { $day }{ $edition ->
         [1] {""}
        *[other] , редакция { $edition }
     }
-minutes-subject = { $title }, { $body }
+minutes-number = Протокол № { $number }{ $edition ->
+        [1] {""}
+       *[other] , редакция { $edition }
+    }
+minutes-took-part = { $count ->
+        [one] Участвовала
+       *[other] Участвовали
+    } { $count } из { $of } { $of ->
+        [one] организации
+       *[other] организаций
+    }
 minutes-draft = Проект протокола
 minutes-not-issued = Протокол ещё не оформлен
-minutes-resolutions = <b>Решили</b>
+minutes-come-later = Когда его оформят, он появится здесь.
+minutes-draft-hint = Проверьте проект. После оформления протокол получит номер и уйдёт участникам.
+minutes-resolutions = Решили
+minutes-no-resolutions = Решений в этом протоколе нет. Повестка и выступления — в его файле.
 minutes-clause = <b>{ $clause }.</b> { $text }
-minutes-without-quorum = <b>Записано, но решением не является: кворума не было</b>
-minutes-assignments = <b>Поручили</b>
-minutes-assignment = • { $text } — { $assignee }, срок — { $due }
-minutes-other-results = <b>Голосования без решения</b>
-minutes-other-result = • { $question }
-minutes-dissents = <b>Особые мнения: { $count }</b>
+minutes-without-quorum = Записано, но решением не стало: кворума не было
+minutes-assignments = Поручили
+minutes-assignment = { $assignee }, до { $due }
+minutes-other-results = Голосования без решения
+minutes-dissents = { $count ->
+        [1] Особое мнение
+       *[other] Особые мнения
+    }
 minutes-dissent-by = { $name } — к вопросу «{ $question }»
-    { $text }
-minutes-status-signed = подписан
-minutes-status-unsigned = ждёт подписи
-minutes-status-automatic = подпись не нужна
-minutes-status-replaced = заменена
-minutes-card-line = <b>{ $title }</b>
-    { $status }
+minutes-status-signed = Подписана
+minutes-status-unsigned = Ждёт подписи
+minutes-status-automatic = Подпись не нужна
+minutes-status-replaced = Заменена
+minutes-status-cancelled = Не действует
+minutes-state-signed = Протокол подписан
+minutes-state-scanned = Протокол подписан на бумаге
+minutes-state-unsigned = Протокол ещё не подписан
+minutes-state-automatic = Подпись не нужна
+minutes-state-outdated = Протокол устарел
+minutes-state-edited = После оформления записи изменились
+minutes-state-cancelled = Протокол не действует
 minutes-line-not-issued = Протокол ещё не оформлен.
-minutes-line-asked = Ждёт подписи: { $name }.
-minutes-line-paper = Ждёт подписи на бумаге.
+minutes-line-asked = Ждём, когда { $name } поставит подпись.
+minutes-line-paper = Его подпишут на бумаге, а скан получат все участники.
 minutes-line-awaiting-scan = Скан ещё загружается. Как только он придёт, протокол будет считаться подписанным.
-minutes-line-automatic = Итоги определены голосами самих участников, подпись не нужна.
-minutes-line-signed = Подписан: { $name }, { $at }.
+minutes-line-automatic = Итоги определены голосами самих участников и уже окончательны.
+minutes-line-signed = { $name } · { $at }
 minutes-signer-is-organiser = организатор
 minutes-signer-is-guest = гость собрания
-minutes-line-scanned = Подписан на бумаге. Скан загружен: { $name }, { $at }.
-minutes-line-cancelled = Не действует. Причина отмены: { $reason }.
-minutes-line-edited = После оформления записи изменились. Чтобы изменения попали в протокол, переиздайте его.
+minutes-line-scanned = Отправитель скана — { $name } · { $at }
+minutes-line-cancelled = Причина отмены — { $reason }.
+minutes-line-edited = Чтобы изменения попали в протокол, переиздайте его.
 
 minutes-open = Протокол
 minutes-issue = Оформить протокол
@@ -45,14 +67,14 @@ minutes-sign = Подписать
 minutes-add-scan = Загрузить скан с подписью
 minutes-get-file = Скачать протокол
 minutes-get-draft = Скачать проект
-minutes-get-scan = Скан с подписью
+minutes-get-scan = Скачать скан
 minutes-files = Выписки и редакции
 minutes-to-ballot = К голосованию
 minutes-in-ru = Протокол на русском
 minutes-in-en = Протокол на английском
 
-minutes-extracts = Выписка по вопросу
-minutes-editions = Редакции
+minutes-extracts = Выписки по вопросам
+minutes-editions = Протокол целиком
 minutes-edition = Редакция { $edition }
 minutes-edition-scan = Скан редакции { $edition }
 minutes-edition-typo = Исправлена опечатка: { $typo }
@@ -69,13 +91,13 @@ question-minutes_chair = <b>Кто председатель?</b> Если ник
 label-minutes_chair = Председатель
 question-minutes_signer = <b>Кого попросить подписать?</b> Председателя собрания или представителя организации, которая участвовала. Если подпишете на бумаге, не выбирайте никого.
 label-minutes_signer = Кто подпишет
-question-minutes_secretary_name = <b>Как записать секретаря в протоколе?</b> Напишите фамилию, имя и отчество, если оно есть. Бот запомнит ответ.
+question-minutes_secretary_name = <b>Как записать секретаря в протоколе?</b> Напишите фамилию, имя и отчество, если оно есть. Мы запомним ответ.
 label-minutes_secretary_name = Секретарь
-question-minutes_chair_name = <b>Как записать председателя в протоколе?</b> Напишите фамилию, имя и отчество, если оно есть. Бот запомнит ответ. Без ответа в протоколе останется место для имени.
+question-minutes_chair_name = <b>Как записать председателя в протоколе?</b> Напишите фамилию, имя и отчество, если оно есть. Мы запомним ответ. Без ответа в протоколе останется место для имени.
 label-minutes_chair_name = Имя председателя
-question-minutes_signer_name = <b>Как записать в протоколе того, кто его подпишет?</b> Напишите фамилию, имя и отчество, если оно есть. Бот запомнит ответ. Без ответа в протоколе останется место для имени.
+question-minutes_signer_name = <b>Как записать в протоколе того, кто его подпишет?</b> Напишите фамилию, имя и отчество, если оно есть. Мы запомним ответ. Без ответа в протоколе останется место для имени.
 label-minutes_signer_name = Имя подписывающего
-minutes-name-known = Сейчас записано: { $name }.
+minutes-name-known = Сейчас записано «{ $name }».
 minutes-name-not-full = Нужны хотя бы имя и фамилия, с заглавной буквы. Например: Орлова Ольга Петровна.
 minutes-signer-needs-name = Полное имя того, кто подпишет, ещё не записано.
 question-minutes_began = <b>Когда собрание началось на самом деле?</b> Например: 10:05, или сразу с окончанием: 10:05–11:40.
@@ -86,8 +108,8 @@ field-minutes_ended = <b>Окончание</b> Если не указать, о
 label-minutes_ended = Окончание
 minutes-time-in-future = Это время ещё не наступило: { $at }. Напишите время ещё раз.
 minutes-date-is-signed = Протокол подписан с датой { $day }, и по ней ссылаются на его решения. Теперь можно исправить время, но не день.
-minutes-will-state-times = Дата и время: { $day }, { $hours }.
-minutes-will-state-no-times = Дата: { $day }. Время начала и окончания неизвестно: укажите его, иначе в протоколе его не будет.
+minutes-will-state-times = Собрание прошло { $day }, { $hours }.
+minutes-will-state-no-times = Собрание прошло { $day }. Время начала и окончания неизвестно: укажите его, иначе в протоколе его не будет.
 minutes-beginning-unknown = { $line } Время начала неизвестно: укажите его, иначе в протоколе его не будет.
 minutes-end-unknown = { $line } Время окончания неизвестно: укажите его, иначе в протоколе его не будет.
 question-minutes_counters = <b>Кто считал голоса,</b> если не секретарь? Например: Орлова А. В., Ким Д. С.
@@ -98,7 +120,7 @@ minutes-will-issue = <b>Оформить протокол № { $number }?</b>
 minutes-will-reissue = <b>Выпустить редакцию { $edition } протокола № { $number }?</b> Прежняя останется доступной.
 minutes-will-close = Собрание будет завершено.
 minutes-will-be-sent = Протокол получат все участники.
-minutes-turnout = Присутствовали: { $count } из { $of }.
+minutes-turnout = Присутствовали { $count } из { $of }.
 minutes-no-chair = Председатель не указан: выберите его, иначе в протоколе останется место для имени.
 minutes-skipped = { $count ->
         [1] Пункт № { $numbers } будет записан как нерассмотренный.
@@ -111,7 +133,7 @@ minutes-changed-meanwhile = Тем временем протокол уже оф
 minutes-will-resolve = Без голосования, п. { $clause }: { $text }
 minutes-stray-resolution = В записях к вопросу { $number } сказано, что что-то решили, но решением это не станет. Чтобы стало, откройте вопрос, нажмите «Изменить» и перенесите эти слова в «Решили».
 minutes-will-not-resolve = Кворума нет, поэтому записанное в «Решили» не станет решением. Если отмечены не все, сначала отметьте, кто пришёл.
-minutes-will-cover = Голосование: { $question }
+minutes-will-cover = В протокол войдёт голосование «{ $question }».
 
 form-name-minutes_typo = опечатка в протоколе
 form-send-minutes_typo = Исправить и переиздать
@@ -120,7 +142,11 @@ label-minutes_wrong = Написано
 question-minutes_right = <b>Как должно быть?</b>
 label-minutes_right = Должно быть
 minutes-typo-not-found = Не нашлось «{ $text }» в названии, месте, повестке, записях и решениях. Проверьте написание: нужны целые слова. Имя, название организации или голос исправьте в их карточке, а затем переиздайте протокол.
-minutes-will-read = Исправлений: { $count }. Получится:
+minutes-will-read = { $count ->
+        [one] Исправим { $count } место.
+        [few] Исправим { $count } места.
+       *[many] Исправим { $count } мест.
+    } Получится:
     { $lines }
 minutes-place = • { $text }
 minutes-will-note = Итог голосования не меняется. В протоколе будет исправленный текст, а прежний — в примечании; в реестре решений они встанут рядом.
@@ -133,17 +159,20 @@ label-minutes_scan = Скан
 question-minutes_pages = <b>Остальные страницы,</b> если они в отдельных файлах.
 label-minutes_pages = Остальные страницы
 minutes-will-scan = <b>Принять «{ $name }» как подписанный протокол?</b> Итоги станут окончательными. Скан с вашим именем получат все участники, удалить его будет нельзя.
-minutes-scan-by = Скан подписанного протокола. Загрузил(а): { $name }.
+minutes-scan-by = Это скан подписанного протокола. Отправитель — { $name }.
 
 minutes-final-when-signed = Решения окончательны, когда протокол подписан.
-minutes-you-are-asked = <b>Вас просят подписать протокол.</b>
-minutes-reminder = <b>Напоминание: протокол ждёт вашей подписи.</b>
+minutes-you-are-asked = Вас просят подписать протокол
+minutes-you-may-sign = Вы можете подписать протокол
+minutes-sign-effect = Подписью вы подтверждаете, что всё записано верно. После неё решения станут окончательными.
+minutes-sign-is-optional = Это необязательно: подпись только подтвердит, что всё записано верно.
+minutes-reminder = Напоминаем, что протокол ждёт вашей подписи.
 minutes-entered = <b>За вашу организацию ({ $name }) внесено:</b>
     { $lines }
     Если что-то не так, сообщите организаторам.
 minutes-entered-presence = • присутствие, { $name }
 minutes-entered-vote = • { $question } — { $choice }
-minutes-signed = Подписан: { $title }
+minutes-signed = { $title } подписан
 
 minutes-not-issuer = Протокол оформляет организатор или секретарь.
 minutes-too-early = Протокол можно оформить, когда собрание начнётся.

@@ -21,6 +21,7 @@ a charter nothing is final at once, so staff always issue its minutes.
 * `typos`: finds a typo in the records that the minutes print, and mends it there.
 * `clauses`: numbers the resolutions. `register`: enters the typed ones, and cites all by clause.
 * `summary`: the list of resolutions that members are sent, and that stands above Sign.
-* `services`, `signing`, `notices`: issuing, signing, and the messages about both.
-* `forms`, `views`, `handlers`: questions, screens and routes.
+* `services`, `signing`: issuing and signing. `messages`, `notices`: what is said of both, to whom.
+* `page`: the screen of one meeting's minutes. `views`: their list, files and shared parts.
+* `forms`, `handlers`: questions and routes.
 """

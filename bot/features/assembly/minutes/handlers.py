@@ -16,6 +16,7 @@ from bot.features.assembly.minutes import (
     files,
     forms,
     officers,
+    page,
     services,
     signers,
     signing,
@@ -31,11 +32,9 @@ from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations import times
 from bot.features.assembly.operations.meetings import check_may_be_dated
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.views import body_name
-from bot.features.home.views import menu_button
 from bot.framework.callbacks import Callback
 from bot.framework.dates import short_day
-from bot.framework.feature import PRIORITY_AT_RISK, Feature, Task
+from bot.framework.feature import PRIORITY_AT_RISK, Feature, MenuSection, Task
 from bot.framework.forms import engine
 from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, Draft
 from bot.framework.forms.questions import YES
@@ -49,14 +48,11 @@ from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
     Attachments,
-    Block,
     Button,
     Heading,
     Icon,
     LazyFile,
-    Row,
     Screen,
-    Table,
     Text,
     joined,
     screen,
@@ -66,37 +62,20 @@ from bot.lib.refusal import Refusal
 MAX_PREVIEWED_PLACES = 10
 """How many of the places with a typo the review quotes."""
 
-routes = Routes(Permission.SEE_MEETINGS)
+routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowAllMinutes)
+routes.tab(
+    MenuSection.DECISIONS, callbacks.ShowAllMinutes(), "minutes-all", 2, permission=Permission.READ
+)
 
 
 @routes.page(callbacks.ShowAllMinutes, permission=Permission.READ, path="/minutes")
 def show_all_minutes(request: Request) -> Screen:
-    store = request.store
-    editions = store.minutes.list_latest()
-    bodies = {body.id: body for body in store.bodies.list_all()}
-    in_halls = store.meetings.list_all(is_remote=False)
-    absentee_votes = store.meetings.list_all(is_remote=True)
-    meetings = {meeting.id: meeting for meeting in [*in_halls, *absentee_votes]}
-
-    def to_row(edition: Edition) -> Row:
-        meeting = meetings[edition.meeting_id]
-        title = views.title(edition, minutes_date(meeting, request.app.zone))
-        details = [
-            show_question(meeting.title),
-            body_name(bodies[edition.body_id]),
-            views.status(edition),
-        ]
-        return Row(title, details, link=callbacks.ShowMinutes(meeting.id))
-
-    blocks: list[Block] = [Heading(Text("minutes-all")), Table(editions, to_row)]
-    if not editions:
-        blocks.append(Text("minutes-none"))
-    return screen(*blocks, buttons=[menu_button()], source=callbacks.ShowAllMinutes())
+    return views.list_screen(request)
 
 
 @routes.page(callbacks.ShowMinutes, path="/minutes/{}", allows_email_link=True)
 def show_minutes(request: Request, minutes: Meeting) -> Screen:
-    return views.minutes_screen(request, minutes)
+    return page.minutes_screen(request, minutes)
 
 
 # Files

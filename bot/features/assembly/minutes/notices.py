@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping
 from functools import cache
 
-from bot.features.assembly.minutes import signers, views
+from bot.features.assembly.minutes import messages, signers
 from bot.features.assembly.minutes.models import Content, Edition
 from bot.features.assembly.minutes.summary import list_assignments
 from bot.features.people.models import Listing
@@ -15,7 +15,7 @@ from bot.framework.messages import MessageKind
 from bot.framework.records import copies
 from bot.framework.records.models import Addressee, Audience, Subject
 from bot.framework.request import Context, Notification
-from bot.framework.screen import Button, Screen, Text
+from bot.framework.screen import Block, Button, Callout, Screen, Text
 
 
 def _is_not_cancelled(context: Context, _person_id: int, subject: Subject) -> bool:
@@ -67,17 +67,17 @@ def _prepare_notices(
 ) -> Callable[[int, str], Screen]:
     """Return the function that builds a person's notice, given their id and language."""
     voter_ids = {voter.organisation_id for voter in content.voters}
-    notice = views.notice(edition, content)
-    entered = views.list_entered(content)
+    notice = messages.notice(edition, content)
+    entered = messages.list_entered(content)
 
     @cache  # there are many recipients and few variants
     def list_buttons(*, language: Language, is_asked: bool, may_dissent: bool) -> list[Button]:
-        return views.notice_buttons(
+        return messages.notice_buttons(
             edition, content, language=language, is_asked=is_asked, may_dissent=may_dissent
         )
 
     def build_notice(person_id: int, language: str) -> Screen:
-        paragraphs = []
+        paragraphs: list[Block] = []
         may_dissent = False
         for organisation_id, listing in roll_people.get(person_id, {}).items():
             if organisation_id in entered:
@@ -90,7 +90,7 @@ def _prepare_notices(
         if person_id in assigned:
             paragraphs.append(assigned[person_id])
         if is_asked:
-            paragraphs.append(Text("minutes-you-are-asked"))
+            paragraphs.append(Callout("warning", Text("minutes-you-are-asked")))
         buttons = list_buttons(
             language=Language(language), is_asked=is_asked, may_dissent=may_dissent
         )
@@ -166,7 +166,7 @@ def tell_issuer(context: Context, edition: Edition, content: Content) -> None:
         return
     context.notify_all(
         context.store.copies.list_addressees(Audience(person_ids=[edition.issued_by])),
-        views.signed_notice(edition, content),
+        messages.signed_notice(edition, content),
         kind=SIGNED,
         key=str(edition.edition),
         about=Subject("minutes", edition.meeting_id),
@@ -179,7 +179,7 @@ def send_scan(context: Context, edition: Edition, content: Content) -> None:
     person_ids = [*_list_roll_people(context, content), edition.issued_by, edition.scanned_by]
     context.notify_all(
         _list_addressees(context, edition, content, person_ids),
-        views.scan_notice(edition, content),
+        messages.scan_notice(edition, content),
         kind=SCANNED,
         key=context.app.new_ref(),
         about=Subject("minutes", edition.meeting_id),

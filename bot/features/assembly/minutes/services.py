@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 from hashlib import sha256
 
-from bot.features.assembly.minutes import notices, register, signers, views
+from bot.features.assembly.minutes import messages, notices, register, signers
 from bot.features.assembly.minutes.content import collect, name_person
 from bot.features.assembly.minutes.models import Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, load_state, needs_signature
@@ -184,10 +184,10 @@ def remind_signer(job: JobContext) -> None:
         return
     if not is_asked_to_sign(job, state, edition.asked_id):
         return
-    reminder = views.notice(edition, content).prepend(Text("minutes-reminder"))
+    reminder = messages.notice(edition, content).prepend(Text("minutes-reminder"))
     reminder = reminder.append(*list_assignments(content))
     for person in job.store.copies.list_addressees(Audience(person_ids=[edition.asked_id])):
-        buttons = views.notice_buttons(
+        buttons = messages.notice_buttons(
             edition, content, language=Language(person.language), is_asked=True, may_dissent=False
         )
         job.notify_all(

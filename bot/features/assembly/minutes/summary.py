@@ -1,8 +1,8 @@
-"""What minutes say, as the paragraphs of a screen or a message.
+"""What minutes say, as the blocks of a screen or a message.
 
-A signer reads them above the Sign button. So they are paragraphs and not a table, which would be
-split into pages, and no resolution is ever shortened. A chat sends a long text in several messages,
-with the buttons under the last.
+A signer reads them above the Sign button. So they have the look CLAUSES, which is never split into
+pages, and no resolution is ever shortened. A chat sends a long text in several messages, with the
+buttons under the last.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from bot.features.assembly.minutes import wording
 from bot.features.assembly.minutes.clauses import list_resolutions
 from bot.features.assembly.minutes.models import FORMAT, Content, Resolution, Result, Section
 from bot.features.assembly.models import Dissent
-from bot.framework.screen import Text
+from bot.framework.screen import Capitalised, Look, Row, Table, Text, Value
 
 MAX_EXCERPT_CHARS = 200
 """How much is shown of a dissent, or of a question that decided nothing. The file has it all."""
@@ -36,18 +36,18 @@ def show_reference(question: str) -> Text:
     return show_question(question, lambda words: excerpt(words, MAX_REFERENCE_CHARS))
 
 
-def summarise(content: Content, dissents: Sequence[Dissent]) -> list[Text]:
+def summarise(content: Content, dissents: Sequence[Dissent]) -> list[Table[Row]]:
     """Return every resolution in full, then the ballots that adopted nothing, then the dissents."""
     resolutions = []
     for section, resolution in list_resolutions(content):
-        resolutions.append(_resolution_paragraph(section, resolution))
+        resolutions.append(_resolution_row(section, resolution))
 
     others = []
     for result in content.results:
         if not wording.is_resolution(result):
-            others.append(_result_paragraph(result, content.results))
+            others.append(_result_row(result, content.results))
 
-    objections = [_dissent_paragraph(content, dissent) for dissent in dissents]
+    objections = [_dissent_row(content, dissent) for dissent in dissents]
     return [
         *_titled(Text("minutes-resolutions"), resolutions),
         *_titled(Text("minutes-without-quorum"), _list_inquorate_notes(content)),
@@ -56,64 +56,54 @@ def summarise(content: Content, dissents: Sequence[Dissent]) -> list[Text]:
     ]
 
 
-def list_assignments(content: Content) -> list[Text]:
+def list_assignments(content: Content) -> list[Table[Row]]:
     """Return the action items that the minutes print, for whoever may sign them."""
-    paragraphs = []
+    rows = []
     for section in content.sections:
         for assignment in section.assignments:
             assignee = assignment.assignee or Text("minutes-doc-everybody")
-            paragraphs.append(
-                Text.of(
-                    "minutes-assignment",
-                    text=assignment.text,
-                    assignee=assignee,
-                    due=assignment.due,
-                )
-            )
-    return _titled(Text("minutes-assignments"), paragraphs)
+            detail = Text.of("minutes-assignment", assignee=assignee, due=assignment.due)
+            rows.append(Row(assignment.text, [Capitalised(detail)]))
+    return _titled(Text("minutes-assignments"), rows)
 
 
-def _titled(title: Text, paragraphs: list[Text]) -> list[Text]:
-    if not paragraphs:
+def _titled(caption: Text, rows: list[Row]) -> list[Table[Row]]:
+    if not rows:
         return []
-    return [title, *paragraphs]
+    return [Table(rows, lambda row: row, caption=caption, look=Look.CLAUSES)]
 
 
-def _resolution_paragraph(section: Section, resolution: Resolution) -> Text:
+def _resolution_row(section: Section, resolution: Resolution) -> Row:
     if resolution.ballot_id is None:
         words = typed_resolution(resolution.text, resolution.correction)
-        return Text.of("minutes-clause", clause=resolution.clause, text=words)
+        return Row(Text.of("minutes-clause", clause=resolution.clause, text=words))
     words = wording.clause_text(section, resolution)
-    heading = Text.of("minutes-clause", clause=resolution.clause, text=words)
-    return _with_numbers(heading, section.get_result(resolution.ballot_id), section.results)
+    title = Text.of("minutes-clause", clause=resolution.clause, text=words)
+    return _with_numbers(title, section.get_result(resolution.ballot_id), section.results)
 
 
-def _result_paragraph(result: Result, results: Sequence[Result]) -> Text:
+def _result_row(result: Result, results: Sequence[Result]) -> Row:
     words = show_question(wording.question_text(result.ballot), excerpt)
-    question = mark_if_procedural(result.ballot, words)
-    return _with_numbers(Text.of("minutes-other-result", question=question), result, results)
+    return _with_numbers(mark_if_procedural(result.ballot, words), result, results)
 
 
-def _with_numbers(heading: Text, result: Result, results: Sequence[Result]) -> Text:
-    lines = [heading]
-    if note := wording.correction_note(result.ballot):
-        lines.append(note)
-    lines.append(wording.numbers_line(result, results))
-    return Text.of("lines", lines=tuple(lines))
+def _with_numbers(title: Value, result: Result, results: Sequence[Result]) -> Row:
+    note = wording.correction_note(result.ballot)
+    return Row(title, [note, wording.numbers_line(result, results)])
 
 
-def _list_inquorate_notes(content: Content) -> list[Text]:
+def _list_inquorate_notes(content: Content) -> list[Row]:
     """Return what was typed as decided at a meeting without a quorum. The file prints it too."""
     if content.format < FORMAT:
         return []
     notes = []
     for section in content.sections:
         if section.item.decided and not section.typed_texts:
-            notes.append(Text.of("as-is", text=section.item.decided))
+            notes.append(Row(section.item.decided))
     return notes
 
 
-def _dissent_paragraph(content: Content, dissent: Dissent) -> Text:
+def _dissent_row(content: Content, dissent: Dissent) -> Row:
     question = ""
     for section in content.sections:
         if dissent.is_about(section.item):
@@ -121,9 +111,7 @@ def _dissent_paragraph(content: Content, dissent: Dissent) -> Text:
         for result in section.results:
             if dissent.is_about(result.ballot):
                 question = result.ballot.question
-    return Text.of(
-        "minutes-dissent-by",
-        name=dissent.organisation,
-        question=show_reference(question),
-        text=excerpt(dissent.text),
+    author = Text.of(
+        "minutes-dissent-by", name=dissent.organisation, question=show_reference(question)
     )
+    return Row(excerpt(dissent.text), [author])

@@ -1,4 +1,4 @@
-"""The screen of minutes, their part of a meeting's card, and the messages about them."""
+"""The list of minutes, their files, and the lines and buttons that all their screens share."""
 
 from __future__ import annotations
 
@@ -8,43 +8,46 @@ from datetime import date
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question
-from bot.features.assembly.decisions.views import item_dissent_buttons
-from bot.features.assembly.minutes import signers, wording
-from bot.features.assembly.minutes.content import collect, fingerprint, list_dissents, name_person
-from bot.features.assembly.minutes.models import FORMAT, Content, Edition
+from bot.features.assembly.minutes import signers
+from bot.features.assembly.minutes.content import fingerprint, minutes_date, name_person
+from bot.features.assembly.minutes.models import Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, load_state
-from bot.features.assembly.minutes.summary import (
-    excerpt,
-    list_assignments,
-    show_reference,
-    summarise,
-)
+from bot.features.assembly.minutes.summary import MAX_REFERENCE_CHARS, excerpt
 from bot.features.assembly.models import Dissent, Meeting, Stage
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.views import show_meeting
+from bot.features.assembly.views import body_name
+from bot.features.home.views import menu_button
 from bot.framework.callbacks import Callback
-from bot.framework.i18n import Language, refusal_text
+from bot.framework.dates import local_day, month_and_year, short_day
+from bot.framework.i18n import Language
+from bot.framework.menu import list_tabs
 from bot.framework.request import Request
 from bot.framework.screen import (
-    Attachments,
     Block,
     Button,
+    Callout,
     Heading,
+    Icon,
     Row,
     Screen,
     Status,
     Table,
     Text,
-    Value,
+    joined,
+    lines,
     screen,
 )
 
-_FILE_IN_LANGUAGE_TEXT_KEYS = {Language.RU: "minutes-in-ru", Language.EN: "minutes-in-en"}
+_FILE_IN_LANGUAGE_LABELS = {Language.RU: Text("minutes-in-ru"), Language.EN: Text("minutes-in-en")}
 
 
 def title(edition: Edition, day: date) -> Text:
     """Return "Minutes No. 3" with the date, and with the edition if it is not the first."""
     return Text.of("minutes-title", number=str(edition.number), day=day, edition=edition.edition)
+
+
+def subject_line(content: Content) -> Text | None:
+    return joined(show_question(content.title), content.body)
 
 
 def status(edition: Edition) -> Status:
@@ -53,6 +56,12 @@ def status(edition: Edition) -> Status:
     if edition.needs_signature:
         return Status(Text("minutes-status-unsigned"), "warning")
     return Status(Text("minutes-status-automatic"), "good")
+
+
+def typo_line(edition: Edition) -> Text | None:
+    if not edition.typo:
+        return None
+    return Text.of("minutes-edition-typo", typo=edition.typo)
 
 
 def file_button(meeting_id: int, language: Language, label: str = "minutes-get-file") -> Button:
@@ -69,18 +78,18 @@ def issue_button(state: MinutesState) -> Button:
     return Button(label, callbacks.IssueMinutes(state.meeting.id))
 
 
-def _sign_button(edition: Edition, content: Content, dissents: Sequence[Dissent]) -> Button:
+def sign_button(edition: Edition, content: Content, dissents: Sequence[Dissent]) -> Button:
     seen = fingerprint(content, dissents)
     callback = callbacks.SignMinutes(edition.meeting_id, edition.edition, seen)
     return Button(Text("minutes-sign"), callback)
 
 
-def _scan_button(edition: Edition) -> Button:
+def scan_button(edition: Edition) -> Button:
     callback = callbacks.GetMinutesScan(edition.meeting_id, edition.edition)
     return Button(Text("minutes-get-scan"), callback)
 
 
-def _dissent_button(meeting_id: int, content: Content) -> Button | None:
+def dissent_button(meeting_id: int, content: Content) -> Button | None:
     """Return the button that leads to the only thing to dissent from, or else asks which."""
     targets: list[Callback] = []
     for section in content.sections:
@@ -94,190 +103,45 @@ def _dissent_button(meeting_id: int, content: Content) -> Button | None:
     return Button(Text("dissent-button"), callbacks.ChooseDissent(meeting_id))
 
 
-def _withdraw_buttons(request: Request, meeting_id: int, content: Content) -> list[Button]:
-    """Return those that withdraw a dissent to typed resolutions, which have no ballot's card."""
-    dissents = request.store.dissents.list_for_meeting(meeting_id)
-    item_ids = {dissent.agenda_item_id for dissent in dissents}
-    buttons = []
-    for section in content.sections:
-        if section.item.id not in item_ids:
-            continue
-        for button in item_dissent_buttons(request, section.item):
-            if isinstance(button.callback, callbacks.WithdrawItemDissent):
-                buttons.append(button)
-    return buttons
+def may_issue_now(request: Request, state: MinutesState) -> bool:
+    return signers.may_issue(request, state.meeting) and not state.find_obstacle(request.now)
 
 
-def _signature_line(edition: Edition) -> Text:
+def signature_line(edition: Edition) -> Text:
     """Say who signed an edition, or who uploaded the signed paper."""
     if edition.signed_by:
         return Text.of("minutes-line-signed", name=edition.signer_name, at=edition.signed_at)
     return Text.of("minutes-line-scanned", name=edition.scanner_name, at=edition.signed_at)
 
 
-def _status_line(request: Request, state: MinutesState, edition: Edition) -> Text:
-    """Say who signed the minutes, or what they wait for."""
+def signed_callout(edition: Edition) -> Callout:
+    if edition.signed_by:
+        return Callout("good", Text("minutes-state-signed"), text=signature_line(edition))
+    return Callout("good", Text("minutes-state-scanned"), text=signature_line(edition))
+
+
+def state_callout(request: Request, state: MinutesState, edition: Edition) -> Callout:
+    """Say who signed the minutes, or what they wait for. It has no buttons."""
     if state.meeting.cancel_reason:
-        return Text.of("minutes-line-cancelled", reason=state.meeting.cancel_reason)
+        reason = Text.of("minutes-line-cancelled", reason=state.meeting.cancel_reason)
+        return Callout("neutral", Text("minutes-state-cancelled"), text=reason)
     if state.is_outdated:
-        return Text("minutes-are-outdated")
+        return Callout("warning", Text("minutes-state-outdated"), text=Text("minutes-are-outdated"))
     if edition.is_signed:
-        return _signature_line(edition)
+        return signed_callout(edition)
     if state.awaited_scan:
-        return Text("minutes-line-awaiting-scan")
-    if edition.asked_id is not None:
-        return Text.of("minutes-line-asked", name=name_person(request, edition.asked_id).name)
-    key = "minutes-line-paper" if edition.needs_signature else "minutes-line-automatic"
-    return Text(key)
-
-
-def minutes_screen(request: Request, meeting: Meeting) -> Screen:
-    state = load_state(request, meeting)
-    if state.edition and state.content:
-        result = _issued_screen(request, state, state.edition, state.content)
+        awaited = Text("minutes-line-awaiting-scan")
+    elif edition.asked_id is not None:
+        awaited = Text.of("minutes-line-asked", name=name_person(request, edition.asked_id).name)
+    elif edition.needs_signature:
+        awaited = Text("minutes-line-paper")
     else:
-        result = _draft_screen(request, state)
-    back = Button(Text("form-back"), show_meeting(meeting)).as_back()
-    return replace(result.append_buttons(back), source=callbacks.ShowMinutes(meeting.id))
-
-
-def _may_issue_now(request: Request, state: MinutesState) -> bool:
-    return signers.may_issue(request, state.meeting) and not state.find_obstacle(request.now)
-
-
-def _obstacle_part(request: Request, state: MinutesState) -> Screen:
-    """Tell those who issue what is in the way, with a button to a ballot that is still open."""
-    obstacle = state.find_obstacle(request.now)
-    if not (obstacle and signers.may_issue(request, state.meeting)):
-        return screen()
-    buttons = []
-    if state.open_ballot:
-        buttons.append(
-            Button(Text("minutes-to-ballot"), callbacks.ShowBallot(state.open_ballot.id))
-        )
-    return screen(refusal_text(obstacle), buttons=buttons)
-
-
-def _draft_screen(request: Request, state: MinutesState) -> Screen:
-    meeting = state.meeting
-    is_runner = runs_meeting(request, meeting)
-    content = collect(request, meeting)
-    if not is_runner:
-        content = _without_typed(content)
-    obstacle = _obstacle_part(request, state)
-
-    buttons = []
-    if _may_issue_now(request, state):
-        buttons.append(issue_button(state).as_primary())
-    buttons += obstacle.buttons
-    if is_runner:
-        buttons.append(file_button(meeting.id, request.language, "minutes-get-draft"))
-
-    heading = Text("minutes-draft") if is_runner else Text("minutes-not-issued")
-    return screen(
-        Heading(heading),
-        show_question(meeting.title),
-        *obstacle.blocks,
-        *summarise(content, content.dissents),
-        buttons=buttons,
-    )
-
-
-def _without_typed(content: Content) -> Content:
-    """Leave out what was typed as decided: members read a meeting's notes once they are issued."""
-    sections = []
-    for section in content.sections:
-        voted = tuple(resolution for resolution in section.resolutions if not resolution.is_typed)
-        item = replace(section.item, decided="")
-        sections.append(replace(section, item=item, resolutions=voted))
-    return replace(content, sections=tuple(sections))
-
-
-def _issued_screen(
-    request: Request, state: MinutesState, edition: Edition, content: Content
-) -> Screen:
-    meeting = state.meeting
-    dissents = list_dissents(request, meeting.id, content)
-    may_issue = _may_issue_now(request, state)
-    is_edited = may_issue and state.is_current and _is_edited(request, meeting, content)
-    obstacle = _obstacle_part(request, state) if state.is_outdated else screen()
-
-    blocks: list[Block] = [
-        Heading(title(edition, content.day)),
-        _subject_line(content),
-        _status_line(request, state, edition),
-    ]
-    if is_edited:
-        blocks.append(Text("minutes-line-edited"))
-    blocks += obstacle.blocks
-    blocks += summarise(content, dissents)
-    blocks += list_assignments(content)
-
-    sign = None
-    is_signable = state.is_current and not edition.is_signed
-    if is_signable and signers.may_sign(request, request.actor.person_id, edition, content):
-        sign = _sign_button(edition, content, dissents)
-
-    if may_issue and (is_edited or state.is_outdated):
-        primary = issue_button(state)
-    elif sign and edition.needs_signature:
-        primary = sign
-    else:
-        primary = file_button(meeting.id, request.language)
-
-    buttons = [*obstacle.buttons, *_issued_buttons(request, state, edition, content, sign=sign)]
-    others = [button for button in buttons if button != primary]
-    return screen(*blocks, buttons=[primary.as_primary(), *others])
-
-
-def _issued_buttons(
-    request: Request,
-    state: MinutesState,
-    edition: Edition,
-    content: Content,
-    *,
-    sign: Button | None,
-) -> list[Button]:
-    """Return all that the user can do with issued minutes. `sign` is None unless they may sign."""
-    meeting = state.meeting
-    may_issue = _may_issue_now(request, state)
-    acting_ids = set(request.list_acting_ids())
-    is_voter = any(voter.organisation_id in acting_ids for voter in content.voters)
-
-    buttons = [file_button(meeting.id, request.language)]
-    if edition.scan:
-        buttons.append(_scan_button(edition))
-    if sign:
-        buttons.append(sign)
-    if may_issue:
-        buttons.append(Button(Text("minutes-fix-typo"), callbacks.FixMinutesTypo(meeting.id)))
-    if state.is_current and not state.has_scan and runs_meeting(request, meeting):
-        add_scan = callbacks.AddMinutesScan(meeting.id, edition.edition)
-        buttons.append(Button(Text("minutes-add-scan"), add_scan))
-    dissent = _dissent_button(meeting.id, content)
-    if is_voter and dissent:
-        buttons.append(dissent)
-    buttons += _withdraw_buttons(request, meeting.id, content)
-    buttons.append(Button(Text("minutes-files"), callbacks.ShowMinutesFiles(meeting.id)))
-    if may_issue:
-        buttons.append(issue_button(state))
-    return buttons
-
-
-def _is_edited(request: Request, meeting: Meeting, content: Content) -> bool:
-    """Return whether a new edition would read differently, apart from later dissents."""
-    current = collect(request, meeting, content)
-    if content.format < FORMAT:  # it lacks fields that a new edition has, whatever was edited
-        return current.plain_text != content.plain_text or current.attendance != content.attendance
-    return replace(current, cluster=content.cluster, dissents=content.dissents) != content
-
-
-def _subject_line(content: Content) -> Text:
-    return Text.of("minutes-subject", title=show_question(content.title), body=content.body)
+        return Callout("good", Text("minutes-state-automatic"), text=Text("minutes-line-automatic"))
+    return Callout("warning", Text("minutes-state-unsigned"), text=awaited)
 
 
 def card_part(request: Request, meeting: Meeting) -> Screen:
-    """Return the line and the buttons about the minutes for a meeting's or absentee vote's card.
+    """Return the state and the buttons of the minutes for a meeting's or absentee vote's card.
 
     It is empty until the meeting has begun or the voting is over. At most one button is primary,
     and only once the meeting is over.
@@ -289,15 +153,13 @@ def card_part(request: Request, meeting: Meeting) -> Screen:
     if state.edition is None or state.content is None:
         return _unissued_card_part(request, state)
 
-    line = Text.of(
-        "minutes-card-line",
-        title=title(state.edition, state.content.day),
-        status=_status_line(request, state, state.edition),
-    )
+    callout = state_callout(request, state, state.edition)
+    text = lines(title(state.edition, state.content.day), callout.text)
+    callout = replace(callout, text=text)
     show = open_button(meeting.id)
-    if state.is_outdated and _may_issue_now(request, state):
-        return screen(line, buttons=[issue_button(state).as_primary(), show])
-    return screen(line, buttons=[show.as_primary()])
+    if state.is_outdated and may_issue_now(request, state):
+        return screen(callout, buttons=[issue_button(state).as_primary(), show])
+    return screen(callout, buttons=[show.as_primary()])
 
 
 def _unissued_card_part(request: Request, state: MinutesState) -> Screen:
@@ -307,7 +169,7 @@ def _unissued_card_part(request: Request, state: MinutesState) -> Screen:
     is_over = meeting.stage(request.now) is Stage.AFTER
 
     buttons = []
-    if _may_issue_now(request, state):
+    if may_issue_now(request, state):
         issue = issue_button(state)
         if is_over:
             issue = issue.as_primary()
@@ -316,8 +178,51 @@ def _unissued_card_part(request: Request, state: MinutesState) -> Screen:
         buttons.append(open_button(meeting.id, "minutes-draft"))
 
     if is_over:
-        return screen(Text("minutes-line-not-issued"), buttons=buttons)
+        callout = Callout("neutral", Text("minutes-not-issued"), text=Text("minutes-come-later"))
+        return screen(callout, buttons=buttons)
     return screen(buttons=buttons)
+
+
+def list_screen(request: Request) -> Screen:
+    """Return the tab with the latest edition of all minutes, the most recent meeting first."""
+    store = request.store
+    editions = store.minutes.list_latest()
+    bodies = {body.id: body for body in store.bodies.list_all()}
+    in_halls = store.meetings.list_all(is_remote=False)
+    absentee_votes = store.meetings.list_all(is_remote=True)
+    meetings = {meeting.id: meeting for meeting in [*in_halls, *absentee_votes]}
+    days = {}
+    for edition in editions:
+        days[edition.meeting_id] = minutes_date(meetings[edition.meeting_id], request.app.zone)
+    editions.sort(key=lambda edition: days[edition.meeting_id], reverse=True)
+
+    def to_row(edition: Edition) -> Row:
+        meeting = meetings[edition.meeting_id]
+        number = Text.of("minutes-number", number=str(edition.number), edition=edition.edition)
+        badge = None
+        if meeting.cancel_reason:
+            badge = Status(Text("minutes-status-cancelled"))
+        elif edition.awaits_signature:
+            badge = status(edition)
+        return Row(
+            show_question(meeting.title),
+            [joined(number, body_name(bodies[edition.body_id]))],
+            link=callbacks.ShowMinutes(meeting.id),
+            lead=days[meeting.id],
+            status=badge,
+            group=month_and_year(days[meeting.id]),
+        )
+
+    content: Block = Table(editions, to_row, search=Text("minutes-search"))
+    if not editions:
+        content = Callout("neutral", Text("minutes-none"), text=Text("minutes-none-hint"))
+    source = callbacks.ShowAllMinutes()
+    return screen(
+        Heading(Text("menu-decisions")),
+        content,
+        buttons=[*list_tabs(request, source), menu_button()],
+        source=source,
+    )
 
 
 def files_screen(request: Request, editions: Sequence[Edition]) -> Screen:
@@ -330,125 +235,53 @@ def files_screen(request: Request, editions: Sequence[Edition]) -> Screen:
     meeting_id = latest.meeting_id
     content = request.store.minutes.load_content(latest)
 
+    rows = []
     existing_item_ids = {item.id for item in request.store.agenda.list_for(meeting_id)}
-    extract_rows = []
     for section in content.sections:
         item = section.item
         if item.id in existing_item_ids:
-            label = f"{item.number}. {excerpt(item.title)}"
-            extract_rows.append(Row(label, link=callbacks.GetExtract(item.id)))
+            label = f"{item.number}. {excerpt(item.title, MAX_REFERENCE_CHARS)}"
+            link = callbacks.GetExtract(item.id)
+            rows.append(Row(label, link=link, lead=Icon.FILE, group=Text("minutes-extracts")))
 
-    edition_rows = []
     for edition in editions:
-        edition_rows += _edition_rows(edition, request.language, is_latest=edition is latest)
+        rows += _edition_rows(request, edition, is_latest=edition is latest)
 
     buttons = []
     for language in Language:
         if language is not request.language:
-            buttons.append(file_button(meeting_id, language, _FILE_IN_LANGUAGE_TEXT_KEYS[language]))
+            file = callbacks.GetMinutesFile(meeting_id, 0, language)
+            buttons.append(Button(_FILE_IN_LANGUAGE_LABELS[language], file))
     buttons.append(open_button(meeting_id, "form-back").as_back())
 
     return screen(
-        Heading(title(latest, content.day)),
-        Table(extract_rows, lambda row: row, caption=Text("minutes-extracts")),
-        Table(edition_rows, lambda row: row, caption=Text("minutes-editions")),
+        Heading(Text("minutes-files")),
+        Table(rows, lambda row: row),
         buttons=buttons,
         source=callbacks.ShowMinutesFiles(meeting_id),
     )
 
 
-def _edition_rows(edition: Edition, language: Language, *, is_latest: bool) -> list[Row]:
+def _edition_rows(request: Request, edition: Edition, *, is_latest: bool) -> list[Row]:
     """Return the row of an edition's Word file, and that of its scan if it has one."""
     if is_latest or edition.is_signed:
         badge = status(edition)
     else:
         badge = Status(Text("minutes-status-replaced"))
-    details: list[Value] = [Text.of("as-is", text=edition.issued_at), badge, _typo_line(edition)]
-    file = callbacks.GetMinutesFile(edition.meeting_id, edition.edition, language)
-    rows = [Row(Text.of("minutes-edition", edition=edition.edition), details, link=file)]
-    if edition.scan:
-        scan = callbacks.GetMinutesScan(edition.meeting_id, edition.edition)
-        rows.append(Row(Text.of("minutes-edition-scan", edition=edition.edition), link=scan))
-    return rows
-
-
-def _typo_line(edition: Edition) -> Text | None:
-    if not edition.typo:
-        return None
-    return Text.of("minutes-edition-typo", typo=edition.typo)
-
-
-# Messages
-
-
-def notice(edition: Edition, content: Content) -> Screen:
-    """Return what every recipient's message about an issue begins with. It has no buttons."""
-    message = screen(
-        Heading(title(edition, content.day)),
-        _subject_line(content),
-        _typo_line(edition),
-        *summarise(content, content.dissents),
+    issued_on = short_day(request, local_day(request, edition.issued_at))
+    file_row = Row(
+        Text.of("minutes-edition", edition=edition.edition),
+        [joined(issued_on, badge), typo_line(edition)],
+        link=callbacks.GetMinutesFile(edition.meeting_id, edition.edition, request.language),
+        lead=Icon.FILE,
+        group=Text("minutes-editions"),
     )
-    if edition.is_signed:
-        return message.append(_signature_line(edition))
-    if edition.needs_signature and (content.results or content.resolutions):
-        return message.append(Text("minutes-final-when-signed"))
-    return message
-
-
-def notice_buttons(
-    edition: Edition, content: Content, *, language: Language, is_asked: bool, may_dissent: bool
-) -> list[Button]:
-    buttons = []
-    if is_asked:
-        buttons.append(_sign_button(edition, content, content.dissents).as_primary())
-    buttons.append(file_button(edition.meeting_id, language))
-    dissent = _dissent_button(edition.meeting_id, content)
-    if may_dissent and dissent:
-        buttons.append(dissent)
-    buttons.append(open_button(edition.meeting_id, "record-open"))
-    return buttons
-
-
-def list_entered(content: Content) -> dict[int, Text]:
-    """Return, by organisation id, the paragraph that says what others entered for it."""
-    lines: dict[int, list[Text]] = {}
-    for attendance in content.attendance:
-        if attendance.took_part and attendance.is_entered:
-            name = attendance.attendee.name if attendance.attendee else None
-            lines[attendance.organisation_id] = [Text.of("minutes-entered-presence", name=name)]
-    for result in content.results:
-        question = show_reference(result.ballot.question)
-        for vote in result.votes:
-            if vote.choice and vote.is_entered:
-                choice = wording.choice_text(result.ballot, vote.choice)
-                line = Text.of("minutes-entered-vote", question=question, choice=choice)
-                lines.setdefault(vote.organisation_id, []).append(line)
-
-    paragraphs = {}
-    for attendance in content.attendance:
-        own_lines = lines.get(attendance.organisation_id)
-        if own_lines:
-            paragraph = Text.of("minutes-entered", name=attendance.name, lines=tuple(own_lines))
-            paragraphs[attendance.organisation_id] = paragraph
-    return paragraphs
-
-
-def signed_notice(edition: Edition, content: Content) -> Screen:
-    return screen(
-        Heading(Text.of("minutes-signed", title=title(edition, content.day))),
-        _subject_line(content),
-        Text.of("minutes-line-signed", name=edition.signer_name, at=edition.signed_at),
-        buttons=[open_button(edition.meeting_id, "record-open")],
+    if not edition.scan:
+        return [file_row]
+    scan_row = replace(
+        file_row,
+        title=Text.of("minutes-edition-scan", edition=edition.edition),
+        details=(),
+        link=callbacks.GetMinutesScan(edition.meeting_id, edition.edition),
     )
-
-
-def scan_notice(edition: Edition, content: Content) -> Screen:
-    """Return the message with a signed paper. A chat gets its files, and an email a button."""
-    return screen(
-        Heading(Text.of("minutes-signed", title=title(edition, content.day))),
-        _subject_line(content),
-        Text.of("minutes-scan-by", name=edition.scanner_name),
-        Attachments(edition.scan),
-        buttons=[_scan_button(edition), open_button(edition.meeting_id, "record-open")],
-    )
+    return [file_row, scan_row]

@@ -61,7 +61,7 @@ async def test_chosen_chair_is_asked_and_signs_as_the_chair(cluster: World) -> N
     assert ru("minutes-no-chair") in review
     assert ru("minutes-no-chair") not in await choose(cluster, "label-minutes_chair", "Орлова")
     issued = await cluster.presses(ORGANISER, ru("form-send-minutes_issue"))
-    assert f"Ждёт подписи: {NAMES[2]}" in issued
+    assert ru("minutes-line-asked", name=NAMES[2]) in issued
 
     lines = await read_minutes(cluster, meeting)
     assert f"Председатель\t\t\t{NAMES[2]}" in lines
@@ -75,7 +75,7 @@ async def test_signer_whom_the_issuer_chose_stays(cluster: World) -> None:
     await choose(cluster, "label-minutes_signer", "Ершов")
     await choose(cluster, "label-minutes_chair", "Орлова")
     issued = await cluster.presses(ORGANISER, ru("form-send-minutes_issue"))
-    assert f"Ждёт подписи: {NAMES[6]}" in issued
+    assert ru("minutes-line-asked", name=NAMES[6]) in issued
 
 
 async def test_chair_is_chosen_on_the_website(cluster: World) -> None:
@@ -85,7 +85,9 @@ async def test_chair_is_chosen_on_the_website(cluster: World) -> None:
     await browser.presses(ru("minutes-issue"))
     await browser.presses(ru("form-correct"))
     await browser.fills(minutes_chair=str(await person_id(cluster, CHAIR + 2)))
-    assert f"Ждёт подписи: {NAMES[2]}" in await browser.presses(ru("form-send-minutes_issue"))
+    assert ru("minutes-line-asked", name=NAMES[2]) in await browser.presses(
+        ru("form-send-minutes_issue")
+    )
     assert f"Председатель\t\t\t{NAMES[2]}" in await read_minutes(cluster, vote)
 
 
@@ -96,7 +98,7 @@ async def test_last_chair_is_proposed_only_for_a_meeting_that_they_attended(clus
     assert BLANK_CHAIR in await read_minutes(cluster, missed)
 
     attended = await hold_meeting(cluster, chair_id=None, present=8)
-    assert f"Ждёт подписи: {NAMES[7]}" in await issue_minutes(cluster, attended)
+    assert ru("minutes-line-asked", name=NAMES[7]) in await issue_minutes(cluster, attended)
     assert f"Председатель\t\t\t{NAMES[7]}" in await read_minutes(cluster, attended)
 
 
@@ -112,7 +114,7 @@ async def test_automatic_minutes_get_a_chair_only_by_a_reissue(cluster: World) -
 async def test_absentee_chair_who_did_not_vote_cannot_sign(cluster: World) -> None:
     await sign_a_meeting(cluster, LAST_MEMBER)
     vote = await entered_absentee_vote(cluster)
-    assert f"Ждёт подписи: {NAMES[7]}" not in await issue_minutes(cluster, vote)
+    assert ru("minutes-line-asked", name=NAMES[7]) not in await issue_minutes(cluster, vote)
     chair = (await load_content(cluster, vote)).chair
     assert chair.name == NAMES[7]
 

@@ -85,14 +85,16 @@ async def test_issue_takes_two_actions_and_the_signature_one(world: World, meeti
     await open_minutes(world, meeting)
     secretary = CountedChat(world, ORGANISER)
     assert "Кто подпишет: Демидова Анна Павловна" in await secretary.presses(ru("minutes-issue"))
-    assert "Ждёт подписи: Демидова" in await secretary.presses(ru("form-send-minutes_issue"))
+    assert "Ждём, когда Демидова" in await secretary.presses(ru("form-send-minutes_issue"))
     assert await world.rows("SELECT id FROM meetings WHERE closed_at IS NULL") == []
     assert await count_decisions(world) == 0
 
     assert "«за» — 6, «против» — 1" in world.screen(CHAIR)
-    assert "Подписан: Демидова" in await CountedChat(world, CHAIR).presses(ru("minutes-sign"))
+    assert "Протокол подписан\nДемидова" in await CountedChat(world, CHAIR).presses(
+        ru("minutes-sign")
+    )
     assert await count_decisions(world) == 1
-    assert "Подписан: Протокол № 1" in world.screen(ORGANISER)
+    assert "Протокол № 1 от 2 марта 2026 г. подписан" in world.screen(ORGANISER)
 
 
 async def test_member_gets_one_message_with_what_was_entered(world: World, meeting: Meeting):
@@ -120,7 +122,7 @@ async def test_numbers_run_per_body_and_year(world: World, meeting: Meeting):
     ]
     for each, number in zip(meetings, (1, 1, 1, 2), strict=True):
         assert f"Протокол № {number} от" in await issue_minutes(world, each)
-    assert "Протокол № 1 от 2 декабря 2025" in await world.says(MEMBER, "протоколы")
+    assert "Протокол № 1 · Совет" in await world.says(MEMBER, "протоколы")
 
 
 async def test_open_ballot_must_be_finished_first(world: World, meeting: Meeting):
@@ -147,7 +149,7 @@ async def test_secretary_issues_but_the_chair_and_members_do_not(world: World, m
 async def test_organiser_who_chairs_cannot_sign_alone(world: World, meeting: Meeting):
     changed = replace(meeting, chair_id=await person_id(world, ORGANISER))
     await as_organiser(world, lambda request: request.store.meetings.update(changed))
-    assert "Ждёт подписи: Садовый" in await issue_minutes(world, meeting)
+    assert "Ждём, когда Садовый" in await issue_minutes(world, meeting)
     await force_signature(world, meeting, ORGANISER)
     assert await count_decisions(world) == 0
 
@@ -211,7 +213,7 @@ async def test_changed_results_must_be_reissued(world: World, meeting: Meeting, 
     assert "Протокол № 1 от 2 марта 2026 г., редакция 2" in world.screen(MEMBER)
     assert "новая редакция" in await force_signature(world, meeting, CHAIR, edition=1)
     assert await count_decisions(world) == 0
-    assert "Подписан: Демидова" in await sign_minutes(world, meeting, CHAIR)
+    assert "Протокол подписан\nДемидова" in await sign_minutes(world, meeting, CHAIR)
 
 
 async def test_ballot_that_differs_from_the_journal_is_not_signed(world: World, meeting: Meeting):
@@ -224,7 +226,7 @@ async def test_ballot_that_differs_from_the_journal_is_not_signed(world: World, 
 
 async def test_scan_signs_and_goes_to_the_whole_roll(world: World, meeting: Meeting):
     await issue_minutes(world, meeting)
-    assert "Подписан на бумаге" in await upload_scan(world)
+    assert ru("minutes-state-scanned") in await upload_scan(world)
 
     assert await count_decisions(world) == 1
     assert ru("minutes-add-scan") not in await world.all_labels(ORGANISER)
@@ -310,7 +312,7 @@ async def test_guest_who_signs_under_a_members_name_is_shown_as_a_guest(world: W
     await steps.as_person(world, guest_account, lambda r: signing.sign(r, held, 1, seen))
     await wait(world)
 
-    assert f"Подписан: {samples.NAMES[0]}, гость собрания" in world.screen(MEMBER)
+    assert f"Протокол подписан\n{samples.NAMES[0]}, гость собрания" in world.screen(MEMBER)
 
 
 async def test_signature_appears_in_the_notices_that_were_sent(world: World, meeting: Meeting):
@@ -321,7 +323,9 @@ async def test_signature_appears_in_the_notices_that_were_sent(world: World, mee
     await wait(world)
 
     for account in (MEMBER, ABSENTEE):
-        assert f"Подписан: Демидова Анна Павловна, {samples.name_of(1)}" in world.screen(account)
+        assert f"Протокол подписан\nДемидова Анна Павловна, {samples.name_of(1)}" in world.screen(
+            account
+        )
         assert ru("minutes-final-when-signed") not in world.screen(account)
     assert not any(ru("minutes-you-are-asked") in text for text in texts(world, CHAIR))
 
@@ -337,7 +341,7 @@ async def test_signed_minutes_are_reissued_with_a_typo_mended(world: World, meet
     assert "Годовое собрание" in await secretary.says("сабрание", "собрание")
     await secretary.presses(ru("form-send-minutes_typo"))
     assert "сабрание → собрание" in world.screen(CHAIR)
-    assert "Подписан: Демидова" in await chair.presses(ru("minutes-sign"))
+    assert "Протокол подписан\nДемидова" in await chair.presses(ru("minutes-sign"))
     assert secretary.actions + chair.actions <= 5
 
     assert len(world.messages(MEMBER)) == message_count
@@ -369,7 +373,7 @@ async def test_typo_in_a_decision_is_mended_or_annotated(
     note = f"Примечание: исправлена опечатка; при голосовании было записано «{QUESTION}»."
     assert [line for line in lines if "плам" in line] == ([note] if is_signed else [])
     assert ((await steps.load_ballot(world, 1)).question == QUESTION) == is_signed
-    assert "Подписан: Демидова" in await sign_minutes(world, meeting, CHAIR)
+    assert "Протокол подписан\nДемидова" in await sign_minutes(world, meeting, CHAIR)
 
 
 async def test_words_on_which_somebody_pressed_stay_the_text(world: World, meeting: Meeting):
@@ -390,7 +394,7 @@ async def test_without_a_chair_an_attendee_is_asked_and_named(world: World, meet
     changed = replace(meeting, chair_id=None)
     await as_organiser(world, lambda request: request.store.meetings.update(changed))
     shown = await issue_minutes(world, meeting)
-    assert "Ждёт подписи: Садовый" in shown
+    assert "Ждём, когда Садовый" in shown
     assert "записи изменились" not in shown
 
     lines = await read_minutes(world, meeting)
@@ -475,8 +479,8 @@ async def test_final_absentee_results_need_no_issue_but_may_be_signed(world: Wor
 
     assert texts(world, MEMBER, "Протокол") == []
     assert "протокол" not in await world.says(ORGANISER, "/desk")
-    assert "подпись не нужна" in await open_minutes(world, vote, MEMBER)
-    assert "Подписан: Лугов" in await sign_minutes(world, vote, MEMBER)
+    assert ru("minutes-state-automatic") in await open_minutes(world, vote, MEMBER)
+    assert "Протокол подписан\nЛугов" in await sign_minutes(world, vote, MEMBER)
 
 
 async def test_phoned_votes_wait_for_signed_minutes(world: World):
@@ -528,14 +532,12 @@ async def test_rejected_motion_is_not_closed_without_minutes(world: World):
 async def test_minutes_are_issued_and_signed_on_the_website(world: World, meeting: Meeting):
     secretary = await telegram_user_browser(world, ORGANISER)
     await secretary.opens(f"/minutes/{meeting.id}")
-    assert "Ждёт подписи: Демидова" in await secretary.presses(
+    assert "Ждём, когда Демидова" in await secretary.presses(
         ru("minutes-issue"), ru("form-send-minutes_issue")
     )
     chair = await telegram_user_browser(world, CHAIR)
     await chair.opens("/minutes")
-    assert "Подписан: Демидова" in await chair.presses(
-        "Протокол № 1 от 2 марта 2026 г.", ru("minutes-sign")
-    )
+    assert "Протокол подписан Демидова" in await chair.presses(meeting.title, ru("minutes-sign"))
 
 
 async def test_emailed_link_reads_the_minutes_but_does_not_sign(tmp_path: Path):
@@ -595,7 +597,7 @@ async def test_long_minutes_reach_the_chat_and_can_be_signed(world: World, meeti
 
     assert "Утвердить 14" in " ".join(texts(world, MEMBER))
     await world.presses(CHAIR, ru("minutes-sign"))
-    assert texts(world, CHAIR, "Подписан: Демидова")
+    assert texts(world, CHAIR, "Протокол подписан\nДемидова")
     assert await count_decisions(world) == 16
 
 

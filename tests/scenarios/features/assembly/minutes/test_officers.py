@@ -59,7 +59,7 @@ async def test_names_are_asked_once_and_overwrite_nothing(cluster: World) -> Non
     meeting = await hold_meeting(world)
     await vote_by_hands(world, meeting, "Утвердить план", "+++++++")
 
-    assert "Сейчас записано: Оля" in await press(
+    assert ru("minutes-name-known", name="Оля") in await press(
         world, ORGANISER, callbacks.IssueMinutes(meeting.id)
     )
     assert "имя и фамилия" in await world.says(ORGANISER, "Ольга")
@@ -88,7 +88,7 @@ async def test_name_and_times_are_given_on_the_website(cluster: World) -> None:
     cluster.clock.tick(days=1)
     browser = await telegram_user_browser(cluster, ORGANISER)
     await browser.opens(f"/minutes/{meeting.id}")
-    assert "Сейчас записано: Аня" in await browser.presses(ru("minutes-issue"))
+    assert ru("minutes-name-known", name="Аня") in await browser.presses(ru("minutes-issue"))
 
     name = {"minutes_chair_name": "Анна Демидова"}
     times = {"minutes_began": "2026-03-02T10:05", "minutes_ended": "2026-03-02T09:40"}
@@ -123,7 +123,7 @@ async def test_each_chosen_signer_gets_only_their_own_name(cluster: World) -> No
         await world.presses(ORGANISER, ru("label-minutes_signer"))
         await world.says(ORGANISER, nickname)
         question = await world.presses(ORGANISER, ru("form-send-minutes_issue"))
-        assert f"Сейчас записано: {nickname}" in question
+        assert ru("minutes-name-known", name=nickname) in question
         await world.says(ORGANISER, name)
     await world.presses(ORGANISER, ru("form-send-minutes_issue"))
 

@@ -8,6 +8,7 @@ from dataclasses import replace
 import pytest
 
 from bot.app.admin.checks import verify_journal
+from bot.channels.web.cards import ROWS_PER_PAGE
 from bot.channels.web.urls import to_path
 from bot.features.assembly import callbacks
 from bot.features.assembly.decisions.wording import decision_text
@@ -122,7 +123,7 @@ async def test_without_a_quorum_nothing_typed_is_a_decision(world: World):
         world, ORGANISER, callbacks.IssueMinutes(thin.id)
     )
     await issue_minutes(world, thin)
-    assert f"{ru('minutes-without-quorum')}\n\n{FEE}" in world.screen(CHAIR)
+    assert f"{ru('minutes-without-quorum')}\n{FEE}" in world.screen(CHAIR)
     await world.presses(CHAIR, ru("minutes-sign"))
 
     assert await world.rows("SELECT id FROM decisions") == []
@@ -152,6 +153,34 @@ async def test_sign_follows_the_last_part_of_a_long_list(world: World, meeting: 
     for path in (f"/minutes/{meeting.id}", to_path(codec, sign)):
         await browser.opens(path)
         assert browser.text.index("конец 39") < browser.text.index(ru("minutes-sign"))
+
+
+async def test_site_has_one_sign_button_below_more_resolutions_than_fit_a_page(
+    world: World, meeting: Meeting
+):
+    resolutions = [f"Утвердить пункт {number} сметы." for number in range(ROWS_PER_PAGE + 1)]
+    await take_notes(world, meeting, 2, decided="\n".join(resolutions))
+    await issue_minutes(world, meeting)
+
+    for account in (CHAIR, MEMBER):  # the one who is asked, and one who merely may sign
+        browser = await telegram_user_browser(world, account)
+        await browser.opens(f"/minutes/{meeting.id}")
+        above, _below = browser.text.split(ru("minutes-sign"))
+        assert [text for text in resolutions if text not in above] == []
+
+
+async def test_optional_signature_stands_below_the_resolutions_too(world: World):
+    await samples.add_members(world)
+    vote = await samples.absentee_vote(world)
+    await world.settle()
+    codec = world.app.context.renderer.codec
+    seen = fingerprint(await load_content(world, vote), [])
+    sign = codec.encode(callbacks.SignMinutes(vote.id, 1, seen))
+
+    browser = await telegram_user_browser(world, MEMBER)
+    for path in (f"/minutes/{vote.id}", to_path(codec, sign)):
+        await browser.opens(path)
+        assert browser.text.index("1.1.") < browser.text.index(ru("minutes-sign"))
 
 
 async def test_signer_sees_all_that_the_file_prints_as_binding(world: World, meeting: Meeting):

@@ -1,0 +1,96 @@
+"""What the messages about minutes say. `notices` decides who gets them."""
+
+from __future__ import annotations
+
+from bot.features.assembly.minutes import wording
+from bot.features.assembly.minutes.models import Content, Edition
+from bot.features.assembly.minutes.summary import show_reference, summarise
+from bot.features.assembly.minutes.views import (
+    dissent_button,
+    file_button,
+    open_button,
+    scan_button,
+    sign_button,
+    signature_line,
+    signed_callout,
+    subject_line,
+    title,
+    typo_line,
+)
+from bot.framework.i18n import Language
+from bot.framework.screen import Attachments, Button, Heading, Screen, Text, screen
+
+
+def notice(edition: Edition, content: Content) -> Screen:
+    """Return what every recipient's message about an issue begins with. It has no buttons."""
+    message = screen(
+        Heading(title(edition, content.day), summary=subject_line(content)),
+        typo_line(edition),
+        *summarise(content, content.dissents),
+    )
+    if edition.is_signed:
+        return message.append(signed_callout(edition))
+    if edition.needs_signature and (content.results or content.resolutions):
+        return message.append(Text("minutes-final-when-signed"))
+    return message
+
+
+def notice_buttons(
+    edition: Edition, content: Content, *, language: Language, is_asked: bool, may_dissent: bool
+) -> list[Button]:
+    buttons = []
+    if is_asked:
+        buttons.append(sign_button(edition, content, content.dissents).as_primary())
+    buttons.append(file_button(edition.meeting_id, language))
+    dissent = dissent_button(edition.meeting_id, content)
+    if may_dissent and dissent:
+        buttons.append(dissent)
+    buttons.append(open_button(edition.meeting_id, "record-open"))
+    return buttons
+
+
+def list_entered(content: Content) -> dict[int, Text]:
+    """Return, by organisation id, the paragraph that says what others entered for it."""
+    lines: dict[int, list[Text]] = {}
+    for attendance in content.attendance:
+        if attendance.took_part and attendance.is_entered:
+            name = attendance.attendee.name if attendance.attendee else None
+            lines[attendance.organisation_id] = [Text.of("minutes-entered-presence", name=name)]
+    for result in content.results:
+        question = show_reference(result.ballot.question)
+        for vote in result.votes:
+            if vote.choice and vote.is_entered:
+                choice = wording.choice_text(result.ballot, vote.choice)
+                line = Text.of("minutes-entered-vote", question=question, choice=choice)
+                lines.setdefault(vote.organisation_id, []).append(line)
+
+    paragraphs = {}
+    for attendance in content.attendance:
+        own_lines = lines.get(attendance.organisation_id)
+        if own_lines:
+            paragraph = Text.of("minutes-entered", name=attendance.name, lines=tuple(own_lines))
+            paragraphs[attendance.organisation_id] = paragraph
+    return paragraphs
+
+
+def _signed_heading(edition: Edition, content: Content) -> Heading:
+    text = Text.of("minutes-signed", title=title(edition, content.day))
+    return Heading(text, summary=subject_line(content))
+
+
+def signed_notice(edition: Edition, content: Content) -> Screen:
+    return screen(
+        _signed_heading(edition, content),
+        signature_line(edition),
+        buttons=[open_button(edition.meeting_id, "record-open")],
+    )
+
+
+def scan_notice(edition: Edition, content: Content) -> Screen:
+    """Return the message with a signed paper. A chat gets its files, and an email a button."""
+    return screen(
+        _signed_heading(edition, content),
+        Text.of("minutes-scan-by", name=edition.scanner_name),
+        Attachments(edition.scan),
+        buttons=[scan_button(edition), open_button(edition.meeting_id, "record-open")],
+    )
