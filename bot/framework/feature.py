@@ -18,7 +18,7 @@ from bot.framework.policies import ObjectIds, Policy
 from bot.framework.problems import Problem
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, JobContext, Request
-from bot.framework.screen import Button, Icon, Row, Screen, Text, Value
+from bot.framework.screen import Block, Button, Icon, Row, Screen, Text, Value
 from bot.lib.parsing.rich_text import RichText
 
 if TYPE_CHECKING:
@@ -366,7 +366,10 @@ class Feature:
     """
 
     participant_card: tuple[SubjectHandler, ...] = ()
-    """Give blocks and buttons for another participant's public card, given its id."""
+    """Give blocks and buttons for a participant's card, whoever reads it, given its id."""
+
+    newcomer_news: tuple[Callable[[Context, int], Sequence[Block]], ...] = ()
+    """Tell an accepted applicant what is going on, given the id of their organisation."""
 
     action_item_buttons: Mapping[str, Button] = field(default_factory=dict)
     """Lead an action item's owner to where it is done, by `ActionItem.code`."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.features.assembly import setup_checklist
+from bot.features.assembly import newcomers, setup_checklist
 from bot.features.assembly.absentee import handlers as absentee
 from bot.features.assembly.action_items import handlers as action_items
 from bot.features.assembly.agenda import hall, paper
@@ -23,6 +23,7 @@ FEATURE = merge_features(
     [
         Feature(policies=POLICIES),
         setup_checklist.FEATURE,
+        newcomers.FEATURE,
         bodies.FEATURE,
         polls.FEATURE,
         meetings.FEATURE,

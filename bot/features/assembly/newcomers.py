@@ -1,0 +1,70 @@
+"""Tells an accepted applicant of the next meeting and the open ballots."""
+
+from __future__ import annotations
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.models import Ballot, Meeting, Stage
+from bot.framework.dates import until_time, weekday_and_time
+from bot.framework.feature import Feature
+from bot.framework.request import Context
+from bot.framework.screen import Block, Capitalised, Row, Table, Text, joined
+
+_MAX_LISTED_BALLOTS = 2
+"""With the meeting and the message's own buttons, they fill a chat's six rows."""
+
+
+def list_news(context: Context, organisation_id: int) -> list[Block]:
+    """Return what is going on in the organisation's bodies; [] if nothing is."""
+    body_ids = set()
+    for body in context.store.bodies.list_all():
+        if body.is_assembly or organisation_id in body.member_ids:
+            body_ids.add(body.id)
+
+    blocks: list[Block] = []
+    if meeting := _find_next_meeting(context, body_ids):
+        when = Capitalised(weekday_and_time(context, meeting.starts_at))
+        row = Row(meeting.title, [joined(when, meeting.place)], callbacks.ShowMeeting(meeting.id))
+        blocks.append(Table([row], lambda row: row, caption=Text("newcomer-meeting")))
+
+    ballots = _list_open_ballots(context, body_ids)
+    if ballots:
+        rows = []
+        for ballot, vote in ballots[:_MAX_LISTED_BALLOTS]:
+            rows.append(_ballot_row(context, ballot, vote, organisation_id))
+        caption = Text.of("newcomer-ballots", count=len(ballots))
+        blocks.append(Table(rows, lambda row: row, caption=caption))
+    if len(ballots) > _MAX_LISTED_BALLOTS:
+        blocks.append(Text.of("newcomer-more-ballots", count=len(ballots) - _MAX_LISTED_BALLOTS))
+    return blocks
+
+
+def _find_next_meeting(context: Context, body_ids: set[int]) -> Meeting | None:
+    for meeting in context.store.meetings.list_unclosed():
+        if meeting.body_id in body_ids and meeting.stage(context.now) is not Stage.AFTER:
+            return meeting
+    return None
+
+
+def _list_open_ballots(context: Context, body_ids: set[int]) -> list[tuple[Ballot, Meeting]]:
+    """Return the remote ballots that take votes, each with its absentee vote."""
+    ballots = []
+    for ballot in context.store.ballots.list_unfinished():
+        if not ballot.is_open:
+            continue
+        vote = context.store.meetings.get(ballot.meeting_id)
+        if vote.is_remote and vote.body_id in body_ids and vote.stage(context.now) is Stage.RUNNING:
+            ballots.append((ballot, vote))
+    return ballots
+
+
+def _ballot_row(context: Context, ballot: Ballot, vote: Meeting, organisation_id: int) -> Row:
+    """Say whether it has a vote. The roll was fixed at the opening, so a new one has none."""
+    standing = Text("newcomer-not-on-roll")
+    for entry in context.store.votes.list_roll(ballot.id):
+        if entry.organisation_id == organisation_id and not entry.is_left_out:
+            standing = Text("newcomer-on-roll")
+    deadline = Capitalised(until_time(context, vote.ends_at))
+    return Row(ballot.question, [deadline, standing], callbacks.ShowBallot(ballot.id))
+
+
+FEATURE = Feature(newcomer_news=(list_news,))

@@ -1,0 +1,10 @@
+# What an accepted applicant is told of meetings and ballots.
+
+newcomer-meeting = The next meeting
+newcomer-ballots = { $count ->
+        [1] A ballot is open
+       *[other] Ballots are open
+    }
+newcomer-not-on-roll = Its roll was fixed when it opened, and your organisation is not on it. You can follow it, and will see the result.
+newcomer-on-roll = Your organisation is on its roll.
+newcomer-more-ballots = You will find { $count } more under “Ballots”.

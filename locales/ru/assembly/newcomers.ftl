@@ -1,0 +1,10 @@
+# What an accepted applicant is told of meetings and ballots.
+
+newcomer-meeting = Ближайшее собрание
+newcomer-ballots = { $count ->
+        [1] Идёт голосование
+       *[other] Идут голосования
+    }
+newcomer-not-on-roll = Список голосующих составлен при открытии, и вашей организации в нём нет. Вы можете следить за голосованием и увидите итог.
+newcomer-on-roll = Ваша организация — в списке голосующих.
+newcomer-more-ballots = Ещё { $count } — в разделе «Голосования».
