@@ -66,6 +66,7 @@ search-words-record-name-poll = monday tuesday wednesday thursday friday saturda
 search-words-record-name-ballot = vote abstain against
 search-words-menu-announcements = news new latest
 search-words-menu-participants = list members cluster organisations directory add import
+search-words-tables = export download excel xlsx table
 search-words-menu-organisation = organization card details add invite colleague representative change update phone
 search-words-menu-roadmap = road map plan milestones deadlines cluster
 search-words-menu-cooperation = links

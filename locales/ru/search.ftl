@@ -69,6 +69,7 @@ search-words-record-name-poll = понедельник вторник среда
 search-words-record-name-ballot = голос голосовать голосую голосуем проголосовать проголосовали переголосовать воздержаться против
 search-words-menu-announcements = новости нового рассылка последние
 search-words-menu-participants = список члены кластера организации справочник добавить загрузить
+search-words-tables = выгрузить выгрузка экспорт скачать эксель xlsx
 search-words-menu-organisation = карточка реквизиты добавить пригласить коллегу сотрудника представителя поменять сменить изменить телефон
 search-words-menu-roadmap = план вехи сроки кластера
 search-words-menu-cooperation = связи

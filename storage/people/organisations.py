@@ -12,6 +12,7 @@ from bot.features.people.models import (
     Organisation,
     OrganisationDetails,
     OrganisationStatus,
+    Participation,
 )
 from bot.features.people.organisations.rules import normalise_name
 from storage.sql import Repository, from_row
@@ -78,6 +79,12 @@ class OrganisationRepository(Repository):
         """Return the title of an open ballot or a running meeting that has it on its roll."""
         title: str | None = self._sql.value("find_running_title", id=organisation_id, now=now)
         return title
+
+    def count_participation(self, organisation_id: int, *, since: datetime) -> Participation:
+        rows = self._sql.list_of(
+            "count_participation", Participation, id=organisation_id, since=since
+        )
+        return rows[0]
 
     def find(self, organisation_id: int) -> Organisation | None:
         """Return an organisation, even a merged or deleted one, as `get` and `get_many` do."""

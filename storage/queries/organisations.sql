@@ -195,3 +195,21 @@ WHERE o.status <> 'former' AND NOT EXISTS (
     WHERE q.organisation_id = o.id AND q.ended_at IS NULL
 )
 ORDER BY o.folded_name, o.id;
+
+-- name: count_participation
+-- Count the meetings held and the remote ballots counted since :since that had an organisation on the roll, and those
+-- in which it took part. One row. CROSS JOIN makes SQLite start from the meetings of that period, not from all years.
+SELECT held.meeting_count, held.attended_count, counted.ballot_count, counted.voted_count
+FROM (
+    SELECT count(*) AS meeting_count, count(CASE WHEN s.is_present = 1 THEN 1 END) AS attended_count
+    FROM meetings m CROSS JOIN seats s
+    WHERE m.is_remote = 0 AND m.starts_at >= :since AND m.closed_at IS NOT NULL AND m.cancel_reason IS NULL
+        AND s.meeting_id = m.id AND s.organisation_id = :id
+) held CROSS JOIN (
+    SELECT count(*) AS ballot_count, count(v.ballot_id) AS voted_count
+    FROM meetings m CROSS JOIN ballots b CROSS JOIN ballot_rolls r
+    LEFT JOIN votes v ON v.ballot_id = r.ballot_id AND v.organisation_id = r.organisation_id
+    WHERE m.is_remote = 1 AND m.starts_at >= :since AND m.cancel_reason IS NULL
+        AND b.meeting_id = m.id AND b.closed_at IS NOT NULL AND b.cancel_reason IS NULL
+        AND r.ballot_id = b.id AND r.organisation_id = :id AND r.is_left_out = 0
+) counted;

@@ -4,7 +4,7 @@ A person (the table `people`) has at most one email address and one Telegram acc
 A row of `listings` ties them to an organisation as its main representative, a representative or a
 contact. A row of `organisers` gives them the only staff role.
 
-* `organisations`: the directory, and each organisation's card, status and merging.
+* `organisations`: the register, and each organisation's card, status and merging.
 * `listings`: who is listed for an organisation, their welcome email and their invitations.
 * `accounts`: consent, emailed codes, sessions, and a person's own name and addresses.
 * `applications`: requests to join the cluster, and the decisions of staff.

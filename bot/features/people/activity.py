@@ -6,12 +6,27 @@ from collections.abc import Collection
 
 from bot.features.people import callbacks
 from bot.features.people.models import Act, Activity, Listing
+from bot.framework.dates import clock_time, local_day, weekday_and_day
 from bot.framework.permissions import Permission
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Row, Screen, ShortTime, Table, Text, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Callout,
+    Capitalised,
+    Heading,
+    Icon,
+    Row,
+    Screen,
+    Table,
+    Text,
+    Value,
+    joined,
+    screen,
+)
 
-routes = Routes(Permission.READ)
+routes = Routes(Permission.READ, section=callbacks.ShowDirectory)
 
 _ACT_TEXT_KEYS = {
     Act.ORGANISATION_ADDED: "activity-organisation_added",
@@ -109,18 +124,32 @@ def show_activity(request: Request) -> Screen:
             person=entry.person or Text("person-nameless"),
             value=entry.value,
         )
-        by_key = "activity-by-organiser" if entry.is_by_organiser else "activity-by"
-        when = ShortTime(entry.at, request.now)
-        return Row(text, [Text.of(by_key, at=when, name=entry.actor)])
+        by: Value = clock_time(request, entry.at)
+        if entry.is_by_organiser:
+            by = Text.of("activity-by-organiser", at=by, name=entry.actor)
+        elif entry.actor:
+            by = joined(by, entry.actor)
+        day = Capitalised(weekday_and_day(request, local_day(request, entry.at)))
+        return Row(text, [by], lead=_choose_icon(entry), group=day)
 
     entries = request.store.activity.list_all()
-    log = Table(entries, to_row) if entries else Text("activity-none")
+    log: Block = Table(entries, to_row)
+    if not entries:
+        log = Callout("neutral", Text("activity-none"))
     return screen(
-        Heading(Text("activity-log")),
+        Heading(Text("activity-log"), summary=Text("activity-log-body")),
         log,
         buttons=[Button(Text("menu-participants"), callbacks.ShowDirectory()).as_back()],
         source=callbacks.ShowActivity(),
     )
+
+
+def _choose_icon(entry: Activity) -> Icon:
+    if entry.act is Act.RULES_CHANGED or entry.act.startswith("body_"):
+        return Icon.BODY
+    if entry.person:
+        return Icon.PERSON
+    return Icon.PEOPLE
 
 
 FEATURE = routes.feature()

@@ -29,6 +29,19 @@ class ShowDirectory(Callback, tag="ps"):
     pass
 
 
+class Selection(StrEnum):
+    """A part of the register. Only staff have the last two."""
+
+    ALL = "all"
+    OBSERVERS = "observers"
+    NOT_JOINED = "not-joined"
+    FORMER = "former"
+
+
+class FilterDirectory(Callback, tag="psonly"):
+    selection: Selection
+
+
 class ShowOrganisation(Callback, tag="org"):
     organisation_id: int
 
@@ -333,6 +346,10 @@ class RefuseApplication(Callback, tag="apr"):
 
 
 # Personal data
+
+
+class ShowMyData(Callback, tag="mydata"):
+    """Give the file with all that is stored about the user."""
 
 
 class AskToEraseMyData(Callback, tag="pf"):

@@ -103,6 +103,18 @@ class Organisation:
         return self.status is not OrganisationStatus.FORMER
 
 
+@dataclass(frozen=True)
+class Participation:
+    """How an organisation took part in the meetings and remote ballots of a period."""
+
+    meeting_count: int
+    """The meetings that were held with it on the roll."""
+    attended_count: int
+    ballot_count: int
+    """The remote ballots that were counted with it on the roll."""
+    voted_count: int
+
+
 class ListingRole(StrEnum):
     """What a listed person may do for their organisation."""
 

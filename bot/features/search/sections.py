@@ -10,6 +10,7 @@ from bot.features.assembly.meetings.services import list_upcoming
 from bot.features.assembly.policies import may_see
 from bot.features.cooperation import callbacks as cooperation
 from bot.features.home.callbacks import ShowMenu
+from bot.features.people import callbacks as people
 from bot.features.search import rules
 from bot.framework.callbacks import Callback
 from bot.framework.i18n import Language
@@ -28,6 +29,8 @@ _PAGES_OUTSIDE_MENU: dict[str, Callback] = {
     "projects": cooperation.ShowProjects(),
     "needs": cooperation.ShowNeeds(),
     "connectedness-title": cooperation.ShowConnectedness(),
+    "menu-participants": people.ShowDirectory(),
+    "tables": people.ExportParticipants(),
     "menu-button": ShowMenu(),
 }
 """The pages that a text can open although the menu lacks them, by the keys of their labels."""

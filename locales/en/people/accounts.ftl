@@ -10,7 +10,11 @@ start-description = { $cluster }. Here the representatives of organisations hear
 
 # The account page.
 menu-account = Account
-account-name = Name
+account-addresses = Signing in and messages
+account-email-missing = Not given
+account-telegram-missing = Not connected
+account-website = Website
+account-website-body = If you signed in on somebody else’s device, sign out of all at once.
 account-email = Email
 account-telegram = Telegram
 account-telegram-id = ID { $id }
@@ -31,11 +35,11 @@ account-remove-telegram = Remove Telegram
 account-remove-sure = Remove { $address }?
 account-remove-effect = You will no longer be able to sign in or get messages that way.
 account-remove-yes = Yes, remove
-account-removed = Removed: { $address }.
+account-removed = You have removed { $address }.
 account-last-address = Your only way to sign in cannot be removed. Add another first.
 account-sign-out = Sign out everywhere
 account-signed-out = You are signed out of the website on all devices.
-account-my-data = Everything stored about you: /mydata
+account-my-data = You can get all that is stored about you in one file.
 address-telegram = Telegram (ID { $id })
 address-telegram-named = Telegram ({ $name }, ID { $id })
 
@@ -57,7 +61,10 @@ code-ask-again = Get a new code
 code-none = There is no valid code. Ask for a new one.
 code-other-way = If the email is late or does not come, ask the organisers or your organisation’s main representative for an invitation: it needs no code.
 code-format = The code has { $digits } digits. Copy it from the email.
-code-wrong = That is not the code. Attempts left: { $left }.
+code-wrong = That is not the code. You have { $left } { $left ->
+        [one] attempt
+       *[other] attempts
+    } left.
 code-used-up = That is not the code, and no attempts are left. Ask for a new one.
 code-expired = The code is no longer valid. Ask for a new one.
 code-cancelled = The text held a sign-in code. We have removed and cancelled it, so that nobody else can use it. Ask for a new one, and enter it where you asked: on the website or in this chat.

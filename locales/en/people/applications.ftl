@@ -33,8 +33,8 @@ application-head = The details name: { $head }
 application-me = That’s me
 application-inn-wrong = There is a mistake in the INN { $number }: its check digit or its length is wrong. Compare it with the document and correct the number.
 application-not-read = This text has neither a name nor a valid INN. Type just the organisation’s name.
-application-sent = <b>{ $title }</b>
-    The organisers have your application. You will get a message with their decision.
+application-waits = The organisers have your application
+application-waits-body = You will get a message with their decision.
 application-add-email-why = Add an email address to get messages without Telegram too.
 application-add-email = Add email
 
@@ -42,18 +42,18 @@ application-add-email = Add email
 
 application-number = Application No. { $number }
 application-title = Application No. { $number }: { $name }
-application-state = Status
-application-sent-at = Sent
-application-reason = Reason
-application-status-pending = awaiting a decision
-application-status-accepted = accepted
-application-status-refused = refused
-application-status-withdrawn = withdrawn
+application-sent-on = sent { $at }
+application-applicant = Applicant
+application-reason = Why it was refused
+application-status-pending = Awaiting a decision
+application-status-accepted = Accepted
+application-status-refused = Refused
+application-status-withdrawn = Withdrawn
 application-open = Open application
 application-edit = Edit application
 application-withdraw = Withdraw application
-application-organisation = Organisation’s card
-application-none = There is no such application, or you cannot see it. Open the menu: /menu.
+application-organisation = Open the organisation
+application-none = There is no such application, or you cannot see it.
 application-is-accepted = This application has already been accepted.
 application-is-refused = This application has already been refused.
 application-is-withdrawn = This application has been withdrawn.
@@ -61,11 +61,16 @@ application-is-withdrawn = This application has been withdrawn.
 # The decision.
 
 menu-applications = Applications
-applications-none = No application awaits a decision.
+applications-pending = Applications that await a decision
+applications-none = No application awaits a decision
+applications-none-body = You will get a message when an organisation asks to join the cluster.
+application-notice = { $name } asks to join the cluster
+application-decide = Accept this application?
+application-effect = The organisation gets a vote at once, and the applicant becomes its main representative.
 task-application = { $name } asks to join the cluster
 task-application-button = Review
 task-application-sent = Applied on { $day }
-application-known-as = Name of the account
+application-known-as = The applicant’s account has another name: { $name }.
 application-match = <b>This organisation is already listed: { $name }</b>{ $inn ->
         [none] , without an INN
        *[other] , INN { $inn }
@@ -107,9 +112,13 @@ form-send-application_message = Send
 
 # Notices.
 
-application-accepted-voter = <b>Your application is accepted.</b> You represent { $name }, which takes part in the cluster with a vote.
-application-accepted-observer = <b>Your application is accepted.</b> You represent { $name }, which takes part in the cluster as an observer.
-application-colleague-listed = <b>{ $organisation } has a new representative: { $name }.</b> The organisers have accepted their application. If this is a mistake, write to them.
-application-refused = <b>Your application is refused.</b> { $title }
+application-accepted-voter = You represent { $name }, which takes part in the cluster with a vote.
+application-accepted-observer = You represent { $name }, which takes part in the cluster as an observer.
+application-accepted = Your application is accepted. Welcome to the cluster!
+application-no-news = Your organisation has no meeting or ballot at the moment. We will write when there is one.
+application-colleague-listed = { $organisation } has a new representative: { $name }
+application-colleague-listed-body = The organisers have accepted their application. If this is a mistake, write to them.
+application-refused = Your application is refused
+application-refused-body = Reason: { $reason }
 
-    Reason: { $reason }
+    You can correct the application and send it again.

@@ -23,7 +23,7 @@ consent-text =
 
     <b>8. Term:</b> while I represent an organisation or organise the cluster’s work, or until I withdraw this consent.
 
-    <b>9. Withdrawal:</b> at any time, with /forget or the button in /mydata. The data are erased at once, except as stated below.
+    <b>9. Withdrawal:</b> at any time, with the button “Erase my data” in my account. The data are erased at once, except as stated below.
 
     { $remains }
 
@@ -32,14 +32,14 @@ consent-text =
 consent-summary = <b>Consent summary</b>
     We store your name, position, business contacts and what you do here.
     Organisers see all of it, other participants your name and position.
-    You can withdraw the consent at any time: /forget. Issued minutes keep your name.
+    You can withdraw the consent at any time in your account. Issued minutes keep your name.
 consent-whole = <blockquote expandable>{ $text }</blockquote>
 
 consent-agree = I agree
 consent-refuse = I do not agree
 consent-read-again = Read it again
 consent-refused = <b>You cannot sign in without consent, and we have stored nothing new about you.</b>
-    If somebody put you on the list, you can stop the emails with the link in any of them. Help is open to everyone: /help.
+    If somebody put you on the list, you can stop the emails with the link in any of them.
 # For an organiser who signs in before the cluster is described.
 consent-operator-unnamed = the organisation for which I am setting up this cluster; I will name it in the next step
 consent-address-unnamed = the one that I will give with its name

@@ -7,16 +7,17 @@ form-send-listing = Add
 form-name-replacement = replacing a person
 form-send-replacement = Replace
 listing-add = Add a person
+listing-add-short = Add
 listing-replace = Replace
 listing-make-main = Make main
 listing-erase = Erase personal data
 listing-own-addresses = My addresses
 listing-add-email = Enter my email
-listing-added = Listed: { $name }. { $has_email ->
+listing-added = { $name } is now listed. { $has_email ->
         [True] The cluster’s next messages go to that email.
        *[False] There is no email, so pass on an invitation for them to join.
     }
-listing-is-main = Main representative: { $name }.
+listing-is-main = { $name } is now the main representative.
 listing-is-over = This person is no longer listed for the organisation.
 listing-not-yours = Only the organisation’s main representative or an organiser can change its people.
 listing-needs-name = Give a name or an email.
@@ -25,7 +26,8 @@ listing-same-address = The person whom you are replacing has this address, and w
 listing-address-known = The address { $email } is already listed under another name: { $name }.
 listing-mailbox-of-organiser = An organiser signs in with this address: { $name }. Give another email, or leave it empty and pass on an invitation.
 listing-mailbox-has-no-name = This is a shared mailbox and has no name. To name a person, add them to the organisation separately.
-listing-mailbox-notice = The address { $email } is now marked as a shared mailbox: it gets the cluster’s messages but cannot vote. { $name } is still listed, and needs Telegram or a personal email to sign in: ask the organisers for an invitation.
+listing-mailbox-notice = The address { $email } is now marked as a shared mailbox
+listing-mailbox-notice-body = It gets the cluster’s messages but cannot vote. { $name } is still listed, and needs Telegram or a personal email to sign in: ask the organisers for an invitation.
 listing-surplus-contact = A person can have one phone and one email address, so there is no place for { $value }. Keep one of each and send it again.
 listing-power-ends-early = A power of attorney cannot end before it was issued. Check the dates.
 question-listing_name = <b>Full name.</b> You can add the position, email and telephone after commas.
@@ -56,24 +58,36 @@ question-listing_power_until = <b>Last day</b> on which it is valid
 label-listing_power_until = Valid until
 question-listing_power_scan = <b>Scan</b> of the power of attorney
 label-listing_power_scan = Scan
-listing-summary = { $role }, { $position }, { $phone }, { $email }
-listing-messages = Reached
-listing-joined-telegram = in Telegram
-listing-joined-email = on the website and by email
-listing-not-joined = by email; has not joined yet
-listing-no-address = no address: pass on an invitation
-listing-unreachable = messages do not arrive
-listing-role-notice = <b>{ $organisation }:</b> { $name } is now { $role ->
+listing-contacts = Contact details
+listing-no-contacts = No email or telephone is listed.
+listing-authority = Authority
+listing-may = { $role ->
+        [main] Votes for the organisation, and lists and removes colleagues.
+        [representative] Votes and acts for the organisation.
+       *[contact] Gets the messages and can RSVP, but does not vote.
+    }
+listing-basis = Acts under
+listing-successor = Somebody new?
+listing-successor-body = The new person gets the role, and this one loses access.
+listing-joined-telegram = Gets messages in Telegram
+listing-joined-email = Uses the website and email
+listing-not-joined = Gets emails, has not joined yet
+listing-no-address = No address: pass on an invitation
+listing-unreachable = Messages do not arrive
+listing-role-notice = { $name } is now { $role ->
         [main] the main representative
         [representative] a representative
        *[contact] a contact
-    }.
+    } of { $organisation }
 listing-ended = You are no longer listed for { $name }
 listing-ended-by = The change was made by { $name }. If it is a mistake, reply to this message.
 listing-ended-erased = The organisers have erased your personal data, so you can no longer vote or sign in.
-listing-no-longer-main = <b>{ $organisation }:</b> somebody else is now the main representative. You remain a representative and can vote, but no longer list or remove colleagues.
-listing-now-contact = <b>{ $organisation }:</b> you are now a contact. You get the messages, but can no longer vote.
-listing-power-now-expired = <b>{ $organisation }:</b> your power of attorney is now recorded as expired. Your vote still counts, but not as the organisation’s own.
+listing-no-longer-main = Somebody else is now the main representative of { $organisation }
+listing-no-longer-main-body = You remain a representative and can vote, but no longer list or remove colleagues.
+listing-now-contact = You are now a contact of { $organisation }
+listing-now-contact-body = You get the messages, but can no longer vote.
+listing-power-now-expired = Your power of attorney for { $organisation } is now recorded as expired
+listing-power-now-expired-body = Your vote still counts, but not as the organisation’s own.
 listing-ended-add-email = If you were listed again under your email, press “Enter my email” to get your access back.
 power-of-attorney = power of attorney{ $number }{ $issued }{ $until }
 power-number = {" "}No. { $value }
@@ -82,19 +96,25 @@ power-until = , valid until { $value }
 power-expired = { $power } (expired)
 power-ends = A power of attorney ends on { $day }: { $name }
 power-ends-body = Enter the new one on the card ({ $organisation }). Otherwise this representative’s votes will be marked, and counted as entered by an organiser.
-merge-which-person = Choose who remains. The most similar names come first.
 merge-person = { $name }, { $email }
 merge-people-body = <b>Leaves the lists:</b> { $duplicate }
     <b>Remains:</b> { $survivor }
 
     Tasks move, and so do the listings for { $organisations }. Email, Telegram and an organiser’s rights do not.
 not-joined = Not yet joined
-not-joined-hint = Those with an email already get every notice and can answer from it. Pass on invitations to the others.
+not-joined-hint = Those with an email already get every notice and can answer from it. To vote they must sign in, and the welcome tells them how.
+not-joined-unreachable = { $count } { $count ->
+        [one] person gets
+       *[other] people get
+    } no messages
+not-joined-unreachable-body = Pass on each person’s own invitation.
+not-joined-done = There is nobody to invite
+not-joined-done-body = People whom you list for an organisation stay here until they first sign in.
 not-joined-nobody = Everybody who is listed by name has joined.
 welcome-column = Welcome
-welcome-sent-at = welcomed { $at }
-welcome-not-sent = not welcomed
-welcome-impossible = needs an invitation
+welcome-sent-at = Sent { $at }
+welcome-not-sent = Not welcomed
+welcome-impossible = Needs an invitation
 welcome-everybody = Welcome everybody ({ $count })
 welcome-ticked = Choose whom to welcome
 form-name-welcome = the welcome
@@ -102,7 +122,10 @@ form-send-welcome = Send the welcome
 question-welcome_recipients = <b>Who gets the welcome?</b>
 label-welcome_recipients = To
 welcome-nobody = Everybody with an email has already had the welcome.
-welcome-sent = The welcome is sent. Emails: { $count }.
+welcome-sent = The welcome was sent to { $count } { $count ->
+        [one] address
+       *[other] addresses
+    }.
 welcome-title = Welcome to { $cluster }
 welcome-place = { $organisation }: you are listed as { $role ->
         [main] the main representative
@@ -112,21 +135,23 @@ welcome-place = { $organisation }: you are listed as { $role ->
 welcome-body = Meeting notices, ballots and announcements will come to this address. You can RSVP straight from the email. To vote and see everything else, sign in on the website or in Telegram: there is no password, we send a code to this address.
 welcome-on-website = Sign in on the website
 welcome-in-telegram = Open in Telegram
-invitation-button = Invitation
+invitation-button = Invite
 invitation-title = Invitation
 invitation-cut = The invitation link was removed from the text: it is personal, and any reader could use it. Pass it on yourself, or put it in your answer to the person’s message from Telegram.
 invitation-not-emailed = Invitations are never emailed, so the link was removed. Ask the organisers to pass it on in another way.
 invitation-text = { $name }, { $organisation }: follow the link to get the messages of { $cluster } and take part.
     { $links }
     This invitation is personal and works once, until { $day }.
-invitation-file = Invitations in one file
-invitation-file-made = Invitations in the file: { $count }. Give each person only their own link: whoever takes it gets that place in the organisation.
-invitation-question = { $name }, { $organisation }. { $role }.
-    Is this you? If not, pass the link on to that person.
+invitation-file = Download the invitations
+invitation-file-made = The file has { $count } { $count ->
+        [one] invitation
+       *[other] invitations
+    }. Give each person only their own link: whoever takes it gets that place in the organisation.
+invitation-question = Is this you? If not, pass the link on to that person.
 invitation-take = Yes, this is me
-invitation-taken = <b>You have joined: { $organisation }.</b>
+invitation-taken = You have joined { $organisation }
 invitation-add-email = Now enter your email, even if we have written to it before: it signs you in on the website, and messages go there when Telegram is down.
-invitation-taken-by = The invitation was taken on { $at }. Account: { $name }.
+invitation-taken-by = The invitation was taken on { $at } by the account “{ $name }”.
 invitation-is-yours = This is your invitation, and you have already joined.
 invitation-is-over = This invitation has been used or is no longer valid. Ask whoever sent it for a new one.
 listing-keeps-own-address = The shared mailbox { $email } cannot go on the card of somebody who has joined: they would lose their access. The email is unchanged. To send messages there too, add it to the organisation as a contact without a name.
@@ -137,4 +162,3 @@ welcome-body-shared = This is a shared mailbox: meeting notices, ballots and ann
 listing-name-required = Give a name.
 listing-address-of = The cluster knows this address under the name { $name }.
 merge-is-other-person = This email belongs to somebody else: { $name }. Correct the address on the card, or delete it.
-not-joined-hint-no-mail = These people get no messages. Pass their invitations on to them.

@@ -4,8 +4,8 @@ record-name-organisation = Organisation
 form-name-organisation = new organisation
 form-send-organisation = Add
 organisation-new = Add an organisation
-organisation-added = The organisation is added.
-organisation-exists = This organisation is already there: { $name }, { $status }. Find it in the list of participants. If this is another one, give both an INN or make the name more precise.
+organisation-added = The organisation is now in the register.
+organisation-exists = This organisation is already there: { $name }, { $status }. Find it in the register. If this is another one, give both an INN or make the name more precise.
 organisation-may-exist = { $match }
 question-organisation_same = <b>Is it the same organisation?</b> If so, its card gains what it lacks, and no second one is added.
 label-organisation_same = Similar organisation
@@ -33,10 +33,29 @@ organisation-several-inns = This text has several INNs: { $numbers }. Send it ag
 organisation-inn-taken = Another organisation has this INN: { $name }. Check the number. If they are one organisation, merge the records.
 organisation-with-inn = { $name }, INN { $inn }
 organisation-without-inn = { $name }, no INN
+organisation-inn = INN { $inn }
 organisation-is-merged = The record { $name } was merged into { $survivor }.
 organisation-not-listed = You are not listed for any organisation.
-organisation-has-nobody = Nobody is listed for this organisation, so it gets no messages.
-organisation-people = People
+organisation-has-nobody = Nobody represents it yet
+organisation-has-nobody-body = Until somebody is listed for this organisation, it gets no messages.
+organisation-people = Representatives
+organisation-is-voter = Participant with a vote
+organisation-is-observer = Observer
+organisation-is-former = Has left the cluster
+organisation-in-body = Member of “{ $name }”
+organisation-profile = Offers and needs
+organisation-offers = Offers
+organisation-needs = Looks for
+organisation-share = Share in the cluster
+organisation-share-is = { $share }% of its output. Other participants do not see this
+organisation-no-profile = Nothing here yet
+organisation-no-profile-body = Press “Edit” and say what the organisation offers and looks for, so that partners can find it.
+organisation-participation = In the past year
+organisation-meetings = Meetings attended
+organisation-ballots = Remote votes cast
+organisation-no-participation = It has had no meetings or remote ballots.
+organisation-requisites = Company details
+organisation-official-name = Full name
 organisation-contact-only = You are a contact: you get messages and can RSVP. Representatives vote and act for the organisation. Its main representative or an organiser can change your role.
 question-organisation_short_name = <b>The organisation’s name.</b> For example: Daisy LLC. You can paste its company details instead.
 field-organisation_short_name = <b>Name</b> for lists and minutes
@@ -66,7 +85,7 @@ label-organisation_cluster_share = Share in the cluster, %
 organisation-percent-shape = Enter a whole number from 0 to 100, such as 25.
 question-organisation_address = <b>Address</b>
 label-organisation_address = Address
-organisation-change-status = Status
+organisation-change-status = Change status
 form-name-status = the organisation’s status
 form-send-status = Save
 question-organisation_status = <b>New status.</b> It applies at once; the rolls of open ballots stay as they are.
@@ -74,8 +93,13 @@ label-organisation_status = Status
 question-organisation_reason = <b>Reason.</b> Only the organisers and the organisation itself see it.
 label-organisation_reason = Reason
 organisation-status-votes = Votes
-organisation-status-observes = Observes
+organisation-status-observes = Observer
 organisation-status-former = Former
+status-changed = { $name } { $status ->
+        [votes] now has a vote
+        [observes] is now an observer
+       *[former] is no longer a participant
+    }.
 status-notice = { $name } { $status ->
         [votes] now has a vote
         [observes] is now an observer
@@ -86,9 +110,10 @@ status-notice-body = { $status ->
         [observes] It gets messages and attends meetings, but has no vote in new ballots.
        *[former] The cluster’s messages will stop.
     } If this is a mistake, reply to this message.
-merge-button = Merge a duplicate
-merge-title = Merge: { $name }
-merge-which = Choose the record that remains. The most similar ones come first.
+merge-button = Merge records
+merge-title = Which record remains?
+merge-which = { $name } will be merged into the record that you choose. The most similar ones come first.
+merge-search = Name or INN
 merge-sure = Merge the records?
 merge-body = <b>Goes:</b> { $duplicate }
     <b>Remains:</b> { $survivor }. Status: { $status }
@@ -97,30 +122,66 @@ merge-body = <b>Goes:</b> { $duplicate }
 merge-yes = Yes, merge
 merge-done = The records are merged.
 merge-not-now = They cannot be merged now: “{ $title }” is under way with this organisation on its roll. Try again when it is over.
-merge-notice = Records merged: { $name } → { $survivor }
+merge-notice = { $name } was merged into { $survivor }
 merge-notice-body = They are now one organisation with one list of people. If this is a mistake, reply to this message.
-directory-totals = Voting: { $voting }. Observers: { $observing }.
+directory-totals = { $voting } with a vote and { $observing } { $observing ->
+        [one] observer
+       *[other] observers
+    }
+directory-all-vote = { $count ->
+        [1] With a vote
+       *[other] All with a vote
+    }
+directory-none-vote = { $count ->
+        [1] An observer
+       *[other] All are observers
+    }
+directory-register = Register
+directory-size = In the register
+directory-organisations = { $count ->
+        [one] organisation
+       *[other] organisations
+    }
+directory-described = Have offers or needs
+directory-people = Represented by
+directory-people-unit = { $count ->
+        [one] person
+       *[other] people
+    }
+directory-without-people = { $count } { $count ->
+        [one] organisation has
+       *[other] organisations have
+    } nobody listed
+directory-search = Name, INN or surname
+directory-search-people = Surname or organisation
+directory-filter-all = All
+directory-filter-observers = Observers
+directory-filter-not-joined = Not joined
+directory-filter-former = Former
+directory-specialisation = What it does
+directory-colleagues = also { $names }
+directory-no-main = Not listed
+directory-invite = Invite the rest
 directory-import = Import a list
-directory-export = Export
-directory-applications = Applications
-directory-changed = Saved. { $name }: { $value }.
+directory-export = Export to Excel
+directory-role-changed = { $name } now has the role “{ $value }”.
 choice-empty = Choose
 choice-date = New date
 activity-log = Activity log
-activity-none = Nothing has changed yet.
-activity-by = { $at }, { $name }
-activity-organisation_added = { $organisation }: new participant, { $value ->
-        [votes] voting
-        [observes] observer
-       *[former] former
+activity-log-body = Who changed the register, the representatives, the bodies and the rules, and when. All participants can read it.
+activity-none = Nothing has changed yet
+activity-organisation_added = { $organisation } { $value ->
+        [votes] joined with a vote
+        [observes] joined as an observer
+       *[former] was added as a former participant
     }
-activity-organisation_renamed = { $organisation }: renamed from { $value }
-activity-organisation_deleted = { $organisation }: record deleted
-activity-organisations_merged = { $organisation }: merged into { $other }
-activity-status_changed = { $organisation }: new status, { $value ->
-        [votes] voting
-        [observes] observer
-       *[former] former
+activity-organisation_renamed = { $value } was renamed { $organisation }
+activity-organisation_deleted = The record of { $organisation } was deleted
+activity-organisations_merged = { $organisation } was merged into { $other }
+activity-status_changed = { $organisation } { $value ->
+        [votes] now has a vote
+        [observes] is now an observer
+       *[former] is no longer a participant
     }
 activity-person_listed = { $organisation }: { $person } listed as { $value ->
         [main] the main representative
@@ -136,18 +197,17 @@ activity-role_changed = { $organisation }: { $person } is now { $value ->
 activity-power_changed = { $organisation }: the power of attorney of { $person } was changed
 activity-listing_ended = { $organisation }: { $person } is no longer listed
 activity-invitation_taken = { $organisation }: { $person } joined by invitation
-activity-organiser_added = New organiser: { $person }
+activity-organiser_added = { $person } is now an organiser
 activity-organiser_removed = { $person } is no longer an organiser
-activity-rules_changed = General assembly: rules changed
-directory-list = Cluster participants
+activity-rules_changed = The rules of the general assembly were changed
 directory-organisation = Organisation
 directory-joined = Joined
-directory-joined-yes = yes
-directory-joined-no = not yet
-directory-none = There are no participants yet.
-directory-missing = Participant not found. All participants: /participants.
-directory-speaker = Represented by { $name }, { $position }
-organisation-which = Which organisation would you like to see?
+directory-joined-yes = Yes
+directory-joined-no = Not yet
+directory-none = There are no participants yet
+directory-none-body = Import a list from Excel or Word, or add organisations one by one. Adding them sends them nothing.
+directory-missing = There is no such participant. Look for it in the register.
+organisation-which = Your organisations
 legal-form-ooo = LLC (OOO)
 legal-form-nao = Non-public JSC (AO)
 legal-form-pao = Public JSC (PAO)
@@ -174,5 +234,5 @@ cluster-role-distribution = Sales and service
 cluster-role-finance = Finance
 cluster-role-authority = Public authority
 cluster-role-association = Industry association
-organisation-none = You do not represent this organisation. Your own organisation: /organisation.
-activity-by-organiser = { $at }, organiser { $name }
+organisation-none = You do not represent this organisation.
+activity-by-organiser = { $at } · organiser { $name }

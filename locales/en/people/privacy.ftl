@@ -1,9 +1,12 @@
 # Exporting and erasing personal data.
 
-mydata = This file contains the data we store about you
+mydata = Your data
+mydata-body = The file has all that we store about you. It opens in any browser.
+mydata-open = Download my data
 mydata-erase = Erase my data
-erase-sure = Withdraw your consent and erase your data? This cannot be undone
-erase-person-sure = Erase the data of { $name }? This cannot be undone
+erase-sure = Withdraw your consent and erase your data?
+erase-person-sure = Erase the data of { $name }?
+erase-is-final = This cannot be undone.
 erase-what-goes = The name, addresses, telephone, position, power of attorney, applications, drafts and correspondence with the organisers are erased at once. Listings and roles end, and colleagues in the organisation are told.
 data-what-remains = <b>What remains after erasure.</b>
     • Issued minutes and the results of ballots keep the name.
@@ -13,19 +16,20 @@ data-what-remains = <b>What remains after erasure.</b>
     • Backups keep everything until they are deleted after 30 days; a failure of the server can delay that. If one is restored, the erasure is repeated.
 erase-yes = Yes, erase
 erase-done = Your consent has been withdrawn and your data has been erased
-erase-done-note = If you no longer need the messages you have received, delete them yourself. You can come back at any time: /start.
+erase-done-note = If you no longer need the messages you have received, delete them yourself. You can come back at any time, by giving your consent again.
 erase-last-organiser = The only organiser cannot leave. Appoint another one first.
-erase-notice = { $organisation }: { $role ->
-        [main] the main representative’s data has been erased and their listing has ended. The organisers will name a new one
-        [contact] a contact’s data has been erased and their listing has ended
-       *[representative] a representative’s data has been erased and their listing has ended
-    }.
+erase-notice = The representatives of { $organisation } have changed
+erase-notice-body = { $role ->
+        [main] The main representative’s data has been erased and their listing has ended. The organisers will name a new one.
+        [representative] A representative’s data has been erased and their listing has ended.
+       *[contact] A contact’s data has been erased and their listing has ended.
+    }
 
 # Erasure by staff.
 
 erase-everybody = Personal data
 erase-everybody-note = Everybody about whom anything is stored, including applicants and former representatives. If somebody asks to be erased, check whether they have a second record.
-erase-everybody-none = Nobody’s data is stored but yours.
+erase-everybody-none = Nobody’s data is stored but yours
 erase-person-listed = { $organisation }, { $email }
 erase-person-former = Formerly: { $organisation }, { $email }
 erase-person-unlisted = No organisation, added on { $at }, { $email }

@@ -39,18 +39,36 @@ import-paste-too-long = <b>This part was not added: the list is too long for a t
 import-reading = Reading the list
 import-reading-details = This usually takes a few seconds. Nothing is saved yet.
 import-show = Show result
-import-unreadable-broken = <b>The file cannot be read.</b> Open it in Excel, save it as an Excel workbook (.xlsx) and send it again.
-import-unreadable-protected = <b>The file is protected by a password.</b> Remove the password, save the file and send it again.
-import-unreadable-too_large = <b>The table is too large.</b> Copy the rows with the participants, 5,000 at most, into a new workbook and send that.
-import-unreadable-empty = <b>There are no organisations in the list.</b> Enter them and send the list again.
-import-unreadable-no_names = <b>No column with the names of organisations was found.</b> Point it out, or send another list.
-import-unreadable-lost = <b>The file did not arrive.</b> Please send it again.
+import-unreadable-broken = The file cannot be read
+import-unreadable-broken-body = Open it in Excel, save it as an Excel workbook (.xlsx) and send it again.
+import-unreadable-protected = The file is protected by a password
+import-unreadable-protected-body = Remove the password, save the file and send it again.
+import-unreadable-too_large = The table is too large
+import-unreadable-too_large-body = Copy the rows with the participants, 5,000 at most, into a new workbook and send that.
+import-unreadable-empty = There are no organisations in the list
+import-unreadable-empty-body = Enter them and send the list again.
+import-unreadable-no_names = No column with the names of organisations was found
+import-unreadable-no_names-body = Point it out, or send another list.
+import-unreadable-lost = The file did not arrive
+import-unreadable-lost-body = Please send it again.
 
 import-preview = Check the list
-import-counts = New organisations: { $new }, people: { $people }. Cards to complete: { $completed }. Unchanged: { $unchanged }. Rows left out: { $skipped }.
-import-votes = New with a vote: { $voting }, observers: { $observing }.
-import-unread = <b>Could not be read: { $count }.</b> Whatever the cards then lack becomes a task for the organisers.
-import-likely-count = <b>Possible duplicates: { $count }.</b> Check them below.
+import-count-new = New organisations
+import-count-people = New people
+import-count-to-complete = Cards to complete
+import-count-completed = Cards completed
+import-count-unchanged = Unchanged
+import-count-skipped = Rows left out
+import-warnings = What to check
+import-layout = How the list was read
+import-unread = { $count } { $count ->
+        [one] value
+       *[other] values
+    } could not be read. Whatever the cards then lack becomes a task for the organisers.
+import-likely-count = Check { $count } possible { $count ->
+        [one] duplicate
+       *[other] duplicates
+    } below.
 import-what-follows = Nothing is saved yet. Importing sends nothing to anybody.
 import-nothing-new = There is nothing new to import.
 import-sheet = Sheet
@@ -58,7 +76,10 @@ import-columns = Columns
 import-unused = Not imported
 import-column = { $title } → { $meaning }
 import-column-lines = { "\u000A" }{ $lines }
-import-doubtful-count = <b>Rows that look like a subheading or a signature: { $count }.</b> If any is a participant, say so below.
+import-doubtful-count = { $count } { $count ->
+        [one] row looks
+       *[other] rows look
+    } like a subheading or a signature. If any is a participant, say so below.
 import-doubtful = A participant, or a subheading?
 import-is-subheading = Now: left out, with a task to check it.
 import-is-participant = Now: a participant.
@@ -129,8 +150,11 @@ import-note-as-is = { $cell }
 import-confirm = Import
 import-change-layout = Read differently
 import-discard = Do not import
-import-done = <b>List imported.</b> New organisations: { $new }, people: { $people }. Cards completed: { $completed }.
-import-tasks-left = Still to mend or check: { $count }. See your tasks.
+import-done = The list is imported
+import-tasks-left = { $count } { $count ->
+        [one] thing is
+       *[other] things are
+    } still to mend or check. See your tasks.
 import-task = { $name }: something in the imported list was not read
 import-task-row = A row of the imported list was left out
 import-task-part = A part of the imported list was left out
@@ -161,12 +185,15 @@ import-row-numbers = Row numbers separated by commas are needed, for example: 3,
 
 # Spreadsheet exports.
 
-menu-tables = Spreadsheets
 tables = Spreadsheets
 tables-details = Choose what to download. The table of participants is also the template: you can add to it and import it again.
 table-participants = Participants
 table-tasks = Open tasks
-table-ready = <b>{ $title }.</b> Rows: { $rows }.
+table-ready = The table “{ $title }” has { $rows ->
+        [0] only its headings so far
+        [one] { $rows } row
+       *[other] { $rows } rows
+    }.
 table-missing = Table not found. Choose another one.
 
 table-task = Task

@@ -6,6 +6,9 @@ staff-person = { $name }{ $email ->
     }
 staff-person-not-signed-in = { staff-person } — has not signed in yet
 staff-former = Former organisers
+staff-summary = They keep the register, call meetings and run ballots.
+staff-not-signed-in = has not signed in yet
+staff-add = Need another organiser?
 staff-erase = Erase data: { $name }
 
 staff-add-by-email = Add by email
@@ -23,7 +26,7 @@ staff-shared-mailbox = { $email } is a shared mailbox. An organiser needs their 
 staff-address-known = { $email } is already recorded under another name: { $name }. If that is the same person, write the name the same way. If not, give their own email.
 staff-added = { $name } is now an organiser
 staff-you-are = You are now an organiser
-staff-appointed-by = Appointed by { $name }. Participants, meetings and ballots are in the menu.
+staff-appointed-by = { $name } has appointed you. You can now keep the register, call meetings and run ballots.
 
 staff-link-title = Invitation to be an organiser
 staff-link-text =
@@ -36,7 +39,7 @@ staff-remove = Remove: { $name }
 staff-remove-sure = Remove { $name } from the organisers?
 staff-remove-yes = Yes, remove
 staff-removed = { $name } is no longer an organiser
-staff-removed-by = Removed by { $name }.
+staff-removed-by = The change was made by { $name }.
 staff-removed-before = This person is no longer an organiser.
 staff-last = The only organiser cannot step down. Add another one first.
 staff-step-down = Step down

@@ -10,7 +10,11 @@ start-description = { $cluster }. Здесь представители орга
 
 # The account page.
 menu-account = Учётная запись
-account-name = Имя
+account-addresses = Вход и сообщения
+account-email-missing = Не указана
+account-telegram-missing = Не подключён
+account-website = Сайт
+account-website-body = Если вы входили с чужого устройства, выйдите сразу везде.
 account-email = Почта
 account-telegram = Telegram
 account-telegram-id = ID { $id }
@@ -31,11 +35,11 @@ account-remove-telegram = Отключить Telegram
 account-remove-sure = Отключить { $address }?
 account-remove-effect = Входить и получать сообщения этим способом будет нельзя.
 account-remove-yes = Да, отключить
-account-removed = Отключено: { $address }.
+account-removed = Вы отключили { $address }.
 account-last-address = Единственный способ входа отключить нельзя. Сначала добавьте другой.
-account-sign-out = Выйти на всех устройствах
+account-sign-out = Выйти везде
 account-signed-out = Вы вышли с сайта на всех устройствах.
-account-my-data = Всё, что о вас хранится: /mydata
+account-my-data = Всё, что о вас хранится, можно получить одним файлом.
 address-telegram = Telegram (ID { $id })
 address-telegram-named = Telegram ({ $name }, ID { $id })
 
@@ -57,7 +61,11 @@ code-ask-again = Запросить новый код
 code-none = Действующего кода нет. Запросите новый.
 code-other-way = Если письмо задерживается или не приходит, попросите приглашение у организаторов или у основного представителя вашей организации: с ним код не нужен.
 code-format = В коде { $digits } цифр. Скопируйте его из письма.
-code-wrong = Код не подошёл. Осталось попыток: { $left }.
+code-wrong = Код не подошёл. { $left ->
+        [one] Осталась { $left } попытка
+        [few] Осталось { $left } попытки
+       *[many] Осталось { $left } попыток
+    }.
 code-used-up = Код не подошёл, и попытки закончились. Запросите новый.
 code-expired = Код больше не действует. Запросите новый.
 code-cancelled = В тексте был код для входа. Мы убрали его и отменили, чтобы им не воспользовались другие. Запросите новый и введите там же, где запросили: на сайте или в этом чате.

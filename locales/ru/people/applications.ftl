@@ -33,8 +33,8 @@ application-head = В реквизитах: { $head }
 application-me = Это я
 application-inn-wrong = В ИНН { $number } ошибка: не сходится контрольное число или количество цифр. Сверьте его с документом и исправьте номер.
 application-not-read = В этом тексте не нашлось ни названия, ни верного ИНН. Напишите только название, например: ООО «Ромашка».
-application-sent = <b>{ $title }</b>
-    Заявка у организаторов. О решении вам придёт сообщение.
+application-waits = Заявка у организаторов
+application-waits-body = О решении вам придёт сообщение.
 application-add-email-why = Добавьте почту, чтобы получать сообщения и без Telegram.
 application-add-email = Добавить почту
 
@@ -42,18 +42,18 @@ application-add-email = Добавить почту
 
 application-number = Заявка № { $number }
 application-title = Заявка № { $number }: { $name }
-application-state = Состояние
-application-sent-at = Отправлена
-application-reason = Причина
-application-status-pending = ждёт решения
-application-status-accepted = принята
-application-status-refused = отклонена
-application-status-withdrawn = отозвана
+application-sent-on = подана { $at }
+application-applicant = Заявитель
+application-reason = Почему заявка отклонена
+application-status-pending = Ждёт решения
+application-status-accepted = Принята
+application-status-refused = Отклонена
+application-status-withdrawn = Отозвана
 application-open = Открыть заявку
 application-edit = Исправить заявку
 application-withdraw = Отозвать заявку
-application-organisation = Карточка организации
-application-none = Такой заявки нет, или она вам не видна. Откройте меню: /menu.
+application-organisation = Открыть организацию
+application-none = Такой заявки нет, или она вам не видна.
 application-is-accepted = Эта заявка уже принята.
 application-is-refused = Эта заявка уже отклонена.
 application-is-withdrawn = Эта заявка отозвана.
@@ -61,11 +61,16 @@ application-is-withdrawn = Эта заявка отозвана.
 # The decision.
 
 menu-applications = Заявки
-applications-none = Заявок, которые ждут решения, нет.
+applications-pending = Заявки ждут решения
+applications-none = Новых заявок нет
+applications-none-body = Когда организация попросит принять её в кластер, вам придёт сообщение.
+application-notice = { $name } хочет вступить в кластер
+application-decide = Принять заявку?
+application-effect = Организация сразу получит право голоса, а заявитель станет её основным представителем.
 task-application = { $name } хочет вступить в кластер
 task-application-button = Рассмотреть
 task-application-sent = Заявка от { $day }
-application-known-as = Имя в учётной записи
+application-known-as = В учётной записи заявителя другое имя — { $name }.
 application-match = <b>Эта организация уже есть: { $name }</b>{ $inn ->
         [none] , без ИНН
        *[other] , ИНН { $inn }
@@ -107,9 +112,13 @@ form-send-application_message = Отправить
 
 # Notices.
 
-application-accepted-voter = <b>Заявка принята.</b> Вы представляете организацию { $name }: она участвует в кластере с правом голоса.
-application-accepted-observer = <b>Заявка принята.</b> Вы представляете организацию { $name }: она участвует в кластере как наблюдатель.
-application-colleague-listed = <b>{ $organisation }: новый представитель — { $name }.</b> Организаторы приняли заявку этого человека. Если это ошибка, напишите им.
-application-refused = <b>Заявка отклонена.</b> { $title }
+application-accepted-voter = Вы представляете организацию { $name }: она участвует в кластере с правом голоса.
+application-accepted-observer = Вы представляете организацию { $name }: она участвует в кластере как наблюдатель.
+application-accepted = Заявка принята. Добро пожаловать в кластер!
+application-no-news = Собраний и голосований для вашей организации сейчас нет. Когда они появятся, мы напишем.
+application-colleague-listed = { $organisation }: новый представитель — { $name }
+application-colleague-listed-body = Организаторы приняли заявку этого человека. Если это ошибка, напишите им.
+application-refused = Заявка отклонена
+application-refused-body = Причина: { $reason }
 
-    Причина: { $reason }
+    Заявку можно исправить и подать снова.

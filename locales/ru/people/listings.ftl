@@ -7,16 +7,17 @@ form-send-listing = Добавить
 form-name-replacement = замена человека
 form-send-replacement = Заменить
 listing-add = Добавить человека
+listing-add-short = Добавить
 listing-replace = Заменить
 listing-make-main = Сделать основным
 listing-erase = Стереть данные
 listing-own-addresses = Мои адреса
 listing-add-email = Указать свою почту
-listing-added = В списке: { $name }. { $has_email ->
+listing-added = { $name } теперь в списке. { $has_email ->
         [True] Следующие сообщения кластера придут на указанную почту.
        *[False] Почты нет: чтобы человек подключился, передайте ему приглашение.
     }
-listing-is-main = Основной представитель: { $name }.
+listing-is-main = { $name } теперь основной представитель.
 listing-is-over = Этого человека больше нет в списке организации.
 listing-not-yours = Список людей меняет основной представитель организации или организатор.
 listing-needs-name = Укажите имя или почту.
@@ -25,7 +26,8 @@ listing-same-address = Этот адрес у того, кого вы замен
 listing-address-known = Адрес { $email } уже записан за другим именем: { $name }.
 listing-mailbox-of-organiser = С этим адресом входит организатор: { $name }. Укажите другую почту или оставьте поле пустым и передайте приглашение.
 listing-mailbox-has-no-name = Это общий ящик, у него нет имени. Чтобы указать человека, добавьте его в организацию отдельно.
-listing-mailbox-notice = Адрес { $email } отмечен как общий ящик: сообщения кластера на него приходят, но голосовать с ним нельзя. { $name } остаётся в списке. Для входа нужен Telegram или личная почта: попросите приглашение у организаторов.
+listing-mailbox-notice = Адрес { $email } отмечен как общий ящик
+listing-mailbox-notice-body = Сообщения кластера на него приходят, но голосовать с ним нельзя. { $name } остаётся в списке. Для входа нужен Telegram или личная почта: попросите приглашение у организаторов.
 listing-surplus-contact = У человека может быть один телефон и один адрес почты, поэтому { $value } записать некуда. Оставьте по одному и отправьте ещё раз.
 listing-power-ends-early = Доверенность не может закончиться раньше, чем выдана. Проверьте даты.
 question-listing_name = <b>Фамилия, имя, отчество.</b> Можно сразу через запятую добавить должность, почту и телефон.
@@ -56,24 +58,36 @@ question-listing_power_until = <b>Последний день</b> действи
 label-listing_power_until = Действует по
 question-listing_power_scan = <b>Скан доверенности</b>
 label-listing_power_scan = Скан
-listing-summary = { $role }, { $position }, { $phone }, { $email }
-listing-messages = Связь
-listing-joined-telegram = в Telegram
-listing-joined-email = на сайте и по почте
-listing-not-joined = по почте, входа ещё не было
-listing-no-address = нет адреса: передайте приглашение
-listing-unreachable = сообщения не доходят
-listing-role-notice = <b>{ $organisation }:</b> { $name } теперь { $role ->
+listing-contacts = Контакты
+listing-no-contacts = Почта и телефон не указаны.
+listing-authority = Полномочия
+listing-may = { $role ->
+        [main] Голосует за организацию и ведёт список коллег.
+        [representative] Голосует и действует за организацию.
+       *[contact] Получает сообщения и отвечает на приглашения, но не голосует.
+    }
+listing-basis = Основание
+listing-successor = Сменился человек?
+listing-successor-body = Роль перейдёт к новому человеку, а прежний потеряет доступ.
+listing-joined-telegram = Получает сообщения в Telegram
+listing-joined-email = Пользуется сайтом и почтой
+listing-not-joined = Получает письма, входа ещё не было
+listing-no-address = Нет адреса: передайте приглашение
+listing-unreachable = Сообщения не доходят
+listing-role-notice = { $organisation }: { $name } теперь { $role ->
         [main] основной представитель
         [representative] представитель
        *[contact] контактное лицо
-    }.
-listing-ended = Вы больше не в списке: { $name }
-listing-ended-by = Список изменил(а): { $name }. Если это ошибка, ответьте на это сообщение.
+    }
+listing-ended = Вы больше не в списке организации { $name }
+listing-ended-by = Автор изменения — { $name }. Если это ошибка, ответьте на это сообщение.
 listing-ended-erased = Организаторы стёрли ваши персональные данные, поэтому войти и голосовать вы больше не можете.
-listing-no-longer-main = <b>{ $organisation }:</b> теперь основной представитель — другой человек. Вы остаётесь представителем и можете голосовать, но добавлять и убирать коллег больше не можете.
-listing-now-contact = <b>{ $organisation }:</b> вы теперь контактное лицо. Сообщения будут приходить, но голосовать вы больше не можете.
-listing-power-now-expired = <b>{ $organisation }:</b> ваша доверенность теперь записана как истёкшая. Ваш голос учитывается, но не как собственный голос организации.
+listing-no-longer-main = { $organisation }: теперь основной представитель — другой человек
+listing-no-longer-main-body = Вы остаётесь представителем и можете голосовать, но добавлять и убирать коллег больше не можете.
+listing-now-contact = { $organisation }: вы теперь контактное лицо
+listing-now-contact-body = Сообщения будут приходить, но голосовать вы больше не можете.
+listing-power-now-expired = { $organisation }: ваша доверенность теперь записана как истёкшая
+listing-power-now-expired-body = Ваш голос учитывается, но не как собственный голос организации.
 listing-ended-add-email = Если вместо этого указали вашу почту, нажмите «Указать свою почту», и доступ вернётся.
 power-of-attorney = доверенность{ $number }{ $issued }{ $until }
 power-number = {" "}№ { $value }
@@ -82,19 +96,26 @@ power-until = , действует по { $value }
 power-expired = { $power } — срок истёк
 power-ends = Доверенность действует по { $day }: { $name }
 power-ends-body = Внесите новую в карточку ({ $organisation }). Иначе голоса этого представителя будут отмечены и учтены как внесённые организаторами.
-merge-which-person = Выберите, кто останется. Самые похожие имена идут первыми.
 merge-person = { $name }, { $email }
 merge-people-body = <b>Уйдёт из списков:</b> { $duplicate }
     <b>Останется:</b> { $survivor }
 
     Перейдут задачи и места в организациях: { $organisations }. Почта, Telegram и права организатора не переносятся.
 not-joined = Ещё не подключились
-not-joined-hint = Те, у кого есть почта, уже получают все сообщения и могут ответить из письма. Остальным передайте приглашения.
+not-joined-hint = Те, у кого есть почта, уже получают все сообщения и могут ответить из письма. Чтобы голосовать, нужно войти: об этом расскажет приветствие.
+not-joined-unreachable = { $count } { $count ->
+        [one] человек не получает
+        [few] человека не получают
+       *[many] человек не получают
+    } сообщений
+not-joined-unreachable-body = Передайте каждому его личное приглашение.
+not-joined-done = Приглашать некого
+not-joined-done-body = Здесь появятся те, кого вы добавите в организации, — до их первого входа.
 not-joined-nobody = Все, кто указан по имени, уже подключились.
 welcome-column = Приветствие
-welcome-sent-at = приветствие: { $at }
-welcome-not-sent = без приветствия
-welcome-impossible = нужно приглашение
+welcome-sent-at = Отправлено { $at }
+welcome-not-sent = Без приветствия
+welcome-impossible = Нужно приглашение
 welcome-everybody = Поприветствовать всех ({ $count })
 welcome-ticked = Выбрать, кому отправить
 form-name-welcome = приветствие
@@ -102,7 +123,11 @@ form-send-welcome = Отправить приветствие
 question-welcome_recipients = <b>Кому отправить приветствие?</b>
 label-welcome_recipients = Кому
 welcome-nobody = Приветствие уже отправлено всем, у кого есть почта.
-welcome-sent = Приветствие отправлено. Писем: { $count }.
+welcome-sent = Приветствие отправлено на { $count } { $count ->
+        [one] адрес
+        [few] адреса
+       *[many] адресов
+    }.
 welcome-title = Добро пожаловать: { $cluster }
 welcome-place = { $organisation }: вы { $role ->
         [main] основной представитель
@@ -112,21 +137,24 @@ welcome-place = { $organisation }: вы { $role ->
 welcome-body = Сюда будут приходить приглашения на собрания, голосования и объявления. На приглашение можно ответить прямо из письма. Чтобы голосовать и видеть всё остальное, войдите на сайт или в Telegram: пароль не нужен, мы пришлём код на эту почту.
 welcome-on-website = Войти на сайт
 welcome-in-telegram = Открыть в Telegram
-invitation-button = Приглашение
+invitation-button = Пригласить
 invitation-title = Приглашение
 invitation-cut = Ссылка-приглашение убрана из текста: она личная, и воспользоваться ею мог бы любой читатель. Передайте её адресату сами или вставьте в ответ на его сообщение из Telegram.
 invitation-not-emailed = Приглашения по почте не отправляются, поэтому ссылка убрана. Попросите организаторов передать её другим способом.
 invitation-text = { $name }, { $organisation }: подключитесь по ссылке, чтобы получать сообщения и участвовать в работе кластера ({ $cluster }).
     { $links }
     Приглашение личное и одноразовое, действует по { $day }.
-invitation-file = Приглашения файлом
-invitation-file-made = Приглашений в файле: { $count }. Передайте каждому только его ссылку: кто её откроет, тот и займёт место в организации.
-invitation-question = { $name }, { $organisation }. { $role }.
-    Это вы? Если нет, передайте ссылку тому, кому она адресована.
+invitation-file = Скачать приглашения
+invitation-file-made = В файле { $count } { $count ->
+        [one] приглашение
+        [few] приглашения
+       *[many] приглашений
+    }. Передайте каждому только его ссылку: кто её откроет, тот и займёт место в организации.
+invitation-question = Это вы? Если нет, передайте ссылку тому, кому она адресована.
 invitation-take = Да, это я
-invitation-taken = <b>Вы подключились: { $organisation }.</b>
+invitation-taken = Вы подключились к организации { $organisation }
 invitation-add-email = Теперь укажите свою почту, даже если письма на неё уже приходили: с ней можно войти на сайт, и туда придут сообщения, если Telegram будет недоступен.
-invitation-taken-by = Приглашение принято { $at }. Учётная запись: { $name }.
+invitation-taken-by = Приглашение принято { $at } из учётной записи «{ $name }».
 invitation-is-yours = Это ваше приглашение, и вы уже подключены.
 invitation-is-over = Приглашение уже использовано или больше не действует. Попросите новое у того, кто его прислал.
 listing-keeps-own-address = Общий ящик { $email } нельзя указать для человека, который уже подключился: он потерял бы доступ. Почта осталась прежней. Чтобы сообщения шли и на этот ящик, добавьте его в организацию без имени, как контактное лицо.
@@ -137,4 +165,3 @@ welcome-body-shared = Это общий ящик: сюда будут прихо
 listing-name-required = Укажите имя.
 listing-address-of = В кластере этот адрес известен под именем: { $name }.
 merge-is-other-person = Эта почта принадлежит другому человеку: { $name }. Исправьте адрес в карточке или удалите её.
-not-joined-hint-no-mail = Эти люди не получают сообщений. Передайте им приглашения.

@@ -4,8 +4,8 @@ record-name-organisation = Организация
 form-name-organisation = новая организация
 form-send-organisation = Добавить
 organisation-new = Добавить организацию
-organisation-added = Организация добавлена.
-organisation-exists = Такая организация уже есть: { $name }, { $status }. Найдите её в списке участников. Если это другая, укажите ИНН у обеих или уточните название.
+organisation-added = Организация добавлена в реестр.
+organisation-exists = Такая организация уже есть: { $name }, { $status }. Найдите её в реестре. Если это другая, укажите ИНН у обеих или уточните название.
 organisation-may-exist = { $match }
 question-organisation_same = <b>Это та же организация?</b> Если да, её карточка дополнится, а вторая не появится.
 label-organisation_same = Похожая организация
@@ -33,10 +33,29 @@ organisation-several-inns = В этом тексте несколько ИНН: 
 organisation-inn-taken = Этот ИНН уже у другой организации: { $name }. Проверьте номер. Если это одна организация, объедините записи.
 organisation-with-inn = { $name }, ИНН { $inn }
 organisation-without-inn = { $name }, без ИНН
+organisation-inn = ИНН { $inn }
 organisation-is-merged = Запись { $name } объединена с другой: { $survivor }.
 organisation-not-listed = Вы не указаны ни в одной организации.
-organisation-has-nobody = В организации никто не указан: сообщения ей не приходят.
-organisation-people = Люди
+organisation-has-nobody = Представителей пока нет
+organisation-has-nobody-body = Пока в организации никто не указан, сообщения ей не приходят.
+organisation-people = Представители
+organisation-is-voter = Участник с правом голоса
+organisation-is-observer = Наблюдатель
+organisation-is-former = Выбыла из кластера
+organisation-in-body = Входит в орган «{ $name }»
+organisation-profile = Возможности и потребности
+organisation-offers = Предлагает
+organisation-needs = Ищет
+organisation-share = Доля в кластере
+organisation-share-is = { $share } % продукции и услуг. Другие участники этого не видят
+organisation-no-profile = Здесь пока пусто
+organisation-no-profile-body = Нажмите «Изменить» и расскажите, что организация предлагает и что ищет: так её найдут партнёры.
+organisation-participation = Участие за год
+organisation-meetings = Собрания
+organisation-ballots = Заочные голосования
+organisation-no-participation = Собраний и заочных голосований у неё не было.
+organisation-requisites = Реквизиты
+organisation-official-name = Наименование
 organisation-contact-only = Вы контактное лицо: получаете сообщения и отвечаете на приглашения. Голосуют и действуют за организацию её представители. Роль меняет основной представитель или организатор.
 question-organisation_short_name = <b>Название организации.</b> Например: ООО «Ромашка». Можно вставить реквизиты целиком.
 field-organisation_short_name = <b>Название</b> для списков и протоколов
@@ -66,7 +85,7 @@ label-organisation_cluster_share = Доля в кластере, %
 organisation-percent-shape = Нужно целое число от 0 до 100, например 25.
 question-organisation_address = <b>Адрес</b>
 label-organisation_address = Адрес
-organisation-change-status = Статус
+organisation-change-status = Изменить статус
 form-name-status = статус организации
 form-send-status = Сохранить
 question-organisation_status = <b>Новый статус.</b> Он действует сразу; состав уже идущих голосований не меняется.
@@ -76,19 +95,25 @@ label-organisation_reason = Причина
 organisation-status-votes = Голосует
 organisation-status-observes = Наблюдатель
 organisation-status-former = Выбыла
-status-notice = { $name }: { $status ->
-        [votes] право голоса
-        [observes] статус наблюдателя
-       *[former] участие в кластере прекращено
+status-changed = { $name } { $status ->
+        [votes] получает право голоса
+        [observes] теперь наблюдатель
+       *[former] больше не участвует в кластере
+    }.
+status-notice = { $name } { $status ->
+        [votes] получает право голоса
+        [observes] получает статус наблюдателя
+       *[former] больше не участвует в кластере
     }
 status-notice-body = { $status ->
         [votes] Организация участвует в голосованиях, которые откроются с этого момента.
         [observes] Организация получает сообщения и участвует в собраниях, но в новых голосованиях не участвует.
        *[former] Сообщения кластера больше не будут приходить.
     } Если это ошибка, ответьте на это сообщение.
-merge-button = Это дубль
-merge-title = Объединить: { $name }
-merge-which = Выберите запись, которая останется. Самые похожие идут первыми.
+merge-button = Объединить записи
+merge-title = Какая запись останется?
+merge-which = Запись «{ $name }» войдёт в ту, которую вы выберете. Самые похожие идут первыми.
+merge-search = Название или ИНН
 merge-sure = Объединить записи?
 merge-body = <b>Исчезнет:</b> { $duplicate }
     <b>Останется:</b> { $survivor }. Статус: { $status }
@@ -97,30 +122,70 @@ merge-body = <b>Исчезнет:</b> { $duplicate }
 merge-yes = Да, объединить
 merge-done = Записи объединены.
 merge-not-now = Сейчас объединить нельзя: идёт «{ $title }» с участием этой организации. Повторите после завершения.
-merge-notice = Записи объединены: { $name } → { $survivor }
-merge-notice-body = Теперь это одна организация с общим списком людей. Если это ошибка, ответьте на это сообщение.
-directory-totals = Голосуют: { $voting }. Наблюдателей: { $observing }.
+merge-notice = { $name } и { $survivor } теперь одна запись
+merge-notice-body = Список людей у них теперь общий. Если это ошибка, ответьте на это сообщение.
+directory-totals = { $voting } с правом голоса и { $observing } { $observing ->
+        [one] наблюдатель
+        [few] наблюдателя
+       *[many] наблюдателей
+    }
+directory-all-vote = { $count ->
+        [1] С правом голоса
+       *[other] Все с правом голоса
+    }
+directory-none-vote = { $count ->
+        [1] Наблюдатель
+       *[other] Все — наблюдатели
+    }
+directory-register = Реестр
+directory-size = В реестре
+directory-organisations = { $count ->
+        [one] организация
+        [few] организации
+       *[many] организаций
+    }
+directory-described = Рассказали о себе
+directory-people = Их представляют
+directory-people-unit = { $count ->
+        [one] человек
+        [few] человека
+       *[many] человек
+    }
+directory-without-people = У { $count } { $count ->
+        [one] организации
+        [few] организаций
+       *[many] организаций
+    } никто не указан
+directory-search = Название, ИНН или фамилия
+directory-search-people = Фамилия или организация
+directory-filter-all = Все
+directory-filter-observers = Наблюдатели
+directory-filter-not-joined = Не подключились
+directory-filter-former = Выбыли
+directory-specialisation = Чем занимается
+directory-colleagues = также { $names }
+directory-no-main = Не указан
+directory-invite = Подключить остальных
 directory-import = Загрузить список
-directory-export = Выгрузить
-directory-applications = Заявки
-directory-changed = Сохранено. { $name }: { $value }.
+directory-export = Выгрузить в Excel
+directory-role-changed = Теперь у организации { $name } роль «{ $value }».
 choice-empty = Выбрать
 choice-date = Новая дата
 activity-log = Журнал изменений
-activity-none = Изменений пока не было.
-activity-by = { $at }, { $name }
-activity-organisation_added = { $organisation }: новый участник, { $value ->
-        [votes] с правом голоса
-        [observes] наблюдатель
-       *[former] выбыла
+activity-log-body = Кто и когда менял реестр, списки представителей, органы и правила. Журнал видят все участники.
+activity-none = Изменений пока не было
+activity-organisation_added = { $organisation } — { $value ->
+        [votes] новый участник с правом голоса
+        [observes] новый наблюдатель
+       *[former] бывший участник
     }
-activity-organisation_renamed = { $organisation }: прежнее название — { $value }
-activity-organisation_deleted = { $organisation }: запись удалена
-activity-organisations_merged = { $organisation }: запись объединена с { $other }
-activity-status_changed = { $organisation }: новый статус — { $value ->
-        [votes] с правом голоса
-        [observes] наблюдатель
-       *[former] выбыла
+activity-organisation_renamed = { $organisation } — новое название организации { $value }
+activity-organisation_deleted = Запись { $organisation } удалена
+activity-organisations_merged = Запись { $organisation } объединена с { $other }
+activity-status_changed = { $organisation } { $value ->
+        [votes] получает право голоса
+        [observes] теперь наблюдатель
+       *[former] больше не участвует в кластере
     }
 activity-person_listed = { $organisation }: в списке { $person }, { $value ->
         [main] основной представитель
@@ -136,18 +201,17 @@ activity-role_changed = { $organisation }: { $person } теперь { $value ->
 activity-power_changed = { $organisation }: изменены сведения о доверенности — { $person }
 activity-listing_ended = { $organisation }: { $person } больше не в списке
 activity-invitation_taken = { $organisation }: приглашение принято, { $person }
-activity-organiser_added = Новый организатор: { $person }
+activity-organiser_added = { $person } теперь организатор
 activity-organiser_removed = { $person } больше не организатор
-activity-rules_changed = Общее собрание: изменены правила
-directory-list = Участники кластера
+activity-rules_changed = Изменены правила общего собрания
 directory-organisation = Организация
 directory-joined = Подключились
-directory-joined-yes = да
-directory-joined-no = ещё нет
-directory-none = Участников пока нет.
-directory-missing = Такого участника нет. Список участников: /participants.
-directory-speaker = Представляет: { $name }, { $position }
-organisation-which = Какую организацию показать?
+directory-joined-yes = Да
+directory-joined-no = Ещё нет
+directory-none = Участников пока нет
+directory-none-body = Загрузите готовый список из Excel или Word либо добавьте организации по одной. При этом им ничего не отправляется.
+directory-missing = Такого участника нет. Поищите его в реестре.
+organisation-which = Ваши организации
 legal-form-ooo = ООО
 legal-form-nao = АО (непубличное)
 legal-form-pao = ПАО
@@ -174,5 +238,5 @@ cluster-role-distribution = Сбыт и сервис
 cluster-role-finance = Финансы
 cluster-role-authority = Орган власти
 cluster-role-association = Отраслевое объединение
-organisation-none = Эту организацию вы не представляете. Ваша организация: /organisation.
-activity-by-organiser = { $at }, организатор { $name }
+organisation-none = Эту организацию вы не представляете.
+activity-by-organiser = { $at } · организатор { $name }

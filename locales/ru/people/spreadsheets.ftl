@@ -39,18 +39,38 @@ import-paste-too-long = <b>Эта часть не добавлена: для т�
 import-reading = Читаем список
 import-reading-details = Обычно это занимает несколько секунд. Пока ничего не сохранено.
 import-show = Показать результат
-import-unreadable-broken = <b>Файл не читается.</b> Откройте его в Excel, сохраните как «Книга Excel (.xlsx)» и пришлите ещё раз.
-import-unreadable-protected = <b>Файл защищён паролем.</b> Снимите пароль, сохраните файл и пришлите ещё раз.
-import-unreadable-too_large = <b>Таблица слишком большая.</b> Скопируйте строки с участниками, не больше 5000, в новую книгу и пришлите её.
-import-unreadable-empty = <b>В списке нет ни одной организации.</b> Впишите их и пришлите список ещё раз.
-import-unreadable-no_names = <b>Не найден столбец с названиями организаций.</b> Укажите его сами или пришлите другой список.
-import-unreadable-lost = <b>Файл не удалось получить.</b> Пришлите его ещё раз.
+import-unreadable-broken = Файл не читается
+import-unreadable-broken-body = Откройте его в Excel, сохраните как «Книга Excel (.xlsx)» и пришлите ещё раз.
+import-unreadable-protected = Файл защищён паролем
+import-unreadable-protected-body = Снимите пароль, сохраните файл и пришлите ещё раз.
+import-unreadable-too_large = Таблица слишком большая
+import-unreadable-too_large-body = Скопируйте строки с участниками, не больше 5000, в новую книгу и пришлите её.
+import-unreadable-empty = В списке нет ни одной организации
+import-unreadable-empty-body = Впишите их и пришлите список ещё раз.
+import-unreadable-no_names = Не найден столбец с названиями организаций
+import-unreadable-no_names-body = Укажите его сами или пришлите другой список.
+import-unreadable-lost = Файл не удалось получить
+import-unreadable-lost-body = Пришлите его ещё раз.
 
 import-preview = Проверьте список
-import-counts = Новых организаций: { $new }, людей: { $people }. Дополнится карточек: { $completed }. Без изменений: { $unchanged }. Пропущено строк: { $skipped }.
-import-votes = Новых с правом голоса: { $voting }, наблюдателей: { $observing }.
-import-unread = <b>Не удалось прочитать: { $count }.</b> Всё, чего из-за этого не хватит в карточках, попадёт в задачи организаторов.
-import-likely-count = <b>Возможных повторов: { $count }.</b> Проверьте их ниже.
+import-count-new = Новых организаций
+import-count-people = Новых людей
+import-count-to-complete = Дополнится карточек
+import-count-completed = Дополнено карточек
+import-count-unchanged = Без изменений
+import-count-skipped = Пропущено строк
+import-warnings = На что обратить внимание
+import-layout = Как прочитан список
+import-unread = Не удалось прочитать { $count } { $count ->
+        [one] значение
+        [few] значения
+       *[many] значений
+    }. Всё, чего из-за этого не хватит в карточках, попадёт в задачи организаторов.
+import-likely-count = Ниже { $count } { $count ->
+        [one] возможный повтор
+        [few] возможных повтора
+       *[many] возможных повторов
+    }: проверьте, та ли это организация.
 import-what-follows = Пока ничего не сохранено. При загрузке никому ничего не отправляется.
 import-nothing-new = Загружать нечего: в списке нет ничего нового.
 import-sheet = Лист
@@ -58,7 +78,11 @@ import-columns = Столбцы
 import-unused = Не загружаются
 import-column = { $title } → { $meaning }
 import-column-lines = { "\u000A" }{ $lines }
-import-doubtful-count = <b>Строк, похожих на подзаголовок или подпись: { $count }.</b> Если среди них есть участники, отметьте их ниже.
+import-doubtful-count = { $count } { $count ->
+        [one] строка похожа
+        [few] строки похожи
+       *[many] строк похожи
+    } на подзаголовок или подпись. Если там есть участники, отметьте их ниже.
 import-doubtful = Участник или подзаголовок?
 import-is-subheading = Сейчас: не загрузится, останется задача это проверить.
 import-is-participant = Сейчас: участник.
@@ -129,8 +153,12 @@ import-note-as-is = { $cell }
 import-confirm = Загрузить
 import-change-layout = Прочитать иначе
 import-discard = Не загружать
-import-done = <b>Список загружен.</b> Новых организаций: { $new }, людей: { $people }. Дополнено карточек: { $completed }.
-import-tasks-left = Осталось исправить или проверить: { $count }. Это есть в ваших задачах.
+import-done = Список загружен
+import-tasks-left = Осталось исправить или проверить { $count } { $count ->
+        [one] место
+        [few] места
+       *[many] мест
+    }. Это есть в ваших задачах.
 import-task = { $name }: в загруженном списке прочитано не всё
 import-task-row = Строка загруженного списка пропущена
 import-task-part = Часть загруженного списка пропущена
@@ -161,12 +189,16 @@ import-row-numbers = Нужны номера строк через запяту�
 
 # Spreadsheet exports.
 
-menu-tables = Таблицы Excel
 tables = Таблицы Excel
 tables-details = Выберите, что скачать. Таблица участников служит и образцом: её можно дополнить и загрузить обратно.
 table-participants = Участники
 table-tasks = Открытые задачи
-table-ready = <b>{ $title }.</b> Строк: { $rows }.
+table-ready = В таблице «{ $title }» { $rows ->
+        [0] пока только заголовки
+        [one] { $rows } строка
+        [few] { $rows } строки
+       *[many] { $rows } строк
+    }.
 table-missing = Такой таблицы нет. Выберите другую.
 
 table-task = Задача

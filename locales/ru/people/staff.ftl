@@ -6,6 +6,9 @@ staff-person = { $name }{ $email ->
     }
 staff-person-not-signed-in = { staff-person } — входа ещё не было
 staff-former = Бывшие организаторы
+staff-summary = Они ведут реестр, созывают собрания и проводят голосования.
+staff-not-signed-in = входа ещё не было
+staff-add = Нужен ещё один организатор?
 staff-erase = Стереть данные: { $name }
 
 staff-add-by-email = Добавить по почте
@@ -23,7 +26,7 @@ staff-shared-mailbox = { $email } — общий ящик. Организато�
 staff-address-known = Почта { $email } уже записана за другим именем: { $name }. Если это тот же человек, напишите имя так же. Если нет — укажите его собственную почту.
 staff-added = { $name } теперь организатор
 staff-you-are = Теперь вы организатор
-staff-appointed-by = Кто назначил: { $name }. Участники, собрания и голосования — в меню.
+staff-appointed-by = Эту роль вам доверяет { $name }. Теперь вы можете вести реестр, созывать собрания и проводить голосования.
 
 staff-link-title = Приглашение в организаторы
 staff-link-text =
@@ -36,7 +39,7 @@ staff-remove = Снять: { $name }
 staff-remove-sure = Снять с роли организатора: { $name }?
 staff-remove-yes = Да, снять
 staff-removed = { $name } больше не организатор
-staff-removed-by = Кто снял с этой роли: { $name }.
+staff-removed-by = Автор изменения — { $name }.
 staff-removed-before = Этот человек уже не организатор.
 staff-last = Единственный организатор уйти не может. Сначала добавьте ещё одного.
 staff-step-down = Уйти из организаторов

@@ -82,7 +82,7 @@ async def test_after_a_day_without_telegram_everybody_has_each_notice_once_and_h
         await browser.opens(email_links(ballot)[ru("ballot-choice-for")])
         await browser.presses(ru("ballot-choice-for"))
         await browser.enters_code(address)
-        if "Согласен(на)" in browser.text:
+        if "Даю согласие" in browser.text:
             await browser.presses(ru("consent-agree"))
     assert await cluster.rows("SELECT choice FROM votes") == [("for",), ("for",)]
 

@@ -195,7 +195,7 @@ async def test_other_cookies_are_not_parsed(site: WebSite, monkeypatch: pytest.M
     client = (await site.new_client().logs_in(VERA)).client
     [(name, value)] = client.cookies.items()
     response = await client.get("/", headers={"cookie": f'a="\\"; {name}={value}; x{name}=b'})
-    assert "Согласен(на)" in response.text
+    assert "Даю согласие" in response.text
 
 
 async def test_form_part_with_many_options_is_refused(site: WebSite) -> None:

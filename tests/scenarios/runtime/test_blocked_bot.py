@@ -56,7 +56,9 @@ async def test_unreachable_applicant_sees_the_decision_on_return(
     await submit_application(world, users.participant(2))
     world.telegram.block(APPLICANT)
     await world.settle()
-    assert "Состояние: принята" in await world.presses(users.ORGANISER, ru("application-accept"))
+    assert ru("application-status-accepted") in await world.presses(
+        users.ORGANISER, ru("application-accept")
+    )
     assert await world.rows("SELECT COUNT(*) FROM organisations") == [(1,)]
     assert "Заявка принята" not in world.screen(APPLICANT)
     await world.says(APPLICANT, "/menu")
@@ -95,7 +97,9 @@ async def test_deleted_account_is_marked_unreachable(world: World) -> None:
     await register_organisers(world)
     await submit_application(world, users.participant(2))
     world.telegram.deactivate(APPLICANT)
-    assert "Состояние: принята" in await world.presses(users.ORGANISER, ru("application-accept"))
+    assert ru("application-status-accepted") in await world.presses(
+        users.ORGANISER, ru("application-accept")
+    )
     assert await unreachable_accounts(world) == [APPLICANT]
 
 

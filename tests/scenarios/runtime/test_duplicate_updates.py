@@ -175,7 +175,7 @@ async def test_double_tap_on_send_submits_once_and_shows_the_application(world: 
 @pytest.mark.parametrize(
     ("label", "expected"),
     [
-        (ru("application-accept"), "Состояние: принята"),
+        (ru("application-accept"), ru("application-status-accepted")),
         (ru("application-write"), "Что написать от имени организаторов?"),
         (ru("application-refuse"), "Причина отказа"),
     ],

@@ -42,7 +42,7 @@ async def test_flood_stops_only_its_sender(world: World, vera: WebClient, burst:
             assert (await attacker.client.request(method, path)).status_code == 429
     assert "Подождите минуту" in (await attacker.client.get("/")).text
     assert (await attacker.client.get("/")).headers["connection"] == "close"
-    assert "Согласен(на)" in await vera.opens("/")
+    assert "Даю согласие" in await vera.opens("/")
     world.clock.tick(minutes=1)
     await attacker.opens("/")
 
@@ -58,7 +58,7 @@ async def test_hall_signs_in_despite_unfinished_requests_from_its_address(vera: 
             await attacker.post("/login", content=unfinished_body(), headers=FORM)
     for number in range(30):
         member = await vera.site.new_client().logs_in(f"member{number}@hall.example")
-        assert "Согласен(на)" in member.text
+        assert "Даю согласие" in member.text
 
 
 async def test_open_requests_of_a_session_are_limited(vera: WebClient) -> None:

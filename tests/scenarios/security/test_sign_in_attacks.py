@@ -79,7 +79,7 @@ async def test_code_for_one_address_does_not_prove_another(world: World) -> None
 
 async def test_five_wrong_guesses_end_a_code(world: World) -> None:
     code = await request_code(world, VERA, EMAIL)
-    assert "Осталось попыток: 1" in await world.says(VERA, *[WRONG_CODE] * 4)
+    assert "Осталась 1 попытка" in await world.says(VERA, *[WRONG_CODE] * 4)
     assert "попытки закончились" in await world.says(VERA, f"{WRONG_CODE}, {code}")
     assert NAME not in await world.says(VERA, code)
     vera = await ask_on_the_site(world)

@@ -82,7 +82,7 @@ async def test_link_scanner_changes_nothing(
             await visitor.client.head(link)
             await visitor.opens(link)
     assert await snapshot(world) == before
-    assert "Согласен(на)" in await requester.enters_code(VERA_EMAIL)
+    assert "Даю согласие" in await requester.enters_code(VERA_EMAIL)
 
 
 async def test_csrf_attempts_are_rejected(world: World, anna: WebClient, ballot_email: str) -> None:

@@ -95,7 +95,7 @@ READERS = {secret: roles for secrets, roles in _SECRETS.items() for secret in se
 """A word planted in the cluster, or the end of a phone number -> who may see it."""
 POSTED = {"SharedMeeting", "SharedPlace", "SharedAgenda", "PollQuestion", SAMPLE_WORD}
 """What the cards in the assembly's group show. Otherwise a group is read by strangers."""
-_DECLARED_SHARE = re.compile(r"%(?:[:\s]|<[^>]+>)+73\b")
+_DECLARED_SHARE = re.compile(r"%(?:[:\s]|<[^>]+>)+73\b|\b73 ?% (?:продукции|of its)")
 """The field takes only a number, so this stands for the secret "DeclaredShare"."""
 
 ONLY_FOR = {

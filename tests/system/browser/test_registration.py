@@ -107,9 +107,9 @@ async def test_newcomer_applies_and_organiser_accepts(sandbox_url: str, context:
     await _click_latest_button(newcomer, ru("form-send-application"))
     await expect(newcomer.get_by_text("Заявка у организаторов")).to_be_visible()
 
-    await expect(organiser.get_by_text("Заявка № 1: ООО «Ромашка»")).to_be_visible()
+    await expect(organiser.get_by_text("ООО «Ромашка» хочет вступить в кластер")).to_be_visible()
     await _click_latest_button(organiser, ru("application-accept"))
-    await expect(organiser.get_by_text("Состояние: принята")).to_be_visible()
+    await expect(organiser.get_by_text(ru("application-status-accepted"))).to_be_visible()
 
     await expect(newcomer.get_by_text("с правом голоса")).to_be_visible()
     await _click_latest_button(newcomer, ru("application-organisation"))

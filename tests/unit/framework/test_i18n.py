@@ -228,13 +228,13 @@ def test_english_messages_use_english_typography():
 
 
 @pytest.mark.parametrize(
-    ("name", "position", "expected"),
+    ("name", "email", "expected"),
     [
-        ("Anna", None, "Represented by Anna"),
-        (None, "director", "Represented by name not provided, director"),
-        (None, None, "Represented by name not provided"),
+        ("Anna", None, "Anna"),
+        (None, "anna@example.org", "name not provided, anna@example.org"),
+        (None, None, "name not provided"),
     ],
 )
-def test_a_missing_value_is_left_out_after_a_comma_and_named_elsewhere(name, position, expected):
-    text = Text.of("directory-speaker", name=name, position=position)
+def test_a_missing_value_is_left_out_after_a_comma_and_named_elsewhere(name, email, expected):
+    text = Text.of("merge-person", name=name, email=email)
     assert Translator(ZoneInfo("UTC")).to_html(text, Language.EN) == expected

@@ -104,8 +104,7 @@ def show_code_question(request: Request) -> Screen:
     pending = request.store.accounts.list_codes(services.requester_of(request), request.now)
     if not pending:
         return _answer_repeated_code(request) or screen(
-            Heading(Text("code-title")),
-            Text("code-none"),
+            Heading(Text("code-title"), summary=Text("code-none")),
             Text("code-other-way"),
             buttons=[views.new_code_button().as_primary(), menu_button()],
             source=callbacks.EnterCode(),

@@ -11,12 +11,16 @@ from bot.features.people.accounts.rules import Identity
 from bot.framework.app_context import AppContext
 from bot.framework.i18n import LANGUAGE_LABELS, Language
 from bot.framework.screen import (
+    Aside,
+    Avatar,
     Block,
     Button,
-    Facts,
     Heading,
+    Icon,
     Linkified,
+    Row,
     Screen,
+    Table,
     Text,
     TextInput,
     Value,
@@ -40,8 +44,7 @@ def consent_screen(app: AppContext, language: Language, code: str) -> Screen:
         if option is not language
     )
     blocks = (
-        Heading(app.cluster_name),
-        Text("start-greeting"),
+        Heading(app.cluster_name, summary=Text("start-greeting")),
         Text("consent-summary"),
         Text.of("consent-whole", text=consent_text(app)),
     )
@@ -95,30 +98,49 @@ def account_screen(
 ) -> Screen:
     """Show a person's name and addresses. `channels` are those configured in the cluster."""
     addresses = {identity.channel: _identity_value(identity) for identity in identities}
-    facts = {
-        "account-name": name,
-        "account-email": addresses.get(EMAIL),
-        "account-telegram": addresses.get(TELEGRAM),
-    }
-    blocks: list[Block] = [Heading(Text("menu-account")), Facts(facts)]
-    if len(addresses) > 1:
-        blocks.append(Text("account-telegram-first"))
-    blocks.append(Text("account-my-data"))
+    heading = Heading(Text("menu-account"))
+    name_label = Text("account-give-name")
+    if name:
+        heading = Heading(name, eyebrow=Text("menu-account"), lead=Avatar(name))
+        name_label = Text("account-edit-name")
 
-    buttons = [Button(Text("account-edit-name"), callbacks.EditOwnName())]
+    def list_remove_buttons(channel: str) -> list[Button]:
+        if channel not in removable:
+            return []
+        remove = Button(_REMOVE_ADDRESS_LABELS[channel], callbacks.RemoveAddress(channel))
+        return [remove.as_destructive()]
+
+    email_buttons = list_remove_buttons(EMAIL)
+    telegram_buttons = list_remove_buttons(TELEGRAM)
     if EMAIL in channels:
         email_key = "account-change-email" if EMAIL in addresses else "account-add-email"
-        buttons.append(Button(Text(email_key), callbacks.AddEmail()))
+        email_buttons.insert(0, Button(Text(email_key), callbacks.AddEmail()))
         if bot_url and TELEGRAM not in addresses:
-            buttons.append(Button(Text("account-add-telegram"), url=bot_url))
+            telegram_buttons.append(Button(Text("account-add-telegram"), url=bot_url))
+
+    rows = []
+    if EMAIL in addresses or email_buttons:
+        email = addresses.get(EMAIL, Text("account-email-missing"))
+        rows.append(Row(Text("account-email"), [email], buttons=email_buttons, lead=Icon.MAIL))
+    if TELEGRAM in addresses or telegram_buttons:
+        account = addresses.get(TELEGRAM, Text("account-telegram-missing"))
+        title = Text("account-telegram")
+        rows.append(Row(title, [account], buttons=telegram_buttons, lead=Icon.PHONE))
+    blocks: list[Block] = [heading, Table(rows, lambda row: row, caption=Text("account-addresses"))]
+    if len(addresses) > 1:
+        blocks.append(Text("account-telegram-first"))
+
+    my_data = Button(Text("mydata-open"), callbacks.ShowMyData())
+    aside: list[Block] = [Heading(Text("mydata"), link=my_data), Text("account-my-data")]
     if has_sessions:
-        buttons.append(Button(Text("account-sign-out"), callbacks.SignOutEverywhere()))
-    for channel in removable:
-        remove = Button(_REMOVE_ADDRESS_LABELS[channel], callbacks.RemoveAddress(channel))
-        buttons.append(remove.as_destructive())
-    buttons.append(Button(Text("mydata-erase"), callbacks.AskToEraseMyData()).as_destructive())
-    buttons.append(menu_button())
-    return screen(*blocks, buttons=buttons, source=callbacks.ShowAccount())
+        sign_out = Button(Text("account-sign-out"), callbacks.SignOutEverywhere())
+        aside += [Heading(Text("account-website"), link=sign_out), Text("account-website-body")]
+    buttons = [
+        Button(name_label, callbacks.EditOwnName()),
+        Button(Text("mydata-erase"), callbacks.AskToEraseMyData()).as_destructive(),
+        menu_button(),
+    ]
+    return screen(*blocks, Aside(*aside), buttons=buttons, source=callbacks.ShowAccount())
 
 
 def _identity_value(identity: Identity) -> Value:
@@ -144,9 +166,9 @@ def code_screen(email: str, *, is_on_web: bool) -> Screen:
     if is_on_web:
         buttons.append(Button(Text("code-confirm"), callbacks.EnterCode()).as_primary())
     buttons += [new_code_button(), menu_button()]
+    sent = Text.of("code-sent", email=Linkified(email), minutes=rules.CODE_MINUTES)
     return screen(
-        Heading(Text("code-title")),
-        Text.of("code-sent", email=Linkified(email), minutes=rules.CODE_MINUTES),
+        Heading(Text("code-title"), summary=sent),
         Text("code-other-way"),
         buttons=buttons,
         source=callbacks.EnterCode(),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 
 from bot.features.home.views import menu_button
 from bot.features.inbox import forms as inbox_forms
@@ -15,16 +16,27 @@ from bot.features.people.callbacks import Admission
 from bot.features.people.models import OrganisationStatus
 from bot.features.people.organisations.services import add_organisation
 from bot.framework.dates import local_day, short_day
-from bot.framework.feature import Feature, FreeMessage, Task
+from bot.framework.feature import Feature, FreeMessage, MenuSection, Task
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import YES, list_participants
 from bot.framework.forms.services import find_open_draft, handle_answer, open_form_with_defaults
 from bot.framework.i18n import refusal_text
+from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission, Role
 from bot.framework.records.models import Subject
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Icon, Row, Screen, ShortTime, Table, Text, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Callout,
+    Heading,
+    Icon,
+    Screen,
+    Table,
+    Text,
+    screen,
+)
 from bot.lib.address import EMAIL
 from bot.lib.parsing.requisites import extract_requisites
 from bot.lib.parsing.rich_text import strip_html
@@ -46,17 +58,16 @@ def show_applications(request: Request) -> Screen:
             return request.app.show_home(request, None)
         return show_application(request, latest)
 
-    def to_row(application: Application) -> Row:
-        details = [ShortTime(application.sent_at, request.now)]
-        link = callbacks.ShowApplication(application.id)
-        return Row(application.organisation_name, details, link=link)
-
     pending = request.store.applications.list_pending()
-    listing = Table(pending, to_row) if pending else Text("applications-none")
+    content: Block = Table(
+        pending, partial(views.list_row, request), caption=Text("applications-pending")
+    )
+    if not pending:
+        content = Callout("neutral", Text("applications-none"), text=Text("applications-none-body"))
     return screen(
-        Heading(Text("menu-applications")),
-        listing,
-        buttons=[menu_button()],
+        Heading(Text("menu-participants")),
+        content,
+        buttons=[*list_tabs(request, callbacks.ShowApplications()), menu_button()],
         source=callbacks.ShowApplications(),
     )
 
@@ -64,10 +75,10 @@ def show_applications(request: Request) -> Screen:
 @routes.page(callbacks.ShowApplication, permission=Permission.USE_OWN_DATA, path="/applications/{}")
 def show_application(request: Request, application: Application) -> Screen:
     if request.actor.is_organiser:
-        return services.staff_card(request, application).append_buttons(menu_button())
+        back = Button(Text("menu-applications"), callbacks.ShowApplications()).as_back()
+        return services.staff_card(request, application).append_buttons(back)
     is_latest = application == request.store.applications.find_latest(request.actor.id)
-    buttons = views.applicant_buttons(application, is_latest=is_latest)
-    return services.card(application).append_buttons(*buttons)
+    return views.applicant_card(request, application, is_latest=is_latest)
 
 
 def load_earlier_answers(request: Request) -> Answers:
@@ -91,7 +102,10 @@ def submit_application(request: Request, answers: Answers) -> Screen:
     identities = request.store.people.list_identities(request.actor.id)
     has_email = any(identity.channel == EMAIL for identity in identities)
 
-    blocks = [Text.of("application-sent", title=views.title(application))]
+    blocks: list[Block] = [
+        Heading(Text("application-waits"), eyebrow=views.title(application)),
+        Text("application-waits-body"),
+    ]
     buttons = []
     if EMAIL in request.app.channels and not has_email:
         blocks.append(Text("application-add-email-why"))
@@ -268,11 +282,12 @@ routes.menu_entry(
     permission=Permission.USE_OWN_DATA,
     is_hidden=lambda request: request.actor.is_organiser or not _has_pending(request),
 )
-routes.menu_entry(
+routes.tab(
+    MenuSection.PARTICIPANTS,
     callbacks.ShowApplications(),
     "menu-applications",
-    10,
-    is_hidden=lambda request: not request.store.applications.list_pending(),
+    2,
+    count=lambda request: len(request.store.applications.list_pending()),
 )
 
 FEATURE = routes.feature(

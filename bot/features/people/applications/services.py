@@ -17,11 +17,10 @@ from bot.features.people.models import ListingDetails, Organisation, Organisatio
 from bot.features.people.organisations.rules import fill_missing, is_same
 from bot.features.people.organisations.services import load_index, set_status, update_details
 from bot.framework.forms.engine import Answers
-from bot.framework.forms.views import answer_facts
 from bot.framework.messages import MessageKind
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
-from bot.framework.screen import Facts, Screen
+from bot.framework.screen import Block, Screen, Text
 from bot.lib.address import EMAIL
 from bot.lib.refusal import Refusal
 
@@ -60,31 +59,25 @@ def load_review(context: Context, application: Application) -> ApplicationReview
     return ApplicationReview(application, match, listings, any(same_numbers), likely)
 
 
-def card(application: Application) -> Screen:
-    questions = forms.APPLICATION_FORM.questions
-    answered = [question for question in questions if application.answers.get(question.key)]
-    return views.card(application, answer_facts(answered, application.answers))
-
-
 def staff_card(context: Context, application: Application) -> Screen:
     """Return the card with what only staff may see: any matching participant, and the decisions."""
-    shown = card(application)
     if application.organisation_id:
-        return shown.append_buttons(views.organisation_button(application.organisation_id))
+        button = views.organisation_button(application.organisation_id)
+        return views.card(context, application).append_buttons(button)
     if not application.is_pending:
-        return shown
-    name = context.store.people.get(application.person_id).name
-    if name and name != application.answers[forms.NAME]:
-        shown = shown.append(Facts({"application-known-as": name}))
-    review = load_review(context, application)
-    if review.match:
-        shown = shown.append(views.describe_match(review, review.match))
-    return shown.append_buttons(*views.decision_buttons(review))
+        return views.card(context, application)
+    account_name = context.store.people.get(application.person_id).name
+    panel = views.decision_panel(load_review(context, application), account_name)
+    return views.card(context, application, panel)
 
 
 def _staff_notice(context: Context, application: Application) -> Screen:
-    live = callbacks.ShowApplication(application.id)
-    return replace(staff_card(context, application), source=None, live=live)
+    """Return the card under a title that also serves as an email's subject."""
+    card = staff_card(context, application)
+    title = Text.of("application-notice", name=application.organisation_name)
+    heading = replace(views.card_heading(context, application), text=title)
+    blocks = (heading, *card.blocks[1:])
+    return replace(card, blocks=blocks, source=None, live=card.source)
 
 
 def send(request: Request, answers: Answers) -> Application:
@@ -188,7 +181,10 @@ def admit(request: Request, application: Application, organisation_id: int) -> A
             exclude_id=request.actor.id,
             not_before=request.app.calendar.next_sending_time(request.now),
         )
-    tell_applicant(request, application, views.acceptance_notice(organisation))
+    news: list[Block] = []
+    for hook in request.app.features.newcomer_news:
+        news += hook(request, organisation_id)
+    tell_applicant(request, application, views.acceptance_notice(organisation, news))
     return close(request, application, ApplicationStatus.ACCEPTED, organisation_id=organisation_id)
 
 

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from bot.features.home.views import menu_button
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.views import write_button
 from bot.features.people import callbacks
+from bot.features.people.applications import forms
 from bot.features.people.applications.models import (
     Application,
     ApplicationReview,
@@ -15,15 +18,31 @@ from bot.features.people.callbacks import Admission
 from bot.features.people.listings.rules import find_listing, find_main
 from bot.features.people.models import Organisation, OrganisationStatus
 from bot.features.people.organisations.views import describe_likely_match
+from bot.framework.dates import local_day, short_day
+from bot.framework.forms.views import answer_facts
+from bot.framework.phones import phone_text
+from bot.framework.request import Context
 from bot.framework.screen import (
+    Aside,
+    Avatar,
     Block,
     Button,
-    Facts,
+    Callout,
+    Capitalised,
     Heading,
+    Icon,
     Linkified,
+    Meta,
+    Options,
+    Row,
     Screen,
+    ShortTime,
     Status,
+    StatusTone,
+    Table,
     Text,
+    joined,
+    lines,
     screen,
 )
 
@@ -39,6 +58,13 @@ _EFFECT_ON_MATCH = {
     OrganisationStatus.FORMER: Text("application-match-former"),
 }
 """What accepting does to the status of the organisation that is already there."""
+_ANSWERS_SHOWN_ELSEWHERE = {
+    forms.ORGANISATION,
+    forms.SPECIALISATION,
+    forms.NAME,
+    forms.POSITION,
+    forms.PHONE,
+}
 
 
 def title(application: Application) -> Text:
@@ -47,29 +73,72 @@ def title(application: Application) -> Text:
     return Text.of(key, number=str(application.id), name=name)
 
 
-def card(application: Application, answers: Facts) -> Screen:
-    """Return what the applicant and staff both see. It says nothing of other organisations."""
-    state = {
-        "application-state": _STATUS_BADGES[application.status],
-        "application-reason": application.reason,
-        "application-sent-at": application.sent_at,
-    }
-    blocks: list[Block] = [Heading(title(application)), Facts(state)]
-    if application.answers:
-        blocks.append(answers)
+def avatar(application: Application) -> Avatar:
+    return Avatar(application.organisation_name, is_organisation=True)
+
+
+def list_row(context: Context, application: Application) -> Row:
+    answers = application.answers
+    sent = Text.of("application-sent-on", at=ShortTime(application.sent_at, context.now))
+    return Row(
+        application.organisation_name,
+        [answers.get(forms.SPECIALISATION), joined(answers.get(forms.NAME), sent)],
+        callbacks.ShowApplication(application.id),
+        lead=avatar(application),
+    )
+
+
+def card_heading(context: Context, application: Application) -> Heading:
+    """Name the organisation or, once the answers are erased, only the application's number."""
+    number = Text.of("application-number", number=str(application.id))
+    day = short_day(context, local_day(context, application.sent_at))
+    status = _STATUS_BADGES[application.status]
+    meta = [Meta(Icon.CLOCK, Capitalised(Text.of("application-sent-on", at=day)))]
+    if not application.organisation_name:
+        return Heading(number, status=status, meta=meta)
+    return Heading(
+        application.organisation_name,
+        eyebrow=number,
+        summary=application.answers.get(forms.SPECIALISATION),
+        status=status,
+        meta=meta,
+        lead=avatar(application),
+    )
+
+
+def card(context: Context, application: Application, panel: Callout | None = None) -> Screen:
+    """Return what the applicant and staff both see, with the reader's own `panel` on top."""
+    answers = application.answers
+    blocks: list[Block | None] = [card_heading(context, application), panel]
+    if application.reason:
+        blocks.append(Callout("bad", Text("application-reason"), text=application.reason))
+    if name := answers.get(forms.NAME):
+        phone = phone_text(answers[forms.PHONE]) if answers.get(forms.PHONE) else None
+        row = Row(name, [joined(answers.get(forms.POSITION), phone)], lead=Avatar(name))
+        blocks.append(Table([row], lambda row: row, caption=Text("application-applicant")))
+    requisites = []
+    for question in forms.APPLICATION_FORM.questions:
+        if answers.get(question.key) and question.key not in _ANSWERS_SHOWN_ELSEWHERE:
+            requisites.append(question)
+    if requisites:
+        caption = Heading(Text("organisation-requisites"))
+        blocks.append(Aside(caption, answer_facts(requisites, answers)))
     return screen(*blocks, source=callbacks.ShowApplication(application.id))
 
 
-def applicant_buttons(application: Application, *, is_latest: bool) -> list[Button]:
+def applicant_card(context: Context, application: Application, *, is_latest: bool) -> Screen:
     buttons = []
     if is_latest and application.can_prefill_form:
         buttons.append(Button(Text("application-edit"), callbacks.StartApplication()))
     buttons.append(ask_button(application))
-    if application.is_pending:
-        withdraw = callbacks.WithdrawApplication(application.id)
-        buttons.append(Button(Text("application-withdraw"), withdraw).as_destructive())
-    buttons.append(menu_button())
-    return buttons
+    if not application.is_pending:
+        return card(context, application).append_buttons(*buttons, menu_button())
+    withdraw = callbacks.WithdrawApplication(application.id)
+    buttons.append(Button(Text("application-withdraw"), withdraw).as_destructive())
+    panel = Callout(
+        "neutral", Text("application-waits"), text=Text("application-waits-body"), buttons=buttons
+    )
+    return card(context, application, panel).append_buttons(menu_button())
 
 
 def ask_button(application: Application) -> Button:
@@ -80,7 +149,25 @@ def organisation_button(organisation_id: int) -> Button:
     return Button(Text("application-organisation"), callbacks.ShowOrganisation(organisation_id))
 
 
-def describe_match(review: ApplicationReview, match: Organisation) -> Text:
+def decision_panel(review: ApplicationReview, account_name: str | None) -> Callout:
+    """Ask staff to decide, and tell them what only they may know.
+
+    Args:
+        account_name: The name of the applicant's account, which may differ from the one given.
+    """
+    known_as = None
+    if account_name and account_name != review.application.answers[forms.NAME]:
+        known_as = Text.of("application-known-as", name=account_name)
+    tone: StatusTone = "neutral"
+    effect = Text("application-effect")
+    if review.match:
+        tone = "warning"
+        effect = _describe_match(review, review.match)
+    text = lines(effect, known_as)
+    return Callout(tone, Text("application-decide"), text=text, buttons=_decision_buttons(review))
+
+
+def _describe_match(review: ApplicationReview, match: Organisation) -> Text:
     """Say which organisation is already there, and what accepting does to it."""
     main = find_main(review.listings)
     if find_listing(review.listings, review.application.person_id):
@@ -106,7 +193,7 @@ def _accept_button(review: ApplicationReview, label: str, admission: Admission) 
     return Button(Text(label), callback)
 
 
-def decision_buttons(review: ApplicationReview) -> list[Button]:
+def _decision_buttons(review: ApplicationReview) -> list[Button]:
     application = review.application
     if review.match:
         accept = _accept_button(review, "application-accept-existing", Admission.EXISTING)
@@ -147,35 +234,46 @@ def ways_to_accept(review: ApplicationReview, *, has_participants: bool) -> Scre
         callback = callbacks.AcceptForParticipant(application.id, application.version)
         options.append(Button(Text("application-as-person"), callback))
     back = Button(Text("form-back"), callbacks.ShowApplication(application.id))
-    blocks: list[Block] = [Heading(title(application)), Text("application-accept-how")]
+    note = None
     if review.likely_match:
-        blocks.append(describe_likely_match(review.likely_match))
+        note = describe_likely_match(review.likely_match)
     elif review.match:
-        blocks.append(Text.of("application-namesake", name=review.match.name))
+        note = Text.of("application-namesake", name=review.match.name)
     return screen(
-        *blocks,
-        buttons=[*(option.as_option() for option in options), back.as_back()],
+        Heading(title(application)),
+        Options(Text("application-accept-how"), options, note=note),
+        buttons=[back.as_back()],
         source=callbacks.ShowWaysToAccept(application.id),
     )
 
 
-def acceptance_notice(organisation: Organisation) -> Screen:
+def acceptance_notice(organisation: Organisation, news: Sequence[Block]) -> Screen:
+    """Welcome an applicant. `news` is what is going on; see `Feature.newcomer_news`."""
     key = "application-accepted-voter" if organisation.votes else "application-accepted-observer"
+    heading = Heading(Text("application-accepted"), summary=Text.of(key, name=organisation.name))
     buttons = [
         organisation_button(organisation.id).as_primary(),
         write_button(),
         menu_button(),
     ]
-    return screen(Text.of(key, name=organisation.name), buttons=buttons)
+    if not news:
+        return screen(heading, Text("application-no-news"), buttons=buttons)
+    return screen(heading, *news, buttons=buttons)
 
 
 def colleague_notice(organisation: Organisation, name: str | None) -> Screen:
     """Tell an organisation of the person whom staff have listed for it."""
-    text = Text.of("application-colleague-listed", organisation=organisation.name, name=name)
-    return screen(text, buttons=[organisation_button(organisation.id), write_button()])
+    return screen(
+        Heading(Text.of("application-colleague-listed", organisation=organisation.name, name=name)),
+        Text("application-colleague-listed-body"),
+        buttons=[organisation_button(organisation.id), write_button()],
+    )
 
 
 def refusal_notice(application: Application, reason: str) -> Screen:
     edit = Button(Text("application-edit"), callbacks.StartApplication())
-    text = Text.of("application-refused", title=title(application), reason=Linkified(reason))
-    return screen(text, buttons=[edit, ask_button(application)])
+    return screen(
+        Heading(Text("application-refused"), eyebrow=title(application)),
+        Text.of("application-refused-body", reason=Linkified(reason)),
+        buttons=[edit, ask_button(application)],
+    )

@@ -25,7 +25,18 @@ from bot.framework.records.declaration import (
 )
 from bot.framework.request import JobContext, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Heading, Row, Screen, Table, Text, TextInput, screen
+from bot.framework.screen import (
+    Aside,
+    Block,
+    Button,
+    Heading,
+    Row,
+    Screen,
+    Table,
+    Text,
+    TextInput,
+    screen,
+)
 from bot.lib.address import EMAIL, email_address
 from bot.lib.mailboxes import is_same_mailbox
 from bot.lib.parsing.rich_text import strip_html
@@ -139,16 +150,30 @@ LISTING = RecordType[Listing](
     files=lambda listing: listing.scans,
 )
 
-routes = Routes(Permission.MANAGE_PEOPLE)
+routes = Routes(Permission.MANAGE_PEOPLE, section=callbacks.ShowDirectory)
 
 
 @routes.page(callbacks.ShowListing, permission=Permission.READ, path="/people/{}")
 def show_listing(request: Request, listing: Listing) -> Screen:
     is_staff = request.actor.is_organiser
     organisation = request.store.organisations.get(listing.organisation_id)
-    blocks: list[Block] = [
-        views.card_facts(listing, organisation.name, request.today, is_staff=is_staff)
-    ]
+    is_own = listing.person_id == request.actor.id
+    replace_button = None
+    make_main_button = None
+    contact_button = None
+    if may_manage_people(request, request.actor.id, organisation.id):
+        # A main representative who replaced themselves would leave nobody to invite the successor.
+        if is_staff or not is_own:
+            replace_button = Button(Text("listing-replace"), callbacks.ReplaceListing(listing.id))
+        if listing.name and not listing.is_main:
+            make_main_button = Button(
+                Text("listing-make-main"), callbacks.MakeMain(listing.id, Place.CARD)
+            )
+        contact_button = Button(Text("invitation-button"), callbacks.Invite(listing.id))
+    if is_own:
+        contact_button = Button(Text("listing-own-addresses"), callbacks.ShowAccount())
+
+    blocks = views.contact_blocks(listing, contact_button)
     if is_staff and services.has_typed_name(request, listing):
         holder = request.store.people.get(listing.person_id)
         blocks.append(Text.of("listing-address-of", name=holder.name))
@@ -156,37 +181,28 @@ def show_listing(request: Request, listing: Listing) -> Screen:
         blocks.append(
             Text.of("invitation-taken-by", at=invitation.taken_at, name=invitation.taker_name)
         )
-    return card(request, listing, *blocks, buttons=_card_buttons(request, listing, organisation))
+    blocks += views.authority_blocks(listing, request.today, make_main_button)
+    if replace_button:
+        caption = Heading(Text("listing-successor"), link=replace_button)
+        blocks.append(Aside(caption, Text("listing-successor-body")))
+
+    buttons = [replace_button, make_main_button, contact_button]
+    if is_staff:
+        buttons += _staff_buttons(request, listing, organisation)
+    heading = views.card_heading(listing, organisation.name, is_staff=is_staff)
+    return card(request, listing, *blocks, heading=heading, buttons=buttons)
 
 
-def _card_buttons(request: Request, listing: Listing, organisation: Organisation) -> list[Button]:
-    is_staff = request.actor.is_organiser
-    is_own = listing.person_id == request.actor.id
+def _staff_buttons(request: Request, listing: Listing, organisation: Organisation) -> list[Button]:
     buttons = []
-
     can_be_welcomed = EMAIL in request.app.channels and listing.channel == EMAIL
-    if is_staff and can_be_welcomed and organisation.is_participant and not listing.has_signed_in:
-        buttons.append(
-            Button(Text("form-send-welcome"), callbacks.Welcome(listing.id)).as_primary()
-        )
-
-    if may_manage_people(request, request.actor.id, organisation.id):
-        # A main representative who replaced themselves would leave nobody to invite the successor.
-        if is_staff or not is_own:
-            buttons.append(Button(Text("listing-replace"), callbacks.ReplaceListing(listing.id)))
-        if listing.name and not listing.is_main:
-            buttons.append(
-                Button(Text("listing-make-main"), callbacks.MakeMain(listing.id, Place.CARD))
-            )
-        if not is_own:
-            buttons.append(Button(Text("invitation-button"), callbacks.Invite(listing.id)))
-
-    if is_own:
-        buttons.append(Button(Text("listing-own-addresses"), callbacks.ShowAccount()))
-    elif is_staff:
-        buttons.append(Button(Text("merge-button"), callbacks.ChooseSamePerson(listing.id)))
+    if can_be_welcomed and organisation.is_participant and not listing.has_signed_in:
+        welcome = Button(Text("form-send-welcome"), callbacks.Welcome(listing.id))
+        buttons.append(welcome.as_primary())
+    if listing.person_id != request.actor.id:
+        merge = Button(Text("merge-button"), callbacks.ChooseSamePerson(listing.id))
         erase = Button(Text("listing-erase"), callbacks.ErasePerson(listing.person_id))
-        buttons.append(erase.as_destructive())
+        buttons += [merge.as_rare(), erase.as_destructive()]
     return buttons
 
 
@@ -274,15 +290,15 @@ def _people_screen(request: Request, duplicate: Listing, words: str) -> Screen:
     def to_row(other: Listing) -> Row:
         where = Text.of("merge-person", name=names[other.organisation_id], email=other.email)
         link = callbacks.MergePeople(duplicate.id, other.person_id)
-        return Row(other.name, [where, views.describe_state(other)], link)
+        state = views.describe_state(other)
+        return Row(other.name, [where, state], link, lead=views.avatar(other))
 
-    blocks: list[Block] = [
-        Heading(Text.of("merge-title", name=views.title(duplicate))),
-        Text("merge-which-person"),
-    ]
+    summary = Text.of("merge-which", name=views.title(duplicate))
+    blocks: list[Block] = [Heading(Text("merge-title"), summary=summary)]
     if not matches:
         blocks.append(Text("pick-no-match"))
-    blocks.append(Table(sorted(matches or others.values(), key=likeness, reverse=True), to_row))
+    candidates = sorted(matches or others.values(), key=likeness, reverse=True)
+    blocks.append(Table(candidates, to_row, search=Text("directory-search-people")))
 
     whole_list = callbacks.ChooseSamePerson(duplicate.id)
     source = None if words and matches else whole_list  # a filtered list cannot be shown again

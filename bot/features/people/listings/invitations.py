@@ -19,7 +19,7 @@ from bot.framework.i18n import refusal_text
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Linkified, Screen, Text, screen
+from bot.framework.screen import Block, Button, Heading, Linkified, Screen, Text, joined, screen
 from bot.lib.address import EMAIL
 from bot.lib.refusal import Refusal
 
@@ -100,13 +100,13 @@ def show_invitation(request: Request, code: callbacks.Code) -> Screen:
     organisation = request.store.organisations.get(listing.organisation_id)
     take = Button(Text("invitation-take"), callbacks.TakeInvitation(code))
     return screen(
-        Heading(Text("invitation-title")),
-        Text.of(
-            "invitation-question",
-            name=views.title(listing),
-            organisation=organisation.name,
-            role=LISTING_ROLE_LABELS[listing.role],
+        Heading(
+            views.title(listing),
+            eyebrow=Text("invitation-title"),
+            summary=joined(LISTING_ROLE_LABELS[listing.role], organisation.name),
+            lead=views.avatar(listing),
         ),
+        Text("invitation-question"),
         buttons=[take.as_primary(), menu_button()],
     )
 
@@ -135,7 +135,7 @@ def take_invitation(request: Request, code: callbacks.Code) -> Screen:
     activity.record(request, Act.INVITATION_TAKEN, listing=taken)
 
     organisation = store.organisations.get(listing.organisation_id)
-    blocks = [Text.of("invitation-taken", organisation=organisation.name)]
+    blocks: list[Block] = [Heading(Text.of("invitation-taken", organisation=organisation.name))]
     buttons = []
     if taken.email is None and EMAIL in request.app.channels:
         blocks.append(Text("invitation-add-email"))

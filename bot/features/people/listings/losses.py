@@ -66,23 +66,26 @@ def tell_of_demotion(context: Context, main: Listing) -> None:
     contacted_ids = context.store.listings.list_contacted_ids([main.organisation_id])
     if main.person_id == context.actor_id or main.person_id not in contacted_ids:
         return
-    text = Text.of("listing-no-longer-main", organisation=_organisation_name(context, main))
+    title = Text.of("listing-no-longer-main", organisation=_organisation_name(context, main))
+    heading = Heading(title, summary=Text("listing-no-longer-main-body"))
     card = Button(Text("record-open"), callbacks.ShowOrganisation(main.organisation_id))
-    _send(context, main, screen(text, _changed_by(context), buttons=[card]))
+    _send(context, main, screen(heading, _changed_by(context), buttons=[card]))
 
 
 def tell_of_becoming_contact(context: Context, listing: Listing) -> None:
     if is_to_be_told(context, listing):
-        text = Text.of("listing-now-contact", organisation=_organisation_name(context, listing))
-        _send(context, listing, screen(text, _changed_by(context)))
+        title = Text.of("listing-now-contact", organisation=_organisation_name(context, listing))
+        heading = Heading(title, summary=Text("listing-now-contact-body"))
+        _send(context, listing, screen(heading, _changed_by(context)))
 
 
 def tell_of_expired_power(context: Context, listing: Listing) -> None:
     """Tell a representative that an edit has put the end of their power of attorney in the past."""
     if is_to_be_told(context, listing) and not listing.is_contact:
         name = _organisation_name(context, listing)
-        text = Text.of("listing-power-now-expired", organisation=name)
-        _send(context, listing, screen(text, _changed_by(context)))
+        title = Text.of("listing-power-now-expired", organisation=name)
+        heading = Heading(title, summary=Text("listing-power-now-expired-body"))
+        _send(context, listing, screen(heading, _changed_by(context)))
 
 
 def tell_of_shared_mailbox(
@@ -92,7 +95,10 @@ def tell_of_shared_mailbox(
     recipients = [mailbox]
     if holder.has_signed_in:
         recipients.insert(0, holder)
-    notice = screen(Text.of("listing-mailbox-notice", email=email, name=holder.name))
+    notice = screen(
+        Heading(Text.of("listing-mailbox-notice", email=email)),
+        Text.of("listing-mailbox-notice-body", name=holder.name),
+    )
     context.notify_all(recipients, notice, kind=LISTING_ENDED, about=mailbox)
 
 

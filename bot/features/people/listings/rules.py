@@ -25,6 +25,10 @@ def find_main(listings: Sequence[Listing]) -> Listing | None:
     return None
 
 
+def has_anybody_joined(listings: Sequence[Listing]) -> bool:
+    return any(listing.has_signed_in for listing in listings)
+
+
 def default_role(colleagues: Sequence[Listing]) -> ListingRole:
     return ListingRole.REPRESENTATIVE if find_main(colleagues) else ListingRole.MAIN
 

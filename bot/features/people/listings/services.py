@@ -16,7 +16,7 @@ from bot.features.people.models import Act, Listing, ListingDetails, ListingRole
 from bot.framework.messages import MessageKind
 from bot.framework.records.models import Action, Subject
 from bot.framework.request import Context, Request
-from bot.framework.screen import Screen, Text, screen
+from bot.framework.screen import Heading, Screen, Text, screen
 from bot.lib.address import email_address
 from bot.lib.refusal import Refusal
 
@@ -285,7 +285,7 @@ def change_role(request: Request, listing: Listing, role: ListingRole) -> None:
     tell_organisation(
         request,
         listing.organisation_id,
-        screen(text),
+        screen(Heading(text)),
         mentions_id=listing.person_id,
         told_ids=told_ids,
     )

@@ -1,15 +1,31 @@
-"""How a listed person is shown: in the organisation's table and on their own card."""
+"""How a listed person is shown: on the organisation's card and on their own card."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 
 from bot.features.people import callbacks
 from bot.features.people.labels import LISTING_ROLE_LABELS
+from bot.features.people.listings.rules import find_main
 from bot.features.people.models import Listing, PowerOfAttorney
 from bot.framework.phones import phone_text
-from bot.framework.screen import Facts, Row, Status, Table, Text, Value
+from bot.framework.screen import (
+    Avatar,
+    Block,
+    Button,
+    Callout,
+    Capitalised,
+    Facts,
+    Heading,
+    Row,
+    Status,
+    Table,
+    Text,
+    Value,
+    joined,
+)
 from bot.lib.address import EMAIL, TELEGRAM
 
 _JOINED_LABELS = {
@@ -32,7 +48,7 @@ def describe_power(power: PowerOfAttorney, today: date) -> Value:
         parts["until"] = Text.of("power-until", value=power.valid_until)
     text = Text("power-of-attorney", parts)
     if power.is_expired(today):
-        return Status(Text.of("power-expired", power=text), "bad")
+        return Status(Text.of("power-expired", power=text), "warning")
     return text
 
 
@@ -40,8 +56,8 @@ def describe_state(listing: Listing) -> Status:
     """Say whether the person has joined, and where their messages go. For staff only."""
     if listing.channel == "none":
         if listing.has_signed_in or listing.email:
-            return Status(Text("listing-unreachable"), "bad")
-        return Status(Text("listing-no-address"), "bad")
+            return Status(Text("listing-unreachable"), "warning")
+        return Status(Text("listing-no-address"), "warning")
     if listing.has_signed_in:
         return Status(_JOINED_LABELS[listing.channel], "good")
     return Status(Text("listing-not-joined"), "warning")
@@ -51,37 +67,73 @@ def describe_phone(listing: Listing) -> Text | None:
     return phone_text(listing.phone) if listing.phone else None
 
 
-def people_table(people: Sequence[Listing], today: date, *, is_staff: bool) -> Table[Listing]:
+def avatar(listing: Listing) -> Avatar:
+    return Avatar(listing.name or "")
+
+
+def people_blocks(
+    people: Sequence[Listing], today: date, add: Button | None, *, is_staff: bool
+) -> list[Block]:
+    """List an organisation's people for its insiders. `add` is for those who may list more."""
+    if not people:
+        buttons = [add.as_primary()] if add else []
+        advice = Text("organisation-has-nobody-body")
+        return [Callout("warning", Text("organisation-has-nobody"), text=advice, buttons=buttons)]
+
     def to_row(listing: Listing) -> Row:
         email = listing.email if listing.name else None  # otherwise it is the title
-        summary = Text.of(
-            "listing-summary",
-            role=LISTING_ROLE_LABELS[listing.role],
-            position=listing.position,
-            phone=describe_phone(listing),
-            email=email,
-        )
-        expired_power = None
+        details: list[Value] = [
+            joined(LISTING_ROLE_LABELS[listing.role], listing.position),
+            joined(describe_phone(listing), email),
+        ]
         if listing.power and listing.power.is_expired(today):
-            expired_power = describe_power(listing.power, today)
-        state = describe_state(listing) if is_staff else None
-        return Row(
-            title(listing), [summary, expired_power, state], callbacks.ShowListing(listing.id)
-        )
+            details.append(describe_power(listing.power, today))
+        if is_staff:
+            state = describe_state(listing)
+            details.append(state.text if state.tone == "good" else state)
+        return Row(title(listing), details, callbacks.ShowListing(listing.id), lead=avatar(listing))
 
-    return Table(people, to_row, caption=Text("organisation-people"))
+    link = None
+    if add:
+        link = replace(add, label=Text("listing-add-short"))
+    return [Heading(Text("organisation-people"), link=link), Table(people, to_row)]
 
 
-def card_facts(listing: Listing, organisation_name: str, today: date, *, is_staff: bool) -> Facts:
-    facts: dict[str, Value] = {
-        "directory-organisation": organisation_name,
-        "label-listing_role": LISTING_ROLE_LABELS[listing.role],
-        "label-listing_position": listing.position,
-        "label-listing_email": listing.email,
-        "label-listing_phone": describe_phone(listing),
-    }
+def main_representative_blocks(people: Sequence[Listing]) -> list[Block]:
+    """Return all that other participants see of its people: one name and position."""
+    main = find_main(people)
+    if main is None or not main.name:
+        return []
+    position = Capitalised(main.position) if main.position else None
+    row = Row(main.name, [position], lead=avatar(main))
+    return [Heading(Text("listing-role-representative")), Table([row], lambda row: row)]
+
+
+def card_heading(listing: Listing, organisation_name: str, *, is_staff: bool) -> Heading:
+    position = Capitalised(listing.position) if listing.position else None
+    return Heading(
+        title(listing),
+        eyebrow=LISTING_ROLE_LABELS[listing.role],
+        summary=joined(position, organisation_name),
+        status=describe_state(listing) if is_staff else None,
+        lead=avatar(listing),
+    )
+
+
+def contact_blocks(listing: Listing, link: Button | None) -> list[Block]:
+    caption = Heading(Text("listing-contacts"), link=link)
+    if not (listing.email or listing.phone):
+        return [caption, Text("listing-no-contacts")]
+    facts = {"label-listing_email": listing.email, "label-listing_phone": describe_phone(listing)}
+    return [caption, Facts(facts)]
+
+
+def authority_blocks(listing: Listing, today: date, link: Button | None) -> list[Block]:
+    """Say what the person's role allows, and under which power of attorney they act."""
+    blocks: list[Block] = [
+        Heading(Text("listing-authority"), link=link),
+        Text.of("listing-may", role=str(listing.role)),
+    ]
     if listing.power:
-        facts["label-listing_power"] = describe_power(listing.power, today)
-    if is_staff:
-        facts["listing-messages"] = describe_state(listing)
-    return Facts(facts)
+        blocks.append(Facts({"listing-basis": describe_power(listing.power, today)}))
+    return blocks

@@ -24,15 +24,18 @@ from bot.framework.routing import Routes
 from bot.framework.screen import (
     Block,
     Button,
+    Callout,
     Column,
     Heading,
     Row,
     Screen,
     ShortTime,
+    Status,
     Table,
     Text,
     TextFile,
     Value,
+    lines,
     screen,
 )
 from bot.lib.address import EMAIL
@@ -41,10 +44,8 @@ from bot.lib.refusal import Refusal
 RECIPIENTS = "welcome_recipients"
 _COLUMNS = (
     Column(Text("label-listing_name")),
-    Column(Text("directory-organisation")),
+    Column(Text("listing-contacts"), is_main=False),
     Column(Text("welcome-column")),
-    Column(Text("label-listing_email"), is_main=False),
-    Column(Text("label-listing_phone"), is_main=False),
 )
 
 
@@ -54,7 +55,7 @@ def _has_not_joined(context: Context, person_id: int, _subject: Subject) -> bool
 
 WELCOME = MessageKind("welcome", before_send=_has_not_joined, is_bulk=True)
 
-routes = Routes(Permission.MANAGE)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory)
 
 
 def list_not_joined(context: Context) -> list[Listing]:
@@ -98,43 +99,44 @@ def show_not_joined(request: Request) -> Screen:
 
     def to_row(listing: Listing) -> Row:
         sent_at = welcomed.get(listing.person_id)
+        state: Value = Status(Text("welcome-not-sent"))
         if listing.channel not in request.app.channels:
-            state = Text("welcome-impossible")
+            state = Status(Text("welcome-impossible"), "warning")
         elif sent_at:
             state = Text.of("welcome-sent-at", at=ShortTime(sent_at, request.now))
-        else:
-            state = Text("welcome-not-sent")
-        details: list[Value] = [
-            names[listing.organisation_id],
-            state,
-            listing.email,
-            views.describe_phone(listing),
-        ]
-        return Row(views.title(listing), details, callbacks.ShowListing(listing.id))
-
-    if not listings:
-        hint = Text("not-joined-nobody")
-    elif EMAIL in request.app.channels:
-        hint = Text("not-joined-hint")
-    else:
-        hint = Text("not-joined-hint-no-mail")
+        return Row(
+            lines(views.title(listing), names[listing.organisation_id]),
+            [lines(listing.email, views.describe_phone(listing)), state],
+            callbacks.ShowListing(listing.id),
+            lead=views.avatar(listing),
+        )
 
     buttons = []
+    summary = None
     if unwelcomed_ids:
         label = Text.of("welcome-everybody", count=len(unwelcomed_ids))
         buttons.append(Button(label, callbacks.WelcomeEverybody()).as_primary())
-    if _list_reachable(request):
+    reachable = _list_reachable(request)
+    if reachable:
+        summary = Text("not-joined-hint")
         buttons.append(Button(Text("welcome-ticked"), callbacks.WelcomeTicked()))
+
+    blocks: list[Block] = [Heading(Text("not-joined"), summary=summary)]
+    invite = Button(Text("invitation-file"), callbacks.InviteEverybody())
+    if any(listing.name for listing in listings):
+        buttons.append(invite)
+    unreachable_ids = {listing.person_id for listing in listings if listing.name}
+    unreachable_ids -= {listing.person_id for listing in reachable}
+    if unreachable_ids:
+        title = Text.of("not-joined-unreachable", count=len(unreachable_ids))
+        advice = Text("not-joined-unreachable-body")
+        blocks.append(Callout("warning", title, text=advice, buttons=[invite]))
     if listings:
-        buttons.append(Button(Text("invitation-file"), callbacks.InviteEverybody()))
+        blocks.append(Table(listings, to_row, _COLUMNS, search=Text("directory-search-people")))
+    else:
+        blocks.append(Callout("good", Text("not-joined-done"), text=Text("not-joined-done-body")))
     buttons.append(Button(Text("menu-participants"), callbacks.ShowDirectory()).as_back())
-    return screen(
-        Heading(Text("not-joined")),
-        hint,
-        Table(listings, to_row, _COLUMNS),
-        buttons=buttons,
-        source=callbacks.ShowNotJoined(),
-    )
+    return screen(*blocks, buttons=buttons, source=callbacks.ShowNotJoined())
 
 
 @routes.button(callbacks.WelcomeEverybody, refresh=show_not_joined)

@@ -1,38 +1,51 @@
-"""The list of participants, which staff edit in its rows."""
+"""The register: the list of participants, which staff edit in its rows."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from bot.features.home.views import menu_button
 from bot.features.people import callbacks
+from bot.features.people.callbacks import Selection
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
-from bot.features.people.models import Organisation, OrganisationStatus
-from bot.features.people.organisations import forms, services, views
+from bot.features.people.listings.rules import has_anybody_joined
+from bot.features.people.models import Listing, Organisation, OrganisationStatus
+from bot.features.people.organisations import directory_views, forms, services, views
 from bot.features.people.organisations.handlers import add_from_answers, show_organisation
 from bot.features.people.organisations.rules import CLUSTER_ROLES
 from bot.framework.feature import MenuSection
 from bot.framework.forms.engine import Answers
+from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Column, Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Callout,
+    Figures,
+    Heading,
+    Row,
+    Screen,
+    Table,
+    Text,
+    screen,
+)
 from bot.lib.refusal import Refusal
 
-_COLUMNS = [
-    Column(Text("directory-organisation")),
-    Column(Text("label-organisation_cluster_role")),
-    Column(Text("label-organisation_status")),
-    Column(Text("listing-role-main"), is_main=False),
-]
-
+_FILTER_LABELS = {
+    Selection.ALL: Text("directory-filter-all"),
+    Selection.OBSERVERS: Text("directory-filter-observers"),
+    Selection.NOT_JOINED: Text("directory-filter-not-joined"),
+    Selection.FORMER: Text("directory-filter-former"),
+}
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory)
 routes.tab(
     MenuSection.PARTICIPANTS,
     callbacks.ShowDirectory(),
-    "menu-participants",
+    "directory-register",
     1,
     permission=Permission.READ,
 )
@@ -45,56 +58,102 @@ routes.tab(
     command="participants",
 )
 def show_directory(request: Request) -> Screen:
-    """List the participants. Staff also see the former ones, at the end."""
+    return replace(filter_directory(request, Selection.ALL), source=callbacks.ShowDirectory())
+
+
+@routes.page(callbacks.FilterDirectory, permission=Permission.READ)
+def filter_directory(request: Request, selection: Selection) -> Screen:
+    """List a part of the register, or all of it if the user has nobody in that part."""
     is_staff = request.actor.is_organiser
     people = request.store.listings.list_by_organisation()
     everybody = request.store.organisations.list_all()
-    organisations = [organisation for organisation in everybody if organisation.is_participant]
-    columns = list(_COLUMNS)
-    buttons = []
+    participants = [organisation for organisation in everybody if organisation.is_participant]
+    selections = _select(everybody, people, is_staff=is_staff)
+    if not selections[selection]:
+        selection = Selection.ALL
+
+    blocks: list[Block] = [Heading(Text("menu-participants"))]
+    if participants:
+        figures = directory_views.list_public_figures(participants)
+        if is_staff:
+            figures += directory_views.list_staff_figures(participants, people)
+        blocks.append(Figures(figures))
+    if selections[Selection.ALL]:
+        blocks.append(_table(selections, selection, people, is_staff=is_staff))
+    else:
+        blocks.append(Callout("neutral", Text("directory-none"), text=Text("directory-none-body")))
+
+    buttons = list_tabs(request, callbacks.ShowDirectory())
+    activity = Button(Text("activity-log"), callbacks.ShowActivity())
     if is_staff:
-        organisations += [
-            organisation for organisation in everybody if not organisation.is_participant
-        ]
-        columns.append(Column(Text("directory-joined"), is_main=False))
-        buttons = _staff_buttons(is_empty=not organisations)
-    buttons += [Button(Text("activity-log"), callbacks.ShowActivity()), menu_button()]
+        buttons += [*_staff_buttons(participants, people), activity.as_rare()]
+    else:
+        buttons.append(activity)
+    buttons.append(menu_button())
+    return screen(*blocks, buttons=buttons, source=callbacks.FilterDirectory(selection))
+
+
+def _select(
+    everybody: Sequence[Organisation], people: Mapping[int, Sequence[Listing]], *, is_staff: bool
+) -> dict[Selection, list[Organisation]]:
+    """Sort the organisations into the filters. Staff also see the former ones, at the end."""
+    selections: dict[Selection, list[Organisation]] = {selection: [] for selection in Selection}
+    for organisation in everybody:
+        if not organisation.is_participant:
+            if is_staff:
+                selections[Selection.FORMER].append(organisation)
+            continue
+        selections[Selection.ALL].append(organisation)
+        if not organisation.votes:
+            selections[Selection.OBSERVERS].append(organisation)
+        if is_staff and not has_anybody_joined(people.get(organisation.id, ())):
+            selections[Selection.NOT_JOINED].append(organisation)
+    selections[Selection.ALL] += selections[Selection.FORMER]
+    return selections
+
+
+def _table(
+    selections: Mapping[Selection, Sequence[Organisation]],
+    chosen: Selection,
+    people: Mapping[int, Sequence[Listing]],
+    *,
+    is_staff: bool,
+) -> Table[Organisation]:
+    filters = []
+    for selection, label in _FILTER_LABELS.items():
+        if count := len(selections[selection]):
+            callback = callbacks.FilterDirectory(selection)
+            filters.append(Button(label, callback, is_chosen=selection is chosen, count=count))
+    if len(filters) == 1:
+        filters = []
 
     def to_row(organisation: Organisation) -> Row:
         listings = people.get(organisation.id, ())
         if is_staff:
-            return views.staff_row(organisation, listings)
-        return views.member_row(organisation, listings)
+            return directory_views.staff_row(organisation, listings)
+        return directory_views.member_row(organisation, listings)
 
-    return screen(
-        Heading(Text("directory-list")),
-        _describe_totals(organisations),
-        Table(organisations, to_row, columns=columns),
-        buttons=buttons,
-        source=callbacks.ShowDirectory(),
+    columns = directory_views.STAFF_COLUMNS if is_staff else directory_views.MEMBER_COLUMNS
+    return Table(
+        selections[chosen], to_row, columns, filters=filters, search=Text("directory-search")
     )
 
 
-def _describe_totals(organisations: Sequence[Organisation]) -> Text:
-    if not organisations:
-        return Text("directory-none")
-    statuses = [organisation.status for organisation in organisations]
-    return Text.of(
-        "directory-totals",
-        voting=statuses.count(OrganisationStatus.VOTES),
-        observing=statuses.count(OrganisationStatus.OBSERVES),
-    )
-
-
-def _staff_buttons(*, is_empty: bool) -> list[Button]:
+def _staff_buttons(
+    participants: Sequence[Organisation], people: Mapping[int, Sequence[Listing]]
+) -> list[Button]:
     import_list = Button(Text("directory-import"), callbacks.ImportList())
     add = Button(Text("organisation-new"), callbacks.NewOrganisation())
-    applications = Button(Text("directory-applications"), callbacks.ShowApplications())
-    if is_empty:
-        return [import_list.as_primary(), add, applications]
-    not_joined = Button(Text("not-joined"), callbacks.ShowNotJoined())
-    export = Button(Text("directory-export"), callbacks.ExportParticipants())
-    return [import_list, add, not_joined, applications, export]
+    export = Button(Text("directory-export"), callbacks.ExportParticipants()).as_rare()
+    if not participants:
+        return [import_list.as_primary(), add, export]
+
+    buttons = [add.as_primary()]
+    for organisation in participants:
+        if not all(listing.has_signed_in for listing in people.get(organisation.id, ())):
+            buttons.append(Button(Text("directory-invite"), callbacks.ShowNotJoined()))
+            break
+    return [*buttons, import_list.as_rare(), export]
 
 
 @routes.page(
@@ -111,7 +170,8 @@ def show_my_organisation(request: Request) -> Screen:
         return show_organisation(request, organisations[0])
 
     def to_row(organisation: Organisation) -> Row:
-        return Row(organisation.name, link=callbacks.ShowOrganisation(organisation.id))
+        link = callbacks.ShowOrganisation(organisation.id)
+        return Row(organisation.name, link=link, lead=views.avatar(organisation))
 
     return screen(
         Heading(Text("organisation-which")),
@@ -130,7 +190,7 @@ def submit_organisation(request: Request, answers: Answers) -> Screen:
 def set_status(request: Request, organisation: Organisation, status: OrganisationStatus) -> Screen:
     if status is not organisation.status:
         services.set_status(request, organisation, status)
-    done = Text.of("directory-changed", name=organisation.name, value=views.status_badge(status))
+    done = Text.of("status-changed", name=organisation.name, status=str(status))
     return show_directory(request).prepend(done)
 
 
@@ -143,7 +203,7 @@ def set_cluster_role(
     details = replace(organisation.details, cluster_role=cluster_role)
     services.update_details(request, organisation, details)
     label = CLUSTER_ROLE_LABELS[cluster_role]
-    done = Text.of("directory-changed", name=organisation.name, value=label)
+    done = Text.of("directory-role-changed", name=organisation.name, value=label)
     return show_directory(request).prepend(done)
 
 

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import replace
+from datetime import timedelta
 
 from bot.features.people import callbacks
+from bot.features.people.labels import STATUS_LABELS
 from bot.features.people.listings import views as listing_views
-from bot.features.people.listings.rules import find_listing, find_main
+from bot.features.people.listings.rules import find_listing
 from bot.features.people.models import Organisation, OrganisationStatus
 from bot.features.people.organisations import forms, rules, services, views
 from bot.features.people.policies import ORGANISATION_POLICY
@@ -25,10 +27,23 @@ from bot.framework.records.declaration import (
 from bot.framework.records.models import Audience
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Heading, Row, Screen, Table, Text, TextInput, screen
+from bot.framework.screen import (
+    Aside,
+    Block,
+    Button,
+    Heading,
+    Row,
+    Screen,
+    Table,
+    Text,
+    TextInput,
+    screen,
+)
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
+
+_PARTICIPATION_PERIOD = timedelta(days=365)
 
 
 def _list_editable(request: Request, organisation: Organisation) -> Collection[str]:
@@ -78,35 +93,51 @@ def show_organisation(request: Request, organisation: Organisation) -> Screen:
     own_listing = find_listing(people, request.actor.id)
     is_insider = is_staff or own_listing is not None
 
-    extra_blocks: list[Block] = []
-    extra_buttons: list[Button] = []
+    buttons = []
+    add = None
+    if is_staff or (own_listing is not None and own_listing.is_main):
+        add = Button(Text("listing-add"), callbacks.NewListing(organisation.id))
+        if people:  # otherwise it is the primary button of the empty list
+            buttons.append(add)
+    change_status = None
+    if is_staff:
+        change_status = Button(
+            Text("organisation-change-status"), callbacks.ChangeStatus(organisation.id)
+        )
+        merge_button = Button(Text("merge-button"), callbacks.ChooseSurvivor(organisation.id))
+        buttons += [change_status, merge_button.as_rare()]
+
+    aside: list[Block] = []
+    if is_insider:
+        blocks = listing_views.people_blocks(people, request.today, add, is_staff=is_staff)
+        participation = request.store.organisations.count_participation(
+            organisation.id, since=request.now - _PARTICIPATION_PERIOD
+        )
+        aside += views.participation_blocks(participation, change_status)
+    else:
+        blocks = listing_views.main_representative_blocks(people)
+    may_edit = is_staff or (own_listing is not None and not own_listing.is_contact)
+    blocks += views.profile_blocks(organisation, is_insider=is_insider, may_edit=may_edit)
+    blocks.append(Aside(*aside, *views.requisites_blocks(organisation)))
+
+    body_names = []
     if organisation.is_participant:
+        body_names = _list_body_names(request, organisation)
         for hook in request.app.features.participant_card:
             addition = hook(request, organisation.id)
-            extra_blocks.extend(addition.blocks)
-            extra_buttons.extend(addition.buttons)
+            blocks += addition.blocks
+            buttons += addition.buttons
+    heading = views.card_heading(organisation, body_names, is_insider=is_insider)
+    return card(request, organisation, *blocks, heading=heading, buttons=buttons)
 
-    blocks: list[Block] = [views.card_facts(organisation, is_insider=is_insider)]
-    if not is_insider:
-        main = find_main(people)
-        if main and main.name:
-            blocks.append(Text.of("directory-speaker", name=main.name, position=main.position))
-        return card(request, organisation, *blocks, *extra_blocks, buttons=extra_buttons)
 
-    blocks.append(listing_views.people_table(people, request.today, is_staff=is_staff))
-    add = Button(Text("listing-add"), callbacks.NewListing(organisation.id))
-    if not people:
-        blocks.append(Text("organisation-has-nobody"))
-        add = add.as_primary()
-    buttons = []
-    if is_staff or (own_listing is not None and own_listing.is_main):
-        buttons.append(add)
-    if is_staff:
-        buttons += [
-            Button(Text("organisation-change-status"), callbacks.ChangeStatus(organisation.id)),
-            Button(Text("merge-button"), callbacks.ChooseSurvivor(organisation.id)),
-        ]
-    return card(request, organisation, *blocks, buttons=[*buttons, *extra_buttons])
+def _list_body_names(context: Context, organisation: Organisation) -> list[str]:
+    """Name the bodies that it is on, apart from the general assembly."""
+    names = []
+    for body in context.store.bodies.list_all():
+        if body.name and not body.cancel_reason and organisation.id in body.member_ids:
+            names.append(body.name)
+    return names
 
 
 def show_by_id(request: Request, organisation_id: int) -> Screen:
@@ -140,17 +171,15 @@ def _survivors_screen(request: Request, duplicate: Organisation, words: str) -> 
     matches = [other for other in others if contains_words(other.name, words)]
 
     def to_row(survivor: Organisation) -> Row:
-        return Row(
-            views.describe(survivor), link=callbacks.MergeOrganisations(duplicate.id, survivor.id)
-        )
+        link = callbacks.MergeOrganisations(duplicate.id, survivor.id)
+        return Row(views.describe(survivor), link=link, lead=views.avatar(survivor))
 
-    blocks: list[Block] = [
-        Heading(Text.of("merge-title", name=duplicate.name)),
-        Text("merge-which"),
-    ]
+    summary = Text.of("merge-which", name=duplicate.name)
+    blocks: list[Block] = [Heading(Text("merge-title"), summary=summary)]
     if not matches:
         blocks.append(Text("pick-no-match"))
-    blocks.append(Table(rules.sort_by_likeness(duplicate.name, matches or others), to_row))
+    candidates = rules.sort_by_likeness(duplicate.name, matches or others)
+    blocks.append(Table(candidates, to_row, search=Text("merge-search")))
 
     whole_list = callbacks.ChooseSurvivor(duplicate.id)
     source = None if words and matches else whole_list  # a filtered list cannot be shown again
@@ -170,7 +199,7 @@ def warn_of_merge(
         "merge-body",
         duplicate=views.describe(organisation),
         survivor=views.describe(survivor),
-        status=views.status_badge(survivor.status),
+        status=STATUS_LABELS[survivor.status],
     )
     return Confirmation([Heading(Text("merge-sure")), body], Text("merge-yes"))
 
@@ -191,7 +220,7 @@ def add_from_answers(request: Request, answers: Answers) -> Screen:
     details = forms.from_answers(answers)
     match = services.load_index(request).find(details)
     if match and match.is_certain:
-        status = views.status_badge(match.organisation.status)
+        status = STATUS_LABELS[match.organisation.status]
         raise Refusal("organisation-exists", name=views.describe(match.organisation), status=status)
     if match and not answers.get(forms.SAME):
         reason = Refusal("organisation-may-exist", match=views.describe_likely_match(match))

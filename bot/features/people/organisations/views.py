@@ -1,28 +1,44 @@
-"""The parts of an organisation's card, and its rows in lists."""
+"""The parts of an organisation's card, and the words that name it elsewhere."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
-from bot.features.people import callbacks
-from bot.features.people.labels import CLUSTER_ROLE_LABELS, STATUS_LABELS
-from bot.features.people.listings.rules import find_main
-from bot.features.people.models import Listing, Organisation, OrganisationStatus
-from bot.features.people.organisations.rules import CLUSTER_ROLES
+from bot.features.people.labels import CLUSTER_ROLE_LABELS
+from bot.features.people.models import Organisation, OrganisationStatus, Participation
 from bot.features.people.organisations.sameness import Match, Reason
-from bot.framework.chat_layout import shorten_label
 from bot.framework.phones import phone_text
-from bot.framework.screen import Button, Choice, Facts, Row, Status, StatusTone, Text, Value
+from bot.framework.screen import (
+    Avatar,
+    Block,
+    Button,
+    Callout,
+    Facts,
+    Figure,
+    Figures,
+    Heading,
+    Icon,
+    Meta,
+    Status,
+    Text,
+    Value,
+)
 
-_TONES: dict[OrganisationStatus, StatusTone] = {
-    OrganisationStatus.VOTES: "good",
-    OrganisationStatus.OBSERVES: "neutral",
-    OrganisationStatus.FORMER: "bad",
+_CARD_BADGES = {
+    OrganisationStatus.VOTES: Status(Text("organisation-is-voter"), "good"),
+    OrganisationStatus.OBSERVES: Status(Text("organisation-is-observer")),
+    OrganisationStatus.FORMER: Status(Text("organisation-is-former")),
 }
 
 
-def status_badge(status: OrganisationStatus) -> Status:
-    return Status(STATUS_LABELS[status], _TONES[status])
+def avatar(organisation: Organisation) -> Avatar:
+    return Avatar(organisation.name, is_organisation=True)
+
+
+def inn_text(organisation: Organisation) -> Text | None:
+    if not organisation.details.inn:
+        return None
+    return Text.of("organisation-inn", inn=organisation.details.inn)
 
 
 def role_text(organisation: Organisation) -> Text | None:
@@ -30,29 +46,84 @@ def role_text(organisation: Organisation) -> Text | None:
     return CLUSTER_ROLE_LABELS[role] if role else None
 
 
-def card_facts(organisation: Organisation, *, is_insider: bool) -> Facts:
-    """Return a card's facts. Only insiders see the reason for the status and the output share."""
-    details = organisation.details
-    full_name = details.full_name if details.full_name != details.short_name else None
-    status_reason = organisation.status_reason if is_insider else None
-    cluster_share = details.cluster_share if is_insider else None
-    return Facts(
-        {
-            "label-organisation_full_name": full_name,
-            "label-organisation_status": status_badge(organisation.status),
-            "label-organisation_reason": status_reason,
-            "label-organisation_cluster_role": role_text(organisation),
-            "label-organisation_specialisation": details.specialisation,
-            "label-organisation_offers": details.offers,
-            "label-organisation_needs": details.needs,
-            "label-organisation_partner_contact": details.partner_contact,
-            "label-organisation_address": details.address,
-            "label-organisation_cluster_share": cluster_share,
-            "label-organisation_inn": details.inn,
-            "label-organisation_ogrn": details.ogrn,
-            "label-organisation_kpp": details.kpp,
-        }
+def describe_votes(voting_count: int, total: int) -> Text:
+    """Say how many of some organisations vote and how many observe, without a zero."""
+    if voting_count == total:
+        return Text.of("directory-all-vote", count=total)
+    if voting_count == 0:
+        return Text.of("directory-none-vote", count=total)
+    return Text.of("directory-totals", voting=voting_count, observing=total - voting_count)
+
+
+def card_heading(
+    organisation: Organisation, body_names: Sequence[str], *, is_insider: bool
+) -> Heading:
+    """Return the head of a card. Only insiders see the reason for the status."""
+    meta = [Meta(Icon.BODY, Text.of("organisation-in-body", name=name)) for name in body_names]
+    if is_insider and organisation.status_reason:
+        meta.append(Meta(Icon.INFO, Text.of("record-reason", reason=organisation.status_reason)))
+    return Heading(
+        organisation.name,
+        eyebrow=role_text(organisation),
+        summary=organisation.details.specialisation,
+        status=_CARD_BADGES[organisation.status],
+        meta=meta,
+        lead=avatar(organisation),
     )
+
+
+def profile_blocks(organisation: Organisation, *, is_insider: bool, may_edit: bool) -> list[Block]:
+    """Return what it offers and needs. Only insiders see the share of its output."""
+    details = organisation.details
+    facts: dict[str, Value] = {
+        "organisation-offers": details.offers,
+        "organisation-needs": details.needs,
+        "label-organisation_partner_contact": details.partner_contact,
+    }
+    if is_insider and details.cluster_share:
+        facts["organisation-share"] = Text.of("organisation-share-is", share=details.cluster_share)
+    caption = Heading(Text("organisation-profile"))
+    if any(facts.values()):
+        return [caption, Facts(facts)]
+    if may_edit and organisation.is_participant:
+        advice = Text("organisation-no-profile-body")
+        return [caption, Callout("neutral", Text("organisation-no-profile"), text=advice)]
+    return []
+
+
+def participation_blocks(participation: Participation, change_status: Button | None) -> list[Block]:
+    """Return how many of the last year's meetings and remote ballots it took part in."""
+    figures = []
+    if participation.meeting_count:
+        label = Text("organisation-meetings")
+        figures.append(_share(label, participation.attended_count, participation.meeting_count))
+    if participation.ballot_count:
+        label = Text("organisation-ballots")
+        figures.append(_share(label, participation.voted_count, participation.ballot_count))
+    caption = Heading(Text("organisation-participation"), link=change_status)
+    if figures:
+        return [caption, Figures(figures, as_bars=True)]
+    if change_status:
+        return [caption, Text("organisation-no-participation")]
+    return []
+
+
+def _share(label: Text, done: int, total: int) -> Figure:
+    return Figure(label, done, Text.of("of-total", total=total), done=done, total=total)
+
+
+def requisites_blocks(organisation: Organisation) -> list[Block]:
+    details = organisation.details
+    facts: dict[str, Value] = {}
+    if details.full_name != details.short_name:
+        facts["organisation-official-name"] = details.full_name
+    facts["label-organisation_inn"] = details.inn
+    facts["label-organisation_kpp"] = details.kpp
+    facts["label-organisation_ogrn"] = details.ogrn
+    facts["label-organisation_address"] = details.address
+    if not any(facts.values()):
+        return []
+    return [Heading(Text("organisation-requisites")), Facts(facts)]
 
 
 def describe(organisation: Organisation) -> Text:
@@ -60,64 +131,6 @@ def describe(organisation: Organisation) -> Text:
     inn = organisation.details.inn
     key = "organisation-with-inn" if inn else "organisation-without-inn"
     return Text.of(key, name=organisation.name, inn=inn)
-
-
-def member_row(organisation: Organisation, people: Sequence[Listing]) -> Row:
-    main = find_main(people)
-    main_name = main.name if main else None
-    status = None if organisation.votes else status_badge(organisation.status)
-    return Row(
-        organisation.name,
-        [role_text(organisation), status, main_name],
-        callbacks.ShowOrganisation(organisation.id),
-    )
-
-
-def staff_row(organisation: Organisation, people: Sequence[Listing]) -> Row:
-    """Return a row in which, on the web, staff can change the role, status and main person."""
-    has_joined = any(listing.has_signed_in for listing in people)
-    joined_key = "directory-joined-yes" if has_joined else "directory-joined-no"
-    return Row(
-        organisation.name,
-        [
-            _role_choice(organisation),
-            _status_choice(organisation),
-            _main_choice(organisation, people),
-            Text(joined_key),
-        ],
-        callbacks.ShowOrganisation(organisation.id),
-    )
-
-
-def _role_choice(organisation: Organisation) -> Value:
-    options = [
-        Button(CLUSTER_ROLE_LABELS[role], callbacks.SetClusterRole(organisation.id, role))
-        for role in CLUSTER_ROLES
-        if role != organisation.details.cluster_role
-    ]
-    return Choice(role_text(organisation), options)
-
-
-def _status_choice(organisation: Organisation) -> Value:
-    options = [
-        Button(STATUS_LABELS[status], callbacks.SetStatus(organisation.id, status))
-        for status in OrganisationStatus
-        if status is not organisation.status
-    ]
-    return Choice(status_badge(organisation.status), options)
-
-
-def _main_choice(organisation: Organisation, people: Sequence[Listing]) -> Value:
-    options = []
-    for listing in people:
-        if listing.name and not listing.is_main:
-            label = Text.of("as-is", text=shorten_label(listing.name))
-            options.append(Button(label, callbacks.MakeMain(listing.id, callbacks.Place.TABLE)))
-    options.append(Button(Text("listing-add"), callbacks.NewListing(organisation.id)))
-    main = find_main(people)
-    if main is None:
-        return Choice(None, options)
-    return Choice(main.name or main.email, options)
 
 
 _REASON_TEXT_KEYS = {

@@ -1,4 +1,4 @@
-"""/mydata, /forget, and erasure by staff."""
+"""A person's copy of their own data, its erasure, and erasure by staff."""
 
 from __future__ import annotations
 
@@ -11,7 +11,18 @@ from bot.framework.confirmation import Confirmation
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import (
+    Avatar,
+    Block,
+    Button,
+    Callout,
+    Heading,
+    Row,
+    Screen,
+    Table,
+    Text,
+    screen,
+)
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.USE_OWN_DATA, section=callbacks.ShowEverybody)
@@ -21,13 +32,14 @@ def _is_last_organiser(request: Request) -> bool:
     return request.store.organisers.list_ids() == [request.actor.id]
 
 
-@routes.command("mydata")
+@routes.page(callbacks.ShowMyData, path="/my-data", command="mydata")
 def export_my_data(request: Request) -> Screen:
     buttons = []
     if not _is_last_organiser(request):
         buttons.append(Button(Text("mydata-erase"), callbacks.AskToEraseMyData()).as_destructive())
     buttons.append(menu_button())
-    return screen(Heading(Text("mydata")), build_export(request), buttons=buttons)
+    heading = Heading(Text("mydata"), summary=Text("mydata-body"))
+    return screen(heading, build_export(request), buttons=buttons)
 
 
 @routes.page(callbacks.AskToEraseMyData, command="forget")
@@ -35,7 +47,7 @@ def ask_to_erase_my_data(request: Request) -> Screen:
     if _is_last_organiser(request):
         return screen(Text("erase-last-organiser"), buttons=[menu_button()])
     return screen(
-        Heading(Text("erase-sure")),
+        Heading(Text("erase-sure"), summary=Text("erase-is-final")),
         Text("erase-what-goes"),
         Text("data-what-remains"),
         buttons=[
@@ -81,14 +93,15 @@ def show_everybody(request: Request) -> Screen:
 
     def to_row(person: KnownPerson) -> Row:
         erase = Button(Text("erase-button"), callbacks.ErasePerson(person.id)).as_destructive()
-        return Row(_title(person), [_describe(person)], buttons=[erase])
+        avatar = Avatar(person.name or "")
+        return Row(_title(person), [_describe(person)], buttons=[erase], lead=avatar)
 
     people = _list_others(request)
-    blocks: list[Block] = [Heading(Text("erase-everybody"))]
+    blocks: list[Block] = [Heading(Text("erase-everybody"), summary=Text("erase-everybody-note"))]
     if people:
-        blocks += [Text("erase-everybody-note"), Table(people, to_row)]
+        blocks.append(Table(people, to_row, search=Text("directory-search-people")))
     else:
-        blocks.append(Text("erase-everybody-none"))
+        blocks.append(Callout("neutral", Text("erase-everybody-none")))
     return screen(*blocks, buttons=[menu_button()], source=callbacks.ShowEverybody())
 
 
@@ -97,7 +110,9 @@ def warn_of_erasure(request: Request, person: Person) -> Confirmation:
     known = others.get(person.id)
     if known is None:
         raise Refusal("erase-nothing-left")
-    question = Heading(Text.of("erase-person-sure", name=_title(known)))
+    question = Heading(
+        Text.of("erase-person-sure", name=_title(known)), summary=Text("erase-is-final")
+    )
     return Confirmation(
         [question, _describe(known), Text("erase-what-goes"), Text("data-what-remains")],
         Text("erase-yes"),

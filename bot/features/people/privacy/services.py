@@ -8,7 +8,7 @@ from bot.features.people.listings.rules import is_same_name
 from bot.features.people.listings.services import end_silently, tell_organisation
 from bot.features.people.models import Act, Listing, Person
 from bot.framework.request import Context
-from bot.framework.screen import Button, Text, screen
+from bot.framework.screen import Button, Heading, Text, screen
 
 
 def erase_person(context: Context, person: Person) -> None:
@@ -56,7 +56,10 @@ def _list_records_before_invitation(
 def _tell_colleagues(context: Context, listing: Listing) -> None:
     """Tell the organisation of an erasure, without the name, because the notice is stored."""
     organisation = context.store.organisations.get(listing.organisation_id)
-    text = Text.of("erase-notice", organisation=organisation.name, role=str(listing.role))
+    heading = Heading(
+        Text.of("erase-notice", organisation=organisation.name),
+        summary=Text.of("erase-notice-body", role=str(listing.role)),
+    )
     card = Button(Text("record-open"), callbacks.ShowOrganisation(organisation.id))
     if organisation.is_participant:
-        tell_organisation(context, organisation.id, screen(text, buttons=[card]))
+        tell_organisation(context, organisation.id, screen(heading, buttons=[card]))

@@ -17,27 +17,26 @@ from bot.framework.permissions import Permission
 from bot.framework.records.responses import list_organisation_tasks
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, LazyFile, Row, Screen, Table, Text, screen
+from bot.framework.screen import Button, Heading, Icon, LazyFile, Row, Screen, Table, Text, screen
 from bot.lib.refusal import Refusal
 from bot.lib.reports.spreadsheet_writer import Table as Sheet
 from bot.lib.reports.spreadsheet_writer import render_xlsx
 
-routes = Routes(Permission.MANAGE, section=callbacks.ExportParticipants)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory)
 
 Translate = Callable[[Text], str]
 _CONTACT_COLUMNS = ("name", "position", "phone", "email")
 
 
-@routes.page(callbacks.ExportParticipants, path="/spreadsheets", menu=("menu-tables", 11))
+@routes.page(callbacks.ExportParticipants, path="/spreadsheets")
 def show_exports(request: Request) -> Screen:
     def to_row(name: str) -> Row:
-        return Row(Text(f"table-{name}"), link=callbacks.DownloadExport(name))
+        return Row(Text(f"table-{name}"), link=callbacks.DownloadExport(name), lead=Icon.FILE)
 
     names = sorted(request.app.features.exports, key=lambda name: name != "participants")
     directory = Button(Text("menu-participants"), callbacks.ShowDirectory())
     return screen(
-        Heading(Text("tables")),
-        Text("tables-details"),
+        Heading(Text("tables"), summary=Text("tables-details")),
         Table(names, to_row),
         buttons=[views.import_button(), directory.as_back()],
         source=callbacks.ExportParticipants(),

@@ -24,7 +24,7 @@ from bot.lib.parsing.spreadsheet_cells import looks_like_organisation
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.lib.refusal import Refusal
 
-routes = Routes(Permission.MANAGE, section=callbacks.ExportParticipants)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory)
 
 
 def _load(request: Request, import_id: int) -> Import:

@@ -8,7 +8,7 @@ from typing import TypeVar
 
 from bot.features.home.callbacks import ShowTasks
 from bot.features.people import callbacks
-from bot.features.people.organisations.views import describe_likely_match
+from bot.features.people.organisations.views import avatar, describe_likely_match, describe_votes
 from bot.features.people.spreadsheets.cells import CHOICES, excerpt
 from bot.features.people.spreadsheets.models import (
     HEADING_TEXT_KEYS,
@@ -28,9 +28,13 @@ from bot.features.people.spreadsheets.rules import (
 )
 from bot.framework.phones import phone_text
 from bot.framework.screen import (
+    Aside,
     Block,
     Button,
+    Callout,
     Facts,
+    Figure,
+    Figures,
     Heading,
     Row,
     Screen,
@@ -38,6 +42,7 @@ from bot.framework.screen import (
     Text,
     TextInput,
     Value,
+    lines,
     screen,
 )
 from bot.lib.reports.spreadsheet_reader import UnreadableReason
@@ -47,14 +52,15 @@ T = TypeVar("T")
 _MAX_LISTED = 5
 """How many names at one address, or columns that are left out, are shown."""
 
-_FAULT_TEXTS: dict[str, Text] = {
-    UnreadableReason.BROKEN: Text("import-unreadable-broken"),
-    UnreadableReason.PROTECTED: Text("import-unreadable-protected"),
-    UnreadableReason.TOO_LARGE: Text("import-unreadable-too_large"),
-    Fault.EMPTY: Text("import-unreadable-empty"),
-    Fault.NO_NAMES: Text("import-unreadable-no_names"),
-    Fault.LOST: Text("import-unreadable-lost"),
+_FAULT_TEXT_KEYS: dict[str, tuple[str, str]] = {
+    UnreadableReason.BROKEN: ("import-unreadable-broken", "import-unreadable-broken-body"),
+    UnreadableReason.PROTECTED: ("import-unreadable-protected", "import-unreadable-protected-body"),
+    UnreadableReason.TOO_LARGE: ("import-unreadable-too_large", "import-unreadable-too_large-body"),
+    Fault.EMPTY: ("import-unreadable-empty", "import-unreadable-empty-body"),
+    Fault.NO_NAMES: ("import-unreadable-no_names", "import-unreadable-no_names-body"),
+    Fault.LOST: ("import-unreadable-lost", "import-unreadable-lost-body"),
 }
+"""What is wrong with a list, and what to do about it."""
 _NOTE_TEXT_KEYS = {
     NoteKind.READ_AS: "import-note-read-as",
     NoteKind.FORMULA: "import-note-formula",
@@ -84,7 +90,7 @@ def import_button() -> Button:
 
 
 def _discard_button(pending: Import) -> Button:
-    return Button(Text("import-discard"), callbacks.DiscardImport(pending.id)).as_back()
+    return Button(Text("import-discard"), callbacks.DiscardImport(pending.id)).as_fallback()
 
 
 def _layout_button(pending: Import) -> Button:
@@ -100,8 +106,7 @@ def _more_lines(pending: Import) -> TextInput | None:
 
 def reading_screen(pending: Import) -> Screen:
     return screen(
-        Heading(Text("import-reading")),
-        Text("import-reading-details"),
+        Heading(Text("import-reading"), summary=Text("import-reading-details")),
         buttons=[
             Button(Text("import-show"), callbacks.ShowImport(pending.id)).as_primary(),
             _discard_button(pending),
@@ -115,9 +120,10 @@ def unreadable_screen(pending: Import, parsed: ParsedList) -> Screen:
     if parsed.sheet:
         buttons.append(_layout_button(pending))
     buttons.append(_discard_button(pending))
+    fault_key, advice_key = _FAULT_TEXT_KEYS[parsed.fault]
     return screen(
         Heading(Text("import-preview")),
-        _FAULT_TEXTS[parsed.fault],
+        Callout("bad", Text(fault_key), text=Text(advice_key)),
         _describe_layout(parsed),
         buttons=buttons,
         source=callbacks.ShowImport(pending.id),
@@ -131,24 +137,30 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
     for row, text in parsed.skipped:
         skipped.append((row, Note(NoteKind.NOT_AN_ORGANISATION, values={"cell": text})))
     skipped.sort(key=lambda pair: pair[0])
-    counts = _count(plan) | {"unchanged": len(plan.unchanged), "skipped": len(skipped)}
     skipped_unasked = [pair for pair in skipped if pair[1].key is not NoteKind.DOUBTFUL]
     unchanged_with_notes = [planned for planned in plan.unchanged if planned.notes]
     new_with_notes_first = sorted(plan.new, key=lambda planned: not planned.notes)
 
-    blocks: list[Block] = [Heading(Text("import-preview")), Text("import-counts", counts)]
-    if plan.new:
-        voting = sum(planned.organisation.votes for planned in plan.new)
-        blocks.append(Text.of("import-votes", voting=voting, observing=len(plan.new) - voting))
-    if plan.unread_count:
-        blocks.append(Text.of("import-unread", count=plan.unread_count))
-    blocks += [note_text(0, note) for note in plan.left_out[:_MAX_LISTED]]
-    if plan.sameness_questions:
-        blocks.append(Text.of("import-likely-count", count=len(plan.sameness_questions)))
-    if doubtful_count := sum(not row.is_participant for row in plan.doubtful_rows):
-        blocks.append(Text.of("import-doubtful-count", count=doubtful_count))
+    buttons = []
+    summary = Text("import-nothing-new")
+    if plan.new or plan.completed or plan.unread_count:
+        summary = Text("import-what-follows")
+        confirm = callbacks.ConfirmImport(pending.id, plan.fingerprint)
+        buttons.append(Button(Text("import-confirm"), confirm).as_primary())
+    buttons += [_layout_button(pending), _discard_button(pending)]
+
+    figures = [
+        _new_organisations_figure(plan),
+        Figure(Text("import-count-people"), plan.new_people_count),
+        Figure(Text("import-count-to-complete"), len(plan.completed)),
+        Figure(Text("import-count-unchanged"), len(plan.unchanged)),
+        Figure(Text("import-count-skipped"), len(skipped)),
+    ]
+    blocks: list[Block] = [Heading(Text("import-preview"), summary=summary), _drop_zeros(figures)]
+    if warnings := _list_warnings(plan):
+        blocks.append(Callout("warning", Text("import-warnings"), text=lines(*warnings)))
     if pending.file or parsed.header_row:
-        blocks.append(_describe_layout(parsed))
+        blocks.append(Aside(Heading(Text("import-layout")), _describe_layout(parsed)))
     blocks += [
         _questions_table(
             plan.doubtful_rows, partial(_doubtful_row, pending), Text("import-doubtful")
@@ -162,15 +174,6 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
         Table(plan.completed, _organisation_row, caption=Text("import-completed")),
         Table(new_with_notes_first, _organisation_row, caption=Text("import-new")),
     ]
-
-    buttons = []
-    if plan.new or plan.completed or plan.unread_count:
-        blocks.append(Text("import-what-follows"))
-        confirm = callbacks.ConfirmImport(pending.id, plan.fingerprint)
-        buttons.append(Button(Text("import-confirm"), confirm).as_primary())
-    else:
-        blocks.append(Text("import-nothing-new"))
-    buttons += [_layout_button(pending), _discard_button(pending)]
     return screen(
         *blocks,
         buttons=buttons,
@@ -186,7 +189,12 @@ def result_screen(plan: Plan, unwelcomed_count: int, task_count: int) -> Screen:
         buttons = [Button(label, callbacks.WelcomeEverybody()).as_primary(), not_joined]
     else:
         buttons = [not_joined.as_primary()]
-    blocks = [Text("import-done", _count(plan))]
+    figures = [
+        _new_organisations_figure(plan),
+        Figure(Text("import-count-people"), plan.new_people_count),
+        Figure(Text("import-count-completed"), len(plan.completed)),
+    ]
+    blocks: list[Block] = [Heading(Text("import-done")), _drop_zeros(figures)]
     if task_count:
         blocks.append(Text.of("import-tasks-left", count=task_count))
         buttons.append(Button(Text("task-heading"), ShowTasks()))
@@ -194,8 +202,26 @@ def result_screen(plan: Plan, unwelcomed_count: int, task_count: int) -> Screen:
     return screen(*blocks, buttons=buttons)
 
 
-def _count(plan: Plan) -> dict[str, int]:
-    return {"new": len(plan.new), "people": plan.new_people_count, "completed": len(plan.completed)}
+def _new_organisations_figure(plan: Plan) -> Figure:
+    total = len(plan.new)
+    voting_count = sum(planned.organisation.votes for planned in plan.new)
+    return Figure(Text("import-count-new"), total, note=describe_votes(voting_count, total))
+
+
+def _drop_zeros(figures: Sequence[Figure]) -> Figures:
+    return Figures([figure for figure in figures if figure.number])
+
+
+def _list_warnings(plan: Plan) -> list[Text]:
+    warnings = []
+    if plan.unread_count:
+        warnings.append(Text.of("import-unread", count=plan.unread_count))
+    warnings += [note_text(0, note) for note in plan.left_out[:_MAX_LISTED]]
+    if plan.sameness_questions:
+        warnings.append(Text.of("import-likely-count", count=len(plan.sameness_questions)))
+    if doubtful_count := sum(not row.is_participant for row in plan.doubtful_rows):
+        warnings.append(Text.of("import-doubtful-count", count=doubtful_count))
+    return warnings
 
 
 def _describe_layout(parsed: ParsedList) -> Facts:
@@ -292,9 +318,9 @@ def _organisation_row(plan: OrganisationPlan) -> Row:
     if plan.stored is None:
         status = cell_text("status", organisation.status)
     title = Text.of("import-organisation", name=organisation.name, inn=inn, status=status)
-    lines = list(_describe_changes(plan))
-    lines += [note_text(row, note) for row, note in plan.notes]
-    return Row(title, lines)
+    details = list(_describe_changes(plan))
+    details += [note_text(row, note) for row, note in plan.notes]
+    return Row(title, details, lead=avatar(organisation))
 
 
 def _describe_changes(plan: OrganisationPlan) -> Iterator[Text]:

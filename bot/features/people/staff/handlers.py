@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.home.views import menu_button
@@ -18,7 +19,20 @@ from bot.framework.permissions import Permission, Role
 from bot.framework.problems import Problem
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Linkified, Row, Screen, Table, Text, screen
+from bot.framework.screen import (
+    Aside,
+    Avatar,
+    Button,
+    Callout,
+    Heading,
+    Linkified,
+    Row,
+    Screen,
+    Status,
+    Table,
+    Text,
+    screen,
+)
 from bot.lib.address import EMAIL, email_address
 from bot.lib.mailboxes import is_same_mailbox
 from bot.lib.refusal import Refusal
@@ -74,27 +88,19 @@ def _describe(organiser: Organiser) -> Text:
 def show_organisers(request: Request) -> Screen:
     """List the organisers. Members see only their names; staff also get the ways to change them."""
     organisers = request.store.organisers.list_all()
-    page = screen(
-        Heading(Text("menu-organisers")), buttons=[menu_button()], source=callbacks.ShowOrganisers()
-    )
+    heading = Heading(Text("menu-organisers"), summary=Text("staff-summary"))
+    page = screen(heading, buttons=[menu_button()], source=callbacks.ShowOrganisers())
     if not request.actor.is_organiser:
         return page.append(Table(organisers, _name_row))
 
     def to_row(organiser: Organiser) -> Row:
         if len(organisers) == 1:  # the last one cannot be removed
-            return Row(_describe(organiser), buttons=[])
+            return _staff_row(organiser, [])
+        label = Text.of("staff-remove", name=_title(organiser))
         if organiser.person_id == request.actor.id:
             label = Text("staff-step-down")
-        else:
-            label = Text.of("staff-remove", name=_title(organiser))
         remove = Button(label, callbacks.RemoveOrganiser(organiser.person_id)).as_destructive()
-        return Row(_describe(organiser), buttons=[remove])
-
-    user_first = sorted(organisers, key=lambda organiser: organiser.person_id != request.actor.id)
-    former = request.store.organisers.list_former()
-    page = page.append(
-        Table(user_first, to_row), Table(former, _former_row, caption=Text("staff-former"))
-    )
+        return _staff_row(organiser, [remove])
 
     buttons = []
     if EMAIL in request.app.channels:
@@ -102,18 +108,34 @@ def show_organisers(request: Request) -> Screen:
     if _list_candidates(request):
         buttons.append(Button(Text("staff-add-known"), callbacks.ChooseOrganiser()))
     buttons.append(Button(Text("staff-add-by-link"), callbacks.InviteOrganiser()))
-    return page.prepend_buttons(*buttons)
+
+    user_first = sorted(organisers, key=lambda organiser: organiser.person_id != request.actor.id)
+    former = request.store.organisers.list_former()
+    return page.append(
+        Table(user_first, to_row),
+        Table(former, _former_row, caption=Text("staff-former")),
+        Aside(Callout("neutral", Text("staff-add"), text=Text("staff-rights"), buttons=buttons)),
+    )
 
 
 def _name_row(organiser: Organiser) -> Row:
-    return Row(organiser.name or Text("person-nameless"))
+    return Row(organiser.name or Text("person-nameless"), lead=Avatar(organiser.name or ""))
+
+
+def _staff_row(organiser: Organiser, buttons: Sequence[Button]) -> Row:
+    email = organiser.email if organiser.name else None  # otherwise it is the title
+    status = None
+    if not organiser.has_signed_in:
+        status = Status(Text("staff-not-signed-in"), "warning")
+    avatar = Avatar(organiser.name or "")
+    return Row(_title(organiser), [email], buttons=buttons, lead=avatar, status=status)
 
 
 def _former_row(former: Organiser) -> Row:
     """Offer to erase a former organiser who has no other card from which to do it."""
     label = Text.of("staff-erase", name=_title(former))
     erase = Button(label, callbacks.ErasePerson(former.person_id)).as_destructive()
-    return Row(_describe(former), buttons=[erase])
+    return _staff_row(former, [erase])
 
 
 def _require_email(request: Request) -> Answers:
@@ -242,9 +264,9 @@ def remove_organiser(request: Request, person: Person) -> Screen:
         done = Text.of("staff-removed", name=person.name or Text("person-nameless"))
         return show_organisers(request).prepend(done)
     if not request.store.organisers.may_return(person.id):
-        return screen(Text("staff-you-are-not"), buttons=[menu_button()])
+        return screen(Heading(Text("staff-you-are-not")), buttons=[menu_button()])
     return screen(
-        Text("staff-you-are-not"),
+        Heading(Text("staff-you-are-not")),
         Text("staff-may-return"),
         buttons=[Button(Text("staff-return"), callbacks.ReturnAsOrganiser()), menu_button()],
     )

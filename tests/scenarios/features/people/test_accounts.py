@@ -179,7 +179,7 @@ async def test_changing_the_email_on_the_website_keeps_only_that_session(world: 
     await vera.presses(ru("account-change-email"))
     await vera.writes(OTHER_EMAIL)
     await world.settle()
-    assert "Осталось попыток: 4" in await vera.submits(
+    assert "Осталось 4 попытки" in await vera.submits(
         vera.button(ru("code-confirm")), typed="0" * 8
     )
     page = await vera.submits(
@@ -199,7 +199,7 @@ async def test_any_address_but_the_last_can_be_removed(world: World) -> None:
     vera = await sign_in(world)
     await vera.opens("/account")
     stale_removal = vera.button(ru("account-remove-telegram"))
-    assert f"Отключено: {EMAIL}" in await vera.presses(
+    assert f"Вы отключили {EMAIL}" in await vera.presses(
         ru("account-remove-email"), ru("account-remove-yes")
     )
     assert "Отключить Telegram" not in await vera.opens("/account")
@@ -258,11 +258,11 @@ async def test_chat_link_opens_the_website_and_is_told_to_the_email(world: World
     await join_in_telegram(world)
     vera = WebSite(world).new_client()
     assert NAME in await vera.opens(await website_link(world, VERA))
-    assert "Мои задачи" in await vera.presses(ru("page-login"))
+    assert ru("menu-organisation") in await vera.presses(ru("page-login"))
     assert "Открыть сайт" not in vera.text
     await world.settle()
     assert f"На сайт вошли через Telegram (ID {VERA})" in mailbox(world, EMAIL)[-1]
-    assert "Мои задачи" in await vera.opens(await website_link(world, VERA))
+    assert ru("menu-organisation") in await vera.opens(await website_link(world, VERA))
 
 
 async def test_cluster_without_email_or_website_offers_neither(tmp_path: Path) -> None:
@@ -289,6 +289,6 @@ async def test_press_that_asked_for_the_code_is_made_once_after_it(
         vera = await sign_in(world)
     if not has_consented:
         await vera.presses(ru("consent-agree"))
-    assert "My tasks" in vera.text
+    assert en("menu-organisation") in vera.text
     await vera.opens("/language")
-    assert "Мои задачи" in await vera.presses(en("language-ru"))
+    assert ru("menu-organisation") in await vera.presses(en("language-ru"))

@@ -73,7 +73,7 @@ async def test_application_in_english(world: World) -> None:
         FOREIGNER, en("cluster-role-supplier"), en("application-me")
     )
     await world.presses(FOREIGNER, en("form-send-application"))
-    assert "Заявка № 1: LLC «Ob-Implant»" in world.screen(ORGANISER)
+    assert "LLC «Ob-Implant» хочет вступить в кластер" in world.screen(ORGANISER)
 
 
 @pytest.mark.parametrize("first", [MAKER.inn, MAKER.short_name])

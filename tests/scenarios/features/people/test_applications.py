@@ -66,7 +66,7 @@ async def test_accepting_gives_the_vote_at_once(cluster: World) -> None:
     assert cluster.screen(SECOND_ORGANISER) == card
     assert "ООО «Обь-Имплант» хочет вступить" in await cluster.says(ORGANISER, "/desk")
 
-    assert "Состояние: принята" in await cluster.presses(
+    assert ru("application-status-accepted") in await cluster.presses(
         ORGANISER, ru("task-application-button"), ru("application-accept")
     )
 
@@ -79,7 +79,7 @@ async def test_accepting_gives_the_vote_at_once(cluster: World) -> None:
     assert MAKER.inn in await cluster.presses(APPLICANT, ru("application-organisation"))
     assert "хочет вступить" not in await cluster.says(ORGANISER, "/desk")
     await let_cards_update(cluster)
-    assert "Состояние: принята" in cluster.screen(SECOND_ORGANISER)
+    assert ru("application-status-accepted") in cluster.screen(SECOND_ORGANISER)
     assert ru("application-accept") not in cluster.labels(SECOND_ORGANISER)
 
 
@@ -184,7 +184,7 @@ async def test_name_of_somebody_who_was_listed_is_not_overwritten(cluster: World
     await cluster.execute("UPDATE listings SET ended_at = listed_at")
     await cluster.says(APPLICANT, "/menu")
     await submit_application(cluster, MAKER)
-    assert f"Имя в учётной записи: {listed_name}" in cluster.screen(ORGANISER)
+    assert f"другое имя — {listed_name}" in cluster.screen(ORGANISER)
     await cluster.presses(ORGANISER, ru("application-accept"))
     assert await cluster.rows(LISTINGS) == [(listed_name, "main")]
 
@@ -193,7 +193,7 @@ async def test_refused_application_is_corrected_and_sent_again(cluster: World) -
     await submit_application(cluster, MAKER)
     await cluster.presses(ORGANISER, ru("application-refuse"))
     await cluster.says(ORGANISER, "Неверный адрес")
-    assert "Состояние: отклонена" in await cluster.presses(
+    assert ru("application-status-refused") in await cluster.presses(
         ORGANISER, ru("form-send-application_refusal")
     )
     assert "Причина: Неверный адрес" in cluster.screen(APPLICANT)
@@ -218,7 +218,9 @@ async def test_correction_updates_the_one_message_and_outdates_its_buttons(clust
     await press(cluster, ORGANISER, accept)
     assert "Заявитель исправил заявку" in cluster.alert(ORGANISER)
     assert await cluster.rows(ORGANISATIONS) == []
-    assert "Состояние: принята" in await cluster.presses(ORGANISER, ru("application-accept"))
+    assert ru("application-status-accepted") in await cluster.presses(
+        ORGANISER, ru("application-accept")
+    )
 
 
 async def test_refusal_begun_before_a_correction_is_not_applied(cluster: World) -> None:
@@ -247,7 +249,7 @@ async def test_correction_sent_after_acceptance_changes_nothing(cluster: World) 
 async def test_withdrawn_application_cannot_be_accepted(cluster: World) -> None:
     await submit_application(cluster, MAKER)
     accept = find_button(cluster, ORGANISER, ru("application-accept"))
-    assert "отозвана" in await cluster.presses(
+    assert ru("application-status-withdrawn") in await cluster.presses(
         APPLICANT, ru("application-open"), ru("application-withdraw")
     )
     await press(cluster, ORGANISER, accept)
@@ -268,12 +270,13 @@ async def test_question_to_the_applicant_is_answered_through_the_inbox(cluster: 
     assert "О чём: Заявка" in cluster.screen(SECOND_ORGANISER)
 
 
-async def test_staff_find_pending_applications_in_the_menu(cluster: World) -> None:
-    await cluster.says(ORGANISER, "/menu")
-    assert ru("menu-applications") not in await cluster.all_labels(ORGANISER)
+async def test_staff_find_pending_applications_under_a_tab_that_counts_them(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/participants")
+    assert ru("applications-none") in await cluster.presses(ORGANISER, ru("menu-applications"))
     await submit_application(cluster, MAKER)
-    await cluster.says(ORGANISER, "/menu")
-    assert MAKER.inn in await cluster.presses(ORGANISER, ru("menu-applications"), MAKER.short_name)
+    await cluster.says(ORGANISER, "/participants")
+    tab = f"{ru('menu-applications')} · 1"
+    assert MAKER.inn in await cluster.presses(ORGANISER, tab, MAKER.short_name)
 
 
 async def test_only_staff_decide_and_others_cannot_read_or_withdraw(cluster: World) -> None:
@@ -337,7 +340,9 @@ async def test_answers_of_closed_applications_are_erased_after_thirty_days(clust
         cluster.clock.tick(days=days)
         await cluster.app.cleanup.purge_expired()
         assert [status for (status,) in await cluster.rows(kept)] == statuses
-    assert "Состояние: отклонена" in await cluster.presses(APPLICANT, ru("application-open"))
+    assert ru("application-status-refused") in await cluster.presses(
+        APPLICANT, ru("application-open")
+    )
     assert ru("application-edit") not in cluster.labels(APPLICANT)
 
 
@@ -355,11 +360,11 @@ async def test_markup_in_a_name_is_escaped_everywhere(cluster: World) -> None:
     name = '<b>ООО</b> & "Рога"'
     assert f"Название: {name}" in await fill_application(cluster, organisation=name, name=name)
     assert f"Заявка № 1: {name}" in await cluster.presses(APPLICANT, ru("form-send-application"))
-    assert f"Заявка № 1: {name}" in cluster.screen(ORGANISER)
+    assert f"{name} хочет вступить" in cluster.screen(ORGANISER)
     await cluster.presses(ORGANISER, ru("application-write"))
     await cluster.says(ORGANISER, name)
     await cluster.presses(ORGANISER, ru("form-send-application_message"))
     assert name in cluster.screen(APPLICANT)
-    await cluster.says(ORGANISER, "/menu")
+    await cluster.says(ORGANISER, "/participants")
     await cluster.presses(ORGANISER, ru("menu-applications"), name, ru("application-accept"))
     assert f"Вы представляете организацию {name}" in cluster.screen(APPLICANT)

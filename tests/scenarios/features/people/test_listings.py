@@ -112,7 +112,7 @@ async def test_one_message_lists_a_person_who_then_gets_the_next_notice(
     cluster: EmailWorld, text: str
 ) -> None:
     card = await add_person(cluster, LAD, text)
-    for line in ("Роль: Представитель", "главный инженер", "kim@example.org", "+7 913 123-45-67"):
+    for line in ("Ильич\nПредставитель", "Главный инженер", "kim@example.org", "+7 913 123-45-67"):
         assert line in card
     assert (await list_people(cluster, LAD))[-1] == (
         "Ким Олег Ильич",
@@ -231,7 +231,7 @@ async def test_others_change_only_their_own_listing_and_not_its_role(
     await page.submits(
         page.input_form, listing_position="технолог", listing_role="main", listing_email=OFFICE
     )
-    assert "Должность: технолог" in await page.opens("/people/3")
+    assert "Технолог" in await page.opens("/people/3")
     assert await list_people(cluster, "") == before
     await page.opens("/people/2", status=404)
 
@@ -373,7 +373,7 @@ async def test_a_shared_address_on_the_card_does_not_disconnect_somebody(asked: 
 
 async def test_a_shared_mailbox_is_not_invited_to_sign_in(asked: EmailWorld) -> None:
     await asked.presses(ORGANISER, ru("listing-holder-shared_mailbox"), ru("form-send-listing"))
-    await open_organisation(asked, ru("not-joined"), ru("welcome-everybody", count=1))
+    await open_organisation(asked, ru("directory-invite"), ru("welcome-everybody", count=1))
     _mailbox_notice, welcome = emails_to(asked, ORLOVAS_EMAIL)
     assert "нужны личные приглашения" in welcome
     assert "/login" not in welcome
@@ -425,10 +425,12 @@ async def test_an_invitation_moves_one_listing_and_joins_no_addresses(cluster: E
     code = await invite(cluster, LAD, ORLOVA)
     await cluster.starts(STRANGER, code)
     assert "Это вы?" in await cluster.presses_keys(STRANGER, "consent-agree")
-    assert "Вы подключились: ООО «Лад»" in await cluster.presses(STRANGER, ru("invitation-take"))
+    assert "Вы подключились к организации ООО «Лад»" in await cluster.presses(
+        STRANGER, ru("invitation-take")
+    )
     assert await list_people(cluster, LAD) == [(ORLOVA, "main", None)]
     assert await list_people(cluster, LUCH) == [(ORLOVA, "main", ORLOVAS_EMAIL)]
-    assert "Учётная запись: Степан Прохожий" in await open_organisation(cluster, LAD, ORLOVA)
+    assert "записи «Степан Прохожий»" in await open_organisation(cluster, LAD, ORLOVA)
     assert cluster.mail.received == []
 
     await start_and_consent(cluster, COLLEAGUE)
@@ -478,7 +480,7 @@ async def test_an_invitation_ends_with_what_it_depends_on(cluster: EmailWorld, e
 
 async def test_all_invitations_come_in_one_file_and_are_not_stored(cluster: EmailWorld) -> None:
     await list_by_email(cluster, "Ким Олег", None, organisation=LUCH)
-    await open_organisation(cluster, ru("not-joined"), ru("invitation-file"))
+    await open_organisation(cluster, ru("directory-invite"), ru("invitation-file"))
     document = cluster.messages(ORGANISER)[-1]["document"]
     text = cluster.telegram.find_file(document["file_id"]).content.decode()
     orlovas, kims = re.findall(r"\?start=([\w-]+)", text)
@@ -488,7 +490,7 @@ async def test_all_invitations_come_in_one_file_and_are_not_stored(cluster: Emai
     )
     await cluster.starts(FOREIGNER, kims)
     await cluster.presses(FOREIGNER, en("consent-agree"))
-    assert f"You have joined: {LUCH}" in await cluster.presses(FOREIGNER, en("invitation-take"))
+    assert f"You have joined {LUCH}" in await cluster.presses(FOREIGNER, en("invitation-take"))
 
 
 # The welcome
@@ -497,8 +499,8 @@ async def test_all_invitations_come_in_one_file_and_are_not_stored(cluster: Emai
 async def test_everybody_is_welcomed_once_and_the_email_proves_nothing(cluster: EmailWorld) -> None:
     await list_by_email(cluster, ORLOVA, ORLOVAS_EMAIL, organisation=LUCH)
     await list_by_email(cluster, "Ким Олег", None, organisation=LUCH)
-    waiting = await open_organisation(cluster, ru("not-joined"))
-    assert "нужно приглашение" in waiting
+    waiting = await open_organisation(cluster, ru("directory-invite"))
+    assert ru("welcome-impossible") in waiting
     assert IMPLANT.name not in waiting
     await cluster.presses(ORGANISER, ru("welcome-everybody", count=1))
     [welcome] = emails_to(cluster, ORLOVAS_EMAIL)
@@ -513,7 +515,7 @@ async def test_everybody_is_welcomed_once_and_the_email_proves_nothing(cluster: 
 
 async def test_the_welcome_is_sent_again_to_the_ticked_ones(cluster: EmailWorld) -> None:
     await list_by_email(cluster, "Ким Олег", "kim@example.org", organisation=LUCH)
-    await open_organisation(cluster, ru("not-joined"), ru("welcome-everybody", count=2))
+    await open_organisation(cluster, ru("directory-invite"), ru("welcome-everybody", count=2))
     await cluster.presses(ORGANISER, ru("welcome-ticked"), "Ким Олег", ru("form-complete"))
     assert [len(emails_to(cluster, each)) for each in (ORLOVAS_EMAIL, "kim@example.org")] == [1, 2]
 
@@ -545,7 +547,7 @@ async def test_corrections_before_the_welcome_send_nothing(cluster: EmailWorld) 
         ru("form-send-status"),
     )
     assert cluster.mail.received == []
-    await open_organisation(cluster, ru("not-joined"), ru("welcome-everybody", count=1))
+    await open_organisation(cluster, ru("directory-invite"), ru("welcome-everybody", count=1))
     await open_organisation(
         cluster,
         LAD,

@@ -79,7 +79,7 @@ async def test_staff_answer_about_a_likely_match(
         await browser.fills(import_source=text)
         await browser.presses(ru(label), ru("import-confirm"))
     else:
-        assert "Возможных повторов: 1" in await paste_list(cluster, text)
+        assert "1 возможный повтор" in await paste_list(cluster, text)
         await cluster.presses(ORGANISER, ru(label), ru("import-confirm"))
     assert (await cluster.rows(STATUSES))[1:] == added
     assert await cluster.rows("SELECT name FROM current_listings") == [("Ким Олег",)]
@@ -137,7 +137,7 @@ async def test_each_of_many_doubtful_rows_can_be_answered_in_the_chat(cluster: W
 
 async def test_an_unanswered_match_observes_until_its_task_is_done(cluster: World) -> None:
     preview = await paste_list(cluster, "АО «Вектор-Бест»\nВектор\nМинпромторг НСО")
-    assert "с правом голоса: 1, наблюдателей: 2" in preview
+    assert "1 с правом голоса и 2 наблюдателя" in preview
     await cluster.presses(ORGANISER, ru("import-confirm"))
     assert "возможно, одна организация" in await cluster.presses(ORGANISER, ru("task-heading"))
     await cluster.presses(ORGANISER, ru("import-task-open"), ru("merge-button"), "Вектор-Бест")
@@ -180,7 +180,7 @@ async def test_an_unread_value_is_a_task_until_it_is_mended(
 ) -> None:
     sheet = make_xlsx(("Название", "ФИО", heading), ("ООО «Лад»", "Орлова Анна", bad))
     for _ in range(2):
-        assert "Не удалось прочитать: 1" in await upload_spreadsheet(cluster, sheet)
+        assert "Не удалось прочитать 1 значение" in await upload_spreadsheet(cluster, sheet)
         await cluster.presses(ORGANISER, ru("import-confirm"))
     assert (await cluster.says(ORGANISER, "/desk")).count(bad) == 1
     await cluster.presses(ORGANISER, ru("import-task-open"))

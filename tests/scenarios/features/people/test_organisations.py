@@ -56,7 +56,7 @@ async def test_a_name_is_enough_to_add_a_voting_organisation(world: World) -> No
     await open_organisation(world, ru("organisation-new"))
     await world.says(ORGANISER, "ООО «Лад»")
     card = await world.presses(ORGANISER, ru("form-send-organisation"))
-    assert "Статус: Голосует" in card
+    assert ru("organisation-is-voter") in card
     assert "никто не указан" in card
 
 
@@ -101,7 +101,7 @@ async def test_correcting_the_short_name_corrects_the_full_one(
     await cluster.presses(ORGANISER, ru("record-save"))
     names = await cluster.rows("SELECT short_name, full_name FROM organisations WHERE id = 3")
     assert names == [("ООО «Лад»", corrected)]
-    assert "ООО «Лад»: прежнее название — ООО «Лдa»" in await read_activity(cluster)
+    assert "ООО «Лад» — новое название организации ООО «Лдa»" in await read_activity(cluster)
 
 
 async def test_another_organisations_inn_is_refused_and_the_edit_is_kept(cluster: World) -> None:
@@ -133,7 +133,7 @@ async def test_members_edit_the_profile_but_not_names_or_numbers(cluster: World)
 async def test_others_see_only_the_main_representatives_name(cluster: World) -> None:
     await add_colleague(cluster, IMPLANT)
     card = await open_organisation(cluster, IMPLANT.short_name, person=BORIS)
-    assert f"Представляет: {IMPLANT.name}" in card
+    assert f"Представитель\n• {IMPLANT.name}" in card
     assert "Напарник" not in card
     assert "+7" not in card
     assert ru("record-edit") not in await cluster.all_labels(BORIS)
@@ -145,7 +145,7 @@ async def test_others_see_only_the_main_representatives_name(cluster: World) -> 
 async def test_a_vote_is_taken_back_in_three_actions_and_told_once(cluster: World) -> None:
     await open_organisation(cluster, IMPLANT.short_name)
     chat, before = CountedChat(cluster, ORGANISER), len(cluster.messages(ANNA))
-    assert "Статус: Наблюдатель" in await chat.presses(
+    assert ru("organisation-is-observer") in await chat.presses(
         ru("organisation-change-status"), ru("organisation-status-observes"), ru("form-send-status")
     )
     assert chat.actions <= 3
@@ -168,7 +168,7 @@ async def test_the_reason_reaches_the_organisation_but_not_the_activity_log(clus
     assert "Причина: Не платит взносы" in cluster.screen(ANNA)
     assert OTHER.short_name not in await cluster.says(ANNA, "/participants")
     log = await read_activity(cluster)
-    assert "ООО «Обь-Имплант»: новый статус — выбыла" in log
+    assert "ООО «Обь-Имплант» больше не участвует в кластере" in log
     assert "Ольга Секретарёва" in log
     assert "взносы" not in log + str(await cluster.rows("SELECT entry FROM journal"))
     assert IMPLANT.short_name not in await cluster.says(BORIS, "/participants")
@@ -222,12 +222,12 @@ async def test_a_wrong_row_is_deleted_in_three_actions(cluster: World) -> None:
     chat = CountedChat(cluster, ORGANISER)
     directory = await chat.presses(ru("more-button"), ru("record-delete"), ru("record-delete-yes"))
     assert chat.actions <= 3
-    assert "Голосуют: 2." in directory
+    assert "В реестре: 2 организации" in directory
     assert "Итого" not in directory
     assert (
         await cluster.rows("SELECT person_id FROM current_listings WHERE email IS NOT NULL") == []
     )
-    assert "Итого по списку: запись удалена" in await read_activity(cluster)
+    assert "Запись Итого по списку удалена" in await read_activity(cluster)
 
 
 async def test_a_notice_alone_does_not_keep_a_wrong_row(cluster: World) -> None:
@@ -251,7 +251,7 @@ async def test_people_of_a_deleted_organisation_are_told(cluster: World) -> None
     await open_organisation(
         cluster, IMPLANT.short_name, ru("record-delete"), ru("record-delete-yes")
     )
-    assert "Вы больше не в списке: ООО «Обь-Имплант»" in cluster.screen(ANNA)
+    assert "Вы больше не в списке организации ООО «Обь-Имплант»" in cluster.screen(ANNA)
 
 
 # Merging
@@ -279,12 +279,12 @@ async def test_a_duplicate_is_merged_in_four_actions(cluster: World) -> None:
         (IMPLANT.name, "main", None),
         ("Ким Олег", "representative", "kim@example.org"),
     ]
-    assert "Записи объединены" in cluster.screen(ANNA)
+    assert "теперь одна запись" in cluster.screen(ANNA)
     assert "больше не в списке" not in str(cluster.messages(ANNA))
     assert DUPLICATE not in str(
         await cluster.rows("SELECT short_name FROM organisations WHERE status <> 'former'")
     )
-    assert f"{DUPLICATE}: запись объединена с ООО «Обь-Имплант»" in await read_activity(cluster)
+    assert f"Запись {DUPLICATE} объединена с ООО «Обь-Имплант»" in await read_activity(cluster)
 
 
 async def test_a_merge_moves_details_links_and_projects(cluster: World) -> None:

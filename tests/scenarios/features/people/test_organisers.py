@@ -89,7 +89,7 @@ async def test_handing_over_by_email_takes_four_actions_without_waiting(lone: Wo
     await vera.presses(ru("consent-agree"))
     assert "Пригласить по ссылке" in await vera.opens("/organisers")
     log = await vera.opens("/activity")
-    assert "Новый организатор: Вера Полевая" in log
+    assert "Вера Полевая теперь организатор" in log
     assert "больше не организатор" in log
     await lone.presses(OLGA, ru("staff-return"))
     assert await list_organisers(lone) == {VERA}

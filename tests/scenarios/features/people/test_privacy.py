@@ -84,7 +84,7 @@ async def test_erasure_leaves_the_vote_and_no_personal_data(cluster: World) -> N
         assert personal not in stored
     assert "Напарник" in stored
     assert await cluster.rows("SELECT choice FROM votes") == [("for",)]
-    assert str(cluster.messages(COLLEAGUE)).count("данные основного представителя стёрты") == 1
+    assert str(cluster.messages(COLLEAGUE)).count("Данные основного представителя стёрты") == 1
     assert ("listing_ended",) in await cluster.rows("SELECT act FROM activity")
     await start_and_consent(cluster, APPLICANT)
     assert "пока без организации" in cluster.screen(APPLICANT)

@@ -67,7 +67,7 @@ async def test_list_is_imported_and_welcomed_in_the_chat(mailing: World, is_file
         preview = await upload_spreadsheet(mailing, participants_xlsx(2, 3))
     else:
         preview = await mailing.says(ORGANISER, LIST)
-    assert "Новых организаций: 2, людей: 2" in preview
+    assert "Новых организаций: 2\nВсе с правом голоса\nНовых людей: 2" in preview
     assert await mailing.rows("SELECT id FROM organisations") == []
     queued = await mailing.rows("SELECT id FROM outbox")
     assert "Список загружен" in await mailing.presses(ORGANISER, ru("import-confirm"))
@@ -153,7 +153,7 @@ async def test_second_list_only_completes(cluster: World) -> None:
         "Лад — Ким Ян, a@lad.ru\nЛуч — Ли Ян, li@luch.ru",
     )
     assert "Почта: остаётся «anna@ob.ru», а не «new@ob.ru»" in preview
-    assert "организаций: 0, людей: 0. Дополнено карточек: 3" in await cluster.presses(
+    assert "Список загружен\n\nДополнено карточек: 3" in await cluster.presses(
         ORGANISER, ru("import-confirm")
     )
     assert await cluster.rows(PEOPLE) == [
@@ -215,7 +215,8 @@ async def test_export_round_trips_without_changes(cluster: World) -> None:
     names = [row[0] for row in read_xlsx(exported)[1:]]
     assert (len(names), names[0]) == (7, formula)
     preview = await upload_spreadsheet(cluster, exported)
-    assert "Без изменений: 5. Пропущено строк: 0" in preview
+    assert "Без изменений: 5" in preview
+    assert ru("import-count-skipped") not in preview
     assert NOTHING_NEW in preview
     assert "Строка" not in preview
 
@@ -290,7 +291,9 @@ async def test_unreadable_file_is_explained(cluster: World, content: bytes, erro
 async def test_thousand_rows_are_imported(cluster: World) -> None:
     rows = [(f"ООО «Завод {n}»", "Ким Ян", f"a{n}@example.org") for n in range(1000)]
     result = await import_list(cluster, make_xlsx(("Название", "ФИО", "Почта"), *rows))
-    assert "Новых организаций: 1000, людей: 1000" in result.replace("\xa0", "")
+    assert "Новых организаций: 1000\nВсе с правом голоса\nНовых людей: 1000" in result.replace(
+        "\xa0", ""
+    )
 
 
 async def test_erasure_of_the_sender_deletes_a_waiting_list(cluster: World) -> None:

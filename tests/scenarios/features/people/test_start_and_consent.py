@@ -27,7 +27,7 @@ async def test_newcomer_reads_the_consent_and_agrees(world: World) -> None:
     assert "Согласие на обработку персональных данных" in greeting
     assert "АО «Обской медтехнопарк»" in greeting
     assert "630000, г. Новосибирск, ул. Примерная, д. 1" in greeting
-    assert "/forget" in greeting
+    assert ru("mydata-erase") in greeting
     assert "вносят в список организаторы" in greeting
     assert "В оформленных протоколах и итогах голосований имя сохраняется" in greeting
     assert world.labels(users.STRANGER) == [
@@ -48,7 +48,7 @@ async def test_consent_is_saved_with_version_hash_and_time(world: World) -> None
     [(version, language, digest, agreed_at)] = await world.rows(
         "SELECT version, language, sha256, agreed_at FROM consents"
     )
-    assert (version, language) == ("2027-03", "ru")
+    assert (version, language) == ("2027-04", "ru")
     assert digest == sha256(consent.encode()).hexdigest()
     assert agreed_at == int(world.clock.now().timestamp() * 1_000_000)
 

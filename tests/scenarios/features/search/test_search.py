@@ -193,7 +193,7 @@ async def test_results_stay_and_keep_their_own_words(cluster: World) -> None:
     assert len(cluster.messages(MEMBER)) == count
     assert DECISIONS[0] in cluster.messages(MEMBER)[-2]["text"]
     assert DECISIONS[0] in await cluster.presses(MEMBER, DECISIONS[0])
-    assert "Представляет: Человек 507" in await cluster.presses(MEMBER, STERILISER_NAME)
+    assert "Представитель\n• Человек 507" in await cluster.presses(MEMBER, STERILISER_NAME)
     assert len(cluster.messages(MEMBER)) == count + 2
 
 

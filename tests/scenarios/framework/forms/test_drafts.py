@@ -225,7 +225,7 @@ async def test_old_submit_button_shows_the_application(
     await world.settle()
     assert "Эта кнопка устарела" in world.alert(APPLICANT)
     [shown] = [m for m in world.messages(APPLICANT) if m["message_id"] == review["message_id"]]
-    assert "Состояние: ждёт решения" in shown["text"]
+    assert ru("application-status-pending") in shown["text"]
     assert await world.rows("SELECT COUNT(*) FROM applications") == [(1,)]
 
 
@@ -237,7 +237,7 @@ async def test_two_drafts_of_one_person_are_independent(world: World) -> None:
     await world.presses(users.ORGANISER, ru("application-refuse"))
     assert "Причина отказа" in chat_transcript(world, users.ORGANISER)
     await world.says(users.ORGANISER, "не по адресу")
-    assert "Состояние: отклонена" in await world.presses(
+    assert ru("application-status-refused") in await world.presses(
         users.ORGANISER, ru("form-send-application_refusal")
     )
     await world.says(users.ORGANISER, "/menu")
@@ -253,7 +253,7 @@ async def test_late_rejection_reason_shows_the_decision(world: World) -> None:
     await world.says(users.ORGANISER, "не подходит")
     late_reply = await world.presses(users.ORGANISER, ru("form-send-application_refusal"))
     assert "заявка уже принята" in late_reply
-    assert "Состояние: принята" in late_reply
+    assert ru("application-status-accepted") in late_reply
     assert "никому не отправлено" in await world.says(users.ORGANISER, "а всё же")
     assert "отклонена" not in world.screen(APPLICANT)
 

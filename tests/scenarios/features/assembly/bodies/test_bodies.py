@@ -135,7 +135,7 @@ async def test_assembly_has_editable_rules_and_cannot_be_removed(cluster: World)
 
     await advance_time(cluster, minutes=11)
     assert count_messages(cluster, PEOPLE[0], "Стало: Две трети") == 1
-    assert "Общее собрание: изменены правила" in await read_log(cluster)
+    assert "Изменены правила общего собрания" in await read_log(cluster)
     await dispatch_callbacks(cluster, ORGANISER, ["del:1:body"])
     assert "Общее собрание" in await open_bodies(cluster)
 

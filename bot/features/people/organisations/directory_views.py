@@ -1,0 +1,170 @@
+"""The figures, columns and rows of the register."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from bot.features.people import callbacks
+from bot.features.people.labels import CLUSTER_ROLE_LABELS, STATUS_LABELS
+from bot.features.people.listings.rules import find_main, has_anybody_joined
+from bot.features.people.listings.views import describe_phone
+from bot.features.people.models import Listing, Organisation, OrganisationStatus
+from bot.features.people.organisations import views
+from bot.features.people.organisations.rules import CLUSTER_ROLES
+from bot.framework.chat_layout import shorten_label
+from bot.framework.screen import (
+    Button,
+    Choice,
+    Column,
+    Figure,
+    Row,
+    Status,
+    Text,
+    Value,
+    joined,
+    lines,
+)
+
+MEMBER_COLUMNS = (
+    Column(Text("directory-organisation")),
+    Column(Text("directory-specialisation"), is_main=False),
+    Column(Text("listing-role-representative"), is_main=False),
+)
+STAFF_COLUMNS = (
+    Column(Text("directory-organisation")),
+    Column(Text("listing-role-main"), is_main=False),
+    Column(Text("label-organisation_cluster_role")),
+    Column(Text("label-organisation_status")),
+    Column(Text("directory-joined"), is_main=False),
+)
+
+
+def list_public_figures(participants: Sequence[Organisation]) -> list[Figure]:
+    """Count the participants, and those whose cards say what they offer or need."""
+    total = len(participants)
+    voting_count = sum(organisation.votes for organisation in participants)
+    note = views.describe_votes(voting_count, total)
+    unit = Text.of("directory-organisations", count=total)
+    figures = [Figure(Text("directory-size"), total, unit, note)]
+
+    described_count = 0
+    for organisation in participants:
+        if organisation.details.offers or organisation.details.needs:
+            described_count += 1
+    if described_count:
+        unit = Text.of("of-total", total=total)
+        label = Text("directory-described")
+        figures.append(Figure(label, described_count, unit, done=described_count, total=total))
+    return figures
+
+
+def list_staff_figures(
+    participants: Sequence[Organisation], people: Mapping[int, Sequence[Listing]]
+) -> list[Figure]:
+    """Count the participants of which somebody has signed in, and the people listed for all."""
+    total = len(participants)
+    joined_count = 0
+    empty_count = 0
+    person_ids: set[int] = set()
+    for organisation in participants:
+        listings = people.get(organisation.id, ())
+        person_ids.update(listing.person_id for listing in listings)
+        if has_anybody_joined(listings):
+            joined_count += 1
+        if not listings:
+            empty_count += 1
+    if not person_ids:
+        return []
+
+    note = None
+    if empty_count:
+        note = Text.of("directory-without-people", count=empty_count)
+    of_total = Text.of("of-total", total=total)
+    people_unit = Text.of("directory-people-unit", count=len(person_ids))
+    return [
+        Figure(Text("directory-joined"), joined_count, of_total, done=joined_count, total=total),
+        Figure(Text("directory-people"), len(person_ids), people_unit, note),
+    ]
+
+
+def member_row(organisation: Organisation, people: Sequence[Listing]) -> Row:
+    """Return a row with only what the organisation's card shows to other participants."""
+    observer = None
+    if not organisation.votes:
+        observer = STATUS_LABELS[organisation.status]
+    note = joined(views.role_text(organisation), observer, views.inn_text(organisation))
+    representative = None
+    main = find_main(people)
+    if main and main.name:
+        representative = lines(main.name, main.position)
+    return Row(
+        lines(organisation.name, note),
+        [organisation.details.specialisation, representative],
+        callbacks.ShowOrganisation(organisation.id),
+        lead=views.avatar(organisation),
+    )
+
+
+def staff_row(organisation: Organisation, people: Sequence[Listing]) -> Row:
+    """Return a row in which, on the web, staff can change the main person, role and status."""
+    return Row(
+        lines(organisation.name, views.inn_text(organisation)),
+        [
+            _main_choice(organisation, people),
+            _role_choice(organisation),
+            _status_choice(organisation),
+            _describe_joining(organisation, people),
+        ],
+        callbacks.ShowOrganisation(organisation.id),
+        lead=views.avatar(organisation),
+    )
+
+
+def _describe_joining(organisation: Organisation, people: Sequence[Listing]) -> Value:
+    if not organisation.is_participant:
+        return None
+    if has_anybody_joined(people):
+        return Text("directory-joined-yes")
+    return Status(Text("directory-joined-no"), "warning")
+
+
+def _role_choice(organisation: Organisation) -> Choice:
+    options = []
+    for role in CLUSTER_ROLES:
+        if role != organisation.details.cluster_role:
+            callback = callbacks.SetClusterRole(organisation.id, role)
+            options.append(Button(CLUSTER_ROLE_LABELS[role], callback))
+    return Choice(views.role_text(organisation), options)
+
+
+def _status_choice(organisation: Organisation) -> Choice:
+    """Give a badge only to the few without a vote, so that they stand out."""
+    options = []
+    for status in OrganisationStatus:
+        if status is not organisation.status:
+            callback = callbacks.SetStatus(organisation.id, status)
+            options.append(Button(STATUS_LABELS[status], callback))
+    label = STATUS_LABELS[organisation.status]
+    if organisation.votes:
+        return Choice(label, options)
+    return Choice(Status(label), options)
+
+
+def _main_choice(organisation: Organisation, people: Sequence[Listing]) -> Choice:
+    """Name the main representative, and below them the colleagues, whom the search then finds."""
+    options = []
+    colleague_names = []
+    for listing in people:
+        if listing.name and not listing.is_main:
+            colleague_names.append(listing.name)
+            label = Text.of("as-is", text=shorten_label(listing.name))
+            options.append(Button(label, callbacks.MakeMain(listing.id, callbacks.Place.TABLE)))
+    options.append(Button(Text("listing-add"), callbacks.NewListing(organisation.id)))
+
+    colleagues = None
+    if colleague_names:
+        colleagues = Text.of("directory-colleagues", names=", ".join(colleague_names))
+    main = find_main(people)
+    if main is None:
+        return Choice(lines(Text("directory-no-main"), colleagues), options)
+    return Choice(lines(main.name or main.email, joined(describe_phone(main), colleagues)), options)
