@@ -10,13 +10,12 @@ from zoneinfo import ZoneInfo
 
 from bot.framework.callbacks import Callback
 from bot.framework.current_cluster import CurrentCluster
-from bot.framework.feature import Feature, FormRoute, Handler, MenuEntry, Route
+from bot.framework.feature import Feature, FormRoute, Handler, Route
 from bot.framework.i18n import Language
 from bot.framework.problems import Problem
 from bot.framework.rendering import Renderer
 from bot.framework.screen import Text
 from bot.lib.address import TELEGRAM
-from bot.lib.vocabulary.alphabet import NOUN_ENDING_LETTERS
 from bot.lib.work_calendar import WorkCalendar
 
 
@@ -123,23 +122,6 @@ class AppContext:
         """Return a link that runs `/start <code>` in the web interface."""
         return f"{self.public_url}/c/start/{code}"
 
-    def find_menu_entry(self, text: str, language: Language) -> MenuEntry | None:
-        """Return the menu entry whose label the user typed, or None.
-
-        Case, final punctuation and the word ending are ignored: «собрание?» (meeting) finds
-        «Собрания» (Meetings). Permissions are not checked.
-        """
-        typed_stem = _stem(text)
-        for entry in self.features.menu:
-            label = self.renderer.translator.to_plain_text(Text(entry.label), language)
-            if _stem(label) == typed_stem:
-                return entry
-        return None
-
     def in_default_language(self, text: Text) -> str:
         """Translate to plain text in the cluster's language, for titles stored for everybody."""
         return self.renderer.translator.to_plain_text(text, self.default_language)
-
-
-def _stem(text: str) -> str:
-    return text.strip(" .!?").lower().rstrip(NOUN_ENDING_LETTERS)

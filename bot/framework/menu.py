@@ -9,6 +9,7 @@ from bot.framework.callbacks import Callback
 from bot.framework.feature import MenuEntry, MenuSection
 from bot.framework.request import Context, Request
 from bot.framework.screen import Button, Icon, Text
+from bot.lib.vocabulary.alphabet import NOUN_ENDING_LETTERS
 
 SECTION_LABELS = {
     MenuSection.HOME: Text("page-home"),
@@ -94,3 +95,19 @@ def list_tabs(request: Request, current: Callback) -> list[Button]:
     if len(tabs) == 1:
         return []
     return tabs
+
+
+def is_menu_label(request: Request, text: str) -> bool:
+    """Return whether the user typed the name of a section, a tab or another entry of the menu.
+
+    Case, final punctuation and the word ending are ignored: «собрание?» (meeting) is «Собрания»
+    (Meetings). Permissions are not checked.
+    """
+    labels = [Text(entry.label) for entry in request.app.features.menu]
+    labels += SECTION_LABELS.values()
+    translate = request.app.renderer.translator.to_plain_text
+    return any(_stem(translate(label, request.language)) == _stem(text) for label in labels)
+
+
+def _stem(text: str) -> str:
+    return text.strip(" .!?").lower().rstrip(NOUN_ENDING_LETTERS)

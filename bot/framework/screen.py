@@ -166,6 +166,7 @@ class Icon(StrEnum):
     PERSON = "user"
     PHONE = "phone"
     PLACE = "map-pin"
+    VIDEO = "video"
     VOTE = "vote"
 
 
@@ -458,7 +459,7 @@ class Section:
     """Another read-only screen as a part of this one: in place on a page, a button in a chat.
 
     A page takes its title as the caption, and leaves it out if it is refused or has no blocks. It
-    has its own paging, buttons and `TextInput`.
+    has its own paging, buttons and `TextInput`. Its `Aside` goes to the top of the page's.
     """
 
     label: Text

@@ -35,6 +35,20 @@ class AttendanceRepository(Repository):
         )
         return from_row(VoterCounts, row)
 
+    def list_rsvps(
+        self, meeting_ids: Collection[int], organisation_ids: Collection[int]
+    ) -> dict[int, set[Rsvp]]:
+        """Return the answers that these organisations have given, by meeting id."""
+        rows = self._sql.all(
+            "list_rsvps_among",
+            meeting_ids=json.dumps(list(meeting_ids)),
+            organisation_ids=json.dumps(list(organisation_ids)),
+        )
+        answers: dict[int, set[Rsvp]] = {}
+        for row in rows:
+            answers.setdefault(row["meeting_id"], set()).add(Rsvp(row["rsvp"]))
+        return answers
+
     def set_guests_present(
         self, meeting_id: int, person_ids: Sequence[int], *, is_present: bool
     ) -> bool:

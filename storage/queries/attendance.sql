@@ -11,3 +11,9 @@ SELECT s.organisation_id, COALESCE((
     ORDER BY l.id DESC LIMIT 1
 ), p.name) AS name
 FROM seats s JOIN people p ON p.id = s.attendee_id WHERE s.meeting_id = :meeting_id ORDER BY s.organisation_id;
+
+-- name: list_rsvps_among
+-- List the RSVPs that some organisations gave to some meetings. Both parameters are JSON arrays of ids.
+SELECT meeting_id, rsvp FROM seats
+WHERE meeting_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:meeting_ids)) AND rsvp IS NOT NULL
+    AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:organisation_ids));

@@ -112,7 +112,7 @@ def journal_the_choice(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def hide_the_button_that_closes_a_ballot(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(hall_views, "_closing_button", lambda _hall: None)
+    monkeypatch.setattr(hall_views, "closing_button", lambda _hall: None)
 
 
 def remind_every_day(monkeypatch: pytest.MonkeyPatch) -> None:

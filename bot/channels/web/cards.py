@@ -143,6 +143,7 @@ def load_card(request: Request, path: str, query: Mapping[str, str]) -> Card:
         )
         section = _render_card(request, section_screen, section, query, row_limits.get(data))
         section = replace(section, rendered=_without_repeats(section.rendered, card.targets))
+        card = _without_caption_link(card, section)
         card = replace(card, sections=(*card.sections, section))
     return card
 
@@ -170,6 +171,16 @@ def _render_card(
         row_query=viewport.query,
         is_excerpt=max_rows is not None,
     )
+
+
+def _without_caption_link(card: Card, section: Card) -> Card:
+    """Remove the page's loose button that a section has beside its caption."""
+    heading = section.rendered.heading
+    if heading is None:
+        return card
+    loose_targets = {button.target for button in card.rendered.actions if not button.is_in_block}
+    repeats = loose_targets & {button.target for button in heading.buttons}
+    return replace(card, rendered=card.rendered.without_actions(repeats))
 
 
 def _without_repeats(section: RenderedScreen, shown_targets: set[str]) -> RenderedScreen:

@@ -58,9 +58,13 @@ def arrange_body(card: Card) -> Body:
     for section in card.sections:
         if section.section_data not in placed_data:
             after_aside.append(Group(section=section))
+    aside = []
+    for section in card.sections:
+        aside += group_blocks([block for block in section.rendered.body if block.is_aside])
+    aside += group_blocks([block for block in blocks if block.is_aside], card)
     return Body(
         before_aside=group_blocks(blocks[:split], card),
-        aside=group_blocks([block for block in blocks if block.is_aside], card),
+        aside=aside,
         after_aside=after_aside,
     )
 
@@ -97,6 +101,8 @@ def _list_section_groups(block: RenderedBlock, card: Card | None) -> list[Group]
 def _belongs_to(group: Group, block: RenderedBlock) -> bool:
     if group.section or (block.kind == "table" and block.html):
         return False
+    if group.blocks and group.blocks[0].kind == "table" and group.blocks[0].html:
+        return False  # a table's own caption covers only the table
     if block.kind in _PANEL_KINDS:  # right under a caption, it stands for an empty list
         return not group.blocks
     if group.caption:

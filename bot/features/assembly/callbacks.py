@@ -88,6 +88,10 @@ class ShowMeetings(Callback, tag="mtgs"):
     pass
 
 
+class ShowPastMeetings(Callback, tag="mtgspast"):
+    pass
+
+
 class ShowMeeting(Callback, tag="mtg"):
     meeting_id: int
 
@@ -221,7 +225,10 @@ class ShowHands(Callback, tag="hands"):
 
 
 class AskForHands(Callback, tag="handsof"):
-    """Show the screen of `ShowHands`, with buttons that enter this mark."""
+    """Show the screen of `ShowHands`, with buttons that enter this mark.
+
+    The mark "unmarked" narrows the list on a page to those who have no vote yet.
+    """
 
     ballot_id: int
     mark: HandMark

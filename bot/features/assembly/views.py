@@ -3,16 +3,38 @@
 from __future__ import annotations
 
 import re
+from datetime import datetime
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import Body, Meeting
+from bot.features.assembly.models import AgendaItem, Body, Meeting, Stage
 from bot.framework.callbacks import Callback
-from bot.framework.screen import Text
+from bot.framework.screen import Icon, Meta, Status, Text
 from bot.lib.vocabulary.ballots import UNDECLINED_BODY_PATTERN
 
 
 def body_name(body: Body) -> str | Text:
     return body.name or Text("body-assembly")
+
+
+def meeting_status(meeting: Meeting, now: datetime) -> Status | None:
+    """Return the state of a meeting; None while it is still to come."""
+    if meeting.cancel_reason:
+        return Status(Text("meeting-status-cancelled"))
+    stage = meeting.stage(now)
+    if stage is Stage.AFTER:
+        return Status(Text("meeting-status-over"))
+    if stage is Stage.BEFORE:
+        return None
+    if now < meeting.starts_at and not meeting.began_at:
+        return Status(Text("meeting-status-check-in"), "active")
+    return Status(Text("meeting-status-running"), "active")
+
+
+def speaker_meta(item: AgendaItem) -> list[Meta]:
+    """Return who presents an agenda item, for under its title; nothing if nobody is named."""
+    if not item.speaker:
+        return []
+    return [Meta(Icon.PERSON, Text.of("item-speaker", name=item.speaker))]
 
 
 def show_meeting(meeting: Meeting) -> Callback:

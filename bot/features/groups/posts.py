@@ -17,9 +17,10 @@ from bot.features.announcements import views as announcement_views
 from bot.features.announcements.callbacks import Place
 from bot.features.announcements.models import Announcement
 from bot.features.assembly.absentee import views as absentee_views
+from bot.features.assembly.attendance.quorum import quorum_sentence
 from bot.features.assembly.attendance.rules import takes_rsvps
 from bot.features.assembly.attendance.seats import count_quorum
-from bot.features.assembly.attendance.views import quorum_progress, rsvp_buttons
+from bot.features.assembly.attendance.views import rsvp_options
 from bot.features.assembly.ballots.views import lines, round_note
 from bot.features.assembly.meetings.views import period
 from bot.features.assembly.models import ASSEMBLY_ID, AbsenteeVote, Ballot, Meeting, Stage
@@ -144,9 +145,9 @@ def _meeting_card(context: Context, meeting: Meeting) -> Screen:
     quorum = count_quorum(context, meeting)
     figures = [_turnout(context, meeting, "group-answered")]
     if quorum.stage is Stage.BEFORE:
-        figures.append(quorum_progress(quorum).text)
+        figures.append(quorum_sentence(quorum))
     post = post.append(Text.of("lines", lines=tuple(figures)))
-    return post.prepend_buttons(*rsvp_buttons(meeting))
+    return post.append(rsvp_options(meeting))
 
 
 def _new_meeting_date(context: Context, meeting: Meeting) -> Screen | None:

@@ -24,19 +24,31 @@ item-bad-minutes = Give the number of minutes, from 1 to { $limit }.
 item-too-many = An agenda has room for { $limit } items. Combine some of them.
 item-was-voted-on = There was a vote on this item, so it was considered. If the ballot was a mistake, cancel it first.
 
-item-heading = Item { $number } of { $total }. { $title }
-item-now = <b>Now:</b> { $item }
-item-duration = Time allowed
-item-minutes = { $count } min
-item-late = Added after the agenda was sent.
-item-not-considered = Not considered.
-item-cancelled = The meeting is cancelled.
-item-ballot = Ballot No. { $number }: { $question } — <b>{ $status }</b>
-item-ballot-button = No. { $title }
-item-left-open = <b>Still open under other items</b>
-    { $lines }
-item-action-items = <b>Action items</b>
-    { $lines }
+item-now = Now on item { $number } of { $total }
+item-position = Item { $number } of { $total }
+item-speaker = Presented by { $name }
+item-minutes = { $count } { $count ->
+        [one] minute
+       *[other] minutes
+    }
+item-late = Added after the agenda was sent
+item-not-considered = Not considered
+item-is-current = Now
+item-planned-at = At { $time }
+item-has-ballot = with a vote
+item-file = For item { $number }
+item-has-quorum = Quorum reached
+item-no-quorum = No quorum
+item-turnout = Attendance
+item-check-in = Check people in
+item-voting-on = Voting is open: { $question }
+item-ballots = Ballots
+item-no-ballots = This item has no ballots.
+item-no-actions = This item has no action items.
+item-empty = There has been no vote on this item yet
+item-empty-hint = Its motions and their results will appear here.
+item-empty-past = There was no vote on this item
+item-left-open = Still open under other items
 
 item-new = Add an item
 item-run = Run the meeting
@@ -44,12 +56,14 @@ item-current = Current item
 item-next = Next item
 item-previous = Previous item
 item-go-here = Take up this item
-item-motion = Motion
+item-motion = Move a motion
 item-draft = Draft a motion
-item-to-vote = Back to the vote
+item-to-vote = Go to the vote
 item-put = Put to the vote
 item-other-ballot = Election, secret ballot…
 item-actions = Action items
+item-actions-open = Open them
+item-actions-add = Give an action item
 item-issue = Issue the minutes
 item-show-minutes = Minutes
 item-extract = Extract
@@ -69,7 +83,7 @@ item-finish-yes = Yes, finish
 item-finished = The meeting is finished.
 item-not-running = This meeting is not in progress.
 
-item-notes = <b>{ $label }:</b> { $text }
+item-notes = Notes
 item-notes-hint = Whatever you type here goes under “Discussion”. For the other sections, begin with “Report:” or “Resolved:”.
 item-note-field = Note for the minutes
 item-note-save = Add the note
@@ -84,35 +98,61 @@ form-name-motion = motion
 question-motion = <b>What is the motion?</b> Write it as it should stand in the minutes: “To approve the work plan”.
 form-name-amendment = amendment
 question-amendment = <b>What is the amendment?</b> For example: “To replace 10,000 with 5,000”. It is voted on first, and then the motion. If it is accepted, put it into the motion with “Edit”.
-hall-title = The item’s subject: { $title }
+hall-title = The item’s subject is “{ $title }”.
+hall-is-prepared = Draft motion
+hall-is-open = Put to the vote
+hall-is-counted = The votes are counted
+hall-option = • { $option }
 hall-use-title = Use the item’s subject
 hall-prepared = The draft is saved. It can be put to the vote at the meeting.
-hall-quorum = Present: { $present } of { $eligible }, which is a quorum.
-hall-no-quorum = Present: { $present } of { $eligible }. <b>No quorum:</b> it takes { $needed }.
-hall-turnout = Votes so far: { $voted } of { $present }.
+hall-quorum = { $present } of { $eligible } present, which is a quorum.
+hall-no-quorum = <b>There is no quorum:</b> { $present ->
+        [0] nobody is checked in
+        [one] one is present
+       *[other] { $present } are present
+    }, and it takes { $needed }.
+hall-turnout = { $voted } of { $present } have voted.
+hall-voted = Voted
+hall-pressed-count = Voted themselves
+hall-needed = { $needed } needed
 hall-on-paper = Hand out the papers, count them and enter the numbers.
 hall-secret-too-late = The meeting is over, so nobody can cast a secret vote in the bot. If the vote was on paper, choose that with “Edit”.
 hall-hint-prepared = “Vote” sends the question to those present. For a show of hands, press “Unanimously” or tick who is against.
-hall-hint = Tick the raised hands. They can be corrected until the minutes are signed.
+hall-hint = Tick the raised hands, and press “Close and count”.
+hall-hint-hands = Tick who is against and who abstains, then enter the others with one press.
+hall-hint-counted = Raised hands can be corrected until the minutes are signed.
+hall-asking-for = You are now ticking “{ $mark }”
 hall-hint-open = Votes from phones come in by themselves. Tick any raised hands, and press “Close and count”.
 hall-hint-search = To find an organisation, type part of its name.
 hall-nobody-found = No such organisation votes in this ballot. Try another part of its name.
 hall-column-name = Organisation
 hall-column-vote = Vote
-hall-no-vote = not ticked
+hall-no-vote = Not ticked
+hall-all = All
+hall-segment-for = For
+hall-segment-against = Against
+hall-segment-abstain = Abstained
+hall-segment-absent = Absent
 hall-absent = Was not present
-hall-pressed = has voted itself
-hall-pressed-choice = { $choice }, its own vote
+hall-pressed = Cast its own vote
+hall-pressed-choice = <b>{ $choice }</b> · its own vote
 hall-untick = Undo “{ $mark }”
 hall-unanimously = Unanimously
 hall-vote = Vote
 hall-amend = Move an amendment
-hall-others = The others ({ $count }): { $choice }
+hall-others = { $count ->
+        [1] The last one
+       *[other] The other { $count }
+    }: { $choice }
+hall-others-for = { $count ->
+        [1] The last one is
+       *[other] The other { $count } are
+    } for
 hall-close = Close and count
 hall-close-sure = Not everybody present has voted. A secret vote cannot be added after the count. Close the ballot?
 hall-next-round = Next round
 hall-to-item = To the item
-hall-to-ballot = Result
+hall-to-ballot = See the result
 hall-has-pressed = This organisation has voted itself, and its vote stands.
 hall-attendance-changed = The attendance has changed, so no votes were entered. Check the list and press again.
 
@@ -131,7 +171,10 @@ label-paper_issued = Papers issued
 label-paper_invalid = Invalid papers
 label-paper_totals = Votes
 paper-legend = { $number }. { $choice }
-paper-missing = <b>Papers issued but not accounted for: { $count }.</b> This happens if they were not put in the box.
+paper-missing = <b>{ $count ->
+        [one] One paper was
+       *[other] { $count } papers were
+    } issued but not accounted for.</b> This happens if a paper is not put in the box.
 paper-not-a-number = Use whole numbers only, such as 12 or 0.
 paper-too-many-invalid = There cannot be more invalid papers than were issued: { $issued }.
 paper-wrong-length = One number is needed for each line of the list: { $expected }, but you gave { $given }.

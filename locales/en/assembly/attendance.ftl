@@ -4,23 +4,32 @@ rsvp-coming = In person
 rsvp-online = Online
 rsvp-colleague = Sending a colleague
 rsvp-not_coming = Cannot attend
+rsvp-question = Will you come?
+rsvp-question-again = If your plans have changed, reply again
+rsvp-due = Replies are open { $until }.
+rsvp-may-change = You can change your reply until the meeting starts.
 rsvp-is-coming = Coming
 rsvp-is-online = Joining online
 rsvp-is-colleague = Sending a colleague
 rsvp-is-not_coming = Not coming
 rsvp-is-missing = No answer
-rsvp-is-entered = { $answer } (entered by an organiser)
+rsvp-is-entered = Entered by the organisers
+rsvp-silent = No reply yet
+rsvp-count-coming = { $count } in person
+rsvp-count-online = { $count } online
+rsvp-count-colleague = { $count } sending a colleague
+rsvp-count-not_coming = { $count } not coming
+rsvp-count-silent = { $count } yet to reply
 rsvp-saved = <b>RSVP recorded: { $name } — “{ $answer }”.</b>
     { $title }, { $at }
-rsvp-own = { $name }: your RSVP is “{ $answer }”.
+rsvp-own = Your reply for { $name } is “{ $answer }”.
 rsvp-column = RSVP
 table-replies = RSVPs and attendance
-rsvp-link = Link
-rsvp-open-meeting = About the meeting
 rsvp-colleague-add = To let your colleague vote, add them.
 rsvp-colleague-ask = Only the organisation’s representatives can vote. If your colleague is not one, ask its main representative or the organisers to add them.
-rsvp-counts = In person: { $coming }, online: { $online }, sending a colleague: { $colleague }, not coming: { $not_coming }, no answer: { $silent }.
 rsvp-enter = Enter RSVP
+rsvp-enter-question = What did the organisation reply?
+rsvp-enter-note = It will be told what you have entered.
 rsvp-change = Change RSVP
 rsvp-entered = RSVP entered: { $name } — “{ $answer }”.
 rsvp-closed = The meeting has started, so RSVPs are closed.
@@ -36,38 +45,67 @@ rsvp-from-calendar = Reply from a calendar: { $status ->
 attendance-who-comes = Who is coming
 attendance-who-came = Who came
 attendance-who-came-question = Who came?
-attendance-forecast = Expected: { $count } of { $eligible } with a vote. { $missing ->
+attendance-promised = Expected
+attendance-present = Present
+attendance-were-present = Attended
+attendance-of-voters = of { $eligible } with a vote
+attendance-quorum-mark = quorum of { $needed }
+attendance-count = { $count } of { $eligible } with a vote { $stage ->
+        [before] expected
+        [running] present
+       *[after] attended
+    }. { $verdict }
+attendance-forecast = { $missing ->
         [0] That is enough for a quorum.
-       *[other] A quorum needs { $missing } more.
+        [1] A quorum needs one more organisation.
+       *[other] A quorum needs { $missing } more organisations.
     }
-attendance-quorum = Present: { $count } of { $eligible } with a vote. { $missing ->
+attendance-quorum = { $missing ->
         [0] There is a quorum.
-       *[other] No quorum: { $missing } more needed.
+        [1] That is one short of a quorum.
+       *[other] That is { $missing } short of a quorum.
     }
-attendance-quorum-past = Attended: { $count } of { $eligible } with a vote. { $missing ->
+attendance-quorum-past = { $missing ->
         [0] There was a quorum.
+        [1] That was one short of a quorum.
        *[other] That was { $missing } short of a quorum.
     }
+attendance-no-voters = No organisation has a vote here, so there is no quorum to count.
+attendance-not-entered = No organisation with a vote has been checked in.
+attendance-nobody-invited = Nobody is invited to this meeting yet
+attendance-nobody-promised = Nobody has promised to come yet
+attendance-nobody-yet = Nobody has checked in yet
+attendance-nobody-came = Nobody was checked in
+attendance-search = Find an organisation
 attendance-organisation = Organisation
 attendance-status = Attendance
-attendance-person = Representative
-attendance-position = Position
 attendance-meeting = Meeting
 attendance-observer = { $name } (observer)
 attendance-guest = { $name } (guest)
+attendance-is-guest = Guest
+attendance-has-no-vote = Without a vote
 attendance-entered-later = { $name } (listed after that day)
-attendance-guest-came = ✓ present
-attendance-no-name = no name given
-attendance-is-in_person = ✓ in person
-attendance-is-online = ✓ online
-attendance-is-left = left early
-attendance-is-absent = absent
-attendance-own = { $name }: checked in ({ $status }).
+attendance-guest-came = Present
+attendance-no-name = No name given
+attendance-is-in_person = In person
+attendance-is-online = Online
+attendance-is-left = Left early
+attendance-is-absent = Absent
+attendance-cell-in_person = ✓ in person
+attendance-cell-online = ✓ online
+attendance-cell-left = left early
+attendance-own = Your organisation, { $name }, is recorded as { $presence ->
+        [online] attending online
+        [left] having left early
+       *[in_person] attending in person
+    }.
 
 # Checking oneself in.
 
 attendance-here-in_person = I am here
 attendance-here-online = I am online
+attendance-here-question = Are you at the meeting?
+attendance-here-note = Check in, so that you count towards the quorum.
 attendance-checked-in = <b>You are checked in: { $names }.</b>
 attendance-guest-checked-in = <b>You are checked in as a guest.</b>
 attendance-not-open = Check-in opens an hour before the start. The meeting starts on { $at }.
@@ -78,12 +116,18 @@ attendance-not-invited = This organisation is not invited to the meeting.
 
 # Who came?
 
-attendance-all-promised = Everybody who promised: { $count }
-attendance-all-everybody = All organisations: { $count }
+attendance-all-promised = All who promised came ({ $count })
+attendance-all-everybody = All organisations came ({ $count })
+attendance-all-title = Check them in with one press
+attendance-all-hint = You can correct any of them afterwards.
 attendance-tick = Tick off
 attendance-correct = Correct
 attendance-to-agenda = To the agenda
-attendance-entered = <b>Organisations checked in: { $count }.</b>
+attendance-entered = <b>{ $count ->
+        [0] Nobody is
+        [one] One organisation is
+       *[other] { $count } organisations are
+    } checked in.</b>
 attendance-unnamed = No attendee is named for { $names }{ $others ->
         [0] {""}
        *[other] {" "}and { $others } more
@@ -102,6 +146,7 @@ attendance-set-online = Joined online
 attendance-set-left = Left early
 attendance-set-absent = Did not come
 attendance-set-person = Name the attendee
+attendance-set-question = How does the organisation attend?
 attendance-row = Recorded: { $name } — { $status }
 form-name-attendee = who came for the organisation
 form-send-attendee = Save
@@ -125,15 +170,12 @@ sign-in-secretary = Secretary
 # The projector.
 
 projector = Projector view
-projector-link = Open this link on the computer in the hall. It needs no sign-in:
-    { $url }
-
-    It shows the QR code for checking in, the quorum, the current item and the results. It cannot change anything, and stops working when the meeting ends.
+projector-summary = It shows the QR code for checking in, the quorum, the current item and the results.
+projector-link = Open this link on the computer in the hall
+projector-link-terms = It needs no sign-in and cannot change anything. It stops working when the meeting ends.
+projector-not-open = Check-in opens an hour before the start.
 projector-open = Open the view
 projector-ended = The meeting is over, or the link is wrong.
 projector-scan = To check in, point your phone’s camera here
-projector-item = <b>Item { $number } of { $total }. { $title }</b>
-projector-speaker = Speaker: { $name }
-projector-turnout = <b>Voting is open.</b> { $voted } of { $present } have voted.
-projector-on-paper = <b>A paper ballot is under way.</b>
-projector-result = <b>Result of item { $number }</b>
+projector-on-paper = A paper ballot is under way
+projector-result = <b>Result of item { $number }.</b> { $question }

@@ -1,22 +1,44 @@
 # Meetings: the list, the card, the form and the notices.
 
 record-name-meeting = Meeting
-meetings-none = There are no meetings yet.
+meetings-upcoming = Upcoming
+meetings-past = Past
+meetings-search = Title or place
+meetings-none = No meeting is scheduled
+meetings-none-hint = When one is called, those invited get a message, and its agenda appears here.
+meetings-none-hint-staff = Call a meeting: the members get an invitation with the agenda, and answer with one press.
+meetings-none-past = No meeting has been held yet
+meetings-none-past-hint = Past meetings and their minutes will appear here.
+meeting-awaits-rsvp = Please reply
+meeting-answered = You have replied
+meeting-minutes-missing = Minutes to follow
+meeting-minutes-unsigned = Minutes await a signature
+meeting-minutes-number = Minutes No. { $number }
 meeting-new = Call a meeting
 meeting-copy = Call one like it
 meeting-open = View meeting
 meeting-agenda-and-files = Agenda, files
 meeting-calendar = Add to calendar
+meeting-calendar-add = Add to your calendar
 meeting-calendar-remove = Remove from calendar
 meeting-when = When
 meeting-period = { $start }, until { $end }
-meeting-status = Status
-meeting-status-running = in progress
-meeting-status-over = over
-meeting-status-cancelled = cancelled
+meeting-hours = { $day }, { $start }–{ $end }
+meeting-days = { $start } to { $end }
+meeting-time = <b>{ $when }</b>
+meeting-join = Join online at { $link }
+meeting-format-both = In person and online
+meeting-format-online = Online
+meeting-format-in-person = In person
+meeting-materials = Papers
+meeting-officers = Who runs it
+meeting-status-running = In progress
+meeting-status-check-in = Check-in is open
+meeting-status-over = Finished
+meeting-status-cancelled = Cancelled
+meeting-cancelled-heading = The meeting is cancelled
 meeting-next = Next meeting
 meeting-next-none = No meeting is scheduled.
-meeting-cancelled-because = <b>The meeting has been cancelled.</b> Reason: { $reason }
 
 form-name-meeting = new meeting
 form-send-meeting = Call the meeting
@@ -46,7 +68,7 @@ question-meeting_secretary = <b>Who takes the minutes?</b>
 label-meeting_guests = Guests
 question-meeting_guests = <b>Guests</b> One per line: “Ann Lee, lee@example.org”. The email is optional; a guest who has one gets the invitation and sees only this meeting.
 
-meeting-preview = <b>Call the meeting?</b> Time: { $when }. The invitation goes to { $count ->
+meeting-preview = <b>Call the meeting?</b> { $when }. The invitation goes to { $count ->
         [0] no organisation: the body has no members yet
         [one] one organisation
        *[other] { $count } organisations
@@ -82,8 +104,7 @@ meeting-agenda-is-numbered = The minutes are issued, and decisions are cited by 
 meeting-agenda-item-in-use = The item “{ $title }” has notes, ballots or action items, so it cannot be removed here. Put it back on the agenda; an item can be deleted on its own page.
 
 meeting-notice-title = Invitation for { $day }: { $title }
-meeting-notice-agenda = <b>Agenda</b>
-    { $lines }
+meeting-reminder = We look forward to seeing you. If your plans have changed, please let us know.
 meeting-asked-again = <b>The date has changed, so earlier RSVPs no longer count.</b>
 meeting-cancelled-title = Meeting cancelled: { $title }
 meeting-was-planned = It was planned for { $at }.

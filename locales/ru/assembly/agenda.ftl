@@ -1,14 +1,14 @@
 # An agenda item, its notes, and voting in the hall.
 
-record-name-agenda_item = Пункт повестки
-form-name-agenda_item = пункт повестки
+record-name-agenda_item = Вопрос повестки
+form-name-agenda_item = вопрос повестки
 form-send-agenda_item = Добавить в повестку
 label-item_title = Тема
-question-item_title = <b>Тема пункта</b> Например: «О плане работы на год».
+question-item_title = <b>Тема вопроса</b> Например: «О плане работы на год».
 label-item_speaker = Докладчик
 question-item_speaker = <b>Кто докладывает?</b>
 label-item_files = Файлы
-question-item_files = <b>Материалы к этому пункту</b>
+question-item_files = <b>Материалы к этому вопросу</b>
 label-item_heard = Слушали
 question-item_heard = <b>Слушали:</b> кого и о чём.
 label-item_spoke = Выступили
@@ -17,63 +17,78 @@ item-decided-heading = Решили без голосования
 label-item_decided = Решили
 question-item_decided = <b>Решили</b> без голосования, каждое решение с новой строки. Например: «Принять к сведению». Когда протокол подпишут, они попадут в реестр решений. Итоги голосований сюда писать не нужно.
 label-item_reached = Рассмотрен
-question-item_reached = <b>Пункт рассмотрен</b>
+question-item_reached = <b>Вопрос рассмотрен</b>
 label-item_minutes = Минуты
-question-item_minutes = <b>Сколько минут отвести на пункт?</b>
+question-item_minutes = <b>Сколько минут отвести на вопрос?</b>
 item-bad-minutes = Напишите число минут, от 1 до { $limit }.
-item-too-many = В повестке помещается до { $limit } пунктов. Объедините некоторые из них.
-item-was-voted-on = По этому пункту голосовали, значит, он рассмотрен. Если голосование ошибочное, сначала отмените его.
+item-too-many = В повестке помещается до { $limit } вопросов. Объедините некоторые из них.
+item-was-voted-on = По этому вопросу голосовали, значит, он рассмотрен. Если голосование ошибочное, сначала отмените его.
 
-item-heading = Пункт { $number } из { $total }. { $title }
-item-now = <b>Сейчас:</b> { $item }
-item-duration = Регламент
-item-minutes = { $count } мин
-item-late = Внесён после рассылки повестки.
-item-not-considered = Не рассматривался.
-item-cancelled = Собрание отменено.
-item-ballot = Голосование № { $number }: { $question } — <b>{ $status }</b>
-item-ballot-button = № { $title }
-item-left-open = <b>Ещё не закрыто в других пунктах</b>
-    { $lines }
-item-action-items = <b>Поручения</b>
-    { $lines }
+item-now = Сейчас вопрос { $number } из { $total }
+item-position = Вопрос { $number } из { $total }
+item-speaker = Докладывает { $name }
+item-minutes = { $count } { $count ->
+        [one] минута
+        [few] минуты
+       *[other] минут
+    }
+item-late = Внесён после рассылки повестки
+item-not-considered = Не рассматривался
+item-is-current = Сейчас
+item-planned-at = В { $time }
+item-has-ballot = с голосованием
+item-file = К вопросу { $number }
+item-has-quorum = Кворум есть
+item-no-quorum = Кворума нет
+item-turnout = Явка
+item-check-in = Отметить пришедших
+item-voting-on = Идёт голосование: { $question }
+item-ballots = Голосования
+item-no-ballots = Голосований по этому вопросу нет.
+item-no-actions = Поручений по этому вопросу нет.
+item-empty = По этому вопросу ещё не голосовали
+item-empty-hint = Проекты решений и итоги голосований появятся здесь.
+item-empty-past = По этому вопросу не голосовали
+item-left-open = Ещё не закрыто в других вопросах
 
-item-new = Добавить пункт
+item-new = Добавить вопрос
 item-run = Вести собрание
-item-current = Текущий пункт
-item-next = Следующий пункт
-item-previous = Предыдущий пункт
-item-go-here = Перейти к этому пункту
-item-motion = Предложение
+item-current = Текущий вопрос
+item-next = Следующий вопрос
+item-previous = Предыдущий вопрос
+item-go-here = Перейти к этому вопросу
+item-motion = Внести предложение
 item-draft = Проект решения
 item-to-vote = К голосованию
 item-put = Поставить на голосование
 item-other-ballot = Выборы, тайное голосование…
 item-actions = Поручения
+item-actions-open = Открыть поручения
+item-actions-add = Дать поручение
 item-issue = Оформить протокол
 item-show-minutes = Протокол
 item-extract = Выписка
-item-moved-on = Собрание уже перешло к другому пункту. Показываем текущий.
+item-moved-on = Собрание уже перешло к другому вопросу. Показываем текущий.
 item-not-begun = Собрание ещё не началось. Это станет доступно за час до начала.
-item-minutes-issued = Протокол уже оформлен. Поправьте пункт кнопкой «Изменить» и выпустите новую редакцию.
+item-minutes-issued = Протокол уже оформлен. Поправьте вопрос кнопкой «Изменить» и выпустите новую редакцию.
 
 item-finish = Завершить собрание
 item-finish-sure = Завершить собрание?
 item-finish-effect = Участники больше не смогут отмечаться и голосовать. Записи, явку и поднятые руки вы сможете исправить и потом.
 item-finish-open = Открытые голосования будут закрыты и подсчитаны.
 item-finish-skipped = { $count ->
-        [1] Пункт № { $numbers } не рассмотрен.
-       *[other] Пункты № { $numbers } не рассмотрены.
+        [1] Вопрос № { $numbers } не рассмотрен.
+       *[other] Вопросы № { $numbers } не рассмотрены.
     }
 item-finish-yes = Да, завершить
 item-finished = Собрание завершено.
 item-not-running = Это собрание сейчас не идёт.
 
-item-notes = <b>{ $label }:</b> { $text }
+item-notes = Записи
 item-notes-hint = Всё, что вы здесь напишете, попадёт в «Выступили». Для других разделов начните со слова «Слушали:» или «Решили:».
-item-note-field = Запись в протокол
+item-note-field = Запись для протокола
 item-note-save = Записать
-item-noted = Записано в пункт { $number }.
+item-noted = Записано в вопрос { $number }.
 item-note-undo = Отменить запись
 item-note-undone = Запись отменена.
 item-note-empty = Записывать нечего: напишите сам текст.
@@ -84,35 +99,61 @@ form-name-motion = предложение
 question-motion = <b>Что предлагается решить?</b> Напишите так, как это войдёт в протокол: «Утвердить план работы».
 form-name-amendment = поправка
 question-amendment = <b>Какую поправку предлагают?</b> Например: «Заменить 10 000 на 5 000». Сначала голосуют за неё, потом за само предложение. Если поправку примут, впишите её в предложение кнопкой «Изменить».
-hall-title = Тема пункта: { $title }
-hall-use-title = Взять тему пункта
+hall-title = Тема вопроса — «{ $title }».
+hall-is-prepared = Проект решения
+hall-is-open = На голосовании
+hall-is-counted = Голоса подсчитаны
+hall-option = • { $option }
+hall-use-title = Взять тему вопроса
 hall-prepared = Проект сохранён. На собрании его можно будет поставить на голосование.
 hall-quorum = Присутствуют { $present } из { $eligible }, кворум есть.
-hall-no-quorum = Присутствуют { $present } из { $eligible }. <b>Кворума нет:</b> нужно { $needed }.
+hall-no-quorum = <b>Кворума нет:</b> { $present ->
+        [0] никто не отмечен
+        [one] присутствует { $present }
+       *[other] присутствуют { $present }
+    }, а нужно { $needed }.
 hall-turnout = Проголосовали { $voted } из { $present }.
+hall-voted = Проголосовали
+hall-pressed-count = Голосовали сами
+hall-needed = нужно { $needed }
 hall-on-paper = Раздайте бюллетени, подсчитайте их и внесите числа.
 hall-secret-too-late = Собрание закончилось, и тайно проголосовать в боте уже нельзя. Если голосовали бюллетенями, выберите этот способ кнопкой «Изменить».
 hall-hint-prepared = «Голосовать» разошлёт вопрос присутствующим. Если голосуют руками, нажмите «Единогласно» или отметьте, кто против.
-hall-hint = Отметьте поднятые руки. Исправить их можно, пока протокол не подписан.
+hall-hint = Отметьте поднятые руки и нажмите «Подсчитать».
+hall-hint-hands = Отметьте, кто против и кто воздержался, а затем остальных — одной кнопкой.
+hall-hint-counted = Поднятые руки можно исправить, пока протокол не подписан.
+hall-asking-for = Сейчас вы отмечаете «{ $mark }»
 hall-hint-open = Голоса с телефонов учитываются сами. Отметьте поднятые руки, если они есть, и нажмите «Подсчитать».
 hall-hint-search = Чтобы найти организацию, напишите часть названия.
 hall-nobody-found = В списке голосующих нет такой организации. Напишите часть названия иначе.
 hall-column-name = Организация
 hall-column-vote = Голос
-hall-no-vote = без отметки
+hall-no-vote = Без отметки
+hall-all = Все
+hall-segment-for = За
+hall-segment-against = Против
+hall-segment-abstain = Воздержались
+hall-segment-absent = Не было
 hall-absent = Не было в зале
-hall-pressed = проголосовала сама
-hall-pressed-choice = { $choice }, голосовала сама
+hall-pressed = Проголосовала сама
+hall-pressed-choice = <b>{ $choice }</b> · голосовала сама
 hall-untick = Снять «{ $mark }»
 hall-unanimously = Единогласно
 hall-vote = Голосовать
 hall-amend = Внести поправку
-hall-others = Остальные ({ $count }): { $choice }
+hall-others = { $count ->
+        [1] Ещё одна
+       *[other] Остальные { $count }
+    } — { $choice }
+hall-others-for = { $count ->
+        [1] Ещё одна
+       *[other] Остальные { $count }
+    } — за
 hall-close = Подсчитать
 hall-close-sure = Проголосовали ещё не все присутствующие. Тайный голос нельзя будет добавить после подсчёта. Закрыть голосование?
 hall-next-round = Следующий тур
-hall-to-item = К пункту
-hall-to-ballot = Итог
+hall-to-item = К вопросу
+hall-to-ballot = Открыть итог
 hall-has-pressed = Эта организация проголосовала сама: её голос остаётся.
 hall-attendance-changed = Список присутствующих изменился, поэтому голоса не внесены. Проверьте его и нажмите ещё раз.
 
@@ -131,7 +172,11 @@ label-paper_issued = Выдано бюллетеней
 label-paper_invalid = Недействительных
 label-paper_totals = Голоса
 paper-legend = { $number }. { $choice }
-paper-missing = <b>Бюллетеней выдано, но не учтено: { $count }.</b> Так бывает, если их не опустили в урну.
+paper-missing = <b>{ $count ->
+        [one] Не учтён { $count } выданный бюллетень
+        [few] Не учтены { $count } выданных бюллетеня
+       *[other] Не учтено { $count } выданных бюллетеней
+    }.</b> Так бывает, если бюллетень не опустили в урну.
 paper-not-a-number = Нужны только целые числа, например 12 или 0.
 paper-too-many-invalid = Недействительных не может быть больше, чем выдано: { $issued }.
 paper-wrong-length = Нужно по числу на каждую строку списка: { $expected }, а у вас { $given }.

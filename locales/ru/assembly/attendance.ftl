@@ -4,23 +4,38 @@ rsvp-coming = Буду очно
 rsvp-online = Буду онлайн
 rsvp-colleague = Придёт коллега
 rsvp-not_coming = Не смогу
+rsvp-question = Вы придёте?
+rsvp-question-again = Если планы изменились, ответьте заново
+rsvp-due = Ответьте, пожалуйста, { $until }.
+rsvp-may-change = Ответ можно изменить до начала собрания.
 rsvp-is-coming = Придут очно
 rsvp-is-online = Будут онлайн
 rsvp-is-colleague = Придёт коллега
 rsvp-is-not_coming = Не смогут
 rsvp-is-missing = Нет ответа
-rsvp-is-entered = { $answer } (внёс организатор)
+rsvp-is-entered = Ответ внесли организаторы
+rsvp-silent = Не ответили
+rsvp-count-coming = { $count } очно
+rsvp-count-online = { $count } онлайн
+rsvp-count-colleague = { $count } { $count ->
+        [one] пришлёт
+       *[other] пришлют
+    } коллегу
+rsvp-count-not_coming = { $count } не { $count ->
+        [one] сможет
+       *[other] смогут
+    }
+rsvp-count-silent = { $count } без ответа
 rsvp-saved = <b>Ответ записан: { $name } — «{ $answer }».</b>
     { $title }, { $at }
-rsvp-own = { $name }: ваш ответ — «{ $answer }».
+rsvp-own = Ваш ответ записан: { $name } — «{ $answer }».
 rsvp-column = Ответ
 table-replies = Ответы и явка
-rsvp-link = Ссылка
-rsvp-open-meeting = О собрании
 rsvp-colleague-add = Чтобы коллега мог голосовать, добавьте его.
 rsvp-colleague-ask = Голосовать могут только представители организации. Если коллеги среди них нет, попросите основного представителя или организаторов добавить его.
-rsvp-counts = Очно — { $coming }, онлайн — { $online }, придёт коллега — { $colleague }, не смогут — { $not_coming }, не ответили — { $silent }.
 rsvp-enter = Внести ответ
+rsvp-enter-question = Что ответила организация?
+rsvp-enter-note = Мы сообщим ей, какой ответ вы внесли.
 rsvp-change = Изменить ответ
 rsvp-entered = Ответ внесён: { $name } — «{ $answer }».
 rsvp-closed = Собрание уже началось, ответы больше не принимаются.
@@ -36,41 +51,75 @@ rsvp-from-calendar = Ответ из календаря: { $status ->
 attendance-who-comes = Кто придёт
 attendance-who-came = Кто пришёл
 attendance-who-came-question = Кто пришёл?
-attendance-forecast = Обещали быть: { $count } из { $eligible } с правом голоса. { $missing ->
+attendance-promised = Обещали быть
+attendance-present = Присутствуют
+attendance-were-present = Присутствовали
+attendance-of-voters = из { $eligible } с правом голоса
+attendance-quorum-mark = кворум — { $needed }
+attendance-count = { $stage ->
+        [before] Обещали быть
+        [running] Присутствуют
+       *[after] Присутствовали
+    } { $count } из { $eligible } с правом голоса. { $verdict }
+attendance-forecast = { $missing ->
         [0] Для кворума достаточно.
-       *[other] Для кворума нужно ещё { $missing }.
+        [1] Для кворума нужна ещё одна организация.
+        [2] Для кворума нужны ещё две организации.
+        [one] Для кворума нужна ещё { $missing } организация.
+        [few] Для кворума нужны ещё { $missing } организации.
+       *[other] Для кворума нужно ещё { $missing } организаций.
     }
-attendance-quorum = Присутствуют: { $count } из { $eligible } с правом голоса. { $missing ->
+attendance-quorum = { $missing ->
         [0] Кворум есть.
-       *[other] Кворума нет, не хватает { $missing }.
+        [1] Кворума нет, не хватает одной организации.
+        [one] Кворума нет, не хватает { $missing } организации.
+       *[other] Кворума нет, не хватает { $missing } организаций.
     }
-attendance-quorum-past = Присутствовали: { $count } из { $eligible } с правом голоса. { $missing ->
+attendance-quorum-past = { $missing ->
         [0] Кворум был.
-       *[other] Для кворума не хватило { $missing }.
+        [1] Для кворума не хватило одной организации.
+        [one] Для кворума не хватило { $missing } организации.
+       *[other] Для кворума не хватило { $missing } организаций.
     }
+attendance-no-voters = В составе нет организаций с правом голоса, поэтому кворум не считается.
+attendance-not-entered = Никто из организаций с правом голоса не отмечен как пришедший.
+attendance-nobody-invited = На это собрание пока никто не приглашён
+attendance-nobody-promised = Пока никто не обещал прийти
+attendance-nobody-yet = Пока никто не отметился
+attendance-nobody-came = Пришедшие не отмечены
+attendance-search = Найти организацию
 attendance-organisation = Организация
 attendance-status = Участие
-attendance-person = Представитель
-attendance-position = Должность
 attendance-meeting = Собрание
 attendance-observer = { $name } (наблюдатель)
 attendance-guest = { $name } (гость)
+attendance-is-guest = Гость
+attendance-has-no-vote = Без права голоса
 attendance-entered-later = { $name } (в списке с более поздней даты)
-attendance-guest-came = ✓ на собрании
-attendance-no-name = имя не указано
-attendance-is-in_person = ✓ очно
-attendance-is-online = ✓ онлайн
-attendance-is-left = ушли раньше
-attendance-is-absent = не было
-attendance-own = { $name }: отметка есть ({ $status }).
+attendance-guest-came = На собрании
+attendance-no-name = Имя не указано
+attendance-is-in_person = Очно
+attendance-is-online = Онлайн
+attendance-is-left = Ушли раньше
+attendance-is-absent = Не было
+attendance-cell-in_person = ✓ очно
+attendance-cell-online = ✓ онлайн
+attendance-cell-left = ушли раньше
+attendance-own = Ваша организация, { $name }, отмечена { $presence ->
+        [online] как участник онлайн
+        [left] как ушедшая раньше
+       *[in_person] в зале
+    }.
 
 # Checking oneself in.
 
 attendance-here-in_person = Я на месте
 attendance-here-online = Я на связи
+attendance-here-question = Вы на собрании?
+attendance-here-note = Отметьтесь, чтобы вас учли в кворуме.
 attendance-checked-in = <b>Вы отмечены на собрании: { $names }.</b>
 attendance-guest-checked-in = <b>Вы отмечены на собрании как гость.</b>
-attendance-not-open = Регистрация откроется за час до начала. Собрание начнётся: { $at }.
+attendance-not-open = Регистрация откроется за час до начала, а начало назначено на { $at }.
 attendance-closed = Собрание завершено. Если вы были на нём и не отмечены, напишите организаторам.
 attendance-mode-impossible = Так принять участие в этом собрании нельзя. Выберите другую кнопку.
 attendance-not-representative = Отметиться сами могут представители приглашённых организаций и гости. Попросите секретаря собрания отметить вас.
@@ -78,12 +127,19 @@ attendance-not-invited = Этой организации нет среди пр�
 
 # Who came?
 
-attendance-all-promised = Все, кто обещал: { $count }
-attendance-all-everybody = Все организации: { $count }
+attendance-all-promised = Пришли все, кто обещал ({ $count })
+attendance-all-everybody = Пришли все организации ({ $count })
+attendance-all-title = Отметьте пришедших одним нажатием
+attendance-all-hint = Любую отметку потом можно исправить.
 attendance-tick = Отметить
 attendance-correct = Исправить
 attendance-to-agenda = К повестке
-attendance-entered = <b>Отмечено организаций: { $count }.</b>
+attendance-entered = <b>{ $count ->
+        [0] Никто не отмечен
+        [one] Отмечена { $count } организация
+        [few] Отмечены { $count } организации
+       *[other] Отмечено { $count } организаций
+    }.</b>
 attendance-unnamed = Не указано, кто пришёл: { $names }{ $others ->
         [0] {""}
        *[other] {" "}и ещё { $others }
@@ -102,6 +158,7 @@ attendance-set-online = Подключились
 attendance-set-left = Ушли раньше
 attendance-set-absent = Снять отметку
 attendance-set-person = Указать, кто пришёл
+attendance-set-question = Как участвует организация?
 attendance-row = Записано: { $name } — { $status }
 form-name-attendee = кто пришёл от организации
 form-send-attendee = Сохранить
@@ -125,15 +182,12 @@ sign-in-secretary = Секретарь
 # The projector.
 
 projector = Экран для зала
-projector-link = Откройте эту ссылку на компьютере в зале, входить не нужно:
-    { $url }
-
-    Она показывает QR-код для регистрации, кворум, текущий пункт и итоги голосований. Изменить по ней ничего нельзя, а с концом собрания она перестанет работать.
+projector-summary = Он показывает QR-код для регистрации, кворум, текущий вопрос и итоги голосований.
+projector-link = Откройте эту ссылку на компьютере в зале
+projector-link-terms = Входить не нужно. Изменить по ссылке ничего нельзя, а с концом собрания она перестанет работать.
+projector-not-open = Регистрация откроется за час до начала.
 projector-open = Открыть экран
 projector-ended = Собрание завершено, или ссылка неверна.
 projector-scan = Чтобы отметиться, наведите камеру телефона
-projector-item = <b>Пункт { $number } из { $total }. { $title }</b>
-projector-speaker = Докладчик: { $name }
-projector-turnout = <b>Идёт голосование.</b> Проголосовали { $voted } из { $present }.
-projector-on-paper = <b>Идёт голосование бюллетенями.</b>
-projector-result = <b>Итог по пункту { $number }</b>
+projector-on-paper = Идёт голосование бюллетенями
+projector-result = <b>Итог по вопросу { $number }.</b> { $question }

@@ -1,22 +1,44 @@
 # Meetings: the list, the card, the form and the notices.
 
 record-name-meeting = Собрание
-meetings-none = Собраний пока нет.
+meetings-upcoming = Предстоящие
+meetings-past = Прошедшие
+meetings-search = Название или место
+meetings-none = Следующее собрание пока не назначено
+meetings-none-hint = Когда его созовут, приглашённые получат сообщение, а здесь появится повестка.
+meetings-none-hint-staff = Созовите собрание: участники получат приглашение с повесткой и ответят одним нажатием.
+meetings-none-past = Собраний ещё не было
+meetings-none-past-hint = Здесь появятся прошедшие собрания и их протоколы.
+meeting-awaits-rsvp = Ждём вашего ответа
+meeting-answered = Вы ответили
+meeting-minutes-missing = Протокол готовится
+meeting-minutes-unsigned = Протокол ждёт подписи
+meeting-minutes-number = Протокол № { $number }
 meeting-new = Созвать собрание
 meeting-copy = Созвать такое же
 meeting-open = О собрании
 meeting-agenda-and-files = Повестка, файлы
 meeting-calendar = В календарь
+meeting-calendar-add = Добавить в календарь
 meeting-calendar-remove = Убрать из календаря
 meeting-when = Когда
 meeting-period = { $start }, до { $end }
-meeting-status = Состояние
-meeting-status-running = идёт
-meeting-status-over = прошло
-meeting-status-cancelled = отменено
+meeting-hours = { $day }, { $start }–{ $end }
+meeting-days = { $start } — { $end }
+meeting-time = <b>{ $when }</b>
+meeting-join = Подключиться можно по ссылке { $link }
+meeting-format-both = Очно и онлайн
+meeting-format-online = Онлайн
+meeting-format-in-person = Очно
+meeting-materials = Материалы
+meeting-officers = Ведут собрание
+meeting-status-running = Собрание идёт
+meeting-status-check-in = Идёт регистрация
+meeting-status-over = Завершено
+meeting-status-cancelled = Отменено
+meeting-cancelled-heading = Собрание отменено
 meeting-next = Ближайшее собрание
 meeting-next-none = Следующее собрание пока не назначено.
-meeting-cancelled-because = <b>Собрание отменено.</b> Причина: { $reason }
 
 form-name-meeting = созыв собрания
 form-send-meeting = Созвать собрание
@@ -46,14 +68,23 @@ question-meeting_secretary = <b>Кто ведёт протокол?</b>
 label-meeting_guests = Гости
 question-meeting_guests = <b>Гости</b> Каждый с новой строки: «Анна Орлова, orlova@example.org». Почту можно не указывать; гость с почтой получит приглашение и увидит только это собрание.
 
-meeting-preview = <b>Созвать собрание?</b> Время: { $when }. { $count ->
+meeting-preview = <b>Созвать собрание?</b> { $when }. { $count ->
         [0] Приглашать некого: в составе пока никого нет
         [one] Приглашается { $count } организация
         [few] Приглашаются { $count } организации
        *[other] Приглашаются { $count } организаций
     }.
 meeting-preview-past = <b>Эта дата уже прошла.</b> Собрание будет внесено как состоявшееся, без приглашений. Разослан будет только протокол.
-meeting-short-notice = По правилам о собрании извещают за { $required } дн., а до него осталось { $days } дн.
+meeting-short-notice = По правилам о собрании извещают за { $required } { $required ->
+        [one] день
+        [few] дня
+       *[other] дней
+    }, а { $days ->
+        [0] оно уже сегодня
+        [one] до него остался { $days } день
+        [few] до него осталось { $days } дня
+       *[other] до него осталось { $days } дней
+    }.
 meeting-title-lines = Название должно занимать одну строку, а вы прислали { $count }. Пришлите только название: повестка понадобится позже.
 meeting-link-shape = Это не похоже на ссылку. Пришлите адрес целиком, без пробелов, например https://meet.example.org/assembly.
 meeting-has-begun = На этом собрании уже отмечались или голосовали, поэтому перенести его нельзя. Верните дату, а на новый день созовите такое же.
@@ -71,7 +102,11 @@ meeting-agenda-line = { $number }. { $title }{ $speaker }{ $minutes ->
        *[other] {" "}(включено после извещения)
     }
 meeting-agenda-speaker = {" "}— <i>докладчик:</i> { $name }
-meeting-agenda-more = …и ещё вопросов: { $count }.
+meeting-agenda-more = …и ещё { $count } { $count ->
+        [one] вопрос
+        [few] вопроса
+       *[other] вопросов
+    }.
 meeting-agenda-how-to-correct = Чтобы исправить один вопрос повестки, напишите «2. Тема — докладчик — 15», «убрать 2» или «+ Новая тема».
 meeting-agenda-no-such-number = Вопроса № { $number } в этом списке нет. Напишите номер от 1 до { $count }.
 meeting-agenda-last-item = Это единственный вопрос повестки. Сначала добавьте другой.
@@ -80,8 +115,7 @@ meeting-agenda-is-numbered = Протокол уже оформлен, и на �
 meeting-agenda-item-in-use = У вопроса «{ $title }» есть записи, голосования или поручения, поэтому убрать его здесь нельзя. Верните его в повестку; удалить вопрос можно на его странице.
 
 meeting-notice-title = Приглашение на { $day }: { $title }
-meeting-notice-agenda = <b>Повестка</b>
-    { $lines }
+meeting-reminder = Ждём вас на собрании. Если планы изменились, сообщите об этом, пожалуйста.
 meeting-asked-again = <b>Дата изменилась, прежние ответы об участии больше не действуют.</b>
 meeting-cancelled-title = Собрание отменено: { $title }
 meeting-was-planned = Оно было назначено на { $at }.

@@ -99,7 +99,7 @@ async def test_changed_section_returns_to_its_page_and_keeps_the_query(world: Wo
     await post(olga, SetPresence(1, 1, Presence.ONLINE))
     assert olga.text.count("Нет ответа") == 1
     assert olga.url == f"{url}#attendance"
-    assert "✓ онлайн" in olga.text
+    assert '<span class="badge good">Онлайн' in olga.html
 
 
 async def test_each_confirmation_has_its_own_address_within_the_session(world: World) -> None:

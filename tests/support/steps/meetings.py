@@ -64,8 +64,13 @@ async def open_meeting(
     world: World, person: int = ORGANISER, *labels: str, title: str = TITLE
 ) -> str:
     """Open a meeting's card, press these buttons and return the last screen."""
-    await world.says(person, "/meetings")
+    if title not in await world.says(person, "/meetings") and not _has_next_page(world, person):
+        await world.presses(person, ru("meetings-past"))
     return await world.presses(person, title, *labels)
+
+
+def _has_next_page(world: World, person: int) -> bool:
+    return ru("page-later-arrow") in world.labels(person)
 
 
 async def edit_meeting(world: World, field: str, *texts: str, title: str = TITLE) -> str:

@@ -1,48 +1,54 @@
-"""The screen of an agenda item, and the agenda's parts of the meeting's card."""
+"""The screen of an agenda item, and the current item on the meeting's card.
+
+A page has room for more than a chat: the agenda and the turnout beside the item, the last result,
+and links in the list of ballots. A chat has buttons for the ballots, after the next step.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.action_items.services import list_visible
-from bot.features.assembly.agenda import rules, services
-from bot.features.assembly.attendance import cards as attendance_cards
-from bot.features.assembly.ballot_words import (
-    show_question,
-)
+from bot.features.assembly.agenda import item_buttons, rules, services
+from bot.features.assembly.agenda.item_state import ItemState, is_on_web, load_item_state
+from bot.features.assembly.agenda.overview import short_agenda
+from bot.features.assembly.attendance.quorum import quorum_figures, quorum_sentence
+from bot.features.assembly.attendance.seats import count_quorum
+from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.ballots import views as ballot_views
-from bot.features.assembly.counting.rules import is_unsettled, needs_next_round
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage
 from bot.features.assembly.operations.agenda import find_current
 from bot.features.assembly.operations.ballots import count
-from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.policies import runs_meeting
+from bot.features.assembly.views import meeting_status, speaker_meta
 from bot.features.roadmap.callbacks import ShowActionItems
-from bot.features.roadmap.models import ActionItem
 from bot.features.roadmap.views import item_line
-from bot.framework.chat_layout import shorten_label
-from bot.framework.records.callbacks import EditRecord, RemoveRecord
+from bot.framework.records.callbacks import EditRecord
 from bot.framework.records.cards import card
-from bot.framework.request import Context, Request
+from bot.framework.request import Request
 from bot.framework.screen import (
+    Aside,
     Block,
     Button,
+    Callout,
     Facts,
     Heading,
+    Icon,
+    Meta,
     Row,
     Screen,
+    Status,
     Table,
     Text,
     TextInput,
     Value,
+    lines,
     screen,
 )
 
 MAX_CHAT_NOTES_CHARS = 700
 """How much of each section of the notes a chat shows. Of a longer one it shows the end."""
-
 
 _SECTION_LABELS = {
     rules.NoteSection.HEARD: Text("label-item_heard"),
@@ -51,334 +57,204 @@ _SECTION_LABELS = {
 }
 
 
-def is_on_web(request: Request) -> bool:
-    return bool(request.sender.session)
-
-
 # For the meeting's card
 
 
-def agenda_table(context: Context, meeting: Meeting) -> Table[AgendaItem]:
-    """Return the agenda, each row of which opens its item."""
-
-    def to_row(item: AgendaItem) -> Row:
-        details = [item.speaker, _item_status(context, meeting, item)]
-        return Row(item.title, details, link=callbacks.ShowAgendaItem(item.id))
-
-    return Table(context.store.agenda.list_for(meeting.id), to_row, is_numbered=True)
-
-
 def current_item_part(request: Request, meeting: Meeting) -> Screen:
-    """Return the blocks and buttons about the current item; none unless it is being minuted."""
+    """Return the item under discussion with the ways to it; nothing unless it is being minuted."""
     items = request.store.agenda.list_for(meeting.id)
     item = find_current(items, meeting)
-    is_runner = runs_meeting(request, meeting)
-    is_running = meeting.stage(request.now) is Stage.RUNNING
     if item is None or not services.is_being_minuted(request, meeting):
         return screen()
-    if not is_running and not is_runner:
+    is_runner = runs_meeting(request, meeting)
+    show_item = callbacks.ShowAgendaItem(item.id)
+    if meeting.stage(request.now) is not Stage.RUNNING:
+        if is_runner:
+            return screen(buttons=[Button(Text("item-run"), show_item)])
         return screen()
 
     open_ballots = [ballot for ballot in services.list_ballots(request, item) if ballot.is_open]
-    buttons = []
     if is_runner:
-        buttons.append(Button(Text("item-run"), _show(item)))
+        buttons = [Button(Text("item-run"), show_item).as_primary()]
+    elif open_ballots:
+        to_vote = Button(Text("item-to-vote"), callbacks.ShowBallot(open_ballots[-1].id))
+        buttons = [to_vote.as_primary(), Button(Text("item-current"), show_item)]
     else:
-        if open_ballots:
-            buttons.append(Button(Text("item-to-vote"), callbacks.ShowBallot(open_ballots[-1].id)))
-        buttons.append(Button(Text("item-current"), _show(item)))
-
-    part = screen(_ballot_lines(open_ballots), buttons=buttons)
-    if is_running:
-        return part.prepend(Text.of("item-now", item=_heading(item, items)))
-    return part
-
-
-def finish_button(meeting: Meeting) -> Button:
-    return Button(Text("item-finish"), callbacks.FinishMeeting(meeting.id))
+        buttons = [Button(Text("item-current"), show_item).as_primary()]
+    votes = [Text.of("item-voting-on", question=_wording(ballot)) for ballot in open_ballots]
+    title = Text.of("item-now", number=item.number, total=len(items))
+    return screen(Callout("active", title, item.title, lines(*votes), buttons))
 
 
 # The item's screen
 
 
-@dataclass(frozen=True, kw_only=True)
-class _ItemState:
-    """What the screen of an agenda item depends on, for one user."""
-
-    meeting: Meeting
-    agenda: Sequence[AgendaItem]
-    item: AgendaItem
-    current: AgendaItem
-    """The item under discussion, which may be another one."""
-    ballots: Sequence[Ballot]
-    ballots_left_open: Sequence[Ballot]
-    """The open ballots of other items, of which only those who run the meeting are reminded."""
-    action_items: Sequence[ActionItem]
-    is_running: bool
-    is_runner: bool
-    """Whether the user runs the meeting, and it can still be changed."""
-    is_minuting: bool
-    """Whether the user runs the meeting, and it has begun and has no minutes yet."""
-
-    @property
-    def is_current(self) -> bool:
-        return self.item.id == self.current.id
-
-    @property
-    def previous(self) -> AgendaItem | None:
-        if self.item.number <= 1:
-            return None
-        return self.agenda[self.item.number - 2]  # the numbers begin with 1
-
-    @property
-    def following(self) -> AgendaItem | None:
-        if self.item.number >= len(self.agenda):
-            return None
-        return self.agenda[self.item.number]
-
-
-def _load_item_state(request: Request, item: AgendaItem) -> _ItemState:
-    meeting = request.store.meetings.get(item.meeting_id)
-    agenda = request.store.agenda.list_for(meeting.id)
-    is_runner = runs_meeting(request, meeting) and services.is_changeable(meeting)
-    ballots = []
-    ballots_left_open = []
-    for ballot in request.store.ballots.list_for_meeting(meeting.id):
-        if ballot.agenda_item_id == item.id:
-            ballots.append(ballot)
-        elif ballot.is_open and is_runner:
-            ballots_left_open.append(ballot)
-    return _ItemState(
-        meeting=meeting,
-        agenda=agenda,
-        item=item,
-        current=find_current(agenda, meeting) or item,
-        ballots=ballots,
-        ballots_left_open=ballots_left_open,
-        action_items=list_visible(request, meeting, item.id),
-        is_running=meeting.stage(request.now) is Stage.RUNNING,
-        is_runner=is_runner,
-        is_minuting=is_runner and services.is_being_minuted(request, meeting),
-    )
-
-
 def item_screen(request: Request, item: AgendaItem) -> Screen:
     """Return the one screen of an item, for any reader at any stage of its meeting."""
-    state = _load_item_state(request, item)
-    item_card = card(
+    state = load_item_state(request, item)
+    blocks: list[Block | None] = [_other_item_note(state)]
+    buttons: list[Button] = []
+    if is_on_web(request):
+        blocks += _last_result(request, state)
+    else:
+        buttons = item_buttons.ballot_buttons(state)
+    blocks += _ballot_blocks(request, state)
+    blocks += _action_item_blocks(request, state)
+    if is_on_web(request):
+        if not any(blocks):
+            blocks.append(_nothing_yet(request, state))
+        blocks.append(item_aside(request, state))
+    blocks += notes_blocks(request, state)  # last, next to where they are typed
+    return item_card(request, state, blocks, buttons)
+
+
+def item_card(
+    request: Request,
+    state: ItemState,
+    blocks: Sequence[Block | None],
+    ballot_buttons: Sequence[Button],
+) -> Screen:
+    """Put an item's heading, buttons and field for notes around these blocks."""
+    item = state.item
+    record_card = card(
         request,
         item,
-        *_item_blocks(request, state),
-        heading=Heading(_heading(item, state.agenda)),
-        buttons=_other_buttons(request, state),
+        *blocks,
+        heading=_heading(request, state),
+        buttons=[*ballot_buttons, *item_buttons.other_buttons(request, state)],
     )
     if state.is_minuting:
-        leading_buttons = _minuting_buttons(request, state)
-        note_input = TextInput(callbacks.AddNote(item.id), Text("item-note-field"))
+        leading = item_buttons.minuting_buttons(request, state)
+        note_input = TextInput(
+            callbacks.AddNote(item.id), Text("item-note-field"), Text("item-note-save")
+        )
     else:
-        leading_buttons = _reading_buttons(request, state)
+        leading = item_buttons.reading_buttons(request, state)
         note_input = None
-    buttons = _merge_buttons(leading_buttons, item_card.buttons, is_runner=state.is_runner)
-    live = item_card.source if state.is_running else None
-    return replace(item_card, buttons=buttons, live=live, text_input=note_input)
+    buttons = item_buttons.merge_buttons(leading, record_card.buttons, is_runner=state.is_runner)
+    live = record_card.source if state.is_running else None
+    return replace(record_card, buttons=buttons, live=live, text_input=note_input)
 
 
-def _item_blocks(request: Request, state: _ItemState) -> list[Block | None]:
+def _heading(request: Request, state: ItemState) -> Heading:
     item = state.item
-    blocks: list[Block | None] = [_item_status(request, state.meeting, item)]
-    if state.is_running and not state.is_current:
-        blocks.append(Text.of("item-now", item=_heading(state.current, state.agenda)))
-
-    facts: dict[str, Value] = {"label-item_speaker": item.speaker}
-    if item.duration_minutes:
-        facts["item-duration"] = Text.of("item-minutes", count=item.duration_minutes)
-    blocks.append(Facts(facts))
-
+    meta = []
     if state.is_minuting:
-        blocks.append(attendance_cards.quorum_line(request, state.meeting))
+        meta.append(Meta(Icon.PEOPLE, _quorum_text(request, state.meeting)))
+    meta += speaker_meta(item)
+    if item.duration_minutes:
+        meta.append(Meta(Icon.CLOCK, Text.of("item-minutes", count=item.duration_minutes)))
+    if item.is_late:
+        meta.append(Meta(Icon.INFO, Text("item-late")))
+    position = Text.of("item-position", number=item.number, total=len(state.agenda))
+    return Heading(item.title, eyebrow=position, status=_status(request, state), meta=meta)
+
+
+def _quorum_text(request: Request, meeting: Meeting) -> Text:
+    """Say whether there is a quorum; in a chat with the numbers, which a page has in its aside."""
+    quorum = count_quorum(request, meeting)
+    if not is_on_web(request):
+        return quorum_sentence(quorum)
+    if quorum.missing:
+        return Text("item-no-quorum")
+    return Text("item-has-quorum")
+
+
+def _status(request: Request, state: ItemState) -> Status | None:
+    meeting = state.meeting
+    if meeting.cancel_reason:
+        return Status(Text("meeting-cancelled-heading"))
+    if meeting.stage(request.now) is not Stage.AFTER:
+        return meeting_status(meeting, request.now)
+    if state.item.is_reached:
+        return Status(Text("label-item_reached"), "good")
+    return Status(Text("item-not-considered"))
+
+
+def _other_item_note(state: ItemState) -> Callout | None:
+    if not state.is_running or state.is_current:
+        return None
+    title = Text.of("item-now", number=state.current.number, total=len(state.agenda))
+    return Callout("neutral", title, text=state.current.title)
+
+
+def _nothing_yet(request: Request, state: ItemState) -> Callout:
+    if state.meeting.stage(request.now) is Stage.AFTER:
+        return Callout("neutral", Text("item-empty-past"))
+    return Callout("neutral", Text("item-empty"), text=Text("item-empty-hint"))
+
+
+def item_aside(request: Request, state: ItemState, *more: Block) -> Aside:
+    """Return the column beside an item on a page: the turnout while minuting, and the agenda."""
+    blocks: list[Block] = []
+    if state.is_minuting:
+        check_in = Button(Text("item-check-in"), callbacks.ShowAttendance(state.meeting.id))
+        blocks.append(Heading(Text("item-turnout"), link=check_in))
+        blocks.append(quorum_figures(count_quorum(request, state.meeting)))
+    return Aside(*blocks, short_agenda(request, state.meeting, state.agenda), *more)
+
+
+def _last_result(request: Request, state: ItemState) -> list[Block]:
+    """Return the result of the ballot that was counted last; nothing while another is open."""
+    counted = [ballot for ballot in state.ballots if ballot.closed_at and not ballot.cancel_reason]
+    if not counted or any(ballot.is_open for ballot in state.ballots):
+        return []
+    last = max(counted, key=lambda ballot: (ballot.closed_at, ballot.id))
+    return [Heading(_wording(last)), *ballot_views.result_blocks(last, count(request, last))]
+
+
+def notes_blocks(request: Request, state: ItemState) -> list[Block]:
+    """Return the notes for those who run the meeting, or else a hint on how to take them."""
+    if not state.is_runner:
+        return []
+    notes: list[tuple[Value, Value]] = []
+    for section, text in rules.get_notes(state.item).items():
+        if len(text) > MAX_CHAT_NOTES_CHARS and not is_on_web(request):
+            notes.append((_SECTION_LABELS[section], f"…{text[-MAX_CHAT_NOTES_CHARS:]}"))
+        elif text:
+            notes.append((_SECTION_LABELS[section], text))
+    edit = Button(Text("record-edit"), EditRecord.of(state.item))
+    caption = Heading(Text("item-notes"), link=edit)
+    if notes:
+        return [caption, Facts(notes)]
+    if state.is_minuting:
+        return [caption, Text("item-notes-hint")]
+    return []
+
+
+def _ballot_blocks(request: Request, state: ItemState) -> list[Block]:
+    def to_row(ballot: Ballot) -> Row:
+        row = Row(_wording(ballot), status=ballot_views.status(ballot), lead=Icon.VOTE)
+        if is_on_web(request):
+            return replace(row, link=callbacks.ShowBallot(ballot.id))
+        return row
+
+    blocks: list[Block] = []
+    add = None
     if state.is_runner:
-        blocks += _notes(request, item, is_minuting=state.is_minuting)
-    blocks.append(_ballot_lines(state.ballots))
+        add = Button(Text("item-other-ballot"), callbacks.NewBallot(state.item.id))
+    caption = Heading(Text("item-ballots"), link=add)
+    if state.ballots:
+        blocks += [caption, Table(state.ballots, to_row, is_numbered=len(state.ballots) > 1)]
+    elif state.is_runner and is_on_web(request):
+        blocks += [caption, Text("item-no-ballots")]
     if state.ballots_left_open:
-        blocks.append(Text.of("item-left-open", lines=_ballot_lines(state.ballots_left_open)))
-    if state.action_items:
-        lines = tuple(item_line(action_item) for action_item in state.action_items)
-        blocks.append(Text.of("item-action-items", lines=lines))
+        blocks.append(Table(state.ballots_left_open, to_row, caption=Text("item-left-open")))
     return blocks
 
 
-def _merge_buttons(
-    leading: Sequence[Button], rest: Sequence[Button], *, is_runner: bool
-) -> tuple[Button, ...]:
-    """Put the leading buttons ahead of the card's own, and show no action twice."""
-    by_callback: dict[object, Button] = {}
-    for button in [*leading, *rest]:
-        if is_runner or not isinstance(button.callback, EditRecord | RemoveRecord):
-            by_callback.setdefault(button.callback or button.url, button)
-    return tuple(by_callback.values())
-
-
-def _minuting_buttons(request: Request, state: _ItemState) -> list[Button]:
-    """Return the leading buttons for the user who is taking the minutes.
-
-    The primary one is what must be done before the meeting can move on: entering who came, or
-    holding a ballot. If there is nothing of the kind, it is moving on.
-    """
-    item = state.item
-    if not state.is_current:
-        onwards = Button(Text("item-go-here"), callbacks.GoToItem(item.id, state.current.number))
-    elif state.following:
-        onwards = Button(Text("item-next"), callbacks.GoToItem(state.following.id, item.number))
-    else:
-        onwards = Button(Text("item-issue"), callbacks.IssueMinutes(state.meeting.id))
-
-    if any(seat.is_present for seat in list_seats(request, state.meeting)):
-        primary = _pending_ballot_button(request, state.ballots) or onwards
-    else:
-        primary = attendance_cards.who_came_button(state.meeting)
-
-    buttons = [primary.as_primary(), onwards]  # `_merge_buttons` drops a repeat
-    unsettled = _list_unsettled(request, state.ballots)
-    if unsettled and not isinstance(primary.callback, callbacks.NextRoundInHall):
-        buttons.append(ballot_views.next_round_button(unsettled[-1]))
-    if not state.is_current:
-        buttons.append(Button(Text("item-current"), _show(state.current)))
-    buttons.append(Button(Text("item-motion"), callbacks.NewMotion(item.id)))
-    if is_on_web(request):
-        buttons.append(Button(Text("item-note-save"), callbacks.AddNote(item.id)))
-    return buttons
-
-
-def _pending_ballot_button(context: Context, ballots: Sequence[Ballot]) -> Button | None:
-    """Return the way to the ballot that the item is waiting for; None if there is none.
-
-    That is an open ballot, else the latest prepared amendment or next round, else the first
-    prepared motion, else the next round of a choice that ended in a run-off or a tie.
-    """
-    open_ballots = [ballot for ballot in ballots if ballot.is_open]
-    if open_ballots:
-        return Button(Text("item-to-vote"), callbacks.ShowHands(open_ballots[-1].id))
-
-    prepared = [ballot for ballot in ballots if not ballot.opened_at and not ballot.cancel_reason]
-    if prepared:
-        urgent = [ballot for ballot in prepared if ballot.is_procedural or ballot.previous_id]
-        next_ballot = urgent[-1] if urgent else prepared[0]
-        return Button(Text("item-put"), callbacks.ShowHands(next_ballot.id))
-
-    for ballot in _list_unsettled(context, ballots):
-        if needs_next_round(ballot, count(context, ballot)):
-            return ballot_views.next_round_button(ballot)
-    return None
-
-
-def _list_unsettled(context: Context, ballots: Sequence[Ballot]) -> list[Ballot]:
-    """Return the counted ballots that left their question open, and have no next round yet."""
-    unsettled = []
-    for ballot in ballots:
-        if not ballot.awaits_signature or context.store.ballots.find_next_round(ballot.id):
-            continue
-        if is_unsettled(ballot, count(context, ballot)):
-            unsettled.append(ballot)
-    return unsettled
-
-
-def _reading_buttons(request: Request, state: _ItemState) -> list[Button]:
-    """Return the leading buttons for a user who is not taking the minutes."""
-    item = state.item
-    has_minutes = request.store.minutes.find_latest(state.meeting.id) is not None
-    buttons = []
-    if has_minutes:
-        show_minutes = Button(Text("item-show-minutes"), callbacks.ShowMinutes(state.meeting.id))
-        buttons.append(show_minutes.as_primary())
-    if state.following:
-        buttons.append(Button(Text("item-next"), _show(state.following)))
-    if has_minutes and item.is_reached:
-        buttons.append(Button(Text("item-extract"), callbacks.GetExtract(item.id)))
-    if state.is_runner:
-        label = Text("item-motion") if has_minutes else Text("item-draft")
-        buttons.append(Button(label, callbacks.NewMotion(item.id)))
-    return buttons
-
-
-def _other_buttons(request: Request, state: _ItemState) -> list[Button | None]:
-    """Return the buttons that follow the leading ones."""
-    item = state.item
-    buttons: list[Button | None] = []
-    for ballot in [*state.ballots_left_open, *reversed(state.ballots)]:
-        buttons.append(_ballot_button(ballot))
-    if state.is_minuting:
-        buttons.append(attendance_cards.who_came_button(state.meeting))
+def _action_item_blocks(request: Request, state: ItemState) -> list[Block]:
+    title = Text("item-actions")
     if state.action_items:
-        buttons.append(Button(Text("item-actions"), ShowActionItems(item.id)))
-    elif state.is_runner:
-        buttons.append(Button(Text("item-actions"), callbacks.NewActionItems(item.id)))
-    if state.is_runner:
-        buttons.append(Button(Text("item-other-ballot"), callbacks.NewBallot(item.id)))
-    if state.is_runner and not has_legal_form_ballot(state.ballots):
-        buttons.append(Button(Text("guide-add-ballot"), callbacks.AddLegalFormBallot(item.id)))
-    if state.previous:
-        buttons.append(Button(Text("item-previous"), _show(state.previous)))
-    if state.is_minuting:
-        buttons.append(attendance_cards.projector_button(request, state.meeting))
-    if state.is_runner and state.is_running:
-        buttons.append(finish_button(state.meeting))
-    return buttons
+        show = Button(Text("item-actions-open"), ShowActionItems(state.item.id))
+        entries = [item_line(action_item) for action_item in state.action_items]
+        return [Heading(title, link=show), lines(*entries)]
+    if state.is_runner and is_on_web(request):
+        add = Button(Text("item-actions-add"), callbacks.NewActionItems(state.item.id))
+        return [Heading(title, link=add), Text("item-no-actions")]
+    return []
 
 
-def has_legal_form_ballot(ballots: Sequence[Ballot]) -> bool:
-    return any(ballot.is_on_legal_form and not ballot.cancel_reason for ballot in ballots)
-
-
-def _show(item: AgendaItem) -> callbacks.ShowAgendaItem:
-    return callbacks.ShowAgendaItem(item.id)
-
-
-def _heading(item: AgendaItem, items: Sequence[AgendaItem]) -> Text:
-    return Text.of("item-heading", number=item.number, total=len(items), title=item.title)
-
-
-def _item_status(context: Context, meeting: Meeting, item: AgendaItem) -> Text | None:
-    if meeting.cancel_reason:
-        return Text("item-cancelled")
-    if meeting.stage(context.now) is Stage.AFTER and not item.is_reached:
-        return Text("item-not-considered")
-    if item.is_late:
-        return Text("item-late")
-    return None
-
-
-def _notes(request: Request, item: AgendaItem, *, is_minuting: bool) -> list[Text]:
-    """Return a paragraph for each section that has notes, or else a hint on how to take them."""
-    paragraphs = []
-    for section, text in rules.get_notes(item).items():
-        if not text:
-            continue
-        excerpt = text
-        if len(text) > MAX_CHAT_NOTES_CHARS and not is_on_web(request):
-            excerpt = f"…{text[-MAX_CHAT_NOTES_CHARS:]}"
-        paragraphs.append(Text.of("item-notes", label=_SECTION_LABELS[section], text=excerpt))
-    if is_minuting and not paragraphs:
-        return [Text("item-notes-hint")]
-    return paragraphs
-
-
-def _ballot_lines(ballots: Sequence[Ballot]) -> Text | None:
-    if not ballots:
-        return None
-    lines = []
-    for ballot in ballots:
-        wording = show_question(ballot.correction or ballot.question)
-        question = ballot_views.mark_if_procedural(ballot, wording)
-        status = ballot_views.status(ballot)
-        lines.append(
-            Text.of("item-ballot", number=str(ballot.id), question=question, status=status)
-        )
-    return Text.of("lines", lines=tuple(lines))
-
-
-def _ballot_button(ballot: Ballot) -> Button:
-    def to_label(question: str) -> str:
-        return shorten_label(f"{ballot.id}. {' '.join(question.split())}")
-
-    title = show_question(ballot.question, to_label)
-    return Button(Text.of("item-ballot-button", title=title), callbacks.ShowBallot(ballot.id))
+def _wording(ballot: Ballot) -> Text:
+    question = show_question(ballot.correction or ballot.question)
+    return ballot_views.mark_if_procedural(ballot, question)

@@ -6,8 +6,12 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.agenda import cards, rules, services
-from bot.features.assembly.agenda.hall_views import Hall, hall_screen, load_hall
+from bot.features.assembly.agenda.hall_page import hall_page
+from bot.features.assembly.agenda.hall_state import Hall, load_hall
+from bot.features.assembly.agenda.hall_views import chat_screen
 from bot.features.assembly.agenda.handlers import show_item, take_note
+from bot.features.assembly.agenda.item_buttons import has_legal_form_ballot
+from bot.features.assembly.agenda.item_state import is_on_web
 from bot.features.assembly.ballots import legal_form
 from bot.features.assembly.ballots.forms import (
     BALLOT_FORM,
@@ -29,12 +33,13 @@ from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers, Form, Suggestions, Widget
 from bot.framework.forms.questions import text_question
+from bot.framework.menu import is_menu_label
 from bot.framework.permissions import Permission
 from bot.framework.records import access
 from bot.framework.records.editing import created
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Screen, Text
+from bot.framework.screen import Screen, Text, screen
 from bot.lib.parsing.rich_text import html_to_text_with_urls
 from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
@@ -57,7 +62,7 @@ _WORDING_QUESTION = text_question("text", parse_question, Widget.TEXTAREA)
 MOTION_FORM = Form("motion", (replace(_WORDING_QUESTION, suggest=_suggest_title),))
 AMENDMENT_FORM = Form("amendment", (_WORDING_QUESTION,))
 
-routes = Routes(Permission.RUN_MEETING)
+routes = Routes(Permission.RUN_MEETING, section=callbacks.ShowMeetings)
 
 
 @routes.page(callbacks.ShowHands, path="/ballots/{}/hands")
@@ -71,7 +76,10 @@ def ask_for_hands(request: Request, ballot: Ballot, mark: HandMark) -> Screen:
     meeting = request.store.meetings.get(ballot.meeting_id)
     if not _takes_entries(meeting, ballot):
         return access.show_card(request, ballot)
-    return hall_screen(request, load_hall(request, meeting, ballot), mark)
+    hall = load_hall(request, meeting, ballot)
+    if is_on_web(request):
+        return hall_page(request, hall, mark)
+    return chat_screen(request, hall, mark)
 
 
 def _takes_entries(meeting: Meeting, ballot: Ballot) -> bool:
@@ -88,16 +96,16 @@ def find_voter(
     ballot = request.store.ballots.get(callback.ballot_id)
     meeting = request.store.meetings.get(ballot.meeting_id)
     text = html_to_text_with_urls(message.content.html)
-    if not _takes_entries(meeting, ballot) or request.app.find_menu_entry(text, request.language):
+    if not _takes_entries(meeting, ballot) or is_menu_label(request, text):
         return None
     hall = load_hall(request, meeting, ballot)
     if hall.has_table:
         matches = [entry for entry in hall.box.voters if contains_words(entry.name, text)]
         if matches:
             found_ids = [entry.organisation_id for entry in matches]
-            return hall_screen(request, hall, callback.mark, found_ids)
+            return chat_screen(request, hall, callback.mark, found_ids)
         if len(text.split()) <= MAX_NAME_WORDS:
-            return hall_screen(request, hall, callback.mark).prepend(Text("hall-nobody-found"))
+            return chat_screen(request, hall, callback.mark).prepend(Text("hall-nobody-found"))
     return take_note(request, callbacks.AddNote(ballot.agenda_item_id), message)
 
 
@@ -133,7 +141,7 @@ def submit_ballot(request: Request, agenda_item: AgendaItem, answers: Answers) -
 @routes.button(callbacks.AddLegalFormBallot, refresh=show_item)
 def add_legal_form_ballot(request: Request, agenda_item: AgendaItem) -> Screen:
     services.check_is_changeable(request, agenda_item)
-    if cards.has_legal_form_ballot(services.list_ballots(request, agenda_item)):
+    if has_legal_form_ballot(services.list_ballots(request, agenda_item)):
         raise Refusal("button-expired")
     ballot = replace(
         legal_form.build_ballot(request),
@@ -181,7 +189,7 @@ def submit_amendment(request: Request, ballot: Ballot, answers: Answers) -> Scre
 def put_to_vote(request: Request, ballot: Ballot) -> Screen:
     hall = _open(request, _load(request, ballot))
     send_ballot(request, hall.meeting, hall.ballot)
-    return hall_screen(request, hall)
+    return show_hands(request, hall.ballot)
 
 
 def _load(request: Request, ballot: Ballot) -> Hall:
@@ -213,7 +221,7 @@ def enter_hand(
         hall = _open(request, hall)
     if mark == rules.ABSENT:
         ballot = votes.mark_absent(request, hall.ballot, voter)
-        return ask_for_hands(request, ballot, mark)
+        return _show_after_hand(request, ballot, mark)
 
     vote = hall.box.votes.get(voter)
     if vote and vote.source.is_pressed:
@@ -224,6 +232,13 @@ def enter_hand(
         # Without the mistaken tick, this organisation would have been entered as "for" too.
         choice = FOR
     ballot = votes.enter_hands(request, hall.ballot, {voter: choice})
+    return _show_after_hand(request, ballot, mark)
+
+
+def _show_after_hand(request: Request, ballot: Ballot, mark: str) -> Screen:
+    """Show the hands again. A browser gets an empty reply, and so keeps its filter and search."""
+    if is_on_web(request):
+        return screen()
     return ask_for_hands(request, ballot, mark)
 
 
@@ -285,6 +300,8 @@ def close_in_hall(request: Request, ballot: Ballot) -> Screen:
 def show_result(request: Request, ballot: Ballot) -> Screen:
     """Show a count above its item. The meeting stays there: an amendment may precede a motion."""
     item = request.store.agenda.get(ballot.agenda_item_id)
+    if is_on_web(request):  # the item's page has its last result
+        return show_item(request, item)
     item_screen = cards.item_screen(request, item)
     result = result_blocks(ballot, ballots.count(request, ballot))
     if note := round_note(request, ballot):

@@ -1,138 +1,50 @@
-"""The screen on which a ballot is held in the hall: prepared, open and counted."""
+"""The chat's screen of a ballot in the hall, and the parts that it shares with `hall_page`."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.agenda import rules
-from bot.features.assembly.agenda.cards import is_on_web
+from bot.features.assembly.agenda.hall_state import Hall
 from bot.features.assembly.agenda.rules import ABSENT
 from bot.features.assembly.attendance.cards import who_came_button
+from bot.features.assembly.ballot_words import show_question, show_title
 from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.counting.choices import selected_keys
-from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.counting.rules import count_box, may_have_next_round
-from bot.features.assembly.models import (
-    FOR,
-    Ballot,
-    BallotBox,
-    Meeting,
-    Procedure,
-    RollEntry,
-    Stage,
-)
+from bot.features.assembly.models import FOR, Ballot, Procedure, RollEntry, Stage
 from bot.features.assembly.operations.ballots import must_be_edited
-from bot.features.assembly.operations.roll import build_roll
 from bot.framework.records.callbacks import EditRecord
-from bot.framework.request import Context, Request
+from bot.framework.request import Request
 from bot.framework.screen import (
     Block,
     Button,
-    Choice,
+    ButtonKind,
+    Callout,
     Column,
     Heading,
+    Options,
     Row,
     Screen,
     Table,
     Text,
     TextInput,
-    Value,
+    lines,
     screen,
 )
 
 ORGANISATIONS_PER_CHAT_PAGE = 3
 """The rows that a chat's six leave beside the actions, the page buttons and the way back."""
+COLUMNS = (Column(Text("hall-column-name")), Column(Text("hall-column-vote")))
 
 
-@dataclass(frozen=True)
-class Hall:
-    """A ballot with those who vote in it."""
-
-    meeting: Meeting
-    stage: Stage
-    ballot: Ballot
-    box: BallotBox
-    """The roll and the votes; for a prepared ballot, the roll that it would open with."""
-    quorum: int
-    """How many organisations must take part."""
-
-    @property
-    def present(self) -> list[RollEntry]:
-        return [entry for entry in self.box.voters if entry.is_present]
-
-    @property
-    def has_quorum(self) -> bool:
-        return len(self.present) >= max(self.quorum, 1)
-
-    @property
-    def may_be_unanimous(self) -> bool:
-        """Whether one press can enter everybody who is present as for the motion."""
-        is_plain_motion = self.ballot.is_for_or_against and not self.ballot.is_secret
-        return is_plain_motion and self.has_quorum and self.stage is not Stage.BEFORE
-
-    @property
-    def may_be_amended(self) -> bool:
-        """Whether it is a prepared main motion whose words can be edited."""
-        ballot = self.ballot
-        is_main_motion = not (ballot.options or ballot.is_procedural or ballot.subject_kind)
-        is_prepared = not (ballot.opened_at or ballot.cancel_reason)
-        return is_main_motion and is_prepared and self.stage is not Stage.BEFORE
-
-    @property
-    def has_table(self) -> bool:
-        """Whether hands can be entered. A plain motion takes them before it is opened."""
-        if self.ballot.opened_at:
-            return not self.ballot.is_secret
-        return self.may_be_unanimous
-
-    @property
-    def is_counted_with_others_for(self) -> bool:
-        """Whether whoever was not ticked at the count was entered as for the motion."""
-        hands = [vote for vote in self.box.votes.values() if not vote.source.is_pressed]
-        return bool(self.ballot.verdict) and any(hand.choice == FOR for hand in hands)
-
-    @property
-    def awaits_hands_for(self) -> bool:
-        """Whether it is a motion put to a show of hands, in which some are still to be entered."""
-        has_only_hands = bool(self.box.votes) and not self.ballot.is_pressed
-        return self.ballot.is_for_or_against and has_only_hands and bool(self.list_others(FOR))
-
-    def list_others(self, mark: str) -> list[RollEntry]:
-        """Return those present who have no vote yet, or whose raised hands leave room for it."""
-        others = []
-        for entry in self.present:
-            has_room = rules.has_room(self.ballot, self.get_choice(entry), mark)
-            if has_room and not self.has_pressed(entry):
-                others.append(entry)
-        return others
-
-    def get_choice(self, entry: RollEntry) -> str | None:
-        vote = self.box.votes.get(entry.organisation_id)
-        return vote.choice if vote else None
-
-    def has_pressed(self, entry: RollEntry) -> bool:
-        vote = self.box.votes.get(entry.organisation_id)
-        return vote is not None and vote.source.is_pressed
-
-
-def load_hall(context: Context, meeting: Meeting, ballot: Ballot) -> Hall:
-    if ballot.opened_at:
-        box = context.store.votes.load_box(ballot)
-        terms = ballot.terms
-    else:
-        box = BallotBox(tuple(build_roll(context, meeting, ballot)), {})
-        terms = context.store.bodies.get(meeting.body_id).terms
-    quorum = quorum_needed(terms.quorum, len(box.voters))
-    return Hall(meeting, meeting.stage(context.now), ballot, box, quorum)
-
-
-def hall_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[int] = ()) -> Screen:
+def chat_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[int] = ()) -> Screen:
     """Return the screen of a ballot that is neither final nor cancelled.
 
     Args:
-        mark: What the buttons of a chat's rows enter; by default the first of `list_marks`.
+        mark: What the buttons of the rows enter; by default the first of `list_marks`.
         found: The ids of the only organisations to list, after a search.
     """
     ballot = hall.ballot
@@ -140,37 +52,37 @@ def hall_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[in
     if mark not in marks:
         mark = marks[0]
     entries = _list_entries(hall, found) if hall.has_table else []
-    row_marks = _list_row_marks(request, ballot, mark, is_single_match=len(found) == 1)
-    actions = []
-    if ballot.opened_at:
-        actions = _opened_actions(request, hall, mark)
-    elif not must_be_edited(request, ballot):
-        actions = _prepared_actions(hall)
-
+    row_marks = marks if len(found) == 1 else (mark,)
+    actions = list_actions(request, hall, [mark])
     page_rows = ORGANISATIONS_PER_CHAT_PAGE
     if len(actions) > 1:  # they take a second row
         page_rows -= 1
-    is_paged = len(entries) > page_rows and not is_on_web(request)
 
-    blocks: list[Block | None] = [Heading(ballot_views.number(ballot))]
-    blocks += ballot_views.question_blocks(request, _without_hints_once_open(ballot))
-    blocks += _describe_state(hall)
-    if entries:
-        blocks.append(_hint(hall))
-    if is_paged:
-        blocks.append(Text("hall-hint-search"))
-    columns = [Column(Text("hall-column-name")), Column(Text("hall-column-vote"))]
-    blocks.append(
-        Table(entries, lambda entry: _row(hall, entry, row_marks), columns, min_chat_rows=page_rows)
-    )
+    blocks: list[Block | None] = [Heading(show_question(ballot.question))]
+    if notes := list_question_notes(request, ballot):
+        blocks.append(lines(*notes))
+    state = _list_counts(hall)
+    if ballot.verdict:
+        blocks += ballot_views.result_blocks(ballot, count_box(ballot, hall.box))
+    state += list_hints(hall)
+    if len(entries) > page_rows:
+        state.append(Text("hall-hint-search"))
+    # As options the actions lead the keyboard, and never go under "More".
+    actions = [replace(action, kind=ButtonKind.OPTION) for action in actions]
+    blocks.append(Callout("active", state_title(hall), text=lines(*state), buttons=actions))
 
-    buttons = [action.as_option() for action in actions]
+    def to_row(entry: RollEntry) -> Row:
+        buttons = list_hand_buttons(hall, entry, row_marks)
+        return Row(entry.name, [describe_vote(hall, entry)], buttons=buttons)
+
+    blocks.append(Table(entries, to_row, COLUMNS, min_chat_rows=page_rows))
     if hall.has_table and ballot.opened_at and len(row_marks) == 1:
-        buttons += _mark_buttons(ballot, chosen_mark=mark)
-    buttons.append(_closing_button(hall))
+        blocks.append(_mark_options(ballot, chosen_mark=mark))
+
+    buttons: list[Button | None] = [closing_button(hall)]
     if not ballot.opened_at and not entries:
         buttons += ballot_views.reading_buttons(ballot)
-    to_item = Button(Text("hall-to-item"), callbacks.ShowAgendaItem(ballot.agenda_item_id))
+    to_item = item_button(ballot)
     if ballot.is_open:  # it then shares the last row with the page buttons
         to_item = to_item.as_back()
     buttons.append(to_item)
@@ -184,65 +96,89 @@ def hall_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[in
     )
 
 
-def _hint(hall: Hall) -> Text:
+def item_button(ballot: Ballot) -> Button:
+    return Button(Text("hall-to-item"), callbacks.ShowAgendaItem(ballot.agenda_item_id))
+
+
+def state_title(hall: Hall) -> Text:
+    if hall.ballot.verdict:
+        return Text("hall-is-counted")
+    if hall.ballot.opened_at:
+        return Text("hall-is-open")
+    return Text("hall-is-prepared")
+
+
+def list_question_notes(request: Request, ballot: Ballot) -> list[Text]:
+    """Return what goes with the wording: its correction, its terms and its options."""
+    notes = []
+    if ballot.correction:
+        notes.append(Text.of("ballot-corrected", text=ballot.correction))
+    if ballot.is_procedural:
+        notes.append(Text("ballot-procedural"))
+    notes += ballot_views.list_notes(request, ballot)
+    if terms := ballot_views.terms_note(request, ballot):
+        notes.append(terms)
+    for option in ballot.options:
+        if ballot.opened_at:  # whoever enters hands needs room, and no help in choosing
+            notes.append(Text.of("hall-option", option=show_title(option)))
+        else:
+            notes.append(ballot_views.option_line(option))
+    return notes
+
+
+def _list_counts(hall: Hall) -> list[Text]:
+    """Return the quorum and the turnout, from the start of the meeting until the count."""
+    ballot = hall.ballot
+    if ballot.verdict or hall.stage is Stage.BEFORE or not hall.has_quorum:
+        return []
+    present = len(hall.present)
+    counts = [Text.of("hall-quorum", present=present, eligible=len(hall.box.voters))]
+    if ballot.is_open and not ballot.is_on_paper:
+        counts.append(Text.of("hall-turnout", voted=len(hall.box.votes), present=present))
+    return counts
+
+
+def list_hints(hall: Hall) -> list[Text]:
+    """Say what stands in the way of the ballot, and what to do next."""
+    ballot = hall.ballot
+    if hall.stage is Stage.BEFORE:
+        return [Text("hall-prepared")]
+    hints = []
+    if not ballot.verdict and not hall.has_quorum:
+        present = len(hall.present)
+        hints.append(Text.of("hall-no-quorum", present=present, needed=max(hall.quorum, 1)))
+    if ballot.is_open and ballot.is_on_paper:
+        hints.append(Text("hall-on-paper"))
+    if not ballot.verdict and ballot.procedure is Procedure.SECRET and hall.stage is Stage.AFTER:
+        hints.append(Text("hall-secret-too-late"))
+    if hall.has_table:
+        hints.append(_hint_on_hands(hall))
+    return hints
+
+
+def _hint_on_hands(hall: Hall) -> Text:
     if not hall.ballot.opened_at:
         return Text("hall-hint-prepared")
-    if hall.ballot.is_open and hall.stage is Stage.RUNNING and not hall.awaits_hands_for:
+    if hall.ballot.verdict:
+        return Text("hall-hint-counted")
+    if hall.awaits_hands_for:
+        return Text("hall-hint-hands")
+    if hall.stage is Stage.RUNNING:
         return Text("hall-hint-open")
     return Text("hall-hint")
 
 
-def _without_hints_once_open(ballot: Ballot) -> Ballot:
-    """Leave room for the hands: whoever enters them needs no help in choosing."""
-    if not ballot.opened_at:
-        return ballot
-    return replace(ballot, options=tuple(replace(option, hint=None) for option in ballot.options))
-
-
-def _list_row_marks(
-    request: Request, ballot: Ballot, mark: str, *, is_single_match: bool
-) -> tuple[str, ...]:
-    """Return the marks for which each row has a button. A page has a menu in the cell instead."""
-    if is_on_web(request):
-        return ()
-    if is_single_match:
-        return rules.list_marks(ballot)
-    return (mark,)
-
-
-def _mark_buttons(ballot: Ballot, *, chosen_mark: str) -> list[Button]:
-    """Return the buttons that choose which mark the rows enter."""
+def _mark_options(ballot: Ballot, *, chosen_mark: str) -> Options:
+    """Return the choice of the mark that the rows enter."""
     buttons = []
     for mark in rules.list_marks(ballot):
-        button = Button(_mark_text(ballot, mark), callbacks.AskForHands(ballot.id, mark))
-        buttons.append(button.as_ballot_option(is_chosen=mark == chosen_mark))
-    return buttons
+        ask = callbacks.AskForHands(ballot.id, mark)
+        buttons.append(Button(_mark_text(ballot, mark), ask, is_chosen=mark == chosen_mark))
+    prompt = Text.of("hall-asking-for", mark=_mark_text(ballot, chosen_mark))
+    return Options(prompt, buttons, is_ballot=True)
 
 
-def _describe_state(hall: Hall) -> list[Block | None]:
-    """Return the result or, until the count, the quorum and the turnout."""
-    ballot = hall.ballot
-    if ballot.verdict:
-        return [*ballot_views.result_blocks(ballot, count_box(ballot, hall.box))]
-    if hall.stage is Stage.BEFORE:
-        return [Text("hall-prepared")]
-
-    quorum_key = "hall-quorum" if hall.has_quorum else "hall-no-quorum"
-    present = len(hall.present)
-    eligible = len(hall.box.voters)
-    blocks: list[Block | None] = [
-        Text.of(quorum_key, present=present, eligible=eligible, needed=max(hall.quorum, 1))
-    ]
-    if ballot.is_open and ballot.is_on_paper:
-        blocks.append(Text("hall-on-paper"))
-    elif ballot.is_open:
-        blocks.append(Text.of("hall-turnout", voted=len(hall.box.votes), present=present))
-    if ballot.procedure is Procedure.SECRET and hall.stage is Stage.AFTER:
-        blocks.append(Text("hall-secret-too-late"))
-    return blocks
-
-
-def _closing_button(hall: Hall) -> Button:
+def closing_button(hall: Hall) -> Button:
     """Return "Close and count" if the ballot can be counted, or else the way to its words.
 
     Counting is the primary step, except where "The others: For" counts. Either way, a chat never
@@ -259,12 +195,21 @@ def _closing_button(hall: Hall) -> Button:
     return Button(Text("hall-to-ballot"), callbacks.ShowBallot(ballot.id))
 
 
-def _opened_actions(request: Request, hall: Hall, mark: str) -> list[Button]:
-    """Return the ways to go on with a ballot that is open or counted."""
+def list_actions(request: Request, hall: Hall, marks: Sequence[str]) -> list[Button]:
+    """Return the ways to go on with a ballot.
+
+    Args:
+        marks: The options that can be given to all the others. For a motion it is always "for".
+    """
     ballot = hall.ballot
+    if not ballot.opened_at:
+        if must_be_edited(request, ballot):
+            return []
+        return _prepared_actions(hall)
+
     actions = []
     if not ballot.is_secret:
-        actions += _other_hands_buttons(request, hall, mark)
+        actions += _other_hands_buttons(hall, marks)
     if ballot.is_on_paper:
         label = Text("paper-correct") if ballot.verdict else Text("paper-enter")
         actions.append(Button(label, callbacks.EnterPaperCount(ballot.id)))
@@ -293,28 +238,22 @@ def _prepared_actions(hall: Hall) -> list[Button]:
     return actions
 
 
-def _other_hands_buttons(request: Request, hall: Hall, asked_mark: str) -> list[Button]:
-    """Return the buttons that give one mark to all who are present and have room for it.
-
-    For a motion that mark is "for". Among options, a page offers each of them, and a chat only the
-    one that is being asked for.
-    """
+def _other_hands_buttons(hall: Hall, marks: Sequence[str]) -> list[Button]:
+    """Return the buttons that give one mark to all who are present and have room for it."""
     ballot = hall.ballot
-    marks: Sequence[str]
     if ballot.is_for_or_against:
         marks = [FOR]
-    elif is_on_web(request):
-        marks = rules.list_marks(ballot)
-    else:
-        marks = [asked_mark]
-
     checksum = rules.attendance_checksum(hall.box.voters)
     buttons = []
     for mark in marks:
-        others = hall.list_others(mark)
-        if mark != ABSENT and others:
-            label = Text.of("hall-others", count=len(others), choice=_mark_text(ballot, mark))
-            buttons.append(Button(label, callbacks.EnterOtherHands(ballot.id, checksum, mark)))
+        count = len(hall.list_others(mark))
+        if mark == ABSENT or not count:
+            continue
+        if mark == FOR:
+            label = Text.of("hall-others-for", count=count)
+        else:
+            label = Text.of("hall-others", count=count, choice=_mark_text(ballot, mark))
+        buttons.append(Button(label, callbacks.EnterOtherHands(ballot.id, checksum, mark)))
     return buttons
 
 
@@ -335,30 +274,25 @@ def _list_entries(hall: Hall, found: Sequence[int]) -> list[RollEntry]:
     return sorted(hall.box.voters, key=sort_key)
 
 
-def _row(hall: Hall, entry: RollEntry, offered_marks: Sequence[str]) -> Row:
-    """Return an organisation's row. A pressed vote has no buttons, and shows only once counted."""
+def describe_vote(hall: Hall, entry: RollEntry) -> Text:
+    """Return an organisation's vote in words. One that was pressed shows only once counted."""
     ballot = hall.ballot
     choice = hall.get_choice(entry)
     if hall.has_pressed(entry):
         if choice and ballot.verdict:
-            choice_text = ballot_views.choice_text(ballot, choice)
-            return Row(entry.name, [Text.of("hall-pressed-choice", choice=choice_text)])
-        return Row(entry.name, [Text("hall-pressed")])
-
-    state: Value
+            return Text.of("hall-pressed-choice", choice=ballot_views.choice_text(ballot, choice))
+        return Text("hall-pressed")
     if choice:
-        state = ballot_views.choice_text(ballot, choice)
-    elif entry.is_present:
-        state = Text("hall-no-vote")
-    else:
-        state = Text("hall-absent")
-    page_options = _hand_buttons(hall, entry, rules.list_marks(ballot))
-    chat_buttons = _hand_buttons(hall, entry, offered_marks)
-    return Row(entry.name, [Choice(state, page_options)], buttons=chat_buttons)
+        return ballot_views.choice_text(ballot, choice)
+    if entry.is_present:
+        return Text("hall-no-vote")
+    return Text("hall-absent")
 
 
-def _hand_buttons(hall: Hall, entry: RollEntry, marks: Sequence[str]) -> list[Button]:
+def list_hand_buttons(hall: Hall, entry: RollEntry, marks: Sequence[str]) -> list[Button]:
     """Return a button for each mark: it ticks the mark, or unticks one that is ticked."""
+    if hall.has_pressed(entry):
+        return []
     buttons = []
     for mark in marks:
         if mark == ABSENT and not entry.is_present:

@@ -6,15 +6,19 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.agenda import cards, forms, rules, services
+from bot.features.assembly.agenda.hall_page import hall_page
+from bot.features.assembly.agenda.hall_state import load_hall
+from bot.features.assembly.agenda.item_state import is_on_web
 from bot.features.assembly.agenda.parser import MAX_AGENDA_ITEMS
 from bot.features.assembly.models import AgendaItem, Meeting, Stage
 from bot.features.assembly.operations.agenda import find_current, make_current
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.assembly.operations.times import record_business, record_finish
-from bot.features.assembly.policies import PART_POLICY
+from bot.features.assembly.policies import PART_POLICY, runs_meeting
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers
+from bot.framework.menu import is_menu_label
 from bot.framework.permissions import Permission
 from bot.framework.records import access
 from bot.framework.records.declaration import (
@@ -53,15 +57,22 @@ AGENDA_ITEM = RecordType[AgendaItem](
 
 _parse_note = paragraph_parser(rules.MAX_NOTES_CHARS)
 
-routes = Routes(Permission.RUN_MEETING)
+routes = Routes(Permission.RUN_MEETING, section=callbacks.ShowMeetings)
 
 
 @routes.page(callbacks.ShowAgendaItem, permission=Permission.SEE_MEETINGS, path="/agenda/{}")
 def show_item(request: Request, agenda_item: AgendaItem) -> Screen:
-    """Show an item. Those of an absentee vote have no screen, so the vote's card is shown."""
+    """Show an item. Those of an absentee vote have no screen, so the vote's card is shown.
+
+    While one of its ballots is open, the page of those who run the meeting has the hands.
+    """
     meeting = request.store.meetings.get(agenda_item.meeting_id)
     if meeting.is_remote:
         return access.show_card(request, meeting)
+    if is_on_web(request) and runs_meeting(request, meeting):
+        for ballot in reversed(services.list_ballots(request, agenda_item)):
+            if ballot.is_open:
+                return hall_page(request, load_hall(request, meeting, ballot))
     return cards.item_screen(request, agenda_item)
 
 
@@ -164,7 +175,7 @@ def take_note(request: Request, callback: callbacks.AddNote, message: FreeMessag
     text = html_to_text_with_urls(message.content.html)
     if message.is_from_field:
         _get_minuted_meeting(request, item)
-    elif request.app.find_menu_entry(text, request.language):
+    elif is_menu_label(request, text):
         return None
     else:
         meeting = request.store.meetings.get(item.meeting_id)
@@ -176,9 +187,11 @@ def take_note(request: Request, callback: callbacks.AddNote, message: FreeMessag
     request.store.agenda.update(noted)
     record_business(request, item.meeting_id)
     undo = callbacks.UndoNote(item.id, rules.notes_digest(noted), rules.notes_lengths(item))
-    reply = replace(cards.item_screen(request, noted), live=None)  # a refresh would drop "Undo"
-    reply = reply.prepend_buttons(Button(Text("item-note-undo"), undo).as_option())
-    return reply.prepend(Text.of("item-noted", number=item.number))
+    reply = replace(show_item(request, noted), live=None)  # a refresh would drop "Undo"
+    undo_button = Button(Text("item-note-undo"), undo)
+    if not is_on_web(request):  # it gets a row of its own, and pushes nothing under "More"
+        undo_button = undo_button.as_option()
+    return reply.prepend_buttons(undo_button).prepend(Text.of("item-noted", number=item.number))
 
 
 @routes.button(callbacks.UndoNote, refresh=show_item)
@@ -188,7 +201,7 @@ def undo_note(
     _get_minuted_meeting(request, agenda_item)
     item = rules.undo_note(agenda_item, digest, lengths)
     request.store.agenda.update(item)
-    return cards.item_screen(request, item).prepend(Text("item-note-undone"))
+    return show_item(request, item).prepend(Text("item-note-undone"))
 
 
 FEATURE = routes.feature(AGENDA_ITEM, hooks=Feature(text_handlers={callbacks.AddNote: take_note}))

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from functools import partial
 
-from bot.features.assembly.attendance.labels import PRESENCE_LABELS, RSVP_STATUS_LABELS
+from bot.features.assembly.attendance.labels import RSVP_STATUS_LABELS
 from bot.features.assembly.attendance.rules import presence_of
-from bot.features.assembly.models import Seat
+from bot.features.assembly.models import Presence, Seat
 from bot.features.assembly.operations.roll import list_seats
 from bot.framework.i18n import Language
 from bot.framework.request import Context
@@ -20,6 +20,11 @@ _COLUMN_TEXT_KEYS = (
     "rsvp-column",
     "attendance-status",
 )
+_PRESENCE_CELLS = {
+    Presence.IN_PERSON: Text("attendance-cell-in_person"),
+    Presence.ONLINE: Text("attendance-cell-online"),
+    Presence.LEFT: Text("attendance-cell-left"),
+}
 
 
 def export_rsvps(context: Context, language: Language) -> Table:
@@ -30,7 +35,7 @@ def export_rsvps(context: Context, language: Language) -> Table:
         name = seat.name
         if not seat.votes:
             name = translate(Text.of("attendance-observer", name=seat.name))
-        presence = translate(PRESENCE_LABELS[presence_of(seat)]) if seat.is_present else ""
+        presence = translate(_PRESENCE_CELLS[presence_of(seat)]) if seat.is_present else ""
         return name, translate(RSVP_STATUS_LABELS[seat.rsvp]), presence
 
     rows = []

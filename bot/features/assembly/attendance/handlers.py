@@ -28,7 +28,7 @@ from bot.framework.policies import authorise_callback
 from bot.framework.records import responses
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Linkified, Screen, Text, screen
+from bot.framework.screen import Button, Callout, Heading, Linkified, Screen, Text, screen
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
@@ -38,7 +38,7 @@ MAX_MATCHES = 5
 MAX_UNNAMED_LISTED = 3
 """How many of the organisations whose attendee is unknown a receipt names."""
 
-routes = Routes(Permission.RUN_MEETING)
+routes = Routes(Permission.RUN_MEETING, section=callbacks.ShowMeetings)
 
 
 def _show_page(request: Request, callback: Callback) -> Screen:
@@ -275,8 +275,9 @@ def show_projector_link(request: Request, meeting: Meeting) -> Screen:
         raise Refusal("projector-ended")
     url = f"{request.app.public_url}{projector.PATH}{projector.make_token(request, meeting)}"
     return screen(
-        Heading(Text("projector")),
-        Text.of("projector-link", url=Linkified(url)),
+        Heading(Text("projector"), summary=Text("projector-summary")),
+        Callout("neutral", Text("projector-link"), text=Linkified(url)),
+        Text("projector-link-terms"),
         buttons=[
             Button(Text("projector-open"), url=url).as_primary(),
             Button(Text("form-back"), callbacks.ShowMeeting(meeting.id)).as_back(),

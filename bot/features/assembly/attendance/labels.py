@@ -28,4 +28,4 @@ PRESENCE_LABELS = {
     Presence.LEFT: Text("attendance-is-left"),
     Presence.ABSENT: Text("attendance-is-absent"),
 }
-"""An organisation's attendance in a list, such as "left early"."""
+"""An organisation's attendance in a list, such as "Left early"."""

@@ -4,13 +4,32 @@ from __future__ import annotations
 
 import hmac
 
-from bot.features.assembly.attendance import cards
+from bot.features.assembly.attendance.quorum import quorum_figures
+from bot.features.assembly.attendance.seats import count_quorum
+from bot.features.assembly.ballot_words import show_question, show_titles
 from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.models import Ballot, Meeting, Stage
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.agenda import find_current
+from bot.features.assembly.views import speaker_meta
+from bot.framework.dates import weekday_and_time
 from bot.framework.request import Context
-from bot.framework.screen import Block, Heading, Progress, Screen, Text, screen
+from bot.framework.screen import (
+    Aside,
+    Block,
+    Callout,
+    Capitalised,
+    Figure,
+    Figures,
+    Heading,
+    Icon,
+    Meta,
+    Screen,
+    Text,
+    joined,
+    lines,
+    screen,
+)
 
 PATH = "/projector/"
 CHECK_IN_PREFIX = "checkin-"
@@ -52,42 +71,54 @@ def projector_screen(context: Context, meeting: Meeting) -> Screen:
     """Show the quorum, the current item, and the open ballots or else the last result.
 
     It has no notes, no names of voters and, until a ballot is counted, none of its choices.
-    The first block under the heading is the state of the check-in.
     """
-    title = Heading(meeting.title)
     if meeting.stage(context.now) is Stage.BEFORE:
-        return screen(title, Text.of("attendance-not-open", at=meeting.starts_at))
+        start = Capitalised(weekday_and_time(context, meeting.starts_at))
+        meta = [Meta(Icon.CLOCK, start), Meta(Icon.PLACE, meeting.place)]
+        return screen(Heading(meeting.title, meta=meta), Text("projector-not-open"))
+
     items = {item.id: item for item in context.store.agenda.list_for(meeting.id)}
-    blocks: list[Block | None] = [cards.quorum_line(context, meeting)]
     item = find_current(list(items.values()), meeting)
+    heading = Heading(meeting.title)
     if item:
-        blocks.append(
-            Text.of("projector-item", number=item.number, total=len(items), title=item.title)
-        )
-        if item.speaker:
-            blocks.append(Text.of("projector-speaker", name=item.speaker))
+        position = Text.of("item-position", number=item.number, total=len(items))
+        heading = Heading(item.title, joined(meeting.title, position), meta=speaker_meta(item))
+    blocks: list[Block | None] = [heading]
 
     all_ballots = context.store.ballots.list_for_meeting(meeting.id)
     open_ballots = [ballot for ballot in all_ballots if ballot.is_open]
     for ballot in open_ballots:
-        blocks += ballot_views.question_blocks(context, ballot)
-        blocks.append(_turnout(context, ballot))
+        blocks += _open_ballot_blocks(context, ballot)
 
     counted = [ballot for ballot in all_ballots if ballot.closed_at and not ballot.cancel_reason]
     if counted and not open_ballots:
         last = max(counted, key=lambda ballot: (ballot.closed_at, ballot.id))
-        last_voted_item = items[last.agenda_item_id]
-        if last_voted_item != item:
-            blocks.append(Text.of("projector-result", number=last_voted_item.number))
-        blocks += ballot_views.question_blocks(context, last)
+        number = items[last.agenda_item_id].number
+        question = show_question(last.correction or last.question)
+        blocks.append(Text.of("projector-result", number=number, question=question))
         blocks += ballot_views.result_blocks(last, ballots.count(context, last))
-    return screen(title, *blocks)
+    return screen(*blocks, Aside(quorum_figures(count_quorum(context, meeting))))
 
 
-def _turnout(context: Context, ballot: Ballot) -> Text | Progress:
-    if ballot.is_on_paper:
-        return Text("projector-on-paper")
+def _open_ballot_blocks(context: Context, ballot: Ballot) -> list[Block]:
+    title = Text("projector-on-paper") if ballot.is_on_paper else Text("hall-is-open")
+    notes = []
+    if ballot.correction:
+        notes.append(Text.of("ballot-corrected", text=ballot.correction))
+    if ballot.is_procedural:
+        notes.append(Text("ballot-procedural"))
+    if ballot.options:
+        notes.append(show_titles(ballot.options, " · "))
+    text = lines(
+        *notes, *ballot_views.list_notes(context, ballot), ballot_views.terms_note(context, ballot)
+    )
+    callout = Callout("active", title, show_question(ballot.question), text)
+
     box = context.store.votes.load_box(ballot)
-    voted = len(box.votes)
     present = sum(entry.is_present for entry in box.voters)
-    return Progress(Text.of("projector-turnout", voted=voted, present=present), voted, present)
+    if ballot.is_on_paper or not present:
+        return [callout]
+    voted = len(box.votes)
+    unit = Text.of("of-total", total=present)
+    turnout = Figure(Text("hall-voted"), voted, unit, done=voted, total=present, tone="active")
+    return [callout, Figures([turnout])]

@@ -24,6 +24,10 @@ class Quorum:
     needed: int
     stage: Stage
 
+    @property
+    def missing(self) -> int:
+        return max(self.needed - self.count, 0)
+
 
 def count_quorum(context: Context, meeting: Meeting) -> Quorum:
     if has_reached_end(context, meeting) and not meeting.closed_at:

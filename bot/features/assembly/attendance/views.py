@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
+from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.attendance import rules
 from bot.features.assembly.attendance.labels import PRESENCE_LABELS, RSVP_LABELS, RSVP_STATUS_LABELS
+from bot.features.assembly.attendance.quorum import quorum_sentence
 from bot.features.assembly.attendance.seats import (
-    Quorum,
     count_quorum,
     list_entered_rsvp_ids,
     name_attendees,
@@ -22,14 +23,17 @@ from bot.features.assembly.policies import runs_meeting
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.request import Request
 from bot.framework.screen import (
+    Avatar,
     Block,
     Button,
+    ButtonKind,
+    Callout,
     Choice,
-    Column,
-    Facts,
     Heading,
+    Icon,
     Linkified,
-    Progress,
+    Meta,
+    Options,
     Row,
     Screen,
     Status,
@@ -37,9 +41,12 @@ from bot.framework.screen import (
     Text,
     TextInput,
     Value,
+    joined,
     screen,
 )
 
+MIN_SEARCHED_ROWS = 8
+"""A shorter list needs no search field."""
 SIGN_IN_SHEET = "sheet"
 """The name of the download."""
 
@@ -57,36 +64,37 @@ _CHECK_IN_ALL_TEXT_KEYS = {
     callbacks.Arrivals.PROMISED: "attendance-all-promised",
     callbacks.Arrivals.EVERYBODY: "attendance-all-everybody",
 }
-_QUORUM_TEXT_KEYS = {
-    Stage.BEFORE: "attendance-forecast",
-    Stage.RUNNING: "attendance-quorum",
-    Stage.AFTER: "attendance-quorum-past",
+_EMPTY_LIST_TITLES = {
+    Stage.BEFORE: Text("attendance-nobody-promised"),
+    Stage.RUNNING: Text("attendance-nobody-yet"),
+    Stage.AFTER: Text("attendance-nobody-came"),
+}
+_RSVP_COUNT_KEYS = {
+    Rsvp.COMING: "rsvp-count-coming",
+    Rsvp.ONLINE: "rsvp-count-online",
+    Rsvp.COLLEAGUE: "rsvp-count-colleague",
+    Rsvp.NOT_COMING: "rsvp-count-not_coming",
+    None: "rsvp-count-silent",
 }
 
 
-def quorum_progress(quorum: Quorum) -> Progress:
-    text = Text.of(
-        _QUORUM_TEXT_KEYS[quorum.stage],
-        count=quorum.count,
-        eligible=quorum.eligible,
-        missing=max(quorum.needed - quorum.count, 0),
-    )
-    return Progress(text, quorum.count, quorum.eligible)
-
-
-def rsvp_counts(seats: Sequence[Seat]) -> Text:
+def _count_rsvps(seats: Sequence[Seat]) -> Text | None:
+    """Say how many gave each answer, leaving out those that nobody gave."""
     counts = Counter(seat.rsvp for seat in seats)
-    by_answer = {answer.value: counts[answer] for answer in Rsvp}
-    return Text.of("rsvp-counts", **by_answer, silent=counts[None])
+    parts = []
+    for answer, key in _RSVP_COUNT_KEYS.items():
+        if counts[answer]:
+            parts.append(Text.of(key, count=counts[answer]))
+    return joined(*parts)
 
 
-def rsvp_buttons(meeting: Meeting, chosen: Rsvp | None = None) -> list[Button]:
+def rsvp_options(meeting: Meeting, chosen: Rsvp | None = None) -> Options:
     """Return the answers for any recipient: the organisation is found when one is pressed."""
     buttons = []
     for answer in rules.list_answers(meeting):
-        button = Button(RSVP_LABELS[answer], callbacks.RecordRsvp(meeting.id, answer))
-        buttons.append(button.as_option(is_chosen=answer is chosen))
-    return buttons
+        callback = callbacks.RecordRsvp(meeting.id, answer)
+        buttons.append(Button(RSVP_LABELS[answer], callback, is_chosen=answer is chosen))
+    return Options(Text("rsvp-question"), buttons)
 
 
 def rsvp_receipt(meeting: Meeting, name: str, answer: Rsvp) -> Screen:
@@ -97,65 +105,61 @@ def rsvp_receipt(meeting: Meeting, name: str, answer: Rsvp) -> Screen:
     label = RSVP_LABELS[answer]
     receipt = screen(
         Text.of("rsvp-saved", name=name, answer=label, title=meeting.title, at=meeting.starts_at),
-        buttons=[Button(Text("rsvp-open-meeting"), callbacks.ShowMeeting(meeting.id))],
+        buttons=[Button(Text("meeting-open"), callbacks.ShowMeeting(meeting.id))],
     )
     if answer is Rsvp.ONLINE and meeting.link:
-        return receipt.append(Facts({"rsvp-link": Linkified(meeting.link)}))
+        return receipt.append(Text.of("meeting-join", link=Linkified(meeting.link)))
     return receipt
 
 
-def check_in_buttons(meeting: Meeting) -> list[Button]:
-    return [
-        Button(_CHECK_IN_LABELS[mode], callbacks.CheckIn(meeting.id, mode)).as_option()
-        for mode in rules.list_modes(meeting)
-    ]
+def check_in_options(meeting: Meeting) -> Options:
+    buttons = []
+    for mode in rules.list_modes(meeting):
+        buttons.append(Button(_CHECK_IN_LABELS[mode], callbacks.CheckIn(meeting.id, mode)))
+    return Options(Text("attendance-here-question"), buttons, Text("attendance-here-note"))
 
 
-def status(seat: Seat, *, is_rsvp_entered: bool = False) -> Status:
-    """Return an organisation's attendance or, until it has come, its RSVP."""
-    if seat.is_present:
-        text = PRESENCE_LABELS[rules.presence_of(seat)]
-        if seat.has_left:
-            return Status(text)
-        return Status(text, "good")
-
-    text = RSVP_STATUS_LABELS[seat.rsvp]
+def _status(seat: Seat, stage: Stage) -> Status:
+    """Return an organisation's attendance or, while it may still come, its RSVP."""
+    presence = PRESENCE_LABELS[rules.presence_of(seat)]
+    if seat.is_in_hall:
+        return Status(presence, "good")
+    if seat.is_present or stage is Stage.AFTER:
+        return Status(presence)
+    answer = RSVP_STATUS_LABELS[seat.rsvp]
     if seat.rsvp is None:
-        return Status(text, "warning")
-    if is_rsvp_entered:
-        text = Text.of("rsvp-is-entered", answer=text)
+        return Status(answer, "warning")
     if seat.rsvp in rules.PROMISES:
-        return Status(text, "active")
-    return Status(text)
+        return Status(answer, "active")
+    return Status(answer)
 
 
-def _row_buttons(request: Request, meeting: Meeting, seat: Seat) -> list[Button]:
-    """Return what a user who `may_edit_rows` can enter for an organisation now."""
+def _entry_buttons(request: Request, meeting: Meeting, seat: Seat) -> list[Button]:
+    """Return the attendance or RSVPs that a user who `may_edit_rows` can enter now."""
+    buttons = []
     if not rules.takes_attendance(meeting, request.now):
-        return _rsvp_entry_buttons(meeting, seat)
+        version = rsvp_version(seat)
+        for answer in rules.list_answers(meeting):
+            record = callbacks.RecordRsvp(meeting.id, answer, seat.organisation_id, version)
+            label = RSVP_STATUS_LABELS[answer]
+            buttons.append(Button(label, record, is_chosen=answer is seat.rsvp))
+        return buttons
+
     offered = list(rules.list_modes(meeting))
     if seat.is_present:
         offered += [Presence.LEFT, Presence.ABSENT]
-
-    buttons = []
     for presence in offered:
         callback = callbacks.SetPresence(meeting.id, seat.organisation_id, presence)
-        button = Button(_SET_PRESENCE_LABELS[presence], callback)
-        buttons.append(button.as_option(is_chosen=presence is rules.presence_of(seat)))
+        is_chosen = presence is rules.presence_of(seat)
+        buttons.append(Button(_SET_PRESENCE_LABELS[presence], callback, is_chosen=is_chosen))
+    return buttons
+
+
+def _attendee_buttons(request: Request, meeting: Meeting, seat: Seat) -> list[Button]:
+    if not rules.takes_attendance(meeting, request.now):
+        return []
     name_attendee = callbacks.NameAttendee(meeting.id, seat.organisation_id)
-    buttons.append(Button(Text("attendance-set-person"), name_attendee))
-    return buttons
-
-
-def _rsvp_entry_buttons(meeting: Meeting, seat: Seat) -> list[Button]:
-    buttons = []
-    for answer in rules.list_answers(meeting):
-        callback = callbacks.RecordRsvp(
-            meeting.id, answer, seat.organisation_id, rsvp_version(seat)
-        )
-        button = Button(RSVP_STATUS_LABELS[answer], callback)
-        buttons.append(button.as_option(is_chosen=answer is seat.rsvp))
-    return buttons
+    return [Button(Text("attendance-set-person"), name_attendee)]
 
 
 def may_edit_rows(request: Request, meeting: Meeting) -> bool:
@@ -173,17 +177,25 @@ def list_screen(request: Request, meeting: Meeting) -> Screen:
     stage = meeting.stage(request.now)
     seats = list_seats(request, meeting)
     is_runner = runs_meeting(request, meeting)
+    table = _invitee_table(request, meeting, seats)
 
-    blocks: list[Block] = [
-        Heading(list_title(stage, is_runner=is_runner)),
-        quorum_progress(count_quorum(request, meeting)),
-    ]
+    meta = [Meta(Icon.PEOPLE, quorum_sentence(count_quorum(request, meeting)))]
     if is_runner and stage is Stage.BEFORE:
-        blocks.append(rsvp_counts(seats))
-    blocks.append(_invitee_table(request, meeting, seats))
-
-    buttons = _runner_buttons(request, meeting, seats) if is_runner else []
+        meta.append(Meta(Icon.MAIL, _count_rsvps(seats)))
+    buttons = []
+    if is_runner and not meeting.cancel_reason:
+        buttons = _runner_buttons(request, meeting, seats)
     buttons.append(Button(Text("form-back"), callbacks.ShowMeeting(meeting.id)).as_back())
+
+    blocks: list[Block | None] = [Heading(list_title(stage, is_runner=is_runner), meta=meta)]
+    if is_runner and rules.takes_attendance(meeting, request.now):
+        blocks.append(_check_in_all_callout(meeting, seats))
+    if table.items:
+        blocks.append(table)
+    elif is_runner:
+        blocks.append(Callout("neutral", Text("attendance-nobody-invited")))
+    else:
+        blocks.append(Callout("neutral", _EMPTY_LIST_TITLES[stage]))
 
     name_search = None
     if may_edit_rows(request, meeting):
@@ -204,29 +216,43 @@ def _invitee_table(
     def to_row(invitee: Seat | Guest) -> Row:
         if isinstance(invitee, Guest):
             return _guest_row(invitee)
-        state: Value = status(invitee, is_rsvp_entered=invitee.organisation_id in entered_ids)
-        if stage is Stage.AFTER and not invitee.is_present:
-            state = Status(PRESENCE_LABELS[Presence.ABSENT])
+        state: Value = _status(invitee, stage)
         if is_editable:
-            state = Choice(state, _row_buttons(request, meeting, invitee))
-        attendee: Value = names.get(invitee.organisation_id)
-        if attendee is None and is_runner and invitee.is_present:
-            attendee = Text("attendance-no-name")
-        title = invitee.name if invitee.votes else Text.of("attendance-observer", name=invitee.name)
-        return Row(title, [state, attendee])
+            options = _entry_buttons(request, meeting, invitee)
+            state = Choice(state, options + _attendee_buttons(request, meeting, invitee))
+        elif not is_runner and _is_as_usual(invitee, stage):
+            state = None
+        notes: list[Value] = [names.get(invitee.organisation_id)]
+        if is_runner and invitee.is_present and invitee.organisation_id not in names:
+            notes.append(Text("attendance-no-name"))
+        if not invitee.votes:
+            notes.append(Text("attendance-has-no-vote"))
+        shows_rsvp = invitee.rsvp and not invitee.is_present and stage is not Stage.AFTER
+        if shows_rsvp and invitee.organisation_id in entered_ids:
+            notes.append(Text("rsvp-is-entered"))
+        avatar = Avatar(invitee.name, is_organisation=True)
+        return Row(invitee.name, [joined(*notes)], lead=avatar, status=state)
 
     invitees: list[Seat | Guest] = [*seats, *request.store.meetings.list_guests(meeting.id)]
     if not is_runner:
         invitees = [invitee for invitee in invitees if _is_coming_or_came(invitee, stage)]
-    columns = [Column(Text("attendance-organisation")), Column(Text("attendance-status"))]
-    if stage is not Stage.BEFORE:
-        columns.append(Column(Text("attendance-person")))
-    return Table(invitees, to_row, columns)
+    if len(invitees) < MIN_SEARCHED_ROWS:
+        return Table(invitees, to_row)
+    return Table(invitees, to_row, search=Text("attendance-search"))
+
+
+def _is_as_usual(seat: Seat, stage: Stage) -> bool:
+    """Return whether a list of those who come says all about a seat, so that it needs no badge."""
+    if stage is Stage.BEFORE:
+        return seat.rsvp is Rsvp.COMING
+    return stage is Stage.AFTER and rules.presence_of(seat) is Presence.IN_PERSON
 
 
 def _guest_row(guest: Guest) -> Row:
-    state = Status(Text("attendance-guest-came"), "good") if guest.is_present else None
-    return Row(Text.of("attendance-guest", name=guest.name), [state, None])
+    state = None
+    if guest.is_present:
+        state = Status(Text("attendance-guest-came"), "good")
+    return Row(guest.name, [Text("attendance-is-guest")], lead=Avatar(guest.name), status=state)
 
 
 def _is_coming_or_came(invitee: Seat | Guest, stage: Stage) -> bool:
@@ -245,8 +271,6 @@ def list_title(stage: Stage, *, is_runner: bool) -> Text:
 
 def _runner_buttons(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> list[Button]:
     """Return the buttons under the list for those who run the meeting."""
-    if meeting.cancel_reason:
-        return []
     buttons = []
     if rules.takes_attendance(meeting, request.now):
         buttons += _attendance_buttons(request, meeting, seats)
@@ -258,30 +282,43 @@ def _runner_buttons(request: Request, meeting: Meeting, seats: Sequence[Seat]) -
 
 def _attendance_buttons(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> list[Button]:
     """Return the ways to enter who came and, once that is done, the way on to the agenda."""
-    promised = rules.filter_promised(seats)
     is_first_entry = rules.awaits_entry(meeting, seats)
-    has_promises_to_enter = is_first_entry and any(not seat.is_present for seat in promised)
+    are_promised_in = all(seat.is_present for seat in rules.filter_promised(seats))
     is_anybody_present = any(seat.is_present for seat in seats)
 
     buttons = []
-    if is_anybody_present and not has_promises_to_enter and not meeting.closed_at:
+    if is_anybody_present and (are_promised_in or not is_first_entry) and not meeting.closed_at:
         to_agenda = Button(Text("attendance-to-agenda"), show_current_item(request, meeting))
         buttons.append(to_agenda.as_primary())
     if seats:
         buttons.append(Button(Text("attendance-tick"), callbacks.TickAttendance(meeting.id)))
         buttons.append(Button(Text("attendance-correct"), callbacks.ShowSeat(meeting.id)))
-    if rules.is_correction(meeting, seats):
-        return buttons
+    if not is_first_entry and not rules.is_correction(meeting, seats):
+        buttons += _check_in_all_buttons(meeting, seats)
+    return buttons
 
-    groups = {callbacks.Arrivals.PROMISED: promised, callbacks.Arrivals.EVERYBODY: seats}
+
+def _check_in_all_callout(meeting: Meeting, seats: Sequence[Seat]) -> Callout | None:
+    """Offer to check many in with one press, until staff have entered anybody."""
+    buttons = _check_in_all_buttons(meeting, seats)
+    if not buttons or not rules.awaits_entry(meeting, seats):
+        return None
+    # As options they lead the chat's keyboard, and never go under "More".
+    buttons = [replace(button, kind=ButtonKind.OPTION) for button in buttons]
+    hint = Text("attendance-all-hint")
+    return Callout("active", Text("attendance-all-title"), text=hint, buttons=buttons)
+
+
+def _check_in_all_buttons(meeting: Meeting, seats: Sequence[Seat]) -> list[Button]:
+    groups = {
+        callbacks.Arrivals.PROMISED: rules.filter_promised(seats),
+        callbacks.Arrivals.EVERYBODY: seats,
+    }
+    buttons = []
     for who, arrivals in groups.items():
-        if all(seat.is_present for seat in arrivals):
-            continue
-        label = Text.of(_CHECK_IN_ALL_TEXT_KEYS[who], count=len(arrivals))
-        button = Button(label, callbacks.CheckInAll(meeting.id, who))
-        if is_first_entry:
-            button = button.as_option()
-        buttons.append(button)
+        if not all(seat.is_present for seat in arrivals):
+            label = Text.of(_CHECK_IN_ALL_TEXT_KEYS[who], count=len(arrivals))
+            buttons.append(Button(label, callbacks.CheckInAll(meeting.id, who)))
     return buttons
 
 
@@ -307,14 +344,14 @@ def seat_picker_screen(meeting: Meeting, seats: Sequence[Seat], *, is_filtered: 
     """
 
     def to_row(seat: Seat) -> Row:
-        return Row(seat.name, link=callbacks.ShowSeat(meeting.id, seat.organisation_id))
+        show_seat = callbacks.ShowSeat(meeting.id, seat.organisation_id)
+        return Row(seat.name, link=show_seat, lead=Avatar(seat.name, is_organisation=True))
 
     show_picker = callbacks.ShowSeat(meeting.id)
     source = None if is_filtered else show_picker
     return screen(
-        Heading(Text("attendance-which")),
-        Text("attendance-which-hint"),
-        Table(seats, to_row),
+        Heading(Text("attendance-which"), summary=Text("attendance-which-hint")),
+        Table(seats, to_row, search=Text("attendance-search")),
         buttons=[_back_to_list(meeting)],
         source=source,
         text_input=TextInput(show_picker),
@@ -323,19 +360,24 @@ def seat_picker_screen(meeting: Meeting, seats: Sequence[Seat], *, is_filtered: 
 
 def seat_screen(request: Request, meeting: Meeting, seat: Seat) -> Screen:
     invitee = seat.organisation_id
-    is_rsvp_entered = invitee in list_entered_rsvp_ids(request, meeting)
     attendee: Value = name_attendees(request, meeting, [seat]).get(invitee)
     if attendee is None and seat.is_present:
         attendee = Text("attendance-no-name")
-    facts: dict[str, Value] = {
-        "attendance-meeting": meeting.title,
-        "attendance-status": status(seat, is_rsvp_entered=is_rsvp_entered),
-        "attendance-person": attendee,
-        "attendance-position": seat.attendee_position,
-    }
+    heading = Heading(
+        seat.name,
+        eyebrow=meeting.title,
+        status=_status(seat, meeting.stage(request.now)),
+        meta=[Meta(Icon.PERSON, joined(attendee, seat.attendee_position))],
+        lead=Avatar(seat.name, is_organisation=True),
+    )
+    options = Options(Text("attendance-set-question"), _entry_buttons(request, meeting, seat))
+    if not rules.takes_attendance(meeting, request.now):
+        options = replace(options, prompt=Text("rsvp-enter-question"), note=Text("rsvp-enter-note"))
+        if seat.rsvp and invitee in list_entered_rsvp_ids(request, meeting):
+            options = replace(options, receipt=Text("rsvp-is-entered"))
     return screen(
-        Heading(seat.name),
-        Facts(facts),
-        buttons=[*_row_buttons(request, meeting, seat), _back_to_list(meeting)],
+        heading,
+        options,
+        buttons=[*_attendee_buttons(request, meeting, seat), _back_to_list(meeting)],
         source=callbacks.ShowSeat(meeting.id, invitee),
     )

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.agenda.cards import current_item_part, finish_button
+from bot.features.assembly.agenda.cards import current_item_part
+from bot.features.assembly.agenda.item_buttons import finish_button
+from bot.features.assembly.agenda.overview import agenda_section
 from bot.features.assembly.attendance import cards as attendance
 from bot.features.assembly.meetings import views
 from bot.features.assembly.minutes import views as minutes
@@ -18,68 +19,126 @@ from bot.features.inbox.views import write_button
 from bot.framework.permissions import Permission
 from bot.framework.records.cards import card
 from bot.framework.request import Request
-from bot.framework.screen import Button, ButtonKind, Facts, Heading, Screen, Text, screen
+from bot.framework.screen import (
+    Aside,
+    Avatar,
+    Block,
+    Button,
+    ButtonKind,
+    Callout,
+    Heading,
+    Options,
+    Row,
+    Screen,
+    Table,
+    Text,
+    screen,
+)
 
 
 def meeting_card(request: Request, meeting: Meeting) -> Screen:
     is_ahead = meeting.stage(request.now) is Stage.BEFORE
     lead = _leading_part(request, meeting)
-    facts = views.plan_facts(request, meeting, is_short=True) | views.people_facts(request, meeting)
+    agenda = agenda_section(meeting)
+    attendees = None
+    has_list = not meeting.cancel_reason and request.actor.link_subject is None
+    if has_list and not attendance.is_entry_next_step(request, meeting):
+        attendees = attendance.list_section(request, meeting)
+    people = _people_blocks(request, meeting)
+    if attendees and attendees.max_rows:
+        blocks: list[Block | None] = [agenda, Aside(attendees, *people)]
+    else:
+        blocks = [agenda, Aside(*people), attendees]
 
     buttons: list[Button | None] = []
     if is_ahead or (meeting.cancel_reason and meeting.called_at):
         buttons.append(views.calendar_button(meeting))
     if is_ahead:
         buttons.append(_copy_button(request, meeting))
+        buttons.append(attendance.projector_button(request, meeting))
     if not request.actor.is_organiser:
-        buttons.append(write_button(Topic.MEETING, meeting.id))
+        buttons.append(write_button(Topic.MEETING, meeting.id).as_fallback())
     record_card = card(
         request,
         meeting,
         *lead.blocks,
-        Facts(facts),
+        *blocks,
+        heading=views.card_heading(request, meeting),
         buttons=buttons,
         has_file_table=False,
         has_progress=is_ahead,
     )
-
-    label = Text("meeting-agenda-and-files") if meeting.files else Text("label-meeting_agenda")
-    agenda = Button(label, callbacks.ShowAgenda(meeting.id)).as_section()
-    sections = [button for button in lead.buttons if button.kind is ButtonKind.SECTION]
-    actions = [button for button in lead.buttons if button.kind is not ButtonKind.SECTION]
-    return record_card.prepend_buttons(*actions, agenda, *sections)
+    # The sections are repeated, so that a chat has them ahead of the card's own buttons.
+    if attendees:
+        record_card = record_card.prepend_buttons(attendees.button)
+    return record_card.prepend_buttons(*lead.buttons, agenda.button)
 
 
 def _leading_part(request: Request, meeting: Meeting) -> Screen:
     """Return the replies before the meeting, the current item during it, the minutes after it."""
     copy_button = _copy_button(request, meeting)
     if meeting.cancel_reason:
-        reason = Text.of("meeting-cancelled-because", reason=meeting.cancel_reason)
-        return screen(reason, buttons=[copy_button])
+        title = Text("meeting-cancelled-heading")
+        return screen(Callout("warning", title, text=meeting.cancel_reason), buttons=[copy_button])
 
     stage = meeting.stage(request.now)
-    attendance_part = attendance.card_part(request, meeting)
+    own_answer = attendance.own_answer(request, meeting)
+    turnout = attendance.turnout(request, meeting)
     if stage is Stage.BEFORE:
-        return attendance_part
+        return screen(own_answer, turnout)
 
     item_part = current_item_part(request, meeting)
     if stage is Stage.RUNNING:
-        item_buttons = [button.as_primary() for button in item_part.buttons]
-        first_part = screen(*item_part.blocks, buttons=item_buttons)
-        buttons = [*item_buttons, *attendance_part.buttons]
+        buttons = [attendance.projector_button(request, meeting)]
         if runs_meeting(request, meeting):
             buttons.append(finish_button(meeting))
+        part = screen(own_answer, *item_part.blocks, turnout, buttons=buttons)
     else:
-        first_part = minutes.card_part(request, meeting)
-        buttons = list(first_part.buttons)
-        if copy_button:
-            buttons.append(copy_button)
-        buttons += [*attendance_part.buttons, *item_part.buttons]
+        minutes_part = minutes.card_part(request, meeting)
+        buttons = [*minutes_part.buttons, copy_button, *item_part.buttons]
+        part = screen(*minutes_part.blocks, *item_part.blocks, turnout, own_answer, buttons=buttons)
 
-    primary = attendance_part.primary_button or first_part.primary_button
-    return screen(
-        *first_part.blocks, *attendance_part.blocks, buttons=_with_one_primary(buttons, primary)
+    if attendance.is_entry_next_step(request, meeting):
+        who_came = attendance.who_came_button(meeting).as_primary()
+        return _without_primary(part).prepend_buttons(who_came)
+    return part
+
+
+def _without_primary(part: Screen) -> Screen:
+    """Return a part with its primary button made secondary, whether it is loose or in a callout."""
+
+    def demote(button: Button) -> Button:
+        if button.kind is ButtonKind.PRIMARY:
+            return replace(button, kind=ButtonKind.SECONDARY)
+        return button
+
+    blocks: list[Block] = []
+    for block in part.blocks:
+        if isinstance(block, Callout):
+            blocks.append(replace(block, buttons=[demote(button) for button in block.buttons]))
+        else:
+            blocks.append(block)
+    return screen(*blocks, buttons=[demote(button) for button in part.buttons])
+
+
+def _people_blocks(request: Request, meeting: Meeting) -> list[Block]:
+    """Name the chair, the secretary and the guests. Only the form has addresses."""
+    rows = []
+    officers = (
+        (meeting.chair_id, Text("label-meeting_chair")),
+        (meeting.secretary_id, Text("label-meeting_secretary")),
     )
+    for person_id, role in officers:
+        name = request.store.people.get(person_id).name if person_id else None
+        if name:
+            rows.append(Row(name, [role], lead=Avatar(name)))
+    blocks: list[Block] = [Table(rows, lambda row: row, caption=Text("meeting-officers"))]
+
+    guests = request.store.meetings.list_guests(meeting.id)
+    if guests:
+        names = "; ".join(guest.name for guest in guests)
+        blocks += [Heading(Text("label-meeting_guests")), Text.of("as-is", text=names)]
+    return blocks
 
 
 def _copy_button(request: Request, meeting: Meeting) -> Button | None:
@@ -88,27 +147,15 @@ def _copy_button(request: Request, meeting: Meeting) -> Button | None:
     return Button(Text("meeting-copy"), callbacks.CopyMeeting(meeting.id))
 
 
-def _with_one_primary(buttons: Iterable[Button], primary: Button | None) -> list[Button]:
-    """Return the buttons with every primary one but `primary` made secondary."""
-    result = []
-    for button in buttons:
-        if button.kind is ButtonKind.PRIMARY and button != primary:
-            result.append(replace(button, kind=ButtonKind.SECONDARY))
-        else:
-            result.append(button)
-    return result
-
-
 def next_meeting_screen(request: Request, meeting: Meeting) -> Screen:
     """Summarise a meeting, with the buttons to RSVP or check in until one of them is chosen."""
-    attendance_part = attendance.card_part(request, meeting)
-    options = [button for button in attendance_part.buttons if button.kind is ButtonKind.OPTION]
-    if any(button.is_chosen for button in options):
-        options = []
+    own_answer: Block | None = attendance.own_answer(request, meeting)
+    if isinstance(own_answer, Options) and any(button.is_chosen for button in own_answer.buttons):
+        own_answer = Text.of("as-is", text=own_answer.receipt)
     return screen(
-        Heading(meeting.title),
-        Facts(views.plan_facts(request, meeting, is_short=True)),
-        *attendance_part.blocks,
-        buttons=[*options, views.open_button(meeting), menu_button()],
+        views.card_heading(request, meeting),
+        own_answer,
+        attendance.turnout(request, meeting),
+        buttons=[views.open_button(meeting), menu_button()],
         source=callbacks.ShowNextMeeting(),
     )

@@ -5,14 +5,14 @@ from __future__ import annotations
 from typing import Annotated
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.agenda.cards import agenda_table
+from bot.features.assembly.agenda.overview import agenda_screen
 from bot.features.assembly.attendance import cards as attendance
 from bot.features.assembly.attendance import replies
-from bot.features.assembly.meetings import forms, services, views
+from bot.features.assembly.meetings import forms, lists, services, views
 from bot.features.assembly.meetings.card import meeting_card, next_meeting_screen
-from bot.features.assembly.models import Body, Meeting, Stage
+from bot.features.assembly.models import Body, Meeting
 from bot.features.assembly.operations.meetings import has_final_result
-from bot.features.assembly.policies import MEETING_POLICY, runs_meeting
+from bot.features.assembly.policies import MEETING_POLICY
 from bot.features.home.views import menu_button
 from bot.features.people.reachability import unreachable_lines
 from bot.framework.feature import Feature, MenuSection
@@ -28,10 +28,9 @@ from bot.framework.records.declaration import (
     Responding,
 )
 from bot.framework.records.editing import created
-from bot.framework.records.files import file_table
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Heading, Screen, Table, Text, screen
+from bot.framework.screen import Capitalised, Heading, Screen, Text, screen
 from bot.lib.refusal import Refusal
 from bot.lib.reports.ical import CALENDAR_DOWNLOAD
 from bot.lib.work_calendar import MIN_LEAD_TIME
@@ -43,6 +42,7 @@ MEETING = RecordType[Meeting](
     title=lambda meeting: meeting.title,
     show=callbacks.ShowMeeting,
     show_list=callbacks.ShowMeetings(),
+    show_parent=lists.show_tab_of,
     editing=Editing(
         permission=Permission.MANAGE,
         form=forms.MEETING_FORM,
@@ -74,47 +74,21 @@ MEETING = RecordType[Meeting](
 )
 
 routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowMeetings)
-routes.tab(MenuSection.MEETINGS, callbacks.ShowMeetings(), "menu-meetings", 1)
+routes.tab(MenuSection.MEETINGS, callbacks.ShowMeetings(), "meetings-upcoming", 1)
+routes.tab(MenuSection.MEETINGS, callbacks.ShowPastMeetings(), "meetings-past", 2)
 routes.job(services.INVITE_JOB)(services.update_invitations)
 routes.job(services.REMIND_JOB)(services.remind_those_coming)
 routes.job(services.CLOSE_JOB)(services.close_overrun)
 
 
-def _new_button(request: Request) -> Button | None:
-    if not request.has_permission(Permission.MANAGE):
-        return None
-    return Button(Text("meeting-new"), callbacks.NewMeeting()).as_primary()
-
-
 @routes.page(callbacks.ShowMeetings, path="/meetings", command="meetings")
 def show_meetings(request: Request) -> Screen:
-    """List the coming meetings, nearest first, and then the past ones. A guest sees their own."""
-    store = request.store
-    is_insider = request.has_permission(Permission.READ)
-    meetings = store.meetings.list_all(is_remote=False)  # the latest first
-    if not is_insider:
-        own_ids = store.meetings.list_ids_of_guest(request.actor.id)
-        meetings = [meeting for meeting in meetings if meeting.id in own_ids]
-    coming = [meeting for meeting in meetings if meeting.stage(request.now) is not Stage.AFTER]
-    past = [meeting for meeting in meetings if meeting.stage(request.now) is Stage.AFTER]
-    bodies = {body.id: body for body in store.bodies.list_all()}
+    return lists.upcoming_screen(request)
 
-    blocks: list[Block] = [
-        Heading(Text("menu-meetings")),
-        Table(
-            [*reversed(coming), *past],
-            lambda meeting: views.list_row(meeting, bodies, request.now),
-            views.LIST_COLUMNS,
-        ),
-    ]
-    if not meetings:
-        blocks.append(Text("meetings-none"))
 
-    buttons = [_new_button(request)]
-    if is_insider:
-        buttons.append(Button(Text("bodies"), callbacks.ShowBodies()))
-    buttons.append(menu_button())
-    return screen(*blocks, buttons=buttons, source=callbacks.ShowMeetings())
+@routes.page(callbacks.ShowPastMeetings, path="/meetings/past")
+def show_past_meetings(request: Request) -> Screen:
+    return lists.past_screen(request)
 
 
 @routes.page(callbacks.ShowMeeting, path="/meetings/{}", allows_email_link=True)
@@ -124,17 +98,7 @@ def show_meeting(request: Request, meeting: Meeting) -> Screen:
 
 @routes.page(callbacks.ShowAgenda, path="/meetings/{}/agenda", allows_email_link=True)
 def show_agenda(request: Request, meeting: Meeting) -> Screen:
-    buttons = []
-    if runs_meeting(request, meeting) and not meeting.cancel_reason:
-        buttons.append(Button(Text("item-new"), callbacks.NewAgendaItem(meeting.id)))
-    buttons.append(views.open_button(meeting).as_back())
-    return screen(
-        Heading(Text("label-meeting_agenda")),
-        agenda_table(request, meeting),
-        file_table(request, meeting),
-        buttons=buttons,
-        source=callbacks.ShowAgenda(meeting.id),
-    )
+    return agenda_screen(request, meeting)
 
 
 @routes.page(callbacks.ShowNextMeeting, path="/meetings/next", dashboard=("meeting-next", 20))
@@ -144,7 +108,7 @@ def show_next_meeting(request: Request) -> Screen:
     return screen(
         Heading(Text("meeting-next")),
         Text("meeting-next-none"),
-        buttons=[_new_button(request), menu_button()],
+        buttons=[lists.new_button(request), menu_button()],
         source=callbacks.ShowNextMeeting(),
     )
 
@@ -160,7 +124,7 @@ def describe_calling(request: Request, answers: Answers) -> Text:
     body = request.store.bodies.get(meeting.body_id)
     member_ids = [member.organisation_id for member in request.store.bodies.list_members(body.id)]
     days = (meeting.starts_at.astimezone(request.app.zone).date() - request.today).days
-    when = views.period(request, meeting, is_short=True)
+    when = Capitalised(views.short_period(request, meeting))
     lines = [Text.of("meeting-preview", when=when, count=len(member_ids))]
     if days < body.notice_days:
         lines.append(Text.of("meeting-short-notice", days=max(days, 0), required=body.notice_days))

@@ -1,34 +1,35 @@
-"""The messages about a meeting, its calendar file, and the parts of its list and card."""
+"""The messages about a meeting, its calendar file, and the heading of its card."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
-from datetime import datetime
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.agenda.parser import format_agenda
-from bot.features.assembly.attendance.views import rsvp_buttons
+from bot.features.assembly.attendance.views import rsvp_options
 from bot.features.assembly.meetings import rules
 from bot.features.assembly.meetings.agenda_question import describe_line
-from bot.features.assembly.models import AgendaItem, Body, Meeting, Stage
-from bot.features.assembly.views import body_name
+from bot.features.assembly.models import AgendaItem, Meeting
+from bot.features.assembly.views import body_name, meeting_status
+from bot.framework.dates import clock_time, local_day, short_day, weekday_and_day, weekday_and_time
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Button,
-    Column,
-    Facts,
+    Capitalised,
+    Deadline,
     Heading,
+    Icon,
     Linkified,
-    Row,
+    Meta,
     Screen,
-    ShortTime,
-    Status,
     Text,
     TextFile,
     Value,
+    joined,
+    lines,
     screen,
 )
 from bot.lib.address import EMAIL
@@ -38,49 +39,74 @@ MAX_NOTICE_AGENDA_CHARS = 1500
 """How much of the titles and speakers a notice has. It only counts the items after that."""
 
 
-def period(context: Context, meeting: Meeting, *, is_short: bool = False) -> Text:
-    """Return the start and the end. A short one depends on today, so it is not for notices."""
-    start = meeting.starts_at.astimezone(context.app.zone)
-    end = meeting.ends_at.astimezone(context.app.zone)
-    start_value = ShortTime(start, context.now) if is_short else start
-    end_value: Value
-    if start.date() == end.date():
-        end_value = f"{end:%H:%M}"
-    elif is_short:
-        end_value = ShortTime(end, context.now)
+def period(context: Context, meeting: Meeting) -> Text:
+    """Return the start and the end with the year and the zone, for a message that is kept."""
+    end: Value = meeting.ends_at
+    if _is_of_one_day(context, meeting):
+        end = clock_time(context, meeting.ends_at)
+    return Text.of("meeting-period", start=meeting.starts_at, end=end)
+
+
+def short_period(context: Context, meeting: Meeting) -> Deadline:
+    """Return «четверг, 25 марта, 11:00–12:20»."""
+    if _is_of_one_day(context, meeting):
+        words = Text.of(
+            "meeting-hours",
+            day=weekday_and_day(context, local_day(context, meeting.starts_at)),
+            start=clock_time(context, meeting.starts_at),
+            end=clock_time(context, meeting.ends_at),
+        )
     else:
-        end_value = end
-    return Text.of("meeting-period", start=start_value, end=end_value)
+        start = weekday_and_time(context, meeting.starts_at).words
+        end = weekday_and_time(context, meeting.ends_at).words
+        words = Text.of("meeting-days", start=start, end=end)
+    return Deadline(meeting.starts_at, words)
 
 
-def plan_facts(context: Context, meeting: Meeting, *, is_short: bool = False) -> dict[str, Value]:
-    """Return when and where the meeting is, and its body unless that is the general assembly."""
-    body = context.store.bodies.get(meeting.body_id)
-    facts: dict[str, Value] = {}
-    if not body.is_assembly:
-        facts["label-body"] = body_name(body)
-    facts["meeting-when"] = period(context, meeting, is_short=is_short)
+def _is_of_one_day(context: Context, meeting: Meeting) -> bool:
+    return local_day(context, meeting.starts_at) == local_day(context, meeting.ends_at)
+
+
+def _plan_meta(meeting: Meeting, when: Value) -> list[Meta]:
+    meta = [Meta(Icon.CLOCK, Text.of("meeting-time", when=Capitalised(when)))]
     if meeting.place:
-        facts["label-meeting_place"] = Linkified(meeting.place)
+        meta.append(Meta(Icon.PLACE, Linkified(meeting.place)))
     if meeting.link:
-        facts["label-meeting_link"] = Linkified(meeting.link)
-    return facts
+        meta.append(Meta(Icon.VIDEO, Text.of("meeting-join", link=Linkified(meeting.link))))
+    return meta
 
 
-def people_facts(context: Context, meeting: Meeting) -> dict[str, Value]:
-    """Return the names of the chair, the secretary and the guests. Only the form has addresses."""
+def _name_other_body(context: Context, meeting: Meeting) -> str | Text | None:
+    """Return the name of a meeting's body; None for the general assembly."""
+    body = context.store.bodies.get(meeting.body_id)
+    if body.is_assembly:
+        return None
+    return body_name(body)
 
-    def name(person_id: int | None) -> str | None:
-        if person_id is None:
-            return None
-        return context.store.people.get(person_id).name
 
-    guests = context.store.meetings.list_guests(meeting.id)
-    return {
-        "label-meeting_chair": name(meeting.chair_id),
-        "label-meeting_secretary": name(meeting.secretary_id),
-        "label-meeting_guests": "; ".join(guest.name for guest in guests) or None,
-    }
+def _describe_format(meeting: Meeting) -> Text | None:
+    if meeting.place and meeting.link:
+        return Text("meeting-format-both")
+    if meeting.link:
+        return Text("meeting-format-online")
+    if meeting.place:
+        return Text("meeting-format-in-person")
+    return None
+
+
+def card_heading(context: Context, meeting: Meeting) -> Heading:
+    return Heading(
+        meeting.title,
+        eyebrow=joined(_name_other_body(context, meeting), _describe_format(meeting)),
+        status=meeting_status(meeting, context.now),
+        meta=_plan_meta(meeting, short_period(context, meeting)),
+        lead=local_day(context, meeting.starts_at),
+    )
+
+
+def _message_heading(context: Context, meeting: Meeting, title: Text) -> Heading:
+    meta = _plan_meta(meeting, period(context, meeting))
+    return Heading(title, eyebrow=_name_other_body(context, meeting), meta=meta)
 
 
 def open_button(meeting: Meeting) -> Button:
@@ -94,42 +120,44 @@ def calendar_button(meeting: Meeting) -> Button:
 
 
 def notice(context: Context, meeting: Meeting) -> Screen:
-    day = meeting.starts_at.astimezone(context.app.zone).date()
+    day = short_day(context, local_day(context, meeting.starts_at))
+    title = Text.of("meeting-notice-title", day=day, title=meeting.title)
     return screen(
-        Heading(Text.of("meeting-notice-title", day=day, title=meeting.title)),
-        Facts(plan_facts(context, meeting)),
+        _message_heading(context, meeting, title),
+        Heading(Text("label-meeting_agenda")),
         _agenda_text(context.store.agenda.list_for(meeting.id)),
-        buttons=[*rsvp_buttons(meeting), calendar_button(meeting), open_button(meeting)],
+        rsvp_options(meeting),
+        buttons=[calendar_button(meeting), open_button(meeting)],
     )
 
 
 def _agenda_text(items: Sequence[AgendaItem]) -> Text:
-    lines = []
+    entries = []
     length = 0
     for item, line in zip(items, rules.to_lines(items), strict=True):
         length += len(item.title) + len(item.speaker or "")
         if length > MAX_NOTICE_AGENDA_CHARS:
             break
-        lines.append(describe_line(item.number, line, is_late=item.is_late))
-    omitted_count = len(items) - len(lines)
+        entries.append(describe_line(item.number, line, is_late=item.is_late))
+    omitted_count = len(items) - len(entries)
     if omitted_count:
-        lines.append(Text.of("meeting-agenda-more", count=omitted_count))
-    return Text.of("meeting-notice-agenda", lines=tuple(lines))
+        entries.append(Text.of("meeting-agenda-more", count=omitted_count))
+    return lines(*entries)
 
 
 def amend_correction(meeting: Meeting, message: Screen, *, asks_again: bool) -> Screen:
     """Add the ways to answer anew and to correct one's calendar."""
-    buttons = (*rsvp_buttons(meeting), calendar_button(meeting), open_button(meeting))
-    message = replace(message, buttons=buttons)
+    message = replace(message, buttons=(calendar_button(meeting), open_button(meeting)))
     if asks_again:
-        return message.append(Text("meeting-asked-again"))
-    return message
+        return message.append(Text("meeting-asked-again"), rsvp_options(meeting))
+    return message.append(replace(rsvp_options(meeting), prompt=Text("rsvp-question-again")))
 
 
 def reminder(context: Context, meeting: Meeting) -> Screen:
+    title = Text.of("reminder-title", title=meeting.title)
     return screen(
-        Heading(Text.of("reminder-title", title=meeting.title)),
-        Facts(plan_facts(context, meeting)),
+        _message_heading(context, meeting, title),
+        Text("meeting-reminder"),
         buttons=[open_button(meeting)],
     )
 
@@ -191,7 +219,6 @@ def _find_own_email(request: Request) -> str | None:
 
 
 def calendar_file(request: Request, meeting: Meeting) -> TextFile:
-
     event = replace(
         _calendar_event(request, meeting),
         title=meeting.title,
@@ -202,31 +229,3 @@ def calendar_file(request: Request, meeting: Meeting) -> TextFile:
         is_cancelled=bool(meeting.cancel_reason),
     )
     return TextFile(CALENDAR_FILE_NAME, render_ical(event))
-
-
-def _status(meeting: Meeting, now: datetime) -> Status | None:
-    if meeting.cancel_reason:
-        return Status(Text("meeting-status-cancelled"), "bad")
-    stage = meeting.stage(now)
-    if stage is Stage.RUNNING:
-        return Status(Text("meeting-status-running"), "active")
-    if stage is Stage.AFTER:
-        return Status(Text("meeting-status-over"))
-    return None
-
-
-LIST_COLUMNS = (
-    Column(Text("label-meeting_title")),
-    Column(Text("meeting-when")),
-    Column(Text("meeting-status")),
-    Column(Text("label-body"), is_main=False),
-)
-
-
-def list_row(meeting: Meeting, bodies: Mapping[int, Body], now: datetime) -> Row:
-    details = [
-        ShortTime(meeting.starts_at, now),
-        _status(meeting, now),
-        body_name(bodies[meeting.body_id]),
-    ]
-    return Row(meeting.title, details, link=callbacks.ShowMeeting(meeting.id))

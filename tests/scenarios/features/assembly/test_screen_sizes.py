@@ -51,6 +51,7 @@ async def test_main_screens_have_at_most_six_rows_on_every_page(world: World) ->
     opened = await assembly.add_ballot(world, meeting)
     for_everybody = [
         callbacks.ShowMeetings(),
+        callbacks.ShowPastMeetings(),
         callbacks.ShowMeeting(meeting.id),
         callbacks.ShowAgenda(meeting.id),
         callbacks.ShowAgendaItem((await list_items(world, meeting))[0].id),

@@ -80,7 +80,7 @@ async def test_a_chat_is_edited_at_most_once_in_ten_seconds(
     assert all(later - earlier >= 10 for earlier, later in pairwise(edited_at))
     shown = list_posts(cluster, group)
     assert all(call.status != 429 for call in cluster.telegram.log)
-    assert "Обещали быть: 0 из 2" in shown[0]
+    assert "Обещали быть 0 из 2" in shown[0]
     assert "Ответили: 2 из 2" in shown[1]
 
 

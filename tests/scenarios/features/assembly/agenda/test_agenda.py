@@ -38,10 +38,11 @@ async def list_spoken(world: World, meeting: Meeting) -> list[str]:
 
 async def test_the_current_item_is_shared_and_a_stale_press_does_not_move_it(world, meeting):
     await open_item(world, meeting, account=SECOND_ORGANISER)
-    assert (await world.presses(ORGANISER, ru("item-next"))).startswith("Пункт 2 из 3")
-    assert (await world.presses(SECOND_ORGANISER, ru("item-next"))).startswith("Пункт 2 из 3")
+    for account in (ORGANISER, SECOND_ORGANISER):
+        shown = await world.presses(account, ru("item-next"))
+        assert shown.startswith("О взносах\nВопрос 2 из 3")
     assert "уже перешло" in world.alert(SECOND_ORGANISER)
-    assert "Сейчас: Пункт 2 из 3" in await open_item(await world.restart(), meeting, account=MEMBER)
+    assert "Сейчас вопрос 2 из 3" in await open_item(await world.restart(), meeting, account=MEMBER)
 
 
 async def test_an_item_that_was_never_reached_is_not_considered(world, meeting):
@@ -50,7 +51,7 @@ async def test_an_item_that_was_never_reached_is_not_considered(world, meeting):
     await open_item(world, meeting, 3)
     await world.presses(ORGANISER, ru("item-go-here"))
     assert ru("item-issue") in world.labels(ORGANISER)
-    assert "Пункт № 2 не рассмотрен." in await world.presses(ORGANISER, ru("item-finish"))
+    assert "Вопрос № 2 не рассмотрен." in await world.presses(ORGANISER, ru("item-finish"))
     assert "Собрание завершено" in await world.presses(ORGANISER, ru("item-finish-yes"))
     assert [item.is_reached for item in await list_items(world, meeting)] == [True, False, True]
     assert "Не рассматривался" in await open_item(world, meeting, 2, account=MEMBER)
@@ -59,8 +60,8 @@ async def test_an_item_that_was_never_reached_is_not_considered(world, meeting):
 async def test_typed_text_becomes_notes_that_can_be_undone_and_mended(world, meeting):
     await world.says(ORGANISER, "Слушали: Орлову о плане", "Иванов возрожал")
     shown = await world.says(ORGANISER, "Не туда")
-    assert "Записано в пункт 1" in shown
-    assert "Слушали: Орлову о плане\n\nВыступили: Иванов возрожал\nНе туда" in shown
+    assert "Записано в вопрос 1" in shown
+    assert "Слушали: Орлову о плане\nВыступили: Иванов возрожал\nНе туда" in shown
     assert "Не туда" not in await world.presses(ORGANISER, ru("item-note-undo"))
     assert "возрожал" in await world.presses(ORGANISER, ru("record-edit"), ru("label-item_spoke"))
     await world.says(ORGANISER, "Иванов возражал")
@@ -131,15 +132,15 @@ async def test_an_abandoned_motion_does_not_take_the_next_note(world, meeting):
 async def test_on_the_web_any_button_saves_the_note_under_the_item_of_its_page(world, meeting):
     page = await telegram_user_browser(world, ORGANISER)
     await page.opens("/agenda/1")
-    assert "Выступили: Первая" in await page.submits(
+    assert "Выступили Первая" in await page.submits(
         page.button(ru("item-note-save")), typed="Первая"
     )
     stale = page.button(ru("item-next"))
-    assert "Пункт 2 из 3" in await page.submits(stale, typed="Вторая")
+    assert "Вопрос 2 из 3" in await page.submits(stale, typed="Вторая")
     assert "уже перешло" in await page.submits(stale, typed="Третья")
     assert await list_spoken(world, meeting) == ["Первая\nВторая\nТретья", "", ""]
     await page.submits(page.button(ru("item-next")), typed="Решили:")
-    assert "Пункт 2 из 3" in page.text
+    assert "Вопрос 2 из 3" in page.text
     assert "Решили:</textarea>" in page.html
 
 
@@ -162,6 +163,6 @@ async def test_a_deleted_item_takes_its_drafts_and_leaves_no_gap(world, meeting)
     await assembly.add_ballot(world, meeting, item=3)
     await open_item(world, meeting, 2)
     await world.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
-    assert "Пункт 2 из 2. Разное" in await open_item(world, meeting, 2)
+    assert "Разное\nВопрос 2 из 2" in await open_item(world, meeting, 2)
     assert ru("record-delete") not in await world.all_labels(ORGANISER)
     assert await world.rows("SELECT id FROM ballots") == [(2,)]

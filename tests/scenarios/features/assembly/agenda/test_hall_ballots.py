@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 import pytest
+from httpx import URL
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import AGAINST, Ballot, BallotKind, Meeting, Procedure, Verdict
@@ -73,7 +74,7 @@ async def test_unanimously_counts_those_present_sends_nothing_and_stays_on_the_i
     before = count_messages(world)
     await world.presses(ORGANISER, ru("item-motion"), ru("hall-use-title"))
     shown = await world.presses(ORGANISER, ru("hall-unanimously"))
-    assert "Пункт 1 из 2" in shown
+    assert "Вопрос 1 из 2" in shown
     ballot = await assembly.load_ballot(world, 1)
     assert (ballot.question, ballot.verdict) == ("Утвердить план", Verdict.ADOPTED)
     assert ballot.awaits_signature
@@ -92,7 +93,7 @@ async def test_a_show_of_hands_with_one_against_sends_nothing(world, meeting):
     await world.presses(
         ORGANISER,
         row_label(ru("ballot-choice-against"), FIRST),
-        ru("hall-others", count=5, choice=ru("ballot-choice-for")),
+        ru("hall-others-for", count=5),
     )
     assert await read_votes(world) == all_for() | {FIRST: AGAINST}
     assert (await assembly.load_ballot(world, 1)).verdict is Verdict.ADOPTED
@@ -112,9 +113,7 @@ async def test_a_vote_reaches_those_present_at_night_and_a_latecomer_but_no_resu
     assert await list_informed(world) == [*NUMBERS]
     before = count_messages(world)
     await open_item(world, late)
-    await world.presses(
-        ORGANISER, ru("item-to-vote"), ru("hall-others", count=7, choice=ru("ballot-choice-for"))
-    )
+    await world.presses(ORGANISER, ru("item-to-vote"), ru("hall-others-for", count=7))
     assert count_messages(world) == before
 
 
@@ -124,8 +123,8 @@ async def test_an_own_vote_is_hidden_until_the_count_and_never_replaced(world, m
     await world.presses(MEMBER, ru("ballot-choice-against"))
     await send_callback(world, ORGANISER, callbacks.EnterHand(1, 1, 1, "for"))
     assert "проголосовала сама" in world.alert(ORGANISER)
-    assert f"{NAMES[1]} · проголосовала сама" in await world.says(ORGANISER, NAMES[1])
-    await world.presses(ORGANISER, ru("hall-others", count=5, choice=ru("ballot-choice-for")))
+    assert f"{NAMES[1]} · Проголосовала сама" in await world.says(ORGANISER, NAMES[1])
+    await world.presses(ORGANISER, ru("hall-others-for", count=5))
     assert await read_votes(world) == all_for() | {1: AGAINST}
 
 
@@ -152,9 +151,7 @@ async def test_a_vote_recorded_after_the_meeting_sends_nothing(world, meeting):
     await as_organiser(world, lambda request: close_meeting(request, meeting))
     before = count_messages(world)
     await move(world, "Ввести взносы")
-    await world.presses(
-        ORGANISER, ru("hall-vote"), ru("hall-others", count=6, choice=ru("ballot-choice-for"))
-    )
+    await world.presses(ORGANISER, ru("hall-vote"), ru("hall-others-for", count=6))
     assert await read_votes(world) == all_for()
     assert count_messages(world) == before
 
@@ -182,7 +179,7 @@ async def test_a_mis_ticked_hand_is_corrected_in_three_actions(world, meeting, s
     await world.presses(
         ORGANISER,
         row_label(ru("ballot-choice-against"), FIRST),
-        ru("hall-others", count=5, choice=ru("ballot-choice-for")),
+        ru("hall-others-for", count=5),
     )
     await send_callback(world, ORGANISER, callbacks.ShowBallot(1))
     chat = CountedChat(world, ORGANISER)
@@ -235,9 +232,7 @@ async def test_an_amendment_is_only_minuted_and_its_motion_stays_under_the_item(
     assert "только в протокол" in await world.presses(
         ORGANISER, row_label(ru("ballot-choice-against"), FIRST)
     )
-    counted = await world.presses(
-        ORGANISER, ru("hall-others", count=5, choice=ru("ballot-choice-for"))
-    )
+    counted = await world.presses(ORGANISER, ru("hall-others-for", count=5))
     assert "вдвое (поправка или порядок ведения) — Предложение принято" in counted
     assert "Решение принято" not in counted
     motion = await world.presses(ORGANISER, ru("item-put"))
@@ -334,9 +329,47 @@ async def test_on_the_web_a_hand_is_changed_in_its_row(world, meeting):
     await adopt_unanimously(world, "Ввести взносы")
     page = await telegram_user_browser(world, ORGANISER)
     await page.opens("/ballots/1/hands")
-    assert page.html.count('class="more choice"') == 7
+    assert page.html.count('class="segments') == 7
     await page.presses(ru("ballot-choice-against"))
     assert await read_votes(world) == all_for() | {FIRST: AGAINST}
+
+
+async def test_the_items_page_has_the_hands_while_its_ballot_is_open(world, meeting):
+    ballot = await assembly.add_ballot(world, meeting, "Ввести взносы")
+    page = await telegram_user_browser(world, ORGANISER)
+    await page.opens(f"/agenda/{ballot.agenda_item_id}")
+    shown = await page.submits(page.button(ru("hall-segment-against")), typed="Ким возражал")
+    assert page.url == f"/agenda/{ballot.agenda_item_id}"
+    assert "За 0 нужно 4 Против 1 Воздержались 0 Без отметки 5" in shown
+    assert "Ким возражал" in shown
+
+    shown = await page.presses(ru("hall-others-for", count=5))
+    assert ru("ballot-verdict-adopted") in shown
+    assert await read_votes(world) == all_for() | {FIRST: AGAINST}
+
+
+async def test_a_hand_keeps_the_pages_filter_and_search(world, meeting):
+    await assembly.add_ballot(world, meeting)
+    page = await telegram_user_browser(world, ORGANISER)
+    await page.opens("/ballots/1/hands")
+    await page.presses(f"{ru('hall-no-vote')} · 6", ru("hall-segment-for"))
+    assert NAMES[FIRST] not in page.text
+    assert NAMES[SECOND] in page.text
+
+    await page.opens(str(URL("/ballots/1/hands", params={"find": NAMES[LAST]})))
+    await page.presses(ru("hall-segment-against"))
+    assert NAMES[SECOND] not in page.text
+    assert await read_votes(world) == {FIRST: "for", LAST: AGAINST}
+
+
+async def test_the_pages_figures_do_not_show_a_pressed_vote(world, meeting):
+    ballot = await assembly.add_ballot(world, meeting)
+    page = await telegram_user_browser(world, ORGANISER)
+    await assembly.cast_vote(world, ballot, MEMBER, AGAINST)
+    shown = await page.opens("/ballots/1/hands")
+    assert "Голосовали сами 1" in shown
+    await assembly.cast_vote(world, ballot, MEMBER, "for")
+    assert await page.reloads() == shown
 
 
 async def test_no_screen_has_more_than_six_rows_apart_from_the_choices(world, meeting):
@@ -357,7 +390,7 @@ async def test_no_screen_has_more_than_six_rows_apart_from_the_choices(world, me
     await move(world, "Ввести взносы")
     for label in (
         ru("hall-vote"),
-        ru("hall-others", count=6, choice=ru("ballot-choice-for")),
+        ru("hall-others-for", count=6),
         "Ввести взносы",
         ru("ballot-correct-count"),
         ru("hall-to-item"),
@@ -390,7 +423,7 @@ async def test_the_screen_follows_the_phones_and_counting_is_in_view(world, meet
         await assembly.cast_vote(world, ballot, VOTER_BASE + number, "A")
     assert ru("hall-turnout", voted=4, present=6) in await wait_for_refresh(world)
     assert world.labels(ORGANISER).count(ru("hall-close")) == 1
-    assert any(label.startswith("Остальные (2)") for label in world.labels(ORGANISER))
+    assert any(label.startswith("Остальные 2") for label in world.labels(ORGANISER))
     assert ru("ballot-verdict-adopted") in await world.presses(ORGANISER, ru("hall-close"))
 
 
@@ -476,7 +509,7 @@ async def test_paper_totals_are_checked_and_wait_for_a_signature(world, meeting)
     assert "2. Против" in await world.says(ORGANISER, "1")
     assert "3, а у вас 2" in await world.says(ORGANISER, "1 0")
     assert "действительных бюллетеней только 5" in await world.says(ORGANISER, "5 1 0")
-    assert "не учтено: 1" in await world.says(ORGANISER, "4 0 0")
+    assert "Не учтён 1 выданный бюллетень" in await world.says(ORGANISER, "4 0 0")
     await world.presses(ORGANISER, ru("form-send-paper_count"))
     world.clock.tick(days=60)
     await world.settle()
@@ -533,7 +566,7 @@ async def test_six_items_and_two_decisions_reach_issued_minutes_in_16_actions(
         *(
             [
                 f"{ru('ballot-choice-against')}: ",
-                ru("hall-others", count=6, choice=ru("ballot-choice-for")),
+                ru("hall-others-for", count=6),
             ]
             if is_one_against
             else [ru("hall-unanimously")]

@@ -82,7 +82,7 @@ async def test_check_in_opens_by_itself_an_hour_ahead(world: World, meeting: Mee
     await open_card(world, meeting, IMPLANT)
     card = await world.presses(IMPLANT, ru("attendance-here-in_person"))
     assert "Вы отмечены" in card
-    assert "1 из 4 с правом голоса. Кворума нет, не хватает 1." in card
+    assert "1 из 4 с правом голоса\nКворума нет, не хватает одной организации." in card
     assert ru("attendance-here-in_person") not in world.labels(IMPLANT)
     assert "Кворум есть" in await scan_qr_code(world, meeting, CERAMICS)
     assert await list_present(world, meeting) == [2, 3]
@@ -157,7 +157,7 @@ async def test_who_came_takes_two_actions_or_three_with_ticks_and_sends_nothing(
     assert "О плане работы" in shown
     assert await list_present(world, running) == present
     assert await world.rows("SELECT id FROM outbox") == outbox
-    assert "Обь-Имплант» · ✓ онлайн · Человек 502" in await open_list(world, running)
+    assert "Обь-Имплант» — Онлайн\nЧеловек 502" in await open_list(world, running)
 
 
 @pytest.mark.parametrize(
@@ -175,7 +175,7 @@ async def test_director_who_sends_a_colleague_is_never_recorded(
     assert "Не указано, кто пришёл: ООО «Обь-Имплант»." in await world.presses(ORGANISER, who)
     shown = await open_list(world, meeting)
     assert "Человек 502" not in shown
-    assert "биокерамика» · ✓ очно · Игорь Напарник" in shown
+    assert "биокерамика» — Очно\nИгорь Напарник" in shown
 
 
 async def test_row_is_corrected(world: World, running: Meeting) -> None:
@@ -186,7 +186,7 @@ async def test_row_is_corrected(world: World, running: Meeting) -> None:
         ORGANISER, ru("attendance-correct"), "Обь-Имплант", ru("attendance-set-person")
     )
     assert "одного человека" in await world.says(ORGANISER, "Ким Олег\nОрлова Вера")
-    assert "✓ очно · Ким Олег" in await world.says(ORGANISER, "Ким Олег, юрист")
+    assert "Очно\nКим Олег" in await world.says(ORGANISER, "Ким Олег, юрист")
     assert (await load_seats(world, running))[2].attendee_position == "юрист"
 
     await world.says(ORGANISER, "имплант")
@@ -196,7 +196,7 @@ async def test_row_is_corrected(world: World, running: Meeting) -> None:
 
     for label, expected in (
         (ru("attendance-set-left"), "Кворума нет"),
-        (ru("attendance-set-online"), "✓ онлайн · Игорь Напарник"),
+        (ru("attendance-set-online"), "Онлайн\nИгорь Напарник"),
         (ru("attendance-set-absent"), "1 из 4"),
     ):
         await world.says(ORGANISER, "имплант")
@@ -230,7 +230,7 @@ async def test_correction_after_the_meeting_recounts(world: World, running: Meet
     shown = await world.presses(
         ORGANISER, ru("attendance-tick"), "Обь-Имплант", ru("form-complete")
     )
-    assert "Обь-Имплант» · не было" in shown
+    assert "Обь-Имплант» — Не было" in shown
     assert (await assembly.load_ballot(world, ballot.id)).verdict is Verdict.NO_QUORUM
 
 
@@ -253,7 +253,7 @@ async def test_guest_checks_in_by_the_qr_code(world: World, running: Meeting) ->
     await add_guest(world, running)
     assert "как гость" in await scan_qr_code(world, running, STRANGER)
     shown = await open_list(world, running)
-    assert "Степан Прохожий (гость) · ✓" in shown
+    assert "Степан Прохожий — На собрании\nГость" in shown
     assert "0 из 4" in shown
 
 

@@ -52,7 +52,7 @@ async def test_projector_follows_the_meeting_and_hides_choices_until_the_close(
     await assembly.check_in(cluster, meeting)
     await cluster.execute("UPDATE agenda_items SET spoke = 'Иванов возражал'")
     page = await hall.reloads()
-    assert "Пункт 1 из 2. О плане работы" in page
+    assert "Вопрос 1 из 2 О плане работы" in page
     assert "Кворум есть" in page
     assert render_qr_svg(cluster.app.context.start_link(f"checkin-{meeting.id}")) in hall.html
 

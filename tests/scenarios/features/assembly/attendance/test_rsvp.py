@@ -46,7 +46,9 @@ async def test_rsvp_takes_one_press_and_can_be_changed(world: World, meeting: Me
     assert "Ответ записан: ООО «Обь-Имплант» — «Буду очно»" in receipt
     assert len(receipt.splitlines()) == 2
     assert LINK in await world.presses(IMPLANT, ru("rsvp-online"))
-    assert "ваш ответ — «Буду онлайн»" in await open_card(world, meeting, IMPLANT)
+    assert "Ваш ответ записан: ООО «Обь-Имплант» — «Буду онлайн»" in await open_card(
+        world, meeting, IMPLANT
+    )
     assert ticked(ru("rsvp-online")) in world.labels(IMPLANT)
     assert "Ждём вашего ответа" not in await press(world, IMPLANT, ShowTasks())
 
@@ -63,8 +65,8 @@ async def test_list_has_the_forecast_and_members_see_only_who_comes(
     assert ru("listing-add") in world.labels(IMPLANT)
     await world.presses(CERAMICS, ru("rsvp-not_coming"))
     staff_list = await open_list(world, meeting)
-    assert "Обещали быть: 1 из 3 с правом голоса. Для кворума нужно ещё 1." in staff_list
-    assert "придёт коллега — 1, не смогут — 1, не ответили — 1" in staff_list
+    assert "Обещали быть 1 из 3 с правом голоса. Для кворума нужна ещё одна" in staff_list
+    assert "1 пришлёт коллегу · 1 не сможет · 1 без ответа" in staff_list
     member_list = await open_list(world, meeting, PARK)
     assert "Обь-Имплант" in member_list
     assert "биокерамика" not in member_list
@@ -112,10 +114,10 @@ async def test_staff_enter_and_correct_a_phoned_answer(world: World, meeting: Me
     assert "Внесено организаторами" in await world.presses(ORGANISER, ru("rsvp-is-coming"))
     assert "Организаторы внесли ответ" in world.screen(IMPLANT)
     await world.presses(ORGANISER, ru("rsvp-change"), ru("rsvp-is-not_coming"))
-    assert "Не смогут (внёс организатор)" in await open_list(world, meeting)
+    assert "Не смогут\nОтвет внесли организаторы" in await open_list(world, meeting)
 
     await world.presses(IMPLANT, ru("rsvp-online"))
-    assert "внёс организатор" not in await open_list(world, meeting)
+    assert ru("rsvp-is-entered") not in await open_list(world, meeting)
     assert await list_answers(world, meeting) == [None, Rsvp.ONLINE, None]
 
 
@@ -138,9 +140,12 @@ async def test_page_marks_the_answer_and_has_the_list(world: World, meeting: Mee
     browser = await telegram_user_browser(world, IMPLANT)
     await browser.opens(f"/meetings/{meeting.id}")
     assert "Ответ записан" in await browser.presses(ru("rsvp-online"))
-    assert 'aria-pressed="true">Буду онлайн' in browser.html
+    assert (
+        ru("rsvp-own", name=users.participant(2).short_name, answer="Буду онлайн") in browser.text
+    )
+    assert browser.html.count('aria-pressed="true"') == 1
     assert '<span class="badge active">Будут онлайн</span>' in browser.html
-    assert "<progress" in browser.html
+    assert 'class="meter"' in browser.html
 
 
 async def test_export_has_every_invited_organisation(world: World, meeting: Meeting) -> None:

@@ -62,8 +62,8 @@ async def test_guest_who_signs_in_reads_that_meeting_only(cluster: EmailWorld) -
     browser = await WebSite(cluster).new_client().logs_in(GUEST_EMAIL)
     await browser.presses(ru("consent-agree"))
     assert "О создании кластера" in await browser.opens("/meetings/1")
-    assert "16 марта" in await browser.opens("/meetings")
-    assert "30 марта" not in browser.text
+    assert meetings.TITLE in await browser.opens("/meetings")
+    assert OTHER_TITLE not in browser.text
     assert OTHER_ITEM not in await browser.opens("/meetings/2", status=404)
     assert "Обь-Имплант" not in await browser.opens("/participants", status=403)
 
@@ -72,7 +72,7 @@ async def test_guest_who_signs_in_reads_that_meeting_only(cluster: EmailWorld) -
 
 
 async def test_members_see_the_names_of_guests_but_no_addresses(cluster: EmailWorld) -> None:
-    assert "Гости: Анна Орлова; Борис Ким" in await meetings.open_meeting(cluster, MEMBER)
+    assert "Гости\nАнна Орлова; Борис Ким" in await meetings.open_meeting(cluster, MEMBER)
     assert GUEST_EMAIL not in str(cluster.messages(MEMBER))
 
 
@@ -113,5 +113,5 @@ async def test_guest_who_is_to_chair_another_meeting_is_invited(cluster: EmailWo
     card = await cluster.presses(
         ORGANISER, ru("label-meeting_chair"), "Анна Орлова", ru("record-save")
     )
-    assert "Председатель: Анна Орлова" in card
+    assert "Анна Орлова\nПредседатель" in card
     assert OTHER_ITEM in email_text(cluster.mail.emails_to(GUEST_EMAIL)[-1])

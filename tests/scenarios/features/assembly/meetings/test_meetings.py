@@ -6,6 +6,7 @@ from datetime import timedelta
 
 import pytest
 
+from bot.features.assembly.callbacks import ShowBodies
 from bot.features.assembly.models import Meeting
 from bot.framework.records.callbacks import EditRecord
 from tests.support.labels import ru
@@ -21,6 +22,7 @@ from tests.support.steps.meetings import (
     fill_meeting_form,
     open_meeting,
 )
+from tests.support.steps.people import register_organisers
 from tests.support.steps.records import attach, file_names, texts, wait
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
 from tests.support.users import ORGANISER, SECOND_ORGANISER
@@ -61,9 +63,9 @@ async def test_notice_has_the_plan_the_agenda_and_rsvp_buttons(cluster: World) -
     assert "По правилам" not in review
     assert len(cluster.messages(ORGANISER)[-1]["buttons"]) <= 6
     card = await cluster.presses(ORGANISER, ru("form-send-meeting"))
-    assert "Секретарь: Ольга Секретарёва" in card
+    assert "Ольга Секретарёва\nСекретарь" in card
     notice = cluster.screen(FIRST)
-    for fact in (TITLE, "16 марта 2026", "10:00", f"Место: {PLACE}\n", LINK, "О создании кластера"):
+    for fact in (TITLE, "16 марта 2026", "10:00", f"\n{PLACE}\n", LINK, "О создании кластера"):
         assert fact in notice.replace("\xa0", " ")
     assert {
         ru("rsvp-coming"),
@@ -140,7 +142,7 @@ async def test_invalid_answers_are_refused_with_guidance(cluster: World) -> None
     await cluster.says(ORGANISER, "16 марта 10:00", PLACE, "Отчёт")
     await cluster.presses(ORGANISER, ru("label-meeting_until"))
     assert "позже начала" in await cluster.says(ORGANISER, "9:30")
-    assert "до 13:00" in await cluster.says(ORGANISER, "до 13:00")
+    assert "10:00–13:00" in await cluster.says(ORGANISER, "до 13:00")
     await cluster.presses(ORGANISER, ru("label-meeting_link"))
     assert "не похоже на ссылку" in await cluster.says(ORGANISER, "в зуме")
     assert "https://zoom.us/j/1" in await cluster.says(ORGANISER, "zoom.us/j/1")
@@ -149,7 +151,7 @@ async def test_invalid_answers_are_refused_with_guidance(cluster: World) -> None
 async def test_short_notice_is_said_and_does_not_wait_for_the_morning(cluster: World) -> None:
     cluster.clock.tick(hours=13)
     review = await fill_meeting_form(cluster, when="завтра в 9:00")
-    assert "извещают за 14 дн., а до него осталось 1 дн." in review
+    assert "извещают за 14 дней, а до него остался 1 день." in review
     await cluster.presses(ORGANISER, ru("form-send-meeting"))
     assert texts(cluster, FIRST, INVITATION)
 
@@ -187,8 +189,8 @@ async def test_a_council_meeting_like_the_last_one_takes_five_actions(cluster: W
 
 
 async def test_the_card_of_a_body_opens_the_form_for_it(cluster: World) -> None:
-    await cluster.says(ORGANISER, "/meetings")
-    await cluster.presses(ORGANISER, ru("bodies"), COUNCIL, ru("body-call-meeting"))
+    await press(cluster, ORGANISER, ShowBodies())
+    await cluster.presses(ORGANISER, COUNCIL, ru("body-call-meeting"))
     assert f"Орган: {COUNCIL}" in await cluster.says(
         ORGANISER, TITLE, "20 марта 15:00", PLACE, "Смета"
     )
@@ -207,7 +209,7 @@ async def test_a_meeting_is_called_and_moved_on_the_page(cluster: World) -> None
     assert "Смета" in await page.presses(ru("form-send-meeting"))
     await page.presses(ru("record-edit"))
     await page.fills(meeting_start="2026-03-19T10:00")
-    assert "19 марта, 10:00, до 16:00" in await page.fills()
+    assert "19 марта, 10:00–16:00" in await page.fills()
 
 
 # Editing
@@ -461,8 +463,36 @@ async def test_list_has_the_nearest_first_and_then_the_past(cluster: World) -> N
         await assembly.add_meeting(cluster, title=title, starts_at=starts_at)
     await assembly.add_meeting(cluster, is_remote=True)
     await cluster.says(FIRST, "/meetings")
-    assert cluster.labels(FIRST)[:4] == ["Ближнее", "Дальнее", "Недавнее", "Давнее"]
+    assert cluster.labels(FIRST)[:3] == ["Ближнее", "Дальнее", ru("meetings-past")]
     assert "Заочное" not in cluster.screen(FIRST)
+    await cluster.presses(FIRST, ru("meetings-past"))
+    assert cluster.labels(FIRST)[:3] == ["Недавнее", "Давнее", ru("meetings-upcoming")]
+
+
+async def test_list_has_the_readers_own_answer(cluster: World) -> None:
+    assert ru("meetings-none") in await cluster.says(FIRST, "/meetings")
+    await call_meeting(cluster)
+    await cluster.presses(FIRST, ru("rsvp-online"))
+    assert f"{TITLE} — {ru('rsvp-online')}" in await cluster.says(FIRST, "/meetings")
+    assert f"{TITLE} — {ru('meeting-awaits-rsvp')}" in await cluster.says(SECOND, "/meetings")
+
+
+async def test_page_has_the_agendas_times_and_only_staff_see_who_refused(cluster: World) -> None:
+    await call_meeting(cluster)
+    await cluster.presses(SECOND, ru("rsvp-not_coming"))
+    shown = await (await telegram_user_browser(cluster, FIRST)).opens("/meetings/1")
+    assert "О создании кластера ЦКР 10:15" in shown
+    assert ru("rsvp-is-not_coming") not in shown
+    assert "Не смогут 1" in await (await telegram_user_browser(cluster, ORGANISER)).opens(
+        "/meetings/1"
+    )
+
+
+async def test_a_meeting_without_voters_has_no_zero_of_zero(world: World) -> None:
+    await register_organisers(world)
+    card = await call_meeting(world)
+    assert ru("attendance-no-voters") in card
+    assert "из 0" not in card
 
 
 async def test_card_fits_six_rows_for_every_role_at_every_stage(cluster: World) -> None:

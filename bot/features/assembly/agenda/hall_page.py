@@ -1,0 +1,190 @@
+"""The page on which a ballot is held in the hall: its item, with the motion and the hands."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.agenda import cards, hall_views, item_buttons, rules
+from bot.features.assembly.agenda.hall_state import Hall
+from bot.features.assembly.agenda.item_state import load_item_state
+from bot.features.assembly.agenda.rules import ABSENT
+from bot.features.assembly.ballot_words import show_question
+from bot.features.assembly.ballots import views as ballot_views
+from bot.features.assembly.counting.rules import count_box
+from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, RollEntry, Threshold
+from bot.framework.records.callbacks import EditRecord, RemoveRecord
+from bot.framework.request import Request
+from bot.framework.screen import (
+    Avatar,
+    Block,
+    Button,
+    ButtonKind,
+    Callout,
+    Choice,
+    Figure,
+    Figures,
+    Look,
+    Row,
+    Screen,
+    Status,
+    StatusTone,
+    Table,
+    Text,
+    Value,
+    lines,
+)
+
+UNMARKED = "unmarked"
+"""In place of a mark, it narrows the list to those who are present and have no vote yet."""
+
+_SEGMENT_LABELS = {
+    FOR: Text("hall-segment-for"),
+    AGAINST: Text("hall-segment-against"),
+    ABSTAIN: Text("hall-segment-abstain"),
+    ABSENT: Text("hall-segment-absent"),
+}
+_TONES: dict[str | None, StatusTone] = {FOR: "good", AGAINST: "bad"}
+
+
+def hall_page(request: Request, hall: Hall, mark: str = "") -> Screen:
+    """Return the page of a ballot that is neither final nor cancelled."""
+    ballot = hall.ballot
+    is_filtered = mark == UNMARKED and ballot.is_open
+    state = load_item_state(request, request.store.agenda.get(ballot.agenda_item_id))
+
+    blocks: list[Block | None] = [_motion_callout(request, hall)]
+    if ballot.verdict:
+        blocks += ballot_views.result_blocks(ballot, count_box(ballot, hall.box))
+    elif ballot.is_open and not ballot.is_on_paper and hall.present:
+        blocks.append(_figures(hall))
+    if hall.has_table:
+        blocks.append(_hands_table(hall, is_filtered=is_filtered))
+    blocks.append(cards.item_aside(request, state, *cards.notes_blocks(request, state)))
+    page = cards.item_card(request, state, blocks, item_buttons.ballot_buttons(state))
+
+    source: callbacks.ShowHands | callbacks.AskForHands = callbacks.ShowHands(ballot.id)
+    if is_filtered:
+        source = callbacks.AskForHands(ballot.id, UNMARKED)
+    note_input = page.text_input and replace(page.text_input, is_in_aside=True)
+    buttons = _list_head_buttons(hall, page)
+    page = replace(page, buttons=buttons, source=source, live=None, text_input=note_input)
+    if ballot.opened_at:
+        return page
+    # Here "Edit" means the motion, so the item's own is left to its page.
+    of_item = (EditRecord.of(state.item), RemoveRecord.of(state.item))
+    return page.keep_buttons(lambda button: button.callback not in of_item)
+
+
+def _list_head_buttons(hall: Hall, item_page: Screen) -> tuple[Button, ...]:
+    """Return the item's buttons. None is primary: the next step is under the motion."""
+    ballot = hall.ballot
+    buttons = []
+    if not ballot.is_open:  # while it is open, this is the item's page
+        buttons.append(hall_views.item_button(ballot))
+    if not ballot.opened_at:
+        buttons += ballot_views.reading_buttons(ballot)
+    for button in item_page.buttons:
+        if button.callback == callbacks.ShowHands(ballot.id):
+            continue
+        if button.kind is ButtonKind.PRIMARY:
+            buttons.append(replace(button, kind=ButtonKind.SECONDARY))
+        else:
+            buttons.append(button)
+    return tuple(buttons)
+
+
+def _motion_callout(request: Request, hall: Hall) -> Callout:
+    ballot = hall.ballot
+    buttons = hall_views.list_actions(request, hall, rules.list_marks(ballot))
+    closing = hall_views.closing_button(hall)
+    if buttons and closing.kind is not ButtonKind.PRIMARY:
+        buttons = [buttons[0].as_primary(), *buttons[1:], closing]
+    else:
+        buttons = [closing, *buttons]
+    notes = [*hall_views.list_question_notes(request, ballot), *hall_views.list_hints(hall)]
+    tone: StatusTone = "active" if ballot.is_open else "neutral"
+    title = hall_views.state_title(hall)
+    return Callout(tone, title, show_question(ballot.question), lines(*notes), buttons)
+
+
+def _figures(hall: Hall) -> Figures:
+    """Count a motion's hands. Votes that were pressed are only counted together until the close."""
+    ballot = hall.ballot
+    votes = hall.box.votes.values()
+    present = len(hall.present)
+    if not (ballot.is_for_or_against and hall.has_table):
+        unit = Text.of("of-total", total=present)
+        voted = len(votes)
+        return Figures([Figure(Text("hall-voted"), voted, unit, done=voted, total=present)])
+
+    hands = [vote.choice for vote in votes if not vote.source.is_pressed]
+    pressed_count = len(votes) - len(hands)
+    in_favour = Figure(_SEGMENT_LABELS[FOR], hands.count(FOR))
+    if hall.has_quorum and not pressed_count and ballot.terms.threshold is not Threshold.PLURALITY:
+        needed = count_box(ballot, hall.box).needed
+        in_favour = replace(in_favour, unit=Text.of("hall-needed", needed=needed))
+    figures = [
+        in_favour,
+        Figure(_SEGMENT_LABELS[AGAINST], hands.count(AGAINST)),
+        Figure(_SEGMENT_LABELS[ABSTAIN], hands.count(ABSTAIN)),
+    ]
+    if pressed_count:
+        figures.append(Figure(Text("hall-pressed-count"), pressed_count))
+    figures.append(Figure(Text("hall-no-vote"), len(_list_unmarked(hall))))
+    return Figures(figures)
+
+
+def _list_unmarked(hall: Hall) -> list[RollEntry]:
+    return [entry for entry in hall.present if entry.organisation_id not in hall.box.votes]
+
+
+def _hands_table(hall: Hall, *, is_filtered: bool) -> Table[RollEntry]:
+    """Return the voters by name, those who are absent last. A hand moves no row."""
+    ballot = hall.ballot
+    entries = hall.present
+    if ballot.opened_at:
+        entries += [entry for entry in hall.box.voters if not entry.is_present]
+    filters = []
+    if ballot.is_open:
+        unmarked = _list_unmarked(hall)
+        show_all = callbacks.ShowHands(ballot.id)
+        show_unmarked = callbacks.AskForHands(ballot.id, UNMARKED)
+        filters = [
+            Button(Text("hall-all"), show_all, is_chosen=not is_filtered, count=len(entries)),
+            Button(Text("hall-no-vote"), show_unmarked, is_chosen=is_filtered, count=len(unmarked)),
+        ]
+        if is_filtered:
+            entries = unmarked
+    # Segments hold a motion's marks. The options of a choice are long, and get a menu.
+    look = Look.GRID if ballot.is_for_or_against else Look.PLAIN
+    return Table(
+        entries,
+        lambda entry: _row(hall, entry),
+        hall_views.COLUMNS,
+        look=look,
+        filters=filters,
+        search=Text("attendance-search"),
+    )
+
+
+def _row(hall: Hall, entry: RollEntry) -> Row:
+    ballot = hall.ballot
+    avatar = Avatar(entry.name, is_organisation=True)
+    vote = hall_views.describe_vote(hall, entry)
+    if hall.has_pressed(entry):
+        return Row(entry.name, [vote], lead=avatar)
+    if not ballot.is_for_or_against:
+        menu = hall_views.list_hand_buttons(hall, entry, rules.list_marks(ballot))
+        return Row(entry.name, [Choice(vote, menu)], lead=avatar)
+
+    choice = hall.get_choice(entry)
+    segments = []
+    for mark, label in _SEGMENT_LABELS.items():
+        for button in hall_views.list_hand_buttons(hall, entry, [mark]):
+            segments.append(replace(button, label=label, is_chosen=mark == choice))
+    title: Value = entry.name
+    if not entry.is_present:
+        title = lines(entry.name, Text("hall-absent"))
+    state = Status(vote, _TONES.get(choice, "neutral"))
+    return Row(title, [Choice(state, segments)], lead=avatar)
