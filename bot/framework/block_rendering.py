@@ -205,7 +205,7 @@ class BlockRenderer:
         style = _style(value.text)
         if value.date_button:
             options = self.buttons([value.date_button])
-            return style._replace(options=options, field_date=str(value.text))
+            return style._replace(options=options, field_date=str(value.day))
         return style._replace(options=self.buttons(value.options))
 
     def _lead(self, lead: Lead) -> RenderedLead | None:

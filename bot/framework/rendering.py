@@ -90,6 +90,8 @@ class _Rendering:
     def render(self, screen: Screen) -> RenderedScreen:
         if self.viewport.query:
             screen = replace(screen, blocks=tuple(map(self._narrow_to_query, screen.blocks)))
+        if self.viewport.rows_per_page is None:
+            screen = replace(screen, blocks=tuple(map(_in_chat_order, screen.blocks)))
         tables = self._list_paged_tables(screen)
         actions = self._actions(screen)
         pages = self._split_into_pages(tables, actions, has_source=screen.source is not None)
@@ -273,6 +275,15 @@ class _Rendering:
         url = escape(self.page_url(rendered.source))
         label = self.parts.html(Text("page-whole-list"))
         return f'{self.parts.html(position)} · <a href="{url}">{label}</a>'
+
+
+def _in_chat_order(block: Block) -> Block:
+    if not isinstance(block, Table) or block.chat_items is None:
+        return block
+    to_row = block.to_row
+    return replace(
+        block, items=block.chat_items, to_row=lambda item: replace(to_row(item), group=None)
+    )
 
 
 def _walk_blocks(screen: Screen) -> Iterator[tuple[Block, bool]]:

@@ -120,10 +120,12 @@ class Choice:
     text: Value
     options: Sequence[Button]
     date_button: Button | None = None
-    """The button that replaces the options if `text` is a date.
+    """The button that replaces the options if `text` names a date.
 
     A page adds the chosen date to the button's data, in ISO format.
     """
+    day: date | None = None
+    """The date with which the field of `date_button` opens."""
 
 
 Value = (
@@ -452,6 +454,11 @@ class Table(Generic[T]):
     """Names a field on the page that narrows the list to the rows with the typed words."""
     today: date | None = None
     """The day that a timeline marks."""
+    chat_items: Sequence[T] | None = None
+    """The same items in the order for a chat, whose pages are short: the most urgent first.
+
+    That order breaks up the groups, so the rows then have none.
+    """
 
 
 @dataclass(frozen=True)

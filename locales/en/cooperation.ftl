@@ -2,9 +2,12 @@
 
 menu-cooperation = Cooperation
 command-cooperation = links, needs and joint projects
-cooperation-links = Confirmed links: { $count }
-cooperation-needs = Open: { $count }
-cooperation-projects = In total: { $count }
+cooperation-links-caption = Who works with whom
+cooperation-links = { $count ->
+        [0] No confirmed links yet
+        [one] { $count } confirmed link
+       *[other] { $count } confirmed links
+    }
 
 ## Links
 
@@ -36,7 +39,8 @@ link-status-planned = planned
 link-status-proposed = awaiting confirmation
 link-status-disputed = disputed
 link-status-ended = ended
-link-stated-as = { $state } (stated as { $status })
+link-stated-active = Stated as active
+link-stated-planned = Stated as planned
 label-link_contract = Contract
 question-link_contract = <b>The number and date of the contract.</b> Only the two sides and the organisers will see them.
 link-same-sides = The supplier and the customer are the same. Choose another customer.
@@ -45,6 +49,10 @@ link-exists = This link has already been stated.
 link-not-yours = Only its sides and the organisers have access to this link.
 
 link-title = { $supplier } → { $customer }: { $subject }
+link-sides = { $supplier } supplies { $customer }
+link-question = Is this right?
+link-already-counts = The link already counts
+link-may-dispute = You need not confirm it. Answer only if it is wrong.
 link-confirmation = Confirmation
 link-entered = entered by the organisers
 link-answer-proposed = awaited from { $name }
@@ -68,14 +76,15 @@ link-cancel-sure = <b>End the link “{ $title }”?</b>
 link-cancel-yes = Yes, end it
 link-cancelled = The link has ended and no longer counts.
 link-cancelled-by = Ended on { $at }, { $name }
-link-is-ended = This link has ended. If it has resumed, state it again: /cooperation.
+link-is-ended = This link has ended. If it has resumed, state it again under “Cooperation”.
 
-links-button = Links
 links-own = Our links
 links-of = Links: { $organisation }
-links-none = No links yet.
-links-customers = Supplies to
-links-suppliers = Buys from
+links-none = No links yet
+links-how = A link is a supply, a service or joint work between two participants. One side states it, and the other confirms it.
+links-customers = Customers
+links-suppliers = Suppliers
+links-on-map = On the map
 links-open-card = Organisation’s profile
 table-links = Links
 links-export-share = Supplier’s output used in the cluster, %
@@ -83,6 +92,14 @@ links-export-share = Supplier’s output used in the cluster, %
 ## Connectedness
 
 connectedness-title = Connectedness
+connectedness-none = No confirmed links yet
+connectedness-all-links = Links
+connectedness-largest = Largest group
+connectedness-active = { $count ->
+        [0] None is active yet
+        [one] { $count } is active
+       *[other] { $count } are active
+    }
 connectedness-links = Confirmed links
 connectedness-links-value = { $total }, of which active: { $active }
 connectedness-pairs = Linked pairs
@@ -90,6 +107,9 @@ connectedness-group = Largest connected group
 connectedness-part = { $part } of { $total }
 connectedness-density = Density
 connectedness-decimal = { $whole }.{ $tenths }% of possible pairs
+connectedness-percent = { $whole }.{ $tenths }%
+connectedness-of-pairs = of all possible pairs
+connectedness-method = How it is counted
 connectedness-industrial = Industrial participants
 connectedness-industrial-value = { $count }{ $unknown ->
         [0] {""}
@@ -98,16 +118,23 @@ connectedness-industrial-value = { $count }{ $unknown ->
 connectedness-shares = Their share of output in the cluster
 connectedness-shares-value = { $benchmark }% or more: { $reached }; less: { $below }; not declared: { $unknown }
 connectedness-basis = Pairs, the group and density count active links between participants with a vote.
-connectedness-unlinked = Without active links: { $count }
-connectedness-linked = With active links: { $count }
-connectedness-unconfirmed = Not confirmed: { $count }
-connectedness-counts = As supplier: { $given }, as customer: { $received }
+connectedness-unlinked = Without active links · { $count }
+connectedness-linked = With active links · { $count }
+connectedness-unconfirmed = Not confirmed
+connectedness-given = { $count ->
+        [one] { $count } link with customers
+       *[other] { $count } links with customers
+    }
+connectedness-received = { $count ->
+        [one] { $count } link with suppliers
+       *[other] { $count } links with suppliers
+    }
 connectedness-map = Map of links: who supplies whom
 connectedness-map-part = { $shown } of { $total } partners: { $organisation }
 connectedness-map-alt = A map of links. The list gives the same facts.
 connectedness-legend = Arrows point to customers; dashed links are planned
 connectedness-legend-unlinked = Red marks participants without active links
-connectedness-matrix = Matrix for Excel
+connectedness-matrix = Download the matrix
 connectedness-matrix-title = Matrix of links
 connectedness-matrix-corner = Rows are suppliers, columns are customers.
     Cells count active links,
@@ -120,25 +147,31 @@ link-survey-result = Your links are stated, and the share of output is on your o
 ## Needs
 
 needs = Needs
-needs-hint = Needs come from the profiles of organisations and from projects. Partners are matched by the words of their offers.
-needs-none = Nobody is looking for anything yet. Enter needs on an organisation’s profile or in a project, and the bot will suggest likely partners.
-needs-edit = Edit our needs
+needs-hint = What participants and projects are looking for. We match partners by the words of their offers.
+needs-none = Nobody is looking for anything yet
+needs-how = Enter needs on an organisation’s profile or in a project, and we will suggest likely partners.
+needs-edit = Edit ours
 needs-edit-of = Edit: { $name }
-need-column = Need
-need-owner = Who needs it
-need-partners = Likely partners
-need-of-project = { $name }, project “{ $project }”
-need-may-help = May help:
-    { $lines }
-need-partner = { $name }, { $contact }
+need-of = Wanted by { $name }
+need-of-project = Wanted by { $name } for the project “{ $project }”
+need-partner = Try { $name }, { $contact }
 
 ## Joint projects
 
 projects = Joint projects
-projects-none = There are no joint projects yet. A title and a goal are enough to propose one.
-project-column = Project
+projects-none = There are no joint projects yet
+projects-how = A title and a goal are enough to propose one.
+projects-search = Project or organisation
+project-led-by = Led by { $name }
+project-leads = Leads the project
+project-joins = Takes part
+project-size = { $count ->
+        [one] { $count } organisation
+       *[other] { $count } organisations
+    }
+project-terms = Budget and dates
 project-place = priority { $place }
-project-new = New project
+project-new = Propose a project
 record-name-project = Joint project
 form-name-project = new project
 form-send-project = Create project
@@ -174,19 +207,19 @@ question-project_priority = <b>Priority.</b> A number; 1 is the most important.
 project-priority-shape = Enter a whole number from 1 to 999, such as 2.
 project-ends-too-early = The end ({ $end }) is before the start ({ $start }). Correct one of the dates.
 project-not-yours = Only the project’s lead and the organisers can change it.
-project-list = <b>{ $caption }</b>
-    { $lines }
-project-bullet = • { $line }
 
 project-notice = Your organisation takes part in the project “{ $title }”
 project-notice-body = No answer is needed. If this is a mistake, a participant can open the project and leave it.
-project-recalled = Your organisation is no longer listed in one of the joint projects. All projects: /cooperation.
+project-recalled = Your organisation is no longer listed in one of the joint projects. You will find all projects under “Cooperation”.
 project-leave = Leave the project
 project-leave-sure = Leave the project “{ $title }”?
 project-leave-effect = The lead will be told. It or the organisers can add you again.
 project-left-notice = { $name } has left the project “{ $title }”.
 project-milestones = Milestones
 project-milestone = Milestone
+project-plan = Milestones
+project-no-milestones = There are no milestones yet. The organisers add them, and their dates go on the road map.
 project-add-milestone = Add a milestone
+project-download-passport = Download the passport
 project-passport = Project passport
 project-passport-note = As of { $day }.

@@ -2,7 +2,9 @@
 
 menu-documents = Documents
 command-documents = strategy, charter and their review
-documents-none = There are no documents yet. The cluster's strategy, programme, charter and agreements are kept here with all their versions.
+documents-none = There are no documents yet
+documents-about = The cluster’s strategy, programme, charter and agreements will be kept here with all their versions. The organisers add them.
+documents-search = Title of a document
 record-name-document = Document
 document-new = Add a document
 form-name-document = a new document
@@ -14,25 +16,31 @@ field-document_file = <b>File</b> Preferably a DOCX. It stays a draft until you 
 label-document_file = File
 question-document_drafter = <b>Drafter</b> This organisation uploads versions and answers comments. Without one, the organisers do.
 label-document_drafter = Drafter
-document-drafter-staff = The organisers
-document-status = Status
-document-sender = From
-document-sender-staff = the cluster's organisers
+document-drafted-by = Drafted by { $name }
+document-drafted-by-staff = Drafted by the organisers
+document-sent-by-staff = Sent by the cluster’s organisers
+document-no-file = No file yet
+document-versions = Versions
+document-no-versions = There are no versions yet. The drafter or the organisers will upload the first.
+document-you-draft-title = You are the drafter of “{ $title }”
 document-you-draft = The organisers have named your organisation ({ $name }) as the drafter of this document. You can upload its versions and answer comments.
-document-cancelled-because = <b>Withdrawn.</b> Reason: { $reason }
+document-cancelled = Withdrawn
 document-missing = There is no such document, or you cannot see it.
 document-not-yours = Only the document's drafter and the organisers can do this.
 
 record-name-document_version = Version
 version-number = Version { $edition }
+version-dated = Version { $edition } of { $day }
 version-title = { $title }, version { $edition }
-version-status-draft = draft
-version-status-published = published
-version-status-in_review = in review
-version-status-on_ballot = on a ballot
-version-status-in_force = in force
-version-status-superseded = not in force
-version-status-cancelled = withdrawn
+version-status-draft = Draft
+version-status-published = Published
+version-status-in_review = In review
+version-status-on_ballot = On a ballot
+version-status-in_force = In force
+version-status-superseded = Not in force
+version-status-cancelled = Withdrawn
+version-next-steps = What next for version { $edition }?
+version-is-adopted = Adopted by a ballot
 version-new = Upload a version
 form-name-document_version = a new version of a document
 form-send-document_version = Save
@@ -45,25 +53,35 @@ question-version_send = <b>Send to all participants</b>
 label-version_send = Send to all
 version-preview-draft = <b>Save this version of “{ $title }” as a draft?</b>
 version-preview-sending = <b>Send out the file “{ $name }”?</b>
-    { $title }. Organisations that receive it: { $count }.
+    { $title }. It goes to { $count ->
+        [one] { $count } organisation
+       *[other] { $count } organisations
+    }.
 version-publish = Publish
 version-publish-yes = Yes, send it
-version-uploaded = Uploaded
+version-uploaded = Uploaded on { $day }
 version-was-uploaded = A new draft from the drafter ({ $name }): { $title }.
 version-is-draft = Only the drafter and the organisers see a draft.
 version-not-yours = The drafter and the organisers can change a draft; only the organisers can change a version that was sent out.
+version-unreadable = The file could not be read
 version-unreadable-damaged = The file seems to be damaged: its text could not be read. Check that it opens.
 version-unreadable-encrypted = The file has a password. Participants cannot open it without that.
 version-unreadable-missing = The file did not arrive or was not accepted, so it cannot be searched or compared. Upload it again.
 version-unreadable-too_large = The file is saved, but is too large to search or compare.
 
 version-changes = What changed
-version-all-changes = All changes in Word
+version-all-changes = Download all changes
 version-being-compared = Comparing it with the earlier version…
-version-change-counts = Paragraphs changed since version { $previous }: { $paragraphs }. Words <b>added</b>: { $added }, <s>removed</s>: { $removed }.
+version-change-counts = { $paragraphs ->
+        [one] { $paragraphs } paragraph has
+       *[other] { $paragraphs } paragraphs have
+    } changed since version { $previous }. Words: { $added } <b>added</b>, { $removed } <s>removed</s>.
 version-change = <i>{ $section }</i>
     { $text }
-version-more-changes = More changed paragraphs: { $count }. They are in the Word file.
+version-more-changes = The Word file has { $count ->
+        [one] { $count } more changed paragraph
+       *[other] { $count } more changed paragraphs
+    }.
 version-same-text = The text is the same as in version { $previous }. Formatting and pictures are not compared.
 version-not-compared = There is no comparison with an earlier version: both must be DOCX files without a password, and not too large.
 version-changes-title = { $title }: changes from version { $previous } to version { $edition }
@@ -78,7 +96,10 @@ version-is-decided = This version or a later one has been adopted. To go back to
 version-is-on-ballot = Wait for the result of the ballot on { $title }.
 version-ballot-outdated = The document's title or file has changed, so the question is out of date. Open the document and press “Put to a vote” again.
 version-not-seen = Participants have not seen this version. It opens to them when the voting starts.
-version-has-unanswered = Comments without an answer: { $count }.
+version-has-unanswered = { $count ->
+        [one] { $count } comment has
+       *[other] { $count } comments have
+    } no answer yet.
 version-will-close-review = The review closes when the voting starts.
 version-will-replace = Its adoption supersedes version { $edition }, which is now in force.
 
@@ -86,8 +107,15 @@ version-will-replace = Its adoption supersedes version { $edition }, which is no
 
 record-name-review = Review of a document
 review-title = Review: { $title }
+review-status-open = In review
+review-status-closed = The review is closed
+review-of-version = Version { $edition } is in review
+review-of-version-over = The review of version { $edition } is closed
+review-until = Comments are awaited { $until }.
+review-stays-open = Late comments are taken too, until you close the review
 review-new = Send for review
-review-show = Comments
+review-show = See the comments
+review-comments = Comments
 form-name-review = a review of a document
 form-send-review = Send
 question-review_due = <b>What is the last day for comments?</b> For example: 12 August, on Friday, in 2 weeks.
@@ -96,14 +124,33 @@ label-review_due = Deadline
 question-review_note = <b>Covering note</b> For example, what to look at.
 label-review_note = Note
 review-preview = <b>Send the file “{ $name }” for review?</b>
-    { $title }. Organisations that receive it: { $count }.
+    { $title }. It goes to { $count ->
+        [one] { $count } organisation
+       *[other] { $count } organisations
+    }.
 review-will-close-earlier = The review of the earlier version will be closed.
 review-too-long = The deadline can be at most six months ahead. Give a day no later than { $latest }.
-review-exists = This version has already been sent for review. To extend it, open “Comments” and edit the deadline.
+review-exists = This version has already been sent for review. To extend the review, open it and edit its deadline.
 review-nobody-to-ask = There is nobody to ask: the cluster has no other participants.
-review-request = Please comment by { $due }, as a text or a file. You can edit the document in Word and send it back.
-review-progress = { $done } of { $total } answered; with no comments: { $none }.
-review-counts = Comments: { $total }; without an answer: { $unanswered }.
+review-due = Please answer by { $due }
+review-question = Do you have any comments?
+review-request = Send them as a text or a file. You can edit the document in Word and send it back.
+review-progress = Answered
+review-agreeing = { $count ->
+        [one] { $count } organisation has
+       *[other] { $count } organisations have
+    } no comments.
+review-counts = { $total ->
+        [0] There are no comments yet.
+       *[other] { $total ->
+            [one] There is { $total } comment
+           *[other] There are { $total } comments
+        }{ $unanswered ->
+            [0] , and none awaits an answer.
+            [one] , and { $unanswered } awaits an answer.
+           *[other] , and { $unanswered } await an answer.
+        }
+    }
 review-no-comments = No comments
 review-noted = Recorded: { $name } has no comments.
 review-undo = Undo
@@ -111,12 +158,14 @@ review-has-comments = { $name } already has comments. Delete them if they are no
 review-answer = Answer the comments
 review-answer-task = Comments on a document are waiting for an answer
 review-answer-task-button = Answer
-review-deadline-passed = The deadline for comments has passed: { $title }. Comments without an answer: { $count }.
+review-deadline-passed = The deadline for comments has passed: { $title }. { $count ->
+        [one] { $count } comment awaits
+       *[other] { $count } comments await
+    } your answer.
 review-close = Close the review
 review-closed = Done. To open the review again, edit its deadline.
-review-is-over = The review is closed.
 review-is-closed = The review is closed. If you have comments, write to the organisers.
-review-table = Table of comments
+review-table = Download the table
 review-table-title = Table of comments and proposals
 review-table-file = Comments on version { $edition }.docx
 review-table-dates = Last day for comments: { $due }. Compiled on { $today }.
@@ -126,7 +175,7 @@ review-table-no-comments = No comments ({ $count }):
 review-table-silent = Did not answer ({ $count }):
 
 record-name-comment = Comment
-comment-title = Comment: { $title }
+comment-title = Comment from { $name }
 comment-new = Comment
 form-name-comment = a comment on a document
 form-send-comment = Send
@@ -152,11 +201,15 @@ comment-text-replace = Replace “{ $quotation }” with “{ $text }”
 comment-text-insert = Add: “{ $text }”
 comment-text-delete = Delete: “{ $quotation }”
 comment-text-file = The comments are in the attached file.
-comment-source = The file they sent
+comment-source = Open what they sent
+comment-is-from-file = Taken from a file
 comment-is-entered = Entered by the organisers.
 comment-being-read = Looking for edits and comments in the file…
 comment-refresh = What the file has
-comment-remarks-found = Edits and comments from the file: { $count }.
+comment-remarks-found = The file has { $count ->
+        [one] { $count } edit or comment
+       *[other] { $count } edits and comments
+    }.
 comment-no-remarks = No new edits or comments were listed from the file. The drafter will read it as a whole.
 comment-is-cut = Not everything is listed: the comments are too many or too long. The file has them in full.
 comment-was-deleted = The organisers have deleted a comment of your organisation: { $title }.
@@ -169,5 +222,9 @@ comment-conclusion-rejected = Rejected
 comment-explained = { $conclusion }. { $explanation }
 form-name-comment_answer = an answer to a comment
 question-comment_explanation = <b>Explain what is not accepted, and why.</b> Your answer goes into the table of comments.
-comment-answer-saved = Answer saved: “{ $conclusion }”. Still unanswered: { $count }.
+comment-answer-saved = The answer “{ $conclusion }” is saved. { $count ->
+        [0] You have answered all the comments.
+        [one] { $count } comment is left.
+       *[other] { $count } comments are left.
+    }
 comment-answered-meanwhile = This comment has just been answered. Check the answer and choose another if needed.

@@ -2,16 +2,26 @@
 
 dossier = Dossier
 dossier-about = A summary for a ministry: the participants, bodies, road map, links, projects and decisions, with the minutes and adopted documents as annexes. Limited to a period, it is the annual report.
-dossier-lacks =
-    <b>What is missing</b>
-    { $lines }
-dossier-lacks-profile = • The cluster’s type and specialisation.
-dossier-lacks-inn = • Participants without a taxpayer number: { $count }.
-dossier-lacks-role = • Participants without a role in the cluster: { $count }. They are not counted as industrial.
-dossier-lacks-minutes = • Meetings without signed minutes: { $count }. Their decisions are not included yet.
+dossier-complete = The dossier has all it needs
+dossier-lacks = What is missing
+dossier-lacks-profile = • The cluster’s type and specialisation are not given.
+dossier-lacks-inn = • { $count } { $count ->
+        [one] participant has
+       *[other] participants have
+    } no taxpayer number.
+dossier-lacks-role = • { $count } { $count ->
+        [one] participant has
+       *[other] participants have
+    } no role in the cluster. Without one, an organisation is not counted as industrial.
+dossier-lacks-minutes = • { $count } { $count ->
+        [one] meeting has
+       *[other] meetings have
+    } no signed minutes. Decisions are included once the minutes are signed.
+dossier-profile = About the cluster
+dossier-no-profile = Give the cluster’s type and specialisation: the summary begins with them.
 dossier-download = Download the dossier
-dossier-edit-profile = Cluster details
-dossier-archive = The archive has the summary and its annexes. If the summary marks an annex as “submitted separately”, the bot does not have its file: add it yourself.
+dossier-edit-profile = Edit the details
+dossier-archive = The archive has the summary and its annexes. If the summary marks an annex as “submitted separately”, we do not have its file: add it yourself.
 
 form-name-cluster_profile = cluster details
 form-send-cluster_profile = Save
@@ -27,7 +37,7 @@ label-specialised_organisation = Specialised organisation
 question-registration_number = <b>Its state registration number (OGRN).</b> Skip this if it is not registered yet.
 label-registration_number = Its registration number
 
-dossier-report-new = Annual report
+dossier-report-new = Make an annual report
 form-name-report_period = annual report
 form-send-report_period = Make the report
 question-report_first_day = <b>The first day of the period.</b> For example: 1 January 2026.

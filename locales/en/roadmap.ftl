@@ -1,21 +1,34 @@
 # The road map: milestones, action items and the reports on them.
 
-roadmap-empty = There are no milestones yet. The organisers start from a template of 14 typical milestones, or add them one by one.
-roadmap-new = New milestone or action item
+roadmap-empty = There are no milestones yet
+roadmap-empty-for-staff = Start from the template: it has 14 typical milestones, from the decision to create the cluster to its entry in the register. Or add your own, one by one.
+roadmap-empty-for-members = Once the organisers have made the plan, you will see here what is done and what lies ahead.
+roadmap-new = Add a milestone
+roadmap-export = Download for Excel
+roadmap-show = Open the road map
+roadmap-summary = What the cluster has done, and what lies ahead.
 roadmap-template = Start from the template
-roadmap-milestones = Milestones
 roadmap-action-items = Action items
-roadmap-done = Milestones reached
-roadmap-overdue = Overdue
-roadmap-all = The whole road map
+roadmap-earlier = Finished over a year ago
+roadmap-done = Reached
+roadmap-of-total = of { $total } { $total ->
+        [one] milestone
+       *[other] milestones
+    }
+roadmap-next-due = Next due
+roadmap-last-due = Completion
+roadmap-unit = { $count ->
+        [one] milestone
+       *[other] milestones
+    }
+roadmap-late-count = { $count ->
+        [1] One is overdue
+       *[other] { $count } are overdue
+    }
 table-roadmap = Road map
 
-roadmap-chart = Milestone timeline
-roadmap-chart-part = The nearest { $shown } of { $total } milestones
-roadmap-chart-alt = Gantt chart. The due dates and statuses are listed below.
 roadmap-chart-note = { $due }, { $status }
 roadmap-chart-earlier = ← { $due }, { $status }
-roadmap-chart-today = today, { $day }
 
 ## One item
 
@@ -23,9 +36,20 @@ record-name-action_item = Road map item
 action-what = What to do
 action-state = Status
 action-who = Responsible
-action-decision = Decision
+action-item = Action item
+action-expected = Expected result
+action-due-by = By { $day }
+action-due-in-year = due in { $year }
+action-done-on = Done on { $day }
+action-done-by-decision = A decision completed it ({ $citation }).
 action-open-decision = Open the decision
 action-open-project = Open the project
+action-status-planned = Planned
+action-status-active = In progress
+action-status-late = Overdue
+action-status-reported = Reported
+action-status-done = Done
+action-status-cancelled = Cancelled
 action-stage-planned = planned
 action-stage-soon = due soon
 action-stage-overdue = overdue
@@ -45,6 +69,11 @@ action-with-assignee = { $who }: { $text } — by { $due }
 action-other-owner = Somebody else…
 action-done = Mark as done
 action-reopen = Reopen
+action-is-yours = You are responsible for this
+action-is-reported = It has been reported as done
+action-awaits-staff = The organisers have yet to read the report and mark it as done.
+action-needs-no-report = This no longer needs doing
+action-unpublished = This action item waits for the minutes
 action-told-with-minutes = Whoever is responsible will hear of it with the minutes.
 action-will-be-announced = The milestone is reached. Participants will be told on the next working morning.
 action-done-late = It is recorded as done on { $day }. To correct the day, press “Edit” on its card.
@@ -99,14 +128,15 @@ phase-formalisation = Official registration
 
 record-name-report = Report
 reports = Reports
-report-title = Report: { $name }
-report-at = Date
+reports-none = There is no report yet. If it came by telephone or on paper, enter it yourself.
+report-title = Report from { $name }
+report-hint = When you have finished, say in a few words what was done. You can attach files.
 report-new = Report as done
 report-enter = Enter their report
 report-file-as = Report of completion
-report-is-entered = Entered by an organiser on the organisation’s word.
+report-is-entered = Entered by an organiser on the organisation’s word
 report-saved = The report is saved.
-report-to-confirm = The report is saved. It is the organisers who mark a milestone as done.
+report-to-confirm = The report is saved. The organisers will read it and mark the milestone as done.
 form-name-report = report
 form-send-report = Send the report
 label-report_text = What was done
@@ -119,14 +149,21 @@ field-report_files = <b>Files</b> Documents or photos, up to 20 MB each.
 
 news-paragraph = <b>{ $heading }</b>
     { $lines }
-news-line = { $event ->
-        [assigned] { $text } — by { $due }
-        [moved] { $text }: was { $old }, now { $due }
-        [done] { $text } — { $who }
-        [closed] { $text }
-        [cancelled] { $text }
-       *[other] { $text } — { $who }, due { $due }
+news-several = News of the road map
+news-title = { $heading }: { $text }
+news-line = • { $text }. { $details }
+news-details = { $event ->
+        [assigned] Due on { $due }
+        [moved] Now due on { $due }
+        [done] Done by { $who }
+        [closed] It was due on { $due }
+        [cancelled] It was due on { $due }
+       *[other] Due on { $due } ({ $who })
     }
+news-moved = Now due on { $due } instead of { $old }
+news-result = <b>The result.</b> { $result }
+news-expected = <b>The expected result.</b> { $result }
+news-next = <b>What comes next.</b> { $text }, by { $due } ({ $who }).
 news-milestone-assigned = { $count ->
         [1] You are responsible for a milestone
        *[other] You are responsible for these milestones
@@ -179,8 +216,10 @@ news-action-moved = { $count ->
         [1] Action item moved
        *[other] Action items moved
     }
-news-reassigned = <b>Somebody else is now responsible for this, and no report is needed from you:</b> { $text }
-news-deleted = Your road map item that was due on { $due } has been deleted. Nothing needs to be done.
+news-reassigned-title = Somebody else is now responsible: { $text }
+news-reassigned = No report is needed from you any more.
+news-deleted-title = Your road map item has been deleted
+news-deleted = It was due on { $due }. Nothing needs to be done.
 
 ## The template
 

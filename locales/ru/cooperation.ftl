@@ -2,9 +2,13 @@
 
 menu-cooperation = Кооперация
 command-cooperation = связи, потребности и совместные проекты
-cooperation-links = Подтверждённых связей: { $count }
-cooperation-needs = Открытых: { $count }
-cooperation-projects = Всего: { $count }
+cooperation-links-caption = Кто с кем работает
+cooperation-links = { $count ->
+        [0] Подтверждённых связей пока нет
+        [one] { $count } подтверждённая связь
+        [few] { $count } подтверждённые связи
+       *[other] { $count } подтверждённых связей
+    }
 
 ## Links
 
@@ -36,7 +40,8 @@ link-status-planned = планируется
 link-status-proposed = ждёт подтверждения
 link-status-disputed = не подтверждена
 link-status-ended = прекращена
-link-stated-as = { $state } (заявлено: { $status })
+link-stated-active = Заявлена как действующая
+link-stated-planned = Заявлена как планируемая
 label-link_contract = Договор
 question-link_contract = <b>Номер и дата договора.</b> Их увидят только обе стороны и организаторы.
 link-same-sides = Поставщик и получатель совпадают. Выберите другого получателя.
@@ -45,13 +50,17 @@ link-exists = Такая связь уже указана.
 link-not-yours = Эта связь доступна только её сторонам и организаторам.
 
 link-title = { $supplier } → { $customer }: { $subject }
+link-sides = Поставляет { $supplier }, получает { $customer }
+link-question = Эти сведения верны?
+link-already-counts = Связь уже учитывается
+link-may-dispute = Подтверждать её не нужно. Сообщите, только если сведения неверны.
 link-confirmation = Подтверждение
 link-entered = внесено организаторами
 link-answer-proposed = ждём ответа ({ $name })
 link-answer-confirmed = { $name } подтверждает
 link-answer-disputed = { $name } считает сведения неверными
 link-answer-entered = { $answer } (внесено организаторами)
-link-confirm = Подтвердить
+link-confirm = Подтверждаю
 link-dispute = Это неверно
 link-disputed = Связь не учитывается. Если ошибка только в деталях, нажмите «Изменить»: исправленную связь подтвердит другая сторона.
 link-answered-itself = Организация уже ответила сама. Изменить ответ может только её представитель.
@@ -68,14 +77,15 @@ link-cancel-sure = <b>Прекратить связь «{ $title }»?</b>
 link-cancel-yes = Да, прекратить
 link-cancelled = Связь прекращена и больше не учитывается.
 link-cancelled-by = Прекращена { $at }, { $name }
-link-is-ended = Эта связь прекращена. Если она возобновилась, укажите её заново: /cooperation.
+link-is-ended = Эта связь прекращена. Если она возобновилась, укажите её заново в разделе «Кооперация».
 
-links-button = Связи
 links-own = Наши связи
 links-of = Связи: { $organisation }
-links-none = Связей пока нет.
-links-customers = Кому поставляет
-links-suppliers = От кого получает
+links-none = Связей пока нет
+links-how = Связь — это поставка, услуга или общая работа двух участников. Одна сторона указывает её, другая подтверждает.
+links-customers = Заказчики
+links-suppliers = Поставщики
+links-on-map = На карте
 links-open-card = Карточка организации
 table-links = Связи участников
 links-export-share = Доля всей продукции поставщика в кластере, %
@@ -83,6 +93,14 @@ links-export-share = Доля всей продукции поставщика �
 ## Connectedness
 
 connectedness-title = Связанность кластера
+connectedness-none = Подтверждённых связей пока нет
+connectedness-all-links = Всего связей
+connectedness-largest = Крупнейшая группа
+connectedness-active = { $count ->
+        [0] Ни одна пока не действует
+        [one] Действует { $count }
+       *[other] Действуют { $count }
+    }
 connectedness-links = Подтверждённых связей
 connectedness-links-value = { $total }, из них действующих: { $active }
 connectedness-pairs = Связанных пар
@@ -90,6 +108,9 @@ connectedness-group = Крупнейшая связанная группа
 connectedness-part = { $part } из { $total }
 connectedness-density = Плотность связей
 connectedness-decimal = { $whole },{ $tenths } % возможных пар
+connectedness-percent = { $whole },{ $tenths } %
+connectedness-of-pairs = от всех возможных пар
+connectedness-method = Как посчитано
 connectedness-industrial = Промышленных участников
 connectedness-industrial-value = { $count }{ $unknown ->
         [0] {""}
@@ -98,16 +119,25 @@ connectedness-industrial-value = { $count }{ $unknown ->
 connectedness-shares = Доля их продукции в кластере
 connectedness-shares-value = от { $benchmark } % — у { $reached }, ниже — у { $below }, не указана — у { $unknown }
 connectedness-basis = Пары, группа и плотность посчитаны по действующим связям участников с правом голоса.
-connectedness-unlinked = Без действующих связей: { $count }
-connectedness-linked = С действующими связями: { $count }
-connectedness-unconfirmed = Не подтверждены: { $count }
-connectedness-counts = Поставляет: { $given }, получает: { $received }
+connectedness-unlinked = Без действующих связей · { $count }
+connectedness-linked = С действующими связями · { $count }
+connectedness-unconfirmed = Не подтверждены
+connectedness-given = { $count ->
+        [one] { $count } связь с заказчиками
+        [few] { $count } связи с заказчиками
+       *[other] { $count } связей с заказчиками
+    }
+connectedness-received = { $count ->
+        [one] { $count } связь с поставщиками
+        [few] { $count } связи с поставщиками
+       *[other] { $count } связей с поставщиками
+    }
 connectedness-map = Карта связей: кто кому поставляет
 connectedness-map-part = { $shown } из { $total } партнёров: { $organisation }
 connectedness-map-alt = Карта связей. Те же сведения есть в списке.
 connectedness-legend = Стрелка — к получателю, пунктир — связь планируется
 connectedness-legend-unlinked = Красным — участники без действующих связей
-connectedness-matrix = Матрица в Excel
+connectedness-matrix = Скачать матрицу
 connectedness-matrix-title = Матрица связанности
 connectedness-matrix-corner = Строки — поставщики, столбцы — получатели.
     В ячейках — число действующих связей,
@@ -120,25 +150,32 @@ link-survey-result = Связи указаны, доля продукции вн
 ## Needs
 
 needs = Потребности
-needs-hint = Потребности берутся из карточек организаций и проектов. Партнёры подобраны по словам в их предложениях.
-needs-none = Пока никто ничего не ищет. Потребности указывают в карточке организации или проекта, а бот подбирает возможных партнёров.
-needs-edit = Изменить наши потребности
+needs-hint = Что ищут участники и проекты. Партнёров мы подбираем по словам в их предложениях.
+needs-none = Пока никто ничего не ищет
+needs-how = Впишите потребности в карточку организации или проекта, и мы подберём возможных партнёров.
+needs-edit = Изменить наши
 needs-edit-of = Изменить: { $name }
-need-column = Что нужно
-need-owner = Кому
-need-partners = Возможные партнёры
-need-of-project = { $name }, проект «{ $project }»
-need-may-help = Могут помочь:
-    { $lines }
-need-partner = { $name }, { $contact }
+need-of = Ищет { $name }
+need-of-project = Ищет { $name } для проекта «{ $project }»
+need-partner = Может помочь { $name }, { $contact }
 
 ## Joint projects
 
 projects = Совместные проекты
-projects-none = Совместных проектов пока нет. Чтобы предложить проект, достаточно названия и цели.
-project-column = Проект
+projects-none = Совместных проектов пока нет
+projects-how = Чтобы предложить проект, достаточно названия и цели.
+projects-search = Проект или организация
+project-led-by = Ведёт { $name }
+project-leads = Ведёт проект
+project-joins = Участвует
+project-size = { $count ->
+        [one] { $count } организация
+        [few] { $count } организации
+       *[other] { $count } организаций
+    }
+project-terms = Бюджет и сроки
 project-place = приоритет { $place }
-project-new = Новый проект
+project-new = Предложить проект
 record-name-project = Совместный проект
 form-name-project = новый проект
 form-send-project = Создать проект
@@ -174,19 +211,19 @@ question-project_priority = <b>Приоритет проекта.</b> Число
 project-priority-shape = Нужно целое число от 1 до 999, например 2.
 project-ends-too-early = Окончание ({ $end }) раньше начала ({ $start }). Исправьте одну из дат.
 project-not-yours = Проект изменяют его ведущая организация и организаторы.
-project-list = <b>{ $caption }</b>
-    { $lines }
-project-bullet = • { $line }
 
 project-notice = Ваша организация — участник проекта «{ $title }»
 project-notice-body = Отвечать не нужно. Если это ошибка, участник может открыть проект и выйти из него.
-project-recalled = Ваша организация больше не значится участником одного из совместных проектов. Все проекты: /cooperation.
+project-recalled = Ваша организация больше не значится участником одного из совместных проектов. Все проекты есть в разделе «Кооперация».
 project-leave = Выйти из проекта
 project-leave-sure = Выйти из проекта «{ $title }»?
 project-leave-effect = Ведущая организация получит сообщение. Вернуть вас в проект сможет она или организаторы.
 project-left-notice = { $name } больше не участвует в проекте «{ $title }».
 project-milestones = Вехи
 project-milestone = Веха
-project-add-milestone = Добавить веху
+project-plan = Мероприятия
+project-no-milestones = Мероприятий пока нет. Их вносят организаторы, а сроки попадают на дорожную карту.
+project-add-milestone = Добавить мероприятие
+project-download-passport = Скачать паспорт
 project-passport = Паспорт проекта
 project-passport-note = Сведения приведены по состоянию на { $day }.

@@ -2,7 +2,9 @@
 
 menu-documents = Документы
 command-documents = стратегия, устав и их обсуждение
-documents-none = Документов пока нет. Здесь хранятся стратегия, программа, устав и соглашения кластера со всеми редакциями.
+documents-none = Документов пока нет
+documents-about = Здесь будут стратегия, программа, устав и соглашения кластера со всеми редакциями. Их добавляют организаторы.
+documents-search = Название документа
 record-name-document = Документ
 document-new = Добавить документ
 form-name-document = новый документ
@@ -14,25 +16,31 @@ field-document_file = <b>Файл</b> Лучше DOCX. Он останется �
 label-document_file = Файл
 question-document_drafter = <b>Разработчик</b> Эта организация загружает редакции и отвечает на замечания. Если не выбрана, это делают организаторы.
 label-document_drafter = Разработчик
-document-drafter-staff = Организаторы
-document-status = Состояние
-document-sender = Отправитель
-document-sender-staff = организаторы кластера
+document-drafted-by = Готовит { $name }
+document-drafted-by-staff = Готовят организаторы
+document-sent-by-staff = Разослали организаторы кластера
+document-no-file = Файла пока нет
+document-versions = Редакции
+document-no-versions = Редакций пока нет. Первую загрузит разработчик или организаторы.
+document-you-draft-title = Вы готовите документ «{ $title }»
 document-you-draft = Организаторы указали вашу организацию ({ $name }) разработчиком этого документа. Вы можете загружать его редакции и отвечать на замечания.
-document-cancelled-because = <b>Отозвано.</b> Причина: { $reason }
+document-cancelled = Отозвано
 document-missing = Такого документа нет, или он вам недоступен.
 document-not-yours = Это могут сделать разработчик документа и организаторы.
 
 record-name-document_version = Редакция
 version-number = Редакция { $edition }
+version-dated = Редакция { $edition } от { $day }
 version-title = { $title }, редакция { $edition }
-version-status-draft = черновик
-version-status-published = опубликован
-version-status-in_review = на обсуждении
-version-status-on_ballot = на голосовании
-version-status-in_force = действует
-version-status-superseded = не действует
-version-status-cancelled = отозван
+version-status-draft = Черновик
+version-status-published = Опубликован
+version-status-in_review = На обсуждении
+version-status-on_ballot = На голосовании
+version-status-in_force = Действует
+version-status-superseded = Не действует
+version-status-cancelled = Отозван
+version-next-steps = Что сделать с редакцией { $edition }?
+version-is-adopted = Утверждена голосованием
 version-new = Загрузить редакцию
 form-name-document_version = новая редакция документа
 form-send-document_version = Сохранить
@@ -45,25 +53,38 @@ question-version_send = <b>Разослать всем участникам</b>
 label-version_send = Разослать всем
 version-preview-draft = <b>Сохранить редакцию документа «{ $title }» как черновик?</b>
 version-preview-sending = <b>Разослать файл «{ $name }»?</b>
-    { $title }. Организаций-получателей: { $count }.
+    { $title }. Его { $count ->
+        [one] получит { $count } организация
+        [few] получат { $count } организации
+       *[other] получат { $count } организаций
+    }.
 version-publish = Опубликовать
 version-publish-yes = Да, разослать
-version-uploaded = Загружена
+version-uploaded = Загружена { $day }
 version-was-uploaded = Новый черновик от разработчика ({ $name }): { $title }.
 version-is-draft = Черновик видят только разработчик и организаторы.
 version-not-yours = Черновик могут изменить разработчик и организаторы, а разосланную редакцию — только организаторы.
+version-unreadable = Файл не удалось прочитать
 version-unreadable-damaged = Похоже, файл повреждён: его текст прочитать не удалось. Проверьте, открывается ли он.
 version-unreadable-encrypted = Файл защищён паролем. Без пароля участники его не откроют.
 version-unreadable-missing = Файл не дошёл или не принят, поэтому поиск и сравнение редакций недоступны. Загрузите его заново.
 version-unreadable-too_large = Файл сохранён, но слишком велик для поиска и сравнения редакций.
 
 version-changes = Что изменилось
-version-all-changes = Все изменения в Word
+version-all-changes = Скачать все изменения
 version-being-compared = Сравниваем с прежней редакцией…
-version-change-counts = По сравнению с редакцией { $previous } изменено абзацев: { $paragraphs }. Слов <b>добавлено</b>: { $added }, <s>удалено</s>: { $removed }.
+version-change-counts = По сравнению с редакцией { $previous } { $paragraphs ->
+        [one] изменён { $paragraphs } абзац
+        [few] изменены { $paragraphs } абзаца
+       *[other] изменены { $paragraphs } абзацев
+    }. Слов <b>добавлено</b> — { $added }, <s>удалено</s> — { $removed }.
 version-change = <i>{ $section }</i>
     { $text }
-version-more-changes = Ещё изменённых абзацев: { $count }. Они есть в файле Word.
+version-more-changes = В файле Word — ещё { $count ->
+        [one] { $count } изменённый абзац
+        [few] { $count } изменённых абзаца
+       *[other] { $count } изменённых абзацев
+    }.
 version-same-text = Текст тот же, что в редакции { $previous }. Оформление и рисунки не сравниваются.
 version-not-compared = Сравнения с прежней редакцией нет: обе должны быть файлами DOCX без пароля и не слишком большими.
 version-changes-title = { $title }: изменения в редакции { $edition } по сравнению с редакцией { $previous }
@@ -78,7 +99,11 @@ version-is-decided = Эта или более поздняя редакция у
 version-is-on-ballot = Дождитесь итога голосования: { $title }.
 version-ballot-outdated = Название или файл документа изменились, и вопрос устарел. Откройте документ и снова нажмите «Вынести на голосование».
 version-not-seen = Участники не видели эту редакцию. Она откроется им с началом голосования.
-version-has-unanswered = Замечаний без ответа: { $count }.
+version-has-unanswered = { $count ->
+        [one] { $count } замечание осталось
+        [few] { $count } замечания остались
+       *[other] { $count } замечаний остались
+    } без ответа.
 version-will-close-review = С началом голосования приём замечаний закончится.
 version-will-replace = После утверждения утратит силу действующая редакция { $edition }.
 
@@ -86,8 +111,15 @@ version-will-replace = После утверждения утратит силу
 
 record-name-review = Обсуждение документа
 review-title = Обсуждение: { $title }
+review-status-open = Идёт обсуждение
+review-status-closed = Приём замечаний завершён
+review-of-version = Идёт обсуждение редакции { $edition }
+review-of-version-over = Обсуждение редакции { $edition } завершено
+review-until = Замечаний ждут { $until }.
+review-stays-open = Замечания принимаются и после срока, пока вы не завершите приём
 review-new = Разослать на обсуждение
-review-show = Замечания
+review-show = К замечаниям
+review-comments = Замечания
 form-name-review = обсуждение документа
 form-send-review = Разослать
 question-review_due = <b>По какой день ждать замечаний?</b> Например: 12 августа, в пятницу, через 2 недели.
@@ -96,27 +128,51 @@ label-review_due = Срок
 question-review_note = <b>Сопроводительный текст</b> Например, на что обратить внимание.
 label-review_note = Пояснение
 review-preview = <b>Разослать на обсуждение файл «{ $name }»?</b>
-    { $title }. Организаций-получателей: { $count }.
+    { $title }. Его { $count ->
+        [one] получит { $count } организация
+        [few] получат { $count } организации
+       *[other] получат { $count } организаций
+    }.
 review-will-close-earlier = Обсуждение прежней редакции будет завершено.
 review-too-long = Срок должен быть в пределах полугода. Укажите день не позднее { $latest }.
-review-exists = Эту редакцию уже разослали на обсуждение. Чтобы продлить его, откройте «Замечания» и измените срок.
+review-exists = Эту редакцию уже разослали на обсуждение. Чтобы продлить его, откройте обсуждение и измените срок.
 review-nobody-to-ask = Разослать документ некому: в кластере нет других участников.
-review-request = Просим направить замечания по { $due } включительно: текстом или файлом. Можно править прямо в Word.
-review-progress = Ответили { $done } из { $total }, из них без замечаний: { $none }.
-review-counts = Замечаний: { $total }, без ответа: { $unanswered }.
+review-due = Просим ответить по { $due } включительно
+review-question = Есть ли у вас замечания?
+review-request = Пришлите их текстом или файлом. Можно править прямо в Word.
+review-progress = Ответили
+review-agreeing = У { $count } { $count ->
+        [one] организации
+       *[other] организаций
+    } замечаний нет.
+review-counts = { $total ->
+        [0] Замечаний пока нет.
+       *[other] { $total ->
+            [one] Поступило { $total } замечание
+            [few] Поступили { $total } замечания
+           *[other] Поступило { $total } замечаний
+        }{ $unanswered ->
+            [0] , без ответа не осталось ни одного.
+            [one] , { $unanswered } ждёт ответа.
+           *[other] , { $unanswered } ждут ответа.
+        }
+    }
 review-no-comments = Замечаний нет
-review-noted = { $name }: замечаний нет, ответ записан.
+review-noted = Записали, что у { $name } замечаний нет.
 review-undo = Отменить
 review-has-comments = У этой организации ({ $name }) уже есть замечания. Если они не нужны, удалите их.
 review-answer = Ответить на замечания
 review-answer-task = Замечания к документу ждут ответа
 review-answer-task-button = Ответить
-review-deadline-passed = Срок обсуждения прошёл: { $title }. Замечаний без ответа: { $count }.
+review-deadline-passed = Срок обсуждения прошёл: { $title }. Вашего ответа { $count ->
+        [one] ждёт { $count } замечание
+        [few] ждут { $count } замечания
+       *[other] ждут { $count } замечаний
+    }.
 review-close = Завершить приём
 review-closed = Готово. Чтобы возобновить приём замечаний, измените срок.
-review-is-over = Приём замечаний завершён.
 review-is-closed = Приём замечаний завершён. Если они у вас есть, напишите организаторам.
-review-table = Сводка замечаний
+review-table = Скачать сводку
 review-table-title = Сводка замечаний и предложений
 review-table-file = Сводка замечаний к редакции { $edition }.docx
 review-table-dates = Срок представления замечаний: { $due }. Сводка составлена { $today }.
@@ -126,7 +182,7 @@ review-table-no-comments = Замечаний не имеют ({ $count }):
 review-table-silent = Не ответили ({ $count }):
 
 record-name-comment = Замечание
-comment-title = Замечание: { $title }
+comment-title = Замечание { $name }
 comment-new = Дать замечания
 form-name-comment = замечание к документу
 form-send-comment = Отправить
@@ -152,11 +208,16 @@ comment-text-replace = Вместо «{ $quotation }» изложить: «{ $te
 comment-text-insert = Дополнить: «{ $text }»
 comment-text-delete = Исключить: «{ $quotation }»
 comment-text-file = Замечания изложены в приложенном файле.
-comment-source = Присланный файл
+comment-source = Открыть присланное
+comment-is-from-file = Выписано из файла
 comment-is-entered = Внесено организаторами.
 comment-being-read = Ищем в файле правки и примечания…
 comment-refresh = Что нашлось в файле
-comment-remarks-found = Правок и примечаний из файла: { $count }.
+comment-remarks-found = Из файла { $count ->
+        [one] выписано { $count } замечание
+        [few] выписаны { $count } замечания
+       *[other] выписано { $count } замечаний
+    }.
 comment-no-remarks = Новых правок и примечаний из файла не выписано. Разработчик прочтёт его целиком.
 comment-is-cut = Выписано не всё: замечаний слишком много, или они слишком длинные. Полный текст — в файле.
 comment-was-deleted = Организаторы удалили замечание вашей организации: { $title }.
@@ -169,5 +230,10 @@ comment-conclusion-rejected = Отклонено
 comment-explained = { $conclusion }. { $explanation }
 form-name-comment_answer = ответ на замечание
 question-comment_explanation = <b>Поясните, что не принято и почему.</b> Ответ войдёт в сводку.
-comment-answer-saved = Ответ записан: «{ $conclusion }». Осталось без ответа: { $count }.
+comment-answer-saved = Ответ «{ $conclusion }» записан. { $count ->
+        [0] Вы ответили на все замечания.
+        [one] Осталось { $count } замечание.
+        [few] Осталось { $count } замечания.
+       *[other] Осталось { $count } замечаний.
+    }
 comment-answered-meanwhile = На это замечание уже ответили. Проверьте ответ и, если нужно, выберите другой.

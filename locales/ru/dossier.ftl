@@ -1,17 +1,27 @@
 # The dossier and the report: the page, its forms, and the summary in Word.
 
-dossier = Досье кластера
+dossier = Досье
 dossier-about = Справка для министерства: участники, органы, дорожная карта, связи, проекты и решения. К ней приложены протоколы и принятые документы. Такая же справка за период — годовой отчёт.
-dossier-lacks =
-    <b>Чего не хватает</b>
-    { $lines }
+dossier-complete = Для досье всё есть
+dossier-lacks = Чего не хватает
 dossier-lacks-profile = • Не указаны тип и специализация кластера.
-dossier-lacks-inn = • Участников без ИНН: { $count }.
-dossier-lacks-role = • Участников без роли в кластере: { $count }. В число промышленных они не войдут.
-dossier-lacks-minutes = • Заседаний без подписанного протокола: { $count }. Их решения в досье пока не попадут.
+dossier-lacks-inn = • У { $count } { $count ->
+        [one] участника
+       *[other] участников
+    } не указан ИНН.
+dossier-lacks-role = • У { $count } { $count ->
+        [one] участника
+       *[other] участников
+    } не указана роль в кластере. Без неё организация не считается промышленной.
+dossier-lacks-minutes = • У { $count } { $count ->
+        [one] заседания
+       *[other] заседаний
+    } нет подписанного протокола. Решения попадут в досье после подписи.
+dossier-profile = О кластере
+dossier-no-profile = Укажите тип и специализацию кластера: с них начинается справка.
 dossier-download = Скачать досье
-dossier-edit-profile = Сведения о кластере
-dossier-archive = В архиве — справка и приложения. Если приложение помечено в справке словами «представляется отдельно», его файла у бота нет: добавьте его сами.
+dossier-edit-profile = Изменить сведения
+dossier-archive = В архиве — справка и приложения. Если приложение помечено в справке словами «представляется отдельно», его файла у нас нет: добавьте его сами.
 
 form-name-cluster_profile = сведения о кластере
 form-send-cluster_profile = Сохранить
@@ -27,7 +37,7 @@ label-specialised_organisation = Специализированная орган
 question-registration_number = <b>Её ОГРН.</b> Если она ещё не зарегистрирована, пропустите вопрос.
 label-registration_number = ОГРН организации
 
-dossier-report-new = Годовой отчёт
+dossier-report-new = Составить годовой отчёт
 form-name-report_period = годовой отчёт
 form-send-report_period = Составить отчёт
 question-report_first_day = <b>Первый день периода.</b> Например: 01.01.2026.

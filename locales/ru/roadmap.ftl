@@ -1,21 +1,35 @@
 # The road map: milestones, action items and the reports on them.
 
-roadmap-empty = Вех пока нет. Организаторы составляют дорожную карту по образцу из 14 типовых вех или добавляют их по одной.
-roadmap-new = Новая веха или поручение
+roadmap-empty = Мероприятий пока нет
+roadmap-empty-for-staff = Начните с образца: в нём 14 типовых мероприятий, от решения о создании кластера до включения в реестр. Или добавляйте свои по одному.
+roadmap-empty-for-members = Когда организаторы составят план, здесь будет видно, что уже сделано и что впереди.
+roadmap-new = Добавить мероприятие
+roadmap-export = Скачать в Excel
+roadmap-show = Открыть дорожную карту
+roadmap-summary = Что кластер уже сделал и что впереди.
 roadmap-template = Составить по образцу
-roadmap-milestones = Вехи
 roadmap-action-items = Поручения
-roadmap-done = Выполнено вех
-roadmap-overdue = Просрочено
-roadmap-all = Вся дорожная карта
+roadmap-earlier = Завершено больше года назад
+roadmap-done = Выполнено
+roadmap-of-total = из { $total } { $total ->
+        [one] мероприятия
+       *[other] мероприятий
+    }
+roadmap-next-due = Ближайший срок
+roadmap-last-due = Завершение
+roadmap-unit = { $count ->
+        [one] мероприятие
+        [few] мероприятия
+       *[other] мероприятий
+    }
+roadmap-late-count = { $count ->
+        [1] У одного прошёл срок
+       *[other] У { $count } прошёл срок
+    }
 table-roadmap = Дорожная карта
 
-roadmap-chart = Сроки вех
-roadmap-chart-part = Ближайшие вехи: { $shown } из { $total }
-roadmap-chart-alt = Диаграмма Ганта. Сроки и состояние вех перечислены ниже.
 roadmap-chart-note = { $due }, { $status }
 roadmap-chart-earlier = ← { $due }, { $status }
-roadmap-chart-today = сегодня, { $day }
 
 ## One item
 
@@ -23,9 +37,20 @@ record-name-action_item = Пункт дорожной карты
 action-what = Что сделать
 action-state = Состояние
 action-who = Ответственный
-action-decision = Решение
+action-item = Поручение
+action-expected = Ожидаемый результат
+action-due-by = До { $day }
+action-due-in-year = срок в { $year } году
+action-done-on = Выполнено { $day }
+action-done-by-decision = Выполнение подтверждено решением ({ $citation }).
 action-open-decision = Открыть решение
 action-open-project = Открыть проект
+action-status-planned = В плане
+action-status-active = В работе
+action-status-late = Срок прошёл
+action-status-reported = Есть отчёт
+action-status-done = Выполнено
+action-status-cancelled = Отменено
 action-stage-planned = в плане
 action-stage-soon = скоро срок
 action-stage-overdue = просрочено
@@ -45,9 +70,14 @@ action-with-assignee = { $who }: { $text } — до { $due }
 action-other-owner = Кто-то другой…
 action-done = Отметить выполнение
 action-reopen = Вернуть в работу
-action-told-with-minutes = Ответственный узнает о поручении вместе с протоколом.
-action-will-be-announced = Веха выполнена. Участники узнают об этом в ближайшее рабочее утро.
-action-done-late = День выполнения ({ $day }) можно исправить в карточке кнопкой «Изменить».
+action-is-yours = За это отвечаете вы
+action-is-reported = Ответственный сообщил о выполнении
+action-awaits-staff = Осталось, чтобы организаторы прочли отчёт и отметили выполнение.
+action-needs-no-report = Делать это больше не нужно
+action-unpublished = Поручение ждёт протокола
+action-told-with-minutes = Ответственный узнает о нём вместе с протоколом.
+action-will-be-announced = Мероприятие выполнено. Участники узнают об этом в ближайшее рабочее утро.
+action-done-late = Днём выполнения записано { $day }. Его можно исправить кнопкой «Изменить».
 action-is-done = Это уже выполнено. Если отметка ошибочна, организатор может вернуть пункт в работу.
 action-is-cancelled = Этот пункт отменён, отчёт не нужен.
 action-not-theirs = За это отвечает другая организация, поэтому записать сообщение как отчёт нельзя.
@@ -58,12 +88,12 @@ task-owner-left = Нужно назначить нового ответстве�
 
 ## Its form
 
-form-name-action_item = веха или поручение
+form-name-action_item = мероприятие или поручение
 form-send-action_item = Записать
 form-name-meeting_action_item = поручение
 form-send-meeting_action_item = Записать поручение
-form-name-project_milestone = веха проекта
-form-send-project_milestone = Добавить веху
+form-name-project_milestone = мероприятие проекта
+form-send-project_milestone = Добавить мероприятие
 label-action_text = Что сделать
 question-action_text = <b>Что нужно сделать?</b>
 label-action_for = Кто отвечает
@@ -84,7 +114,7 @@ question-action_done_on = <b>Когда это выполнено?</b> Напр�
 label-action_result = Результат
 question-action_result = <b>Какой нужен результат?</b> Например: протокол, перечень проектов.
 label-action_phase = Этап
-question-action_phase = <b>К какому этапу относится веха?</b> О вехах узнают все участники, о поручении — только ответственный.
+question-action_phase = <b>К какому этапу относится мероприятие?</b> О мероприятиях узнают все участники, о поручении — только ответственный.
 phase-none = Без этапа: это поручение
 phase-project = Проект «{ $title }»
 phase-development = Развитие кластера
@@ -99,14 +129,15 @@ phase-formalisation = Официальное оформление
 
 record-name-report = Отчёт
 reports = Отчёты
-report-title = Отчёт: { $name }
-report-at = Дата
+reports-none = Отчёта пока нет. Если он пришёл по телефону или на бумаге, внесите его сами.
+report-title = Отчёт { $name }
+report-hint = Когда закончите, расскажите в двух словах, что сделано. Можно приложить файлы.
 report-new = Сообщить о выполнении
-report-enter = Внести отчёт за организацию
+report-enter = Внести отчёт
 report-file-as = Отчёт о выполнении
-report-is-entered = Внесён организатором со слов организации.
+report-is-entered = Внесён организатором со слов организации
 report-saved = Отчёт записан.
-report-to-confirm = Отчёт записан. Выполнение вехи отмечают организаторы.
+report-to-confirm = Отчёт записан. Организаторы прочтут его и отметят выполнение.
 form-name-report = отчёт о выполнении
 form-send-report = Отправить отчёт
 label-report_text = Что сделано
@@ -119,41 +150,48 @@ field-report_files = <b>Файлы</b> Документы или фото, до 
 
 news-paragraph = <b>{ $heading }</b>
     { $lines }
-news-line = { $event ->
-        [assigned] { $text } — до { $due }
-        [moved] { $text }: было { $old }, стало { $due }
-        [done] { $text } — { $who }
-        [closed] { $text }
-        [cancelled] { $text }
-       *[other] { $text } — { $who }, срок { $due }
+news-several = Новости дорожной карты
+news-title = { $heading }: { $text }
+news-line = • { $text }. { $details }
+news-details = { $event ->
+        [assigned] Срок — { $due }
+        [moved] Новый срок — { $due }
+        [done] Исполнитель — { $who }
+        [closed] Срок был назначен на { $due }
+        [cancelled] Срок был назначен на { $due }
+       *[other] Срок — { $due }, исполнитель — { $who }
     }
+news-moved = Новый срок — { $due } вместо { $old }
+news-result = <b>Результат.</b> { $result }
+news-expected = <b>Ожидаемый результат.</b> { $result }
+news-next = <b>Что дальше.</b> { $text } — до { $due }, исполнитель — { $who }.
 news-milestone-assigned = { $count ->
-        [1] Вы отвечаете за веху
-       *[other] Вы отвечаете за вехи
+        [1] Вы отвечаете за мероприятие
+       *[other] Вы отвечаете за мероприятия
     }
 news-milestone-done = { $count ->
-        [1] Веха выполнена
-       *[other] Вехи выполнены
+        [1] Мероприятие выполнено
+       *[other] Мероприятия выполнены
     }
 news-milestone-reopened = { $count ->
-        [1] Веха возвращена в работу
-       *[other] Вехи возвращены в работу
+        [1] Мероприятие возвращено в работу
+       *[other] Мероприятия возвращены в работу
     }
 news-milestone-cancelled = { $count ->
-        [1] Веха отменена
-       *[other] Вехи отменены
+        [1] Мероприятие отменено
+       *[other] Мероприятия отменены
     }
 news-milestone-moved = { $count ->
-        [1] Срок вехи перенесён
-       *[other] Сроки вех перенесены
+        [1] Срок мероприятия перенесён
+       *[other] Сроки мероприятий перенесены
     }
 news-milestone-overdue = { $count ->
-        [1] Веха просрочена
-       *[other] Вехи просрочены
+        [1] Срок мероприятия прошёл
+       *[other] Сроки мероприятий прошли
     }
 news-milestone-soon = { $count ->
-        [1] Скоро срок вехи
-       *[other] Скоро сроки вех
+        [1] Скоро срок мероприятия
+       *[other] Скоро сроки мероприятий
     }
 news-action-assigned = { $count ->
         [1] Вам дано поручение
@@ -179,8 +217,10 @@ news-action-moved = { $count ->
         [1] Срок поручения перенесён
        *[other] Сроки поручений перенесены
     }
-news-reassigned = <b>Ответственный сменился, отчёт от вас не нужен:</b> { $text }
-news-deleted = Пункт дорожной карты со сроком { $due }, за который вы отвечали, удалён. Делать его не нужно.
+news-reassigned-title = Ответственный сменился: { $text }
+news-reassigned = Отчёт от вас больше не нужен.
+news-deleted-title = Ваш пункт дорожной карты удалён
+news-deleted = Пункта со сроком { $due } больше нет. Делать его не нужно.
 
 ## The template
 
@@ -196,11 +236,11 @@ question-template_centre = <b>Кто отвечает за реестр, кар�
 label-template_authority = Орган власти
 question-template_authority = <b>Кто отвечает за утверждение программы и официальное оформление?</b> Обычно орган власти.
 roadmap-redate = Пересчитать сроки
-roadmap-has-template = Дорожная карта по образцу уже составлена. Вехи можно добавлять по одной.
+roadmap-has-template = Дорожная карта по образцу уже составлена. Мероприятия можно добавлять по одному.
 roadmap-template-applied = { $past ->
         [0] Дорожная карта составлена.
-        [one] Дорожная карта составлена. Срок { $past } вехи уже прошёл: отметьте выполнение или назначьте новый.
-       *[other] Дорожная карта составлена. Сроки { $past } вех уже прошли: отметьте выполненные, остальным назначьте новые.
+        [one] Дорожная карта составлена. Срок { $past } мероприятия уже прошёл: отметьте выполнение или назначьте новый.
+       *[other] Дорожная карта составлена. Сроки { $past } мероприятий уже прошли: отметьте выполненные, остальным назначьте новые.
     }
 template-founding_decision = Принципиальное решение о создании кластера
 template-initiative_group = Инициативная группа и обоснование целесообразности

@@ -9,7 +9,7 @@ from bot.features.cooperation import rules, services
 from bot.features.cooperation.models import Link
 from bot.features.cooperation.rules import Connectedness, find_neighbours, order_for_map
 from bot.framework.request import Context
-from bot.framework.screen import Text, Value
+from bot.framework.screen import Aside, Facts, Figure, Figures, Heading, Text, Value
 from bot.lib.chart import Arc, Chart, Node, Tone
 
 MAX_NODES = 30
@@ -21,7 +21,7 @@ def load(context: Context) -> Connectedness:
 
 
 def list_figures(figures: Connectedness) -> dict[str, Value]:
-    """Return the figures that every member may see, by the locale key of their label."""
+    """Return the figures for the dossier, by the locale key of their label."""
     whole, tenths = f"{figures.density_percent:.1f}".split(".")
     return {
         "connectedness-links": Text.of(
@@ -52,6 +52,32 @@ def list_shares(figures: Connectedness) -> dict[str, Value]:
             unknown=len(figures.without_share),
         )
     return {"connectedness-shares": shares}
+
+
+def main_figures(figures: Connectedness) -> Figures:
+    """Return the numbers at the top of the page. Those about pairs need an active link."""
+    active = Text.of("connectedness-active", count=figures.active_count)
+    items = [Figure(Text("connectedness-all-links"), len(figures.links), note=active)]
+    if figures.pair_count:
+        whole, tenths = f"{figures.density_percent:.1f}".split(".")
+        density = Text.of("connectedness-percent", whole=whole, tenths=tenths)
+        group_size = figures.largest_group_size
+        total = figures.eligible_count
+        unit = Text.of("of-total", total=total)
+        items += [
+            Figure(Text("connectedness-pairs"), figures.pair_count),
+            Figure(Text("connectedness-largest"), group_size, unit, done=group_size, total=total),
+            Figure(Text("connectedness-density"), density, note=Text("connectedness-of-pairs")),
+        ]
+    return Figures(items)
+
+
+def background(figures: Connectedness, *, is_staff: bool) -> Aside:
+    """Say how the numbers are counted. Only staff see the shares of output."""
+    facts = {"connectedness-industrial": list_figures(figures)["connectedness-industrial"]}
+    if is_staff:
+        facts.update(list_shares(figures))
+    return Aside(Heading(Text("connectedness-method")), Text("connectedness-basis"), Facts(facts))
 
 
 def cluster_map(figures: Connectedness, own_ids: Collection[int] = ()) -> Chart[Value] | None:

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from datetime import date
 from functools import partial
 
 from bot.features.cooperation import connectedness, services, views
 from bot.features.cooperation.labels import LINK_KIND_LABELS
 from bot.features.cooperation.models import Link, Project
 from bot.features.people.models import Organisation
+from bot.features.roadmap.lateness import StageFinder
 from bot.features.roadmap.models import ActionItem
 from bot.features.roadmap.views import assignee_on_paper, progress_on_paper
 from bot.framework.i18n import Language
@@ -118,9 +118,13 @@ def links_table(context: Context, language: Language) -> Table:
 
 
 def passport_files(
-    context: Context, projects: Sequence[Project], language: Language
+    context: Context, projects: Sequence[Project], language: Language, find_stage: StageFinder
 ) -> list[LazyFile]:
-    """Read the projects now and return their passports, named by id, to render later."""
+    """Read the projects now and return their passports, named by id, to render later.
+
+    Args:
+        find_stage: Gives the stage of a milestone as the reader may see it.
+    """
     translate = context.app.renderer.translator.for_language(language)
     today = context.today
     member_ids = []
@@ -137,7 +141,7 @@ def passport_files(
         ]
         blocks = [
             *_describe_project(project, organisations, translate),
-            *_milestone_section(project_milestones, today, translate),
+            *_milestone_section(project_milestones, find_stage, translate),
             paragraph("", style=Style.GAP),
             paragraph(translate("project-passport-note", day=today)),
         ]
@@ -170,7 +174,7 @@ def _describe_project(
 
 
 def _milestone_section(
-    milestones: Sequence[ActionItem], today: date, translate: Translate
+    milestones: Sequence[ActionItem], find_stage: StageFinder, translate: Translate
 ) -> list[Block]:
     rows = []
     for milestone in milestones:
@@ -178,7 +182,7 @@ def _milestone_section(
             milestone.text,
             assignee_on_paper(milestone),
             milestone.due,
-            progress_on_paper(milestone, today),
+            progress_on_paper(find_stage(milestone)),
         )
         rows.append([translate("as-is", text=value) for value in values])
     return table_section("project-milestones", _MILESTONE_COLUMNS, rows, translate)

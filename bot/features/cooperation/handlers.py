@@ -22,6 +22,7 @@ from bot.features.people.models import Organisation
 from bot.features.people.organisations.partners import find_suppliers
 from bot.features.people.spreadsheets.exports import export_file_screen
 from bot.features.roadmap import forms as item_forms
+from bot.features.roadmap.lateness import visible_stages
 from bot.features.roadmap.services import create as create_item
 from bot.features.roadmap.views import item_table
 from bot.framework.acting import Acting, ActingFor
@@ -29,6 +30,7 @@ from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, MenuSection
 from bot.framework.forms.engine import HIDDEN_KEY, Answers
 from bot.framework.forms.services import open_form_with_defaults
+from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
 from bot.framework.records.callbacks import EditRecord, GetGeneratedFile
 from bot.framework.records.cards import card
@@ -44,20 +46,23 @@ from bot.framework.records.models import Audience, Response
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
+    Aside,
     Block,
     Button,
-    Column,
-    Facts,
+    Callout,
     Heading,
+    Icon,
     LazyFile,
     Row,
     Screen,
+    Section,
     Table,
     Text,
     screen,
 )
 
 MAX_LIKELY_PARTNERS = 3
+MAX_SECTION_ROWS = 5
 
 
 def _entry_button(link: Link, _response: Response) -> Button:
@@ -106,7 +111,7 @@ def _list_editable(request: Request, project: Project) -> Collection[str]:
 
 
 def _passport(request: Request, project: Project) -> LazyFile:
-    return exports.passport_files(request, [project], request.language)[0]
+    return exports.passport_files(request, [project], request.language, visible_stages(request))[0]
 
 
 PROJECT = RecordType[Project](
@@ -154,28 +159,37 @@ def _may_create(request: Request, *, min_participants: int) -> bool:
     command="cooperation",
 )
 def show_cooperation(request: Request) -> Screen:
-    link_count = sum(link.is_confirmed for link in request.store.links.list_current())
-    links = Text.of("cooperation-links", count=link_count)
-    needs = Text.of("cooperation-needs", count=len(services.list_needs(request)))
-    projects = Text.of("cooperation-projects", count=len(request.store.projects.list_all()))
-    sections = [
-        Row(Text("connectedness-title"), [links], callbacks.ShowConnectedness()),
-        Row(Text("needs"), [needs], callbacks.ShowNeeds()),
-        Row(Text("projects"), [projects], callbacks.ShowProjects()),
+    confirmed = [link for link in request.store.links.list_current() if link.is_confirmed]
+    total = Text.of("cooperation-links", count=len(confirmed))
+    rows = [
+        Row(Text("connectedness-title"), [total], callbacks.ShowConnectedness(), lead=Icon.PEOPLE)
     ]
     own_organisations = request.list_own_organisations()
+    label_key = "links-own" if len(own_organisations) == 1 else "links-of"
+    for organisation in own_organisations:
+        own_count = sum(organisation.id in link.side_ids for link in confirmed)
+        rows.append(
+            Row(
+                Text.of(label_key, organisation=organisation.name),
+                [Text.of("cooperation-links", count=own_count)],
+                callbacks.ShowLinks(organisation.id),
+                lead=Icon.COOPERATION,
+            )
+        )
+
+    projects = Section(Text("projects"), callbacks.ShowProjects(), MAX_SECTION_ROWS)
+    needs = Section(Text("needs"), callbacks.ShowNeeds(), MAX_SECTION_ROWS)
     buttons = []
     if _may_create(request, min_participants=2):
         buttons.append(views.NEW_LINK)
-    label_key = "links-own" if len(own_organisations) == 1 else "links-of"
-    for organisation in own_organisations:
-        label = Text.of(label_key, organisation=organisation.name)
-        buttons.append(Button(label, callbacks.ShowLinks(organisation.id)))
-    buttons.append(menu_button())
+    buttons += [projects.button, needs.button]  # in a chat, before the tabs
+    buttons += list_tabs(request, callbacks.ShowCooperation())
     return screen(
-        Heading(Text("menu-cooperation")),
-        Table(sections, lambda row: row),
-        buttons=buttons,
+        Heading(Text("menu-participants")),
+        Aside(Table(rows, lambda row: row, caption=Text("cooperation-links-caption"))),
+        projects,
+        needs,
+        buttons=[*buttons, menu_button()],
         source=callbacks.ShowCooperation(),
     )
 
@@ -191,15 +205,14 @@ def show_connectedness(request: Request) -> Screen:
     figures = rules.measure(services.list_participants(request), links)
     unconfirmed = [link for link in links if is_staff and not link.is_confirmed]
 
-    blocks: list[Block | None] = [
-        Heading(Text("connectedness-title")),
-        Facts(connectedness.list_figures(figures)),
-    ]
-    if is_staff:
-        blocks.append(Facts(connectedness.list_shares(figures)))
+    blocks: list[Block | None] = [Heading(Text("connectedness-title"))]
+    if figures.links:
+        blocks.append(connectedness.main_figures(figures))
+    else:
+        blocks.append(Callout("neutral", Text("connectedness-none"), text=Text("links-how")))
     blocks += [
-        Text("connectedness-basis"),
         connectedness.cluster_map(figures, request.list_acting_ids()),
+        connectedness.background(figures, is_staff=is_staff),
         views.unconfirmed_links_table(unconfirmed),
         *views.participant_tables(figures),
     ]
@@ -208,7 +221,7 @@ def show_connectedness(request: Request) -> Screen:
     if figures.links:
         buttons.append(Button(Text("connectedness-matrix"), callbacks.DownloadLinkMatrix()))
     if is_staff and len(figures.participants) > 1:
-        buttons.append(Button(Text("link-survey"), callbacks.StartLinkSurvey()))
+        buttons.append(Button(Text("link-survey"), callbacks.StartLinkSurvey()).as_primary())
     buttons.append(views.TO_COOPERATION)
     return screen(*blocks, buttons=buttons, source=callbacks.ShowConnectedness())
 
@@ -233,38 +246,42 @@ def start_link_survey(request: Request) -> Screen:
 
 @routes.page(callbacks.ShowLinks, path="/participants/{}/links")
 def show_links(request: Request, organisation: Organisation) -> Screen:
-    """Show an organisation's links. Only their sides and staff see those not confirmed."""
+    """Show an organisation's links and projects, which is also a section of its card.
+
+    Only its sides and staff see a link that is not confirmed.
+    """
     own_ids = {own.id for own in request.list_own_organisations()}
     links = []
     for link in request.store.links.list_current():
         sees_unconfirmed = request.actor.is_organiser or not own_ids.isdisjoint(link.side_ids)
         if organisation.id in link.side_ids and (link.is_confirmed or sees_unconfirmed):
             links.append(link)
-    confirmed = [link for link in links if link.is_confirmed]
-    to_customers = [link for link in links if link.supplier_id == organisation.id]
-    from_suppliers = [link for link in links if link.customer_id == organisation.id]
+    projects = [
+        project
+        for project in request.store.projects.list_all()
+        if project.is_open and organisation.id in project.member_ids
+    ]
 
-    def to_row(link: Link) -> Row:
-        return views.link_row(link, organisation.id)
-
-    blocks: list[Block] = [Heading(Text.of("links-of", organisation=organisation.name))]
-    if confirmed:
-        blocks.append(connectedness.map_around(organisation.id, organisation.name, confirmed))
-    blocks.append(Table(to_customers, to_row, caption=Text("links-customers")))
-    blocks.append(Table(from_suppliers, to_row, caption=Text("links-suppliers")))
+    to_map = None
+    if any(link.is_confirmed for link in links):
+        to_map = Button(Text("links-on-map"), callbacks.ShowConnectedness())
+    blocks: list[Block] = [
+        Heading(Text("menu-cooperation"), summary=organisation.name, link=to_map)
+    ]
     if not links:
-        blocks.append(Text("links-none"))
+        blocks.append(Callout("neutral", Text("links-none"), text=Text("links-how")))
+    blocks.append(views.partner_table(organisation.id, links, projects))
 
     buttons = []
     if _may_create(request, min_participants=2):
-        buttons.append(views.NEW_LINK)
-    buttons.append(Button(Text("links-open-card"), ShowOrganisation(organisation.id)))
+        buttons.append(Button(Text("link-new"), callbacks.NewLink()))
+    buttons.append(Button(Text("links-open-card"), ShowOrganisation(organisation.id)).as_back())
     buttons.append(views.TO_COOPERATION)
     return screen(*blocks, buttons=buttons, source=callbacks.ShowLinks(organisation.id))
 
 
-def add_links_button(_request: Request, organisation_id: int) -> Screen:
-    return screen(buttons=[Button(Text("links-button"), callbacks.ShowLinks(organisation_id))])
+def add_links_section(_request: Request, organisation_id: int) -> Screen:
+    return screen(Section(Text("menu-cooperation"), callbacks.ShowLinks(organisation_id)))
 
 
 @routes.page(callbacks.ShowLink, path="/links/{}", allows_email_link=True)
@@ -272,16 +289,16 @@ def show_link(request: Request, link: Link) -> Screen:
     """Show a link. The contract is hidden from a visitor by email, which may be forwarded."""
     is_asked = not set(link.answering_ids).isdisjoint(request.list_acting_ids())
     may_enter = request.actor.is_organiser and rules.may_enter_answer(link)
-    buttons = []
+    question = None
     if (is_asked or may_enter) and link.state is not LinkState.ENDED:
-        buttons = views.answer_buttons(link)
+        question = views.link_question(link)
     with_contract = is_insider(request, link) and request.actor.link_subject is None
     return card(
         request,
         link,
         views.link_facts(link, with_contract=with_contract),
-        heading=Heading(LINK.label),
-        buttons=buttons,
+        question,
+        heading=views.link_heading(link),
         has_progress=link.state is LinkState.PROPOSED,
     )
 
@@ -294,7 +311,9 @@ def submit_link(request: Request, answers: Answers) -> Screen:
     if duplicate and is_insider(request, duplicate):
         return show_link(request, duplicate).prepend(Text("link-exists"))
     link_card = created(request, LINK, services.add_link(request, link))
-    return link_card.append_buttons(Button(Text("link-new-another"), callbacks.NewLink()))
+    return link_card.append_buttons(
+        Button(Text("link-new-another"), callbacks.NewLink()).as_primary()
+    )
 
 
 _ANSWERING = Acting(among=services.list_answering_ids)
@@ -337,28 +356,20 @@ def show_needs(request: Request) -> Screen:
         return views.need_row(need, find_suppliers(need.text, others)[:MAX_LIKELY_PARTNERS])
 
     needs = sorted(services.list_needs(request), key=sort_key)
-    hint = Text("needs-hint") if needs else Text("needs-none")
     buttons = []
     edit_key = "needs-edit" if len(acting_ids) == 1 else "needs-edit-of"
     for organisation in own_organisations:
         if organisation.id in acting_ids:
             label = Text.of(edit_key, name=organisation.name)
             buttons.append(Button(label, EditRecord.at(organisation, "organisation_needs")))
-    buttons.append(views.TO_COOPERATION)
+
+    heading = Heading(Text("needs"), link=next(iter(buttons), None))
+    listing: Block = Callout("neutral", Text("needs-none"), text=Text("needs-how"))
+    if needs:
+        heading = replace(heading, summary=Text("needs-hint"))
+        listing = Table(needs, to_row)
     return screen(
-        Heading(Text("needs")),
-        hint,
-        Table(
-            needs,
-            to_row,
-            (
-                Column(Text("need-column")),
-                Column(Text("need-owner")),
-                Column(Text("need-partners")),
-            ),
-        ),
-        buttons=buttons,
-        source=callbacks.ShowNeeds(),
+        heading, listing, buttons=[*buttons, views.TO_COOPERATION], source=callbacks.ShowNeeds()
     )
 
 
@@ -368,48 +379,41 @@ def show_needs(request: Request) -> Screen:
 @routes.page(callbacks.ShowProjects, path="/projects")
 def show_projects(request: Request) -> Screen:
     projects = request.store.projects.list_all()
-    columns = [
-        Column(Text("project-column")),
-        Column(Text("label-project_priority")),
-        Column(Text("label-project_stage")),
-        Column(Text("label-project_lead")),
-        Column(Text("label-project_participants"), is_main=False),
-    ]
-    blocks: list[Block] = [
-        Heading(Text("projects")),
-        Table(projects, views.project_row, columns),
-    ]
-    if not projects:
-        blocks.append(Text("projects-none"))
-    buttons = []
+    listing: Block = Callout("neutral", Text("projects-none"), text=Text("projects-how"))
+    if projects:
+        listing = Table(projects, views.project_row, search=Text("projects-search"))
+    new = None
     if _may_create(request, min_participants=1):
-        buttons.append(Button(Text("project-new"), callbacks.NewProject()).as_primary())
-    buttons.append(views.TO_COOPERATION)
-    return screen(*blocks, buttons=buttons, source=callbacks.ShowProjects())
+        new = Button(Text("project-new"), callbacks.NewProject())
+    return screen(
+        Heading(Text("projects"), link=new),
+        listing,
+        buttons=[views.TO_COOPERATION],
+        source=callbacks.ShowProjects(),
+    )
 
 
 @routes.page(callbacks.ShowProject, path="/projects/{}", allows_email_link=True)
 def show_project(request: Request, project: Project) -> Screen:
-    blocks: list[Block] = [Facts(views.project_facts(project))]
-    if project.participants:
-        names = list(project.participants.values())
-        blocks.append(views.captioned_list("label-project_participants", names))
-    for caption_key, lines in views.project_texts(project).items():
-        if lines:
-            blocks.append(views.captioned_list(caption_key, lines))
-    milestones = item_table(request, request.store.action_items.list_for_project(project.id))
-    blocks.append(replace(milestones, caption=Text("project-milestones")))
-
-    buttons = [Button(Text("project-passport"), GetGeneratedFile.of(project, "passport"))]
+    add = None
     if request.actor.is_organiser and project.is_open:
-        buttons.append(
-            Button(Text("project-add-milestone"), callbacks.NewProjectMilestone(project.id))
-        )
+        add = Button(Text("project-add-milestone"), callbacks.NewProjectMilestone(project.id))
+    milestones = request.store.action_items.list_for_project(project.id)
+    blocks: list[Block] = [
+        views.describe_project(project),
+        Heading(Text("project-plan"), link=add),
+        item_table(request, milestones) if milestones else Text("project-no-milestones"),
+        views.project_aside(request, project),
+    ]
+
+    passport = Button(Text("project-download-passport"), GetGeneratedFile.of(project, "passport"))
+    buttons = [passport.as_primary(), add]
     takes_part = not project.participants.keys().isdisjoint(request.list_acting_ids())
     if takes_part:
         leave = Button(Text("project-leave"), callbacks.LeaveProject(project.id, 0))
         buttons.append(leave.as_destructive())
-    return card(request, project, *blocks, buttons=buttons, has_progress=False)
+    heading = views.project_heading(project)
+    return card(request, project, *blocks, heading=heading, buttons=buttons, has_progress=False)
 
 
 def hide_priority(request: Request) -> Answers:
@@ -468,7 +472,7 @@ FEATURE = routes.feature(
     LINK,
     PROJECT,
     hooks=Feature(
-        participant_card=(add_links_button,),
+        participant_card=(add_links_section,),
         on_merged=(services.end_doubled_links,),
         action_item_buttons={services.SURVEY_CODE: views.NEW_LINK},
         exports={"links": exports.links_table},

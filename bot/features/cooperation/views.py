@@ -11,12 +11,21 @@ from bot.features.cooperation.models import Link, LinkState, Need, Project
 from bot.features.cooperation.rules import Connectedness
 from bot.features.people.callbacks import ShowOrganisation
 from bot.features.people.models import Organisation
+from bot.framework.callbacks import Callback
+from bot.framework.dates import short_day
 from bot.framework.request import Context
 from bot.framework.screen import (
+    Aside,
+    Avatar,
     Block,
     Button,
+    Callout,
+    Capitalised,
     Facts,
     Heading,
+    Icon,
+    Meta,
+    Options,
     Row,
     Screen,
     Status,
@@ -24,6 +33,8 @@ from bot.framework.screen import (
     Table,
     Text,
     Value,
+    joined,
+    lines,
     screen,
 )
 
@@ -53,6 +64,11 @@ _NOTICE_TEXT_KEYS = {
     LinkState.ENDED: "link-notice-ended",
 }
 
+
+def _avatar(name: str) -> Avatar:
+    return Avatar(name, is_organisation=True)
+
+
 # Links
 
 
@@ -73,6 +89,11 @@ def link_status(link: Link) -> Status:
     return Status(_active_or_planned(link), tone)
 
 
+def _link_badge(link: Link) -> Status:
+    status = link_status(link)
+    return Status(Capitalised(status.text), status.tone)
+
+
 def confirmation_text(link: Link) -> Text:
     """Say whose word the state of a link rests on."""
     if link.state is LinkState.ENDED:
@@ -85,51 +106,68 @@ def confirmation_text(link: Link) -> Text:
     return answer
 
 
-def link_facts(link: Link, *, with_contract: bool) -> Facts:
-    confirmation = None
-    if link.state is LinkState.ENDED:
-        status = _STATE_LABELS[link.state]
-    else:
-        confirmation = confirmation_text(link)
-        status = _active_or_planned(link)
+def link_heading(link: Link) -> Heading:
+    meta = []
+    if link.state is not LinkState.ENDED:
+        meta.append(Meta(Icon.INFO, Capitalised(confirmation_text(link))))
         if not link.is_confirmed:
-            status = Text.of("link-stated-as", state=_STATE_LABELS[link.state], status=status)
+            meta.append(Meta(Icon.CALENDAR, _stated_as(link)))
+    return Heading(
+        Capitalised(link.subject),
+        eyebrow=LINK_KIND_LABELS[link.kind],
+        status=_link_badge(link),
+        meta=meta,
+    )
+
+
+def _stated_as(link: Link) -> Text:
+    return Text("link-stated-active") if link.is_active else Text("link-stated-planned")
+
+
+def link_facts(link: Link, *, with_contract: bool) -> Facts:
     contract = link.contract if with_contract else None
     return Facts(
         {
             "label-link_supplier": link.supplier_name,
             "label-link_customer": link.customer_name,
-            "label-link_subject": link.subject,
-            "label-link_kind": LINK_KIND_LABELS[link.kind],
-            "label-link_status": status,
             "label-link_contract": contract,
-            "link-confirmation": confirmation,
         }
     )
 
 
-def answer_buttons(link: Link) -> list[Button]:
-    """Return the buttons that confirm and dispute a link. One from staff can only be disputed."""
-    confirm = Button(Text("link-confirm"), callbacks.ConfirmLink(link.id, 0))
-    dispute = Button(Text("link-dispute"), callbacks.DisputeLink(link.id, 0))
+def link_question(link: Link) -> Options | Callout:
+    """Ask a side whether a link is right. One from staff counts, and can only be disputed."""
+    dispute = Button(
+        Text("link-dispute"),
+        callbacks.DisputeLink(link.id, 0),
+        is_chosen=link.state is LinkState.DISPUTED,
+    )
     if link.asked_id is None:
-        return [dispute]
-    return [
-        confirm.as_option(is_chosen=link.is_confirmed),
-        dispute.as_option(is_chosen=link.state is LinkState.DISPUTED),
-    ]
+        text = Text("link-may-dispute")
+        return Callout("neutral", Text("link-already-counts"), text=text, buttons=[dispute])
+    confirm = Button(
+        Text("link-confirm"), callbacks.ConfirmLink(link.id, 0), is_chosen=link.is_confirmed
+    )
+    note = None
+    if link.state is LinkState.PROPOSED:
+        note = Text("link-will-be-public")
+    return Options(Text("link-question"), [confirm, dispute], note)
 
 
 def link_notice(_context: Context, link: Link) -> Screen:
+    """Return the notice for both sides. Only those who may answer get its buttons."""
     heading_key = "link-notice-entered" if link.asked_id is None else _NOTICE_TEXT_KEYS[link.state]
-    blocks: list[Block] = [
-        Heading(Text.of(heading_key, subject=link.subject)),
-        link_facts(link, with_contract=False),
+    sides = Text.of("link-sides", supplier=link.supplier_name, customer=link.customer_name)
+    meta = [
+        Meta(Icon.COOPERATION, sides),
+        Meta(Icon.CALENDAR, joined(LINK_KIND_LABELS[link.kind], _active_or_planned(link))),
+        Meta(Icon.INFO, Capitalised(confirmation_text(link))),
     ]
-    if link.state is LinkState.PROPOSED:
-        blocks.append(Text("link-will-be-public"))
-    buttons = [*answer_buttons(link), Button(Text("record-open"), callbacks.ShowLink(link.id))]
-    return screen(*blocks, buttons=buttons)
+    return screen(
+        Heading(Text.of(heading_key, subject=link.subject), meta=meta),
+        link_question(link),
+        buttons=[Button(Text("record-open"), callbacks.ShowLink(link.id))],
+    )
 
 
 def link_ended_notice(link: Link) -> Screen:
@@ -140,10 +178,51 @@ def link_ended_notice(link: Link) -> Screen:
     )
 
 
-def link_row(link: Link, organisation_id: int) -> Row:
-    """Return a row of an organisation's links, named after its partner."""
-    partner = link.customer_name if link.supplier_id == organisation_id else link.supplier_name
-    return Row(partner, [link.subject, link_status(link)], callbacks.ShowLink(link.id))
+def partner_table(
+    organisation_id: int, links: Sequence[Link], projects: Sequence[Project]
+) -> Table[Link | Project]:
+    """List an organisation's suppliers, its customers and its joint projects."""
+
+    def to_row(item: Link | Project) -> Row:
+        if isinstance(item, Project):
+            return _partner_project_row(item, organisation_id)
+        return _partner_link_row(item, organisation_id)
+
+    from_suppliers = [link for link in links if link.customer_id == organisation_id]
+    to_customers = [link for link in links if link.supplier_id == organisation_id]
+    return Table([*from_suppliers, *to_customers, *projects], to_row)
+
+
+def _partner_link_row(link: Link, organisation_id: int) -> Row:
+    """Name a link after the partner. Only one that does not simply work has a badge."""
+    if link.customer_id == organisation_id:
+        partner = link.supplier_name
+        group = Text("links-suppliers")
+    else:
+        partner = link.customer_name
+        group = Text("links-customers")
+    status = None
+    if not (link.is_confirmed and link.is_active):
+        status = _link_badge(link)
+    return Row(
+        partner,
+        [Capitalised(link.subject)],
+        callbacks.ShowLink(link.id),
+        lead=_avatar(partner),
+        status=status,
+        group=group,
+    )
+
+
+def _partner_project_row(project: Project, organisation_id: int) -> Row:
+    role = Text("project-leads") if project.lead_id == organisation_id else Text("project-joins")
+    return Row(
+        project.title,
+        [joined(role, _project_size(project), project.budget)],
+        callbacks.ShowProject(project.id),
+        lead=Icon.COOPERATION,
+        group=Text("projects"),
+    )
 
 
 # Connectedness
@@ -151,9 +230,9 @@ def link_row(link: Link, organisation_id: int) -> Row:
 
 def unconfirmed_links_table(links: Sequence[Link]) -> Table[Link]:
     def to_row(link: Link) -> Row:
-        return Row(link_title(link), [link_status(link)], callbacks.ShowLink(link.id))
+        return Row(link_title(link), link=callbacks.ShowLink(link.id), status=_link_badge(link))
 
-    return Table(links, to_row, caption=Text.of("connectedness-unconfirmed", count=len(links)))
+    return Table(links, to_row, caption=Text("connectedness-unconfirmed"))
 
 
 def participant_tables(figures: Connectedness) -> list[Table[Organisation]]:
@@ -168,16 +247,13 @@ def participant_tables(figures: Connectedness) -> list[Table[Organisation]]:
     linked = [participant for participant in figures.participants if participant.id in linked_ids]
 
     def to_row(participant: Organisation) -> Row:
-        cells = []
-        if participant.id in linked_ids:
-            cells.append(
-                Text.of(
-                    "connectedness-counts",
-                    given=given[participant.id],
-                    received=received[participant.id],
-                )
-            )
-        return Row(participant.name, cells, callbacks.ShowLinks(participant.id))
+        counts = []
+        if given[participant.id]:
+            counts.append(Text.of("connectedness-given", count=given[participant.id]))
+        if received[participant.id]:
+            counts.append(Text.of("connectedness-received", count=received[participant.id]))
+        link = callbacks.ShowLinks(participant.id)
+        return Row(participant.name, [joined(*counts)], link, lead=_avatar(participant.name))
 
     unlinked_caption = Text.of("connectedness-unlinked", count=len(figures.unlinked))
     linked_caption = Text.of("connectedness-linked", count=len(linked))
@@ -192,30 +268,86 @@ def participant_tables(figures: Connectedness) -> list[Table[Organisation]]:
 
 def need_row(need: Need, partners: Sequence[Organisation]) -> Row:
     """Return a row that names who may meet a need, and opens the card or project that has it."""
-    lines = tuple(
-        Text.of("need-partner", name=partner.name, contact=partner.details.partner_contact)
-        for partner in partners
-    )
-    helpers = Text.of("need-may-help", lines=lines) if lines else None
-    if need.project is None:
-        return Row(need.text, [need.owner_name, helpers], ShowOrganisation(need.owner_id))
-    owner = Text.of("need-of-project", name=need.owner_name, project=need.project.title)
-    return Row(need.text, [owner, helpers], callbacks.ShowProject(need.project.id))
+    link: Callback = ShowOrganisation(need.owner_id)
+    details: list[Value] = [Text.of("need-of", name=need.owner_name)]
+    if need.project:
+        link = callbacks.ShowProject(need.project.id)
+        details = [Text.of("need-of-project", name=need.owner_name, project=need.project.title)]
+    for partner in partners:
+        contact = partner.details.partner_contact
+        details.append(Text.of("need-partner", name=partner.name, contact=contact))
+    return Row(Capitalised(need.text), details, link, lead=_avatar(need.owner_name))
 
 
 # Projects
 
 
-def project_row(project: Project) -> Row:
-    priority = Text.of("project-place", place=project.priority) if project.priority else None
+def _project_status(project: Project) -> Status:
     tone: StatusTone = "active" if project.is_open else "neutral"
-    member_count = len(project.participants) + 1  # with the lead
-    cells = (priority, Status(STAGE_LABELS[project.stage], tone), project.lead_name, member_count)
-    return Row(project.title, cells, callbacks.ShowProject(project.id))
+    return Status(STAGE_LABELS[project.stage], tone)
+
+
+def _project_size(project: Project) -> Text:
+    return Text.of("project-size", count=len(project.member_ids))
+
+
+def _project_priority(project: Project) -> Text | None:
+    if project.priority is None:
+        return None
+    return Text.of("project-place", place=project.priority)
+
+
+def project_row(project: Project) -> Row:
+    lead = Text.of("project-led-by", name=project.lead_name)
+    return Row(
+        project.title,
+        [joined(lead, _project_size(project), project.budget, _project_priority(project))],
+        callbacks.ShowProject(project.id),
+        lead=Icon.COOPERATION,
+        status=_project_status(project),
+    )
+
+
+def project_heading(project: Project) -> Heading:
+    return Heading(
+        project.title,
+        summary=project.goal,
+        status=_project_status(project),
+        meta=[Meta(Icon.PEOPLE, Text.of("project-led-by", name=project.lead_name))],
+    )
+
+
+def describe_project(project: Project) -> Facts:
+    """Return what a project is to produce, who does what, and what it still needs."""
+    facts: dict[str, Value] = {"label-project_result": project.result}
+    for key, texts in project_texts(project).items():
+        facts[key] = lines(*texts)
+    return Facts(facts)
+
+
+def project_aside(context: Context, project: Project) -> Aside:
+    """Return a project's terms and its participants, as far as it has any."""
+    terms: dict[str, Value] = {}
+    if project.budget:
+        terms["label-project_budget"] = project.budget
+    if project.starts_on:
+        terms["label-project_start"] = short_day(context, project.starts_on)
+    if project.ends_on:
+        terms["label-project_until"] = short_day(context, project.ends_on)
+    if project.priority:
+        terms["label-project_priority"] = project.priority
+
+    blocks: list[Block] = []
+    if terms:
+        blocks += [Heading(Text("project-terms")), Facts(terms)]
+    names = list(project.participants.values())
+    caption = Text("label-project_participants")
+    blocks.append(Table(names, lambda name: Row(name, lead=_avatar(name)), caption=caption))
+    return Aside(*blocks)
 
 
 def project_facts(project: Project) -> dict[str, Value]:
-    """Return {label key: value} for the card and the passport; None for what is not given."""
+    """Return {label key: value} for the passport; None for what is not given."""
     return {
         "label-project_goal": project.goal,
         "label-project_lead": project.lead_name,
@@ -242,19 +374,17 @@ def _split_lines(text: str) -> list[str]:
     return [line for line in text.splitlines() if line]
 
 
-def captioned_list(caption_key: str, lines: Sequence[str]) -> Text:
-    bullets = tuple(Text.of("project-bullet", line=line) for line in lines)
-    return Text.of("project-list", caption=Text(caption_key), lines=bullets)
-
-
 def _open_project(project: Project) -> Button:
     return Button(Text("record-open"), callbacks.ShowProject(project.id))
 
 
 def project_notice(_context: Context, project: Project) -> Screen:
     return screen(
-        Heading(Text.of("project-notice", title=project.title)),
-        Facts({"label-project_goal": project.goal, "label-project_lead": project.lead_name}),
+        Heading(
+            Text.of("project-notice", title=project.title),
+            summary=project.goal,
+            meta=[Meta(Icon.PEOPLE, Text.of("project-led-by", name=project.lead_name))],
+        ),
         Text("project-notice-body"),
         buttons=[_open_project(project)],
     )

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection
 from dataclasses import replace
+from functools import partial
 
 from bot.features.assembly.absentee.proposals import propose
 from bot.features.assembly.callbacks import ShowBallot, ShowBallotSubject
@@ -24,9 +25,11 @@ from bot.features.home.views import menu_button
 from bot.features.people.reachability import unreachable_lines
 from bot.features.roadmap.rules import find_document_code
 from bot.framework.confirmation import Confirmation
+from bot.framework.dates import until_day
 from bot.framework.feature import BallotSubject, Feature, MenuSection, merge_features
 from bot.framework.forms.engine import HIDDEN_KEY, Answers
 from bot.framework.forms.questions import NO, YES, list_participants
+from bot.framework.menu import list_tabs
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
 from bot.framework.records import copies
@@ -45,11 +48,13 @@ from bot.framework.records.models import Audience
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
+    Aside,
     Block,
     Button,
-    Column,
-    Facts,
+    Callout,
     Heading,
+    Icon,
+    Meta,
     Row,
     Screen,
     Table,
@@ -173,25 +178,21 @@ def show_documents(request: Request) -> Screen:
             documents.append(document)
 
     def to_row(document: Document) -> Row:
-        status = views.document_status(document, readable_versions[document.id])
-        cells = (status, views.drafter_name(document))
-        return Row(document.title, cells, callbacks.ShowDocument(document.id))
+        return views.document_row(request, document, readable_versions[document.id])
 
-    blocks: list[Block] = [Heading(Text("menu-documents"))]
+    listing: Block = Callout("neutral", Text("documents-none"), text=Text("documents-about"))
     if documents:
-        columns = [
-            Column(Text("label-document_title")),
-            Column(Text("document-status")),
-            Column(Text("label-document_drafter")),
-        ]
-        blocks.append(Table(documents, to_row, columns))
-    else:
-        blocks.append(Text("documents-none"))
+        listing = Table(documents, to_row, search=Text("documents-search"))
     buttons = []
     if is_staff:
         buttons.append(Button(Text("document-new"), callbacks.NewDocument()).as_primary())
-    buttons.append(menu_button())
-    return screen(*blocks, buttons=buttons, source=callbacks.ShowDocuments())
+    buttons += list_tabs(request, callbacks.ShowDocuments())
+    return screen(
+        Heading(Text("menu-documents")),
+        listing,
+        buttons=[*buttons, menu_button()],
+        source=callbacks.ShowDocuments(),
+    )
 
 
 @routes.page(callbacks.ShowDocument, path="/documents/{}", allows_email_link=True)
@@ -202,30 +203,35 @@ def show_document(request: Request, document: Document) -> Screen:
     versions = [version for version in all_versions if version.is_public or is_drafter]
     uncancelled = [version for version in versions if not version.cancel_reason]
 
-    facts = {
-        "document-status": views.document_status(document, versions),
-        "label-document_drafter": views.drafter_name(document),
-    }
-    blocks: list[Block | None] = [views.cancellation(document.cancel_reason), Facts(facts)]
-    if uncancelled:
-        blocks.append(file_table(request, _choose_current(uncancelled)))
-    columns = [
-        Column(Text("record-name-document_version")),
-        Column(Text("document-status")),
-        Column(Text("label-version_note")),
-    ]
-    blocks.append(Table(versions, views.version_row, columns, min_chat_rows=2))
-
+    heading = Heading(
+        document.title,
+        status=views.document_status(document, versions),
+        meta=[Meta(Icon.PERSON, views.drafter_text(document))],
+    )
+    blocks: list[Block | None] = [views.cancellation(document.cancel_reason)]
     buttons = []
     review = reviews.find_latest(request, document.id)
     if review is not None:
+        blocks.append(_review_callout(request, review))
         buttons.append(_review_button(review.id))
-    steps = _next_steps(request, uncancelled[0]) if uncancelled else []
-    buttons += steps[:1]  # the likeliest step comes before "New version", and the others after it
+    steps = []
+    if uncancelled:
+        blocks.append(file_table(request, _choose_current(uncancelled)))
+        steps = _next_steps(request, uncancelled[0])
+    upload = None
     if is_drafter and not document.cancel_reason:
-        buttons.append(Button(Text("version-new"), callbacks.NewVersion(document.id)))
-    buttons += steps[1:]
-    return card(request, document, *blocks, buttons=buttons, has_progress=False)
+        upload = Button(Text("version-new"), callbacks.NewVersion(document.id))
+
+    blocks.append(Heading(Text("document-versions"), link=upload))
+    if versions:
+        blocks.append(Table(versions, partial(views.version_row, request), min_chat_rows=2))
+    else:
+        blocks.append(Text("document-no-versions"))
+    if steps:
+        blocks.append(Aside(_steps_callout(uncancelled[0], steps)))
+    # In a chat, the likeliest step comes before "Upload a version", and the others after it.
+    ordered = [*buttons, *steps[:1], upload, *steps[1:]]
+    return card(request, document, *blocks, heading=heading, buttons=ordered, has_progress=False)
 
 
 def _choose_current(versions: list[DocumentVersion]) -> DocumentVersion:
@@ -238,6 +244,20 @@ def _choose_current(versions: list[DocumentVersion]) -> DocumentVersion:
 
 def _review_button(review_id: int) -> Button:
     return Button(Text("review-show"), callbacks.ShowReview(review_id))
+
+
+def _review_callout(context: Context, review: Review) -> Callout:
+    buttons = [_review_button(review.id)]
+    if not review.is_open:
+        title = Text.of("review-of-version-over", edition=review.edition)
+        return Callout("neutral", title, buttons=buttons)
+    title = Text.of("review-of-version", edition=review.edition)
+    text = Text.of("review-until", until=until_day(context, review.due))
+    return Callout("active", title, text=text, buttons=buttons)
+
+
+def _steps_callout(version: DocumentVersion, steps: list[Button]) -> Callout:
+    return Callout("neutral", Text.of("version-next-steps", edition=version.edition), buttons=steps)
 
 
 def _next_steps(request: Request, version: DocumentVersion) -> list[Button]:
@@ -275,38 +295,53 @@ def show_version(request: Request, document_version: DocumentVersion) -> Screen:
     is_drafter = policies.is_drafter(request, version.drafter_id)
     is_unread = version.readability is None and version.edition > 1 and not version.cancel_reason
 
-    facts = {
-        "document-status": views.status_badge(version.status),
-        "label-document_drafter": views.drafter_name(version),
-        "version-uploaded": version.uploaded_at,
-        "label-version_note": version.note or None,
-    }
-    blocks: list[Block | None] = [views.cancellation(version.cancel_reason), Facts(facts)]
+    blocks: list[Block | None] = [views.cancellation(version.cancel_reason)]
     buttons = []
     if version.status is VersionStatus.DRAFT:
         blocks.append(Text("version-is-draft"))
-    if is_unread:
-        blocks.append(Text("version-being-compared"))
-        refresh = Button(Text("version-changes"), callbacks.ShowVersion(version.id))
-        buttons.append(refresh.as_primary())
     if is_drafter and version.readability in _UNREADABLE_WARNINGS:
-        blocks.append(_UNREADABLE_WARNINGS[version.readability])
+        warning = _UNREADABLE_WARNINGS[version.readability]
+        blocks.append(Callout("warning", Text("version-unreadable"), text=warning))
+    blocks.append(file_table(request, version))
+    if is_unread:
+        refresh = Button(Text("version-changes"), callbacks.ShowVersion(version.id)).as_primary()
+        blocks.append(Callout("neutral", Text("version-being-compared"), buttons=[refresh]))
     if changes is not None:
-        blocks += views.describe_changes(changes)
-        buttons += _all_changes_buttons(version, changes)
-    if version.review_id is not None:
-        buttons.append(_review_button(version.review_id))
+        download = _all_changes_button(version, changes)
+        blocks += [
+            Heading(Text("version-changes"), link=download),
+            *views.describe_changes(changes),
+        ]
+        buttons.append(download)
+
+    aside = []
+    if review := reviews.find_for_version(request, version):
+        aside.append(_review_callout(request, review))
+        buttons.append(_review_button(review.id))
     if version.adopted_by_id is not None:
-        buttons.append(Button(Text("version-ballot"), ShowBallot(version.adopted_by_id)))
-    buttons += _next_steps(request, version)
-    return card(request, version, *blocks, buttons=buttons, is_being_read=is_unread)
+        to_ballot = Button(Text("version-ballot"), ShowBallot(version.adopted_by_id))
+        aside.append(Callout("good", Text("version-is-adopted"), buttons=[to_ballot]))
+        buttons.append(to_ballot)
+    if steps := _next_steps(request, version):
+        aside.append(_steps_callout(version, steps))
+        buttons += steps
+    return card(
+        request,
+        version,
+        *blocks,
+        Aside(*aside),
+        heading=views.version_heading(request, version),
+        buttons=buttons,
+        has_file_table=False,
+        is_being_read=is_unread,
+    )
 
 
-def _all_changes_buttons(version: DocumentVersion, changes: VersionChanges) -> list[Button]:
+def _all_changes_button(version: DocumentVersion, changes: VersionChanges) -> Button | None:
     """Return the button that downloads all the changes, unless the text is the same."""
     if not changes.comparison.paragraphs:
-        return []
-    return [Button(Text("version-all-changes"), GetGeneratedFile.of(version, "changes"))]
+        return None
+    return Button(Text("version-all-changes"), GetGeneratedFile.of(version, "changes"))
 
 
 def prepare_upload(request: Request, document: Document) -> Answers:
@@ -414,13 +449,11 @@ def show_ballot_version(request: Request, ballot: Ballot) -> Screen:
         Heading(views.version_title(version)),
         file_table(request, version),
     ]
-    buttons = []
     changes = services.find_changes(request, version)
     if changes is not None:
+        blocks.append(Heading(Text("version-changes"), link=_all_changes_button(version, changes)))
         blocks += views.describe_changes(changes)
-        buttons += _all_changes_buttons(version, changes)
-    buttons.append(back)
-    return screen(*blocks, buttons=buttons, source=ShowBallotSubject(ballot.id))
+    return screen(*blocks, buttons=[back], source=ShowBallotSubject(ballot.id))
 
 
 def prepare_review(request: Request, document_version: DocumentVersion) -> Answers:

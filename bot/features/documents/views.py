@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from bot.features.documents import callbacks
 from bot.features.documents.models import (
@@ -13,20 +13,22 @@ from bot.features.documents.models import (
     VersionStatus,
 )
 from bot.features.documents.word.rules import ChangedParagraph, PartKind, shorten
+from bot.framework.dates import local_day, short_day
 from bot.framework.i18n import escape_user_text
 from bot.framework.request import Context
 from bot.framework.screen import (
-    Block,
     Button,
-    Facts,
+    Callout,
     Heading,
+    Icon,
     Markup,
+    Meta,
     Row,
     Screen,
     Status,
     StatusTone,
     Text,
-    Value,
+    joined,
     screen,
 )
 
@@ -49,7 +51,6 @@ _TONES: dict[VersionStatus, StatusTone] = {
     VersionStatus.IN_FORCE: "good",
     VersionStatus.ON_BALLOT: "active",
     VersionStatus.IN_REVIEW: "active",
-    VersionStatus.CANCELLED: "bad",
 }
 _CHANGE_TAGS = {PartKind.REMOVED: "s", PartKind.ADDED: "b"}
 """The HTML tags that strike removed words through and make added ones bold."""
@@ -59,8 +60,10 @@ def version_title(version: DocumentVersion | Review) -> Text:
     return Text.of("version-title", title=version.title, edition=version.edition)
 
 
-def drafter_name(record: Document | DocumentVersion | Review) -> Value:
-    return record.drafter or Text("document-drafter-staff")
+def drafter_text(record: Document | DocumentVersion | Review) -> Text:
+    if record.drafter is None:
+        return Text("document-drafted-by-staff")
+    return Text.of("document-drafted-by", name=record.drafter)
 
 
 def status_badge(status: VersionStatus) -> Status:
@@ -78,41 +81,77 @@ def document_status(document: Document, versions: Iterable[DocumentVersion]) -> 
     return status_badge(VersionStatus.DRAFT)
 
 
-def cancellation(reason: str | None) -> Text | None:
-    return Text.of("document-cancelled-because", reason=reason) if reason else None
+def cancellation(reason: str | None) -> Callout | None:
+    if not reason:
+        return None
+    return Callout("neutral", Text("document-cancelled"), text=reason)
 
 
-def version_row(version: DocumentVersion) -> Row:
+def _dated_number(context: Context, version: DocumentVersion) -> Text:
+    day = short_day(context, local_day(context, version.uploaded_at))
+    return Text.of("version-dated", edition=version.edition, day=day)
+
+
+def document_row(context: Context, document: Document, versions: Sequence[DocumentVersion]) -> Row:
+    """Return a document's row, given those of its versions that the user may read."""
+    status = document_status(document, versions)
+    newest = Text("document-no-file")
+    if versions:
+        newest = _dated_number(context, max(versions, key=lambda version: version.edition))
+    return Row(
+        document.title,
+        [joined(newest, drafter_text(document))],
+        callbacks.ShowDocument(document.id),
+        lead=Icon.FILE,
+        status=status,
+        tone=status.tone,
+    )
+
+
+def version_row(context: Context, version: DocumentVersion) -> Row:
     return Row(
         Text.of("version-number", edition=version.edition),
-        [status_badge(version.status), version.note or None],
-        link=callbacks.ShowVersion(version.id),
+        [version.note or None],
+        callbacks.ShowVersion(version.id),
+        lead=local_day(context, version.uploaded_at),
+        status=status_badge(version.status),
+    )
+
+
+def version_heading(context: Context, version: DocumentVersion) -> Heading:
+    day = short_day(context, local_day(context, version.uploaded_at))
+    return Heading(
+        version_title(version),
+        summary=version.note or None,
+        status=status_badge(version.status),
+        meta=[
+            Meta(Icon.CALENDAR, Text.of("version-uploaded", day=day)),
+            Meta(Icon.PERSON, drafter_text(version)),
+        ],
     )
 
 
 def drafter_notice(_context: Context, document: Document) -> Screen:
     return screen(
-        Heading(document.title),
+        Heading(Text.of("document-you-draft-title", title=document.title)),
         Text.of("document-you-draft", name=document.drafter),
         buttons=[Button(Text("record-open"), callbacks.ShowDocument(document.id))],
     )
 
 
-def sender_facts(record: DocumentVersion | Review) -> Facts:
-    return Facts(
-        {
-            "document-sender": Text("document-sender-staff"),
-            "label-document_drafter": record.drafter,
-        }
-    )
+def sender_meta(record: DocumentVersion | Review) -> list[Meta]:
+    """Say that the staff sent a file and, if another organisation drafts it, which."""
+    meta = [Meta(Icon.MAIL, Text("document-sent-by-staff"))]
+    if record.drafter is not None:
+        meta.append(Meta(Icon.PERSON, drafter_text(record)))
+    return meta
 
 
 def version_notice(_context: Context, version: DocumentVersion) -> Screen:
-    blocks: list[Block] = [Heading(version_title(version))]
-    if version.note:
-        blocks.append(Text.of("as-is", text=version.note))
-    blocks.append(sender_facts(version))
-    return screen(*blocks, buttons=[Button(Text("record-open"), callbacks.ShowVersion(version.id))])
+    return screen(
+        Heading(version_title(version), summary=version.note or None, meta=sender_meta(version)),
+        buttons=[Button(Text("record-open"), callbacks.ShowVersion(version.id))],
+    )
 
 
 def describe_changes(changes: VersionChanges) -> list[Text]:

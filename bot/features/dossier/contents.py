@@ -110,7 +110,9 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
     if figures.links:
         matrix = exports.matrix_table(context, language)
         annexes.append(Annex(matrix.title, [AnnexFile(".xlsx", partial(render_xlsx, matrix))]))
-    passports = exports.passport_files(context, projects, language)
+    passports = exports.passport_files(
+        context, projects, language, lambda milestone: milestone.stage(context.today)
+    )
     for project, file in zip(projects, passports, strict=True):
         title = translate("dossier-annex-passport", title=project.title)
         annexes.append(Annex(title, [AnnexFile(file.name, file.render)]))

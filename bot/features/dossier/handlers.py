@@ -10,10 +10,23 @@ from bot.features.dossier.summary import profile_facts
 from bot.features.home.views import menu_button
 from bot.framework.feature import MenuSection
 from bot.framework.forms.engine import Answers, Draft
+from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Facts, Heading, LazyFile, Screen, Text, screen
+from bot.framework.screen import (
+    Aside,
+    Block,
+    Button,
+    Callout,
+    Facts,
+    Heading,
+    LazyFile,
+    Screen,
+    Text,
+    lines,
+    screen,
+)
 from bot.lib.parsing.tax_numbers import parse_ogrn
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowDossier)
@@ -23,17 +36,24 @@ routes.tab(MenuSection.DOCUMENTS, callbacks.ShowDossier(), "dossier", 2)
 @routes.page(callbacks.ShowDossier, path="/dossier")
 def show_dossier(request: Request) -> Screen:
     profile = request.store.dossier.get_profile()
-    blocks: list[Block] = [Heading(Text("dossier")), Text("dossier-about")]
+    edit = Button(Text("dossier-edit-profile"), callbacks.EditClusterProfile())
+    details: Block = Text("dossier-no-profile")
     if profile.cluster_type is not None:
-        blocks.append(Facts(profile_facts(profile)))
+        details = Facts(profile_facts(profile))
+    state = Callout("good", Text("dossier-complete"))
     if gaps := _list_gaps(request, profile):
-        blocks.append(Text.of("dossier-lacks", lines=tuple(gaps)))
+        state = Callout("warning", Text("dossier-lacks"), text=lines(*gaps))
     return screen(
-        *blocks,
+        Heading(Text("menu-documents")),
+        Heading(Text("dossier-title")),
+        Text("dossier-about"),
+        state,
+        Aside(Heading(Text("dossier-profile"), link=edit), details),
         buttons=[
             Button(Text("dossier-download"), callbacks.DownloadDossier()).as_primary(),
             Button(Text("dossier-report-new"), callbacks.NewAnnualReport()),
-            Button(Text("dossier-edit-profile"), callbacks.EditClusterProfile()),
+            edit,
+            *list_tabs(request, callbacks.ShowDossier()),
             menu_button(),
         ],
         source=callbacks.ShowDossier(),

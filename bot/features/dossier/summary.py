@@ -230,7 +230,7 @@ class Summary:
             description = [milestone.text]
             if milestone.result:
                 description.append(self._translate("dossier-result", result=milestone.result))
-            timing: list[Value] = [milestone.due, progress_on_paper(milestone, today)]
+            timing: list[Value] = [milestone.due, progress_on_paper(milestone.stage(today))]
             if milestone.done_on != milestone.due:
                 timing.append(milestone.done_on)
             rows.append(

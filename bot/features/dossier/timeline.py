@@ -7,16 +7,22 @@ from datetime import date, timedelta
 from math import ceil
 
 from bot.features.roadmap import rules
-from bot.features.roadmap.chart import TONES
-from bot.features.roadmap.models import ActionItem
+from bot.features.roadmap.models import ActionItem, Stage
 from bot.features.roadmap.views import progress_on_paper
 from bot.framework.screen import ShortDate, Text, Value
-from bot.lib.chart import Bar, Chart, Line
+from bot.lib.chart import Bar, Chart, Line, Tone
 
 MAX_BARS = 14
 MAX_GRID_LINES = 6
 MAX_LEAD_IN = timedelta(days=45)
 """How far the axis reaches back from the second milestone, so that one old date squeezes none."""
+
+_TONES: dict[Stage, Tone] = {
+    Stage.DONE: "good",
+    Stage.SOON: "accent",
+    Stage.REPORTED: "accent",
+    Stage.OVERDUE: "bad",
+}
 
 
 def draw_pages(milestones: Sequence[ActionItem], today: date) -> Iterator[Chart[Value]]:
@@ -42,7 +48,7 @@ def _draw(
 
     bars: list[Bar[Value]] = []
     for number, item in shown.items():
-        status = progress_on_paper(item, today)
+        status = progress_on_paper(item.stage(today))
         if item.due < first_day:
             note = Text.of(
                 "roadmap-chart-earlier", due=ShortDate(item.due, "d MMM y"), status=status
@@ -51,7 +57,7 @@ def _draw(
             note = Text.of("roadmap-chart-note", due=ShortDate(item.due, "d MMM"), status=status)
         left = max(starts[number], first_day).toordinal()
         right = max(item.due, first_day).toordinal()
-        tone = TONES.get(item.stage(today), "muted")
+        tone = _TONES.get(item.stage(today), "muted")
         bars.append(Bar(f"{number}. {item.text}", left, right, note, tone))
 
     today_line: Line[Value] | None = None

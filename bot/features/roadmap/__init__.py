@@ -6,8 +6,9 @@ reported; a milestone stays open until staff or a decision close it.
 
 * `models`, `rules`: the records, the template of the road map, and what counts as news.
 * `callbacks`, `policies`, `forms`: buttons, access and questions.
-* `labels`, `views`, `chart`: texts, tables, messages and the Gantt chart.
-* `news`: the job that tells people what has changed.
+* `lateness`: who may see that an item is late.
+* `labels`, `views`, `overview`: texts, lists and cards, and the road map's figures and timeline.
+* `news`, `notices`: the job that tells people what has changed, and its messages.
 * `lifecycle`: publishing, closing and reopening, which minutes and decisions also do.
 * `services`, `handlers`: what users do, and the routes.
 

@@ -61,7 +61,7 @@ class SetOwner(Callback, tag="actwho"):
 class SetDue(Callback, tag="actdue"):
     action_item_id: int
     day: Day
-    """The new due date, which a page fills in; see `Choice.date_button`."""
+    """The new due date or, for an item that is done, the day of that; see `Choice.date_button`."""
 
 
 class NewReport(Callback, tag="repnew"):

@@ -113,6 +113,7 @@ def _is_for_person(answers: Answers) -> bool:
 
 # A new owner or date is always told, but by `bot.features.roadmap.news`, which joins several items.
 DUE_QUESTION = replace(_any_date_question(DUE), tell=Tell.NEVER)
+DONE_ON_QUESTION = Question(DONE_ON, _parse_done_on, widget=Widget.DATE, display=date.fromisoformat)
 _QUESTIONS = (
     questions.text_question(TEXT, line_parser(MAX_TEXT_CHARS)),
     questions.choice_question(
@@ -134,7 +135,7 @@ ITEM_FORM = Form(
     (
         *_QUESTIONS,
         questions.pick(PHASE, options=_list_phases),
-        Question(DONE_ON, _parse_done_on, widget=Widget.DATE, display=date.fromisoformat),
+        DONE_ON_QUESTION,
     ),
 )
 """The form of the road map. Its last question is only for editing an item that is done."""

@@ -8,13 +8,23 @@ from datetime import timedelta
 from functools import partial
 
 from bot.features.home.views import menu_button
-from bot.features.roadmap import callbacks, forms, lifecycle, news, policies, rules, services, views
+from bot.features.people.callbacks import DownloadExport
+from bot.features.roadmap import (
+    callbacks,
+    forms,
+    lifecycle,
+    news,
+    overview,
+    policies,
+    rules,
+    services,
+    views,
+)
 from bot.features.roadmap.callbacks import Place
-from bot.features.roadmap.chart import gantt_chart
 from bot.features.roadmap.labels import STAGE_LABELS
-from bot.features.roadmap.lateness import visible_stages
 from bot.features.roadmap.models import ActionItem, Report, Stage, State
 from bot.framework.acting import Acting, ActingFor
+from bot.framework.dates import local_day, short_day
 from bot.framework.feature import Feature, MenuSection, Task
 from bot.framework.forms.engine import HIDDEN_KEY, Answers, ParseContext
 from bot.framework.forms.fields import as_typed
@@ -38,20 +48,19 @@ from bot.framework.routing import Routes
 from bot.framework.screen import (
     Block,
     Button,
-    Facts,
+    Callout,
+    Figures,
     Heading,
     Icon,
     Markup,
-    Row,
+    Meta,
     Screen,
-    Table,
     Text,
     screen,
 )
 from bot.lib.refusal import Refusal
 from bot.lib.reports import spreadsheet_writer
 
-MAX_NEXT_MILESTONES = 3
 CLOSED_ITEMS_SHOWN_FOR = timedelta(days=60)
 """How long after its due date a closed item stays on the road map.
 
@@ -148,46 +157,46 @@ routes.job(news.JOB)(news.tell)
     command="roadmap",
 )
 def show_roadmap(request: Request) -> Screen:
-    today = request.today
     is_staff = request.actor.is_organiser
-    items = rules.by_urgency(
-        request.store.action_items.list_current(today - CLOSED_ITEMS_SHOWN_FOR)
-    )
-    if not is_staff:
-        items = [item for item in items if item.state is not State.CANCELLED]
-    milestones = [item for item in items if item.is_milestone]
-    other_items = [item for item in items if not item.is_milestone]
-    uncancelled = [item for item in milestones if item.state is not State.CANCELLED]
+    items = request.store.action_items.list_current(request.today - CLOSED_ITEMS_SHOWN_FOR)
+    uncancelled = [item for item in items if item.state is not State.CANCELLED]
+    milestones = [item for item in uncancelled if item.is_milestone]
 
+    blocks: list[Block] = [Heading(Text("menu-roadmap"), summary=Text("roadmap-summary"))]
+    if milestones:
+        blocks.append(overview.figures(request, milestones))
+    else:
+        blocks.append(_empty_callout(is_staff=is_staff))
+
+    buttons = []
     if is_staff:
-        participants = list_participants(request)
-        milestone_table = views.editable_table(request, milestones, participants)
-        other_table = views.editable_table(request, other_items, participants)
+        blocks.append(overview.timeline(request, items))
+        buttons += _staff_buttons(milestones)
     else:
-        milestone_table = views.item_table(request, milestones)
-        other_table = views.item_table(request, other_items)
-
-    blocks: list[Block] = [Heading(Text("menu-roadmap"))]
-    if uncancelled:
-        blocks.append(views.progress_facts(uncancelled, today))
-        blocks.append(gantt_chart(uncancelled, today))
-    else:
-        blocks.append(Text("roadmap-empty"))
-    blocks.append(replace(milestone_table, caption=Text("roadmap-milestones")))
-    blocks.append(replace(other_table, caption=Text("roadmap-action-items")))
-
-    buttons = _staff_buttons(uncancelled) if is_staff else []
+        blocks.append(overview.timeline(request, uncancelled))
     return screen(*blocks, buttons=[*buttons, menu_button()], source=callbacks.ShowRoadmap())
 
 
+def _empty_callout(*, is_staff: bool) -> Callout:
+    if not is_staff:
+        return Callout("neutral", Text("roadmap-empty"), text=Text("roadmap-empty-for-members"))
+    template = Button(Text("roadmap-template"), callbacks.ApplyTemplate()).as_primary()
+    text = Text("roadmap-empty-for-staff")
+    return Callout("neutral", Text("roadmap-empty"), text=text, buttons=[template])
+
+
 def _staff_buttons(milestones: Sequence[ActionItem]) -> list[Button]:
-    """Return the buttons that add an item, and that apply the template or move its dates."""
-    buttons = [Button(Text("roadmap-new"), callbacks.NewRoadmapItem())]
+    """Return the buttons that add an item, apply the template or move its dates, and export."""
+    add = Button(Text("roadmap-new"), callbacks.NewRoadmapItem())
+    if not milestones:
+        return [add]
+    buttons = [add.as_primary()]
     from_template = [item for item in milestones if rules.is_from_template(item)]
     if not from_template:
         buttons.append(Button(Text("roadmap-template"), callbacks.ApplyTemplate()))
     elif all(item.is_open for item in from_template):
         buttons.append(Button(Text("roadmap-redate"), callbacks.ApplyTemplate()))
+    buttons.append(Button(Text("roadmap-export"), DownloadExport("roadmap")).as_rare())
     return buttons
 
 
@@ -202,13 +211,11 @@ def show_progress(request: Request) -> Screen:
     milestones = request.store.action_items.list_milestones()
     if not milestones:
         raise Refusal("roadmap-empty")
-    coming = [item for item in milestones if item.is_open][:MAX_NEXT_MILESTONES]
-    table = views.item_table(request, coming)
+    link = Button(Text("record-open"), callbacks.ShowRoadmap())
     return screen(
-        Heading(Text("menu-roadmap")),
-        views.progress_facts(milestones, request.today),
-        replace(table, columns=[column for column in table.columns if column.is_main]),
-        buttons=[Button(Text("roadmap-all"), callbacks.ShowRoadmap()), menu_button()],
+        Heading(Text("menu-roadmap"), link=link),
+        Figures([overview.progress_figure(milestones)]),
+        buttons=[menu_button()],
         source=callbacks.ShowProgress(),
     )
 
@@ -277,9 +284,10 @@ def set_owner(request: Request, action_item: ActionItem, option: int) -> Screen:
 
 @routes.button(callbacks.SetDue, refresh=show_roadmap)
 def set_due(request: Request, action_item: ActionItem, day: callbacks.Day) -> Screen:
-    question = forms.DUE_QUESTION
-    due = question.parse(as_typed(question, day), ParseContext({}, request.local_now))
-    editing.edit_record(request, action_item, {forms.DUE: due})
+    """Change the date that an item's row shows: when it is due or, once it is done, when it was."""
+    question = forms.DONE_ON_QUESTION if action_item.done_on else forms.DUE_QUESTION
+    answer = question.parse(as_typed(question, day), ParseContext({}, request.local_now))
+    editing.edit_record(request, action_item, {question.key: answer})
     return show_roadmap(request).prepend(Text("record-saved"))
 
 
@@ -294,27 +302,46 @@ def set_due(request: Request, action_item: ActionItem, day: callbacks.Day) -> Sc
 )
 def show_action_item(request: Request, action_item: ActionItem) -> Screen:
     item = action_item
-    reports = _list_readable_reports(request, item)
+    awaits_report = item.is_open and not item.is_reported
     decision = None
     if item.decision_id:
         decision = request.app.features.citations["decision"](request, item.decision_id)
 
-    blocks: list[Block] = [views.item_facts(item, decision, visible_stages(request)(item))]
-    if not item.published_on:
-        blocks.append(Text("action-told-with-minutes"))
-    blocks.append(_report_table(request, reports))
+    blocks: list[Block | None] = [views.state_callout(request, item, decision)]
+    if item.result:
+        blocks += [Heading(Text("action-expected")), Text.of("as-is", text=item.result)]
 
-    buttons = _report_buttons(request, item)
-    if request.actor.is_organiser and item.published_on:
-        buttons += views.state_buttons(item, Place.CARD)
-    if decision:
-        buttons.append(Button(Text("action-open-decision"), decision.link))
+    buttons = []
+    entry = None
+    if awaits_report and item.published_on:
+        owner_ids = news.list_owner_ids(request, item)
+        is_owner = not set(owner_ids).isdisjoint(request.list_acting_ids())
+        if is_owner:
+            blocks.insert(0, _report_callout(request, item))
+        elif owner_ids and request.actor.is_organiser:
+            entry = views.report_button(item, item.organisation_id or 0)
+            entry = replace(entry, label=Text("report-enter"))
+        if request.actor.is_organiser:
+            [close] = views.state_buttons(item, Place.CARD)
+            buttons.append(close if is_owner else close.as_primary())
+
+    reports = _list_readable_reports(request, item)
+    if reports:
+        blocks += [Heading(Text("reports"), link=entry), views.report_table(request, reports)]
+    elif entry:
+        blocks += [Heading(Text("reports"), link=entry), Text("reports-none")]
     if item.project_id:
         project = request.app.features.record_types["project"].show(item.project_id)
         buttons.append(Button(Text("action-open-project"), project))
 
-    awaits_reports = item.is_open and not item.is_reported and not item.is_backdated
-    return card(request, item, *blocks, buttons=buttons, has_progress=awaits_reports)
+    return card(
+        request,
+        item,
+        *blocks,
+        heading=views.item_heading(request, item),
+        buttons=[entry, *buttons],
+        has_progress=awaits_report and not item.is_backdated,
+    )
 
 
 def _list_readable_reports(request: Request, item: ActionItem) -> list[Report]:
@@ -327,33 +354,14 @@ def _list_readable_reports(request: Request, item: ActionItem) -> list[Report]:
     ]
 
 
-def _report_buttons(request: Request, item: ActionItem) -> list[Button]:
-    """Return the buttons with which an owner reports, or staff enter an owner's report."""
-    if not item.is_open or item.is_reported:
-        return []
-    owner_ids = news.list_owner_ids(request, item)
-    if set(owner_ids).intersection(request.list_acting_ids()):
-        report = views.report_button(item)
-        # Another feature may have a button that does the very thing which the item asks for.
-        action = request.app.features.action_item_buttons.get(item.code or "")
-        if action:
-            return [action, report]
-        return [report.as_primary()]
-    if owner_ids and request.actor.is_organiser:
-        if item.organisation_id is None:
-            entry = views.report_button(item)
-        else:
-            entry = views.report_button(item, item.organisation_id)
-        return [replace(entry, label=Text("report-enter"))]
-    return []
-
-
-def _report_table(request: Request, reports: Sequence[Report]) -> Table[Report]:
-    def to_row(report: Report) -> Row:
-        details = (report.at.astimezone(request.app.zone).date(), views.report_excerpt(report))
-        return Row(views.report_title(report), details, callbacks.ShowReport(report.id))
-
-    return Table(reports, to_row, caption=Text("reports"), min_chat_rows=2)
+def _report_callout(request: Request, item: ActionItem) -> Callout:
+    """Ask an owner for the report."""
+    report = views.report_button(item)
+    buttons = [report.as_primary()]
+    # Another feature may have a button that does the very thing which the item asks for.
+    if action := request.app.features.action_item_buttons.get(item.code or ""):
+        buttons = [action, report]
+    return Callout("neutral", Text("action-is-yours"), text=Text("report-hint"), buttons=buttons)
 
 
 def show_place(request: Request, action_item: ActionItem, place: Place) -> Screen:
@@ -377,7 +385,7 @@ def set_done(request: Request, action_item: ActionItem, enabled: int, place: Pla
     else:
         receipt = [Text("record-saved")]
     if item.done_on is not None and item.due < item.done_on:
-        receipt.append(Text.of("action-done-late", day=item.done_on))
+        receipt.append(Text.of("action-done-late", day=short_day(request, item.done_on)))
     return show_place(request, item, place).prepend(*receipt)
 
 
@@ -404,12 +412,14 @@ def submit_report(
 @routes.page(callbacks.ShowReport, permission=Permission.READ, path="/reports/{}")
 def show_report(request: Request, report: Report) -> Screen:
     item = ACTION_ITEM.get(request, report.action_item_id)
-    blocks: list[Block] = [Facts({"action-what": item.text, "report-at": report.at})]
-    if report.html:
-        blocks.append(Text.of("as-is", text=Markup(report.html)))
+    day = short_day(request, local_day(request, report.at))
+    meta = [Meta(Icon.MILESTONE, item.text), Meta(Icon.CALENDAR, day)]
     if report.is_entered:
-        blocks.append(Text("report-is-entered"))
-    return card(request, report, *blocks)
+        meta.append(Meta(Icon.INFO, Text("report-is-entered")))
+    text = None
+    if report.html:
+        text = Text.of("as-is", text=Markup(report.html))
+    return card(request, report, text, heading=Heading(views.report_title(report), meta=meta))
 
 
 def list_tasks(request: Request) -> list[Task]:

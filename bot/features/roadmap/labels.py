@@ -23,3 +23,4 @@ STAGE_LABELS = {
     Stage.DONE: Text("action-stage-done"),
     Stage.CANCELLED: Text("action-stage-cancelled"),
 }
+"""As the spreadsheet of the road map words them. Screens have `views.status`."""

@@ -11,15 +11,16 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import cache
 
-from bot.features.roadmap import rules, views
+from bot.features.roadmap import notices, rules
 from bot.features.roadmap.models import ActionItem, Stage
+from bot.features.roadmap.notices import News
 from bot.features.roadmap.rules import Event
 from bot.framework.forms.questions import list_participants
 from bot.framework.messages import MessageKind
 from bot.framework.records import copies
 from bot.framework.records.models import CORRECTION_WINDOW, Action, Audience, Subject
 from bot.framework.request import Context, JobContext, Notification
-from bot.framework.screen import Screen, Text, screen
+from bot.framework.screen import Heading, Screen, Text, screen
 from bot.lib.work_calendar import QUIET_HOURS_END
 
 JOB = "notify of action items"
@@ -32,9 +33,6 @@ NEWS = MessageKind("roadmap news", is_bulk=True, keeps_old_values=True)
 WITHDRAWN = MessageKind("action item withdrawn", is_bulk=True)
 ROADMAP = Subject("roadmap", 0)
 """The subject of a message about several items, which deleting one of them must not recall."""
-
-News = tuple[tuple[Event, ActionItem], ...]
-"""What one person is told in one message."""
 
 
 def list_owner_ids(context: Context, item: ActionItem) -> list[int]:
@@ -110,7 +108,8 @@ def _collect_news(
 
     @cache
     def list_everybody() -> set[int]:
-        return _list_people_ids(context, list(list_participants(context)))
+        member_ids = _list_people_ids(context, list(list_participants(context)))
+        return member_ids.union(context.store.organisers.list_ids())
 
     news = defaultdict(list)
     for item in items:
@@ -118,6 +117,9 @@ def _collect_news(
         events_by_person = {}
         if event and rules.is_news_for_everybody(item, event):
             events_by_person = dict.fromkeys(list_everybody(), event)
+        elif event is Event.OVERDUE:
+            events_by_person = dict.fromkeys(context.store.organisers.list_ids(), event)
+            events_by_person |= _for_assignees(context, item, event)
         elif event is Event.DONE and item.notified_stage is Stage.REPORTED:
             events_by_person = dict.fromkeys(context.store.organisers.list_ids(), event)
         elif event and item.is_assignee_notified:
@@ -160,7 +162,7 @@ def _build_message(context: Context, news: News) -> Screen:
         if cancellation and cancellation.new_value not in reasons:
             reasons.append(cancellation.new_value)
     reason_lines = [Text.of("record-reason", reason=reason) for reason in reasons]
-    return views.news_message(news, *reason_lines)
+    return notices.news_notice(context, news, reason_lines)
 
 
 def _mark_notified(context: Context, items: Sequence[ActionItem]) -> None:
@@ -198,7 +200,7 @@ def describe_for_minutes(context: Context, meeting_id: int) -> dict[int, Text]:
         for person_id in _list_assignee_ids(context, item):
             by_person[person_id].append(item)
     return {
-        person_id: views.news_paragraph(Event.ASSIGNED, assigned_items)
+        person_id: notices.paragraph(Event.ASSIGNED, assigned_items)
         for person_id, assigned_items in by_person.items()
     }
 
@@ -211,14 +213,16 @@ def tell_withdrawn(context: Context, item: ActionItem, *, is_deleted: bool) -> N
     if not (item.is_open and item.is_assignee_notified):
         return
     if is_deleted:
+        title = Text("news-deleted-title")
         text = Text.of("news-deleted", due=item.notified_due)
     else:
-        text = Text.of("news-reassigned", text=item.text)
+        title = Text.of("news-reassigned-title", text=item.text)
+        text = Text("news-reassigned")
     about = ROADMAP if is_deleted else item
     assignees = Audience(person_ids=_list_assignee_ids(context, item))
     context.notify_all(
         context.store.copies.list_addressees(assignees),
-        screen(text),
+        screen(Heading(title), text),
         kind=WITHDRAWN,
         key=context.app.new_ref(),
         about=about,

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from enum import StrEnum
+from itertools import chain
 from math import ceil
 
 from bot.features.roadmap.models import ActionItem, Phase, Stage
@@ -14,7 +16,9 @@ from bot.lib.vocabulary.meetings import MILESTONE_CODES_BY_DOCUMENT_TITLE
 from bot.lib.work_calendar import WorkCalendar
 
 DEFAULT_DURATION = timedelta(days=14)
-"""The length of a bar in the chart if no earlier item shows when the work begins."""
+"""The length of a bar in the timeline if no earlier item shows when the work begins."""
+LONG_CLOSED_AFTER = timedelta(days=365)
+"""How long after its date a closed item keeps its place in its phase."""
 
 ASSEMBLY_CODE = "assembly"
 LEGAL_FORM_CODE = "legal_form"
@@ -88,6 +92,54 @@ def by_urgency(items: Sequence[ActionItem]) -> list[ActionItem]:
     return [item for item in by_due if item.is_open] + closed
 
 
+def is_long_closed(item: ActionItem, today: date) -> bool:
+    return not item.is_open and (item.done_on or item.due) < today - LONG_CLOSED_AFTER
+
+
+def in_timeline_order(items: Sequence[ActionItem], today: date) -> list[ActionItem]:
+    """Return the cluster's phases, then the projects, other action items, and the long closed.
+
+    Phases and projects follow their first due dates. What was closed long ago comes last, latest
+    first, so that the first page stays about the present however old the cluster is.
+    """
+    phases = defaultdict(list)
+    projects = defaultdict(list)
+    other_items = []
+    long_closed = []
+    for item in sorted(items, key=lambda item: item.due):
+        if is_long_closed(item, today):
+            long_closed.append(item)
+        elif item.project_id:
+            projects[item.project_id].append(item)
+        elif item.phase:
+            phases[item.phase].append(item)
+        else:
+            other_items.append(item)
+    return list(chain(*phases.values(), *projects.values(), other_items, reversed(long_closed)))
+
+
+def is_under_way(item: ActionItem, milestones: Sequence[ActionItem], today: date) -> bool:
+    """Return whether the time for an open item has come. For an action item it always has."""
+    if not item.is_milestone or item.stage(today) is not Stage.PLANNED:
+        return True
+    return start_date(item, milestones) <= today
+
+
+def find_next(
+    reached: ActionItem, milestones: Sequence[ActionItem], today: date
+) -> ActionItem | None:
+    """Return the next milestone of the same project, or else of the cluster.
+
+    One that is late is passed over, since everybody reads the answer. `milestones` are by due date.
+    """
+    ahead = [item for item in milestones if item.is_open and item.due >= today]
+    for project_id in (reached.project_id, None):
+        for item in ahead:
+            if item.project_id == project_id:
+                return item
+    return None
+
+
 def start_date(item: ActionItem, items: Sequence[ActionItem]) -> date:
     """Return the due date before it in its phase or project, or assume DEFAULT_DURATION."""
     earlier_dates = []
@@ -125,7 +177,7 @@ class Event(StrEnum):
 def find_event(item: ActionItem, today: date) -> Event | None:
     """Compare an item with what people last heard of it. A change that was undone is no news.
 
-    Only the cluster's own milestones announce their dates. Owners have their reminders.
+    Only milestones announce their dates. The owners of other items have their reminders.
     """
     stage = item.stage(today)
     notified_stage = item.notified_stage
@@ -137,7 +189,7 @@ def find_event(item: ActionItem, today: date) -> Event | None:
         return Event.REOPENED
     if item.due != item.notified_due and stage is not Stage.OVERDUE:
         return Event.MOVED
-    if item.phase and stage is not notified_stage and stage is not Stage.PLANNED:
+    if item.is_milestone and stage is not notified_stage and stage is not Stage.PLANNED:
         return Event(stage)  # it is now due soon, or overdue
     return None
 
@@ -145,11 +197,22 @@ def find_event(item: ActionItem, today: date) -> Event | None:
 def is_news_for_everybody(item: ActionItem, event: Event) -> bool:
     """Return whether all participants hear of an event, and not only the item's assignees.
 
-    They hear of everything that happens to the cluster's own milestones, except a cancellation. Of
-    a project's milestone they hear only that it was reached, or was not reached after all.
+    They hear that any milestone is due soon, is reached, or was not reached after all, and that one
+    of the cluster's own has a new date. They never hear that one is late.
     """
     if event is Event.REOPENED:
         return item.is_milestone and item.notified_stage is Stage.DONE
-    if event is Event.DONE:
-        return item.is_milestone
-    return item.phase is not None and event is not Event.CANCELLED
+    if event is Event.MOVED:
+        return item.phase is not None
+    return item.is_milestone and event in {Event.SOON, Event.DONE}
+
+
+def stage_to_remember(item: ActionItem, today: date) -> Stage:
+    """Return the `notified_stage` of an item of which nobody has heard yet.
+
+    A milestone that is entered less than a week before its date has still to be announced.
+    """
+    stage = item.stage(today)
+    if stage is Stage.SOON and item.is_milestone:
+        return Stage.PLANNED
+    return stage

@@ -38,13 +38,13 @@ _TEMPLATE_TEXT_KEYS = {
 
 
 def create(request: Request, item: ActionItem, *, is_published: bool = True) -> Screen:
-    """Save a new item and return its card. Only its assignees will hear of it.
+    """Save a new item and return its card. Only its assignees hear that it was added.
 
     Args:
         is_published: False for an item of a meeting whose minutes are still to be issued.
     """
     if is_published:
-        stage = item.stage(request.today)
+        stage = rules.stage_to_remember(item, request.today)
         item = replace(
             item, published_on=request.today, notified_stage=stage, notified_due=item.due
         )
@@ -81,7 +81,7 @@ def redate_template(request: Request, items: Sequence[ActionItem], answers: Answ
         editing.edit_record(request, item, {forms.DUE: due.isoformat()})
         if not item.is_assignee_notified:  # nobody has heard of the old date
             moved = request.store.action_items.get(item.id)
-            stage = moved.stage(request.today)
+            stage = rules.stage_to_remember(moved, request.today)
             request.store.action_items.update(
                 replace(moved, notified_due=due, notified_stage=stage)
             )

@@ -122,7 +122,7 @@ async def seed_projects(
                 roles="\n".join(role_lines),
                 stage=Stage(row["stage"]),
                 budget=texts["budget"],
-                starts_on=shift_date(row["start"]),
+                starts_on=min(shift_date(row["start"]), lead.today),
                 ends_on=shift_date(row["end"]),
                 result=texts["result"],
                 needs="\n".join(texts["needs"]) or None,
@@ -130,7 +130,7 @@ async def seed_projects(
             project_id = lead.store.projects.add(project)
             created(lead, PROJECT, project_id)
             for number, text in enumerate(texts.get("milestones", ()), 1):
-                due = max(lead.today, shift_date(row["start"])) + number * MILESTONE_INTERVAL
+                due = lead.today + number * MILESTONE_INTERVAL
                 milestone = ActionItem(
                     text=text, due=due, organisation_id=lead_id, project_id=project_id
                 )

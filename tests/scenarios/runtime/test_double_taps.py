@@ -74,7 +74,7 @@ async def test_milestone_closed_by_two_organisers_is_told_once(cluster: World) -
     await double_tap(cluster, ru("action-done"), ORGANISER, SECOND_ORGANISER)
     await wait(cluster, days=1)
     assert await count_journal_entries(cluster, "action_item done") == 1
-    assert count_messages(cluster, VERA, "Веха выполнена") == 1
+    assert count_messages(cluster, VERA, "Мероприятие выполнено") == 1
 
 
 async def start_meeting(world: World) -> Meeting:

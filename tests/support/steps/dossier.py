@@ -29,7 +29,7 @@ class Archive:
 
 async def open_dossier(world: World, account: int = ORGANISER) -> str:
     await world.says(account, "/menu")
-    return await world.presses_keys(account, "dossier")
+    return await world.presses_keys(account, "menu-documents", "dossier")
 
 
 async def download_dossier(world: World, account: int = ORGANISER) -> Archive:

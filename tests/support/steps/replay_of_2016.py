@@ -207,8 +207,8 @@ async def create_assembly_roadmap(world: World) -> None:
     world.clock.current_time = novosibirsk_time("2016-07-05 13:00")
     await fill_roadmap_template(world)
     roadmap = await world.presses(users.ORGANISER, ru("form-send-roadmap_template"))
-    assert "Сроки 3 вех уже прошли" in roadmap
-    assert "30 декабря 2016 г." in await open_milestone(world, HEAD, 14)
+    assert "Сроки 3 мероприятий уже прошли" in roadmap
+    assert "30 декабря" in await open_milestone(world, HEAD, 14)
     for number, day in ((1, "09.12.2014"), (2, "17.06.2016"), (3, "01.07.2016")):
         await open_milestone(world, users.ORGANISER, number)
         await world.presses(users.ORGANISER, ru("action-done"))
@@ -231,7 +231,7 @@ async def hold_first_round(world: World) -> None:
     await world.settle()
     roadmap = await world.says(METHODIST, "/roadmap")
     assert roadmap.index("Опрос об организационно-правовой форме") < roadmap.index("Матрица")
-    assert "Просрочено" not in roadmap
+    assert "Срок прошёл" not in roadmap
 
 
 def _latest_message(world: World, person: int, phrase: str) -> str:
@@ -284,6 +284,6 @@ async def check_september_roadmap(world: World) -> None:
     world.clock.current_time = novosibirsk_time("2016-09-10 11:00")
     await world.settle()
     roadmap = await world.says(METHODIST, "/roadmap")
-    assert "Просрочено: 1" in roadmap
+    assert "У одного прошёл срок" in roadmap
     assert "Устав и пакет учредительных документов" in roadmap
-    assert re.search(r"развития кластера\W+9 сентября 2016 г\. · просрочено", roadmap)
+    assert re.search(r"развития кластера\W+Срок прошёл · До 9 сентября", roadmap)

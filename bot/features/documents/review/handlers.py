@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 
 from bot.features.documents import callbacks, forms, policies
 from bot.features.documents.models import Comment, Conclusion, Review
 from bot.features.documents.review import services, views
-from bot.features.documents.views import cancellation, drafter_name, version_title
+from bot.features.documents.views import cancellation, version_title
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.feature import Feature, Task
 from bot.framework.forms.engine import Answers, QuestionNeededError
@@ -23,18 +23,22 @@ from bot.framework.records.declaration import (
     Responding,
 )
 from bot.framework.records.editing import created
+from bot.framework.records.files import file_table
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
+    Aside,
     Block,
     Button,
-    Facts,
+    Callout,
     Heading,
     Icon,
     LazyFile,
-    Progress,
+    Meta,
+    Options,
     Screen,
     Text,
+    joined,
 )
 from bot.lib.refusal import Refusal
 
@@ -139,50 +143,56 @@ def show_review(request: Request, review: Review) -> Screen:
     comments = request.store.reviews.list_comments(review.id)
     unanswered = [comment for comment in comments if not comment.conclusion]
     agreeing, silent = services.split_responses(request, review)
-    done = len(agreeing) + len(review.commenter_ids)
-    total = done + len(silent)
 
-    facts = {
-        "label-review_due": review.due,
-        "label-document_drafter": drafter_name(review),
-        "label-review_note": review.note or None,
-    }
-    progress = Text.of("review-progress", done=done, total=total, none=len(agreeing))
-    blocks: list[Block | None] = [cancellation(review.cancel_reason)]
-    if review.is_closed:
-        blocks.append(Text("review-is-over"))
-    blocks += [
-        Facts(facts),
-        Progress(progress, done, total),
+    question = _find_question(request, review, has_silent=bool(silent))
+    table = Button(Text("review-table"), GetGeneratedFile.of(review, "table"))
+    blocks: list[Block | None] = [
+        cancellation(review.cancel_reason),
+        question,
+        file_table(request, review),
+        Heading(Text("review-comments"), link=table),
         Text.of("review-counts", total=len(comments), unanswered=len(unanswered)),
         views.comments_table(comments),
     ]
+    aside: list[Block] = []
+    if not (is_staff and review.is_open):  # their card has the same number, with the delivery
+        aside.append(views.progress(len(review.commenter_ids) + len(agreeing), len(silent)))
+    if agreeing:
+        aside.append(Text.of("review-agreeing", count=len(agreeing)))
 
     buttons = []
     if unanswered and _may_answer(request, review):
         answer = Button(Text("review-answer"), callbacks.ShowComment(unanswered[0].id))
         buttons.append(answer.as_primary())
-    if review.is_open:
-        buttons += _response_buttons(request, review, has_silent=bool(silent))
-    buttons.append(Button(Text("review-table"), GetGeneratedFile.of(review, "table")))
+    enter = None
+    close = None
     if is_staff and review.is_open:
-        buttons.append(Button(Text("review-close"), callbacks.CloseReview(review.id)))
-    return card(request, review, *blocks, buttons=buttons, has_progress=review.is_open)
+        if question is None:  # they enter "no comments" for others in the call list
+            enter = views.write_button(review)
+        close = Button(Text("review-close"), callbacks.CloseReview(review.id))
+        staff_buttons = [button for button in (enter, close) if button]
+        aside.append(Callout("neutral", Text("review-stays-open"), buttons=staff_buttons))
+    return card(
+        request,
+        review,
+        *blocks,
+        Aside(*aside),
+        heading=views.heading(request, review),
+        buttons=[*buttons, enter, table, close],
+        has_file_table=False,
+        has_progress=review.is_open,
+    )
 
 
-def _response_buttons(request: Request, review: Review, *, has_silent: bool) -> Sequence[Button]:
-    """Return the buttons with which the user comments, or says that there are no comments.
-
-    Staff get only the first of these: they enter "no comments" for others in the call list.
-    """
+def _find_question(request: Request, review: Review, *, has_silent: bool) -> Options | None:
+    """Ask for comments, if the review is open and the user acts for a reviewer."""
     reviewer_ids = set(request.list_acting_ids()) - {review.drafter_id}
-    write = views.write_button(review)
-    if not reviewer_ids:
-        return [write] if request.actor.is_organiser else []
-    buttons = [write.as_option()]
+    if not (review.is_open and reviewer_ids):
+        return None
+    buttons = [views.write_button(review)]
     if has_silent and responses.is_awaited_from(request, request.actor.id, review):
-        buttons.append(views.no_comments_button(review).as_option())
-    return buttons
+        buttons.append(views.no_comments_button(review))
+    return views.question(buttons)
 
 
 def _may_answer(request: Request, review: Review) -> bool:
@@ -241,30 +251,30 @@ def show_comment(request: Request, comment: Comment) -> Screen:
     review = services.get(request, comment.review_id)
     remarks = request.store.reviews.list_remarks(comment.id)
 
-    facts = {
-        "comment-organisation": comment.organisation,
-        "comment-section": comment.section or None,
-    }
-    blocks: list[Block] = [Facts(facts), views.wording(comment)]
+    heading = Heading(
+        Text.of("comment-title", name=comment.organisation),
+        meta=[Meta(Icon.FILE, joined(version_title(review), comment.section))],
+    )
+    blocks: list[Block] = [views.wording(comment), *views.comment_notes(comment, remarks)]
     if not comment.is_only_source:
-        blocks.append(Facts({"comment-answer": views.answer_text(comment)}))
-    blocks += views.comment_notes(comment, remarks)
+        if _may_answer(request, review):
+            blocks.append(views.answer_options(comment))
+        else:
+            blocks.append(views.answer_callout(comment))
     blocks.append(views.comments_table(remarks))
 
     buttons = []
-    if _may_answer(request, review) and not comment.is_only_source:
-        buttons += views.answer_buttons(comment)
     if not comment.is_read:
         refresh = Button(Text("comment-refresh"), callbacks.ShowComment(comment.id))
         buttons.append(refresh.as_primary())
     if comment.source_id is not None:
-        buttons.append(Button(Text("comment-source"), callbacks.ShowComment(comment.source_id)))
-    heading = Text.of("comment-title", title=version_title(review))
+        source = Button(Text("comment-source"), callbacks.ShowComment(comment.source_id))
+        blocks.append(Aside(Callout("neutral", Text("comment-is-from-file"), buttons=[source])))
     return card(
         request,
         comment,
         *blocks,
-        heading=Heading(heading),
+        heading=heading,
         buttons=buttons,
         is_being_read=not comment.is_read,
     )

@@ -7,24 +7,33 @@ from functools import partial
 
 from bot.features.documents import callbacks
 from bot.features.documents.models import Comment, Conclusion, Review
-from bot.features.documents.views import sender_facts, version_title
+from bot.features.documents.views import drafter_text, sender_meta, version_title
 from bot.features.documents.word.rules import shorten
 from bot.framework.callbacks import Callback
+from bot.framework.dates import until_day
 from bot.framework.records.models import Response
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
+    Avatar,
     Block,
     Button,
-    Column,
+    Callout,
+    Capitalised,
+    Figure,
+    Figures,
     Heading,
+    Icon,
     LazyFile,
     Markup,
+    Meta,
+    Options,
     Row,
     Screen,
     Status,
     StatusTone,
     Table,
     Text,
+    joined,
     screen,
 )
 from bot.lib.parsing.rich_text import html_to_text_with_urls
@@ -43,7 +52,7 @@ _CONCLUSION_LABELS = {
 }
 
 _TONES: dict[Conclusion | None, StatusTone] = {
-    None: "warning",
+    None: "active",
     Conclusion.ACCEPTED: "good",
     Conclusion.REJECTED: "bad",
 }
@@ -60,17 +69,41 @@ def title(review: Review) -> Text:
     return Text.of("review-title", title=version_title(review))
 
 
+def heading(context: Context, review: Review) -> Heading:
+    status = Status(Text("review-status-closed"))
+    if review.is_open:
+        status = Status(Text("review-status-open"), "active")
+    return Heading(
+        version_title(review),
+        eyebrow=Text("record-name-review"),
+        summary=review.note or None,
+        status=status,
+        meta=[
+            Meta(Icon.CLOCK, Capitalised(until_day(context, review.due))),
+            Meta(Icon.PERSON, drafter_text(review)),
+        ],
+    )
+
+
+def question(buttons: Sequence[Button]) -> Options:
+    return Options(Text("review-question"), buttons, Text("review-request"))
+
+
+def progress(answered_count: int, silent_count: int) -> Figures:
+    total = answered_count + silent_count
+    unit = Text.of("of-total", total=total)
+    figure = Figure(Text("review-progress"), answered_count, unit, done=answered_count, total=total)
+    return Figures([figure])
+
+
 def notice(_context: Context, review: Review) -> Screen:
-    blocks: list[Block] = [Heading(title(review))]
-    if review.note:
-        blocks.append(Text.of("as-is", text=review.note))
-    blocks.append(Text.of("review-request", due=review.due))
-    blocks.append(sender_facts(review))
+    deadline = Meta(Icon.CLOCK, Text.of("review-due", due=review.due))
+    meta = [deadline, *sender_meta(review)]
+    blocks: list[Block] = [Heading(title(review), summary=review.note or None, meta=meta)]
+    if review.is_open:
+        blocks.append(question([write_button(review), no_comments_button(review)]))
 
     buttons = []
-    if review.is_open:
-        buttons.append(write_button(review).as_option())
-        buttons.append(no_comments_button(review).as_option())
     if review.has_earlier:
         buttons.append(Button(Text("version-changes"), callbacks.ShowVersion(review.version_id)))
     buttons.append(Button(Text("record-open"), callbacks.ShowReview(review.id)))
@@ -134,7 +167,16 @@ def answer_text(comment: Comment) -> Text:
     return Text.of("comment-explained", conclusion=label, explanation=comment.explanation)
 
 
-def answer_buttons(comment: Comment) -> list[Button]:
+def answer_callout(comment: Comment) -> Callout:
+    """Show the drafter's conclusion, or that there is none yet."""
+    label = conclusion_label(comment.conclusion)
+    if comment.conclusion is None:
+        return Callout("neutral", label)
+    tone = _TONES.get(comment.conclusion, "neutral")
+    return Callout(tone, label, text=comment.explanation or None)
+
+
+def answer_options(comment: Comment) -> Options:
     buttons = []
     for conclusion in Conclusion:
         callback: Callback
@@ -142,9 +184,10 @@ def answer_buttons(comment: Comment) -> list[Button]:
             callback = callbacks.ExplainAnswer(comment.id, comment.revision, conclusion)
         else:
             callback = callbacks.AnswerComment(comment.id, comment.revision, conclusion)
-        button = Button(conclusion_label(conclusion), callback)
-        buttons.append(button.as_option(is_chosen=conclusion is comment.conclusion))
-    return buttons
+        is_chosen = conclusion is comment.conclusion
+        buttons.append(Button(conclusion_label(conclusion), callback, is_chosen=is_chosen))
+    receipt = answer_text(comment) if comment.conclusion else None
+    return Options(Text("comment-answer"), buttons, receipt=receipt)
 
 
 def comment_notes(comment: Comment, remarks: Sequence[Comment]) -> list[Text]:
@@ -168,16 +211,15 @@ def comments_table(comments: Sequence[Comment]) -> Table[Comment]:
         status = Status(
             conclusion_label(comment.conclusion), _TONES.get(comment.conclusion, "neutral")
         )
-        cells = (comment.organisation, status, comment.section or None)
-        return Row(excerpt(comment), cells, callbacks.ShowComment(comment.id))
+        return Row(
+            excerpt(comment),
+            [joined(comment.organisation, comment.section)],
+            callbacks.ShowComment(comment.id),
+            lead=Avatar(comment.organisation, is_organisation=True),
+            status=status,
+        )
 
-    columns = [
-        Column(Text("comment-wording")),
-        Column(Text("comment-organisation")),
-        Column(Text("comment-answer")),
-        Column(Text("comment-section"), is_main=False),
-    ]
-    return Table(comments, to_row, columns, min_chat_rows=2)
+    return Table(comments, to_row, min_chat_rows=2)
 
 
 def table_file(
@@ -232,7 +274,7 @@ def table_file(
                     paragraph(style=Style.GAP),
                     paragraph(label, " ", ", ".join(organisations)),
                 ]
-        heading = translate("review-table-title")
-        return render_document(heading, blocks, translate, author=cluster, created_on=today)
+        name = translate("review-table-title")
+        return render_document(name, blocks, translate, author=cluster, created_on=today)
 
     return LazyFile(translate("review-table-file", edition=review.edition), render)

@@ -56,12 +56,13 @@ async def open_link(world: World, person: int) -> ChatClient:
 
 
 async def test_link_counts_only_after_one_press_of_the_other_side(cluster: World) -> None:
-    assert "Состояние: ждёт подтверждения (заявлено: действует)" in await propose(cluster)
+    assert "Ждёт подтверждения" in await propose(cluster)
+    assert "Заявлена как действующая" in cluster.screen(SUPPLIER)
     assert ru("link-confirm") not in cluster.labels(SUPPLIER)
-    assert "Подтверждённых связей: 0" in await show_connectedness(cluster, THIRD)
+    assert "Подтверждённых связей пока нет" in await show_connectedness(cluster, THIRD)
     assert "Связей пока нет" in await cluster.presses(THIRD, SUPPLIER_NAME)
     assert SUBJECT not in (await open_link(cluster, THIRD)).text
-    assert "Не подтверждены: 1" in await show_connectedness(cluster)
+    assert f"Не подтверждены\n• {SUPPLIER_NAME}" in await show_connectedness(cluster)
     assert SUBJECT in await cluster.says(CUSTOMER, "/desk")
 
     await cluster.presses(CUSTOMER, ru("link-confirm"))
@@ -70,13 +71,13 @@ async def test_link_counts_only_after_one_press_of_the_other_side(cluster: World
     assert ru("link-dispute") not in cluster.labels(SUPPLIER)
     assert SUBJECT not in await cluster.says(CUSTOMER, "/desk")
     figures = await show_connectedness(cluster, THIRD)
-    assert "Подтверждённых связей: 1, из них действующих: 1" in figures
+    assert "Всего связей: 1\nДействует 1" in figures
     assert "33,3 %" in figures
-    assert f"Без действующих связей: 1\n• {THIRD_NAME}" in figures
+    assert f"Без действующих связей · 1\n• {THIRD_NAME}" in figures
     received = await open_section(
         cluster, CUSTOMER, ru("links-own", organisation="ООО «Обь-Имплант»")
     )
-    assert f"От кого получает\n• {SUPPLIER_NAME}" in received
+    assert f"Поставщики\n• {SUPPLIER_NAME}" in received
 
 
 async def test_link_is_stated_and_confirmed_on_the_page(cluster: World) -> None:
@@ -99,22 +100,22 @@ async def test_disputed_link_is_corrected_and_confirmed_by_the_other_side(cluste
     await edit_fields(cluster, CUSTOMER, {ru("label-link_subject"): "Картонные коробки"})
     assert cluster.screen(SUPPLIER).startswith("Связь ждёт подтверждения: Картонные коробки")
     assert ru("link-confirm") in cluster.labels(SUPPLIER)
-    assert "Подтверждённых связей: 0" in await show_connectedness(cluster)
+    assert "Подтверждённых связей пока нет" in await show_connectedness(cluster)
     assert "Картонные коробки" in await cluster.says(SUPPLIER, "/desk")
     await (await open_link(cluster, SUPPLIER)).press(callbacks.ConfirmLink)
-    assert "Подтверждённых связей: 1" in await show_connectedness(cluster)
+    assert "Всего связей: 1" in await show_connectedness(cluster)
 
 
 async def test_edit_of_a_confirmed_link_is_told_and_a_new_side_is_asked(cluster: World) -> None:
     await add_link(cluster)
     await edit_fields(cluster, CUSTOMER, {ru("label-link_status"): ru("link-status-planned")})
-    assert "1, из них действующих: 0" in await show_connectedness(cluster)
+    assert "Всего связей: 1\nНи одна пока не действует" in await show_connectedness(cluster)
     cluster.clock.tick(minutes=11)
     await cluster.settle()
     assert "Стало: планируется" in cluster.screen(SUPPLIER)
 
     await edit_fields(cluster, CUSTOMER, {ru("label-link_supplier"): THIRD_NAME})
-    assert "Подтверждённых связей: 0" in await show_connectedness(cluster)
+    assert "Подтверждённых связей пока нет" in await show_connectedness(cluster)
     assert ru("link-confirm") in cluster.labels(THIRD)
 
 
@@ -130,11 +131,11 @@ async def test_wrong_sides_and_duplicates_are_not_stored(cluster: World) -> None
 
 
 async def test_link_of_staff_counts_at_once_and_either_side_can_object(cluster: World) -> None:
-    assert "внесено организаторами" in await propose(cluster, ORGANISER)
-    assert "Подтверждённых связей: 1" in await show_connectedness(cluster)
+    assert "Внесено организаторами" in await propose(cluster, ORGANISER)
+    assert "Всего связей: 1" in await show_connectedness(cluster)
     assert SUBJECT in cluster.screen(CUSTOMER)
     await cluster.presses(SUPPLIER, ru("link-dispute"))
-    assert "Подтверждённых связей: 0" in await show_connectedness(cluster)
+    assert "Подтверждённых связей пока нет" in await show_connectedness(cluster)
 
 
 async def test_silence_becomes_a_task_and_staff_enter_the_answer(cluster: World) -> None:
@@ -156,7 +157,7 @@ async def test_confirmed_link_is_ended_with_a_reason(cluster: World) -> None:
     await cluster.says(CUSTOMER, "Договор закончился")
     await cluster.presses(CUSTOMER, ru("link-cancel-yes"))
     assert cluster.screen(SUPPLIER).startswith("Связь прекращена")
-    assert "Подтверждённых связей: 0" in await show_connectedness(cluster)
+    assert "Подтверждённых связей пока нет" in await show_connectedness(cluster)
     customer = await open_link(cluster, CUSTOMER)
     assert "связь прекращена" in await customer.send(callbacks.ConfirmLink(1, 0))
 
@@ -164,7 +165,7 @@ async def test_confirmed_link_is_ended_with_a_reason(cluster: World) -> None:
 async def test_links_of_a_former_organisation_do_not_count(cluster: World) -> None:
     await add_link(cluster)
     await change_status(cluster, SUPPLIER_NAME, OrganisationStatus.FORMER)
-    assert "Подтверждённых связей: 0" in await show_connectedness(cluster)
+    assert "Подтверждённых связей пока нет" in await show_connectedness(cluster)
     assert "Связей пока нет" in await open_section(
         cluster, CUSTOMER, ru("links-own", organisation="ООО «Обь-Имплант»")
     )
@@ -176,7 +177,7 @@ async def test_merging_the_two_sides_ends_their_link_and_its_request(cluster: Wo
         cluster, SUPPLIER_NAME, ru("merge-button"), CUSTOMER_NAME, ru("merge-yes")
     )
     assert SUBJECT not in await cluster.says(CUSTOMER, "/desk")
-    assert "прекращена" in (await open_link(cluster, CUSTOMER)).text
+    assert "Прекращена" in (await open_link(cluster, CUSTOMER)).text
 
 
 @pytest.mark.parametrize("is_copy_confirmed", [False, True])
@@ -189,7 +190,7 @@ async def test_merging_keeps_one_of_two_equal_links(cluster: World, is_copy_conf
     await open_organisation(cluster, SUPPLIER_NAME, ru("merge-button"), THIRD_NAME, ru("merge-yes"))
 
     figures = await show_connectedness(cluster)
-    assert "Подтверждённых связей: 1" in figures
+    assert "Всего связей: 1" in figures
     assert "Не подтверждены" not in figures
     assert "упаковка" not in await cluster.says(CUSTOMER, "/desk")
 
@@ -271,7 +272,7 @@ async def test_stating_a_link_answers_the_survey(cluster: World) -> None:
 
 async def test_empty_cluster_offers_nothing_that_would_be_refused(world: World) -> None:
     await add_voters(world)
-    assert "Подтверждённых связей: 0" in await show_connectedness(world)
+    assert "Подтверждённых связей пока нет" in await show_connectedness(world)
     for section in (ru("needs"), ru("projects")):
         await open_section(world, ORGANISER, section)
         assert len(world.labels(ORGANISER)) == 1

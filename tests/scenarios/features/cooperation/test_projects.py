@@ -74,14 +74,14 @@ async def test_only_staff_set_the_priority_which_orders_the_list(cluster: World)
     await open_project(cluster, ORGANISER, "Детектор")
     await edit_fields(cluster, ORGANISER, {ru("label-project_priority"): "1"})
     listing = await open_projects(cluster, LEAD)
-    assert listing.index("Детектор · приоритет 1") < listing.index(TITLE)
+    assert listing.index("Детектор") < listing.index("приоритет 1") < listing.index(TITLE)
 
 
 async def test_an_organiser_replaces_a_former_lead(cluster: World) -> None:
     await change_status(cluster, LEAD_NAME, OrganisationStatus.FORMER)
     await open_project(cluster, ORGANISER, TITLE)
     card = await edit_fields(cluster, ORGANISER, {ru("label-project_lead"): CERAMICS_NAME})
-    assert f"Ведущая организация: {CERAMICS_NAME}" in card
+    assert f"Ведёт {CERAMICS_NAME}" in card
     assert card.count(CERAMICS_NAME) == 1
 
 
@@ -109,7 +109,7 @@ async def test_the_passport_has_the_participants_and_the_milestones(cluster: Wor
     assert not {ru("record-delete"), ru("project-add-milestone")} & {
         *await cluster.all_labels(LEAD)
     }
-    await cluster.presses(LEAD, ru("project-passport"))
+    await cluster.presses(LEAD, ru("project-download-passport"))
 
     file_id = cluster.messages(LEAD)[-1]["document"]["file_id"]
     people, milestones = docx.Document(BytesIO(cluster.telegram.find_file(file_id).content)).tables
@@ -157,6 +157,6 @@ async def test_a_need_on_the_card_is_listed_with_a_likely_partner(cluster: World
 
 async def test_a_projects_need_is_listed_until_it_is_closed(cluster: World) -> None:
     await edit_fields(cluster, LEAD, {ru("label-project_needs"): NEED})
-    assert f"проект «{TITLE}»" in await open_section(cluster, PACKAGING, ru("needs"))
+    assert f"проекта «{TITLE}»" in await open_section(cluster, PACKAGING, ru("needs"))
     await edit_fields(cluster, LEAD, {ru("label-project_stage"): ru("project-stage-closed")})
     assert NEED not in await open_section(cluster, PACKAGING, ru("needs"))

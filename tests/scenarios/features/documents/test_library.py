@@ -140,7 +140,7 @@ async def test_a_drafter_can_neither_relabel_a_document_nor_send_it_to_everybody
     await open_document(cluster)
     assert f"«{STRATEGY_TITLE}.docx»" in await cluster.presses(ORGANISER, ru("version-publish"))
     await cluster.presses(ORGANISER, ru("version-publish-yes"))
-    assert "Отправитель: организаторы кластера\nРазработчик: АО «Обской" in cluster.screen(MEMBER)
+    assert "Разослали организаторы кластера\nГотовит АО «Обской" in cluster.screen(MEMBER)
     assert last_file(cluster, MEMBER) == strategy_file(75)
     for forged in (EditRecord(2, "document_version"), RemoveRecord(2, "document_version")):
         assert "только организаторы" in await press_old(cluster, DRAFTER, forged)
@@ -161,7 +161,7 @@ async def test_a_new_version_shows_the_changed_words(cluster: World):
     await add_version(cluster, strategy_file(75))
 
     card = await cluster.presses(ORGANISER, ru("version-changes"))
-    assert "добавлено: 1, удалено: 1" in card
+    assert "добавлено — 1, удалено — 1" in card
     assert "2. Взносы\nЕжегодный взнос участника составляет 100 75 тыс." in card
     await cluster.presses(ORGANISER, ru("version-all-changes"))
     assert "вносится до 1 марта" in docx_text(last_file(cluster, ORGANISER))
@@ -173,7 +173,7 @@ async def test_a_new_version_shows_the_changed_words(cluster: World):
         ("Устав.docx", word.damaged_file, "повреждён"),
         ("Устав.docx", word.oversized_file, "слишком велик"),
         ("Устав.docx", word.encrypted_file, "защищён паролем"),
-        ("Устав.pdf", word.pdf_file, "черновик"),
+        ("Устав.pdf", word.pdf_file, "Черновик"),
     ],
 )
 async def test_an_unreadable_file_is_still_a_version(cluster: World, name, make_file, message):
@@ -247,7 +247,7 @@ async def test_the_ballot_adopts_its_own_version_whatever_came_later(cluster: Wo
     await open_review(cluster)
     await write_comment(cluster, MEMBER, "Сократить")
     preview = await draft_adoption(cluster)
-    assert "Замечаний без ответа: 1" in preview
+    assert "1 замечание осталось без ответа" in preview
     assert f"в редакции 1 (файл «{STRATEGY_TITLE}.docx»)" in preview
     await cluster.presses(ORGANISER, ru("form-send-proposal"))
     await add_version(cluster, strategy_file(75))

@@ -9,6 +9,7 @@ import pytest
 
 from bot.features.documents import callbacks, reading
 from bot.features.documents.review import services
+from bot.features.inbox.callbacks import ShowInbox
 from bot.framework.acting import ActingFor
 from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.records.filing import Reply
@@ -17,6 +18,7 @@ from bot.lib.refusal import Refusal
 from tests.support.labels import ru
 from tests.support.samples import word
 from tests.support.snapshots import cached_step
+from tests.support.steps.callbacks import press
 from tests.support.steps.documents import (
     add_document,
     add_version,
@@ -113,9 +115,11 @@ async def test_staff_enter_no_comments_or_a_comment_for_an_organisation(cluster:
         ORGANISER, ru("call-list-button"), f"{ru('review-no-comments')}: ООО «Обь-Имплант»"
     )
     assert "внесли ответ" in cluster.screen(SECOND)
-    assert "2 из 3, из них без замечаний: 1" in await show_review(cluster, THIRD)
+    assert "2 из 3\n\nУ 1 организации замечаний нет" in await show_review(cluster, THIRD)
     await cluster.presses(ORGANISER, ru("review-undo"))
-    assert "1 из 3, из них без замечаний: 0" in await show_review(cluster)
+    card = await show_review(cluster)
+    assert "Ответили: 1 из 3" in card
+    assert "замечаний нет" not in card
 
 
 async def test_late_comments_count_until_staff_close_and_a_new_deadline_reopens(cluster: World):
@@ -134,7 +138,7 @@ async def test_late_comments_count_until_staff_close_and_a_new_deadline_reopens(
     await cluster.presses(ORGANISER, ru("record-save"))
     await wait(cluster, minutes=11)
     assert "Стало: 20 марта" in cluster.screen(SECOND)
-    assert "ответ записан" in await cluster.presses(SECOND, ru("review-no-comments"))
+    assert "Записали, что" in await cluster.presses(SECOND, ru("review-no-comments"))
 
 
 @pytest.mark.parametrize("is_tracked", [True, False])
@@ -144,7 +148,7 @@ async def test_a_change_in_a_returned_file_is_listed_with_tracking_on_or_off(
     returned = word.with_change(sent_file(), "100", "50") if is_tracked else sent_file(50)
     await return_file(cluster, FIRST, returned)
     await cluster.presses(FIRST, ru("comment-refresh"))
-    assert "из файла: 1" in cluster.screen(FIRST)
+    assert "выписано 1 замечание" in cluster.screen(FIRST)
 
     table = await read_table(cluster)
     assert "2. Взносы" in table
@@ -240,7 +244,7 @@ async def test_a_filed_reply_counts_even_after_the_review_was_closed(cluster: Wo
 
     await file_reply(cluster, type_name, reply, services.AS_COMMENT)
 
-    assert "Ответили 1 из 3" in await show_review(cluster)
+    assert "Ответили: 1 из 3" in await show_review(cluster)
     await cluster.presses(ORGANISER, "Взнос велик")
     assert texts(cluster, ORGANISER, "Конец.")
     table = await read_table(cluster)
@@ -250,7 +254,7 @@ async def test_a_filed_reply_counts_even_after_the_review_was_closed(cluster: Wo
 
 @pytest.mark.parametrize("is_closed", [False, True])
 @pytest.mark.parametrize(
-    "notice", ["Обсуждение: Стратегия", "Стратегия кластера, редакция 1\n\nОтпр"]
+    "notice", ["Обсуждение: Стратегия", "Стратегия кластера, редакция 1\nРазослали"]
 )
 async def test_a_late_reply_to_either_notice_is_filed_from_the_inbox(
     cluster: World, notice: str, is_closed: bool
@@ -269,11 +273,11 @@ async def test_a_late_reply_to_either_notice_is_filed_from_the_inbox(
         await show_review(cluster)
         await cluster.presses(ORGANISER, ru("review-close"))
 
-    await cluster.says(ORGANISER, "/menu")
-    await cluster.presses(ORGANISER, ru("menu-inbox"), "Взнос велик", ru("record-name-comment"))
+    await press(cluster, ORGANISER, ShowInbox())
+    await cluster.presses(ORGANISER, "Взнос велик", ru("record-name-comment"))
 
     card = await show_review(cluster)
-    assert "Ответили 2 из 3" in card
+    assert "Ответили: 2 из 3" in card
     assert "Взнос велик" in card
 
 
@@ -297,7 +301,7 @@ async def test_answers_reach_the_author_in_one_message_and_fill_the_table(cluste
         ru("comment-conclusion-noted"),
         (ru("comment-conclusion-partly"), "Только срок"),
     )
-    assert "без ответа: 0" in await answer_comments(
+    assert "Вы ответили на все" in await answer_comments(
         cluster, *answers, (ru("comment-conclusion-rejected"), "Не хватит")
     )
     await wait(cluster, hours=1)
@@ -393,8 +397,8 @@ async def test_a_review_works_on_the_web_page(world: World):
     await drafter.presses(ru("review-answer"), ru("comment-conclusion-rejected"))
     assert "Нереально" in await drafter.fills(comment_explanation="Так решил совет")
     await wait(world, days=21)
-    assert "Замечаний без ответа: 1" in world.screen(FIRST)
-    assert "на обсуждении" in await open_document(world, SECOND, "Устав")
+    assert "ждёт 1 замечание" in world.screen(FIRST)
+    assert "На обсуждении" in await open_document(world, SECOND, "Устав")
 
 
 async def test_changes_are_not_offered_once_the_earlier_version_is_recalled(cluster: World):

@@ -95,7 +95,7 @@ async def test_participants_are_a_table_without_anybodys_contacts(cluster: World
 async def test_missing_roles_are_told_to_staff_and_not_to_the_ministry(cluster: World):
     await state_link(cluster, ORGANISER, *(participant(n).short_name for n in (2, 3)), "Корпуса")
     await cluster.execute("UPDATE organisations SET cluster_role = NULL")
-    assert "Участников без роли в кластере: 2" in await open_dossier(cluster)
+    assert "У 2 участников не указана роль" in await open_dossier(cluster)
 
     text = (await download_dossier(cluster)).text
 

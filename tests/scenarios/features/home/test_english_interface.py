@@ -203,5 +203,5 @@ async def test_ballot_and_milestone_reminders(detector: RussianTextDetector) -> 
     await world.settle()
     world.clock.tick(days=5, hours=15)
     await world.settle()
-    assert "Milestones overdue" in str(world.messages(VERA))
+    assert "Milestones overdue" in str(world.messages(ANNA))
     await assert_no_russian(detector, since)

@@ -31,6 +31,8 @@ from tests.support.world import World
 
 DIRECTOR = VOTER_BASE + 2
 VOTERS = (DIRECTOR, roadmap.HEAD, VOTER_BASE + 3)
+SOON = "Скоро срок мероприятия"
+LATE = "Срок мероприятия прошёл"
 LAST_DEADLINE = date(2026, 9, 17)
 """Of the template's last milestone, for an assembly on 23 March."""
 FORGOTTEN = "подготовить справку о формах"
@@ -160,7 +162,8 @@ async def test_a_director_gets_few_messages_and_the_secretary_no_echo(world: Wor
     assert sum(text.startswith(f"Напоминание: {FORGOTTEN}") for text in unasked) == 2
     assert sum(text.startswith(f"Напоминание: {meetings.TITLE}") for text in unasked) == 1
     assert FORGOTTEN in await world.says(DIRECTOR, "/desk")
-    assert [text.splitlines()[0] for text in secretary.take_unasked()] == [
+    titles = [text.splitlines()[0] for text in secretary.take_unasked()]
+    assert [title for title in titles if not title.startswith((SOON, LATE))] == [
         "Опрос «Где встретимся?» закрыт. Больше всего ответов (1): В зале.",
         "Протокол № 1 от 23 марта 2026 г. подписан",
         "Итог голосования № 2",
@@ -168,8 +171,8 @@ async def test_a_director_gets_few_messages_and_the_secretary_no_echo(world: Wor
 
     director = Chat(world, DIRECTOR)
     await live_until(world, LAST_DEADLINE + timedelta(days=1))  # it is told as overdue
-    headings = {text.splitlines()[0] for text in director.take_unasked()}
-    assert headings == {"Скоро срок вехи", "Веха просрочена"}
+    assert {text.partition(":")[0] for text in director.take_unasked()} == {SOON}
+    assert {text.partition(":")[0] for text in secretary.take_unasked()} == {SOON, LATE}
 
     await live_until(world, date(2027, 2, 25))
     assert director.take_unasked() == []

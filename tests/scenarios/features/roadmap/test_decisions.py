@@ -57,13 +57,13 @@ async def test_choosing_the_legal_form_completes_its_milestone(planned: World) -
     )
 
     assert await planned.rows(DONE) == [("legal_form",)]
-    assert "Решение: протокол № 1 от" in await open_milestone(planned, OWNER, 5)
+    assert "решением (протокол № 1 от" in await open_milestone(planned, OWNER, 5)
     assert "автономной некоммерческой организации" in await planned.presses(
         OWNER, ru("action-open-decision")
     )
     [messages] = await list_messages_of_days(planned, 30, OWNER)
     [news] = [text for text in messages if "Опрос об" in text]
-    assert "Веха выполнена\nОпрос об" in news
+    assert "Мероприятие выполнено: Опрос об" in news
 
 
 @pytest.mark.parametrize(
@@ -95,4 +95,4 @@ async def test_result_of_a_show_of_hands_waits_for_the_signature(planned: World)
 
     await minutes.sign_minutes(planned, meeting, OWNER)
     assert await planned.rows(DONE) == [("charter",)]
-    assert "Веха выполнена" in str(await list_messages_of_days(planned, 1, OWNER))
+    assert "Мероприятие выполнено" in str(await list_messages_of_days(planned, 1, OWNER))

@@ -69,7 +69,7 @@ async def test_closing_and_reopening_is_told_to_those_who_have_not_reported(clus
     ):
         await cluster.presses(ORGANISER, label)
         reported, [silent] = await list_messages_of_days(cluster, 1, OWNER, OTHER)
-        assert (reported, silent.partition("\n")[0]) == ([], heading)
+        assert (reported, silent.partition("\n")[0]) == ([], f"{heading}: Прислать данные")
 
 
 async def test_forgotten_item_is_reminded_of_twice_and_then_reaches_staff(cluster: World) -> None:
@@ -109,7 +109,7 @@ async def test_reported_milestone_waits_for_staff_and_is_not_reminded_of(cluster
     await cluster.presses(ORGANISER, ru("action-done"))
     assert "Каталог" not in await cluster.says(SECOND_ORGANISER, "/desk")
     [news], echo = await list_messages_of_days(cluster, 3, OTHER, ORGANISER)
-    assert news.startswith("Веха выполнена\nКаталог")
+    assert news.startswith("Мероприятие выполнено: Каталог")
     assert echo == []
     await cluster.presses(
         OTHER, ru("record-open"), ru_prefix("report-title", "name"), "Каталог.pdf"
@@ -125,23 +125,23 @@ async def test_staff_return_a_reported_milestone_and_it_is_reported_again(cluste
     await cluster.presses(ORGANISER, ru("action-reopen"))
 
     [news], others = await list_messages_of_days(cluster, 1, OWNER, OTHER)
-    assert (news.partition("\n")[0], others) == ("Веха возвращена в работу", [])
+    assert (news.partition("\n")[0], others) == ("Мероприятие возвращено в работу: Каталог", [])
     await cluster.presses(OWNER, ru("record-open"))
     await send_report(cluster, OWNER, "Доделано")
-    assert "есть отчёт" in await open_item(cluster, ORGANISER, "Каталог")
+    assert "Есть отчёт" in await open_item(cluster, ORGANISER, "Каталог")
 
 
 async def test_milestone_is_renamed_and_deleted(cluster: World) -> None:
     await add_item(cluster, "Коталог", OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     await edit_fields(cluster, ORGANISER, {ru("label-action_text"): "Каталог"})
     [[assigned]] = await list_messages_of_days(cluster, 1, OWNER)
-    assert assigned.startswith("Вы отвечаете за веху\nКаталог")
+    assert assigned.startswith("Вы отвечаете за мероприятие: Каталог")
 
     await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     await wait(cluster)
     assert not texts(cluster, OWNER, "Каталог")
     assert "Делать его не нужно" in cluster.screen(OWNER)
-    assert "Вех пока нет" in await cluster.says(OWNER, "/roadmap")
+    assert "Мероприятий пока нет" in await cluster.says(OWNER, "/roadmap")
     assert await list_messages_of_days(cluster, 55, OWNER, OTHER) == [[], []]
 
 
@@ -155,7 +155,7 @@ async def test_item_with_a_report_is_cancelled_and_can_be_reopened(cluster: Worl
     await cluster.presses(ORGANISER, ru("record-cancel-yes"))
 
     [[news]] = await list_messages_of_days(cluster, 1, OWNER)
-    assert news.startswith("Веха отменена")
+    assert news.startswith("Мероприятие отменено")
     assert "Нет бумаги" in news
     assert "Каталог" not in await cluster.says(OTHER, "/roadmap")
     await open_item(cluster, ORGANISER, "Каталог")
@@ -236,12 +236,13 @@ async def test_erased_person_is_named_nowhere_and_the_organisation_keeps_the_ite
         ORGANISER, ru("phase-initiation"), ru("form-send-action_item")
     )
     await list_messages_of_days(cluster, 7)
-    assert "Веха просрочена" in str(await list_messages_of_days(cluster, 2, OTHER))
+    assert "Срок мероприятия прошёл" in str(await list_messages_of_days(cluster, 2, OWNER))
 
     await cluster.says(OWNER, "/forget")
     await cluster.presses(OWNER, ru("erase-yes"))
     card = await open_item(cluster, OTHER, "Каталог")
-    assert f"Ответственный: ООО «{OWNER_NAME}»" in card
+    assert f"ООО «{OWNER_NAME}»" in card
+    assert "Заречный" not in card
     assert "Заречный" not in str(texts(cluster, OTHER))
 
 
@@ -265,18 +266,20 @@ async def test_date_owner_and_state_are_edited_in_the_table(cluster: World) -> N
     await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     page = await telegram_user_browser(cluster, ORGANISER)
     await page.opens("/roadmap")
-    assert "5 мая 2026" in await page.submits(page.button(ru("record-save")), date="2026-05-05")
+    assert "До 5 мая" in await page.submits(page.button(ru("record-save")), date="2026-05-05")
     for day in ("0202-01-01", "soon"):
         await page.submits(page.button(ru("record-save")), date=day)
     await page.presses(OTHER_NAME)
     assert await cluster.rows("SELECT due, organisation_id FROM action_items") == [
         ("2026-05-05", 2)
     ]
-    assert "Выполнено вех: 1 из 1" in await page.presses(ru("action-done"))
-    assert "15 января 2026" in await page.submits(page.button(ru("record-save")), date="2026-01-15")
-    assert "Выполнено вех: 0 из 1" in await page.presses(ru("action-reopen"))
+    assert "Выполнено 1 из 1" in await page.presses(ru("action-done"))
+    assert "Выполнено 15 января" in await page.submits(
+        page.button(ru("record-save")), date="2026-01-15"
+    )
+    assert "Выполнено 0 из 1" in await page.presses(ru("action-reopen"))
     assert "Было: 20 апреля" in await page.presses("Каталог", ru("record-history"))
 
     member = await telegram_user_browser(cluster, OWNER)
     assert "Каталог" in await member.opens("/roadmap")
-    assert 'class="more choice"' not in member.html
+    assert "editable" not in member.html

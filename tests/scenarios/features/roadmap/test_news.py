@@ -45,9 +45,9 @@ async def test_milestones_of_one_day_share_their_messages_and_then_there_is_sile
 
     messages, staff = await list_messages_of_days(cluster, 120, OTHER, ORGANISER)
 
-    assert headings(messages) == ["Скоро сроки вех", "Вехи просрочены"]
+    assert headings(messages) == ["Скоро сроки мероприятий"]
     assert all(title in text for text in messages for title in ("Каталог", "Сайт", "Выставка"))
-    assert staff == []
+    assert headings(staff) == ["Скоро сроки мероприятий", "Сроки мероприятий прошли"]
     states = await cluster.rows(f"SELECT DISTINCT state FROM jobs WHERE kind = '{JOB}'")
     assert ("waiting",) not in states
 
@@ -66,9 +66,14 @@ async def test_changes_of_one_day_make_one_message_without_those_undone(cluster:
     [news], [for_owner] = await list_messages_of_days(cluster, 3, OTHER, OWNER)
 
     assert news == for_owner
-    assert headings(news.split("\n\n")) == ["Веха выполнена", "Срок вехи перенесён"]
-    assert "Сайт: было 20 апреля 2026 г., стало 21 апреля 2026 г." in news
-    assert "Выставка" not in news
+    assert headings(news.split("\n\n")) == [
+        "Новости дорожной карты",
+        "Мероприятие выполнено",
+        "Срок мероприятия перенесён",
+        "Что дальше. Выставка — до 20 апреля 2026 г., исполнитель — ООО «Обь-Имплант».",
+    ]
+    assert "Сайт. Новый срок — 21 апреля 2026 г. вместо 20 апреля 2026 г." in news
+    assert news.count("Выставка") == 1
 
 
 async def test_the_last_editor_of_a_milestone_is_reminded_like_everybody(cluster: World) -> None:
@@ -88,23 +93,23 @@ async def test_organiser_who_is_also_a_representative_gets_no_echo(cluster: Worl
     assert await list_messages_of_days(cluster, 1, ORGANISER) == [[]]
     await cluster.presses(ORGANISER, ru("action-done"))
     echo, others = await list_messages_of_days(cluster, 1, ORGANISER, OTHER)
-    assert (echo, headings(others)) == ([], ["Веха выполнена"])
+    assert (echo, headings(others)) == ([], ["Мероприятие выполнено: Каталог"])
 
 
 async def test_template_marks_nothing_as_done_and_sends_each_owner_one_message(
     world: World,
 ) -> None:
     world.clock.current_time = ASSEMBLY_TIME + timedelta(days=1)
-    assert "Сроки 4 вех уже прошли" in await create_roadmap(world)
+    assert "Сроки 4 мероприятий уже прошли" in await create_roadmap(world)
     assert await world.rows("SELECT state, COUNT(*) FROM action_items GROUP BY state") == [
         ("open", 14)
     ]
     assert "Общее собрание потенциальных" in await world.says(ORGANISER, "/desk")
     await open_milestone(world, ORGANISER, 4)
-    assert "Выполнено: 5 июля 2016" in await world.presses(ORGANISER, ru("action-done"))
+    assert "Выполнено 5 июля" in await world.presses(ORGANISER, ru("action-done"))
 
     for messages in await list_messages_of_days(world, 7, HEAD, METHODIST, OFFICIAL):
-        assert headings(messages) == ["Вы отвечаете за вехи"]
+        assert headings(messages) == ["Вы отвечаете за мероприятия"]
         assert "Общее собрание" not in messages[0]
     await press(world, ORGANISER, ApplyTemplate())
     assert "уже составлена" in world.alert(ORGANISER)
@@ -152,24 +157,22 @@ async def test_roadmap_fits_a_phone_on_every_page(world: World) -> None:
 
 async def test_template_works_in_an_empty_cluster(world: World) -> None:
     await register_organisers(world)
-    assert "Вех пока нет" in await world.says(ORGANISER, "/roadmap")
+    assert "Мероприятий пока нет" in await world.says(ORGANISER, "/roadmap")
     await world.presses(ORGANISER, ru("roadmap-template"))
     await world.says(ORGANISER, "20 апреля 2026")
-    assert "Выполнено вех: 0 из 14" in await world.presses(
-        ORGANISER, ru("form-send-roadmap_template")
-    )
+    assert "Выполнено: 0 из 14" in await world.presses(ORGANISER, ru("form-send-roadmap_template"))
 
 
 async def test_history_is_recorded_with_its_dates_and_without_messages(cluster: World) -> None:
     await add_item(cluster, "Выставка", OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     await list_messages_of_days(cluster, 4)
     counts = [len(cluster.messages(person)) for person in (OWNER, OTHER)]
-    assert "просрочено" in await edit_fields(
+    assert "Срок прошёл" in await edit_fields(
         cluster, ORGANISER, {ru("label-action_due"): "04.03.2026"}
     )
     await add_item(cluster, "Справка", EVERYBODY, "20.01.2026")
     await add_item(cluster, "Каталог", OWNER_NAME, "15.01.2026", ru("phase-initiation"))
-    assert "Выполнено: 15 января" in await cluster.presses(ORGANISER, ru("action-done"))
+    assert "Выполнено 15 января" in await cluster.presses(ORGANISER, ru("action-done"))
 
     await list_messages_of_days(cluster, 50)
 
@@ -179,11 +182,11 @@ async def test_history_is_recorded_with_its_dates_and_without_messages(cluster: 
 async def test_day_of_completion_is_corrected(cluster: World) -> None:
     await add_item(cluster, "Каталог", OWNER_NAME, "03.03.2026", ru("phase-initiation"))
     await wait(cluster, days=7)
-    assert "(9 марта 2026 г.) можно" in await cluster.presses(ORGANISER, ru("action-done"))
+    assert "записано 9 марта. Его можно" in await cluster.presses(ORGANISER, ru("action-done"))
     await cluster.presses(ORGANISER, ru("record-edit"), ru("label-action_done_on"))
     assert "ещё не наступил" in await cluster.says(ORGANISER, "10.03.2026")
     await cluster.says(ORGANISER, "02.03.2026")
-    assert "Выполнено: 2 марта" in await cluster.presses(ORGANISER, ru("record-save"))
+    assert "Выполнено 2 марта" in await cluster.presses(ORGANISER, ru("record-save"))
 
 
 async def test_estimate_of_the_template_is_recent_and_never_the_day_of_completion(
@@ -191,8 +194,8 @@ async def test_estimate_of_the_template_is_recent_and_never_the_day_of_completio
 ) -> None:
     world.clock.current_time = ASSEMBLY_TIME + timedelta(days=1)
     await create_roadmap(world)
-    assert "3 июня 2016" in await open_milestone(world, ORGANISER, 1)
+    assert "3 июня" in await open_milestone(world, ORGANISER, 1)
     await edit_fields(world, ORGANISER, {ru("label-action_due"): "09.12.2014"})
-    assert "Выполнено: 9 декабря 2014" in await world.presses(ORGANISER, ru("action-done"))
+    assert "Выполнено 9 декабря 2014" in await world.presses(ORGANISER, ru("action-done"))
     await open_milestone(world, ORGANISER, 2)
-    assert "Выполнено: 6 июля 2016" in await world.presses(ORGANISER, ru("action-done"))
+    assert "Выполнено 6 июля" in await world.presses(ORGANISER, ru("action-done"))

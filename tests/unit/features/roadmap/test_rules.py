@@ -51,6 +51,45 @@ def test_open_items_come_first_and_then_the_latest_closed_ones():
     assert [item.id for item in rules.by_urgency(items)] == [2, 3, 1, 0]
 
 
+def test_timeline_goes_phase_by_phase_and_ends_with_what_was_closed_long_ago():
+    items = [
+        replace(MILESTONE, text="old", due=DUE - timedelta(400), state=State.DONE),
+        replace(MILESTONE, text="action item", due=DUE - timedelta(9), phase=None),
+        replace(MILESTONE, text="project", due=DUE - timedelta(5), phase=None, project_id=1),
+        replace(MILESTONE, text="strategy 1", state=State.DONE),
+        replace(MILESTONE, text="agreement", due=DUE + timedelta(1), phase=Phase.AGREEMENT),
+        replace(MILESTONE, text="strategy 2", due=DUE + timedelta(2)),
+    ]
+    order = [item.text for item in rules.in_timeline_order(items, DUE)]
+    assert order == ["strategy 1", "strategy 2", "agreement", "project", "action item", "old"]
+
+
+def test_next_milestone_is_of_the_same_project_or_else_of_the_cluster_and_never_late():
+    late = replace(MILESTONE, due=DUE - timedelta(1))
+    of_project = replace(MILESTONE, due=DUE + timedelta(9), phase=None, project_id=1)
+    milestones = [late, MILESTONE, of_project]
+    assert rules.find_next(of_project, milestones, DUE) is of_project
+    assert rules.find_next(replace(of_project, project_id=2), milestones, DUE) is MILESTONE
+    assert rules.find_next(MILESTONE, [late, of_project], DUE) is None
+
+
+def test_milestone_is_under_way_from_the_start_of_its_bar():
+    start = DUE - rules.DEFAULT_DURATION
+    assert rules.is_under_way(MILESTONE, [], start)
+    assert not rules.is_under_way(MILESTONE, [], start - timedelta(1))
+    assert rules.is_under_way(replace(MILESTONE, phase=None), [], date.min)
+
+
+@pytest.mark.parametrize(("days_left", "stage"), [(3, Stage.PLANNED), (-1, Stage.OVERDUE)])
+def test_new_milestone_that_is_due_soon_is_yet_to_be_announced(days_left: int, stage: Stage):
+    assert rules.stage_to_remember(MILESTONE, DUE - timedelta(days_left)) is stage
+
+
+def test_everybody_hears_that_a_milestone_is_near_moved_or_reached_but_never_late():
+    public = {event for event in Event if rules.is_news_for_everybody(MILESTONE, event)}
+    assert public == {Event.SOON, Event.MOVED, Event.DONE}
+
+
 def test_bar_starts_at_the_previous_milestone_of_its_phase():
     earlier = replace(MILESTONE, due=DUE - timedelta(40))
     items = [earlier, replace(MILESTONE, due=DUE - timedelta(3), phase=Phase.ASSEMBLY), MILESTONE]

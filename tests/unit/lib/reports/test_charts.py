@@ -13,7 +13,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.features.roadmap.chart import gantt_chart
+from bot.features.dossier.timeline import draw_pages
 from bot.features.roadmap.models import ActionItem, Phase
 from bot.framework.i18n import Language, Translator
 from bot.lib.chart import Arc, Bar, Chart, Line, Node
@@ -42,15 +42,17 @@ def test_chart_is_drawn_without_warnings_or_matplotlib_in_the_main_process():
     assert "Warning" not in result.stderr
 
 
-@pytest.mark.parametrize(("count", "title"), [(1, "Сроки вех"), (200, "Ближайшие вехи: 20 из 200")])
-def test_roadmap_of_any_size_is_drawn_with_statuses_in_words(count: int, title: str):
+@pytest.mark.parametrize("count", [1, 200])
+def test_roadmap_of_any_size_is_drawn_with_statuses_in_words(count: int):
     milestones = [
         ActionItem(text=AWKWARD_TITLE, phase=Phase.ASSEMBLY, due=TODAY + timedelta(9 * n - 1))
         for n in range(count)
     ]
     translate = Translator(ZoneInfo("UTC")).for_language(Language.RU)
-    chart = gantt_chart(milestones, TODAY).translate(lambda text: translate("as-is", text=text))
-    assert (chart.title, chart.bars[0].note) == (title, "4 июл., просрочено")
+    chart = next(draw_pages(milestones, TODAY)).translate(
+        lambda text: translate("as-is", text=text)
+    )
+    assert chart.bars[0].note == "4 июл., срок истёк"
     for variant in (chart, chart.as_wide()):
         assert image_size(render_process.render(variant)) == variant.size
 
@@ -66,8 +68,10 @@ def test_english_dates_name_the_month_and_a_long_title_is_wrapped():
     title = "Approval of the development programme and the list of joint projects"
     milestones = [ActionItem(text=title, phase=Phase.ASSEMBLY, due=date(2016, 12, 4))]
     translate = Translator(ZoneInfo("UTC")).for_language(Language.EN)
-    chart = gantt_chart(milestones, TODAY).translate(lambda text: translate("as-is", text=text))
-    assert (chart.bars[0].note, chart.grid[0].label) == ("4 Dec, planned", "Jul 2016")
+    chart = next(draw_pages(milestones, TODAY)).translate(
+        lambda text: translate("as-is", text=text)
+    )
+    assert (chart.bars[0].note, chart.grid[0].label) == ("4 Dec, planned", "Nov 2016")
     assert " ".join(chart.bars[0].label_lines).endswith(title)
 
 

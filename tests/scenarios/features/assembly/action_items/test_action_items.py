@@ -63,7 +63,7 @@ async def test_items_are_hidden_until_the_minutes_and_then_tracked(cluster: Worl
     assert await publish(cluster) == [for_head, for_other]  # for a reissue
 
     assert "справку" in await cluster.says(HEAD, "/desk")
-    await open_item(cluster, HEAD, "подготовить справку")
+    await open_item(cluster, HEAD, "Подготовить справку")
     await send_report(cluster, HEAD)
     await wait(cluster, minutes=10)
     assert "Поручение выполнено" in cluster.screen(SECOND_ORGANISER)
@@ -75,7 +75,7 @@ async def test_items_are_hidden_until_the_minutes_and_then_tracked(cluster: Worl
 async def test_only_the_person_is_told_of_their_item(cluster: World) -> None:
     await add_representative(cluster, 2, COLLEAGUE)
     receipt = await paste(cluster, "Заречному до 20 марта подготовить устав")
-    assert "устав · 20 марта 2026 г. · в плане · Борис Заречный (ООО «Обь-Имплант»)" in receipt
+    assert "20 марта · Подготовить устав — В работе\nБорис Заречный (ООО «Обь-Имплант»)" in receipt
     [paragraph] = await publish(cluster)
     assert "Вам дано поручение" in paragraph
     assert "подготовить устав" in await cluster.says(HEAD, "/desk")
@@ -87,12 +87,12 @@ async def test_an_organiser_without_an_organisation_can_be_an_assignee(cluster: 
     await publish(cluster)
     assert "разослать протокол" in await cluster.says(SECOND_ORGANISER, "/desk")
     assert "разослать протокол" not in await cluster.says(ORGANISER, "/desk")
-    await open_item(cluster, SECOND_ORGANISER, "разослать протокол")
+    await open_item(cluster, SECOND_ORGANISER, "Разослать протокол")
     await cluster.presses(SECOND_ORGANISER, ru("action-done"))
     await cluster.says(SECOND_ORGANISER, "/forget")
     await cluster.presses(SECOND_ORGANISER, ru("erase-yes"))
     shown = await press(cluster, ORGANISER, ShowActionItems(1))
-    assert "выполнено · Организаторы" in shown
+    assert "Выполнено\nОрганизаторы" in shown
 
 
 async def test_everybody_means_the_members_of_the_meetings_body(cluster: World) -> None:
@@ -133,13 +133,13 @@ async def test_items_added_after_the_minutes_are_told_at_once_in_one_message(
     assert "Вам даны поручения" in cluster.screen(HEAD)
     await cluster.presses(
         ORGANISER,
-        "подготовить справку",
+        "Подготовить справку",
         ru("record-edit"),
         ru("label-action_phase"),
         ru("phase-initiation"),
     )
     await cluster.presses(ORGANISER, ru("record-save"))
-    assert "Выполнено вех: 0 из 1" in await cluster.says(OTHER, "/roadmap")
+    assert "Выполнено: 0 из 1" in await cluster.says(OTHER, "/roadmap")
 
 
 async def test_others_cannot_assign_or_complete_items(cluster: World) -> None:
@@ -154,7 +154,7 @@ async def test_others_cannot_assign_or_complete_items(cluster: World) -> None:
 async def test_cancelling_a_published_item_tells_the_assignees_why(cluster: World) -> None:
     await paste(cluster, "все участники — прислать данные — 25.03.2026")
     await publish(cluster)
-    await cluster.presses(ORGANISER, "прислать данные", ru("record-cancel"))
+    await cluster.presses(ORGANISER, "Прислать данные", ru("record-cancel"))
     await cluster.says(ORGANISER, "Данные уже собраны")
     await cluster.presses(ORGANISER, ru("record-cancel-yes"))
     await wait(cluster, minutes=10)

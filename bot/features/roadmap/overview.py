@@ -1,0 +1,180 @@
+"""The road map's page: its figures, and one list that is also the timeline."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+
+from bot.features.roadmap import callbacks, rules, views
+from bot.features.roadmap.lateness import visible_stages
+from bot.features.roadmap.models import ActionItem, Stage, State
+from bot.framework.chat_layout import shorten_label
+from bot.framework.dates import short_day
+from bot.framework.forms.questions import list_participants
+from bot.framework.records.callbacks import EditRecord
+from bot.framework.request import Request
+from bot.framework.screen import (
+    Button,
+    Capitalised,
+    Choice,
+    Column,
+    Figure,
+    Figures,
+    Look,
+    Row,
+    Table,
+    Text,
+    Value,
+)
+
+MAX_OWNERS_IN_ROW = 40
+"""How many owners a row offers. The others are found by Edit, whose picker can be searched."""
+
+_COLUMNS = (
+    Column(Text("action-what")),
+    Column(Text("label-action_due")),
+    Column(Text("action-who")),
+)
+
+
+def progress_figure(milestones: Sequence[ActionItem]) -> Figure:
+    """Return how many of these milestones are reached. None of them may be cancelled."""
+    total = len(milestones)
+    done = sum(milestone.state is State.DONE for milestone in milestones)
+    unit = Text.of("roadmap-of-total", total=total)
+    return Figure(Text("roadmap-done"), done, unit, done=done, total=total)
+
+
+def figures(request: Request, milestones: Sequence[ActionItem]) -> Figures:
+    """Return the progress, the next due date, the work in hand and the last due date.
+
+    Args:
+        milestones: By due date, and without cancelled ones.
+    """
+    today = request.today
+    open_milestones = [milestone for milestone in milestones if milestone.is_open]
+    ahead = [milestone for milestone in open_milestones if milestone.due >= today]
+    under_way = [item for item in open_milestones if rules.is_under_way(item, milestones, today)]
+
+    items = [progress_figure(milestones)]
+    if ahead:
+        items.append(_date_figure(request, Text("roadmap-next-due"), ahead[0]))
+    if under_way:
+        items.append(_under_way_figure(request, under_way))
+    # The road map ends with the cluster's own last milestone: projects may run for years.
+    later = [milestone for milestone in ahead[1:] if milestone.phase]
+    if later:
+        items.append(_date_figure(request, Text("roadmap-last-due"), later[-1]))
+    return Figures(items)
+
+
+def _date_figure(request: Request, label: Text, milestone: ActionItem) -> Figure:
+    return Figure(label, short_day(request, milestone.due), note=milestone.text)
+
+
+def _under_way_figure(request: Request, milestones: Sequence[ActionItem]) -> Figure:
+    count = len(milestones)
+    figure = Figure(Text("action-status-active"), count, Text.of("roadmap-unit", count=count))
+    find_stage = visible_stages(request)
+    late_count = sum(find_stage(milestone) is Stage.OVERDUE for milestone in milestones)
+    if late_count:
+        return replace(figure, note=Text.of("roadmap-late-count", count=late_count))
+    return figure
+
+
+def timeline(request: Request, items: Sequence[ActionItem]) -> Table[ActionItem]:
+    """Return the items phase by phase. On a page, staff change each one in its row."""
+    today = request.today
+    milestones = [item for item in items if item.is_milestone and item.state is not State.CANCELLED]
+    find_stage = visible_stages(request)
+    owner_labels = {}
+    if request.actor.is_organiser:
+        owner_labels = _list_owner_labels(request, items)
+
+    def to_row(item: ActionItem) -> Row:
+        stage = views.shown_stage(item, find_stage(item), milestones, today)
+        status = views.status(stage)
+        row = Row(
+            Capitalised(item.text),
+            [views.date_text(request, item), views.assignee_text(item)],
+            callbacks.ShowActionItem(item.id),
+            tone=status.tone,
+            group=_group_label(item, today),
+            span=_find_span(item, milestones, today),
+        )
+        if stage not in {Stage.PLANNED, Stage.DONE}:  # the row's mark and date say these
+            row = replace(row, status=status)
+        if request.actor.is_organiser:
+            return _with_choices(row, item, owner_labels)
+        return row
+
+    other_items = [item for item in items if not item.is_milestone]
+    all_milestones = [item for item in items if item.is_milestone]
+    return Table(
+        rules.in_timeline_order(items, today),
+        to_row,
+        _COLUMNS,
+        look=Look.TIMELINE,
+        today=today,
+        chat_items=rules.by_urgency(all_milestones) + rules.by_urgency(other_items),
+    )
+
+
+def _group_label(item: ActionItem, today: date) -> Text:
+    if rules.is_long_closed(item, today):
+        return Text("roadmap-earlier")
+    return views.phase_text(item) or Text("roadmap-action-items")
+
+
+def _find_span(
+    item: ActionItem, milestones: Sequence[ActionItem], today: date
+) -> tuple[date, date] | None:
+    """Return the days of an item's bar. An old one has none, which keeps the axis short."""
+    if item.state is State.CANCELLED or rules.is_long_closed(item, today):
+        return None
+    last_day = item.done_on or item.due
+    if item.is_milestone:
+        first_day = rules.start_date(item, milestones)
+    else:
+        first_day = item.published_on or last_day
+    return min(first_day, last_day), last_day
+
+
+def _list_owner_labels(request: Request, items: Sequence[ActionItem]) -> dict[int, Text]:
+    """Return the participants that a row offers, by id. Those that own an item come first."""
+    participants = list_participants(request)
+    owner_ids = {item.organisation_id for item in items}
+    owners_first = sorted(participants, key=lambda participant_id: participant_id not in owner_ids)
+    labels = {}
+    for participant_id in owners_first[:MAX_OWNERS_IN_ROW]:
+        labels[participant_id] = Text.of("as-is", text=shorten_label(participants[participant_id]))
+    return labels
+
+
+def _with_choices(row: Row, item: ActionItem, owner_labels: Mapping[int, Text]) -> Row:
+    day: Value = row.details[0]
+    if item.state is not State.CANCELLED:
+        save = Button(Text("record-save"), callbacks.SetDue(item.id, ""))
+        day = Choice(day, (), date_button=save, day=item.done_on or item.due)
+    owner = Choice(row.details[1], _owner_buttons(item, owner_labels))
+    status = Choice(row.status, views.state_buttons(item, callbacks.Place.TABLE))
+    return replace(row, details=[day, owner], status=status)
+
+
+def _owner_buttons(item: ActionItem, labels: Mapping[int, Text]) -> list[Button]:
+    """Return the buttons that give an open item to the staff or to one of these participants.
+
+    The present owner is left out, unless the item is for one of its people.
+    """
+    if not item.is_open:
+        return []
+    is_for_person_or_everybody = bool(item.person_id) or item.is_for_everybody
+    buttons = []
+    if is_for_person_or_everybody or item.organisation_id is not None:
+        buttons.append(Button(Text("action-staff"), callbacks.SetOwner(item.id, option=0)))
+    for participant_id, label in labels.items():
+        if is_for_person_or_everybody or participant_id != item.organisation_id:
+            buttons.append(Button(label, callbacks.SetOwner(item.id, participant_id)))
+    buttons.append(Button(Text("action-other-owner"), EditRecord.of(item)))
+    return buttons

@@ -1,0 +1,105 @@
+"""Praise in public, remind in private: who hears of a milestone, and who sees that it is late."""
+
+from __future__ import annotations
+
+import re
+from io import BytesIO
+
+import docx
+import pytest
+
+from tests.support.labels import ru
+from tests.support.steps.cooperation import add_milestone, create_project, edit_fields, open_project
+from tests.support.steps.documents import last_file
+from tests.support.steps.roadmap import (
+    EVERYBODY,
+    OTHER,
+    OWNER,
+    OWNER_NAME,
+    add_item,
+    list_messages_of_days,
+    open_item,
+    send_report,
+)
+from tests.support.users import ORGANISER
+from tests.support.web_client import telegram_user_browser
+from tests.support.world import World
+
+LATE = re.compile(r"(?i)срок\w* (\w+ )?прош|прошёл срок|просроч|срок истёк")
+PHASE = ru("phase-initiation")
+
+
+@pytest.fixture
+async def late(cluster: World) -> World:
+    """OWNER is late with a milestone, an action item and a project's milestone."""
+    await create_project(cluster, OWNER, "Эндопротез")
+    await add_item(cluster, "Каталог", OWNER_NAME, "12.03.2026", PHASE)
+    await add_item(cluster, "Справка", OWNER_NAME, "12.03.2026")
+    await add_milestone(cluster, "Эндопротез", "Опытная партия", "12.03.2026")
+    await list_messages_of_days(cluster, 15)
+    return cluster
+
+
+async def test_only_the_owner_and_staff_are_told_or_shown_that_an_item_is_late(late: World) -> None:
+    paths = ["/roadmap", "/projects/1", *(f"/action-items/{number}" for number in (1, 2, 3))]
+    for person, is_shown in ((OWNER, True), (ORGANISER, True), (OTHER, False)):
+        texts = str([message["text"] for message in late.messages(person)])
+        assert ("Сроки мероприятий прошли" in texts) is is_shown
+        assert bool(LATE.search(await late.says(person, "/roadmap"))) is is_shown
+
+        page = await telegram_user_browser(late, person)
+        for path in paths:
+            assert bool(LATE.search(await page.opens(path))) is is_shown, path
+            assert bool(re.search(r'class="(badge )?warning"', page.html)) is is_shown, path
+
+        await open_project(late, person, "Эндопротез")
+        await late.presses(person, ru("project-download-passport"))
+        milestones = docx.Document(BytesIO(last_file(late, person))).tables[-1]
+        assert bool(LATE.search(milestones.rows[1].cells[-1].text)) is is_shown
+
+    page = await telegram_user_browser(late, OTHER)
+    for path in ("/", "/roadmap/progress", "/search?q=Каталог", "/participants/1"):
+        assert not LATE.search(await page.opens(path)), path
+    await late.says(OTHER, "/desk", "Каталог")
+    assert not LATE.search(str([message["text"] for message in late.messages(OTHER)]))
+
+
+async def test_new_date_of_a_late_milestone_is_told_without_the_missed_one(late: World) -> None:
+    await open_item(late, ORGANISER, "Каталог")
+    await edit_fields(late, ORGANISER, {ru("label-action_due"): "20.04.2026"})
+
+    [[news]] = await list_messages_of_days(late, 2, OTHER)
+
+    assert "20 апреля" in news
+    assert "12 марта" not in news
+
+
+async def test_item_for_everybody_is_late_only_to_those_who_owe_a_report(cluster: World) -> None:
+    await add_item(cluster, "Прислать данные", EVERYBODY, "04.03.2026")
+    await open_item(cluster, OTHER, "Прислать данные")
+    await send_report(cluster, OTHER)
+    await list_messages_of_days(cluster, 3)
+
+    assert LATE.search(await open_item(cluster, OWNER, "Прислать данные"))
+    assert not LATE.search(await open_item(cluster, OTHER, "Прислать данные"))
+
+
+async def test_milestone_entered_days_before_its_date_is_still_announced(cluster: World) -> None:
+    await add_item(cluster, "Каталог", OWNER_NAME, "06.03.2026", PHASE)
+
+    [[news]] = await list_messages_of_days(cluster, 10, OTHER)
+
+    assert news.startswith("Скоро срок мероприятия: Каталог")
+
+
+async def test_reached_milestone_is_told_with_its_result_and_the_next_one(late: World) -> None:
+    await add_item(late, "Выставка", OWNER_NAME, "20.05.2026", PHASE)
+    await add_item(late, "Сайт", OWNER_NAME, "20.04.2026", PHASE)
+    await edit_fields(late, ORGANISER, {ru("label-action_result"): "Открыт cluster.example"})
+    await late.presses(ORGANISER, ru("action-done"))
+
+    [[news]] = await list_messages_of_days(late, 2, OTHER)
+
+    assert news.startswith("Мероприятие выполнено: Сайт")
+    assert "Результат. Открыт" in news
+    assert "Что дальше. Выставка — до 20 мая" in news, "and not the late one"
