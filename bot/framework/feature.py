@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields
-from datetime import datetime
+from datetime import date, datetime
 from enum import StrEnum
 from itertools import chain
 from typing import TYPE_CHECKING, Any
@@ -18,7 +18,7 @@ from bot.framework.policies import ObjectIds, Policy
 from bot.framework.problems import Problem
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, JobContext, Request
-from bot.framework.screen import Block, Button, Icon, Row, Screen, Text, Value
+from bot.framework.screen import Block, Button, Figure, Icon, Options, Row, Screen, Text, Value
 from bot.lib.parsing.rich_text import RichText
 
 if TYPE_CHECKING:
@@ -233,7 +233,10 @@ class MenuEntry:
 
 
 URGENT = 0
-"""The position of a section that the chat's menu shows too, and whose primary button is a task."""
+"""The position of a section that leads the start page and the chat's menu.
+
+Its primary button is a task. All other sections stand in the start page's aside.
+"""
 
 
 @dataclass(frozen=True)
@@ -245,7 +248,26 @@ class DashboardSection:
     callback: Callback
     """The page to summarise. Its handler may raise Refusal if there is nothing to show."""
     position: int
-    """Sort order; "My tasks" is 10. See also URGENT."""
+    """Sort order. See also URGENT."""
+
+
+@dataclass(frozen=True)
+class Overview:
+    """What one feature adds to the start page of one user."""
+
+    summary: Value = None
+    """A sentence or two under the greeting."""
+    buttons: Sequence[Button] = ()
+    """What the user can begin, such as a meeting."""
+    question: Options | None = None
+    """What the user can answer right there."""
+    question_page: Callback | None = None
+    """The card that has the same question. The task that leads to it is then left out."""
+    running: Sequence[Figure] = ()
+    """How far each thing that is going on has got."""
+    coming: Sequence[tuple[date, Row]] = ()
+    """The next events, each with its day."""
+    aside: Sequence[Block] = ()
 
 
 PRIORITY_AT_RISK = 1
@@ -311,7 +333,9 @@ class Feature:
     menu: tuple[MenuEntry, ...] = ()
     """Entries of the main menu."""
     dashboard: tuple[DashboardSection, ...] = ()
-    """Summaries on the start page."""
+    """Whole screens that are summaries on the start page."""
+    overviews: tuple[Callable[[Request], Overview], ...] = ()
+    """Give the start page its figures and coming events. They run for anybody who has consented."""
 
     jobs: Mapping[str, JobHandler] = field(default_factory=dict)
     """Handlers of scheduled jobs, by job kind. A handler must cope with being run late."""

@@ -619,6 +619,8 @@ class Screen:
     """Replaces "More" in a chat, where the buttons under it have one purpose."""
     calendar: str = ""
     """An .ics file for an email to attach, where no button can lead to it any more."""
+    task_count: int | None = None
+    """How many tasks the user has, if the screen lists them. The site's menu need not count again."""
 
     def prepend(self, *blocks: Block) -> Screen:
         return replace(self, blocks=(*blocks, *self.blocks))

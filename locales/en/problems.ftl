@@ -54,7 +54,8 @@ alert-since = First seen: { $since }
 ## The status page and the organisers’ notices
 
 status = System status
-status-well = All is well. The bot watches its data, backups, free space and delivery.
+status-well = All is well
+status-well-hint = We watch the data, backups, free space and the delivery of messages.
 status-operator-told = Whoever maintains the server is told of a problem after ten minutes.
 status-no-contact = Whoever maintains the server is not told of problems: they have not set OPERATOR_CONTACT.
 status-version = Veche { $version }

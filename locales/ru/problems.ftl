@@ -54,7 +54,8 @@ alert-since = Впервые замечена: { $since }
 ## The status page and the organisers’ notices
 
 status = Состояние
-status-well = Всё в порядке. Бот следит за данными, резервными копиями, свободным местом и доставкой.
+status-well = Всё в порядке
+status-well-hint = Мы следим за данными, резервными копиями, свободным местом и доставкой сообщений.
 status-operator-told = Тот, кто обслуживает сервер, узнаёт о неполадке через десять минут.
 status-no-contact = Тот, кто обслуживает сервер, о неполадках не узнаёт: он не заполнил OPERATOR_CONTACT.
 status-version = Вече { $version }

@@ -80,6 +80,10 @@ class DecisionRepository(Repository):
         decisions.sort(key=attrgetter("decided_on", "meeting_id"), reverse=True)
         return decisions
 
+    def list_latest(self, limit: int) -> list[Decision]:
+        """Return the decisions in force that were registered last, the newest first."""
+        return self._sql.list_of("list_latest_decisions", self._with_ballot, limit=limit)
+
     def _with_ballot(self, row: Any) -> Decision:  # noqa: ANN401 - untyped database row
         ballot = None
         if row["ballot_id"] is not None:

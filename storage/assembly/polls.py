@@ -30,6 +30,9 @@ class PollRepository(Repository):
         """Return all polls, the latest deadline first, so that the open ones lead."""
         return self._sql.list_of("list_polls", _poll_from_row)
 
+    def list_open(self, now: datetime) -> list[Poll]:
+        return self._sql.list_of("list_open_polls", _poll_from_row, now=now)
+
     def list_open_ids(self, now: datetime) -> list[int]:
         return [row["id"] for row in self._sql.all("list_open_poll_ids", now=now)]
 

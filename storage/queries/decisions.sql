@@ -52,6 +52,10 @@ SELECT b.* FROM decisions d JOIN ballots b ON b.id = d.ballot_id;
 -- Full scan: the register is shown and searched whole.
 SELECT * FROM cited_decisions;
 
+-- name: list_latest_decisions
+-- List the decisions that were registered last and have not been repealed, the newest first.
+SELECT * FROM cited_decisions WHERE repealed_by_id IS NULL ORDER BY id DESC LIMIT :limit;
+
 -- name: list_dissents_of_meeting
 -- List the dissents to a meeting's ballots and typed resolutions, oldest first.
 SELECT d.*, r.name AS organisation FROM ballots b

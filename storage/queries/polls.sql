@@ -22,6 +22,11 @@ SELECT * FROM polls WHERE id = :id;
 -- Full scan: the list shows every poll; a few dozen a year.
 SELECT * FROM polls ORDER BY closes_at DESC, id DESC;
 
+-- name: list_open_polls
+-- List the polls that still take answers, the nearest deadline first.
+-- Full scan: a few dozen polls a year.
+SELECT * FROM polls WHERE closes_at > :now AND cancel_reason IS NULL ORDER BY closes_at, id;
+
 -- name: list_open_poll_ids
 -- List the polls that still take answers.
 -- Full scan: a few dozen polls a year.

@@ -51,6 +51,8 @@ class Card:
     """The callback data of the button that this section replaces."""
     parent_title: str = ""
     """The title of the page that the first Back button leads to, in plain text."""
+    task_count: int | None = None
+    """See `Screen.task_count`."""
 
     @property
     def targets(self) -> set[str]:
@@ -109,7 +111,7 @@ def load_screen(request: Request, path: str) -> Screen:
 def _home_path(request: Request) -> str:
     if is_waiting_applicant(request):
         return "/applications"
-    if request.has_permission(Permission.READ):
+    if request.has_permission(Permission.USE_OWN_DATA):
         return f"{urls.CALLBACK_PATH}{ShowDashboard.TAG}"
     return f"{urls.COMMAND_PATH}start"
 
@@ -170,6 +172,7 @@ def _render_card(
         query=request.query,
         row_query=viewport.query,
         is_excerpt=max_rows is not None,
+        task_count=screen.task_count,
     )
 
 

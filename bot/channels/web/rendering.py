@@ -92,6 +92,7 @@ class PageRenderer:
             callback_data=card.rendered.source or data,
             files=files,
             parent_data=way_back.data if way_back else "",
+            task_count=card.task_count,
         )
         viewer = await self.read_as(visitor, load_viewer)
 

@@ -79,8 +79,7 @@ Each imports only from those below it, and links to those above it through callb
 
 The modules beside this one serve them all: `models`, `callbacks`, `policies` and `views`.
 Questions and options are shown through `ballot_words`, which translates the ready-made ones.
-`handlers` merges what the subpackages register.
+`handlers` merges what the subpackages register, and `overview` sums them up for the start page.
 `newcomers` tells an accepted applicant of the next meeting and the open ballots.
-`setup_checklist` leads a new cluster to its
-first meeting.
+`setup_checklist` leads a new cluster to its first meeting.
 """

@@ -11,7 +11,7 @@ from bot.framework.feature import URGENT
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import Button, Heading, Row, Screen, Status, Table, Text, screen
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.MANAGE)
@@ -36,18 +36,20 @@ def show_checklist(request: Request) -> Screen:
     if joined and store.meetings.has_any(is_remote=False, must_be_closed=True):
         raise Refusal("checklist-done")
 
-    if total:
-        joining = Text.of("checklist-joined", joined=joined, total=total)
-    else:
-        joining = Text("checklist-wait")
     steps = [
-        _step(Text.of("checklist-add", count=total), is_done=total > 0),
-        _step(joining, is_done=total > 0 and joined == total),
-        _step(Text("checklist-meeting"), is_done=has_meeting),
+        _step(Text.of("checklist-add", count=total), Text("checklist-add-hint"), is_done=total > 0),
+        _step(
+            Text.of("checklist-joined", joined=joined, total=total),
+            Text("checklist-joined-hint"),
+            is_done=total > 0 and joined == total,
+        ),
+        _step(Text("checklist-meeting"), Text("checklist-meeting-hint"), is_done=has_meeting),
     ]
     actions = []
     if not request.app.cluster.get().is_described:
-        steps.insert(0, _step(Text("checklist-describe"), is_done=False))
+        steps.insert(
+            0, _step(Text("checklist-describe"), Text("checklist-describe-hint"), is_done=False)
+        )
         actions.append(Button(Text("checklist-describe-cluster"), EditClusterSettings()))
     if not total:
         actions.append(Button(Text("directory-import"), ImportList()))
@@ -63,16 +65,16 @@ def show_checklist(request: Request) -> Screen:
     next_step, *others = actions
     return screen(
         Heading(Text("checklist")),
-        Table(steps, lambda row: row),
+        Table(steps, lambda row: row, is_numbered=True),
         buttons=[next_step.as_primary(), *others, menu_button()],
         source=ShowChecklist(),
     )
 
 
-def _step(text: Text, *, is_done: bool) -> Row:
+def _step(title: Text, hint: Text, *, is_done: bool) -> Row:
     if is_done:
-        return Row(Text.of("checklist-step-done", step=text))
-    return Row(text)
+        return Row(title, status=Status(Text("checklist-step-done"), "good"), tone="good")
+    return Row(title, [hint])
 
 
 FEATURE = routes.feature()

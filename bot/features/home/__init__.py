@@ -3,15 +3,18 @@
 Every other feature may import this one, and it imports none of them. Its menu, start page and list
 of tasks show what they declare in their `Feature`.
 
-* `handlers` and `views`: the menu, the start page, help and the choice of language.
+* `handlers` and `views`: the chat's menu, help and the choice of language.
+* `start_page`, with `dashboard_sections`: the website's start page.
+* `standing`: what those two say of the user's role, and to somebody who has none.
+* `front_page`: what the website shows to a visitor who is not signed in.
 * `commands`: the chat commands of each role. A new command must be listed there.
 * `my_tasks`: the page "My tasks".
 * `cluster_settings`, with `places` and `time_zone`: the cluster's description.
 * `status`: the problems of the running bot, for staff.
 * `after_restore`: the choice between sending and discarding messages after a backup is restored.
 
-The cluster's description is its name, time zone, country, language, data operator and logo. It is
-stored in the one row of the table `cluster_settings`. The operator's settings of the same names
+The cluster's description is its name, time zone, country, language, data operator, logo and front
+page. It is stored in the one row of `cluster_settings`. The operator's settings of the same names
 serve only until an organiser has signed in. Until then, and until the data operator is named, no
 member can sign in, because the consent that they give must name that operator.
 

@@ -12,7 +12,19 @@ from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Icon, Screen, Text, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Figure,
+    Figures,
+    Heading,
+    Icon,
+    Row,
+    Screen,
+    Table,
+    Text,
+    screen,
+)
 from bot.lib.refusal import Refusal
 
 RESTORE_NOTICE_DELAY = timedelta(seconds=10)
@@ -20,6 +32,13 @@ RESTORE_NOTICE_DELAY = timedelta(seconds=10)
 
 RESTORE_NOTICE_JOB = "notify of restore"
 RESTORE_NOTICE = MessageKind("restore notice")
+
+_CONSEQUENCES = (
+    Text("restored-ballots"),
+    Text("restored-invitations"),
+    Text("restored-people"),
+    Text("restored-sign-in-methods"),
+)
 
 routes = Routes(Permission.MANAGE)
 
@@ -42,23 +61,29 @@ def show_held_messages(context: Context) -> Screen:
     restored_at = repository.find_pending_restore_time()
     if restored_at is None:
         return screen(Text("restored-decided"), buttons=[menu_button()])
-    heading = Text.of("restored", copied=repository.get_backup_time())
+    blocks: list[Block] = [
+        Heading(
+            Text("restored"), summary=Text.of("restored-copy", copied=repository.get_backup_time())
+        ),
+        Table(_CONSEQUENCES, Row),
+    ]
     counts = _count_by_record_type(context)
     if not counts:
-        return screen(heading, Text("restored-nothing"), buttons=[menu_button()])
-    lines = []
+        return screen(*blocks, Text("restored-nothing"), buttons=[menu_button()])
+    figures = []
     for type_name, count in counts.most_common():
         if type_name is None:
             subject = Text("restored-other")
         else:
             subject = context.app.features.record_types[type_name].label
-        lines.append(Text.of("restored-line", subject=subject, messages=count))
-    summary = Text.of("restored-pending", messages=counts.total(), lines=tuple(lines))
+        figures.append(Figure(subject, count))
+    blocks.append(Heading(Text.of("restored-pending", messages=counts.total())))
+    blocks.append(Figures(figures))
     timestamp = int(restored_at.timestamp())
     send = Button(Text("restored-send"), callbacks.SendHeldMessages(timestamp))
     discard = Button(Text("restored-drop"), callbacks.DiscardHeldMessages(timestamp))
     buttons = [send, discard.as_destructive(), menu_button()]
-    return screen(heading, summary, Text("restored-choice"), buttons=buttons)
+    return screen(*blocks, Text("restored-choice"), buttons=buttons)
 
 
 def _count_by_record_type(context: Context) -> Counter[str | None]:

@@ -2,46 +2,32 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
 from dataclasses import replace
 
-from bot.features.home import after_restore, callbacks, cluster_settings, my_tasks, status, views
+from bot.features.home import (
+    after_restore,
+    callbacks,
+    cluster_settings,
+    dashboard_sections,
+    my_tasks,
+    standing,
+    start_page,
+    status,
+    views,
+)
 from bot.features.home.commands import list_commands_for_roles
 from bot.framework.feature import (
-    URGENT,
-    DashboardSection,
     Feature,
     MenuSection,
-    Task,
     merge_features,
 )
 from bot.framework.forms.services import find_unfinished_draft
 from bot.framework.i18n import Language
 from bot.framework.menu import list_entries
-from bot.framework.permissions import Permission, Role
+from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Block, Button, Heading, Screen, Text, screen
-from bot.lib.address import EMAIL
-from bot.lib.refusal import Refusal
-
-_ROLE_LABELS = {
-    Role.ORGANISER: Text("role-organiser"),
-    Role.REPRESENTATIVE: Text("role-representative"),
-    Role.OBSERVER: Text("role-observer"),
-    Role.GUEST: Text("role-guest"),
-    Role.APPLICANT: Text("role-applicant"),
-    Role.PERSON: Text("role-person"),
-    Role.STRANGER: Text("role-stranger"),
-}
-"""The names of the roles. The menu shows the first one here that the user has."""
-
-_STATUS_LABELS = {
-    "votes": Text("organisation-status-votes"),
-    "observes": Text("organisation-status-observes"),
-    "former": Text("organisation-status-former"),
-}
-"""The names of the values of `OrganisationStatus`, whose package this one may not import."""
 
 routes = Routes(Permission.USE_OWN_DATA)
 routes.tab(
@@ -54,39 +40,9 @@ routes.tab(
 )
 
 
-@routes.page(callbacks.ShowDashboard, permission=Permission.READ, path="/")
+@routes.page(callbacks.ShowDashboard, path="/")
 def show_dashboard(request: Request) -> Screen:
-    buttons = [
-        Button(Text(section.label), section.callback).as_section()
-        for section in _list_sections(request)
-    ]
-    return screen(Heading(Text("dashboard")), buttons=buttons, source=callbacks.ShowDashboard())
-
-
-def _list_sections(request: Request) -> list[DashboardSection]:
-    """Return the sections of the start page that the user may open, in their order."""
-    sections = []
-    for section in request.app.features.dashboard:
-        route = request.app.routes[type(section.callback)]
-        if request.has_permission(route.permission):
-            sections.append(section)
-    return sorted(sections, key=lambda section: section.position)
-
-
-def _find_urgent_section(request: Request) -> Screen | None:
-    """Return the first urgent summary that has something to show, such as the set-up checklist."""
-    for section in _list_sections(request):
-        if section.position == URGENT:
-            with suppress(Refusal):
-                return request.app.routes[type(section.callback)].handler(request, section.callback)
-    return None
-
-
-def _list_urgent_tasks(request: Request) -> list[Task]:
-    section = _find_urgent_section(request)
-    if section is None or section.primary_button is None:
-        return []
-    return [Task(None, Text("task-next-step"), section.primary_button)]
+    return start_page.start_screen(request)
 
 
 @routes.page(callbacks.ShowMenu, permission=Permission.PUBLIC, path="/")
@@ -99,37 +55,23 @@ def show_home(request: Request) -> Screen:
 def show_menu(request: Request) -> Screen:
     """Show the menu entries available to the user, anything urgent and any unfinished form."""
     draft = find_unfinished_draft(request)
-    role = min(request.actor.roles, key=list(_ROLE_LABELS).index)
-    standing = _ROLE_LABELS[role]
-    needs_inn = False
-    is_unlisted_email = False
-    if role is Role.PERSON:
-        # Whoever is listed and still has no other role is listed only for former participants.
-        organisations = request.store.organisations.list_for_person(request.actor.id)
-        if organisations:
-            former = organisations[0]
-            standing = Text.of(
-                "menu-inactive", name=former.name, status=_STATUS_LABELS[former.status]
-            )
-        else:
-            needs_inn = request.store.cluster_settings.get().requires_identifiers
-            is_unlisted_email = request.actor.address.channel == EMAIL
+    summary = Text.of("menu-standing", name=request.actor.name, role=standing.describe(request))
+    blocks: list[Block | None] = [Heading(request.app.cluster_name, summary=summary)]
+    if draft is None and standing.is_newcomer(request):
+        if request.store.cluster_settings.get().requires_identifiers:
+            blocks.append(Text("menu-newcomer"))
+        blocks.append(standing.unlisted_email_callout(request))
 
-    blocks: list[Block] = [
-        Heading(request.app.cluster_name),
-        Text.of("menu-standing", name=request.actor.name, role=standing),
-    ]
-    if needs_inn and draft is None:
-        blocks.append(Text("menu-newcomer"))
-    if is_unlisted_email and draft is None:
-        blocks.append(Text.of("menu-email-not-listed", email=request.actor.address.value))
     buttons = views.menu_buttons(list_entries(request))
-    urgent = _find_urgent_section(request)
+    urgent = dashboard_sections.find_urgent(request)
     if urgent is not None and urgent.primary_button is not None:
         blocks += urgent.blocks
-        buttons.insert(0, urgent.primary_button.as_option())
-    menu = screen(*blocks, buttons=buttons, source=callbacks.ShowMenu())
-    return views.with_unfinished_form(request, menu, draft)
+        buttons.insert(0, urgent.primary_button.as_leading())
+    elif request.has_permission(Permission.READ):
+        blocks.append(Text.of("menu-task-count", count=my_tasks.count_tasks(request)))
+    if draft is not None:
+        blocks.append(views.draft_callout(request, draft))
+    return screen(*blocks, buttons=buttons, source=callbacks.ShowMenu())
 
 
 @routes.command("cancel")
@@ -138,13 +80,7 @@ def cancel(request: Request) -> Screen:
     return show_menu(request).prepend(Text("menu-cancelled"))
 
 
-@routes.page(
-    callbacks.ShowTasks,
-    permission=Permission.READ,
-    path="/tasks",
-    command="desk",
-    dashboard=("menu-tasks", 10),
-)
+@routes.page(callbacks.ShowTasks, permission=Permission.READ, path="/tasks", command="desk")
 def show_tasks(request: Request) -> Screen:
     return my_tasks.tasks_screen(request)
 
@@ -153,12 +89,13 @@ def show_tasks(request: Request) -> Screen:
 def show_help(request: Request) -> Screen:
     write_button = None
     for entry in list_entries(request):
-        if (
-            entry.label == "inbox-write"
-        ):  # the inbox is above this package, so its entry is borrowed
+        # The inbox is above this package, so its entry is borrowed.
+        if entry.label == "inbox-write":
             write_button = Button(Text("inbox-write"), entry.callback)
             break
-    return views.help_screen(list_commands_for_roles(request.actor.roles), write_button)
+    if request.sender.session:
+        return views.website_help_screen(write_button)
+    return views.chat_help_screen(list_commands_for_roles(request.actor.roles), write_button)
 
 
 routes.menu_entry(callbacks.ShowHelp(), "menu-help", 90)
@@ -172,17 +109,19 @@ def show_settings_menu(request: Request) -> Screen:
 @routes.page(
     callbacks.ShowLanguages, path="/language", command="language", setting=("menu-language", 91)
 )
-def show_languages(_request: Request) -> Screen:
-    return views.languages_screen()
+def show_languages(request: Request) -> Screen:
+    return views.languages_screen(request.language)
 
 
 @routes.button(callbacks.SwitchLanguage, refresh=show_menu)
 def switch_language(request: Request, language: Language) -> Screen:
     request.store.people.set_language(request.actor.id, language)
+    if request.sender.session:  # every page has the switch, and stays open
+        return Screen((), alert=Text("language-switched"), language=language)
     return replace(show_menu(request), language=language)
 
 
-_HOOKS = Feature(tasks=(_list_urgent_tasks, my_tasks.list_draft_tasks))
+_HOOKS = Feature(tasks=(dashboard_sections.list_urgent_tasks, my_tasks.list_draft_tasks))
 FEATURE = merge_features(
     [routes.feature(hooks=_HOOKS), cluster_settings.FEATURE, after_restore.FEATURE, status.FEATURE]
 )

@@ -95,12 +95,13 @@ def tasks_screen(request: Request) -> Screen:
     content: Block = no_tasks_callout()
     if tasks:
         content = Table(tasks, partial(task_row, request))
-    return screen(
+    page = screen(
         Heading(Text("task-heading")),
         content,
         buttons=[menu_button()],
         source=callbacks.ShowTasks(),
     )
+    return replace(page, task_count=len(tasks))
 
 
 def list_draft_tasks(request: Request) -> list[Task]:

@@ -15,10 +15,11 @@ from bot.framework.routing import Routes
 from bot.framework.screen import (
     Block,
     Button,
+    Callout,
     Heading,
+    Icon,
     Row,
     Screen,
-    Status,
     StatusTone,
     Table,
     Text,
@@ -52,16 +53,17 @@ routes = Routes(Permission.MANAGE)
 def show_status(request: Request) -> Screen:
     availability = request.app.availability
     problems = availability.list_problems()
-    blocks: list[Block] = [Heading(Text("status"))]
+    blocks: list[Block] = [
+        Heading(Text("status"), summary=Text.of("status-version", version=VERSION))
+    ]
     if problems:
         blocks.append(Table(problems, _to_row))
     else:
-        blocks.append(Text("status-well"))
+        blocks.append(Callout("good", Text("status-well"), text=Text("status-well-hint")))
     if availability.has_operator_contact:
         blocks.append(Text("status-operator-told"))
     else:
         blocks.append(Text("status-no-contact"))
-    blocks.append(Text.of("status-version", version=VERSION))
     return screen(*blocks, buttons=[menu_button()], source=callbacks.ShowStatus())
 
 
@@ -69,7 +71,7 @@ def _to_row(problem: Problem) -> Row:
     tone: StatusTone = "bad" if problem.code in NOTICED_BY_MEMBERS else "warning"
     since = Text.of("status-since", since=problem.since) if problem.since else None
     remedy = Text.of("status-for-operator", text=problem.text)
-    return Row(Status(_effect(problem.code), tone), [since, remedy])
+    return Row(_effect(problem.code), [since, remedy], lead=Icon.ALERT, tone=tone)
 
 
 def _effect(code: str) -> Text:

@@ -13,8 +13,13 @@ from bot.framework.i18n import LANGUAGE_LABELS, Language
 from bot.framework.menu import SECTION_LABELS, group_tabs
 from bot.framework.request import Request
 from bot.framework.screen import (
+    Aside,
     Button,
+    Callout,
+    Capitalised,
     Heading,
+    Icon,
+    Options,
     Row,
     Screen,
     Table,
@@ -57,18 +62,15 @@ def settings_screen(entries: Sequence[MenuEntry]) -> Screen:
     )
 
 
-def with_unfinished_form(request: Request, base: Screen, draft: Draft | None) -> Screen:
-    """Add a line that names the unfinished form, if any, and buttons to resume or delete it."""
-    if draft is None:
-        return base
-    line = Text.of("menu-unfinished", form=request.app.forms[draft.form].form.title)
-    return base.append(line).append_buttons(
-        resume_draft_button(draft).as_option(), delete_draft_button(draft).as_destructive()
-    )
+def draft_callout(request: Request, draft: Draft) -> Callout:
+    """Name an unfinished form, with the buttons to resume or delete it."""
+    buttons = [resume_draft_button(draft).as_leading(), delete_draft_button(draft).as_destructive()]
+    form_title = Capitalised(request.app.forms[draft.form].form.title)
+    return Callout("neutral", Text("task-draft"), text=form_title, buttons=buttons)
 
 
-def help_screen(commands: Sequence[str], write_button: Button | None) -> Screen:
-    """Return the help text with a description of each of the given commands."""
+def chat_help_screen(commands: Sequence[str], write_button: Button | None) -> Screen:
+    """Return the chat's help, with a description of each of the given commands."""
 
     def to_row(name: str) -> Row:
         return Row(Text.of("help-line", command=name, does=describe_command(name)))
@@ -77,19 +79,45 @@ def help_screen(commands: Sequence[str], write_button: Button | None) -> Screen:
         Heading(Text("help-title")),
         Text("help"),
         Table(commands, to_row),
+        Text("help-not-advice"),
         buttons=[write_button, menu_button()],
         source=callbacks.ShowHelp(),
     )
 
 
-def languages_screen() -> Screen:
-    buttons = [
-        Button(LANGUAGE_LABELS[language], callbacks.SwitchLanguage(language)).as_option()
-        for language in Language
+def website_help_screen(write_button: Button | None = None) -> Screen:
+    """Return the website's help, which visitors can read too."""
+    topics = [
+        Row(Text("help-sign-in"), [Text("help-sign-in-text")], lead=Icon.LOCK),
+        Row(Text("help-tasks"), [Text("help-tasks-text")], lead=Icon.HOME),
+        Row(Text("help-meetings"), [Text("help-meetings-text")], lead=Icon.CALENDAR),
+        Row(Text("help-voting"), [Text("help-voting-text")], lead=Icon.VOTE),
+        Row(Text("help-search"), [Text("help-search-text")], lead=Icon.EYE),
+        Row(Text("help-drafts"), [Text("help-drafts-text")], lead=Icon.FILE),
     ]
+    buttons = []
+    if write_button:
+        buttons.append(write_button)
     return screen(
-        Heading(Text("start-choose")),
-        buttons=[*buttons, menu_button()],
+        Heading(Text("help-title"), summary=Text("help-summary")),
+        Table(topics, lambda row: row),
+        Aside(
+            Callout("neutral", Text("help-ask"), text=Text("help-ask-text"), buttons=buttons),
+            Text("help-not-advice"),
+        ),
+        source=callbacks.ShowHelp(),
+    )
+
+
+def languages_screen(current: Language) -> Screen:
+    buttons = []
+    for language in Language:
+        switch = callbacks.SwitchLanguage(language)
+        buttons.append(Button(LANGUAGE_LABELS[language], switch, is_chosen=language is current))
+    return screen(
+        Heading(Text("menu-language")),
+        Options(Text("start-choose"), buttons),
+        buttons=[menu_button()],
         source=callbacks.ShowLanguages(),
     )
 

@@ -21,6 +21,7 @@ from bot.features.roadmap import (
     views,
 )
 from bot.features.roadmap.callbacks import Place
+from bot.features.roadmap.coming import build_overview
 from bot.features.roadmap.labels import STAGE_LABELS
 from bot.features.roadmap.models import ActionItem, Report, Stage, State
 from bot.framework.acting import Acting, ActingFor
@@ -477,6 +478,7 @@ FEATURE = routes.feature(
     REPORT,
     hooks=Feature(
         tasks=(list_tasks,),
+        overviews=(build_overview,),
         exports={"roadmap": export_roadmap},
     ),
 )

@@ -12,6 +12,7 @@ from bot.lib.vocabulary.people import (
     ACADEMIC_TITLES,
     ACTING,
     ACTING_IN_CAPITALS,
+    COMMON_GIVEN_NAMES,
     DATIVE_ENDING_AFTER_CONSONANT,
     DATIVE_ENDINGS,
     DEFAULT_HEAD_POSITION,
@@ -186,6 +187,27 @@ def surname_with_initials(name: str) -> str:
         case [first, middle, surname] if _PATRONYMIC.fullmatch(middle):
             return f"{surname} {first[0]}. {middle[0]}."
     return name
+
+
+def name_to_greet(name: str) -> str:
+    """Return «Анна Петровна» or «Анна», in whichever order the name is written.
+
+    A name whose given part is not certain is returned whole: a surname alone would be rude.
+    """
+    match name.split():
+        case [_, first, last] if _PATRONYMIC.fullmatch(last) and _is_given_name(first):
+            return f"{first} {last}"
+        case [first, middle, _] if _PATRONYMIC.fullmatch(middle) and _is_given_name(first):
+            return f"{first} {middle}"
+        case [first, last] if not _PATRONYMIC.fullmatch(last):
+            given_names = [word for word in (first, last) if _is_given_name(word)]
+            if len(given_names) == 1:
+                return given_names[0]
+    return name
+
+
+def _is_given_name(word: str) -> bool:
+    return re.fullmatch(COMMON_GIVEN_NAMES, fold_case(word)) is not None
 
 
 def matches_name(mention: str, full_name: str) -> bool:

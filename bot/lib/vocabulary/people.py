@@ -12,6 +12,21 @@ UPPER_CASE_PATRONYMIC_ENDINGS = "ВИЧ|ВНА|ЧНА"
 NAME_PARTICLES = frozenset({"оглы", "кызы", "van", "von", "de", "der", "al"})
 """The words of a name that have no capital. The first two mean "son of" and "daughter of"."""
 
+COMMON_GIVEN_NAMES = (
+    "александр|александра|алексей|алена|алина|алла|анастасия|анатолий|андрей|анна|антон|аркадий"
+    "|артем|артур|борис|вадим|валентин|валентина|валерий|валерия|василий|вера|вероника|виктор"
+    "|виктория|виталий|владимир|владислав|вячеслав|галина|геннадий|георгий|глеб|григорий|даниил"
+    "|дарья|денис|диана|дмитрий|евгений|евгения|егор|екатерина|елена|елизавета|жанна|зоя|иван|игорь"
+    "|илья|инна|ирина|кирилл|константин|кристина|ксения|лариса|лев|леонид|лидия|любовь|людмила"
+    "|максим|маргарита|марина|мария|михаил|надежда|наталия|наталья|никита|николай|нина|оксана|олег"
+    "|ольга|павел|петр|полина|роман|руслан|светлана|семен|сергей|софья|станислав|степан|тамара"
+    "|татьяна|тимур|федор|эдуард|юлия|юрий|яков|яна|ярослав"
+    "|alexander|alexei|alice|andrei|anna|boris|daniel|david|dmitry|elena|elizabeth|emma|igor|irina"
+    "|ivan|jane|john|laura|maria|mary|michael|mikhail|natalia|nina|olga|pavel|peter|robert|sarah"
+    "|sergei|susan|tatiana|vera|vladimir"
+)
+"""A pattern for given names that are hardly ever surnames, in the form that `fold_case` gives."""
+
 AND = "и|and|&"
 """A pattern for the word between the names of two people."""
 

@@ -1,8 +1,6 @@
 # Absentee votes and the Ballots section.
 
 ballots-none = There have been no absentee votes yet. The results of ballots at meetings are in their minutes.
-ballots-open = Open ballots
-ballots-none-open = No ballot is open now.
 ballots-decisions = Decisions
 ballots-polls = Polls
 absentee-new = New ballot

@@ -1,16 +1,24 @@
-# The checklist of a new cluster.
+# The steps from an empty cluster to its first meeting.
 
 checklist = First steps
-checklist-step-done = { $step } ✓
-checklist-describe = Describe the cluster, so that members can sign in
+checklist-step-done = Done
+checklist-describe = Describe the cluster
+checklist-describe-hint = Until then, members cannot sign in.
 checklist-describe-cluster = Describe the cluster
 checklist-add = { $count ->
-        [0] Add participants: a list, or one by one
-       *[other] Participants added: { $count }
+        [0] Add participants
+        [one] { $count } participant is added
+       *[other] { $count } participants are added
     }
-checklist-wait = Invite them to join
+checklist-add-hint = Import the list that you have, or enter them one by one.
+checklist-joined = { $joined ->
+        [0] Invite them to join
+        [one] { $joined } of { $total } has joined
+       *[other] { $joined } of { $total } have joined
+    }
+checklist-joined-hint = Those who have joined can cast their own votes.
+checklist-invite = Invite the participants
 checklist-meeting = Call the first meeting
+checklist-meeting-hint = We will send the invitations and reminders.
 checklist-call-meeting = Call the first meeting
 checklist-done = The first steps are complete.
-checklist-joined = { $joined } of { $total } have joined
-checklist-invite = Invite the participants

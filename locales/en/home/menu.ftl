@@ -1,10 +1,14 @@
 # Menu, help, commands and roles.
 
 menu-standing = { $name }, { $role }
-menu-inactive = { $name }: { $status }
+menu-task-count = { $count ->
+        [0] Nothing is needed from you right now.
+        [one] <b>{ $count } task</b> is waiting for you.
+       *[other] <b>{ $count } tasks</b> are waiting for you.
+    }
 menu-newcomer = <b>Send the INN (taxpayer number) of your organisation, or paste all its details,</b> to apply.
-menu-email-not-listed = { $email } is not on the list of participants. If your organisation already takes part, sign in with the address that gets our emails, or ask the organisers for an invitation.
-menu-unfinished = You have an unfinished draft: { $form }. To return to it, press “Continue”.
+menu-email-not-listed = { $email } is not on the list of participants
+menu-email-not-listed-hint = If your organisation already takes part, sign in with the address that gets our emails, or ask the organisers for an invitation.
 menu-cancelled = Cancelled. Any answers you had given have been saved as a draft.
 menu-button = Menu
 menu-organisation = My organisation
@@ -16,14 +20,13 @@ menu-language = Language / Язык
 start-choose = Choose your language. Выберите язык.
 language-ru = Русский
 language-en = English
+language-switched = The website and your messages are now in English.
 
 help = You can simply ask: “when is the meeting?”, “agenda”, “who does sterilisation?”
 
-    Press the buttons under the messages. Questions come one at a time: answer with a message or a button. “Back” takes you to the previous question, “Cancel” stops; your answers are saved as a draft.
+    Press the buttons under the messages. Questions come one at a time: answer with a message or a button. If you break off, your answers are saved as a draft.
 
-    Ask the cluster organisers about applications and decisions. If you are shown an error code, pass it on to them.
-
-    The information here is for reference only and is not legal advice.
+    Ask the organisers about applications and decisions. If you are shown an error code, pass it on to them.
 help-line = /{ $command } — { $does }
 menu-participants = Participants
 menu-decisions = Decisions
@@ -40,6 +43,7 @@ role-representative = member organisation’s representative
 role-observer = observer organisation’s representative
 role-organiser = organiser
 role-guest = meeting participant
+role-former = { $name } is no longer a participant
 
 # Command descriptions: up to 60 characters, no full stop.
 command-menu = open the menu
@@ -60,5 +64,4 @@ command-ballots = ballots and decisions
 command-roadmap = cluster road map
 
 menu-preferences = Settings
-dashboard = Overview
 help-title = How it works

@@ -1,8 +1,6 @@
 # Absentee votes and the Ballots section.
 
 ballots-none = Заочных голосований пока не было. Итоги голосований на собраниях — в их протоколах.
-ballots-open = Идёт голосование
-ballots-none-open = Сейчас голосований нет.
 ballots-decisions = Решения
 ballots-polls = Опросы
 absentee-new = Новое голосование

@@ -1,16 +1,25 @@
-# The checklist of a new cluster.
+# The steps from an empty cluster to its first meeting.
 
 checklist = Первые шаги
-checklist-step-done = { $step } ✓
-checklist-describe = Опишите кластер, чтобы участники могли войти
+checklist-step-done = Готово
+checklist-describe = Опишите кластер
+checklist-describe-hint = До этого участники не смогут войти.
 checklist-describe-cluster = Описать кластер
 checklist-add = { $count ->
-        [0] Добавьте участников: списком или по одному
-       *[other] Добавлено участников: { $count }
+        [0] Добавьте участников
+        [one] Добавлен { $count } участник
+        [few] Добавлены { $count } участника
+       *[other] Добавлено { $count } участников
     }
-checklist-wait = Пригласите их присоединиться
+checklist-add-hint = Загрузите свой список или внесите их по одному.
+checklist-joined = { $joined ->
+        [0] Пригласите их присоединиться
+        [one] Присоединился { $joined } из { $total }
+       *[other] Присоединились { $joined } из { $total }
+    }
+checklist-joined-hint = Кто присоединился, тот может голосовать сам.
+checklist-invite = Пригласить участников
 checklist-meeting = Созовите первое собрание
+checklist-meeting-hint = Приглашения и напоминания разошлём мы.
 checklist-call-meeting = Созвать первое собрание
 checklist-done = Первые шаги пройдены.
-checklist-joined = Присоединились { $joined } из { $total }
-checklist-invite = Пригласить участников

@@ -33,7 +33,6 @@ from bot.framework.screen import (
     Text,
     screen,
 )
-from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.READ, section=callbacks.ShowBallots)
 routes.tab(MenuSection.BALLOTS, callbacks.ShowBallots(), "menu-ballots", 1)
@@ -96,17 +95,10 @@ def show_ballots(request: Request) -> Screen:
     )
 
 
-@routes.page(callbacks.ShowOpenBallots, dashboard=("ballots-open", 30))
+@routes.page(callbacks.ShowOpenBallots)
 def show_open_ballots(request: Request) -> Screen:
-    open_items = _list_open(request)
-    if not open_items:
-        raise Refusal("ballots-none-open")
-    return screen(
-        Heading(Text("ballots-open")),
-        Table(open_items, lambda item: _to_row(item, request.now)),
-        buttons=[Button(Text("menu-ballots"), callbacks.ShowBallots()).as_back()],
-        source=callbacks.ShowOpenBallots(),
-    )
+    """Answer a link from the start page of version 1.0.0."""
+    return show_ballots(request)
 
 
 def _list_staff_tasks(request: Request) -> list[Task]:

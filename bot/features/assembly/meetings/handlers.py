@@ -101,7 +101,7 @@ def show_agenda(request: Request, meeting: Meeting) -> Screen:
     return agenda_screen(request, meeting)
 
 
-@routes.page(callbacks.ShowNextMeeting, path="/meetings/next", dashboard=("meeting-next", 20))
+@routes.page(callbacks.ShowNextMeeting, path="/meetings/next")
 def show_next_meeting(request: Request) -> Screen:
     if upcoming := services.list_upcoming(request):
         return next_meeting_screen(request, upcoming[0])

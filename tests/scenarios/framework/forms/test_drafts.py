@@ -31,7 +31,7 @@ async def test_draft_can_be_resumed_after_any_command(world: World, command: str
     await world.says(APPLICANT, command)
     assert "никому не отправлено" in await world.says(APPLICANT, "630000")
     menu = await world.says(APPLICANT, "/menu")
-    assert "Черновик ждёт: заявка организации" in menu
+    assert "Остался черновик\nЗаявка организации" in menu
     assert await world.presses(APPLICANT, ru("form-resume")) == prompt
     assert "телефон" in await world.says(APPLICANT, "Анна Демидова")
 
@@ -39,7 +39,7 @@ async def test_draft_can_be_resumed_after_any_command(world: World, command: str
 async def test_cancel_saves_the_draft(world: World) -> None:
     await fill_application_until(world, "name")
     assert "Отменено" in await world.says(APPLICANT, "/cancel")
-    assert "Черновик ждёт" in world.screen(APPLICANT)
+    assert ru("task-draft") in world.screen(APPLICANT)
     prompt = await world.presses(APPLICANT, ru("form-resume"))
     assert "Ваши ФИО" in prompt
     reply = await world.presses(APPLICANT, ru("form-cancel"))
@@ -151,7 +151,7 @@ async def test_revisited_answer_can_be_left_unchanged(world: World) -> None:
 async def test_form_without_answers_leaves_no_draft(world: World) -> None:
     await fill_application_until(world, "organisation")
     reply = await world.presses(APPLICANT, ru("form-cancel"))
-    assert "Черновик ждёт" not in reply
+    assert ru("task-draft") not in reply
     assert await world.rows("SELECT COUNT(*) FROM drafts") == [(0,)]
     assert world.labels(APPLICANT)[0] == ru("menu-apply")
 
