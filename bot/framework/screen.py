@@ -620,7 +620,7 @@ class Screen:
     calendar: str = ""
     """An .ics file for an email to attach, where no button can lead to it any more."""
     task_count: int | None = None
-    """How many tasks the user has, if the screen lists them. The site's menu need not count again."""
+    """How many tasks the user has, if the screen lists them: the site's menu takes this count."""
 
     def prepend(self, *blocks: Block) -> Screen:
         return replace(self, blocks=(*blocks, *self.blocks))

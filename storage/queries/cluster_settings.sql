@@ -7,5 +7,19 @@ SELECT * FROM cluster_settings WHERE id = 1;
 UPDATE cluster_settings
 SET name = :name, time_zone = :time_zone, country = :country, language = :language, operator_name = :operator_name,
     operator_address = :operator_address, logo = :logo, requires_identifiers = :requires_identifiers,
-    has_had_organiser = :has_had_organiser
+    has_had_organiser = :has_had_organiser, front_text = :front_text, shows_figures = :shows_figures
 WHERE id = 1;
+
+-- name: count_public_figures^
+-- Count what the front page can show, apart from the participants.
+-- Full scan: the website keeps the result for a minute.
+SELECT (SELECT count(*) FROM projects WHERE stage <> 'closed') AS projects,
+    (SELECT count(*) FROM decisions WHERE repealed_by_id IS NULL) AS decisions,
+    (SELECT count(*) FROM action_items WHERE (phase IS NOT NULL OR project_id IS NOT NULL) AND state <> 'cancelled') AS milestones,
+    (SELECT count(*) FROM action_items WHERE (phase IS NOT NULL OR project_id IS NOT NULL) AND state = 'done') AS reached_milestones;
+
+-- name: count_participants_by_role
+-- Count the present participants for each role in the cluster; the role is NULL for those that have named none.
+-- Full scan: the website keeps the result for a minute.
+SELECT cluster_role, count(*) AS participants FROM organisations
+WHERE status <> 'former' AND merged_into_id IS NULL AND deleted_at IS NULL GROUP BY cluster_role;

@@ -171,7 +171,7 @@ class WebClient:
         options = {"data": {**form.fields, **values}, "files": files}
         return self._load(await self.client.post(form.action, **options))
 
-    async def logs_in(self, email: str, path: str = "/") -> Self:
+    async def logs_in(self, email: str, path: str = "/login") -> Self:
         """Open `path`, ask for a code and enter it."""
         await self.asks_for_code(email, path)
         await self.enters_code(email)

@@ -194,7 +194,7 @@ async def test_nothing_signed_for_one_cluster_works_in_another(centre: Centre, k
     north, south = [await centre.sign_in(name) for name in NAMES]
     page = await centre.request("north.example", "/", north)
     assert "Cluster north" in page.text
-    assert "/login" in (await centre.request("south.example", "/", north)).headers["location"]
+    assert "/login" in (await centre.request("south.example", "/tasks", north)).headers["location"]
 
     button = dict(re.findall(r'name="(\w+)" value="([^"]*)"', page.text))
     for name, cookie in (("south", south), ("north", north)):

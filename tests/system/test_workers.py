@@ -132,7 +132,7 @@ async def test_restore_ends_sessions_although_the_key_is_a_setting(
     assert await workers.run("backup", "copy.zip") == 0
     assert await workers.run("restore", "copy.zip") == 0
     url = await add_ready_worker(workers, client)
-    assert "/login" in (await client.get(f"{url}/", headers=cookie)).headers["location"]
+    assert "/login" in (await client.get(f"{url}/tasks", headers=cookie)).headers["location"]
 
 
 def run_with_request_allowances_that_never_refill(*arguments: str) -> int:

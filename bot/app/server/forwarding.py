@@ -8,15 +8,14 @@ from contextlib import aclosing, suppress
 import httpx
 import structlog
 from starlette.requests import ClientDisconnect, Request
-from starlette.responses import PlainTextResponse
 from starlette.types import Send
 
+from bot.channels.web.unavailable import unavailable_page
 from bot.config.keys import sign_request, verify_request
 from bot.config.settings import Settings
 from bot.lib.threads import wait_for_first
 
 FORWARDED_HEADER = "Veche-Forwarded"
-UNAVAILABLE = PlainTextResponse("Service Unavailable\n", 503, headers={"Retry-After": "2"})
 CONNECT_TIMEOUT_SECONDS = 3.0
 READ_TIMEOUT_SECONDS = 120.0
 KEEPALIVE_SECONDS = 2.0
@@ -70,7 +69,7 @@ class Forwarder:
             await wait_for_first(relay(), replaced)
         if not has_started:
             log.warning("the owner did not answer a forwarded request", owner=owner)
-            await UNAVAILABLE(request.scope, request.receive, send)
+            await unavailable_page()(request.scope, request.receive, send)
 
     async def close(self) -> None:
         await self._transport.aclose()

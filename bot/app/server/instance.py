@@ -19,10 +19,10 @@ from bot.app.admin.engine import select_engine
 from bot.app.admin.integrity import IntegrityWorker
 from bot.app.admin.organiser_link import describe_use
 from bot.app.composition import App, build_app, build_mailbox_poller, build_web_routes
-from bot.app.server.forwarding import UNAVAILABLE
 from bot.app.server.health import list_problems
 from bot.channels.telegram.client import create_configured_client
 from bot.channels.telegram.webhook import RawUpdate, webhook_route
+from bot.channels.web.unavailable import unavailable_page
 from bot.config import data_dir, keys
 from bot.config.logs import Redactor
 from bot.config.settings import Settings
@@ -52,7 +52,8 @@ class Instance:
             secret = app.settings.webhook_secret.get_secret_value()
             routes = [webhook_route(path, secret=secret, accept=self.accept_update), *routes]
         self._http_app = Starlette(
-            routes=routes, exception_handlers={DatabaseUnavailableError: lambda *_: UNAVAILABLE}
+            routes=routes,
+            exception_handlers={DatabaseUnavailableError: lambda *_: unavailable_page()},
         )
 
     async def serve(self) -> None:

@@ -18,7 +18,7 @@ from starlette.types import Receive, Scope, Send
 from bot.app.admin.checks import database_problem, settings_problem
 from bot.app.composition import App
 from bot.app.server.alerts import ProblemAlerts
-from bot.app.server.forwarding import FORWARDED_HEADER, UNAVAILABLE, Forwarder, restore_client
+from bot.app.server.forwarding import FORWARDED_HEADER, Forwarder, restore_client
 from bot.app.server.health import (
     STARTING,
     can_serve,
@@ -27,6 +27,7 @@ from bot.app.server.health import (
     list_problems,
 )
 from bot.app.server.instance import Instance, open_instance
+from bot.channels.web.unavailable import unavailable_page
 from bot.config.clusters import ClusterConfig
 from bot.config.errors import FatalError
 from bot.config.logs import Redactor
@@ -295,4 +296,4 @@ class Supervisor:
             replaced = self._owners.wait_until(lambda: self._find_owner() != owner)
             await self._process.forwarder.forward(request, send, settings, owner, replaced)
         else:
-            await UNAVAILABLE(scope, receive, send)
+            await unavailable_page()(scope, receive, send)

@@ -8,7 +8,8 @@
   page that shows the reply. The reply waits for that page in `screen_cache`.
 * Forms: `form_pages` and `form_view` show on one page what the chat asks step by step.
 * Access: `login`, `sessions`, `limits` and `security_headers`.
-* Pages without a session: `email_links` and `projector`.
+* Pages without a session: `public_pages`, `email_links` and `projector`.
+* Errors: `limits` answers them, and `unavailable` when the cluster is not running.
 
 A route without side effects becomes a link, and its handler runs on a read-only connection, so a
 GET request cannot change data. Any other route becomes a button that posts. A link to such a

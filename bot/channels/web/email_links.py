@@ -290,8 +290,12 @@ class EmailLinkPages:
         pages = self.actions.pages
         if link is None:
             language = pages.browser_language(request)
-            message = pages.translate("email-stop-invalid", language)
-            response = pages.render_template("error.html", language, message=message)
+            response = pages.render_template(
+                "error.html",
+                language,
+                heading=Text("page-link-old"),
+                message=Text("email-stop-invalid"),
+            )
             response.status_code = HTTPStatus.NOT_FOUND
             return response
         is_stopped = link.recipient.is_stopped

@@ -1,4 +1,4 @@
-"""Limits on the rate and size of page requests, applied before routing and parsing."""
+"""Limits on the rate and size of page requests, and the pages that explain an error."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from contextlib import suppress
 
 from python_multipart.multipart import parse_options_header
 from starlette.exceptions import HTTPException
+from starlette.middleware.errors import ServerErrorMiddleware
 from starlette.middleware.exceptions import ExceptionMiddleware
 from starlette.requests import ClientDisconnect, Request
 from starlette.responses import Response
@@ -15,10 +16,13 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from bot.channels.web.rendering import PageRenderer
 from bot.channels.web.sessions import MAX_FORM_BYTES, MAX_FORM_FIELDS, MAX_FORM_FILES
+from bot.channels.web.unavailable import RETRY_SOON
+from bot.framework.screen import Text
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.runtime.file_store import MAX_FILE_BYTES
 from bot.runtime.http_server import client_network
 from bot.runtime.inbound.recent_dict import RecentDict
+from storage.database import DatabaseUnavailableError
 
 MAX_UPLOAD_BYTES = 3 * MAX_FILE_BYTES
 MAX_OPEN_REQUESTS = 16
@@ -62,8 +66,15 @@ class RequestLimits:
     """
 
     def __init__(self, app: ASGIApp, pages: PageRenderer, clock: Callable[[], float]) -> None:
-        handlers = {400: self._refuse_body, 413: self._refuse_body, 507: self._report_no_space}
-        self._app = ExceptionMiddleware(app, handlers)
+        handlers = {
+            400: self._refuse_body,
+            404: self._report_missing,
+            405: self._report_missing,
+            413: self._refuse_body,
+            507: self._report_no_space,
+            DatabaseUnavailableError: self._report_busy,
+        }
+        self._app = ServerErrorMiddleware(ExceptionMiddleware(app, handlers), self._report_failure)
         self._pages = pages
         self._sessions = RateLimit(clock, burst=SESSION_BURST, interval_seconds=0.2)
         self._networks = RateLimit(clock, burst=ANONYMOUS_BURST, interval_seconds=0.05)
@@ -80,7 +91,9 @@ class RequestLimits:
                 await self._app(scope, _limit_body(request, MAX_FORM_BYTES), send)
                 self._networks.charge(network)
             else:
-                response = self._error_page(request, 429, "flood-warning")
+                response = self._error_page(
+                    request, 429, Text("page-too-often"), Text("flood-warning")
+                )
                 response.headers["Retry-After"] = "60"
                 response.headers["Connection"] = "close"  # drops any pipelined requests
                 await response(scope, receive, send)
@@ -108,17 +121,34 @@ class RequestLimits:
             self._open_requests.remove(session_key)
 
     async def _refuse_body(self, request: Request, _error: Exception) -> Response:
-        return self._error_page(
-            request, 413, "page-too-large", characters=MAX_MESSAGE_UTF16_UNITS, files=MAX_FORM_FILES
+        message = Text.of(
+            "page-too-large", characters=MAX_MESSAGE_UTF16_UNITS, files=MAX_FORM_FILES
         )
+        return self._error_page(request, 413, Text("page-refused"), message)
 
     async def _report_no_space(self, request: Request, _error: Exception) -> Response:
-        return self._error_page(request, 507, "page-no-space")
+        return self._error_page(request, 507, Text("page-refused"), Text("page-no-space"))
 
-    def _error_page(self, request: Request, status: int, key: str, **values: int) -> Response:
+    async def _report_missing(self, request: Request, error: Exception) -> Response:
+        status = error.status_code if isinstance(error, HTTPException) else 404
+        return self._error_page(request, status, Text("page-missing"), Text("page-missing-hint"))
+
+    async def _report_busy(self, request: Request, _error: Exception) -> Response:
+        response = self._error_page(request, 503, Text("page-down"), Text("page-down-hint"))
+        response.headers.update(RETRY_SOON)
+        return response
+
+    async def _report_failure(self, request: Request, error: Exception) -> Response:
+        """Apologise for a bug. The middleware then raises it again, for the server's log."""
+        if isinstance(error, ClientDisconnect):
+            raise error
+        return self._error_page(request, 500, Text("page-failed"), Text("page-failed-hint"))
+
+    def _error_page(self, request: Request, status: int, title: Text, message: Text) -> Response:
         language = self._pages.browser_language(request)
-        message = self._pages.translate(key, language, **values)
-        response = self._pages.render_template("error.html", language, message=message)
+        response = self._pages.render_template(
+            "error.html", language, heading=title, message=message
+        )
         response.status_code = status
         return response
 

@@ -27,6 +27,7 @@ from bot.channels.web.sessions import (
     read_form_field,
     read_next_path,
 )
+from bot.features.home.front_page import APPLY_PATH
 from bot.features.people.accounts import codes, rules, services, views
 from bot.features.people.models import Person
 from bot.framework.i18n import refusal_text
@@ -336,6 +337,7 @@ class EmailLogin:
             nonce=new_form_nonce(),
             email=email,
             next=next_path,
+            is_applying=next_path == APPLY_PATH,
             is_signed_out="left" in request.query_params,
             is_after_old_link=OLD_LINK_PARAMETER in request.query_params,
         )

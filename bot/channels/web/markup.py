@@ -30,21 +30,30 @@ _BOLD_START = re.compile(r"<b>(?P<label>.*?)</b>\s*(?P<rest>.*)", re.DOTALL)
 _SENTENCE_END = re.compile(r"(?<=[.?!])\s|\n")
 
 SECTION_TEXT_KEYS = {
+    "/announce": "announcement-new",
     "/applications": "menu-applications",
+    "/ballot": "absentee-new",
     "/ballots": "menu-ballots",
+    "/cancel": "page-home",
     "/cooperation": "menu-cooperation",
     "/desk": "menu-tasks",
     "/documents": "menu-documents",
+    "/forget": "mydata-erase",
     "/help": "menu-help",
+    "/language": "menu-language",
     "/meetings": "menu-meetings",
-    "/menu": "menu-button",
+    "/menu": "page-home",
+    "/mydata": "page-my-data",
     "/organisation": "menu-organisation",
     "/organisers": "menu-organisers",
     "/participants": "menu-participants",
+    "/poll": "poll-new",
     "/roadmap": "menu-roadmap",
     "/settings": "cluster-settings",
+    "/start": "page-home",
 }
-"""The chat commands that a page shows as the name of their section, with its locale key."""
+"""Every chat command, with the locale key of the name that a page shows in its place."""
+_HOME_COMMANDS = {"/cancel", "/menu", "/start"}
 
 
 def to_page_html(html: str, *, translate: Callable[[str], str]) -> Markup:
@@ -54,12 +63,14 @@ def to_page_html(html: str, *, translate: Callable[[str], str]) -> Markup:
         text = match[0]
         if match.lastgroup is None:  # a tag, or a link that is there already
             return text
+        if match.lastgroup == "command" and text not in SECTION_TEXT_KEYS:
+            return text
         digits = "".join(filter(str.isdecimal, text))
         targets = {
             "url": text,
             "email": f"mailto:{text}",
             "phone": f"tel:+{digits}",
-            "command": f"/c{text}",
+            "command": "/" if text in _HOME_COMMANDS else f"/c{text}",
         }
         label = text
         if text in SECTION_TEXT_KEYS:

@@ -24,11 +24,18 @@ _MAX_RECEIPT_CHARS = 300
 
 def referring_url(request: HttpRequest) -> str:
     """Return the local path and query of the page that a form was posted from; "/" if unknown."""
-    pattern = r"https?://[^/]+(/(?:\w[\w/:=%.-]*)?(?:\?[\w=&%+*.~-]{0,1000})?)"
+    if request.method != "POST":
+        return "/"
+    return local_referrer(request)
+
+
+def local_referrer(request: HttpRequest) -> str:
+    """Return the path and query of the referring page, never its host; "/" if unknown."""
+    pattern = r"https?://[^/]+(/(?:\w[\w/:=%.-]*)?(?:\?[\w=&%+*./~-]{0,1000})?)"
     match = re.fullmatch(pattern, request.headers.get("referer", ""), re.ASCII)
-    if match and request.method == "POST":
-        return match[1]
-    return "/"
+    if match is None:
+        return "/"
+    return match[1]
 
 
 def find_destination(request: Request, reply: Reply, origin: str) -> str | None:

@@ -24,11 +24,18 @@ from bot.channels.web.security_headers import SECURITY_HEADERS, redirect
 from bot.channels.web.sessions import Authenticator, Visitor
 from bot.channels.web.static_files import static_url
 from bot.channels.web.timeline import build_axis
+from bot.features.home.callbacks import SwitchLanguage
 from bot.framework.app_context import AppContext
 from bot.framework.forms.callbacks import ResumeForm
-from bot.framework.i18n import Language, html_to_plain_text, language_from_code, restore_links
+from bot.framework.i18n import (
+    LANGUAGE_LABELS,
+    Language,
+    html_to_plain_text,
+    language_from_code,
+    restore_links,
+)
 from bot.framework.request import Request
-from bot.framework.screen import ButtonKind, Text
+from bot.framework.screen import ButtonKind
 from bot.lib.chart import Chart
 from bot.lib.reports import chart_cache
 from bot.runtime.inbound.dispatch import Dispatcher
@@ -40,7 +47,7 @@ T = TypeVar("T")
 
 
 @cache
-def _template_environment() -> Environment:
+def template_environment() -> Environment:
     environment = jinja2.Environment(
         loader=jinja2.FileSystemLoader(WEB_DIR / "templates"),
         autoescape=True,
@@ -61,6 +68,16 @@ def _template_environment() -> Environment:
         static_url=static_url,
     )
     return environment
+
+
+@dataclass(frozen=True)
+class LanguageSwitch:
+    """The footer's offer of another language."""
+
+    language: Language
+    name: str
+    data: str
+    """The callback data that chooses it for somebody who is registered."""
 
 
 @dataclass
@@ -161,13 +178,9 @@ class PageRenderer:
         return await self.dispatcher.read_as(visitor.sender, load)
 
     def browser_language(self, http_request: HttpRequest) -> Language:
-        """Choose the language from Accept-Language, falling back to the cluster's default."""
-        header = http_request.headers.get("accept-language", "")
-        return language_from_code(header, self.app_context.default_language)
-
-    def translate(self, key: str, language: Language, **values: object) -> str:
-        """Return the locale message `key`, filled with `values`, as plain text."""
-        return self.app_context.renderer.translator.to_plain_text(Text.of(key, **values), language)
+        """Choose the visitor's or their browser's language, or else the cluster's default."""
+        code = self.auth.read_language(http_request)
+        return language_from_code(code, self.app_context.default_language)
 
     def render_template(self, template: str, language: Language, **variables: object) -> Response:
         """Render a template with the translation helpers and add the security headers."""
@@ -178,11 +191,12 @@ class PageRenderer:
         if logo := self.app_context.cluster.get().logo:
             logo_version = sha256(logo.encode()).hexdigest()[:8]
             logo_url = f"/logo?{logo_version}"
-        page_template = _template_environment().get_template(template)
+        page_template = template_environment().get_template(template)
         page = page_template.render(
             cluster=self.app_context.cluster_name,
             logo_url=logo_url,
             language=language,
+            other_languages=self._list_other_languages(language),
             translate=translate,
             format_datetime=lambda at: translator.format_datetime(at, language),
             page_html=page_html,
@@ -191,6 +205,16 @@ class PageRenderer:
             **variables,
         )
         return HTMLResponse(restore_links(page), headers=SECURITY_HEADERS)
+
+    def _list_other_languages(self, current: Language) -> list[LanguageSwitch]:
+        renderer = self.app_context.renderer
+        switches = []
+        for language in Language:
+            if language is not current:
+                name = renderer.translator.to_plain_text(LANGUAGE_LABELS[language], language)
+                data = renderer.codec.encode(SwitchLanguage(language))
+                switches.append(LanguageSwitch(language, name, data))
+        return switches
 
 
 def _request_chart(chart: Chart[str]) -> str:

@@ -30,6 +30,7 @@ from bot.channels.web.navigation import (
     is_forbidden,
     load_viewer,
 )
+from bot.channels.web.public_pages import PublicPages
 from bot.channels.web.rendering import PageRenderer
 from bot.channels.web.security_headers import SECURITY_HEADERS, redirect
 from bot.channels.web.sessions import Visitor
@@ -51,7 +52,7 @@ from storage.database import DatabaseUnavailableError, ReadOnlyError
 
 
 class WebRoutes:
-    """The endpoints for signed-in users."""
+    """The endpoints for signed-in users, and the public pages that share paths with them."""
 
     def __init__(self, actions: WebActions) -> None:
         self.actions = actions
@@ -73,7 +74,9 @@ class WebRoutes:
         forms = FormPages(self.actions)
         # A form reports a text that is too long beside its field.
         submit = protected(forms.submit, on_invalid_form=forms.refuse, on_long_text=forms.submit)
+        public = PublicPages(self.pages, self.actions.database, self.sessions.now)
         return [
+            *public.list_routes(protected(self._show_page)),
             Route("/forms/{name}", protected(forms.show)),
             Route("/forms/{name}/{subject}", protected(forms.show)),
             Route("/forms/{name}", submit, methods=["POST"]),

@@ -32,6 +32,7 @@ CODE_REQUEST_TTL = timedelta(days=1)
 This is longer than a code lives, so that asking for another keeps the wanted page and button.
 """
 ERASURE_RECEIPT_TTL = timedelta(minutes=10)
+LANGUAGE_TTL = timedelta(days=365)
 FILE_LINK_SECONDS = 24 * 60 * 60
 MAX_FORM_BYTES = 64 * 1024
 """The size limit for a form without files, and for each text field of an upload."""
@@ -57,7 +58,7 @@ class Visitor:
     pending_data: str = ""
     """The encoded callback to press at that point, or ""."""
     accept_language: str = ""
-    """The Accept-Language header of the current request."""
+    """The browser's language in the current request; see `Authenticator.read_language`."""
 
     @classmethod
     def new(cls, address: Address, next_path: str = "/", pending_data: str = "") -> Visitor:
@@ -103,6 +104,7 @@ class Authenticator:
         prefix = "__Host-" if is_secure else ""
         self.cookie_name = f"{prefix}visitor"
         self._code_cookie_name = f"{prefix}code"
+        self._language_cookie_name = f"{prefix}language"
         self._cookie_attributes = "Secure; SameSite=lax" if is_secure else "SameSite=lax"
 
     def create_file_token(self, visitor: Visitor, access: str, reference: str) -> str:
@@ -137,10 +139,20 @@ class Authenticator:
         if payload is None:
             return None
         channel, address, session_key, next_path, pending_data = payload
-        accept_language = request.headers.get("accept-language", "")
+        accept_language = self.read_language(request)
         return Visitor(
             Address(channel, address), session_key, next_path, pending_data, accept_language
         )
+
+    def set_language_cookie(self, response: Response, language: str) -> None:
+        value = self._signer.dumps([language], salt="language")
+        self._write_cookie(response, self._language_cookie_name, value, LANGUAGE_TTL)
+
+    def read_language(self, request: Request) -> str:
+        """Return the language that the visitor has switched to, or else Accept-Language."""
+        if payload := self._read_cookie(request, self._language_cookie_name, LANGUAGE_TTL):
+            return payload[0]
+        return request.headers.get("accept-language", "")
 
     def set_code_request(self, response: Response, code_request: CodeRequest) -> None:
         value = self._signer.dumps(astuple(code_request), salt="code")

@@ -198,7 +198,8 @@ def _list_events(
     """Return the meetings that have yet to begin and the deadlines, in the order of time."""
     events: list[tuple[datetime, Row]] = []
     for meeting in meetings:
-        row = Row(meeting.title, [meeting.place], link=callbacks.ShowMeeting(meeting.id))
+        venue = (meeting.place or "").partition(",")[0]  # without its address
+        row = Row(meeting.title, [venue], link=callbacks.ShowMeeting(meeting.id))
         events.append((meeting.starts_at, row))
     for vote in votes:
         row = Row(Text("overview-vote-closes"), link=callbacks.ShowAbsenteeVote(vote.id))

@@ -7,11 +7,12 @@ from dataclasses import replace
 
 from bot.config.settings import Settings
 from bot.features.home import callbacks, places, time_zone, views
+from bot.features.home.front_page import FRONT_PAGE_PATH
 from bot.features.home.models import ClusterSettings
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature
 from bot.framework.forms import pickers, questions
-from bot.framework.forms.engine import PRESET_KEY, Answers, Draft, Form
+from bot.framework.forms.engine import PRESET_KEY, Answers, Draft, Form, Widget
 from bot.framework.forms.questions import NO, YES
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.forms.views import answer_facts
@@ -20,11 +21,12 @@ from bot.framework.permissions import Permission
 from bot.framework.problems import Problem
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Screen, Text, screen
-from bot.lib.parsing.text import line_parser
+from bot.framework.screen import Block, Button, Facts, Heading, Screen, Text, screen
+from bot.lib.parsing.text import line_parser, paragraph_parser
 from bot.lib.refusal import Refusal
 
 MAX_LOGO_MEGABYTES = 2
+MAX_FRONT_TEXT_CHARS = 1500
 
 NAME = "cluster_name"
 ZONE = "cluster_zone"
@@ -34,6 +36,8 @@ OPERATOR = "cluster_operator"
 ADDRESS = "cluster_address"
 LOGO = "cluster_logo"
 IDENTIFIERS = "cluster_identifiers"
+FRONT_TEXT = "cluster_front_text"
+FIGURES = "cluster_figures"
 
 FORM = Form(
     "cluster",
@@ -46,6 +50,10 @@ FORM = Form(
         questions.text_question(ADDRESS, line_parser(300)),
         replace(questions.file_question(LOGO, extensions=(".png", ".jpg", ".jpeg")), default=""),
         questions.switch(IDENTIFIERS, default=True),
+        questions.optional_text(
+            FRONT_TEXT, paragraph_parser(MAX_FRONT_TEXT_CHARS), Widget.TEXTAREA
+        ),
+        questions.switch(FIGURES, default=False),
     ),
     is_edit=True,
     custom_title=Text("cluster-settings"),
@@ -57,6 +65,7 @@ routes = Routes(Permission.MANAGE, section=callbacks.ShowClusterSettings)
 
 def _to_answers(settings: ClusterSettings) -> dict[str, str]:
     requires_identifiers = YES if settings.requires_identifiers else NO
+    shows_figures = YES if settings.shows_figures else NO
     return {
         NAME: settings.name,
         ZONE: str(places.option_id(settings.time_zone)),
@@ -66,6 +75,8 @@ def _to_answers(settings: ClusterSettings) -> dict[str, str]:
         ADDRESS: settings.operator_address,
         LOGO: settings.logo,
         IDENTIFIERS: requires_identifiers,
+        FRONT_TEXT: settings.front_text,
+        FIGURES: shows_figures,
     }
 
 
@@ -77,10 +88,26 @@ def _to_answers(settings: ClusterSettings) -> dict[str, str]:
 )
 def show_cluster_settings(request: Request) -> Screen:
     answers = _to_answers(request.store.cluster_settings.get())
+    words = pickers.answers_in_words(request, FORM, answers)
+
+    def list_facts(*keys: str) -> Facts:
+        return answer_facts(
+            [question for question in FORM.questions if question.key in keys], words
+        )
+
+    blocks: list[Block] = [
+        Heading(Text("cluster-settings")),
+        list_facts(NAME, ZONE, COUNTRY, LANGUAGE, IDENTIFIERS),
+        Heading(Text("page-personal-data")),
+        list_facts(OPERATOR, ADDRESS),
+    ]
+    if request.app.public_url:
+        preview = Button(Text("cluster-front-open"), url=request.app.public_url + FRONT_PAGE_PATH)
+        blocks.append(Heading(Text("cluster-front"), link=preview))
+        blocks.append(list_facts(LOGO, FRONT_TEXT, FIGURES))
     edit = Button(Text("record-edit"), callbacks.EditClusterSettings())
     return screen(
-        Heading(Text("cluster-settings")),
-        answer_facts(FORM.questions, pickers.answers_in_words(request, FORM, answers)),
+        *blocks,
         buttons=[edit.as_primary(), views.menu_button()],
         source=callbacks.ShowClusterSettings(),
     )
@@ -173,6 +200,8 @@ def _save(request: Request, old: ClusterSettings, changed: Answers) -> None:
         operator_address=answers[ADDRESS],
         logo=answers[LOGO],
         requires_identifiers=answers[IDENTIFIERS] == YES,
+        front_text=answers[FRONT_TEXT],
+        shows_figures=answers[FIGURES] == YES,
     )
     request.app.cluster.save(request.store, new)
     request.audit("settings changed", fields=" ".join(changed))

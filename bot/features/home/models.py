@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 
 
@@ -25,6 +26,10 @@ class ClusterSettings:
     """Whether applicants must give an INN."""
     has_had_organiser: bool = False
     """Whether an organiser has signed in. Until then, this database may replace a lost one."""
+    front_text: str = ""
+    """What the website tells visitors about the cluster; "" shows a general sentence."""
+    shows_figures: bool = False
+    """Whether visitors see the `PublicFigures` too."""
 
     @property
     def is_described(self) -> bool:
@@ -35,3 +40,17 @@ class ClusterSettings:
     def is_open(self) -> bool:
         """Whether anybody but an organiser may sign in."""
         return self.is_described and self.has_had_organiser
+
+
+@dataclass(frozen=True)
+class PublicFigures:
+    """The counts that staff can show to visitors. They name nobody."""
+
+    participants_by_role: Mapping[str | None, int]
+    """By `Organisation.cluster_role`."""
+    projects: int
+    """The joint projects that are not closed."""
+    decisions: int
+    """The decisions in force."""
+    milestones: int
+    reached_milestones: int

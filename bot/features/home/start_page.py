@@ -32,7 +32,7 @@ from bot.lib.parsing.person_names import name_to_greet
 
 MAX_TASKS = 8
 """The start page links to "My tasks" for the rest."""
-MAX_COMING_EVENTS = 5
+MAX_COMING_EVENTS = 4
 FIGURES_PER_ROW = 3
 
 _GREETINGS_FROM_HOUR = {

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, fields, replace
 from datetime import date, datetime, time, timedelta
 from functools import cache, partial
 from pathlib import Path
@@ -179,6 +179,7 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
     for user_id in (*ORGANISERS, *member_user_ids):
         await start_and_consent(driver, user_id)
     await driver.app.database.transaction(partial(_list_participants, driver, listed))
+    await driver.app.database.transaction(partial(_fill_front_page, driver))
     await driver.all_say(dict.fromkeys(member_user_ids, "/menu"))
 
     assembly = AssemblyScript(
@@ -225,6 +226,12 @@ async def _seed_last_day(
         await apply_for(driver, applicant, user_id=user_id, submit=applicant.status == "applied")
         driver.telegram.mark_read(user_id)
         clock.advance(timedelta(hours=5))
+
+
+def _fill_front_page(driver: ChatDriver, store: Store) -> None:
+    cluster = driver.app.context.cluster
+    text = load_content(driver.language).front_text
+    cluster.save(store, replace(cluster.get(), front_text=text, shows_figures=True))
 
 
 def _list_participants(driver: ChatDriver, listed: list[DemoParticipant], store: Store) -> None:

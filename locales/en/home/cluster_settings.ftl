@@ -27,6 +27,13 @@ question-cluster_logo = A logo for the website: PNG or JPEG, up to 2 MB. It can 
 cluster-logo-too-large = This file is too large for a logo. Reduce the picture to { $megabytes } MB.
 label-cluster_identifiers = Require an INN
 question-cluster_identifiers = Require a Russian taxpayer number (INN) in applications. Otherwise a name, a person and a phone number are enough.
+label-cluster_front_text = Text about the cluster
+question-cluster_front_text = What should visitors to the website read about the cluster?
+    The first paragraph stands under its name, and the others below. Anybody can read it, so leave out names and private phone numbers. Without it there is one general sentence.
+label-cluster_figures = Show figures
+question-cluster_figures = Show figures to visitors. They are the numbers of participants, projects, decisions and reached milestones, without any names.
+cluster-front = The page for visitors
+cluster-front-open = View the page
 
 cluster-zone-sure = Change the time zone to “{ $zone }”?
 cluster-zone-effect = Upcoming meetings and deadlines keep their time on the clock: 10:00 stays 10:00, in the new zone. Whoever has a notice gets a correction.

@@ -14,7 +14,7 @@ overview-meeting-in = { $meeting } — { $days ->
     }.
 overview-meeting-running = { $meeting } идёт сейчас.
 overview-meeting-summary = { $when } { $missing ->
-        [0] Кворум собирается.
+        [0] Обещавших прийти хватает для кворума.
         [one] Для кворума нужна ещё { $missing } организация.
         [few] Для кворума нужны ещё { $missing } организации.
        *[other] Для кворума нужны ещё { $missing } организаций.

@@ -124,7 +124,7 @@ async def test_oversized_login_request_is_rejected(site: WebSite) -> None:
 async def test_login_page_points_to_telegram_when_email_is_disabled(tmp_path: Path) -> None:
     world = await World.open(make_settings(tmp_path, public_url=PUBLIC_URL))
     visitor = WebSite(world).new_client()
-    assert "нажмите «Открыть сайт» в меню бота" in await visitor.opens("/")
+    assert "нажмите «Открыть сайт» в меню бота" in await visitor.opens("/login")
     assert "Получить код" not in visitor.text
     await world.app.close()
 

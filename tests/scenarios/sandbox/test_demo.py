@@ -190,7 +190,8 @@ async def test_english_demo_has_no_cyrillic_in_chats_pages_emails_or_documents(t
         for person in (demo.ORGANISERS[0], UNDECIDED_VOTER, demo.NEWCOMER):
             texts |= await _read_linked_pages(world, person)
         visitor = WebSite(world).new_client(**{"accept-language": "en"})
-        texts["sign-in"] = await visitor.opens("/")
+        texts["front page"] = await visitor.opens("/")
+        texts["sign-in"] = await visitor.opens("/login")
         await visitor.submits(visitor.forms[0], email="visitor@example.org")
 
     assert visitor.site.mail.emails

@@ -103,7 +103,7 @@ async def test_csrf_attempts_are_rejected(world: World, anna: WebClient, ballot_
 
 async def test_session_cookie_has_security_attributes(world: World) -> None:
     vera = WebSite(world).new_client()
-    await vera.opens("/")
+    await vera.opens("/login")
     await vera.submits(vera.forms[0], email=VERA_EMAIL)
     code = emailed_code(world, VERA_EMAIL)
     response = await vera.client.post("/login/code", data={"code": code}, follow_redirects=False)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from functools import partial
 
+from bot.features.home.front_page import APPLY_START_CODE
 from bot.features.home.views import menu_button
 from bot.features.inbox import forms as inbox_forms
 from bot.features.inbox.services import write_first
@@ -259,6 +260,15 @@ def list_tasks(request: Request) -> list[Task]:
     return tasks
 
 
+def open_from_link(request: Request, code: str) -> Screen | None:
+    """Follow "Apply" from the website's front page."""
+    if code != APPLY_START_CODE:
+        return None
+    if not _may_apply(request):
+        return request.app.show_home(request, None)
+    return open_form_with_defaults(request, forms.APPLICATION_FORM)
+
+
 def _has_pending(request: Request) -> bool:
     return Role.APPLICANT in request.actor.roles
 
@@ -294,6 +304,7 @@ FEATURE = routes.feature(
     hooks=Feature(
         policies={"application": POLICY},
         tasks=(list_tasks,),
+        deep_links=(open_from_link,),
         message_handlers=(start_from_message,),
     )
 )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.lib.parsing.person_names import matches_name, surname_with_initials
+from bot.lib.parsing.person_names import matches_name, name_to_greet, surname_with_initials
 
 
 @pytest.mark.parametrize(
@@ -43,3 +43,22 @@ def test_initials_are_used_only_if_the_surname_can_be_identified():
     assert surname_with_initials("Иванов Иван Петрович") == "Иванов И. П."
     assert surname_with_initials("Иван Петрович Иванов") == "Иванов И. П."
     assert surname_with_initials("Борис Заречный") == "Борис Заречный"
+
+
+@pytest.mark.parametrize(
+    ("name", "greeted"),
+    [
+        ("Ольга Секретарёва", "Ольга"),
+        ("Секретарёва Ольга", "Ольга"),
+        ("Демидова Анна Павловна", "Анна Павловна"),
+        ("Пётр Ильич Сомов", "Пётр Ильич"),
+        ("Анна Павловна", "Анна Павловна"),
+        ("Ким Марина", "Марина"),
+        ("Орлова О. П.", "Орлова О. П."),
+        ("Ли Вэй", "Ли Вэй"),
+        ("Роман Борис", "Роман Борис"),
+        ("olya_77", "olya_77"),
+    ],
+)
+def test_a_greeting_uses_the_given_name_only_if_it_is_certain(name: str, greeted: str) -> None:
+    assert name_to_greet(name) == greeted

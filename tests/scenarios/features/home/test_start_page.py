@@ -1,0 +1,99 @@
+"""The website's start page, help and footer, for each kind of user."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from bot.app.registry import ALL_FEATURES
+from bot.channels.web.markup import SECTION_TEXT_KEYS
+from bot.sandbox.demo.cluster import start_and_consent
+from tests.support.labels import en, ru
+from tests.support.snapshots import cached_step
+from tests.support.statements import count_statements
+from tests.support.steps import absentee, meetings
+from tests.support.steps.voters import VOTER_BASE, add_voters
+from tests.support.users import ORGANISER, STRANGER
+from tests.support.web_client import WebClient, telegram_user_browser
+from tests.support.world import World
+
+MEMBER = VOTER_BASE + 2
+
+
+@pytest.fixture
+@cached_step
+async def cluster(world: World) -> World:
+    await add_voters(world, 2, 3, 7)
+    await meetings.call_meeting(world)
+    await absentee.send_vote(world)
+    return world
+
+
+async def open_start_page(world: World, account: int) -> WebClient:
+    browser = await telegram_user_browser(world, account)
+    await browser.opens("/")
+    return browser
+
+
+async def test_staff_see_what_is_missing_and_can_begin_things(cluster: World) -> None:
+    page = await open_start_page(cluster, ORGANISER)
+    assert "Доброе утро, Ольга Общее собрание — через" in page.text
+    assert "Для кворума нужны ещё 2 организации." in page.text
+    assert "0 из 3 проголосовали" in page.text
+    assert ru("overview-vote-closes") in page.text
+    await page.presses(ru("meeting-new"))
+    assert page.url.startswith("/forms/")
+
+
+async def test_a_member_answers_the_invitation_with_one_press(cluster: World) -> None:
+    page = await open_start_page(cluster, MEMBER)
+    assert ru("meeting-new") not in page.text
+    assert absentee.QUESTION in page.text
+    await page.presses(ru("rsvp-coming"))
+    assert "1 из 3 обещала быть" in await page.opens("/")
+    assert ru("rsvp-not_coming") not in page.text
+
+
+async def test_the_tasks_are_listed_once_for_the_page_and_its_menu(cluster: World) -> None:
+    page = await telegram_user_browser(cluster, MEMBER)
+    with count_statements() as counts:
+        await page.opens("/")
+    assert counts["list_responses_awaited_from"] == 1
+    assert f"{ru('page-home')} 2 " in page.text
+
+
+async def test_a_newcomer_sees_only_the_way_to_apply(cluster: World) -> None:
+    await start_and_consent(cluster, STRANGER)
+    page = await open_start_page(cluster, STRANGER)
+    assert ru("home-newcomer") in page.text
+    assert meetings.TITLE not in page.text
+    assert absentee.QUESTION not in page.text
+    await page.presses(ru("menu-apply"))
+    assert page.url.startswith("/forms/")
+
+
+async def test_an_empty_cluster_shows_the_first_steps_once(world: World) -> None:
+    await start_and_consent(world, ORGANISER)
+    page = await open_start_page(world, ORGANISER)
+    assert ru("checklist") in page.text
+    assert ru("task-next-step") not in page.text
+    assert page.button(ru("directory-import"))
+
+
+async def test_the_footer_switches_the_language_and_stays_on_the_page(cluster: World) -> None:
+    page = await telegram_user_browser(cluster, MEMBER)
+    await page.opens("/help")
+    assert en("help-title") in await page.presses(ru("language-en"))
+    assert page.url == "/help"
+    assert en("menu-tasks") in await cluster.says(MEMBER, "/menu") + str(cluster.labels(MEMBER))
+
+
+async def test_the_website_shows_no_chat_commands(cluster: World) -> None:
+    page = await telegram_user_browser(cluster, ORGANISER)
+    for path in ("/help", "/privacy"):
+        assert not re.findall(r" /[a-z]{3,}", await page.opens(path))
+    commands = {
+        f"/{route.trigger}" for route in ALL_FEATURES.routes if isinstance(route.trigger, str)
+    }
+    assert commands <= SECTION_TEXT_KEYS.keys()
