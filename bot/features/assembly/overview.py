@@ -8,6 +8,7 @@ from dataclasses import replace
 from datetime import date, datetime
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.attendance.cards import own_answer
 from bot.features.assembly.attendance.seats import Quorum, count_quorum
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.counting.majorities import quorum_needed
@@ -19,7 +20,7 @@ from bot.features.assembly.policies import may_see
 from bot.features.assembly.polls.models import Poll
 from bot.features.assembly.polls.rules import option_dates
 from bot.framework.callbacks import Callback
-from bot.framework.dates import clock_time, local_day, short_day, until_time
+from bot.framework.dates import clock_time, local_day, short_day, until_time, weekday_and_time
 from bot.framework.feature import Feature, Overview
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
@@ -31,12 +32,14 @@ from bot.framework.screen import (
     Figure,
     Heading,
     Mark,
+    Options,
     Row,
     ShortDate,
     Table,
     Text,
     Value,
     joined,
+    lines,
 )
 
 MAX_DECISIONS = 2
@@ -58,11 +61,15 @@ def build_overview(request: Request) -> Overview:
         aside = _decision_blocks(request)
 
     summary = None
+    question = None
+    question_page = None
     if meetings:
         quorum = count_quorum(request, meetings[0])
         summary = _describe_meeting(request, meetings[0], quorum)
         if quorum.eligible:
             running.append(_meeting_figure(meetings[0], quorum))
+        if question := _find_open_question(request, meetings[0]):
+            question_page = callbacks.ShowMeeting(meetings[0].id)
     elif votes:
         deadline = min(vote.ends_at for vote in votes)
         summary = Text.of("overview-vote-summary", until=until_time(request, deadline))
@@ -71,6 +78,8 @@ def build_overview(request: Request) -> Overview:
     return Overview(
         summary=summary,
         buttons=_list_staff_buttons(request),
+        question=question,
+        question_page=question_page,
         running=running,
         coming=_list_events(request, meetings, votes, polls),
         aside=aside,
@@ -85,6 +94,15 @@ def _list_staff_buttons(request: Request) -> list[Button]:
         Button(Text("overview-new-ballot"), callbacks.NewAbsenteeVote()),
         Button(Text("overview-new-poll"), callbacks.NewPoll()),
     ]
+
+
+def _find_open_question(request: Request, meeting: Meeting) -> Options | None:
+    """Return the buttons to RSVP or to check in, until the user has pressed one of them."""
+    question = own_answer(request, meeting)
+    if not isinstance(question, Options) or any(button.is_chosen for button in question.buttons):
+        return None
+    when = weekday_and_time(request, meeting.starts_at)
+    return replace(question, note=lines(joined(meeting.title, when), question.note))
 
 
 def _describe_meeting(request: Request, meeting: Meeting, quorum: Quorum) -> Text:
