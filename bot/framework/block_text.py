@@ -10,6 +10,8 @@ from bot.framework.screen import Look
 
 BAR_CHARS = 8
 """The length of a bar that is drawn with characters."""
+MAX_UNCUT_OPTION_CHARS = 34
+"""The longest label that a phone shows in full on a button, beside a tick."""
 
 
 def list_lines(block: RenderedBlock, *, has_bars: bool = True) -> list[str]:
@@ -54,12 +56,14 @@ def _quotation(html: str) -> str:
 
 
 def lay_out_hints(buttons: Sequence[RenderedButton]) -> str:
-    """Return a line for each button that has a hint, since a chat's button holds only a label."""
+    """Return a line for each hint, and for each option of a ballot that a phone may cut."""
     lines = []
     for button in buttons:
+        label = escape_user_text(button.label)
         if button.hint:
-            label = escape_user_text(button.label)
             lines.append(f"• <b>{label}</b> — {escape_user_text(button.hint)}")
+        elif button.is_ballot_option and len(button.label) > MAX_UNCUT_OPTION_CHARS:
+            lines.append(f"• {label}")
     return "\n".join(lines)
 
 

@@ -6,7 +6,7 @@ import json
 from collections.abc import Collection
 from datetime import datetime
 
-from bot.features.assembly.models import AbsenteeVote, Ballot, Meeting, RollListing
+from bot.features.assembly.models import AbsenteeVote, Ballot, ClosedBallot, Meeting, RollListing
 from bot.framework.records.models import Subject
 from storage.assembly.ballots import ballot_from_row
 from storage.assembly.meetings import meeting_from_row
@@ -31,6 +31,10 @@ class AbsenteeRepository(Repository):
     def list_undecided(self) -> list[Ballot]:
         """Return the run-offs and ties without a next round, of closed meetings and votes."""
         return self._sql.list_of("list_undecided_ballots", ballot_from_row)
+
+    def list_closed_ballots(self) -> list[ClosedBallot]:
+        """Return the counted ballots and the cancelled remote ones, without the procedural."""
+        return self._sql.list_of("list_closed_ballots", ClosedBallot)
 
     def list_coming_items(self, now: datetime) -> list[tuple[int, datetime, str]]:
         """Return (id, the meeting's start, title) of the items of meetings that have not ended."""

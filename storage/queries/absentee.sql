@@ -15,6 +15,19 @@ WHERE b.verdict IN ('run_off', 'tie') AND b.cancel_reason IS NULL AND m.closed_a
     AND NOT EXISTS (SELECT 1 FROM ballots n WHERE n.previous_id = b.id AND n.cancel_reason IS NULL)
 ORDER BY b.closed_at, b.id;
 
+-- name: list_closed_ballots
+-- List the counted ballots and the cancelled ones that had been sent, the latest first. Procedural ones are only minuted.
+-- Full scan: the list shows every result; about a hundred a year.
+SELECT b.id, b.question, b.correction, b.verdict, b.final_at, b.cancel_reason, COALESCE(b.closed_at, b.opened_at) AS at,
+    m.is_remote, o.name AS body, d.winners
+FROM ballots b
+JOIN meetings m ON m.id = b.meeting_id
+JOIN bodies o ON o.id = m.body_id
+LEFT JOIN decisions d ON d.ballot_id = b.id
+WHERE b.is_procedural = 0 AND b.opened_at IS NOT NULL
+    AND (b.closed_at IS NOT NULL OR (b.cancel_reason IS NOT NULL AND m.is_remote = 1))
+ORDER BY COALESCE(b.closed_at, b.opened_at) DESC, b.id;
+
 -- name: list_coming_agenda_items
 -- List the agenda items of the meetings that have not ended, by time and position. Absentee votes are left out.
 SELECT i.id, m.starts_at, i.title FROM meetings m JOIN agenda_items i ON i.meeting_id = m.id

@@ -46,6 +46,15 @@ def show_titles(options: Iterable[Option], separator: str = "; ") -> Text:
     return bilingual_text(Bilingual(ru=ru, en=en))
 
 
+def show_stored_title(title: str) -> Text:
+    """Return an option's title of which only the words are known, as in a decision."""
+    for ready_made in LEGAL_FORM_TITLES.values():
+        words = _recognise(title, ready_made)
+        if not words.is_typed:
+            return bilingual_text(words)
+    return Text.of("as-is", text=title)
+
+
 def translate_ballot(ballot: Ballot, language: Language) -> Ballot:
     """Return a copy to print in one language. It must never be saved or hashed."""
     options = []

@@ -281,7 +281,13 @@ class ShowBallots(Callback, tag="blts"):
     pass
 
 
+class ShowClosedBallots(Callback, tag="bltsdone"):
+    pass
+
+
 class ShowAbsenteeVote(Callback, tag="abs"):
+    """Show the list of a vote's questions or, if it has only one, the page of that ballot."""
+
     absentee_vote_id: int
 
 
@@ -360,6 +366,12 @@ class ShowBallot(Callback, tag="blt"):
 
 
 class ShowBallotDetails(Callback, tag="bltinfo"):
+    ballot_id: int
+
+
+class ShowBallotVotes(Callback, tag="bltvotes"):
+    """Show who voted how in a counted open ballot."""
+
     ballot_id: int
 
 

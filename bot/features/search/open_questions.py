@@ -9,9 +9,9 @@ from datetime import timedelta
 from bot.features.assembly import callbacks as assembly
 from bot.features.assembly.ballot_words import show_question, title_words
 from bot.features.assembly.ballots import views as ballot_views
-from bot.features.assembly.ballots.cards import voter_line
 from bot.features.assembly.ballots.typed import names_a_choice
 from bot.features.assembly.ballots.voters import list_own_voters
+from bot.features.assembly.ballots.voting_page import voter_line
 from bot.features.assembly.models import Ballot
 from bot.features.assembly.operations import votes
 from bot.features.inbox.choices import VOTING_TYPES

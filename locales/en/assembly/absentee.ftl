@@ -1,13 +1,27 @@
 # Absentee votes and the Ballots section.
 
-ballots-none = There have been no absentee votes yet. The results of ballots at meetings are in their minutes.
-ballots-decisions = Decisions
-ballots-polls = Polls
+ballots-none = No ballot or poll is open now
+ballots-none-for-staff = Write the question, and we will send it, remind people and count the votes.
+ballots-none-for-member = We will write to you when your vote is needed.
+ballots-no-results = There are no results yet
+ballots-results-come = Counted ballots and closed polls will be listed here.
+ballots-tab-open = Open
+ballots-tab-closed = Closed
+ballots-unsent = Not sent yet
+ballots-unsigned = Awaiting signed minutes
+ballots-kind-hall = In the hall
+ballots-kind-remote = Absentee vote
+ballots-kind-poll = Poll
+ballots-poll-open = Open
+ballots-poll-closed = Poll closed
+ballots-poll-cancelled = Poll cancelled
+ballots-awaits-vote = Awaits your vote
+ballots-has-voted = You have voted
+ballots-awaits-answer = Awaits your answer
+ballots-has-answered = You have answered
 absentee-new = New ballot
-absentee-state = Status
 absentee-state-scheduled = Opens { $at }
 absentee-state-unsent = Not sent
-absentee-state-running = Open until { $at }
 absentee-state-unsigned = The result awaits a signature
 absentee-state-closed = Closed { $at }
 
@@ -41,7 +55,7 @@ label-absentee_item = At a meeting
 absentee-preview = <b>Check the ballot.</b> { $count ->
         [one] { $count } organisation votes
        *[other] { $count } organisations vote
-    } until { $at }.
+    } { $until }.
 absentee-preview-no-secret-vote = Unable to vote: { $names }. A secret vote cannot be taken by phone, so enter their representatives' email addresses before sending.
 absentee-preview-questions = There are { $count } questions, each voted on separately.
 absentee-preview-resolutions = Each option has its own resolution. The first one’s is: <i>{ $example }</i>
@@ -52,42 +66,43 @@ absentee-election = Election to { $body }
 # The notice and the card.
 
 absentee-heading = { $count ->
-        [1] Absentee vote No. { $number }
+        [1] Absentee vote
        *[other] Absentee vote: { $count } questions
     }
+absentee-question-withdrawn = This question was withdrawn
 absentee-numbered = <b>{ $number }.</b> { $question }
 absentee-withdrawn = <b>{ $number }.</b> This question was withdrawn. Reason: { $reason }
 absentee-options = Options: { $options }
 absentee-is-secret = The ballot is secret.
-absentee-left-out = Not voting: { $names }. Reason: { $reason }
-absentee-body = Voting body: { $body }.
-absentee-deadline = <b>Deadline: { $at }.</b> Each organisation has one vote, cast by its representative.
-absentee-is-over = Voting has closed.
-absentee-to-question = View question
-absentee-to-numbered = View question { $number }
-absentee-my-vote = My vote
+absentee-left-out = { $names } { $count ->
+        [1] does
+       *[other] do
+    } not vote. Reason: { $reason }
+absentee-is-over = Voting has closed
+absentee-my-vote = My votes
+absentee-delivery = Delivery
 absentee-add-question = Add a question
 absentee-send-now = Send now
-absentee-is-sent = This vote has already been sent or cancelled. For another question, start a new one: /ballots.
-absentee-not-opened = <b>The ballot was not sent: “{ $title }”.</b> Open it, correct it and send it.
-absentee-cancelled-notice = <b>The ballot was cancelled: “{ $title }”.</b> Votes already cast do not count.
-    Reason: { $reason }
-absentee-extended = <b>Voting has been extended: “{ $title }”.</b> The bot or Telegram was down for over an hour of its last day. The new deadline is { $at }. Votes already cast stand.
+absentee-is-sent = This vote has already been sent or cancelled. For another question, start a new ballot.
+absentee-not-opened-title = The ballot was not sent: “{ $title }”
+absentee-not-opened = Open it, correct it and send it.
+absentee-cancelled-title = The ballot was cancelled: “{ $title }”
+absentee-cancelled-notice = Votes already cast do not count. Reason: { $reason }
+absentee-extended-title = Voting has been extended: “{ $title }”
+absentee-extended = The bot or Telegram was down for over an hour of its last day, so you can vote { $until }. Votes already cast stand.
 absentee-close = Count now
 absentee-close-sure = <b>Every organisation has voted. Close the vote early?</b> Votes can then no longer be changed, and everybody gets the result.
 absentee-close-yes = Yes, close it
 absentee-not-all-voted = A vote can be closed early only while it is open, once every organisation has cast its own vote on every question.
-absentee-task-call = It is the last day of voting, and { $count ->
+absentee-task-call = Last day of voting on “{ $title }”: { $count ->
         [one] { $count } organisation has
        *[other] { $count } organisations have
-    } not answered
+    } yet to answer
 
 # The result.
 
-absentee-result-heading = { $count ->
-        [1] Result of ballot No. { $number }
-       *[other] Results of the absentee vote
-    }
+absentee-result-title = Result of the ballot: { $question }
+absentee-results-title = Results of the absentee vote
 absentee-verdict = <b>{ $verdict }</b>
 absentee-awaits-signature = The result becomes final when the minutes are signed.
 absentee-next-round = { $count ->

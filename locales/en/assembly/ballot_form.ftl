@@ -57,19 +57,19 @@ ballot-procedure-open = Open
 ballot-procedure-secret = Secret
 ballot-procedure-paper = On paper
 ballot-impossible-paper = Paper ballots are only possible in a hall. Choose “Open” or “Secret”.
-question-ballot_majority = <b>What majority is needed?</b> You can ask for more than the body’s rules do, never for less. “Of all” is a share of all organisations with a vote; the rest, of those taking part. “Most votes” is for elections to a body, and for bodies that need only a simple majority.
+question-ballot_majority = <b>What majority is needed?</b> A simple one is usual: more than half of those taking part. If the body’s rules are stricter, they apply. “Of all” is a share of all organisations with a vote. “Most votes” is for elections to a body, and for bodies that need only a simple majority.
 label-ballot_majority = Majority
-ballot-majority-body = Body’s rules
+ballot-majority-body = Simple, or the body’s rule
 ballot-majority-most_votes = Most votes
 ballot-majority-two_thirds = Two thirds
 ballot-majority-three_quarters = Three quarters
 ballot-majority-unanimous = Unanimous
-ballot-majority-half_of_all = Over ½ of all
-ballot-majority-two_thirds_of_all = ⅔ of all
-ballot-majority-three_quarters_of_all = ¾ of all
+ballot-majority-half_of_all = Over half of all
+ballot-majority-two_thirds_of_all = Two thirds of all
+ballot-majority-three_quarters_of_all = Three quarters of all
 ballot-majority-all = Every member
 ballot-impossible-most_votes = “Most votes” only suits a choice among options. Choose another majority.
-ballot-most-votes-too-weak = This body needs more than a simple majority, so “Most votes” only suits an election to a body. Choose “Body’s rules” or a stricter majority.
+ballot-most-votes-too-weak = This body needs more than a simple majority, so “Most votes” only suits an election to a body. Choose the body’s rule or a stricter majority.
 ballot-ranking-too-weak = This body needs more than a simple majority, and a ranking cannot show that it was reached. Use a “Choice” instead.
 question-ballot_is_procedural = <b>This is not a decision, but an amendment or a point of procedure</b> Such a ballot is minuted, but does not enter the register of decisions.
 label-ballot_is_procedural = Only minuted
@@ -82,22 +82,35 @@ label-ballot_left_out = Left out
 question-ballot_left_out_reason = <b>Why are they left out?</b> Participants will see the reason, and it is printed in the minutes.
 label-ballot_left_out_reason = Reason
 ballot-send-corrected = Send a corrected one
+ballot-cancel = Cancel
+ballot-cancelling = Cancelling a ballot
+question-ballot_reason = <b>Why is the ballot being cancelled?</b> Participants will see the reason.
+ballot-cancel-sure = <b>Cancel the ballot “{ $title }”?</b>
+ballot-cancel-yes = Yes, cancel it
+ballot-cancelled = Cancelled.
+ballot-cancelled-by = Cancelled { $at }, { $name }
 absentee-and-more = (and { $count } more)
 
-roll-changed = Since ballot No. { $number }: { $changes }. The names are under “Details”.
+roll-changed = Since the ballot of { $day }, { $changes }. The names are under “Details”.
 roll-first = The roll and the representatives are under “Details”.
 roll-first-with-organisers = The roll and the representatives are under “Details”. Organisers among the representatives: { $names }.
 roll-with-representatives = The roll and the representatives
 roll-organiser = { $name } (organiser)
 roll-no-representative = no representative
 roll-counts = { $first }, { $second }
-roll-count-added = { $count } added to the roll
-roll-count-removed = { $count } taken off the roll
-roll-count-listed = { $count ->
+roll-count-added = { $count ->
+        [one] { $count } organisation was
+       *[other] { $count } organisations were
+    } added to the roll
+roll-count-removed = { $count ->
+        [one] { $count } organisation was
+       *[other] { $count } organisations were
+    } taken off the roll
+roll-count-listed = the organisers listed { $count ->
         [one] { $count } representative
        *[other] { $count } representatives
-    } listed by the organisers
-roll-changes = Changes since ballot No. { $number }
+    }
+roll-changes = Changes since the ballot of { $day }
 roll-change-added = { $organisation }: now votes — { $people }
 roll-change-removed = { $organisation }: no longer votes
 roll-change-listed = { $organisation }: the organisers listed { $name } as a representative

@@ -2,16 +2,21 @@
 
 ballot-heading = Ballot No. { $number }
 ballot-and = { $before }; { $last }
+ballot-sentences = { $first } { $second }
 ballot-numbered-option = { $place }. { $option }
 ballot-listed-option = • { $option }
 ballot-hinted-option = • <b>{ $option }.</b> { $hint }
 ballot-option-title = <b>{ $option }</b>
-ballot-resolution = Resolution: { $text }
+ballot-resolution = Draft resolution: { $text }
+ballot-draft = Draft resolution
+ballot-draft-place = What wins takes the place of the blank.
+ballot-put-to-vote = Put to the vote
+ballot-options = Options
 ballot-resolution-with-place = Draft resolution: { $text }
     What wins takes the place of the blank.
-ballot-resolutions = Resolutions
+ballot-resolutions = Exact wording
 ballot-resolutions-heading = Draft resolutions
-ballot-resolutions-intro = The minutes will have the words of the option that wins.
+ballot-resolutions-intro = Each option has its own resolution. The minutes will have the one that wins.
 ballot-round = <b>{ $number ->
         [2] Second round
         [3] Third round
@@ -23,11 +28,17 @@ ballot-round-after-no_quorum = The previous round had no quorum.
 ballot-round-after-not_adopted = Nothing got enough votes in the previous round.
 ballot-round-after-empty-seats = The previous round left seats unfilled.
 ballot-round-after-recount = It was called before the count of the previous round was corrected.
-ballot-single-option = Proposed: <b>{ $option }</b>
+ballot-single-option = The proposal is <b>{ $option }</b>
 ballot-corrected = <i>Editorial correction: { $text }</i>
 ballot-procedural = <i>An amendment or a point of procedure: only minuted, not a decision.</i>
-ballot-seats = Seats to fill: { $seats }.
-ballot-seats-in-body = An election to the body “{ $body }”. Seats to fill: { $seats }.
+ballot-seats = There { $seats ->
+        [one] is { $seats } seat
+       *[other] are { $seats } seats
+    } to fill.
+ballot-seats-in-body = This is an election to the body “{ $body }”, for { $seats ->
+        [one] { $seats } seat
+       *[other] { $seats } seats
+    }.
 ballot-quorum = { $needed ->
         [0] No quorum is needed.
        *[other] The quorum is { $needed } of { $eligible }.
@@ -41,6 +52,8 @@ ballot-choice-for = For
 ballot-choice-against = Against
 ballot-choice-abstain = Abstain
 ballot-choice-against_all = Against all
+ballot-hint-abstain = Counts towards the quorum
+ballot-hint-against_all = None of the options will do
 
 ballot-state-prepared = Prepared
 ballot-state-open = Open
@@ -57,16 +70,38 @@ ballot-verdict-procedural-not_adopted = Rejected
 
 # The card.
 
-ballot-is-prepared = Voting has not begun yet.
-ballot-cancelled-because = <b>This ballot was cancelled.</b> Reason: { $reason }
-ballot-altered = <b>This ballot's records differ from the journal:</b> they are damaged, or were changed outside the bot. Its result cannot be trusted; please tell the organisers.
-ballot-publicity-open = Open ballot: a vote can be changed until the close, and is then published by name.
-ballot-publicity-secret = Secret ballot: it shows who voted, but not how. A vote cannot be changed.
+ballot-is-prepared = Voting has not begun yet
+ballot-remote = { $body }, absentee vote
+ballot-in-hall = { $body }, in the hall
+ballot-notice-in-hall = A ballot in the hall
+ballot-meta-open = Votes will be published by name
+ballot-meta-secret = Secret ballot: it shows who voted, but not how
+ballot-meta-paper = Secret ballot on paper
+ballot-meta-own-vote = Your vote was “{ $choice }”
+ballot-cancelled-title = This ballot was cancelled
+ballot-reason = Reason: { $reason }
+ballot-altered-title = The result cannot be trusted
+ballot-altered = This ballot's records differ from the journal: they are damaged, or were changed outside the bot. Please tell the organisers.
+ballot-publicity-open = Until the close a vote can be changed, and nobody sees the others’ votes. They are then published by name.
+ballot-publicity-secret = A secret ballot shows who voted, but not how. A vote cannot be changed.
 ballot-publicity-paper = Secret ballot on paper, in the hall.
-ballot-deadline = Deadline: { $at }.
-ballot-awaits-count = Voting is over, and the count is still to come.
-ballot-turnout = Voted: { $voted } of { $eligible }
-ballot-turnout-in-hall = Voted: { $voted } of { $present } present
+ballot-deadline = Voting closes on { $at }.
+ballot-on-paper = Ballot papers are handed out in the hall
+ballot-awaits-votes = The representatives are voting
+ballot-awaits-count = Voting is over, and the count is still to come
+ballot-voted = Voted
+ballot-of-organisations = of { $count ->
+        [one] { $count } organisation
+       *[other] { $count } organisations
+    }
+ballot-of-present = of { $count } present
+ballot-mark-quorum = quorum { $needed }
+ballot-quorum-missing = { $count ->
+        [0] There is a quorum.
+        [one] The quorum needs { $count } more vote.
+       *[other] The quorum needs { $count } more votes.
+    }
+ballot-materials = Papers
 ballot-voter-pending = { $name } has not voted yet.
 ballot-voter-contact = { $name } has not voted yet. Its representative votes; as a contact, you are only informed.
 ballot-voter-voted = { $name } has voted.
@@ -81,6 +116,8 @@ ballot-details = Details
 ballot-to-card = To the ballot
 ballot-to-next-round = Next round
 ballot-to-minutes = Minutes
+ballot-get-minutes = Download the minutes
+ballot-to-decision = Decision in the register
 ballot-call-next-round = Call the next round
 ballot-hold = Run the ballot
 ballot-correct-count = Correct the count
@@ -88,26 +125,41 @@ ballot-correct-count = Correct the count
 # Voting.
 
 ballot-go-vote = Vote
-ballot-vote-for = Vote: { $name }
+ballot-your-vote = Your organisation’s vote
+ballot-vote-of = The vote of { $name }
+ballot-for-whom = On whose behalf are you voting?
+ballot-vote-for = On behalf of { $name }
+ballot-how-to-vote = A vote counts at once, and can be changed until the close.
+ballot-how-to-vote-secret = Choose and confirm. A secret vote cannot be changed.
 ballot-how-to-mark = Mark up to { $most } and confirm. A second press removes a mark.
 ballot-how-to-rank = Press the options in order, the best first, and confirm. A second press removes an option. Those that you leave out share the last place.
-ballot-confirm-open = Chosen: <b>{ $choice }</b>. Confirm to cast the vote.
-ballot-confirm-secret = Chosen: <b>{ $choice }</b>. Please confirm: the vote cannot be changed afterwards.
+ballot-chosen = You chose: { $choice }
+ballot-confirm-open = The vote is not cast until you confirm it.
+ballot-confirm-secret = The vote is not cast yet. Once confirmed, it cannot be changed.
+ballot-panel-receipt = <b>{ $source ->
+        [entered] Vote entered by an organiser
+        [hand] Vote taken by a show of hands
+       *[other] Vote recorded
+    }</b> on { $day } at { $time }: { $choice }. Tracking code <code>{ $code }</code>
 ballot-confirm = Confirm the vote
 ballot-receipt = Vote recorded: { $name } — <b>{ $choice }</b>.
-    Ballot No. { $number }, tracking code <code>{ $code }</code>
+    “{ $question }”, tracking code <code>{ $code }</code>
 ballot-receipt-entered = Vote entered: { $name } — <b>{ $choice }</b>.
-    Ballot No. { $number }, tracking code <code>{ $code }</code>
-ballot-receipt-secret = Vote recorded: { $name }, ballot No. { $number }.
+    “{ $question }”, tracking code <code>{ $code }</code>
+ballot-receipt-secret = Vote recorded: { $name }, “{ $question }”.
     The tracking code <code>{ $code }</code> is shown only once: it finds your vote in the result.
-ballot-secret-counted = Ballot No. { $number } is secret: your vote counts, but its tracking code cannot be shown again.
+ballot-secret-counted = The ballot “{ $question }” is secret: your vote counts, but its tracking code cannot be shown again.
 ballot-not-own-listed_late = You were listed after the ballot opened, so the vote counts as entered by an organiser.
 ballot-not-own-expired_power = Your power of attorney has expired, so the vote counts as entered by an organiser. Please give the organisers a new one.
 ballot-not-own-organiser = You are an organiser and have voted for another organisation, so this vote counts as entered.
 ballot-next-question = Next question
+ballot-questions-remain = { $count ->
+        [one] { $count } question remains
+       *[other] { $count } questions remain
+    }
 ballot-change-vote = Change the vote
 ballot-all-answered = Every question has an answer. An open vote can be changed until the close.
-ballot-vote-replaced = Your vote in ballot No. { $number }, “{ $question }”, was replaced by a colleague, { $person }.
+ballot-vote-replaced = Your vote on “{ $question }” was replaced by a colleague, { $person }.
 ballot-vote-now = It is now: <b>{ $choice }</b>.
 
 # Votes that staff enter.
@@ -116,61 +168,100 @@ ballot-enter-vote = Enter a vote
 ballot-correct-entry = Correct a vote
 ballot-entering = You are entering a vote for the organisation. It will be marked, and they will be told.
 ballot-take-back = Remove the entered vote
-ballot-taken-back = { $name }: the entered vote is removed.
+ballot-taken-back = The vote entered for { $name } is removed.
 ballot-entered-title = Your vote was entered: { $title }
 ballot-vote-entered = An organiser has entered { $count ->
         [1] a vote
        *[other] votes
     } for your organisation: { $name }.
-ballot-entered-answer = No. { $number }, “{ $question }” — <b>{ $choice }</b>
+ballot-entered-answer = “{ $question }” — <b>{ $choice }</b>
 ballot-entered-if-wrong = If that is wrong, vote yourself or, after the close, add a dissent.
-ballot-vote-taken-back = An organiser has removed the vote that was entered for your organisation: { $name }.
-    Ballot No. { $number }, “{ $question }”.
+ballot-vote-taken-back = An organiser has removed the vote on “{ $question }” that was entered for your organisation, { $name }.
 
 # Typed votes and codes.
 
 ballot-secret-not-by-text = <b>The ballot is secret, and words cast no vote.</b> Your message was not counted, stored or passed on. If it said anything else, send that again without your choice.
-ballot-code-found = Ballot No. { $number }, “{ $question }”. The vote under this code:
+ballot-code-found = The vote under this code on “{ $question }”:
 ballot-code-not-published = No counted ballot has this code. Check it, or try again after the close. Replaced votes are not published. Your message was not stored.
 
 # The result.
 
-result-verdict = <b>{ $verdict }</b>{ $state ->
-        [unsigned] . The result takes effect when the minutes are signed.
-        [correctable] . The result is final once the minutes are signed.
-        [undecided] , so nothing was decided.
-        [cancelled] . The result was cancelled and has no effect.
-       *[final] { "" }
+result-motion-adopted = { $votes } of { $base } voted for it; { $needed } had to.
+result-motion-rejected = Only { $votes } of { $base } voted for it; { $needed } had to.
+result-winner = “{ $option }” got { $votes ->
+        [one] { $votes } vote
+       *[other] { $votes } votes
+    } of { $base }, and needed { $needed }.
+result-quorum-missed = The quorum was missed by { $count ->
+        [one] { $count } organisation
+       *[other] { $count } organisations
+    }.
+result-unsigned = The result takes effect when the minutes are signed.
+result-correctable = The result is final once the minutes are signed.
+result-undecided = Nothing was decided.
+result-cancelled = The result was cancelled and has no effect.
+result-final-since = It took effect on { $day }.
+result-bars = How the votes fell
+result-share = · { $percent }%
+result-place = place { $place }
+result-mark-needed = { $needed } needed
+result-took-part = Took part
+result-count = The count
+result-fact-recorded = Decision
+result-fact-votes = Votes
+result-fact-code = Check code
+result-code = <code>{ $code }</code>
+result-all-own = all cast in person
+result-not-own = { $count ->
+        [one] { $count } of { $total } counts as entered
+       *[other] { $count } of { $total } count as entered
     }
-result-winners = Chosen: { $options }
-result-elected = Elected: { $options }
+ballot-votes = Who voted how
+ballot-votes-none = Did not vote
+ballot-votes-first-places = This shows who put each option first. The whole rankings are in the details.
+ballot-votes-not-public = Votes are published by name only after the count, and only in an open ballot.
 result-leaders = { $count ->
-        [1] In the lead: { $options }
-       *[other] In the run-off: { $options }
+        [1] In the lead is { $options }.
+       *[other] The run-off is between { $options }.
     }
-result-tied = Tied: { $options }
-result-evenly-split = The votes are tied: { $options }
+result-tied = There is a tie between { $options }.
+result-evenly-split = The votes are tied: { $options }.
 result-tally = { $choice }: { $votes }
 result-choice-for = For
 result-choice-against = Against
 result-choice-abstain = Abstained
 result-choice-against_all = Against all
-result-more-options = The other options ({ $count }) are in the details.
+result-more-options = { $count ->
+        [one] { $count } more option is
+       *[other] { $count } more options are
+    } in the details.
 result-turnout = { $took_part } of { $eligible } took part{ $quorum ->
         [0] .
        *[other] ; the quorum is { $quorum }.
     }
-result-silent = Present but not voting: { $count }.
-result-invalid = Invalid papers: { $count }.
-result-needed = Votes needed: { $needed }.
-result-empty-seats = Seats not filled: { $count }.
+result-silent = Of those present, { $count } did not vote.
+result-invalid = { $count ->
+        [one] { $count } paper is
+       *[other] { $count } papers are
+    } invalid.
+result-needed = It took { $needed ->
+        [one] { $needed } vote
+       *[other] { $needed } votes
+    } to win.
+result-empty-seats = { $count ->
+        [one] { $count } seat is
+       *[other] { $count } seats are
+    } not filled.
 result-withheld = Fewer than a quorum voted in secret, so the votes are not published.
-result-check-code = Check code: <code>{ $code }</code>
-result-dissents = Dissents: { $count }; see the details.
+result-check-code = Check code <code>{ $code }</code>
+result-dissents = There are { $count } dissents; see the details.
+result-no-dissents = None so far. Yours would stand beside the result.
 
 # The details.
 
-ballot-details-heading = Ballot No. { $number }: details
+ballot-details-heading = Details of ballot No. { $number }
+ballot-rules = Rules
+ballot-verify = How to check the result
 ballot-fact-body = Body
 ballot-fact-quorum = Quorum
 ballot-fact-majority = A decision needs
@@ -213,7 +304,7 @@ ballot-secrecy-limits = <b>The limits of secrecy.</b> A choice is stored apart f
 ballot-file = Ballot file
 ballot-file-not-yet = The file appears once the votes are counted.
 ballot-file-hash = SHA-256 of the ballot file: <code>{ $sha256 }</code>
-ballot-code-hint = To find your vote, send its tracking code as a message, or enter it on this page of the website.
+ballot-code-hint = To find your vote, send its tracking code to the bot, or enter it on this page of the website.
 ballot-code-field = Tracking code
 ballot-previous-round = Previous round
 ballot-all-options = All options

@@ -1,8 +1,11 @@
 # Labels for the legal form guide; the content is in a data file.
 
 guide = Legal forms
-guide-body = Legal forms for the cluster’s specialised organisation.
-guide-form = <b>{ $fit }:</b> { $reason }.
+guide-aside = Guide
+guide-aside-text = How an association, a non-profit, a foundation and other forms differ.
+guide-body = The forms in which the cluster’s specialised organisation can be created, and how well each one suits it.
+guide-form = { $reason }.
+guide-more = More
 guide-fit-high = Good fit
 guide-fit-medium = Possible
 guide-fit-low = Poor fit
@@ -17,11 +20,10 @@ guide-exit = Leaving
 guide-laws = Law
 guide-back = All forms
 guide-column-form = Legal form
-guide-column-fit = Suitability
-guide-column-reason = Why
 guide-put-to-vote = Put to the vote
 guide-add-ballot = Ballot on the legal form
 guide-compare = Compare forms
+guide-resolution-gist = To create the cluster’s specialised organisation in the form that wins, or to assign its functions to an existing one.
 guide-comparison = The legal forms compared
 guide-labelled = { $label }: { $text }
 guide-back-to-comparison = To the comparison
@@ -38,13 +40,13 @@ guide-option-other = Another form
 
 # These are stored with a ballot when it is prepared.
 
-guide-hint-association = One member, one vote; free to leave
-guide-hint-ano = Founders govern; no members
-guide-hint-ooo = Votes and profit follow stakes
-guide-hint-nao = Votes follow shares
-guide-hint-fund = For grants; no membership
-guide-hint-economic_partnership = Rare; flexible rules
-guide-hint-existing_organisation = No new legal entity
+guide-hint-association = One member, one vote; free to join and to leave
+guide-hint-ano = A non-profit that its founders govern; no members
+guide-hint-ooo = Votes follow stakes; profit can be shared
+guide-hint-nao = Votes follow shares; suits investors
+guide-hint-fund = No membership; suits grants
+guide-hint-economic_partnership = A rare form with flexible rules, for up to 50 members
+guide-hint-existing_organisation = No new legal entity; it is named separately
 guide-hint-other = It is chosen by a separate decision
 guide-resolution-association = To create the cluster's specialised organisation in the form of an association (union).
 guide-resolution-ano = To create the cluster's specialised organisation in the form of an autonomous non-profit organisation.

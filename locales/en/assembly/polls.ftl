@@ -1,11 +1,7 @@
 # Polls: the form, the notice, the results and entering an answer.
 
 polls = Polls
-polls-none = There have been no polls yet.
 poll-new = New poll
-poll-status-open = poll, closes { $at }
-poll-status-closed = poll, closed
-poll-status-cancelled = poll, withdrawn
 
 record-name-poll = Poll
 form-name-poll = a new poll

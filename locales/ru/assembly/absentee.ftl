@@ -1,13 +1,27 @@
 # Absentee votes and the Ballots section.
 
-ballots-none = Заочных голосований пока не было. Итоги голосований на собраниях — в их протоколах.
-ballots-decisions = Решения
-ballots-polls = Опросы
+ballots-none = Сейчас голосований и опросов нет
+ballots-none-for-staff = Напишите вопрос, а рассылку, напоминания и подсчёт мы возьмём на себя.
+ballots-none-for-member = Когда понадобится ваш голос, мы пришлём сообщение.
+ballots-no-results = Итогов пока нет
+ballots-results-come = Здесь появятся завершённые голосования и закрытые опросы.
+ballots-tab-open = Идут
+ballots-tab-closed = Завершены
+ballots-unsent = Ещё не разосланы
+ballots-unsigned = Ждут подписи протокола
+ballots-kind-hall = В зале
+ballots-kind-remote = Заочно
+ballots-kind-poll = Опрос
+ballots-poll-open = Идёт опрос
+ballots-poll-closed = Опрос закрыт
+ballots-poll-cancelled = Опрос отменён
+ballots-awaits-vote = Ждём ваш голос
+ballots-has-voted = Голос подан
+ballots-awaits-answer = Ждём ваш ответ
+ballots-has-answered = Вы ответили
 absentee-new = Новое голосование
-absentee-state = Состояние
 absentee-state-scheduled = Откроется { $at }
 absentee-state-unsent = Не отправлено
-absentee-state-running = Идёт, срок: { $at }
 absentee-state-unsigned = Итог ждёт подписи
 absentee-state-closed = Завершено { $at }
 
@@ -42,9 +56,13 @@ absentee-preview = <b>Проверьте голосование.</b> { $count ->
         [one] Голосует { $count } организация
         [few] Голосуют { $count } организации
        *[other] Голосуют { $count } организаций
-    }, срок: { $at }.
+    }, { $until }.
 absentee-preview-no-secret-vote = Не смогут проголосовать: { $names }. Тайный голос по телефону не принимается: внесите почту их представителей до отправки.
-absentee-preview-questions = Вопросов: { $count }, по каждому голосуют отдельно.
+absentee-preview-questions = В нём { $count ->
+        [one] { $count } вопрос
+        [few] { $count } вопроса
+       *[other] { $count } вопросов
+    }, по каждому голосуют отдельно.
 absentee-preview-resolutions = У каждого варианта свой текст решения. У первого: <i>{ $example }</i>
 absentee-preview-charter = Устав или закон могут требовать, чтобы отдельные вопросы решались только на собрании.
 absentee-preview-at-meeting = <b>Проверьте голосование.</b> Его откроют в зале, когда дойдёт очередь до вопроса.
@@ -53,45 +71,46 @@ absentee-election = Выборы в { $body }
 # The notice and the card.
 
 absentee-heading = { $count ->
-        [1] Заочное голосование № { $number }
+        [1] Заочное голосование
         [one] Заочное голосование: { $count } вопрос
         [few] Заочное голосование: { $count } вопроса
        *[other] Заочное голосование: { $count } вопросов
     }
+absentee-question-withdrawn = Вопрос снят
 absentee-numbered = <b>{ $number }.</b> { $question }
 absentee-withdrawn = <b>{ $number }.</b> Вопрос снят. Причина: { $reason }
 absentee-options = Варианты: { $options }
 absentee-is-secret = Голосование тайное.
-absentee-left-out = Не голосуют: { $names }. Причина: { $reason }
-absentee-body = Голосует орган: { $body }.
-absentee-deadline = <b>Срок: { $at }.</b> От организации один голос, его подаёт представитель.
-absentee-is-over = Голосование завершено.
-absentee-to-question = К вопросу
-absentee-to-numbered = К вопросу { $number }
-absentee-my-vote = Мой голос
+absentee-left-out = { $count ->
+        [1] Не голосует
+       *[other] Не голосуют
+    } { $names }. Причина: { $reason }
+absentee-is-over = Голосование завершено
+absentee-my-vote = Мои голоса
+absentee-delivery = Рассылка
 absentee-add-question = Добавить вопрос
 absentee-send-now = Разослать сейчас
-absentee-is-sent = Голосование уже разослано или отозвано. Для нового вопроса создайте новое: /ballots.
-absentee-not-opened = <b>Голосование не разослано: «{ $title }».</b> Откройте его, исправьте и разошлите.
-absentee-cancelled-notice = <b>Голосование отменено: «{ $title }».</b> Поданные голоса не учитываются.
-    Причина: { $reason }
-absentee-extended = <b>Голосование продлено: «{ $title }».</b> В последний день бот или Telegram не работал больше часа. Новый срок: { $at }. Поданные голоса сохранены.
+absentee-is-sent = Голосование уже разослано или отменено. Для нового вопроса создайте новое голосование.
+absentee-not-opened-title = Голосование не разослано: «{ $title }»
+absentee-not-opened = Откройте его, исправьте и разошлите.
+absentee-cancelled-title = Голосование отменено: «{ $title }»
+absentee-cancelled-notice = Поданные голоса не учитываются. Причина: { $reason }
+absentee-extended-title = Голосование продлено: «{ $title }»
+absentee-extended = В последний день бот или Telegram не работал больше часа, поэтому голосовать можно { $until }. Поданные голоса сохранены.
 absentee-close = Подвести итог
 absentee-close-sure = <b>Все организации проголосовали. Закрыть голосование до срока?</b> Изменить голос будет уже нельзя, итог получат все.
 absentee-close-yes = Да, закрыть
 absentee-not-all-voted = Закрыть голосование до срока можно, только пока оно идёт и когда каждая организация сама проголосовала по всем вопросам.
-absentee-task-call = Идёт последний день голосования, а { $count ->
-        [one] { $count } организация не ответила
-        [few] { $count } организации не ответили
-       *[other] { $count } организаций не ответили
+absentee-task-call = Последний день голосования «{ $title }»: { $count ->
+        [one] не ответила { $count } организация
+        [few] не ответили { $count } организации
+       *[other] не ответили { $count } организаций
     }
 
 # The result.
 
-absentee-result-heading = { $count ->
-        [1] Итог голосования № { $number }
-       *[other] Итоги заочного голосования
-    }
+absentee-result-title = Итог голосования: { $question }
+absentee-results-title = Итоги заочного голосования
 absentee-verdict = <b>{ $verdict }</b>
 absentee-awaits-signature = Итог станет окончательным, когда протокол подпишут.
 absentee-next-round = { $count ->

@@ -2,16 +2,21 @@
 
 ballot-heading = Голосование № { $number }
 ballot-and = { $before }; { $last }
+ballot-sentences = { $first } { $second }
 ballot-numbered-option = { $place }. { $option }
 ballot-listed-option = • { $option }
 ballot-hinted-option = • <b>{ $option }.</b> { $hint }
 ballot-option-title = <b>{ $option }</b>
-ballot-resolution = Решение: { $text }
+ballot-resolution = Проект решения: { $text }
+ballot-draft = Проект решения
+ballot-draft-place = Вместо черты впишут то, что победит.
+ballot-put-to-vote = На голосование ставится
+ballot-options = Варианты
 ballot-resolution-with-place = Проект решения: { $text }
     Вместо черты впишут то, что победит.
-ballot-resolutions = Проекты решений
+ballot-resolutions = Точные тексты
 ballot-resolutions-heading = Проекты решений
-ballot-resolutions-intro = В протокол войдёт текст того варианта, который победит.
+ballot-resolutions-intro = У каждого варианта свой текст решения. В протокол войдёт тот, что победит.
 ballot-round = <b>{ $number ->
         [2] Второй тур
         [3] Третий тур
@@ -23,24 +28,34 @@ ballot-round-after-no_quorum = В прошлом туре не было квор
 ballot-round-after-not_adopted = В прошлом туре решение не набрало нужного числа голосов.
 ballot-round-after-empty-seats = В прошлом туре заняты не все места.
 ballot-round-after-recount = Его назначили до того, как исправили подсчёт прошлого тура.
-ballot-single-option = Предлагается: <b>{ $option }</b>
+ballot-single-option = Предлагается <b>{ $option }</b>
 ballot-corrected = <i>Редакционная поправка: { $text }</i>
 ballot-procedural = <i>Поправка или порядок ведения: только в протокол, не в реестр решений.</i>
-ballot-seats = Число мест: { $seats }.
-ballot-seats-in-body = Выборы в орган «{ $body }». Число мест: { $seats }.
+ballot-seats = Нужно заполнить { $seats ->
+        [one] { $seats } место
+        [few] { $seats } места
+       *[other] { $seats } мест
+    }.
+ballot-seats-in-body = Это выборы в орган «{ $body }», на { $seats ->
+        [one] { $seats } место
+        [few] { $seats } места
+       *[other] { $seats } мест
+    }.
 ballot-quorum = { $needed ->
         [0] Кворум не нужен.
        *[other] Кворум — { $needed } из { $eligible }.
     }
-ballot-quorum-and-majority = { $quorum } Для решения нужно: { $majority }.
-ballot-needs-majority = Для решения нужно: { $majority }.
-ballot-most-votes-overruled = <b>По нынешним правилам органа «Больше голосов» не действует.</b> Для решения нужно: { $majority }.
+ballot-quorum-and-majority = { $quorum } Для решения нужно { $majority }.
+ballot-needs-majority = Для решения нужно { $majority }.
+ballot-most-votes-overruled = <b>По нынешним правилам органа «Больше голосов» не действует.</b> Для решения нужно { $majority }.
 ballot-ranking-must-change = Голосовать по предпочтению нельзя: по нынешним правилам органа простого большинства мало. Измените вид на «Выбор варианта», а если это следующий тур — удалите его и назначьте заново.
 ballot-marked-procedural = { $question } (поправка или порядок ведения)
 ballot-choice-for = За
 ballot-choice-against = Против
 ballot-choice-abstain = Воздержаться
 ballot-choice-against_all = Против всех
+ballot-hint-abstain = Учитывается в кворуме
+ballot-hint-against_all = Не подходит ни один вариант
 
 ballot-state-prepared = Подготовлено
 ballot-state-open = Идёт голосование
@@ -57,30 +72,58 @@ ballot-verdict-procedural-not_adopted = Предложение отклонен�
 
 # The card.
 
-ballot-is-prepared = Голосование ещё не началось.
-ballot-cancelled-because = <b>Голосование отменено.</b> Причина: { $reason }
-ballot-altered = <b>Данные этого голосования расходятся с журналом:</b> они повреждены или изменены в обход бота. Итогу верить нельзя; сообщите организаторам.
-ballot-publicity-open = Открытое голосование: голос можно изменить до закрытия, затем голоса опубликуют поимённо.
-ballot-publicity-secret = Тайное голосование: видно, кто голосовал, но не как. Изменить голос нельзя.
+ballot-is-prepared = Голосование ещё не началось
+ballot-remote = { $body }, заочно
+ballot-in-hall = { $body }, в зале
+ballot-notice-in-hall = Голосование в зале
+ballot-meta-open = Итоги опубликуем поимённо
+ballot-meta-secret = Тайное голосование: видно, кто голосовал, но не как
+ballot-meta-paper = Тайное голосование бумажными бюллетенями
+ballot-meta-own-vote = Ваш голос — «{ $choice }»
+ballot-cancelled-title = Голосование отменено
+ballot-reason = Причина: { $reason }
+ballot-altered-title = Итогу нельзя верить
+ballot-altered = Данные этого голосования расходятся с журналом: они повреждены или изменены в обход бота. Сообщите организаторам.
+ballot-publicity-open = До закрытия голос можно изменить, и чужих голосов никто не видит. Затем их опубликуем поимённо.
+ballot-publicity-secret = В тайном голосовании видно, кто голосовал, но не как. Изменить голос нельзя.
 ballot-publicity-paper = Тайное голосование бумажными бюллетенями, в зале.
-ballot-deadline = Срок: { $at }.
-ballot-awaits-count = Голоса больше не принимаются, итог ещё не подведён.
-ballot-turnout = Проголосовали: { $voted } из { $eligible }
-ballot-turnout-in-hall = Проголосовали: { $voted } из { $present } присутствующих
-ballot-voter-pending = { $name }: голоса ещё нет.
-ballot-voter-contact = { $name }: голоса ещё нет. Голосует представитель, а вы получаете сообщения для сведения.
-ballot-voter-voted = { $name }: голос подан.
+ballot-deadline = Голосование закроется { $at }.
+ballot-on-paper = Бюллетени выдают в зале
+ballot-awaits-votes = Ждём голоса представителей
+ballot-awaits-count = Голоса больше не принимаются, итог ещё не подведён
+ballot-voted = Проголосовали
+ballot-of-organisations = из { $count ->
+        [one] { $count } организации
+       *[other] { $count } организаций
+    }
+ballot-of-present = из { $count ->
+        [one] { $count } присутствующей
+       *[other] { $count } присутствующих
+    }
+ballot-mark-quorum = кворум — { $needed }
+ballot-quorum-missing = { $count ->
+        [0] Кворум есть.
+        [one] Для кворума нужен ещё { $count } голос.
+        [few] Для кворума нужны ещё { $count } голоса.
+       *[other] Для кворума нужно ещё { $count } голосов.
+    }
+ballot-materials = Материалы
+ballot-voter-pending = Голоса { $name } ещё нет.
+ballot-voter-contact = Голоса { $name } ещё нет. Голосует представитель, а вы получаете сообщения для сведения.
+ballot-voter-voted = Голос { $name } подан.
 ballot-voter-chose = { $name }: <b>{ $choice }</b>{ $source ->
         [entered] { " " }(внесён организатором)
         [hand] { " " }(по поднятой руке)
        *[other] { "" }
     }. Код голоса: <code>{ $code }</code>
-ballot-voter-not-on-roll = { $name }: организации нет в списке голосующих. Он составлен при открытии и не меняется.
-ballot-voter-left-out = { $name }: организация в этом голосовании не участвует. Причина: { $reason }
+ballot-voter-not-on-roll = Организации { $name } нет в списке голосующих. Он составлен при открытии и не меняется.
+ballot-voter-left-out = Организация { $name } в этом голосовании не участвует. Причина: { $reason }
 ballot-details = Подробнее
 ballot-to-card = К голосованию
 ballot-to-next-round = Следующий тур
 ballot-to-minutes = Протокол
+ballot-get-minutes = Скачать протокол
+ballot-to-decision = Решение в реестре
 ballot-call-next-round = Назначить следующий тур
 ballot-hold = Вести голосование
 ballot-correct-count = Исправить подсчёт
@@ -88,26 +131,42 @@ ballot-correct-count = Исправить подсчёт
 # Voting.
 
 ballot-go-vote = Проголосовать
-ballot-vote-for = Голосовать: { $name }
+ballot-your-vote = Голос вашей организации
+ballot-vote-of = Голос { $name }
+ballot-for-whom = От чьего имени вы голосуете?
+ballot-vote-for = От имени { $name }
+ballot-how-to-vote = Голос учитывается сразу. До закрытия его можно изменить.
+ballot-how-to-vote-secret = Выберите и подтвердите. Изменить тайный голос нельзя.
 ballot-how-to-mark = Отметьте не больше { $most } и подтвердите. Повторное нажатие снимает отметку.
 ballot-how-to-rank = Нажимайте варианты по порядку, начиная с лучшего, и подтвердите. Повторное нажатие убирает вариант. Невыбранные делят последнее место.
-ballot-confirm-open = Выбрано: <b>{ $choice }</b>. Осталось подтвердить.
-ballot-confirm-secret = Выбрано: <b>{ $choice }</b>. Подтвердите: изменить голос будет нельзя.
+ballot-chosen = Вы выбрали: { $choice }
+ballot-confirm-open = Голос ещё не подан, осталось его подтвердить.
+ballot-confirm-secret = Голос ещё не подан. После подтверждения изменить его будет нельзя.
+ballot-panel-receipt = <b>{ $source ->
+        [entered] Голос внесён организатором
+        [hand] Голос записан по поднятой руке
+       *[other] Голос принят
+    }</b> { $day } в { $time }: { $choice }. Код голоса <code>{ $code }</code>
 ballot-confirm = Подтвердить голос
 ballot-receipt = Голос принят: { $name } — <b>{ $choice }</b>.
-    Голосование № { $number }, код голоса <code>{ $code }</code>
+    «{ $question }», код голоса <code>{ $code }</code>
 ballot-receipt-entered = Голос внесён: { $name } — <b>{ $choice }</b>.
-    Голосование № { $number }, код голоса <code>{ $code }</code>
-ballot-receipt-secret = Голос принят: { $name }, голосование № { $number }.
+    «{ $question }», код голоса <code>{ $code }</code>
+ballot-receipt-secret = Голос принят: { $name }, «{ $question }».
     Код голоса <code>{ $code }</code> показан один раз: по нему вы найдёте свой голос в итогах.
-ballot-secret-counted = Голосование № { $number } тайное: ваш голос учтён, но код голоса повторно показать нельзя.
+ballot-secret-counted = Голосование «{ $question }» тайное: ваш голос учтён, но код голоса повторно показать нельзя.
 ballot-not-own-listed_late = Вас внесли в список после начала голосования, поэтому голос считается внесённым организатором.
 ballot-not-own-expired_power = Срок вашей доверенности истёк, поэтому голос считается внесённым организатором. Передайте организаторам новую.
 ballot-not-own-organiser = Вы организатор и уже голосовали от имени другой организации, поэтому этот голос считается внесённым.
 ballot-next-question = Следующий вопрос
+ballot-questions-remain = { $count ->
+        [one] Остался { $count } вопрос
+        [few] Осталось { $count } вопроса
+       *[other] Осталось { $count } вопросов
+    }
 ballot-change-vote = Изменить голос
 ballot-all-answered = На все вопросы есть ответ. Открытый голос можно изменить до закрытия.
-ballot-vote-replaced = Ваш голос в голосовании № { $number } «{ $question }» заменил другой представитель, { $person }.
+ballot-vote-replaced = Ваш голос по вопросу «{ $question }» заменил другой представитель, { $person }.
 ballot-vote-now = Теперь: <b>{ $choice }</b>.
 
 # Votes that staff enter.
@@ -116,61 +175,116 @@ ballot-enter-vote = Внести голос
 ballot-correct-entry = Исправить голос
 ballot-entering = Вы вносите голос за организацию. Он будет помечен, и она об этом узнает.
 ballot-take-back = Убрать внесённый голос
-ballot-taken-back = { $name }: внесённый голос убран.
+ballot-taken-back = Голос, внесённый за { $name }, убран.
 ballot-entered-title = Внесён ваш голос: { $title }
 ballot-vote-entered = Организатор внёс { $count ->
         [1] голос
        *[other] голоса
     } за вашу организацию: { $name }.
-ballot-entered-answer = № { $number } «{ $question }» — <b>{ $choice }</b>
+ballot-entered-answer = «{ $question }» — <b>{ $choice }</b>
 ballot-entered-if-wrong = Если это ошибка, проголосуйте сами, а после закрытия добавьте особое мнение.
-ballot-vote-taken-back = Организатор убрал голос, внесённый за вашу организацию: { $name }.
-    Голосование № { $number } «{ $question }».
+ballot-vote-taken-back = Организатор убрал голос по вопросу «{ $question }», внесённый за вашу организацию, { $name }.
 
 # Typed votes and codes.
 
 ballot-secret-not-by-text = <b>Голосование тайное, словами голосовать нельзя.</b> Ваше сообщение не учтено, не сохранено и никому не передано. Если в нём было что-то ещё, отправьте это снова, не называя свой выбор.
-ballot-code-found = Голосование № { $number } «{ $question }». Голос под этим кодом:
+ballot-code-found = Голос под этим кодом по вопросу «{ $question }»:
 ballot-code-not-published = В подведённых итогах такого кода нет. Проверьте его или повторите после закрытия голосования. Заменённые голоса не публикуются. Ваше сообщение не сохранено.
 
 # The result.
 
-result-verdict = <b>{ $verdict }</b>{ $state ->
-        [unsigned] . Итог вступит в силу, когда подпишут протокол.
-        [correctable] . Итог станет окончательным, когда подпишут протокол.
-        [undecided] , голосование не состоялось.
-        [cancelled] . Итог отменён и силы не имеет.
-       *[final] { "" }
+result-motion-adopted = За — { $votes ->
+        [one] { $votes } голос
+        [few] { $votes } голоса
+       *[other] { $votes } голосов
+    } из { $base }, нужно было { $needed }.
+result-motion-rejected = За — { $votes } из { $base }, а нужно было { $needed }.
+result-winner = За вариант «{ $option }» — { $votes ->
+        [one] { $votes } голос
+        [few] { $votes } голоса
+       *[other] { $votes } голосов
+    } из { $base }, нужно было { $needed }.
+result-quorum-missed = Для кворума не хватило { $count ->
+        [one] { $count } организации
+       *[other] { $count } организаций
+    }.
+result-unsigned = Итог вступит в силу, когда подпишут протокол.
+result-correctable = Итог станет окончательным, когда подпишут протокол.
+result-undecided = Голосование не состоялось.
+result-cancelled = Итог отменён и силы не имеет.
+result-final-since = Итог вступил в силу { $day }
+result-bars = Как распределились голоса
+result-share = · { $percent } %
+result-place = { $place }-е место
+result-mark-needed = нужно { $needed }
+result-took-part = Участвовали
+result-count = Подсчёт
+result-fact-recorded = Решение
+result-fact-votes = Голоса
+result-fact-code = Код проверки
+result-code = <code>{ $code }</code>
+result-all-own = все поданы лично
+result-not-own = { $count ->
+        [one] { $count } из { $total } считается внесённым
+       *[other] { $count } из { $total } считаются внесёнными
     }
-result-winners = Выбор: { $options }
-result-elected = Избраны: { $options }
+ballot-votes = Кто как голосовал
+ballot-votes-none = Не голосовали
+ballot-votes-first-places = Здесь указано, кто какой вариант поставил первым. Полный порядок — в подробностях.
+ballot-votes-not-public = Голоса публикуются поимённо только после подсчёта и только в открытом голосовании.
 result-leaders = { $count ->
-        [1] Впереди: { $options }
-       *[other] Во второй тур выходят: { $options }
+        [1] Впереди { $options }.
+       *[other] Во второй тур выходят { $options }.
     }
-result-tied = Поровну: { $options }
-result-evenly-split = Голоса разделились поровну: { $options }
+result-tied = Поровну набрали { $options }.
+result-evenly-split = Голоса разделились поровну: { $options }.
 result-tally = { $choice }: { $votes }
 result-choice-for = За
 result-choice-against = Против
 result-choice-abstain = Воздержались
 result-choice-against_all = Против всех
-result-more-options = Остальные варианты ({ $count }) — в подробностях.
+result-more-options = Ещё { $count ->
+        [one] { $count } вариант
+        [few] { $count } варианта
+       *[other] { $count } вариантов
+    } — в подробностях.
 result-turnout = Участвовали { $took_part } из { $eligible }{ $quorum ->
         [0] .
        *[other] , кворум — { $quorum }.
     }
-result-silent = Присутствовали, но не голосовали: { $count }.
-result-invalid = Недействительных бюллетеней: { $count }.
-result-needed = Нужно голосов: { $needed }.
-result-empty-seats = Не занято мест: { $count }.
+result-silent = Из присутствовавших { $count ->
+        [one] { $count } не голосовала
+       *[other] { $count } не голосовали
+    }.
+result-invalid = { $count ->
+        [one] { $count } бюллетень недействителен
+        [few] { $count } бюллетеня недействительны
+       *[other] { $count } бюллетеней недействительны
+    }.
+result-needed = Для победы нужно было набрать { $needed ->
+        [one] { $needed } голос
+        [few] { $needed } голоса
+       *[other] { $needed } голосов
+    }.
+result-empty-seats = { $count ->
+        [one] { $count } место не занято
+        [few] { $count } места не заняты
+       *[other] { $count } мест не заняты
+    }.
 result-withheld = Тайно проголосовало меньше кворума, поэтому голоса не публикуются.
-result-check-code = Контрольный код: <code>{ $code }</code>
-result-dissents = Особых мнений: { $count }, они в подробностях.
+result-check-code = Код проверки <code>{ $code }</code>
+result-dissents = { $count ->
+        [one] Записано { $count } особое мнение
+        [few] Записано { $count } особых мнения
+       *[other] Записано { $count } особых мнений
+    }, они в подробностях.
+result-no-dissents = Пока нет. Ваше встанет рядом с решением.
 
 # The details.
 
-ballot-details-heading = Голосование № { $number }: подробности
+ballot-details-heading = Подробности голосования № { $number }
+ballot-rules = Правила
+ballot-verify = Как проверить итог
 ballot-fact-body = Орган
 ballot-fact-quorum = Кворум
 ballot-fact-majority = Для решения
@@ -189,16 +303,16 @@ ballot-rule-quorum = { $rule ->
 ballot-rule-majority = { $rule ->
         [plurality] больше голосов, чем у остальных вариантов
        *[other] { $rule ->
-            [two_thirds] не менее двух третей
-            [three_quarters] не менее трёх четвертей
-            [unanimous] голоса всех
-           *[majority] больше половины
+            [two_thirds] не менее двух третей голосов
+            [three_quarters] не менее трёх четвертей голосов
+            [unanimous] согласие всех
+           *[majority] больше половины голосов
         } { $base ->
             [eligible] организаций с правом голоса
            *[participating] участвующих, считая воздержавшихся
         }
     }
-ballot-rule-schulze = победа в попарных сравнениях (метод Шульце)
+ballot-rule-schulze = победить в попарных сравнениях (метод Шульце)
 ballot-rule-order-only = победителя нет, варианты только упорядочиваются
 ballot-force-advisory = рекомендация
 ballot-force-founding_preparatory = подготовка к учреждению; само учреждение оформляют и подписывают все учредители
@@ -213,7 +327,7 @@ ballot-secrecy-limits = <b>Пределы тайны.</b> Выбор храни�
 ballot-file = Файл голосования
 ballot-file-not-yet = Файл появится после подсчёта голосов.
 ballot-file-hash = SHA-256 файла голосования: <code>{ $sha256 }</code>
-ballot-code-hint = Чтобы найти свой голос, пришлите его код сообщением или введите на этой странице сайта.
+ballot-code-hint = Свой голос можно найти по коду из подтверждения: пришлите код боту или введите на этой странице сайта.
 ballot-code-field = Код голоса
 ballot-previous-round = Предыдущий тур
 ballot-all-options = Все варианты

@@ -1,8 +1,11 @@
 # Labels for the legal form guide; the content is in a data file.
 
 guide = Правовые формы
-guide-body = Формы специализированной организации кластера.
-guide-form = <b>{ $fit }:</b> { $reason }.
+guide-aside = Справка
+guide-aside-text = Чем различаются ассоциация, АНО, фонд и другие формы.
+guide-body = В какой форме можно создать специализированную организацию кластера и насколько каждая для этого подходит.
+guide-form = { $reason }.
+guide-more = Подробнее
 guide-fit-high = Подходит
 guide-fit-medium = Возможно
 guide-fit-low = Скорее не подходит
@@ -17,11 +20,10 @@ guide-exit = Выход
 guide-laws = Закон
 guide-back = Все формы
 guide-column-form = Форма
-guide-column-fit = Оценка
-guide-column-reason = Почему
 guide-put-to-vote = Поставить на голосование
 guide-add-ballot = Голосование о правовой форме
-guide-compare = Сравнить формы
+guide-compare = Сравнение форм
+guide-resolution-gist = Создать специализированную организацию кластера в той форме, которая победит, или возложить её функции на действующую.
 guide-comparison = Сравнение правовых форм
 guide-labelled = { $label }: { $text }
 guide-back-to-comparison = К сравнению
@@ -38,13 +40,13 @@ guide-option-other = Другая форма
 
 # These are stored with a ballot when it is prepared.
 
-guide-hint-association = Один участник — один голос, свободный выход
-guide-hint-ano = Без членства, управляют учредители
-guide-hint-ooo = Голоса и прибыль по долям
-guide-hint-nao = Голоса по акциям, для инвесторов
-guide-hint-fund = Для грантов, без членства
-guide-hint-economic_partnership = Редкая форма, гибкие правила
-guide-hint-existing_organisation = Без нового юридического лица
+guide-hint-association = Один участник — один голос, свободный вход и выход
+guide-hint-ano = Некоммерческая организация, которой управляют учредители
+guide-hint-ooo = Голоса зависят от долей; можно распределять прибыль
+guide-hint-nao = Голоса зависят от акций; удобно для инвесторов
+guide-hint-fund = Членства нет; подходит для грантов
+guide-hint-economic_partnership = Редкая форма с гибкими правилами, до 50 участников
+guide-hint-existing_organisation = Без нового юридического лица; её выберут отдельно
 guide-hint-other = Её выберут отдельным решением
 guide-resolution-association = Создать специализированную организацию кластера в форме ассоциации (союза).
 guide-resolution-ano = Создать специализированную организацию кластера в форме автономной некоммерческой организации.

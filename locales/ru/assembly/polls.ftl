@@ -1,11 +1,7 @@
 # Polls: the form, the notice, the results and entering an answer.
 
 polls = Опросы
-polls-none = Опросов пока не было.
 poll-new = Новый опрос
-poll-status-open = опрос, закроется { $at }
-poll-status-closed = опрос закрыт
-poll-status-cancelled = опрос отозван
 
 record-name-poll = Опрос
 form-name-poll = новый опрос

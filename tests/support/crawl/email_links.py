@@ -36,8 +36,8 @@ OPEN_TO_LINKS = {
     *("ShowAnnouncement", "Acknowledge", "GetStoredFile", "GetGeneratedFile"),
     *("ShowMeeting", "ShowAgenda", "RecordRsvp", "ShowActionItem"),
     *("ShowMinutes", "ShowMinutesFiles", "GetMinutesFile", "GetMinutesScan"),
-    *("ShowBallot", "ShowBallotDetails", "ShowAbsenteeVote", "ShowDiscussion"),
-    *("ShowResolutions", "CompareLegalForms", "ShowComparedForm"),
+    *("ShowBallot", "ShowBallotDetails", "ShowBallotVotes", "ShowAbsenteeVote"),
+    *("ShowDiscussion", "ShowResolutions", "CompareLegalForms", "ShowComparedForm"),
     *("ShowPoll", "ShowPollFor", "ShowPollAnswers", "AnswerPoll"),
     *("ShowDocument", "ShowVersion", "ShowReview", "ShowInboxAnswer"),
 }

@@ -5,8 +5,9 @@ is scheduled, opened with one notice for all its questions, and closed by a job.
 Telegram was down for over an hour of its last day, it runs one more working day, once.
 
 * `forms`, `services`, `views` and `handlers`: the vote from its form to its result.
+* `cards`: its page. A vote on one question has no page but that of its ballot.
 * `rules`: deadlines, and how a typed list becomes several questions.
 * `proposals`: lets other packages open the form with a ballot that is already worded.
-* `overview`: the Ballots section of the menu.
+* `overview`: the Ballots section of the menu, which lists polls too.
 * `guide` and `legal_forms`: the guide to legal forms, and its comparison for a ballot.
 """

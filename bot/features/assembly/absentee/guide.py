@@ -12,6 +12,7 @@ from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
+    Aside,
     Block,
     Button,
     Column,
@@ -19,17 +20,18 @@ from bot.framework.screen import (
     Heading,
     Row,
     Screen,
+    Status,
     Table,
     Text,
     screen,
 )
 from bot.lib.refusal import Refusal
 
-_SUITABILITY_LABELS = {
-    Suitability.HIGH: Text("guide-fit-high"),
-    Suitability.MEDIUM: Text("guide-fit-medium"),
-    Suitability.LOW: Text("guide-fit-low"),
-    Suitability.NONE: Text("guide-fit-none"),
+_SUITABILITY = {
+    Suitability.HIGH: Status(Text("guide-fit-high"), "good"),
+    Suitability.MEDIUM: Status(Text("guide-fit-medium"), "active"),
+    Suitability.LOW: Status(Text("guide-fit-low")),
+    Suitability.NONE: Status(Text("guide-fit-none")),
 }
 
 routes = Routes(Permission.READ, section=callbacks.ShowBallots)
@@ -41,25 +43,22 @@ def show_guide(request: Request) -> Screen:
     language = request.language
 
     def to_row(form: LegalForm) -> Row:
-        details = (_SUITABILITY_LABELS[form.fit], form.fit_reason[language])
-        link = callbacks.ShowLegalForm(guide.forms.index(form))
-        return Row(form.short_name[language], details, link)
+        return Row(
+            form.short_name[language],
+            [form.fit_reason[language]],
+            link=callbacks.ShowLegalForm(guide.forms.index(form)),
+            status=_SUITABILITY[form.fit],
+        )
 
-    columns = [
-        Column(Text("guide-column-form")),
-        Column(Text("guide-column-fit")),
-        Column(Text("guide-column-reason"), is_main=False),
-    ]
     buttons = []
     if request.actor.is_organiser:
         put_to_vote = Button(Text("guide-put-to-vote"), callbacks.NewLegalFormBallot())
         buttons.append(put_to_vote.as_primary())
     buttons.append(Button(Text("menu-ballots"), callbacks.ShowBallots()).as_back())
     return screen(
-        Heading(Text("guide")),
-        Text("guide-body"),
-        Table(guide.forms, to_row, columns),
-        Text.of("as-is", text=guide.disclaimer[language]),
+        Heading(Text("guide"), summary=Text("guide-body")),
+        Table(guide.forms, to_row),
+        Aside(Text.of("as-is", text=guide.disclaimer[language])),
         buttons=buttons,
         source=callbacks.ShowGuide(),
     )
@@ -91,10 +90,13 @@ def _describe_form(request: Request, index: int) -> list[Block]:
         "guide-laws": "; ".join(law[language] for law in form.laws),
     }
     return [
-        Heading(form.name[language]),
-        Text.of("guide-form", fit=_SUITABILITY_LABELS[form.fit], reason=form.fit_reason[language]),
+        Heading(
+            form.name[language],
+            summary=Text.of("guide-form", reason=form.fit_reason[language]),
+            status=_SUITABILITY[form.fit],
+        ),
         Facts(facts),
-        Text.of("as-is", text=guide.disclaimer[language]),
+        Aside(Text.of("as-is", text=guide.disclaimer[language])),
     ]
 
 
@@ -119,7 +121,7 @@ def compare_forms(request: Request, ballot: Ballot) -> Screen:
 
     def to_page_row(form: LegalForm) -> Row:
         cells = (form.pros[language], form.cons[language], form.founders[language])
-        more = Button(Text("ballot-details"), show_form(form))  # a link would hide cells on a phone
+        more = Button(Text("guide-more"), show_form(form))  # a link would hide cells on a phone
         return Row(form.short_name[language], cells, buttons=[more])
 
     def to_chat_row(form: LegalForm) -> Row:

@@ -6,7 +6,7 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.absentee import forms, guide, overview, services, views
+from bot.features.assembly.absentee import cards, forms, guide, overview, services, views
 from bot.features.assembly.absentee.proposals import propose
 from bot.features.assembly.ballot_words import (
     show_question,
@@ -19,19 +19,18 @@ from bot.features.assembly.ballots.new_body import add_new_body
 from bot.features.assembly.counting.majorities import fit_to_body
 from bot.features.assembly.decisions.wording import voted_resolution
 from bot.features.assembly.discussion.views import reminder_part
-from bot.features.assembly.minutes.views import card_part
 from bot.features.assembly.models import AbsenteeVote, Ballot, Body, LegalForce, Stage
-from bot.features.assembly.operations import absentee, ballots
+from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.policies import MEETING_POLICY
-from bot.features.assembly.views import body_as_object, body_name
+from bot.features.assembly.views import body_as_object
 from bot.features.people.reachability import list_unable_to_vote, unreachable_names_lines
+from bot.framework import dates
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, merge_features
 from bot.framework.forms.engine import Answers, answers_to_submit
 from bot.framework.permissions import Permission
-from bot.framework.records import access, copies, responses
-from bot.framework.records.cards import card
+from bot.framework.records import access, copies
 from bot.framework.records.declaration import (
     Editing,
     Messages,
@@ -45,14 +44,9 @@ from bot.framework.records.models import Response
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
-    Block,
     Button,
-    Facts,
-    Row,
     Screen,
-    Table,
     Text,
-    Value,
     screen,
 )
 from bot.lib.refusal import Refusal
@@ -97,6 +91,7 @@ ABSENTEE_VOTE = RecordType[AbsenteeVote](
         delete=services.delete,
         is_relied_on=services.is_relied_on,
         cancel=services.cancel,
+        cancel_wording="ballot",
         # After the close, each result is cancelled by itself.
         is_permanent=lambda _context, vote: bool(vote.closed_at),
     ),
@@ -127,86 +122,7 @@ routes = Routes(Permission.MANAGE, section=callbacks.ShowBallots)
     allows_email_link=True,
 )
 def show_vote(request: Request, absentee_vote: AbsenteeVote) -> Screen:
-    vote = absentee_vote
-    part = _result_part(request, vote) if vote.closed_at else _open_part(request, vote)
-
-    facts: dict[str, Value] = {}
-    body = request.store.bodies.get(vote.body_id)
-    if not body.is_assembly:
-        facts["label-absentee_body"] = body_name(body)
-    facts["absentee-state"] = views.status(vote, request.now)
-    if vote.stage(request.now) is Stage.BEFORE:
-        facts["label-absentee_open_until"] = vote.ends_at
-
-    blocks: list[Block] = []
-    if vote.cancel_reason:
-        blocks.append(Text.of("ballot-cancelled-because", reason=vote.cancel_reason))
-    blocks += part.blocks
-    blocks.append(Facts(facts))
-    blocks.append(Table(_list_links(vote), lambda row: row))
-    return card(request, vote, *blocks, heading=views.heading(vote), buttons=part.buttons)
-
-
-def _list_links(vote: AbsenteeVote) -> list[Row]:
-    """Return the links to each question and to what is voted on.
-
-    They are rows rather than buttons, to leave room for Cancel among the buttons.
-    """
-    rows = []
-    for number, ballot in enumerate(vote.ballots, 1):
-        if len(vote.ballots) == 1:
-            label = Text("absentee-to-question")
-        else:
-            label = Text.of("absentee-to-numbered", number=number)
-        rows.append(Row(label, link=callbacks.ShowBallot(ballot.id)))
-    for button in views.reference_buttons(vote):
-        rows.append(Row(button.label, link=button.callback))
-    return rows
-
-
-def _open_part(request: Request, vote: AbsenteeVote) -> Screen:
-    """Return the questions, with what the user can do before the count."""
-    stage = vote.stage(request.now)
-    is_staff = request.actor.is_organiser
-    buttons: list[Button] = []
-    has_choices = False
-    if stage is Stage.BEFORE:
-        if not any(ballots.must_be_edited(request, ballot) for ballot in vote.ballots):
-            send_now = Button(Text("absentee-send-now"), callbacks.SendNow(vote.id))
-            buttons.append(send_now.as_primary())
-        if len(vote.ballots) < forms.MAX_QUESTIONS:
-            buttons.append(Button(Text("absentee-add-question"), callbacks.AddQuestion(vote.id)))
-    elif stage is Stage.RUNNING:
-        own_ids = set(absentee.list_voter_ids(request, vote)) & set(request.list_acting_ids())
-        all_responses = responses.list_for(request, vote)
-        answered_ids = {
-            response.organisation_id for response in all_responses if response.answered_at
-        }
-        if own_ids - answered_ids:
-            buttons += views.voting_buttons(vote)
-            has_choices = views.takes_one_press(vote)
-        elif own_ids:
-            my_vote = Button(Text("absentee-my-vote"), callbacks.StartVoting(vote.id, 0))
-            buttons.append(my_vote.as_option())
-        if is_staff and services.may_close_early(request, vote):
-            buttons.append(
-                Button(Text("absentee-close"), callbacks.CloseEarly(vote.id)).as_primary()
-            )
-    elif vote.cancel_reason and is_staff:
-        buttons.append(record.corrected_button(vote.ballots[0]))
-    if vote.cancel_reason:
-        return screen(show_question(vote.title), buttons=buttons)
-    return screen(*views.question_blocks(request, vote, has_buttons=has_choices), buttons=buttons)
-
-
-def _result_part(request: Request, vote: AbsenteeVote) -> Screen:
-    """Return the results of a closed vote, with its minutes and any next round."""
-    outcomes = {ballot.id: ballots.count(request, ballot) for ballot in views.list_standing(vote)}
-    minutes = card_part(request, vote)
-    buttons = list(minutes.buttons)
-    if request.actor.is_organiser:
-        buttons += views.next_round_buttons(request, vote, outcomes)
-    return screen(*views.result_blocks(request, vote, outcomes), *minutes.blocks, buttons=buttons)
+    return cards.show_card(request, absentee_vote)
 
 
 # Creating
@@ -226,7 +142,9 @@ def describe_sending(request: Request, answers: Answers) -> Text:
 
     roll = build_roll(request, vote, first)
     voter_ids = [entry.organisation_id for entry in roll if not entry.is_left_out]
-    preview = Text.of("absentee-preview", count=len(voter_ids), at=vote.ends_at)
+    preview = Text.of(
+        "absentee-preview", count=len(voter_ids), until=dates.until_time(request, vote.ends_at)
+    )
     if len(vote.ballots) > 1:
         lines.append(Text.of("absentee-preview-questions", count=len(vote.ballots)))
     if request.store.bodies.get(vote.body_id).terms.legal_force is LegalForce.STATUTORY:

@@ -2,28 +2,38 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
+from functools import partial
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.absentee import rules, views
 from bot.features.assembly.ballot_words import (
     show_question,
+    show_stored_title,
 )
 from bot.features.assembly.ballots import views as ballot_views
-from bot.features.assembly.models import Ballot, Meeting, Stage
+from bot.features.assembly.models import Ballot, ClosedBallot, Meeting, Stage
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.policies import may_see
+from bot.features.assembly.polls.models import Poll
 from bot.features.home.views import menu_button
+from bot.framework import dates
+from bot.framework.callbacks import Callback
 from bot.framework.feature import PRIORITY_AT_RISK, Feature, MenuSection, Task
+from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
 from bot.framework.records import responses
 from bot.framework.records.callbacks import ShowCallList
+from bot.framework.records.models import Subject
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
+    Aside,
     Block,
     Button,
+    Callout,
     Heading,
     Icon,
     Row,
@@ -31,22 +41,47 @@ from bot.framework.screen import (
     Status,
     Table,
     Text,
+    joined,
     screen,
 )
 
+MAX_ROW_TITLE_CHARS = 140
+
 routes = Routes(Permission.READ, section=callbacks.ShowBallots)
-routes.tab(MenuSection.BALLOTS, callbacks.ShowBallots(), "menu-ballots", 1)
+routes.tab(MenuSection.BALLOTS, callbacks.ShowBallots(), "ballots-tab-open", 1)
+routes.tab(MenuSection.BALLOTS, callbacks.ShowClosedBallots(), "ballots-tab-closed", 2)
 
 
-def _to_row(item: Meeting | Ballot, now: datetime) -> Row:
-    if isinstance(item, Meeting):
+def _row_title(ballot: Ballot) -> Text:
+    words = ballot.correction or ballot.question
+    return show_question(words, partial(shorten, limit=MAX_ROW_TITLE_CHARS))
+
+
+def _to_row(request: Request, item: Meeting | Ballot | Poll) -> Row:
+    """Return the row of something that takes answers or is about to, or of an unsigned result."""
+    if isinstance(item, Ballot):
         return Row(
-            show_question(item.title),
-            [views.status(item, now)],
-            link=callbacks.ShowAbsenteeVote(item.id),
+            _row_title(item),
+            [Text("ballots-kind-hall")],
+            link=callbacks.ShowBallot(item.id),
+            lead=Icon.VOTE,
+            status=ballot_views.status(item),
         )
-    title = show_question(item.correction or item.question, shorten)
-    return Row(title, [ballot_views.status(item)], link=callbacks.ShowBallot(item.id))
+    if isinstance(item, Poll):
+        return Row(
+            item.question,
+            [joined(Text("ballots-kind-poll"), dates.until_time(request, item.closes_at))],
+            link=callbacks.ShowPoll(item.id),
+            lead=Icon.PEOPLE,
+            status=Status(Text("ballots-poll-open"), "active"),
+        )
+    return Row(
+        show_question(item.title),
+        [joined(Text("ballots-kind-remote"), dates.until_time(request, item.ends_at))],
+        link=callbacks.ShowAbsenteeVote(item.id),
+        lead=Icon.VOTE,
+        status=views.status(request, item),
+    )
 
 
 def _list_open(request: Request) -> list[Meeting | Ballot]:
@@ -60,39 +95,131 @@ def _list_open(request: Request) -> list[Meeting | Ballot]:
     return [*in_halls, *running]
 
 
+def _find_own_states(request: Request) -> dict[Subject, Status]:
+    """Return whether the user's organisations have answered, for each record that asks them."""
+    own_ids = [organisation.id for organisation in request.list_own_organisations()]
+    states = {}
+    for response in responses.list_given_by(request, own_ids):
+        states[response.subject] = Status(Text("ballots-has-answered"), "good")
+    for response in responses.list_owed_by(request, request.actor.id):
+        states[response.subject] = Status(Text("ballots-awaits-answer"), "active")
+    return states
+
+
+def _list_unsigned_rows(request: Request, all_votes: Sequence[Meeting]) -> list[Row]:
+    """Return each hall ballot and each absentee vote whose result awaits a signature."""
+    votes_by_id = {vote.id: vote for vote in all_votes}
+    ballots_by_page: dict[Callback, list[Ballot]] = {}
+    for ballot in request.store.ballots.list_unfinished():
+        if not ballot.awaits_signature:
+            continue
+        page: Callback = callbacks.ShowBallot(ballot.id)
+        if ballot.meeting_id in votes_by_id:
+            page = callbacks.ShowAbsenteeVote(ballot.meeting_id)
+        ballots_by_page.setdefault(page, []).append(ballot)
+
+    rows = []
+    for page, (first, *others) in ballots_by_page.items():
+        row = replace(_to_row(request, first), link=page, group=Text("ballots-unsigned"))
+        vote = votes_by_id.get(first.meeting_id)
+        if vote:
+            row = replace(
+                row, title=show_question(vote.title), details=[Text("ballots-kind-remote")]
+            )
+        if others:
+            row = replace(row, status=Status(Text("absentee-state-unsigned"), "warning"))
+        rows.append(row)
+    return rows
+
+
 @routes.page(callbacks.ShowBallots, path="/ballots", command="ballots")
 def show_ballots(request: Request) -> Screen:
-    """List what is open, every result that awaits a signature, and the other absentee votes."""
+    """List what takes answers, then the unsent votes, and every result that awaits a signature."""
     store = request.store
-    open_items = _list_open(request)
+    own_states = _find_own_states(request)
+    open_polls = [poll for poll in store.polls.list_all() if poll.is_open(request.now)]
+    items: list[Meeting | Ballot | Poll] = [*_list_open(request), *reversed(open_polls)]
+    rows = []
+    for item in items:
+        row = _to_row(request, item)
+        rows.append(replace(row, status=own_states.get(Subject.of(item), row.status)))
+
+    blocks: list[Block] = []
+    if not rows:
+        blocks.append(_empty_callout(request))
     all_votes = store.meetings.list_all(is_remote=True)
-    remote_ids = {vote.id for vote in all_votes}
-    unsigned = [ballot for ballot in store.ballots.list_unfinished() if ballot.awaits_signature]
-    unsigned_meeting_ids = {ballot.meeting_id for ballot in unsigned}
-    unsigned_in_halls = [ballot for ballot in unsigned if ballot.meeting_id not in remote_ids]
-    other_votes = [vote for vote in all_votes if vote not in open_items and may_see(request, vote)]
-    other_votes.sort(key=lambda vote: vote.id not in unsigned_meeting_ids)  # unsigned ones first
-    items = [*open_items, *unsigned_in_halls, *other_votes]
+    for vote in all_votes:
+        if vote.stage(request.now) is Stage.BEFORE and may_see(request, vote):
+            rows.append(replace(_to_row(request, vote), group=Text("ballots-unsent")))
+    rows += _list_unsigned_rows(request, all_votes)
+    blocks.append(Table(rows, lambda row: row))
+    guide = Button(Text("guide"), callbacks.ShowGuide())
+    blocks.append(Aside(Heading(Text("guide-aside"), link=guide), Text("guide-aside-text")))
+    return _list_screen(request, callbacks.ShowBallots(), blocks)
 
-    def to_row(item: Meeting | Ballot) -> Row:
-        row = _to_row(item, request.now)
-        if isinstance(item, Meeting) and item.id in unsigned_meeting_ids:
-            return replace(row, details=[Status(Text("absentee-state-unsigned"), "warning")])
-        return row
 
+def _empty_callout(request: Request) -> Callout:
+    text = Text("ballots-none-for-member")
+    if request.actor.is_organiser:
+        text = Text("ballots-none-for-staff")
+    return Callout("neutral", Text("ballots-none"), text=text)
+
+
+@routes.page(callbacks.ShowClosedBallots, path="/closed-ballots")
+def show_closed_ballots(request: Request) -> Screen:
+    """List the counted and cancelled ballots with their outcomes, and the closed polls."""
+    items: list[ClosedBallot | Poll] = [*request.store.absentee_votes.list_closed_ballots()]
+    for poll in request.store.polls.list_all():
+        is_visible = request.actor.is_organiser or not poll.cancel_reason
+        if is_visible and not poll.is_open(request.now):
+            items.append(poll)
+
+    def closing_time(item: ClosedBallot | Poll) -> datetime:
+        if isinstance(item, Poll):
+            return min(item.closes_at, request.now)
+        return item.at
+
+    def to_row(item: ClosedBallot | Poll) -> Row:
+        day = dates.local_day(request, closing_time(item))
+        return replace(_closed_row(item), lead=day, group=dates.month_and_year(day))
+
+    items.sort(key=closing_time, reverse=True)
+    content: Block = Table(items, to_row)
+    if not items:
+        content = Callout("neutral", Text("ballots-no-results"), text=Text("ballots-results-come"))
+    return _list_screen(request, callbacks.ShowClosedBallots(), [content])
+
+
+def _closed_row(item: ClosedBallot | Poll) -> Row:
+    if isinstance(item, Poll):
+        state = Text("ballots-poll-closed")
+        if item.cancel_reason:
+            state = Text("ballots-poll-cancelled")
+        return Row(item.question, link=callbacks.ShowPoll(item.id), status=Status(state))
+
+    ballot = item.to_ballot()
+    kind = Text("ballots-kind-hall")
+    if item.is_remote:
+        kind = Text("ballots-kind-remote")
+    winners = None
+    if item.winners:
+        winners = ballot_views.join_texts(map(show_stored_title, item.winners.splitlines()))
+    return Row(
+        _row_title(ballot),
+        [joined(winners, item.body, kind)],
+        link=callbacks.ShowBallot(ballot.id),
+        status=ballot_views.status(ballot),
+    )
+
+
+def _list_screen(request: Request, tab: Callback, blocks: Sequence[Block]) -> Screen:
     buttons = []
     if request.actor.is_organiser:
         buttons.append(Button(Text("absentee-new"), callbacks.NewAbsenteeVote()).as_primary())
-    buttons += [
-        Button(Text("ballots-decisions"), callbacks.ShowDecisions()),
-        Button(Text("ballots-polls"), callbacks.ShowPolls()).as_section(),
-        Button(Text("guide"), callbacks.ShowGuide()),
-        menu_button(),
-    ]
-    content: Block = Table(items, to_row) if items else Text("ballots-none")
-    return screen(
-        Heading(Text("menu-ballots")), content, buttons=buttons, source=callbacks.ShowBallots()
-    )
+        buttons.append(Button(Text("poll-new"), callbacks.NewPoll()))
+    buttons += list_tabs(request, tab)
+    buttons.append(menu_button())
+    return screen(Heading(Text("menu-ballots")), *blocks, buttons=buttons, source=tab)
 
 
 @routes.page(callbacks.ShowOpenBallots)

@@ -325,7 +325,7 @@ def _extend(context: Context, vote: AbsenteeVote) -> None:
     copies.post_new_date(context, vote, context.now)
     context.notify_all(
         context.store.copies.list_addressees(_with_staff(context, audience(context, vote))),
-        views.extension_notice(vote),
+        views.extension_notice(context, vote),
         kind=EXTENDED,
         about=vote,
         not_before=context.app.calendar.next_sending_time(context.now),

@@ -23,7 +23,8 @@ from bot.features.assembly.ballots.forms import (
 from bot.features.assembly.ballots.hall import send_ballot
 from bot.features.assembly.ballots.new_body import add_new_body
 from bot.features.assembly.ballots.record import BALLOT
-from bot.features.assembly.ballots.views import result_blocks, round_note
+from bot.features.assembly.ballots.results import result_blocks
+from bot.features.assembly.ballots.views import round_note
 from bot.features.assembly.callbacks import HandMark
 from bot.features.assembly.decisions.wording import starts_with_verb
 from bot.features.assembly.models import ABSTAIN, FOR, AgendaItem, Ballot, Meeting, Procedure, Stage

@@ -11,6 +11,7 @@ from bot.features.assembly.agenda.item_state import load_item_state
 from bot.features.assembly.agenda.rules import ABSENT
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.ballots import views as ballot_views
+from bot.features.assembly.ballots.results import result_blocks
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, RollEntry, Threshold
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
@@ -55,7 +56,7 @@ def hall_page(request: Request, hall: Hall, mark: str = "") -> Screen:
 
     blocks: list[Block | None] = [_motion_callout(request, hall)]
     if ballot.verdict:
-        blocks += ballot_views.result_blocks(ballot, count_box(ballot, hall.box))
+        blocks += result_blocks(ballot, count_box(ballot, hall.box))
     elif ballot.is_open and not ballot.is_on_paper and hall.present:
         blocks.append(_figures(hall))
     if hall.has_table:

@@ -12,6 +12,7 @@ from bot.features.assembly.agenda.rules import ABSENT
 from bot.features.assembly.attendance.cards import who_came_button
 from bot.features.assembly.ballot_words import show_question, show_title
 from bot.features.assembly.ballots import views as ballot_views
+from bot.features.assembly.ballots.results import result_blocks
 from bot.features.assembly.counting.choices import selected_keys
 from bot.features.assembly.counting.rules import count_box, may_have_next_round
 from bot.features.assembly.models import FOR, Ballot, Procedure, RollEntry, Stage
@@ -63,7 +64,7 @@ def chat_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[in
         blocks.append(lines(*notes))
     state = _list_counts(hall)
     if ballot.verdict:
-        blocks += ballot_views.result_blocks(ballot, count_box(ballot, hall.box))
+        blocks += result_blocks(ballot, count_box(ballot, hall.box))
     state += list_hints(hall)
     if len(entries) > page_rows:
         state.append(Text("hall-hint-search"))

@@ -8,6 +8,7 @@ from bot.features.assembly.attendance.quorum import quorum_figures
 from bot.features.assembly.attendance.seats import count_quorum
 from bot.features.assembly.ballot_words import show_question, show_titles
 from bot.features.assembly.ballots import views as ballot_views
+from bot.features.assembly.ballots.results import result_blocks
 from bot.features.assembly.models import Ballot, Meeting, Stage
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.agenda import find_current
@@ -96,7 +97,7 @@ def projector_screen(context: Context, meeting: Meeting) -> Screen:
         number = items[last.agenda_item_id].number
         question = show_question(last.correction or last.question)
         blocks.append(Text.of("projector-result", number=number, question=question))
-        blocks += ballot_views.result_blocks(last, ballots.count(context, last))
+        blocks += result_blocks(last, ballots.count(context, last))
     return screen(*blocks, Aside(quorum_figures(count_quorum(context, meeting))))
 
 

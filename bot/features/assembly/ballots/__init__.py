@@ -2,8 +2,9 @@
 
 * `forms` and `record`: preparing, editing, deleting and cancelling it.
 * `resolutions`: reads the resolution of a choice. `legal_form`: the ready-made ballot.
-* `cards`, `details` and `downloads`: its card, its details page and its file.
-* `views` and `roll_changes`: the parts of those screens that other packages show too.
+* `cards`: its one page, with `voting_page` while it is open and `result_page` once it is counted.
+* `details` and `downloads`: its details page and its file.
+* `views`, `question`, `results` and `roll_changes`: the parts that other screens show too.
 * `voting`: the voting buttons and the receipt. `voters` says what a user may see and cast.
 * `hall`: sends an open ballot to the representatives who are in the hall.
 * `typed`: answers typed votes and tracking codes. Typed words never cast a vote.

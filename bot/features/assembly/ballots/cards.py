@@ -1,4 +1,4 @@
-"""The card of a ballot in every state. While the ballot is open it is also the voting screen."""
+"""The one page of a ballot in every state. While the ballot is open, people vote on it."""
 
 from __future__ import annotations
 
@@ -6,89 +6,181 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.ballots import views
-from bot.features.assembly.ballots.voters import (
-    Voter,
-    explain_refusal,
-    list_enterable_ids,
-    list_own_voters,
-)
-from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot_file
+from bot.features.assembly.ballots import question, views
+from bot.features.assembly.ballots.result_page import result_part
+from bot.features.assembly.ballots.voters import list_enterable_ids
+from bot.features.assembly.ballots.voting_page import voting_part
 from bot.features.assembly.counting.rules import count_box, is_unsettled, may_have_next_round
 from bot.features.assembly.decisions import views as decisions
 from bot.features.assembly.discussion.views import discussion_section
-from bot.features.assembly.models import Ballot, BallotBox, Meeting, Stage
-from bot.features.assembly.operations import integrity, votes
+from bot.features.assembly.models import AbsenteeVote, Ballot, BallotBox, Meeting, Stage
+from bot.features.assembly.operations import votes
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.views import show_meeting
+from bot.features.assembly.views import body_name, show_meeting
+from bot.framework import dates
 from bot.framework.callbacks import Callback
-from bot.framework.i18n import refusal_text
-from bot.framework.permissions import Permission
 from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.records.cards import card
+from bot.framework.records.files import file_table
 from bot.framework.request import Request
 from bot.framework.screen import (
+    Aside,
     Block,
     Button,
     ButtonKind,
-    Deadline,
+    Callout,
     Heading,
-    Progress,
+    Icon,
+    Meta,
+    Row,
     Screen,
+    Status,
+    Table,
     Text,
     screen,
 )
 
-MAX_CHOICES_BELOW_STATE = 4
-"""With more buttons than this, a chat shows the question last, below the ballot's state.
-
-A phone then has room only for the end of the text.
-"""
 MAX_DISSENTS_ON_CARD = 2
 
 
 def show_card(request: Request, ballot: Ballot) -> Screen:
+    """Show a ballot. The only question of an absentee vote also has all that concerns the vote."""
     meeting = request.store.meetings.get(ballot.meeting_id)
+    if isinstance(meeting, AbsenteeVote):
+        question_count = len(request.store.ballots.list_for_meeting(meeting.id))
+        if question_count == 1:
+            return show_absentee_vote(request, meeting)
+    own_card = card(request, ballot)
+    back = Button(Text("form-back"), _show_parent(meeting, ballot)).as_back()
+    buttons = [button for button in own_card.buttons if button.kind is not ButtonKind.BACK]
+    return build_page(request, meeting, ballot, screen(buttons=[*buttons, back]))
+
+
+def show_absentee_vote(request: Request, absentee_vote: AbsenteeVote) -> Screen:
+    """Show the vote's page through its route, since this package may not import `absentee`."""
+    callback = callbacks.ShowAbsenteeVote(absentee_vote.id)
+    return request.app.routes[type(callback)].handler(request, callback)
+
+
+def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: Screen) -> Screen:
+    """Return a ballot's page.
+
+    Args:
+        record_part: What the page has from its record, which is the ballot or its absentee vote:
+            buttons such as Edit and Back, and blocks for the aside.
+    """
     box = votes.load_accessible_box(request, ballot)
     if ballot.verdict:
-        part = _result_part(request, meeting, ballot)
+        part = result_part(request, meeting, ballot)
     elif ballot.is_open:
-        part = _voting_part(request, meeting, ballot, box)
+        part = voting_part(request, meeting, ballot, box)
     else:
-        part = _question_part(request, ballot)
+        part = screen(*question.list_blocks(request, meeting, ballot), question.option_list(ballot))
 
-    blocks: list[Block] = []
-    if ballot.cancel_reason:
-        blocks.append(Text.of("ballot-cancelled-because", reason=ballot.cancel_reason))
-    blocks += part.blocks
-    blocks += _dissent_lines(request, ballot)
-    if discussion := discussion_section(request, ballot):
-        blocks.append(discussion)
-    record_card = card(request, ballot, *blocks, heading=Heading(views.number(ballot)))
-
-    staff_buttons = _list_staff_buttons(request, meeting, ballot, box)
-    if any(button.kind in {ButtonKind.PRIMARY, ButtonKind.OPTION} for button in part.buttons):
-        staff_buttons = _as_secondary(staff_buttons)  # a screen has one primary action
-    buttons = [*part.buttons, *staff_buttons, *_list_reference_buttons(ballot)]
-    buttons += [button for button in record_card.buttons if button.kind is not ButtonKind.BACK]
+    dissent_buttons = []
     if not ballot.cancel_reason:
-        buttons += decisions.dissent_buttons(request, ballot, box)
+        dissent_buttons = decisions.dissent_buttons(request, ballot, box)
+    page = screen(
+        _heading(request, meeting, ballot, box),
+        _state_callout(ballot),
+        *part.blocks,
+        Aside(
+            _materials(request, meeting, ballot),
+            *record_part.flat_blocks,
+            *_dissent_blocks(request, ballot, dissent_buttons),
+        ),
+        discussion_section(request, ballot),
+        source=callbacks.ShowBallot(ballot.id),
+    )
+
+    buttons = [*_list_staff_buttons(request, meeting, ballot, box), *record_part.buttons]
     if ballot.is_open and meeting.is_remote and not request.sender.session:
         buttons = _bring_cancel_forward(buttons)
-    buttons.append(Button(Text("form-back"), _show_parent(meeting, ballot)).as_back())
+    buttons += [views.details_button(ballot), *dissent_buttons, *part.buttons]
+    page = replace(page, buttons=_with_one_main_action(page, buttons))
+    if ballot.is_open and request.actor.is_organiser:
+        return replace(page, live=page.source)
+    return page
 
-    is_live = ballot.is_open and request.actor.is_organiser
-    live = record_card.source if is_live else None
-    return replace(record_card, buttons=tuple(buttons), live=live)
+
+def _heading(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox) -> Heading:
+    body = body_name(request.store.bodies.get(meeting.body_id))
+    eyebrow = Text.of("ballot-in-hall", body=body)
+    if meeting.is_remote:
+        eyebrow = Text.of("ballot-remote", body=body)
+
+    status = views.status(ballot)
+    meta = []
+    if ballot.verdict and not ballot.cancel_reason:
+        status = _closed_status(request, ballot)
+        meta.append(_describe_own_vote(request, ballot, box))
+    elif not ballot.cancel_reason:
+        if meeting.is_remote:
+            meta.append(question.deadline_meta(request, meeting))
+        meta.append(question.publicity_meta(ballot))
+    if meeting.is_remote and meeting.stage(request.now) is Stage.BEFORE:
+        status = views.unsent_status(request, meeting)
+    return Heading(
+        question.title(ballot),
+        eyebrow=eyebrow,
+        summary=question.summary(ballot),
+        status=status,
+        meta=meta,
+    )
 
 
-def _list_reference_buttons(ballot: Ballot) -> list[Button]:
-    """Return the buttons that lead to the details, and to what is being voted on."""
-    buttons = [*views.reading_buttons(ballot), views.details_button(ballot)]
-    subject_button = views.subject_button(ballot)
-    if subject_button:
-        buttons.append(subject_button)
-    return buttons
+def _closed_status(request: Request, ballot: Ballot) -> Status:
+    if ballot.awaits_signature and views.status(ballot).tone == "warning":
+        return Status(Text("absentee-state-unsigned"), "warning")
+    day = dates.local_day(request, ballot.closed_at or request.now)
+    return Status(Text.of("absentee-state-closed", at=dates.short_day(request, day)))
+
+
+def _describe_own_vote(request: Request, ballot: Ballot, box: BallotBox) -> Meta:
+    """Say how the reader's only organisation voted in a counted ballot, if that is public."""
+    if ballot.is_secret:
+        return question.publicity_meta(ballot)
+    own_ids = {organisation.id for organisation in request.list_own_organisations()}
+    own_votes = [vote for vote in box.votes.values() if vote.organisation_id in own_ids]
+    if len(own_votes) != 1 or views.takes_several(ballot):
+        return Meta(Icon.CHECK, None)
+    choice = views.choice_text(ballot, own_votes[0].choice)
+    return Meta(Icon.CHECK, Text.of("ballot-meta-own-vote", choice=choice))
+
+
+def _state_callout(ballot: Ballot) -> Callout | None:
+    if ballot.cancel_reason:
+        return views.cancelled_callout(ballot.cancel_reason)
+    if not ballot.opened_at:
+        return Callout("neutral", Text("ballot-is-prepared"))
+    return None
+
+
+def _materials(request: Request, meeting: Meeting, ballot: Ballot) -> Table[Row]:
+    """List what helps to decide: the ballot's subject, the legal forms, and a vote's files."""
+    buttons = [views.subject_button(ballot)]
+    if ballot.is_on_legal_form and not (ballot.verdict or ballot.cancel_reason):
+        buttons.append(views.compare_button(ballot))
+    rows = [Row(button.label, link=button.callback, lead=Icon.FILE) for button in buttons if button]
+    if meeting.is_remote and meeting.files:
+        files = file_table(request, meeting)
+        rows += map(files.to_row, files.items)
+    return Table(rows, lambda row: row, caption=Text("ballot-materials"), min_chat_rows=2)
+
+
+def _dissent_blocks(request: Request, ballot: Ballot, buttons: Sequence[Button]) -> list[Block]:
+    """Return the dissents. If a result has none, whoever may add one is told so."""
+    lines = decisions.dissent_blocks(request, ballot)
+    if len(lines) > MAX_DISSENTS_ON_CARD:
+        lines = [Text.of("result-dissents", count=len(lines))]
+    if not lines and ballot.verdict and buttons:
+        lines = [Text("result-no-dissents")]
+    if not lines:
+        return []
+    caption = Heading(Text("ballot-dissents"))
+    if buttons:
+        caption = replace(caption, link=buttons[0])
+    return [caption, *lines]
 
 
 def _show_parent(meeting: Meeting, ballot: Ballot) -> Callback:
@@ -97,8 +189,18 @@ def _show_parent(meeting: Meeting, ballot: Ballot) -> Callback:
     return callbacks.ShowAgendaItem(ballot.agenda_item_id)
 
 
-def _as_secondary(buttons: Sequence[Button]) -> list[Button]:
-    return [Button(button.label, button.callback) for button in buttons]
+def _with_one_main_action(page: Screen, buttons: Sequence[Button]) -> tuple[Button, ...]:
+    """Return each button once. Only the first is primary, and none if the blocks ask for more."""
+    main_kinds = {ButtonKind.PRIMARY, ButtonKind.OPTION}
+    has_main_action = any(button.kind in main_kinds for button in page.block_buttons)
+    kept: dict[Callback | None, Button] = {}
+    for button in buttons:
+        if button.kind is ButtonKind.PRIMARY and has_main_action:
+            kept.setdefault(button.callback, replace(button, kind=ButtonKind.SECONDARY))
+        else:
+            kept.setdefault(button.callback, button)
+        has_main_action = has_main_action or button.kind is ButtonKind.PRIMARY
+    return tuple(kept.values())
 
 
 def _bring_cancel_forward(buttons: list[Button]) -> list[Button]:
@@ -108,153 +210,7 @@ def _bring_cancel_forward(buttons: list[Button]) -> list[Button]:
     """
     cancel = [button for button in buttons if isinstance(button.callback, RemoveRecord)]
     others = [button for button in buttons if button not in cancel]
-    return _as_secondary(cancel) + others
-
-
-def _dissent_lines(request: Request, ballot: Ballot) -> list[Text]:
-    lines = decisions.dissent_blocks(request, ballot)
-    if len(lines) > MAX_DISSENTS_ON_CARD:
-        return [Text.of("result-dissents", count=len(lines))]
-    return lines
-
-
-def _question_part(request: Request, ballot: Ballot) -> Screen:
-    """Return the middle of the card of a ballot that is prepared, or was cancelled uncounted."""
-    blocks = views.question_blocks(request, ballot)
-    if not ballot.cancel_reason:
-        blocks.append(Text("ballot-is-prepared"))
-    return screen(*blocks)
-
-
-def _voting_part(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox) -> Screen:
-    """Return the question of an open ballot, its state and the user's voting buttons."""
-    is_taking_votes = votes.is_taking_votes(request, meeting, ballot)
-    voters = list_own_voters(request, ballot, box)
-    able_voters = []
-    if is_taking_votes:
-        able_voters = [voter for voter in voters if voter.may_vote and not voter.is_entered]
-
-    if request.actor.link_subject is not None:
-        voters = []  # the email may have been forwarded, so no vote is shown
-        buttons = _list_link_buttons(ballot) if able_voters else []
-    elif len(voters) == len(able_voters) == 1:
-        [voter] = able_voters
-        chosen = voter.visible_vote.choice if voter.visible_vote else ""
-        buttons = views.choice_buttons(ballot, voter.organisation_id, chosen)
-    else:
-        buttons = [vote_for_button(ballot, voter) for voter in able_voters]
-    shows_choices = len(buttons) == len(ballot.keys) and len(able_voters) == 1
-
-    deadline = _deadline_line(meeting, ballot, is_taking_votes=is_taking_votes)
-    state: list[Block | None] = [views.lines(views.publicity_text(ballot), deadline)]
-    notes: list[Text | None] = []
-    if not ballot.is_on_paper:
-        state.append(_turnout(request, meeting, ballot))
-        notes += [voter_line(request, ballot, voter) for voter in voters]
-    notes += _explain_missing_vote(request, ballot, box)
-    if shows_choices:
-        notes.append(views.marking_hint(ballot))
-    state.append(views.lines(*notes))
-
-    lists_options = not shows_choices or views.has_long_options(ballot)
-    question = views.question_blocks(request, ballot, lists_options=lists_options)
-    if shows_choices and len(buttons) > MAX_CHOICES_BELOW_STATE and not request.sender.session:
-        if not lists_options:
-            question.reverse()  # a phone shows only the end of the text: notes first, words last
-        return screen(*state, *question, buttons=buttons)
-    return screen(*question, *state, buttons=buttons)
-
-
-def _turnout(request: Request, meeting: Meeting, ballot: Ballot) -> Progress:
-    """Return how many have voted. In a hall that is out of those present, as on the projector."""
-    voted, eligible = request.store.votes.count_turnout(ballot.id)
-    if meeting.is_remote:
-        return Progress(Text.of("ballot-turnout", voted=voted, eligible=eligible), voted, eligible)
-    roll = request.store.votes.list_roll(ballot.id)
-    present = sum(entry.is_present and not entry.is_left_out for entry in roll)
-    return Progress(Text.of("ballot-turnout-in-hall", voted=voted, present=present), voted, present)
-
-
-def _deadline_line(meeting: Meeting, ballot: Ballot, *, is_taking_votes: bool) -> Text | None:
-    if not (is_taking_votes or ballot.is_on_paper):
-        return Text("ballot-awaits-count")
-    if meeting.is_remote:
-        return Text.of("ballot-deadline", at=Deadline(meeting.ends_at))
-    return None
-
-
-def _list_link_buttons(ballot: Ballot) -> list[Button]:
-    """Return the voting buttons for somebody who came by an emailed link.
-
-    Each of them first asks for the emailed code, so none may carry a secret choice.
-    """
-    if ballot.is_secret or views.takes_several(ballot):
-        return [Button(Text("ballot-go-vote"), callbacks.Choose(ballot.id, 0, "")).as_primary()]
-    return views.voting_buttons(ballot)
-
-
-def vote_for_button(ballot: Ballot, voter: Voter) -> Button:
-    label = Text.of("ballot-vote-for", name=voter.name)
-    return Button(label, callbacks.Choose(ballot.id, voter.organisation_id, "")).as_option()
-
-
-def voter_line(request: Request, ballot: Ballot, voter: Voter) -> Text:
-    """Say whether an organisation has voted and, if the user may see that, how.
-
-    Somebody who acts for it, and yet cannot give or change its vote, is told why.
-    """
-    vote = voter.visible_vote
-    if vote:
-        return Text.of(
-            "ballot-voter-chose",
-            name=voter.name,
-            choice=views.choice_text(ballot, vote.choice),
-            source=vote.source.value,
-            code=vote.tracking_code,
-        )
-    is_final_vote = ballot.is_secret and voter.has_voted
-    if voter.source and not (voter.may_vote or is_final_vote):
-        return refusal_text(explain_refusal(request, ballot, voter))
-    if voter.has_voted:
-        return Text.of("ballot-voter-voted", name=voter.name)
-    if voter.source is None:
-        return Text.of("ballot-voter-contact", name=voter.name)
-    return Text.of("ballot-voter-pending", name=voter.name)
-
-
-def _explain_missing_vote(request: Request, ballot: Ballot, box: BallotBox) -> list[Text]:
-    """Return a line for each of the user's organisations that has no vote in the ballot."""
-    roll = {entry.organisation_id: entry for entry in box.roll}
-    lines = []
-    for organisation in request.list_own_organisations():
-        entry = roll.get(organisation.id)
-        name = organisation.name
-        if entry is None:
-            lines.append(Text.of("ballot-voter-not-on-roll", name=name))
-        elif entry.is_left_out:
-            lines.append(Text.of("ballot-voter-left-out", name=name, reason=ballot.left_out_reason))
-    return lines
-
-
-def _result_part(request: Request, meeting: Meeting, ballot: Ballot) -> Screen:
-    question = views.question_blocks(request, ballot, lists_options=False)
-    if integrity.find_mismatches(request.store, ballot.id):
-        return screen(*question, Text("ballot-altered"))
-    store = request.store
-    box = request.store.votes.load_box(ballot)
-    sha256 = file_sha256(write_ballot_file(ballot, box))
-    buttons: list[Button | None] = []
-    if next_round := store.ballots.find_next_round(ballot.id):
-        buttons.append(Button(Text("ballot-to-next-round"), callbacks.ShowBallot(next_round.id)))
-    if request.has_permission(Permission.READ):
-        buttons.append(decisions.decision_button(request, ballot))
-    if meeting.stage(request.now) is Stage.AFTER and not meeting.cancel_reason:
-        buttons.append(Button(Text("ballot-to-minutes"), callbacks.ShowMinutes(meeting.id)))
-    return screen(
-        *question,
-        *views.result_blocks(ballot, count_box(ballot, box), sha256=sha256),
-        buttons=buttons,
-    )
+    return [replace(button, kind=ButtonKind.SECONDARY) for button in cancel] + others
 
 
 def _list_staff_buttons(

@@ -8,7 +8,8 @@ from itertools import combinations
 from typing import NamedTuple
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.ballots import downloads, roll_changes, views
+from bot.features.assembly.ballots import downloads, question, results, roll_changes, views
+from bot.features.assembly.ballots.result_page import altered_callout
 from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot_file
 from bot.features.assembly.counting.majorities import apply_body_terms, quorum_needed
 from bot.features.assembly.counting.rules import count_box
@@ -26,9 +27,11 @@ from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import body_name
 from bot.framework.i18n import Language
-from bot.framework.records.callbacks import GetGeneratedFile
+from bot.framework.records import access
+from bot.framework.records.callbacks import GetGeneratedFile, ShowHistory
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
+    Aside,
     Block,
     Button,
     Column,
@@ -83,11 +86,15 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
     if not ballot.opened_at:
         ballot = replace(ballot, terms=apply_body_terms(ballot, body.terms))
         box = replace(box, roll=tuple(build_roll(request, meeting, ballot)))
-    heading = Heading(Text.of("ballot-details-heading", number=str(ballot.id)))
+    heading = Heading(
+        question.title(ballot),
+        eyebrow=Text.of("ballot-details-heading", number=str(ballot.id)),
+        summary=question.summary(ballot),
+    )
     back = Button(Text("form-back"), callbacks.ShowBallot(ballot.id)).as_back()
     source = callbacks.ShowBallotDetails(ballot.id)
     if integrity.find_mismatches(store, ballot.id):
-        return screen(heading, Text("ballot-altered"), buttons=[back], source=source)
+        return screen(heading, altered_callout(), buttons=[back], source=source)
 
     facts: dict[str, Value] = {
         "ballot-fact-body": body_name(body),
@@ -96,15 +103,12 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
         "ballot-fact-closed": ballot.closed_at,
         "ballot-fact-final": ballot.final_at,
     }
-    blocks: list[Block | None] = [
-        heading,
-        *views.question_blocks(request, ballot, lists_options=not ballot.verdict),
-        Facts(facts),
-    ]
+    rules: list[Block] = [Heading(Text("ballot-rules")), Facts(facts)]
     if ballot.is_secret or not ballot.verdict:
-        blocks.append(views.publicity_text(ballot))
+        rules.append(views.publicity_text(ballot))
     if ballot.is_secret and not ballot.is_on_paper:
-        blocks.append(Text("ballot-secrecy-limits"))
+        rules.append(Text("ballot-secrecy-limits"))
+    blocks: list[Block | None] = [heading, question.full_words(ballot), Aside(*rules)]
     if ballot.verdict:
         blocks += _describe_count(ballot, box)
     blocks.append(Table(dissent_blocks(request, ballot), Row, caption=Text("ballot-dissents")))
@@ -114,7 +118,10 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
     code_input = None
     if ballot.verdict and box.votes:
         code_input = TextInput(source, Text("ballot-code-field"))
-    buttons = [*_list_buttons(ballot), back]
+    buttons = _list_buttons(ballot)
+    if access.may_see_history(request, ballot):  # its page may have that of its absentee vote
+        buttons.append(Button(Text("record-history"), ShowHistory.of(ballot)).as_rare())
+    buttons.append(back)
     return screen(*blocks, buttons=buttons, source=source, text_input=code_input)
 
 
@@ -154,18 +161,14 @@ def _describe_rules(ballot: Ballot, box: BallotBox) -> dict[str, Value]:
 
 def _describe_count(ballot: Ballot, box: BallotBox) -> list[Block | None]:
     outcome = count_box(ballot, box)
-    keys = views.list_ordered_keys(ballot, outcome)
+    keys = results.list_ordered_keys(ballot, outcome)
     file_lines = [Text.of("ballot-file-hash", sha256=file_sha256(write_ballot_file(ballot, box)))]
     if box.votes and not outcome.is_withheld:
         file_lines.append(Text("ballot-code-hint"))
 
-    def to_row(key: str) -> Row:
-        return Row(views.tally(ballot, outcome, key))
-
-    blocks: list[Block | None] = [
-        views.lines(*file_lines),
-        Table(keys, to_row, caption=Text("ballot-all-options")),
-    ]
+    blocks: list[Block | None] = [Heading(Text("ballot-verify")), views.lines(*file_lines)]
+    if keys:
+        blocks += [Heading(Text("ballot-all-options")), results.bars(ballot, outcome, keys)]
     if outcome.pairwise:
         blocks.append(_pairwise_table(ballot, outcome, keys))
     return blocks

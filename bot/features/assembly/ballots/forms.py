@@ -79,10 +79,10 @@ _REPLACED_KEY = "ballot_replaced_options"
 _CONTENT_KEYS = (KIND, OPTIONS, SEATS, *election_form.KEYS, ELECTED_SEATS)
 _MAJORITIES = {
     "body": VotingTerms(),
-    "most_votes": VotingTerms(threshold=Threshold.PLURALITY),
     "two_thirds": VotingTerms(threshold=Threshold.TWO_THIRDS),
-    "three_quarters": VotingTerms(threshold=Threshold.THREE_QUARTERS),
     "unanimous": VotingTerms(threshold=Threshold.UNANIMOUS),
+    "most_votes": VotingTerms(threshold=Threshold.PLURALITY),
+    "three_quarters": VotingTerms(threshold=Threshold.THREE_QUARTERS),
     "half_of_all": VotingTerms(base=ThresholdBase.ELIGIBLE),
     "two_thirds_of_all": VotingTerms(threshold=Threshold.TWO_THIRDS, base=ThresholdBase.ELIGIBLE),
     "three_quarters_of_all": VotingTerms(
@@ -90,7 +90,7 @@ _MAJORITIES = {
     ),
     "all": VotingTerms(threshold=Threshold.UNANIMOUS, base=ThresholdBase.ELIGIBLE),
 }
-"""The terms that each answer to the question about the majority asks for."""
+"""The terms that each answer to the question about the majority asks for, the usual three first."""
 _IMPOSSIBLE_CHOICE_TEXT_KEYS = {
     ELECTION: "ballot-impossible-election",
     "most_votes": "ballot-impossible-most_votes",

@@ -4,14 +4,31 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from bot.features.assembly.ballots.views import voting_notice
+from bot.features.assembly.ballots import question, views
+from bot.features.assembly.ballots.roll_changes import roll_change_line
 from bot.features.assembly.models import Ballot, Meeting
 from bot.features.assembly.operations.votes import is_taking_votes
 from bot.framework.messages import MessageKind
 from bot.framework.records import copies
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, Notification
-from bot.framework.screen import Screen
+from bot.framework.screen import Heading, Screen, Text, screen
+
+
+def voting_notice(context: Context, ballot: Ballot) -> Screen:
+    """Return the message that asks for a vote in a hall."""
+    heading = Heading(
+        question.title(ballot),
+        eyebrow=Text("ballot-notice-in-hall"),
+        summary=question.summary(ballot),
+        meta=[question.publicity_meta(ballot)],
+    )
+    meeting = context.store.meetings.get(ballot.meeting_id)
+    body = question.notice_part(context, meeting, ballot)
+    buttons = [*body.buttons, views.details_button(ballot)]
+    if not views.takes_one_press(ballot):
+        buttons = views.voting_buttons(ballot) + buttons
+    return screen(heading, *body.blocks, roll_change_line(context, ballot), buttons=buttons)
 
 
 def _current_notice(context: Context, _person_id: int, subject: Subject) -> bool | Screen:

@@ -3,7 +3,15 @@
 from __future__ import annotations
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.ballots import cards, details, typed, verification, views, voting
+from bot.features.assembly.ballots import (
+    cards,
+    details,
+    question,
+    result_page,
+    typed,
+    verification,
+    voting,
+)
 from bot.features.assembly.models import Ballot
 from bot.features.assembly.operations.ballots import find_subject
 from bot.framework.feature import Feature, merge_features
@@ -13,7 +21,7 @@ from bot.framework.routing import Routes
 from bot.framework.screen import Screen
 from bot.lib.refusal import Refusal
 
-routes = Routes(Permission.SEE_MEETINGS)
+routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowBallots)
 
 
 @routes.page(callbacks.ShowBallot, path="/ballots/{}", allows_email_link=True)
@@ -28,7 +36,12 @@ def show_ballot_details(request: Request, ballot: Ballot) -> Screen:
 
 @routes.page(callbacks.ShowResolutions, path="/ballots/{}/resolutions", allows_email_link=True)
 def show_resolutions(_request: Request, ballot: Ballot) -> Screen:
-    return views.resolutions_screen(ballot)
+    return question.resolutions_screen(ballot)
+
+
+@routes.page(callbacks.ShowBallotVotes, path="/ballots/{}/votes", allows_email_link=True)
+def show_ballot_votes(request: Request, ballot: Ballot) -> Screen:
+    return result_page.votes_screen(request, ballot)
 
 
 @routes.page(callbacks.ShowBallotSubject, permission=Permission.READ)

@@ -123,6 +123,7 @@ BALLOT = RecordType[Ballot](
         delete=_delete,
         is_relied_on=ballots.is_relied_on,
         cancel=_cancel,
+        cancel_wording="ballot",
         is_permanent=lambda _context, ballot: bool(ballot.final_at or ballot.cancel_reason),
     ),
     messages=Messages(concerned_ids=_list_remote_voter_ids),

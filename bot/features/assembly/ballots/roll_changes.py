@@ -12,8 +12,9 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from bot.features.assembly.models import Ballot, RollEntry, RollListing
+from bot.framework import dates
 from bot.framework.request import Context
-from bot.framework.screen import Row, Table, Text
+from bot.framework.screen import Row, ShortDate, Table, Text
 
 
 @dataclass(frozen=True)
@@ -50,7 +51,11 @@ def roll_change_line(context: Context, ballot: Ballot) -> Text | None:
         parts.append(Text.of("roll-count-removed", count=len(changes.removed)))
     if not parts:
         return None
-    return Text.of("roll-changed", number=str(last.id), changes=_join(parts))
+    return Text.of("roll-changed", day=_closing_day(context, last), changes=_join(parts))
+
+
+def _closing_day(context: Context, ballot: Ballot) -> ShortDate:
+    return dates.short_day(context, dates.local_day(context, ballot.closed_at or context.now))
 
 
 def _first_roll_line(context: Context, ballot: Ballot) -> Text:
@@ -78,7 +83,7 @@ def roll_changes_table(context: Context, ballot: Ballot, last: Ballot) -> Table[
         lines.append(Text.of("roll-change-listed", organisation=entry.name, name=name))
     for entry in changes.removed:
         lines.append(Text.of("roll-change-removed", organisation=entry.name))
-    return Table(lines, Row, caption=Text.of("roll-changes", number=str(last.id)))
+    return Table(lines, Row, caption=Text.of("roll-changes", day=_closing_day(context, last)))
 
 
 def representatives_table(context: Context, voters: Sequence[RollEntry]) -> Table[RollEntry]:

@@ -153,9 +153,7 @@ def _show_vote_with_code(request: Request, ballot: Ballot, code: str) -> Screen:
     else:
         open_choices = {vote.tracking_code: vote.choice for vote in box.votes.values()}
         choice = views.choice_text(ballot, box.secret_choices.get(code) or open_choices[code])
-    heading = Text.of(
-        "ballot-code-found", number=str(ballot.id), question=views.short_question(ballot)
-    )
+    heading = Text.of("ballot-code-found", question=views.short_question(ballot))
     return screen(views.lines(heading, choice), buttons=[views.card_button(ballot)])
 
 

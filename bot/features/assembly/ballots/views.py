@@ -1,9 +1,8 @@
-"""A ballot's question, voting buttons and result, for its card and for the screens of others."""
+"""A ballot's words, state and buttons, for its page and for the screens of others."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
-from itertools import chain
+from collections.abc import Iterable
 from string import ascii_uppercase
 
 from bot.features.assembly import callbacks
@@ -11,11 +10,8 @@ from bot.features.assembly.ballot_words import (
     bilingual_text,
     show_question,
     show_title,
-    show_titles,
 )
-from bot.features.assembly.ballots.roll_changes import roll_change_line
-from bot.features.assembly.counting.ballot_file import check_code
-from bot.features.assembly.counting.choices import choice_from_keys, selected_keys, winning_options
+from bot.features.assembly.counting.choices import choice_from_keys, selected_keys
 from bot.features.assembly.counting.majorities import (
     apply_body_terms,
     asks_for_too_little,
@@ -34,34 +30,28 @@ from bot.features.assembly.models import (
     Ballot,
     BallotKind,
     BallotSubjectKind,
+    Meeting,
     Option,
-    Outcome,
     Procedure,
-    Threshold,
     Verdict,
     VotingTerms,
 )
 from bot.features.assembly.operations.ballots import count, get_body_terms, must_be_edited
+from bot.features.assembly.operations.roll import build_roll
 from bot.framework.callbacks import Callback
-from bot.framework.chat_layout import MAX_LABEL_WIDTH, label_width, shorten_label
+from bot.framework.chat_layout import shorten_label
 from bot.framework.records.models import Response
 from bot.framework.request import Context
 from bot.framework.screen import (
-    Bars,
     Block,
     Button,
-    Heading,
-    Progress,
-    Row,
-    Screen,
+    Callout,
+    Options,
+    ShortTime,
     Status,
-    Table,
+    StatusTone,
     Text,
-    screen,
 )
-
-MAX_RESULT_OPTIONS = 7
-"""How many options get a bar in a result, so that it fits a phone. The details list all."""
 
 _SUBJECT_LABELS = {
     BallotSubjectKind.BODY: Text("ballot-subject-body"),
@@ -80,11 +70,9 @@ _NEXT_ROUND_REASONS = {
     Verdict.NO_QUORUM: Text("ballot-round-after-no_quorum"),
     Verdict.NOT_ADOPTED: Text("ballot-round-after-not_adopted"),
 }
-_TALLY_LABELS = {
-    FOR: Text("result-choice-for"),
-    AGAINST: Text("result-choice-against"),
-    ABSTAIN: Text("result-choice-abstain"),
-    AGAINST_ALL: Text("result-choice-against_all"),
+_BUILT_IN_HINTS = {
+    ABSTAIN: Text("ballot-hint-abstain"),
+    AGAINST_ALL: Text("ballot-hint-against_all"),
 }
 _VERDICT_LABELS = {
     Verdict.ADOPTED: Text("ballot-verdict-adopted"),
@@ -98,6 +86,7 @@ _PROCEDURAL_VERDICT_LABELS = _VERDICT_LABELS | {
     Verdict.ADOPTED: Text("ballot-verdict-procedural-adopted"),
     Verdict.NOT_ADOPTED: Text("ballot-verdict-procedural-not_adopted"),
 }
+_VERDICT_TONES: dict[Verdict, StatusTone] = {Verdict.ADOPTED: "good", Verdict.NOT_ADOPTED: "bad"}
 _PUBLICITY_TEXTS = {
     Procedure.OPEN: Text("ballot-publicity-open"),
     Procedure.SECRET: Text("ballot-publicity-secret"),
@@ -111,6 +100,17 @@ def lines(*texts: Text | None) -> Text | None:
     if not present:
         return None
     return Text.of("lines", lines=present)
+
+
+def sentences(*texts: Text | None) -> Text | None:
+    """Return the texts that are not None, separated by spaces; None if there are none."""
+    paragraph = None
+    for text in texts:
+        if paragraph is None:
+            paragraph = text
+        elif text is not None:
+            paragraph = Text.of("ballot-sentences", first=paragraph, second=text)
+    return paragraph
 
 
 def join_texts(texts: Iterable[Text]) -> Text:
@@ -163,7 +163,7 @@ def _numbered(place: int, option: Text | str) -> Text:
 def status(ballot: Ballot) -> Status:
     """Return a ballot's state in a word or two, for lists."""
     if ballot.cancel_reason:
-        return Status(Text("ballot-state-cancelled"), "bad")
+        return Status(Text("ballot-state-cancelled"))
     if ballot.verdict is None:
         if ballot.is_open:
             return Status(Text("ballot-state-open"), "active")
@@ -171,9 +171,22 @@ def status(ballot: Ballot) -> Status:
     verdict = verdict_text(ballot, ballot.verdict)
     if ballot.awaits_signature and ballot.verdict is not Verdict.NO_QUORUM:
         return Status(Text.of("ballot-state-unsigned", verdict=verdict), "warning")
-    if ballot.verdict is Verdict.ADOPTED:
-        return Status(verdict, "good")
-    return Status(verdict, "neutral")
+    return Status(verdict, _VERDICT_TONES.get(ballot.verdict, "neutral"))
+
+
+def unsent_status(context: Context, vote: Meeting) -> Status:
+    """Return the state of an absentee vote that is still to be sent, or could not be."""
+    if vote.starts_at > context.now:
+        return Status(
+            Text.of("absentee-state-scheduled", at=ShortTime(vote.starts_at, context.now))
+        )
+    return Status(Text("absentee-state-unsent"), "warning")
+
+
+def cancelled_callout(reason: str) -> Callout:
+    return Callout(
+        "neutral", Text("ballot-cancelled-title"), text=Text.of("ballot-reason", reason=reason)
+    )
 
 
 def verdict_text(ballot: Ballot, verdict: Verdict) -> Text:
@@ -204,7 +217,7 @@ def question_blocks(context: Context, ballot: Ballot, *, lists_options: bool = T
     return [paragraph for paragraph in paragraphs if paragraph is not None]
 
 
-def _describe_option(option: Option) -> Text | None:
+def describe_option(option: Option) -> Text | None:
     """Return the line that stands beside an option: a resolution that staff typed, else its hint.
 
     Typed words may say anything, so nobody votes for them without having them in view.
@@ -217,7 +230,7 @@ def _describe_option(option: Option) -> Text | None:
 
 
 def option_line(option: Option) -> Text:
-    description = _describe_option(option)
+    description = describe_option(option)
     if description is None:
         return Text.of("ballot-listed-option", option=show_title(option))
     return Text.of("ballot-hinted-option", option=show_title(option), hint=description)
@@ -225,14 +238,36 @@ def option_line(option: Option) -> Text:
 
 def list_notes(context: Context, ballot: Ballot) -> list[Text]:
     """Return what a voter should know besides the question and the options."""
+    notes = list_rule_notes(context, ballot)
+    draft = find_draft_resolution(ballot)
+    if draft and ballot.is_for_or_against:
+        notes.append(Text.of("ballot-resolution", text=draft))
+    elif draft:
+        notes.append(Text.of("ballot-resolution-with-place", text=draft))
+    return notes
+
+
+def list_rule_notes(context: Context, ballot: Ballot) -> list[Text]:
+    """Say what is special about a ballot: its round, its seats, and a majority that it needs."""
     notes = [
         round_note(context, ballot),
         _seats_note(context, ballot),
         _election_note(ballot),
-        _resolution_note(ballot),
         _majority_note(context, ballot),
     ]
     return [note for note in notes if note is not None]
+
+
+def left_out_line(context: Context, meeting: Meeting, ballot: Ballot) -> Text | None:
+    if not ballot.left_out_ids:
+        return None
+    roll = context.store.votes.list_roll(ballot.id) or build_roll(context, meeting, ballot)
+    names = [entry.name for entry in roll if entry.is_left_out]
+    if not names:
+        return None
+    return Text.of(
+        "absentee-left-out", names=", ".join(names), count=len(names), reason=ballot.left_out_reason
+    )
 
 
 def round_note(context: Context, ballot: Ballot) -> Text | None:
@@ -257,35 +292,18 @@ def round_note(context: Context, ballot: Ballot) -> Text | None:
     return Text.of("ballot-round", number=len(earlier_rounds) + 1, reason=reason)
 
 
-def _resolution_note(ballot: Ballot) -> Text | None:
-    """Quote what an uncounted choice will resolve, if that is one text for every winner."""
+def find_draft_resolution(ballot: Ballot) -> Text | None:
+    """Return what an uncounted choice will resolve, if that is one text for every winner."""
     if ballot.verdict:
         return None
     has_resolution = ballot.resolution or ballot.subject_resolution or ballot.has_option_resolutions
     if len(ballot.options) == 1 and has_resolution:
-        return Text.of("ballot-resolution", text=voted_resolution(ballot, ballot.options))
+        return voted_resolution(ballot, ballot.options)
     if ballot.subject_resolution:
-        words = bilingual_text(ballot.subject_resolution)
-        return Text.of("ballot-resolution-with-place", text=words)
+        return bilingual_text(ballot.subject_resolution)
     if ballot.resolution and not ballot.has_option_resolutions:
-        return Text.of("ballot-resolution-with-place", text=ballot.resolution)
+        return Text.of("as-is", text=ballot.resolution)
     return None
-
-
-def resolutions_screen(ballot: Ballot) -> Screen:
-    """Return each option with what is resolved if it wins."""
-
-    def to_row(option: Option) -> Row:
-        title = Text.of("ballot-option-title", option=show_title(option))
-        return Row(title, [voted_resolution(ballot, [option])])
-
-    return screen(
-        Heading(Text("ballot-resolutions-heading")),
-        Text("ballot-resolutions-intro"),
-        Table(ballot.options, to_row),
-        buttons=[card_button(ballot).as_back()],
-        source=callbacks.ShowResolutions(ballot.id),
-    )
 
 
 def majority_text(terms: VotingTerms) -> Text:
@@ -355,12 +373,6 @@ def _election_note(ballot: Ballot) -> Text | None:
     return Text("ballot-is-election")
 
 
-def has_long_options(ballot: Ballot) -> bool:
-    """Return whether a phone would cut the title of an option on its button."""
-    titles = [option.title for option in ballot.options if not option.hint]  # a hint repeats it
-    return any(label_width(f"✓ 1. {title}") > MAX_LABEL_WIDTH for title in titles)
-
-
 def publicity_text(ballot: Ballot) -> Text:
     """Say whether votes are published by name, and whether they can be changed."""
     return _PUBLICITY_TEXTS[ballot.procedure]
@@ -369,6 +381,13 @@ def publicity_text(ballot: Ballot) -> Text:
 def takes_several(ballot: Ballot) -> bool:
     """Return whether a vote can name several options, and is therefore built press by press."""
     return not ballot.is_for_or_against and ballot.max_marks > 1
+
+
+def voting_hint(ballot: Ballot) -> Text:
+    """Say what a press on an option does."""
+    if ballot.is_secret:
+        return marking_hint(ballot) or Text("ballot-how-to-vote-secret")
+    return marking_hint(ballot) or Text("ballot-how-to-vote")
 
 
 def marking_hint(ballot: Ballot) -> Text | None:
@@ -391,9 +410,30 @@ def voting_buttons(ballot: Ballot) -> list[Button]:
     """
     if ballot.is_on_paper:
         return []
-    if ballot.is_secret or takes_several(ballot):
-        return [Button(Text("ballot-go-vote"), callbacks.ShowBallot(ballot.id)).as_primary()]
-    return choice_buttons(ballot, 0)
+    if takes_one_press(ballot):
+        return notice_options(ballot).actions
+    return [Button(Text("ballot-go-vote"), callbacks.ShowBallot(ballot.id)).as_primary()]
+
+
+def takes_one_press(ballot: Ballot) -> bool:
+    return not (ballot.is_secret or takes_several(ballot))
+
+
+def notice_options(ballot: Ballot) -> Options:
+    """Return the choices of a ballot that `takes_one_press`, for a reader of any organisation."""
+    buttons = choice_buttons(ballot, 0)
+    return Options(Text("ballot-your-vote"), buttons, note=voting_hint(ballot), is_ballot=True)
+
+
+def own_options(ballot: Ballot, organisation_id: int, name: str, chosen: str) -> Options:
+    """Return the choices of one organisation; see `choice_buttons`."""
+    return Options(
+        Text.of("ballot-vote-of", name=name),
+        choice_buttons(ballot, organisation_id, chosen),
+        note=voting_hint(ballot),
+        is_multiple=takes_several(ballot),
+        is_ballot=True,
+    )
 
 
 def choice_buttons(ballot: Ballot, organisation_id: int, chosen: str = "") -> list[Button]:
@@ -424,15 +464,16 @@ def choice_buttons(ballot: Ballot, organisation_id: int, chosen: str = "") -> li
         else:
             version = ballot.wording_version
             callback = callbacks.CastVote(ballot.id, organisation_id, version, choice)
-        button = Button(label, callback, hint=_find_hint(ballot, key))
-        buttons.append(button.as_ballot_option(is_chosen=is_chosen))
+        buttons.append(Button(label, callback, is_chosen=is_chosen, hint=_find_hint(ballot, key)))
     return buttons
 
 
 def _find_hint(ballot: Ballot, key: str) -> Text | None:
-    for option in ballot.options:
-        if option.key == key:
-            return _describe_option(option)
+    """Return the line under a choice. A built-in one is explained only if the options are."""
+    if key not in BUILT_IN_CHOICES:
+        return describe_option(_get_option(ballot, key))
+    if not ballot.is_for_or_against and any(map(describe_option, ballot.options)):
+        return _BUILT_IN_HINTS.get(key)
     return None
 
 
@@ -442,12 +483,19 @@ def reading_buttons(ballot: Ballot) -> list[Button]:
         return []
     buttons = []
     if ballot.is_on_legal_form:
-        compare = Button(Text("guide-compare"), callbacks.CompareLegalForms(ballot.id))
-        buttons.append(compare.as_fallback())  # the many options would push it under "More"
+        buttons.append(compare_button(ballot))
     if ballot.has_option_resolutions and not ballot.is_for_or_against:
-        show = callbacks.ShowResolutions(ballot.id)
-        buttons.append(Button(Text("ballot-resolutions"), show).as_section())
+        buttons.append(resolutions_button(ballot))
     return buttons
+
+
+def compare_button(ballot: Ballot) -> Button:
+    compare = Button(Text("guide-compare"), callbacks.CompareLegalForms(ballot.id))
+    return compare.as_fallback()  # the many options would push it under "More"
+
+
+def resolutions_button(ballot: Ballot) -> Button:
+    return Button(Text("ballot-resolutions"), callbacks.ShowResolutions(ballot.id))
 
 
 def subject_button(ballot: Ballot) -> Button | None:
@@ -470,19 +518,6 @@ def card_button(ballot: Ballot) -> Button:
     return Button(Text("ballot-to-card"), callbacks.ShowBallot(ballot.id))
 
 
-def voting_notice(context: Context, ballot: Ballot) -> Screen:
-    """Return the message that asks for a vote in one ballot."""
-    buttons = voting_buttons(ballot)
-    lists_options = len(buttons) <= 1 or has_long_options(ballot)
-    return screen(
-        Heading(number(ballot)),
-        *question_blocks(context, ballot, lists_options=lists_options),
-        publicity_text(ballot),
-        roll_change_line(context, ballot),
-        buttons=[*buttons, *reading_buttons(ballot), details_button(ballot)],
-    )
-
-
 def start_voting_button(vote: AbsenteeVote) -> Button:
     """Return the button that leads to the first question that the user has not answered."""
     return Button(Text("ballot-go-vote"), callbacks.StartVoting(vote.id, 0)).as_primary()
@@ -492,140 +527,3 @@ def entry_button(vote: AbsenteeVote, response: Response) -> Button:
     """Return the call list's button with which staff enter or correct a phoned vote."""
     label = Text("ballot-correct-entry") if response.answered_at else Text("ballot-enter-vote")
     return Button(label, callbacks.StartVoting(vote.id, response.organisation_id))
-
-
-# The result
-
-
-def result_blocks(ballot: Ballot, outcome: Outcome, *, sha256: str | None = None) -> list[Block]:
-    """Return the verdict, bars and numbers of a counted ballot, without its question.
-
-    Args:
-        sha256: The hash of the ballot file, for the check code of a result that is not final yet.
-    """
-    blocks: list[Block] = [_verdict_lines(ballot, outcome)]
-    shown_keys, hidden_count = _list_shown_keys(ballot, outcome)
-    if shown_keys:
-        blocks.append(Bars([tally(ballot, outcome, key, is_short=True) for key in shown_keys]))
-
-    figures = []
-    if hidden_count:
-        figures.append(Text.of("result-more-options", count=hidden_count))
-    figures += _figures(ballot, outcome)
-    sha256 = ballot.file_sha256 or sha256
-    if sha256:
-        figures.append(Text.of("result-check-code", code=check_code(sha256)))
-    blocks.append(Text.of("lines", lines=tuple(figures)))
-    return blocks
-
-
-def _verdict_lines(ballot: Ballot, outcome: Outcome) -> Text:
-    """Return the verdict, and name the options that won, lead or are tied."""
-
-    def join_titles(keys: Sequence[str]) -> Text:
-        return join_texts(key_text(ballot, key) for key in keys)
-
-    verdict = verdict_text(ballot, outcome.verdict)
-    texts = [Text.of("result-verdict", verdict=verdict, state=_result_state(ballot, outcome))]
-    winners = winning_options(ballot, outcome)
-    if winners:
-        titles = show_titles(winners)
-        if ballot.is_election:
-            texts.append(Text.of("result-elected", options=titles))
-        else:
-            texts.append(Text.of("result-winners", options=titles))
-        if ballot.resolution or ballot.subject_resolution or winners[0].resolution:
-            texts.append(Text.of("ballot-resolution", text=voted_resolution(ballot, winners)))
-    if outcome.leaders:
-        leaders = join_titles(outcome.leaders)
-        texts.append(Text.of("result-leaders", options=leaders, count=len(outcome.leaders)))
-    if outcome.tied:
-        tied = join_titles(outcome.tied)
-        texts.append(Text.of("result-tied", options=tied, count=len(outcome.tied)))
-    if split_keys := list_evenly_split(ballot, outcome):
-        texts.append(Text.of("result-evenly-split", options=join_titles(split_keys)))
-    return Text.of("lines", lines=tuple(texts))
-
-
-def _result_state(ballot: Ballot, outcome: Outcome) -> str:
-    """Return the selector by which the message `result-verdict` says how settled a result is.
-
-    A decision is "unsigned", because it takes effect with the signature. Any other result is only
-    "correctable" until then.
-    """
-    if ballot.cancel_reason:
-        return "cancelled"
-    if outcome.verdict is Verdict.NO_QUORUM:
-        return "undecided"
-    if ballot.final_at:
-        return "final"
-    is_decision = bool(outcome.winners) or outcome.verdict is Verdict.ORDERED
-    if is_decision and not ballot.is_procedural:
-        return "unsigned"
-    return "correctable"
-
-
-def list_ordered_keys(ballot: Ballot, outcome: Outcome) -> list[str]:
-    """Return the options from the best to the worst; none for a motion or a withheld outcome."""
-    if ballot.is_for_or_against or outcome.is_withheld:
-        return []
-    if outcome.order:
-        return list(chain.from_iterable(outcome.order))
-    keys = [option.key for option in ballot.options]
-    return sorted(keys, key=lambda key: -outcome.tallies[key])
-
-
-def _list_shown_keys(ballot: Ballot, outcome: Outcome) -> tuple[list[str], int]:
-    """Return the keys that get a bar, and the number of options that do not."""
-    if outcome.is_withheld:
-        return [], 0
-    options = list_ordered_keys(ballot, outcome)
-    built_in = [key for key in ballot.built_in_choices if outcome.tallies[key] or not options]
-    return [*options[:MAX_RESULT_OPTIONS], *built_in], len(options[MAX_RESULT_OPTIONS:])
-
-
-def tally(ballot: Ballot, outcome: Outcome, key: str, *, is_short: bool = False) -> Progress:
-    """Return the bar of one of `Ballot.keys`, with its number of votes.
-
-    In a ranking, first preferences would mislead. There an option is shown with its place, and its
-    bar is the share of the other options that are placed below it.
-    """
-    votes = outcome.tallies[key]
-    if key in BUILT_IN_CHOICES:
-        label = _TALLY_LABELS[key]
-        return Progress(Text.of("result-tally", choice=label, votes=votes), votes, outcome.voted)
-    title = key_text(ballot, key)
-    if is_short:
-        title = show_title(_get_option(ballot, key), shorten_label)
-    if ballot.kind is not BallotKind.RANKING:
-        return Progress(Text.of("result-tally", choice=title, votes=votes), votes, outcome.voted)
-    index = next(index for index, place in enumerate(outcome.order) if key in place)
-    options_above = sum(len(place) for place in outcome.order[:index])
-    options_below = sum(len(place) for place in outcome.order[index + 1 :])
-    return Progress(_numbered(options_above + 1, title), options_below, len(ballot.options) - 1)
-
-
-def _figures(ballot: Ballot, outcome: Outcome) -> list[Text]:
-    turnout = Text.of(
-        "result-turnout",
-        took_part=outcome.took_part,
-        eligible=outcome.eligible,
-        quorum=outcome.quorum,
-    )
-    if outcome.is_withheld:
-        return [turnout, Text("result-withheld")]
-
-    figures = [turnout]
-    silent_count = outcome.took_part - outcome.voted
-    if silent_count and not ballot.is_on_paper:
-        figures.append(Text.of("result-silent", count=silent_count))
-    if outcome.invalid:
-        figures.append(Text.of("result-invalid", count=outcome.invalid))
-    has_threshold = ballot.terms.threshold is not Threshold.PLURALITY
-    is_decisive = outcome.verdict not in {Verdict.NO_QUORUM, Verdict.ORDERED}
-    if has_threshold and is_decisive:
-        figures.append(Text.of("result-needed", needed=outcome.needed))
-    empty_seats = ballot.seats - len(outcome.winners)
-    if ballot.has_selection and outcome.winners and empty_seats > 0:
-        figures.append(Text.of("result-empty-seats", count=empty_seats))
-    return figures

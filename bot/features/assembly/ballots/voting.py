@@ -9,7 +9,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import (
     show_question,
 )
-from bot.features.assembly.ballots import cards, views
+from bot.features.assembly.ballots import cards, question, views, voting_page
 from bot.features.assembly.ballots.voters import (
     Voter,
     explain_refusal,
@@ -18,7 +18,7 @@ from bot.features.assembly.ballots.voters import (
     list_own_voters,
 )
 from bot.features.assembly.counting.choices import check_choice
-from bot.features.assembly.models import AbsenteeVote, Ballot, BallotKind, Meeting, Vote, VoteSource
+from bot.features.assembly.models import AbsenteeVote, Ballot, BallotKind, Meeting, Vote
 from bot.features.assembly.operations import ballots, votes
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.messages import MessageKind
@@ -27,7 +27,7 @@ from bot.framework.records.callbacks import ShowCallList
 from bot.framework.records.models import Audience
 from bot.framework.request import JobContext, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import Button, Callout, Heading, Row, Screen, Table, Text, screen
 from bot.lib.refusal import Refusal
 
 VOTE_ENTERED = MessageKind("vote entered")
@@ -37,13 +37,7 @@ TELL_ENTRIES_JOB = "notify of entered votes"
 NEXT_ENTRY_WAIT = timedelta(minutes=10)
 """How long the message about a phoned vote waits for the answers to the remaining questions."""
 
-_NOT_OWN_EXPLANATIONS = {
-    VoteSource.LISTED_LATE: Text("ballot-not-own-listed_late"),
-    VoteSource.EXPIRED_POWER: Text("ballot-not-own-expired_power"),
-    VoteSource.ORGANISER: Text("ballot-not-own-organiser"),
-}
-
-routes = Routes(Permission.VOTE)
+routes = Routes(Permission.VOTE, section=callbacks.ShowBallots)
 
 
 def _list_voter_ids(request: Request, ballot: Ballot) -> list[int]:
@@ -91,33 +85,54 @@ def choose(
             choice = "".join(sorted(choice))
     if choice:
         check_choice(ballot, choice)
-    return replace(_voting_screen(request, ballot, voter, choice), alert=alert)
+    return replace(_voting_screen(request, meeting, ballot, voter, choice), alert=alert)
 
 
-def _voting_screen(request: Request, ballot: Ballot, voter: Voter, choice: str) -> Screen:
+def _voting_screen(
+    request: Request, meeting: Meeting, ballot: Ballot, voter: Voter, choice: str
+) -> Screen:
     organisation_id = voter.organisation_id
-    note = Text("ballot-entering") if voter.is_entered else views.publicity_text(ballot)
-    blocks = [
-        Heading(views.number(ballot)),
-        *views.question_blocks(request, ballot, lists_options=views.has_long_options(ballot)),
-        views.lines(cards.voter_line(request, ballot, voter), note, views.marking_hint(ballot)),
-    ]
-
     chosen = choice
     if not choice and voter.visible_vote and not views.takes_several(ballot):
         chosen = voter.visible_vote.choice
-    buttons = views.choice_buttons(ballot, organisation_id, chosen)
+    panel = views.own_options(ballot, organisation_id, voter.name, chosen)
+    if voter.is_entered:
+        panel = replace(
+            panel, note=views.lines(Text("ballot-entering"), views.marking_hint(ballot))
+        )
+    if voter.has_voted and not choice:
+        panel = replace(panel, receipt=voting_page.voter_line(request, ballot, voter))
+
+    heading = Heading(
+        question.title(ballot),
+        summary=question.summary(ballot),
+        meta=[question.publicity_meta(ballot)],
+    )
+    blocks = [heading, *question.list_blocks(request, meeting, ballot), panel]
     if choice:
-        key = "ballot-confirm-secret" if ballot.is_secret else "ballot-confirm-open"
-        blocks.append(Text.of(key, choice=views.choice_text(ballot, choice)))
-        cast = callbacks.CastVote(ballot.id, organisation_id, ballot.wording_version, choice)
-        buttons.append(Button(Text("ballot-confirm"), cast).as_primary())
+        blocks.append(_ask_to_confirm(ballot, organisation_id, choice))
+
+    buttons = []
     if voter.is_entered and voter.has_voted:
         take_back = callbacks.TakeBackVote(ballot.id, organisation_id)
         buttons.append(Button(Text("ballot-take-back"), take_back).as_destructive())
-    buttons += views.reading_buttons(ballot)
+    if ballot.is_on_legal_form and ballot.is_open:
+        buttons.append(views.compare_button(ballot))
     buttons.append(Button(Text("form-back"), callbacks.ShowBallot(ballot.id)).as_back())
     return screen(*blocks, buttons=buttons)
+
+
+def _ask_to_confirm(ballot: Ballot, organisation_id: int, choice: str) -> Callout:
+    text = Text("ballot-confirm-open")
+    if ballot.is_secret:
+        text = Text("ballot-confirm-secret")
+    cast = callbacks.CastVote(ballot.id, organisation_id, ballot.wording_version, choice)
+    return Callout(
+        "active",
+        Text.of("ballot-chosen", choice=views.choice_text(ballot, choice)),
+        text=text,
+        buttons=[Button(Text("ballot-confirm"), cast).as_primary()],
+    )
 
 
 def show_after_vote(request: Request, ballot: Ballot) -> Screen:
@@ -134,7 +149,7 @@ def show_after_vote(request: Request, ballot: Ballot) -> Screen:
 
 
 def _secret_reminder(ballot: Ballot) -> Screen:
-    text = Text.of("ballot-secret-counted", number=str(ballot.id))
+    text = Text.of("ballot-secret-counted", question=views.short_question(ballot))
     return screen(text, buttons=[views.card_button(ballot)])
 
 
@@ -156,21 +171,28 @@ def cast_vote(
     if vote != receipt.previous:
         _tell_others(request, meeting, ballot, acting_for, receipt)
 
-    values = {"number": str(ballot.id), "name": acting_for.name, "code": vote.tracking_code}
+    values = {
+        "question": views.short_question(ballot),
+        "name": acting_for.name,
+        "code": vote.tracking_code,
+    }
     if ballot.is_secret:
         text = Text.of("ballot-receipt-secret", **values)
     else:
         key = "ballot-receipt-entered" if acting_for.is_entered else "ballot-receipt"
         text = Text.of(key, choice=views.choice_text(ballot, choice), **values)
     receipt_screen = screen(
-        views.lines(text, _NOT_OWN_EXPLANATIONS.get(vote.source)),
+        views.lines(text, voting_page.NOT_OWN_EXPLANATIONS.get(vote.source)),
         buttons=_list_next_steps(request, meeting, ballot, acting_for),
     )
     if ballot.is_secret:
         key = f"{ballot.id}:{vote.organisation_id}"
         request.queue_receipt(_secret_reminder(ballot), key=key, is_chat_only=True)
         return replace(receipt_screen, has_secret=True)
-    return request.queue_receipt(receipt_screen, key=str(vote.tracking_code))
+    request.queue_receipt(receipt_screen, key=str(vote.tracking_code))
+    if request.sender.session and not acting_for.is_entered:
+        return cards.show_card(request, ballot)  # a page has the receipt under its options
+    return receipt_screen
 
 
 def _list_next_steps(
@@ -188,7 +210,7 @@ def _list_next_steps(
         box = votes.load_accessible_box(request, ballot)
         for voter in list_own_voters(request, ballot, box):
             if voter.may_vote and not (voter.has_voted or voter.is_entered):
-                buttons.append(cards.vote_for_button(ballot, voter))
+                buttons.append(voting_page.vote_for_button(ballot, voter))
     if not (ballot.is_secret or ballot.final_at):
         change = callbacks.Choose(ballot.id, organisation_id, "")
         buttons.append(Button(Text("ballot-change-vote"), change))
@@ -262,7 +284,6 @@ def tell_entries(job: JobContext) -> None:
     for ballot, vote in entries:
         answer = Text.of(
             "ballot-entered-answer",
-            number=str(ballot.id),
             question=views.short_question(ballot),
             choice=views.choice_text(ballot, vote.choice),
         )
@@ -302,9 +323,9 @@ def _list_entered_votes(
 
 
 def _tell_taken_back(request: Request, ballot: Ballot, acting_for: ActingFor) -> None:
-    question = views.short_question(ballot)
-    name = acting_for.name
-    text = Text.of("ballot-vote-taken-back", number=str(ballot.id), question=question, name=name)
+    text = Text.of(
+        "ballot-vote-taken-back", question=views.short_question(ballot), name=acting_for.name
+    )
     request.notify_all(
         request.store.copies.list_addressees(Audience([acting_for.organisation_id])),
         screen(text, buttons=[views.card_button(ballot)]),
@@ -325,7 +346,6 @@ def _tell_colleague(request: Request, ballot: Ballot, previous: Vote, vote: Vote
     replaced = Text.of(
         "ballot-vote-replaced",
         person=request.actor.name,
-        number=str(ballot.id),
         question=views.short_question(ballot),
     )
     lines = [replaced]
@@ -369,12 +389,6 @@ def take_back_vote(request: Request, ballot: Ballot, acting_for: ActingFor) -> S
     return cards.show_card(request, ballot).prepend(status)
 
 
-def show_absentee_vote(request: Request, absentee_vote: AbsenteeVote) -> Screen:
-    """Show the vote's card through its route, since this package may not import `absentee`."""
-    callback = callbacks.ShowAbsenteeVote(absentee_vote.id)
-    return request.app.routes[type(callback)].handler(request, callback)
-
-
 def _list_all_voter_ids(request: Request, absentee_vote: AbsenteeVote) -> set[int]:
     questions = request.store.ballots.list_for_meeting(absentee_vote.id)
     open_ballots = [ballot for ballot in questions if ballot.is_open]
@@ -387,7 +401,9 @@ def _list_all_voter_ids(request: Request, absentee_vote: AbsenteeVote) -> set[in
 
 
 @routes.button(
-    callbacks.StartVoting, refresh=show_absentee_vote, acting=Acting(among=_list_all_voter_ids)
+    callbacks.StartVoting,
+    refresh=cards.show_absentee_vote,
+    acting=Acting(among=_list_all_voter_ids),
 )
 def start_voting(request: Request, absentee_vote: AbsenteeVote, acting_for: ActingFor) -> Screen:
     """Show the first question that an organisation has not answered, or else all its answers."""
@@ -409,15 +425,16 @@ def start_voting(request: Request, absentee_vote: AbsenteeVote, acting_for: Acti
         voter = get_voter(request, ballot, box, organisation_id)
         link = callbacks.Choose(ballot.id, organisation_id, "") if voter.may_vote else None
         return Row(
-            views.short_question(ballot), [cards.voter_line(request, ballot, voter)], link=link
+            views.short_question(ballot),
+            [voting_page.voter_line(request, ballot, voter)],
+            link=link,
         )
 
     all_answered = None
     if not request.store.votes.list_awaited_ballot_ids(absentee_vote.id, organisation_id):
         all_answered = Text("ballot-all-answered")
     return screen(
-        Heading(show_question(absentee_vote.title)),
-        all_answered,
+        Heading(show_question(absentee_vote.title), summary=all_answered),
         Table(open_ballots, to_row),
         buttons=[Button(Text("form-back"), callbacks.ShowAbsenteeVote(absentee_vote.id)).as_back()],
     )

@@ -124,7 +124,12 @@ BODY_FORM = Form(
         _rule_question(QUORUM, tuple(QuorumRule), _DEFAULTS.terms.quorum),
         _rule_question(
             THRESHOLD,
-            tuple(threshold for threshold in Threshold if threshold is not Threshold.PLURALITY),
+            (
+                Threshold.MAJORITY,
+                Threshold.TWO_THIRDS,
+                Threshold.UNANIMOUS,
+                Threshold.THREE_QUARTERS,
+            ),
             _DEFAULTS.terms.threshold,
         ),
         _rule_question(BASE, tuple(ThresholdBase), _DEFAULTS.terms.base),

@@ -58,7 +58,7 @@ POLL = RecordType[Poll](
     policy=Policy(any_object={Permission.READ, Permission.MANAGE}),
     title=lambda poll: poll.question,
     show=callbacks.ShowPoll,
-    show_list=callbacks.ShowPolls(),
+    show_list=callbacks.ShowBallots(),
     editing=Editing(
         permission=Permission.MANAGE,
         form=forms.POLL_FORM,
@@ -92,19 +92,9 @@ routes = Routes(Permission.READ)
 
 @routes.page(callbacks.ShowPolls, path="/polls")
 def show_polls(request: Request) -> Screen:
-    is_staff = request.actor.is_organiser
-    polls = [poll for poll in request.store.polls.list_all() if is_staff or not poll.cancel_reason]
-    blocks: list[Block] = [
-        Heading(Text("polls")),
-        Table(polls, lambda poll: views.list_row(poll, request.now)),
-    ]
-    if not polls:
-        blocks.append(Text("polls-none"))
-    buttons = []
-    if is_staff:
-        buttons.append(Button(Text("poll-new"), callbacks.NewPoll()).as_primary())
-    buttons.append(Button(Text("form-back"), callbacks.ShowBallots()).as_back())
-    return screen(*blocks, buttons=buttons, source=callbacks.ShowPolls())
+    """Show the Ballots section, which lists polls too. Buttons of version 1.0.0 lead here."""
+    section = callbacks.ShowBallots()
+    return request.app.routes[type(section)].handler(request, section)
 
 
 @routes.page(callbacks.ShowPoll, path="/polls/{}", allows_email_link=True)

@@ -17,10 +17,7 @@ from bot.framework.screen import (
     Deadline,
     Heading,
     Progress,
-    Row,
     Screen,
-    ShortTime,
-    Status,
     Text,
     screen,
 )
@@ -166,13 +163,3 @@ def closing_text(poll: Poll, answers: Sequence[PollAnswer], *, title: str) -> Te
 
 def _open_button(poll: Poll) -> Button:
     return Button(Text("record-open"), callbacks.ShowPoll(poll.id))
-
-
-def list_row(poll: Poll, now: datetime) -> Row:
-    if poll.is_open(now):
-        status = Status(Text.of("poll-status-open", at=ShortTime(poll.closes_at, now)), "active")
-    elif poll.cancel_reason:
-        status = Status(Text("poll-status-cancelled"), "bad")
-    else:
-        status = Status(Text("poll-status-closed"))
-    return Row(poll.question, [status], link=callbacks.ShowPoll(poll.id))

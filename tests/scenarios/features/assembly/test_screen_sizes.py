@@ -91,4 +91,4 @@ async def test_cancel_is_in_sight_on_the_card_of_a_remote_ballot(world: World) -
 
     [rows] = await read_pages(world, ORGANISER, callbacks.ShowBallot(ballot.id))
 
-    assert any(ru("record-cancel") in row for row in rows), rows
+    assert any(ru("ballot-cancel") in row for row in rows), rows

@@ -400,9 +400,9 @@ async def test_mistyped_ballot_is_cancelled_and_sent_again_in_six_actions(cluste
     await open_vote_card(cluster, mistyped)
     staff = CountedChat(cluster, ORGANISER)
 
-    await staff.presses(ru("record-cancel"))
+    await staff.presses(ru("ballot-cancel"))
     await staff.says("Лишний ноль")
-    await staff.presses(ru("record-cancel-yes"))
+    await staff.presses(ru("ballot-cancel-yes"))
     assert "Взнос 500 000" in await staff.presses(ru("ballot-send-corrected"))
     await staff.says("Взнос 50 000")
     await staff.presses(ru("form-send-proposal"))
@@ -424,9 +424,9 @@ async def test_cancelling_deletes_the_files_which_nobody_could_delete_later(clus
     assert vote.files
     await cluster.presses(ANNA, ru("ballot-choice-for"))
     await open_vote_card(cluster, vote)
-    await cluster.presses(ORGANISER, ru("record-cancel"))
+    await cluster.presses(ORGANISER, ru("ballot-cancel"))
     await cluster.says(ORGANISER, "Не тот файл")
-    await cluster.presses(ORGANISER, ru("record-cancel-yes"))
+    await cluster.presses(ORGANISER, ru("ballot-cancel-yes"))
     assert await cluster.rows("SELECT name FROM files") == []
 
 
@@ -468,9 +468,9 @@ async def test_one_question_is_withdrawn_and_the_last_takes_the_vote_with_it(clu
 
     async def cancel(ballot: Ballot, reason: str) -> None:
         await open_card(cluster, ORGANISER, ballot)
-        await cluster.presses(ORGANISER, ru("record-cancel"))
+        await cluster.presses(ORGANISER, ru("ballot-cancel"))
         await cluster.says(ORGANISER, reason)
-        await cluster.presses(ORGANISER, ru("record-cancel-yes"))
+        await cluster.presses(ORGANISER, ru("ballot-cancel-yes"))
 
     await cancel(vote.ballots[0], "Лишний ноль")
     assert "1. Вопрос снят. Причина: Лишний ноль" in cluster.screen(VERA)

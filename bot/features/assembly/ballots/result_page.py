@@ -1,0 +1,180 @@
+"""The page of a counted ballot below its title, and its section on who voted how."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.ballots import question, results, views
+from bot.features.assembly.counting.ballot_file import check_code, file_sha256, write_ballot_file
+from bot.features.assembly.counting.choices import selected_keys
+from bot.features.assembly.counting.rules import count_box
+from bot.features.assembly.decisions.wording import decision_source
+from bot.features.assembly.models import (
+    Ballot,
+    BallotBox,
+    BallotKind,
+    Decision,
+    Meeting,
+    Outcome,
+    Stage,
+    VoteSource,
+)
+from bot.features.assembly.operations import integrity
+from bot.framework import dates
+from bot.framework.permissions import Permission
+from bot.framework.request import Request
+from bot.framework.screen import (
+    Aside,
+    Block,
+    Button,
+    Callout,
+    Facts,
+    Figure,
+    Figures,
+    Heading,
+    Mark,
+    Screen,
+    Section,
+    Text,
+    Value,
+    screen,
+)
+from bot.lib.refusal import Refusal
+
+
+def altered_callout() -> Callout:
+    return Callout("bad", Text("ballot-altered-title"), text=Text("ballot-altered"))
+
+
+def result_part(request: Request, meeting: Meeting, ballot: Ballot) -> Screen:
+    """Return the resolution, the bars, the votes by name, and the facts of the count."""
+    store = request.store
+    if integrity.find_mismatches(store, ballot.id):
+        return screen(question.full_words(ballot), altered_callout())
+    box = store.votes.load_box(ballot)
+    outcome = count_box(ballot, box)
+    decision = None
+    if ballot.final_at and request.has_permission(Permission.READ):
+        decision = store.decisions.find_for_ballot(ballot.id)
+
+    blocks: list[Block | None] = [_verdict(request, meeting, ballot, outcome)]
+    if ballot.options:
+        blocks.append(question.full_words(ballot))
+    notes = views.list_rule_notes(request, ballot)
+    blocks.append(views.lines(*notes, views.left_out_line(request, meeting, ballot)))
+    if not outcome.is_withheld:
+        blocks += [Heading(Text("result-bars")), *results.bar_blocks(ballot, outcome)]
+    if box.votes and not ballot.is_secret:
+        blocks.append(Section(Text("ballot-votes"), callbacks.ShowBallotVotes(ballot.id)))
+    blocks.append(Aside(_turnout(ballot, outcome), *_describe_count(ballot, box, decision)))
+
+    buttons = []
+    if meeting.stage(request.now) is Stage.AFTER and not meeting.cancel_reason:
+        buttons.append(Button(Text("ballot-to-minutes"), callbacks.ShowMinutes(meeting.id)))
+    if decision:
+        buttons.append(Button(Text("ballot-to-decision"), callbacks.ShowDecision(decision.id)))
+    return screen(*blocks, buttons=buttons)
+
+
+def _verdict(request: Request, meeting: Meeting, ballot: Ballot, outcome: Outcome) -> Callout:
+    """Return the verdict with the day since when it holds, and the way to what follows from it."""
+    callout = results.verdict_callout(ballot, outcome)
+    if ballot.final_at and outcome.winners and not ballot.is_procedural:
+        since = Text.of("result-final-since", day=dates.local_day(request, ballot.final_at))
+        callout = results.verdict_callout(ballot, outcome, since)
+
+    buttons = []
+    next_round = request.store.ballots.find_next_round(ballot.id)
+    if next_round:
+        buttons.append(Button(Text("ballot-to-next-round"), callbacks.ShowBallot(next_round.id)))
+    if ballot.final_at and request.store.minutes.find_latest(meeting.id):
+        get_file = callbacks.GetMinutesFile(meeting.id, 0, request.language)
+        buttons.append(Button(Text("ballot-get-minutes"), get_file).as_primary())
+    return replace(callout, buttons=buttons)
+
+
+def _turnout(ballot: Ballot, outcome: Outcome) -> Figures:
+    mark = None
+    if outcome.quorum:
+        mark = Mark(outcome.quorum, Text.of("ballot-mark-quorum", needed=outcome.quorum))
+    figure = Figure(
+        Text("result-took-part"),
+        outcome.took_part,
+        unit=Text.of("ballot-of-organisations", count=outcome.eligible),
+        note=views.sentences(*results.list_turnout_notes(ballot, outcome)),
+        done=outcome.took_part,
+        total=outcome.eligible,
+        mark=mark,
+    )
+    return Figures([figure])
+
+
+def _describe_count(ballot: Ballot, box: BallotBox, decision: Decision | None) -> list[Block]:
+    facts: dict[str, Value] = {}
+    if decision and decision.clause:
+        facts["result-fact-recorded"] = decision_source(decision)
+    if box.votes:
+        facts["result-fact-votes"] = _describe_sources(box)
+    sha256 = ballot.file_sha256 or file_sha256(write_ballot_file(ballot, box))
+    facts["result-fact-code"] = Text.of("result-code", code=check_code(sha256))
+    return [Heading(Text("result-count"), link=views.details_button(ballot)), Facts(facts)]
+
+
+def _describe_sources(box: BallotBox) -> Text:
+    sources = [vote.source for vote in box.votes.values()]
+    own_count = sources.count(VoteSource.OWN)
+    if own_count == len(sources):
+        return Text("result-all-own")
+    if set(sources) == {VoteSource.HAND}:
+        return Text("ballot-source-hand")
+    return Text.of("result-not-own", count=len(sources) - own_count, total=len(sources))
+
+
+def votes_screen(request: Request, ballot: Ballot) -> Screen:
+    """Return the organisations of a counted open ballot, grouped by what they voted for.
+
+    Raises:
+        Refusal: If its votes are not public, or differ from the journal.
+    """
+    if ballot.is_secret or not ballot.verdict:
+        raise Refusal("ballot-votes-not-public")
+    if integrity.find_mismatches(request.store, ballot.id):
+        raise Refusal("ballot-altered")
+    box = request.store.votes.load_box(ballot)
+    groups = _group_by_choice(ballot, box)
+    silent_names = [entry.name for entry in box.voters if entry.organisation_id not in box.votes]
+    if silent_names:
+        groups.append((Text("ballot-votes-none"), ", ".join(silent_names)))
+    note = None
+    if ballot.kind is BallotKind.RANKING:
+        note = Text("ballot-votes-first-places")
+    return screen(
+        Heading(Text("ballot-votes")),
+        note,
+        Facts(groups),
+        buttons=[views.card_button(ballot).as_back()],
+        source=callbacks.ShowBallotVotes(ballot.id),
+    )
+
+
+def _group_by_choice(ballot: Ballot, box: BallotBox) -> list[tuple[Value, Value]]:
+    """Return each choice with those who made it. A ranking counts for its first preference."""
+    is_ranking = ballot.kind is BallotKind.RANKING
+    names_by_key: dict[str, list[str]] = {key: [] for key in ballot.keys}
+    for entry in box.voters:
+        vote = box.votes.get(entry.organisation_id)
+        if vote is None:
+            continue
+        keys = selected_keys(ballot, vote.choice)
+        if is_ranking:
+            keys = keys[:1]
+        for key in keys:
+            names_by_key[key].append(entry.name)
+
+    options = results.list_ordered_keys(ballot, count_box(ballot, box))
+    groups: list[tuple[Value, Value]] = []
+    for key in [*options, *ballot.built_in_choices]:
+        if names_by_key[key]:
+            groups.append((results.tally_label(ballot, key), ", ".join(names_by_key[key])))
+    return groups

@@ -1,0 +1,258 @@
+"""The result of a counted ballot: its verdict, bars and numbers, wherever they are shown."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import chain
+
+from bot.features.assembly.ballots import question, views
+from bot.features.assembly.counting.ballot_file import check_code
+from bot.features.assembly.counting.choices import winning_options
+from bot.features.assembly.counting.rules import list_evenly_split
+from bot.features.assembly.decisions.wording import voted_resolution
+from bot.features.assembly.models import (
+    ABSTAIN,
+    AGAINST,
+    AGAINST_ALL,
+    BUILT_IN_CHOICES,
+    FOR,
+    Ballot,
+    BallotKind,
+    Outcome,
+    Threshold,
+    Verdict,
+)
+from bot.framework.screen import Block, Callout, Figure, Figures, Mark, StatusTone, Text
+
+MAX_RESULT_OPTIONS = 7
+"""How many options get a bar in a result, so that it fits a phone. The details list all."""
+
+_TALLY_LABELS = {
+    FOR: Text("result-choice-for"),
+    AGAINST: Text("result-choice-against"),
+    ABSTAIN: Text("result-choice-abstain"),
+    AGAINST_ALL: Text("result-choice-against_all"),
+}
+
+
+def result_blocks(ballot: Ballot, outcome: Outcome) -> list[Block]:
+    """Return the verdict, bars and numbers, for a message or a hall's screen with the question."""
+    blocks: list[Block] = [verdict_callout(ballot, outcome), *bar_blocks(ballot, outcome)]
+    turnout = Text.of(
+        "result-turnout",
+        took_part=outcome.took_part,
+        eligible=outcome.eligible,
+        quorum=outcome.quorum,
+    )
+    numbers = [turnout, *list_turnout_notes(ballot, outcome)]
+    if ballot.file_sha256:
+        numbers.append(Text.of("result-check-code", code=check_code(ballot.file_sha256)))
+    blocks.append(Text.of("lines", lines=tuple(numbers)))
+    return blocks
+
+
+def verdict_callout(ballot: Ballot, outcome: Outcome, ending: Text | None = None) -> Callout:
+    """Return the verdict, the resolution, and a sentence on the votes and on what comes next."""
+    sentences = [*_explain_verdict(ballot, outcome), _describe_force(ballot, outcome), ending]
+    return Callout(
+        _choose_tone(ballot, outcome),
+        views.verdict_text(ballot, outcome.verdict),
+        quote=_find_quotation(ballot, outcome),
+        text=views.sentences(*sentences),
+    )
+
+
+def _choose_tone(ballot: Ballot, outcome: Outcome) -> StatusTone:
+    if ballot.cancel_reason or outcome.verdict is Verdict.NO_QUORUM:
+        return "neutral"
+    if outcome.verdict is Verdict.NOT_ADOPTED:
+        return "bad"
+    is_settled = outcome.verdict in {Verdict.ADOPTED, Verdict.ORDERED}
+    if is_settled and (ballot.final_at or ballot.is_procedural):
+        return "good"
+    return "warning"
+
+
+def _find_quotation(ballot: Ballot, outcome: Outcome) -> Text | None:
+    """Return what was resolved or rejected. A motion's words are not repeated under its title."""
+    winners = winning_options(ballot, outcome)
+    if winners:
+        return voted_resolution(ballot, winners)
+    if len(ballot.options) == 1:
+        return voted_resolution(ballot, ballot.options)
+    if not ballot.options and not question.fits_title(ballot):
+        return voted_resolution(ballot, [])
+    return None
+
+
+def _explain_verdict(ballot: Ballot, outcome: Outcome) -> list[Text | None]:
+    """Say how many voted for the motion or the winner, or which options lead or are tied."""
+    if outcome.is_withheld:
+        return [Text("result-withheld")]
+    if outcome.verdict is Verdict.NO_QUORUM:
+        return [Text.of("result-quorum-missed", count=outcome.quorum - outcome.took_part)]
+
+    sentences = [_describe_votes(ballot, outcome)]
+    if outcome.leaders:
+        leaders = _join_titles(ballot, outcome.leaders)
+        sentences.append(Text.of("result-leaders", options=leaders, count=len(outcome.leaders)))
+    if outcome.tied:
+        sentences.append(Text.of("result-tied", options=_join_titles(ballot, outcome.tied)))
+    if split_keys := list_evenly_split(ballot, outcome):
+        sentences.append(Text.of("result-evenly-split", options=_join_titles(ballot, split_keys)))
+    empty_seats = ballot.seats - len(outcome.winners)
+    if ballot.has_selection and outcome.winners and empty_seats > 0:
+        sentences.append(Text.of("result-empty-seats", count=empty_seats))
+    return sentences
+
+
+def _describe_votes(ballot: Ballot, outcome: Outcome) -> Text | None:
+    numbers = {"votes": outcome.leader_votes, "base": outcome.base, "needed": outcome.needed}
+    if ballot.is_for_or_against and outcome.winners:
+        return Text.of("result-motion-adopted", **numbers)
+    if ballot.is_for_or_against:
+        return Text.of("result-motion-rejected", **numbers)
+    if outcome.winners and not ballot.has_selection:
+        return Text.of("result-winner", option=_join_titles(ballot, outcome.winners), **numbers)
+    if _has_threshold(ballot):
+        return Text.of("result-needed", needed=outcome.needed)
+    return None
+
+
+def _join_titles(ballot: Ballot, keys: Sequence[str]) -> Text:
+    return views.join_texts(views.key_text(ballot, key) for key in keys)
+
+
+def _has_threshold(ballot: Ballot) -> bool:
+    """Return whether an option needs a number of votes, and not only more than the others."""
+    if ballot.kind is BallotKind.RANKING and ballot.has_selection:
+        return False
+    return bool(ballot.seats) and ballot.terms.threshold is not Threshold.PLURALITY
+
+
+def _describe_force(ballot: Ballot, outcome: Outcome) -> Text | None:
+    """Say how settled a result is; None once it is final.
+
+    A decision takes effect with the signature. Any other result can only be corrected until then.
+    """
+    if ballot.cancel_reason:
+        return Text("result-cancelled")
+    if outcome.verdict is Verdict.NO_QUORUM:
+        return Text("result-undecided")
+    if ballot.final_at:
+        return None
+    is_decision = bool(outcome.winners) or outcome.verdict is Verdict.ORDERED
+    if is_decision and not ballot.is_procedural:
+        return Text("result-unsigned")
+    return Text("result-correctable")
+
+
+def list_ordered_keys(ballot: Ballot, outcome: Outcome) -> list[str]:
+    """Return the options from the best to the worst; none for a motion or a withheld outcome."""
+    if ballot.is_for_or_against or outcome.is_withheld:
+        return []
+    if outcome.order:
+        return list(chain.from_iterable(outcome.order))
+    keys = [option.key for option in ballot.options]
+    return sorted(keys, key=lambda key: -outcome.tallies[key])
+
+
+def bar_blocks(ballot: Ballot, outcome: Outcome) -> list[Block]:
+    """Return the bars of the leading options and the built-in choices; none if it is withheld."""
+    if outcome.is_withheld:
+        return []
+    options = list_ordered_keys(ballot, outcome)
+    built_in = [key for key in ballot.built_in_choices if outcome.tallies[key] or not options]
+    blocks: list[Block] = [bars(ballot, outcome, [*options[:MAX_RESULT_OPTIONS], *built_in])]
+    hidden_count = len(options) - MAX_RESULT_OPTIONS
+    if hidden_count > 0:
+        blocks.append(Text.of("result-more-options", count=hidden_count))
+    return blocks
+
+
+def bars(ballot: Ballot, outcome: Outcome, keys: Sequence[str]) -> Figures:
+    """Return a bar for each of these keys. The first has the mark of the majority needed."""
+    figures = []
+    for key in keys:
+        if _has_place(ballot, key):
+            figures.append(_place_bar(ballot, outcome, key))
+        else:
+            figures.append(_votes_bar(ballot, outcome, key, is_first=key == keys[0]))
+    return Figures(figures, as_bars=True)
+
+
+def _has_place(ballot: Ballot, key: str) -> bool:
+    """Return whether a key is shown by its place: in a ranking, first preferences would mislead."""
+    return ballot.kind is BallotKind.RANKING and key not in BUILT_IN_CHOICES
+
+
+def _votes_bar(ballot: Ballot, outcome: Outcome, key: str, *, is_first: bool) -> Figure:
+    votes = outcome.tallies[key]
+    total = max(outcome.base, 1)
+    mark = None
+    if is_first and _has_threshold(ballot) and outcome.verdict is not Verdict.NO_QUORUM:
+        mark = Mark(outcome.needed, Text.of("result-mark-needed", needed=outcome.needed))
+    return Figure(
+        tally_label(ballot, key),
+        votes,
+        unit=Text.of("result-share", percent=round(100 * votes / total)),
+        done=votes,
+        total=total,
+        mark=mark,
+        tone=_choose_bar_tone(outcome, key),
+    )
+
+
+def _place_bar(ballot: Ballot, outcome: Outcome, key: str) -> Figure:
+    """Return an option's place. Its bar is the share of the other options that are below it."""
+    place = _find_place(outcome, key)
+    same_place = next(keys for keys in outcome.order if key in keys)
+    options_below = len(ballot.options) - (place - 1) - len(same_place)
+    return Figure(
+        views.key_text(ballot, key),
+        Text.of("result-place", place=place),
+        done=options_below,
+        total=len(ballot.options) - 1,
+        tone=_choose_bar_tone(outcome, key),
+    )
+
+
+def _find_place(outcome: Outcome, key: str) -> int:
+    index = next(index for index, keys in enumerate(outcome.order) if key in keys)
+    return sum(len(keys) for keys in outcome.order[:index]) + 1
+
+
+def _choose_bar_tone(outcome: Outcome, key: str) -> StatusTone:
+    if key in outcome.winners:
+        return "good"
+    if key in {AGAINST, AGAINST_ALL}:
+        return "bad"
+    return "neutral"
+
+
+def tally_label(ballot: Ballot, key: str) -> Text:
+    """Return what a result calls one of `Ballot.keys`: "Abstained" rather than "Abstain"."""
+    if key in BUILT_IN_CHOICES:
+        return _TALLY_LABELS[key]
+    return views.key_text(ballot, key)
+
+
+def tally_text(ballot: Ballot, outcome: Outcome, key: str) -> Text:
+    """Return a choice with its votes or its place, for a result in one line."""
+    if _has_place(ballot, key):
+        place = _find_place(outcome, key)
+        return Text.of("ballot-numbered-option", place=place, option=tally_label(ballot, key))
+    return Text.of("result-tally", choice=tally_label(ballot, key), votes=outcome.tallies[key])
+
+
+def list_turnout_notes(ballot: Ballot, outcome: Outcome) -> list[Text]:
+    """Say how many of those who took part gave no valid vote."""
+    if outcome.is_withheld:
+        return []
+    notes = []
+    silent_count = outcome.took_part - outcome.voted
+    if silent_count and not ballot.is_on_paper:
+        notes.append(Text.of("result-silent", count=silent_count))
+    if outcome.invalid:
+        notes.append(Text.of("result-invalid", count=outcome.invalid))
+    return notes

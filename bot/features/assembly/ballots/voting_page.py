@@ -1,0 +1,201 @@
+"""The page of an open ballot below its title: the reader's options, and the turnout."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.ballots import question, views
+from bot.features.assembly.ballots.voters import Voter, explain_refusal, list_own_voters
+from bot.features.assembly.counting.majorities import quorum_needed
+from bot.features.assembly.models import Ballot, BallotBox, Meeting, Vote, VoteSource
+from bot.features.assembly.operations import votes
+from bot.framework import dates
+from bot.framework.i18n import refusal_text
+from bot.framework.request import Request
+from bot.framework.screen import (
+    Aside,
+    Block,
+    Button,
+    Callout,
+    Figure,
+    Figures,
+    Mark,
+    Options,
+    Screen,
+    Text,
+    screen,
+)
+
+NOT_OWN_EXPLANATIONS = {
+    VoteSource.LISTED_LATE: Text("ballot-not-own-listed_late"),
+    VoteSource.EXPIRED_POWER: Text("ballot-not-own-expired_power"),
+    VoteSource.ORGANISER: Text("ballot-not-own-organiser"),
+}
+
+
+def voting_part(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox) -> Screen:
+    """Return what is voted on, then the user's options or why they have none, and the turnout."""
+    is_taking_votes = votes.is_taking_votes(request, meeting, ballot)
+    voters = list_own_voters(request, ballot, box)
+    able_voters = []
+    if is_taking_votes:
+        able_voters = [voter for voter in voters if voter.may_vote and not voter.is_entered]
+    is_by_link = request.actor.link_subject is not None
+    if is_by_link or ballot.is_on_paper:
+        voters = []  # an email may have been forwarded, so no vote is shown
+    missing_notes = _explain_missing_vote(request, ballot, box)
+
+    blocks = question.list_blocks(request, meeting, ballot)
+    if is_by_link and able_voters:
+        blocks += _blocks_for_link(ballot)
+    elif len(voters) == len(able_voters) == 1:
+        blocks += [_own_panel(request, ballot, voters[0]), views.lines(*missing_notes)]
+    elif able_voters:
+        notes = [voter_line(request, ballot, voter) for voter in voters]
+        buttons = [vote_for_button(ballot, voter) for voter in able_voters]
+        blocks.append(question.option_list(ballot))
+        note = views.lines(*notes, *missing_notes)
+        blocks.append(Options(Text("ballot-for-whom"), buttons, note=note))
+    else:
+        notes = [voter_line(request, ballot, voter) for voter in voters] + missing_notes
+        blocks.append(_state_callout(ballot, notes, is_taking_votes=is_taking_votes))
+        blocks.append(question.option_list(ballot))
+    if len(voters) == 1 and voters[0].has_voted and meeting.is_remote and is_taking_votes:
+        blocks.append(_offer_next_question(request, meeting, voters[0]))
+    blocks.append(Aside(_turnout(request, meeting, ballot)))
+    return screen(*blocks)
+
+
+def _blocks_for_link(ballot: Ballot) -> list[Block | None]:
+    """Return the way to vote for somebody who came by an emailed link.
+
+    Each button first asks for the emailed code, so none may carry a secret choice.
+    """
+    if views.takes_one_press(ballot):
+        return [views.notice_options(ballot)]
+    go_vote = Button(Text("ballot-go-vote"), callbacks.Choose(ballot.id, 0, "")).as_primary()
+    invitation = Callout(
+        "active", Text("ballot-your-vote"), text=views.publicity_text(ballot), buttons=[go_vote]
+    )
+    return [question.option_list(ballot), invitation]
+
+
+def _own_panel(request: Request, ballot: Ballot, voter: Voter) -> Options:
+    vote = voter.visible_vote
+    if vote is None:
+        return views.own_options(ballot, voter.organisation_id, voter.name, "")
+    panel = views.own_options(ballot, voter.organisation_id, voter.name, vote.choice)
+    return replace(panel, receipt=_describe_receipt(request, ballot, vote))
+
+
+def _describe_receipt(request: Request, ballot: Ballot, vote: Vote) -> Text | None:
+    receipt = Text.of(
+        "ballot-panel-receipt",
+        source=vote.source.value,
+        day=dates.short_day(request, dates.local_day(request, vote.at)),
+        time=dates.clock_time(request, vote.at),
+        choice=views.choice_text(ballot, vote.choice),
+        code=vote.tracking_code,
+    )
+    if vote.person_id == request.actor.id:
+        return views.lines(receipt, NOT_OWN_EXPLANATIONS.get(vote.source))
+    return receipt
+
+
+def _state_callout(ballot: Ballot, notes: Sequence[Text], *, is_taking_votes: bool) -> Callout:
+    """Tell a reader who has nothing to press how the voting stands. `notes` are about their own."""
+    if ballot.is_on_paper:
+        return Callout("active", Text("ballot-on-paper"), text=views.lines(*notes))
+    if not is_taking_votes:
+        return Callout("neutral", Text("ballot-awaits-count"), text=views.lines(*notes))
+    if notes:
+        return Callout("neutral", Text("ballot-your-vote"), text=views.lines(*notes))
+    return Callout("active", Text("ballot-awaits-votes"), text=views.publicity_text(ballot))
+
+
+def _offer_next_question(request: Request, vote: Meeting, voter: Voter) -> Callout | None:
+    """Lead somebody who has answered this question of an absentee vote to those that remain."""
+    if voter.source is None or voter.is_entered:
+        return None
+    awaited_ids = request.store.votes.list_awaited_ballot_ids(vote.id, voter.organisation_id)
+    if not awaited_ids:
+        return None
+    ballots = request.store.ballots.list_for_meeting(vote.id)
+    remaining = [ballot for ballot in ballots if ballot.is_open and ballot.id in awaited_ids]
+    if not remaining:
+        return None
+    go_on = Button(Text("ballot-next-question"), callbacks.ShowBallot(remaining[0].id))
+    title = Text.of("ballot-questions-remain", count=len(remaining))
+    return Callout("active", title, buttons=[go_on.as_primary()])
+
+
+def _turnout(request: Request, meeting: Meeting, ballot: Ballot) -> Block | None:
+    """Return how many have voted. In a hall that is out of those present, as on the projector."""
+    if ballot.is_on_paper:
+        return views.terms_note(request, ballot)
+    voted, eligible = request.store.votes.count_turnout(ballot.id)
+    figure = Figure(Text("ballot-voted"), voted, done=voted)
+    if not meeting.is_remote:
+        roll = request.store.votes.list_roll(ballot.id)
+        present = sum(entry.is_present and not entry.is_left_out for entry in roll)
+        unit = Text.of("ballot-of-present", count=present)
+        note = views.terms_note(request, ballot)
+        return Figures([replace(figure, unit=unit, total=present, note=note)])
+
+    needed = quorum_needed(ballot.terms.quorum, eligible)
+    mark = None
+    quorum = Text.of("ballot-quorum", needed=needed, eligible=eligible)
+    if needed:
+        mark = Mark(needed, Text.of("ballot-mark-quorum", needed=needed))
+        quorum = Text.of("ballot-quorum-missing", count=max(needed - voted, 0))
+    majority = None
+    if ballot.seats:
+        majority = Text.of("ballot-needs-majority", majority=views.describe_majority(ballot))
+    unit = Text.of("ballot-of-organisations", count=eligible)
+    note = views.sentences(quorum, majority)
+    return Figures([replace(figure, unit=unit, total=eligible, mark=mark, note=note)])
+
+
+def vote_for_button(ballot: Ballot, voter: Voter) -> Button:
+    label = Text.of("ballot-vote-for", name=voter.name)
+    return Button(label, callbacks.Choose(ballot.id, voter.organisation_id, ""))
+
+
+def voter_line(request: Request, ballot: Ballot, voter: Voter) -> Text:
+    """Say whether an organisation has voted and, if the user may see that, how.
+
+    Somebody who acts for it, and yet cannot give or change its vote, is told why.
+    """
+    vote = voter.visible_vote
+    if vote:
+        return Text.of(
+            "ballot-voter-chose",
+            name=voter.name,
+            choice=views.choice_text(ballot, vote.choice),
+            source=vote.source.value,
+            code=vote.tracking_code,
+        )
+    is_final_vote = ballot.is_secret and voter.has_voted
+    if voter.source and not (voter.may_vote or is_final_vote):
+        return refusal_text(explain_refusal(request, ballot, voter))
+    if voter.has_voted:
+        return Text.of("ballot-voter-voted", name=voter.name)
+    if voter.source is None:
+        return Text.of("ballot-voter-contact", name=voter.name)
+    return Text.of("ballot-voter-pending", name=voter.name)
+
+
+def _explain_missing_vote(request: Request, ballot: Ballot, box: BallotBox) -> list[Text]:
+    """Return a line for each of the user's organisations that has no vote in the ballot."""
+    roll = {entry.organisation_id: entry for entry in box.roll}
+    lines = []
+    for organisation in request.list_own_organisations():
+        entry = roll.get(organisation.id)
+        name = organisation.name
+        if entry is None:
+            lines.append(Text.of("ballot-voter-not-on-roll", name=name))
+        elif entry.is_left_out:
+            lines.append(Text.of("ballot-voter-left-out", name=name, reason=ballot.left_out_reason))
+    return lines
