@@ -12,7 +12,7 @@ from bot.features.assembly.callbacks import AnswerPoll, RecordRsvp
 from bot.features.assembly.models import ASSEMBLY_ID
 from bot.features.assembly.polls import services as poll_services
 from bot.features.assembly.polls.rules import takes_several
-from bot.features.assembly.polls.views import marks_text
+from bot.features.assembly.polls.wording import marks_text
 from bot.features.groups import posts, services
 from bot.features.groups.models import (
     ChatMembership,

@@ -233,18 +233,15 @@ def _has_public_result(meeting: Meeting, ballot: Ballot) -> bool:
 def _poll_card(context: Context, poll: Poll) -> Screen | None:
     if poll.cancel_reason:
         return None
-    buttons: list[Button] = []
+    terms: Block = Text("poll-is-closed")
     if poll.is_open(context.now):
-        terms = poll_views.terms_text(poll)
-        buttons += poll_views.option_buttons(_with_public_options(poll))
-    else:
-        terms = Text("poll-is-closed")
-    buttons.append(_open_button(context, poll))
+        options = poll_views.options(_with_public_options(poll))
+        terms = replace(options, prompt=None, note=poll_views.terms_text(poll))
     return screen(
         Heading(Text.of("poll-heading", question=_public(poll.question))),
         terms,
         poll_views.turnout_text(context.store.polls.list_answers(poll.id)),
-        buttons=buttons,
+        buttons=[_open_button(context, poll)],
     )
 
 

@@ -56,7 +56,7 @@ COMMENTERS = _participant_ids(7, 23, 19)
 """The authors of the comments under that ballot. The second one is an observer."""
 RSVPS = {"rsvp-coming": 9, "rsvp-online": 3, "rsvp-not_coming": 2}
 """How many give each answer to the second assembly's notice, by the locale key of its button."""
-POLL_ANSWERS = ((0, 1), (1,), (1, 2), (0, 1), (1,), (2,)) + ((1,),) * 6
+POLL_ANSWERS = ((0, 1), (1,), (1, 2), (0, 1), (1,), (2,)) + ((1,), (0, 1), (1, 2)) * 2
 """For each user, the positions of the dates that suit them."""
 MEETING_LINK = "https://meet.example.org/assembly"
 XLSX_MIME = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"

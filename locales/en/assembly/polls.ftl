@@ -36,6 +36,12 @@ poll-on-dates = These are dates, so the results will show which would reach a qu
 poll-not-a-date = “{ $option }” does not read as a future date, so the results will not show a quorum for each date.
 
 poll-heading = Poll: { $question }
+poll-kind-dates = Choosing a date
+poll-state-open = Poll open
+poll-state-closed = Poll closed
+poll-state-cancelled = Poll withdrawn
+poll-why-cancelled = Why the poll was withdrawn
+poll-is-by-name = Answers are shown by name
 poll-date = { $weekday } { $day }, { $time }
 poll-none-suits = None suits
 poll-joined = { $first }; { $second }
@@ -43,35 +49,90 @@ poll-terms = { $several ->
         [1] Several options can be chosen.
        *[0] One option can be chosen.
     } All participants see the answers by name. The poll closes on { $at }.
-poll-tally = <b>{ $option }</b> — { $count }{ $quorate ->
-        [1] , enough for a quorum
-       *[0] {""}
+
+poll-prompt-dates = Tick every date that suits you
+poll-prompt-several = Tick all that apply
+poll-prompt-one = Choose one option
+poll-awaits-answer = We await your answer. It is saved as soon as you press.
+poll-receipt = <b>The answer is saved.</b> You can change it until the poll closes.
+poll-answer-for-each = Answer for each of your organisations
+poll-answer-of = The answer of { $name }
+poll-own-answer-stands = { $name } has answered for itself. Only its own people can change that.
+poll-no-such-option = That option is gone: the poll was edited. Choose from the present ones.
+
+poll-results = Answers
+poll-no-answers-yet = Nobody has answered yet
+poll-results-follow = The results will appear here with the first answer.
+poll-no-answers = Nobody answered this poll
+poll-answered = Answered
+poll-of-organisations = of { $total } { $total ->
+        [one] organisation
+       *[other] organisations
     }
+poll-turnout = Answered: { $count } of { $total }.
 poll-names = { $more ->
         [0] { $names }
        *[other] { $names } and { $more } more
     }
-poll-turnout = Answered: { $count } of { $total }.
-poll-quorum = A quorum takes { $quorum } of those with a vote.
-poll-own = { $count ->
-        [0] { $name }: your answer is awaited.
-       *[other] { $name }: your answer is saved. You can change it.
+
+poll-best-date = { $day } suits most
+poll-best-date-so-far = So far { $day } suits most
+poll-no-best-date = No date suits those who answered
+# $weekday is the ISO number, from 1 for Monday.
+poll-on-weekday = on { $weekday ->
+        [1] Monday
+        [2] Tuesday
+        [3] Wednesday
+        [4] Thursday
+        [5] Friday
+        [6] Saturday
+       *[7] Sunday
     }
-poll-answer-for = For { $name }
-poll-answer-of = <b>{ $name }:</b> { $answer }
+poll-at-time = { $day } at { $time }
+poll-best-attendance = { $count ->
+        [one] { $count } organisation
+       *[other] { $count } organisations
+    } can come { $when }.
+poll-best-quorum = { $missing ->
+        [0] That is enough for a quorum.
+       *[other] A quorum needs { $missing } more with a vote.
+    }
+poll-best-tied = Just as good: { $dates }.
+poll-quorate = · a quorum
+poll-call-meeting = Call for { $day }
+poll-what-next = What comes next
+poll-closes-itself = At the deadline the poll closes, and everybody gets the outcome.
+poll-staff-choose-date = The organisers will choose the date from these answers.
+
 poll-answers = Who answered what
+poll-grid = Who can come when
+poll-organisation = Organisation
+poll-own-name = <b>{ $name } (you)</b>
+poll-can-come = Can come
+poll-suits = suits
+poll-does-not-suit = does not suit
 poll-no-answer = no answer
-poll-entered = { $answer } (entered by the organisers)
+poll-entered = entered by the organisers
+poll-silent = { $count ->
+        [one] { $count } organisation has
+       *[other] { $count } organisations have
+    } not answered: { $names }.
+poll-find-organisation = Find an organisation
+poll-how-to-enter = To enter an organisation’s answer, choose it in the list.
 poll-enter = Enter an answer
 poll-correct-entry = Correct the answer
-poll-own-answer-stands = { $name } has answered for itself. Only its own people can change that.
-poll-no-such-option = That option is gone: the poll was edited. Choose from the present ones.
-poll-call-meeting = Call for { $day }
 
 poll-close = Close poll
 poll-is-closed = The poll is closed.
-poll-closed = The poll “{ $title }” is closed. { $count ->
-        [0] No option was chosen.
-       *[other] Most answers ({ $count }): { $leaders }.
-    }
-poll-cancelled-because = <b>This poll was withdrawn.</b> Reason: { $reason }
+poll-closed-title = Poll closed: { $title }
+poll-closed = The poll “{ $title }” is closed. { $outcome }
+poll-outcome = The outcome
+poll-nothing-chosen = No option was chosen.
+poll-leader = “{ $option }” leads: { $count ->
+        [one] { $count } organisation
+       *[other] { $count } organisations
+    } chose it.
+poll-leaders = “{ $options }” are level: { $count ->
+        [one] { $count } organisation
+       *[other] { $count } organisations
+    } chose each.

@@ -37,6 +37,12 @@ poll-on-dates = Это даты: будет видно, в какие из ни�
 poll-not-a-date = «{ $option }» не читается как будущая дата, поэтому кворум по датам считаться не будет.
 
 poll-heading = Опрос: { $question }
+poll-kind-dates = Выбор даты
+poll-state-open = Идёт опрос
+poll-state-closed = Опрос закрыт
+poll-state-cancelled = Опрос отозван
+poll-why-cancelled = Почему опрос отозван
+poll-is-by-name = Ответы видны поимённо
 poll-date = { $weekday }, { $day }, { $time }
 poll-none-suits = Ни одна не подходит
 poll-joined = { $first }; { $second }
@@ -44,35 +50,95 @@ poll-terms = { $several ->
         [1] Можно выбрать несколько вариантов.
        *[0] Можно выбрать один вариант.
     } Ответы видны всем участникам поимённо. Опрос закроется { $at }.
-poll-tally = <b>{ $option }</b> — { $count }{ $quorate ->
-        [1] , кворум будет
-       *[0] {""}
+
+poll-prompt-dates = Отметьте все удобные даты
+poll-prompt-several = Отметьте все подходящие варианты
+poll-prompt-one = Выберите один вариант
+poll-awaits-answer = Ждём ваш ответ: он сохранится сразу после нажатия.
+poll-receipt = <b>Ответ сохранён.</b> До закрытия опроса его можно изменить.
+poll-answer-for-each = Ответьте за каждую свою организацию
+poll-answer-of = Отвечает { $name }
+poll-own-answer-stands = { $name }: организация уже ответила сама. Изменить ответ может только она.
+poll-no-such-option = Этого варианта больше нет: опрос изменили. Выберите из нынешних.
+
+poll-results = Ответы
+poll-no-answers-yet = Пока никто не ответил
+poll-results-follow = Итоги появятся здесь с первым ответом.
+poll-no-answers = На опрос никто не ответил
+poll-answered = Ответили
+poll-of-organisations = из { $total } { $total ->
+        [one] организации
+       *[other] организаций
     }
+poll-turnout = Ответили: { $count } из { $total }.
 poll-names = { $more ->
         [0] { $names }
        *[other] { $names } и ещё { $more }
     }
-poll-turnout = Ответили: { $count } из { $total }.
-poll-quorum = Для кворума нужно организаций с правом голоса: { $quorum }.
-poll-own = { $count ->
-        [0] { $name }: ждём ваш ответ.
-       *[other] { $name }: ответ записан, его можно изменить.
+
+poll-best-date = Удобнее всего { $day }
+poll-best-date-so-far = Пока удобнее всего { $day }
+poll-no-best-date = Ответившим не подошла ни одна дата
+# $weekday is the ISO number, from 1 for Monday.
+poll-on-weekday = { $weekday ->
+        [1] В понедельник
+        [2] Во вторник
+        [3] В среду
+        [4] В четверг
+        [5] В пятницу
+        [6] В субботу
+       *[7] В воскресенье
     }
-poll-answer-for = За { $name }
-poll-answer-of = <b>{ $name }:</b> { $answer }
+poll-at-time = { $day } в { $time }
+poll-best-attendance = { $when } { $count ->
+        [one] сможет { $count } организация
+        [few] смогут { $count } организации
+       *[many] смогут { $count } организаций
+    }.
+poll-best-quorum = { $missing ->
+        [0] Для кворума этого достаточно.
+        [one] Для кворума нужна ещё { $missing } с правом голоса.
+       *[other] Для кворума нужны ещё { $missing } с правом голоса.
+    }
+poll-best-tied = Так же удобно: { $dates }.
+poll-quorate = · кворум будет
+poll-call-meeting = Созвать: { $day }
+poll-what-next = Что дальше
+poll-closes-itself = В срок опрос закроется сам, и всем придёт итог.
+poll-staff-choose-date = Дату выберут организаторы по итогам опроса.
+
 poll-answers = Кто как ответил
+poll-grid = Кому когда удобно
+poll-organisation = Организация
+poll-own-name = <b>{ $name } (вы)</b>
+poll-can-come = Смогут прийти
+poll-suits = удобно
+poll-does-not-suit = неудобно
 poll-no-answer = нет ответа
-poll-entered = { $answer } (внесено организаторами)
+poll-entered = внесено организаторами
+poll-silent = { $count ->
+        [one] Не ответила { $count } организация
+        [few] Не ответили { $count } организации
+       *[many] Не ответили { $count } организаций
+    }: { $names }.
+poll-find-organisation = Найти организацию
+poll-how-to-enter = Чтобы внести ответ за организацию, выберите её в списке.
 poll-enter = Внести ответ
 poll-correct-entry = Исправить ответ
-poll-own-answer-stands = { $name }: организация уже ответила сама. Изменить ответ может только она.
-poll-no-such-option = Этого варианта больше нет: опрос изменили. Выберите из нынешних.
-poll-call-meeting = Созвать: { $day }
 
 poll-close = Закрыть опрос
 poll-is-closed = Опрос закрыт.
-poll-closed = Опрос «{ $title }» закрыт. { $count ->
-        [0] Ни один вариант не выбран.
-       *[other] Больше всего ответов ({ $count }): { $leaders }.
-    }
-poll-cancelled-because = <b>Опрос отозван.</b> Причина: { $reason }
+poll-closed-title = Опрос закрыт: { $title }
+poll-closed = Опрос «{ $title }» закрыт. { $outcome }
+poll-outcome = Итог опроса
+poll-nothing-chosen = Ни один вариант не выбран.
+poll-leader = Впереди вариант «{ $option }»: его { $count ->
+        [one] выбрала { $count } организация
+        [few] выбрали { $count } организации
+       *[many] выбрали { $count } организаций
+    }.
+poll-leaders = Поровну набрали варианты «{ $options }»: каждый { $count ->
+        [one] выбрала { $count } организация
+        [few] выбрали { $count } организации
+       *[many] выбрали { $count } организаций
+    }.

@@ -96,7 +96,7 @@ async def test_another_site_cannot_press_a_button(cluster: EmailWorld, browser: 
 async def test_poll_is_answered_from_the_email(cluster: EmailWorld, browser: WebClient) -> None:
     await polls.send_poll(cluster)
     await browser.opens(links(cluster)["В парке"])
-    assert "В парке — 1" in await browser.presses("В парке")
+    assert "В парке 1" in await browser.presses("В парке")
 
 
 async def test_announcement_is_acknowledged_and_its_file_closes_with_it(

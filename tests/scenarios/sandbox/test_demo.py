@@ -90,7 +90,7 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
     overdue = [m.text for m in milestones if m.phase and m.stage(START_TIME.date()) == "overdue"]
     assert overdue == [overdue_title]
     [poll] = [text for text in texts if load_content(Language.RU).date_poll in text]
-    assert poll.count("кворум будет") == 1
+    assert "Для кворума этого достаточно" in poll
     expected = dict.fromkeys(demo.ORGANISERS, len(pending) + 1)  # each gets one this morning
     assert {person: count for person, count in unread.items() if count > 1} == expected
     assert world.clock.now() == START_TIME

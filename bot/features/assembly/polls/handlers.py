@@ -2,25 +2,18 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Sequence
 from dataclasses import replace
-from datetime import datetime
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.counting.majorities import quorum_needed
-from bot.features.assembly.polls import forms, rules, services, views
-from bot.features.assembly.polls.models import Poll, PollAnswer
+from bot.features.assembly.polls import cards, forms, rules, services, views
+from bot.features.assembly.polls.models import Poll
 from bot.features.people.reachability import unreachable_lines
 from bot.framework.acting import Acting, ActingFor
-from bot.framework.callbacks import Callback
 from bot.framework.feature import Feature
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.services import find_open_draft, handle_answer, open_form_with_defaults
 from bot.framework.permissions import Permission
 from bot.framework.policies import Policy
-from bot.framework.records import responses
-from bot.framework.records.cards import card
 from bot.framework.records.declaration import (
     Editing,
     Messages,
@@ -33,7 +26,7 @@ from bot.framework.records.editing import created
 from bot.framework.records.filing import Filing
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Facts, Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import Screen, Text
 from bot.lib.refusal import Refusal
 
 
@@ -87,7 +80,7 @@ POLL = RecordType[Poll](
     rescheduling=Rescheduling(list_scheduled_ids=_list_scheduled_ids),
 )
 
-routes = Routes(Permission.READ)
+routes = Routes(Permission.READ, section=callbacks.ShowBallots)
 
 
 @routes.page(callbacks.ShowPolls, path="/polls")
@@ -99,137 +92,23 @@ def show_polls(request: Request) -> Screen:
 
 @routes.page(callbacks.ShowPoll, path="/polls/{}", allows_email_link=True)
 def show_poll(request: Request, poll: Poll) -> Screen:
-    heading = views.heading(poll)
-    if poll.cancel_reason:
-        reason = Text.of("poll-cancelled-because", reason=poll.cancel_reason)
-        return card(request, poll, reason, heading=Heading(heading))
-    is_open = poll.is_open(request.now)
-    is_staff = request.actor.is_organiser
-    answers = request.store.polls.list_answers(poll.id)
-    own_answers = _list_own_answers(request, answers) if is_open else []
-    results, best_starts = _results_and_best_starts(request, poll, answers)
-    body = request.store.bodies.get(poll.body_id)
-
-    blocks: list[Block] = []
-    if not body.is_assembly:
-        blocks.append(Facts({"label-body": body.name}))
-    blocks.append(views.state_text(poll, request.now))
-    blocks += results
-    if not (is_staff and is_open):  # otherwise the card's progress bar shows the turnout
-        blocks.append(views.turnout_text(answers))
-    for answer in own_answers:
-        blocks.append(Text.of("poll-own", name=answer.name, count=len(answer.keys)))
-
-    buttons = _answering_buttons(poll, own_answers)
-    show_all_answers = callbacks.ShowPollAnswers(poll.id)
-    if is_staff and is_open:
-        buttons.append(Button(Text("poll-close"), callbacks.ClosePoll(poll.id)))
-        buttons.append(Button(Text("poll-enter"), show_all_answers))
-    else:
-        buttons.append(Button(Text("poll-answers"), show_all_answers))
-    if is_staff and not body.cancel_reason:
-        buttons += views.meeting_buttons(poll, best_starts)
-    return card(
-        request, poll, *blocks, heading=Heading(heading), has_progress=is_open, buttons=buttons
-    )
-
-
-def _list_own_answers(request: Request, answers: Sequence[PollAnswer]) -> list[PollAnswer]:
-    own_ids = {organisation.id for organisation in request.list_own_organisations()}
-    return [answer for answer in answers if answer.organisation_id in own_ids]
-
-
-def _answering_buttons(poll: Poll, own_answers: Sequence[PollAnswer]) -> list[Button]:
-    """Return the options or, if the user answers for several organisations, a button for each."""
-    if len(own_answers) == 1:
-        return views.option_buttons(poll, own_answers[0])
-    buttons = []
-    for answer in own_answers:
-        label = Text.of("poll-answer-for", name=answer.name)
-        show_options = callbacks.ShowPollFor(poll.id, answer.organisation_id)
-        buttons.append(Button(label, show_options).as_option())
-    return buttons
-
-
-def _results_and_best_starts(
-    context: Context, poll: Poll, answers: Sequence[PollAnswer]
-) -> tuple[list[Block], dict[int, datetime]]:
-    """Return the results so far and, by key, the dates on which a meeting is worth calling."""
-    bodies = context.store.bodies
-    dates = rules.option_dates(poll)
-    members = bodies.list_members(poll.body_id) if dates else []
-    voter_ids = {member.organisation_id for member in members if member.votes}
-    quorum = 0
-    if voter_ids:
-        quorum = quorum_needed(bodies.get(poll.body_id).terms.quorum, len(voter_ids))
-    voter_counts = Counter[int]()
-    for answer in answers:
-        if answer.organisation_id in voter_ids:
-            voter_counts.update(answer.keys)
-
-    quorate_keys = [key for key in dates if 0 < quorum <= voter_counts[key]]
-    results: list[Block] = [views.result_bars(poll, answers, quorate_keys)]
-    if quorum:
-        results.append(Text.of("poll-quorum", quorum=quorum))
-    starts = rules.best_meeting_starts(
-        poll, voter_counts, quorum=quorum, local_now=context.local_now
-    )
-    return results, starts
+    return cards.poll_card(request, poll)
 
 
 @routes.page(callbacks.ShowPollFor, path="/polls/{}/answers/{}", allows_email_link=True)
 def show_poll_for(request: Request, poll: Poll, organisation_id: int) -> Screen:
-    """Show one organisation's options, to staff or to somebody who answers for several."""
+    """Show one organisation's options, or the card if that has them or the user may not answer."""
     answers = request.store.polls.list_answers(poll.id)
-    own_ids = [answer.organisation_id for answer in _list_own_answers(request, answers)]
+    own_ids = [answer.organisation_id for answer in cards.list_own_answers(request, answers)]
     may_answer = organisation_id in services.list_answerable(request, poll, answers)
     if not may_answer or own_ids == [organisation_id]:
         return show_poll(request, poll)
-
-    answer = next(answer for answer in answers if answer.organisation_id == organisation_id)
-    blocks: list[Block] = [
-        Heading(views.heading(poll)),
-        Text.of("poll-answer-of", name=answer.name, answer=views.marks_text(poll, answer.keys)),
-    ]
-    back: Callback
-    if organisation_id in own_ids:
-        results, _best_starts = _results_and_best_starts(request, poll, answers)
-        blocks += results
-        back = callbacks.ShowPoll(poll.id)
-    else:
-        blocks.append(Text("acting-entered"))
-        back = callbacks.ShowPollAnswers(poll.id)
-    return screen(
-        *blocks,
-        buttons=[*views.option_buttons(poll, answer), Button(Text("form-back"), back).as_back()],
-        source=callbacks.ShowPollFor(poll.id, organisation_id),
-    )
+    return cards.options_screen(request, poll, answers, organisation_id)
 
 
 @routes.page(callbacks.ShowPollAnswers, path="/polls/{}/answers", allows_email_link=True)
 def show_answers(request: Request, poll: Poll) -> Screen:
-    """List every organisation that was asked. For staff, a row opens the options to enter."""
-    answers = [] if poll.cancel_reason else request.store.polls.list_answers(poll.id)
-    is_staff = request.actor.is_organiser
-    enterable_ids = services.list_answerable(request, poll, answers) if is_staff else set()
-    all_responses = responses.list_for(request, poll)
-    entered_ids = {response.organisation_id for response in all_responses if response.is_entered}
-
-    def to_row(answer: PollAnswer) -> Row:
-        marks = views.marks_text(poll, answer.keys)
-        if answer.organisation_id in entered_ids:
-            marks = Text.of("poll-entered", answer=marks)
-        link = None
-        if answer.organisation_id in enterable_ids:
-            link = callbacks.ShowPollFor(poll.id, answer.organisation_id)
-        return Row(answer.name, [marks], link=link)
-
-    return screen(
-        Heading(views.heading(poll)),
-        Table(answers, to_row),
-        buttons=[Button(Text("form-back"), callbacks.ShowPoll(poll.id)).as_back()],
-        source=callbacks.ShowPollAnswers(poll.id),
-    )
+    return cards.answers_screen(request, poll)
 
 
 def _list_asked_ids(request: Request, poll: Poll) -> list[int]:

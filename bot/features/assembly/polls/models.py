@@ -31,6 +31,9 @@ class Poll:
     closes_at: datetime
     cancel_reason: str | None = None
 
+    def title_of(self, key: int) -> str:
+        return next(option.title for option in self.options if option.key == key)
+
     def is_open(self, now: datetime) -> bool:
         return now < self.closes_at and not self.cancel_reason
 

@@ -3,12 +3,19 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta, tzinfo
 
-from bot.features.assembly.polls.models import NONE_SUITS, DroppedAnswer, Poll, PollOption
+from bot.features.assembly.polls.models import (
+    NONE_SUITS,
+    DroppedAnswer,
+    Poll,
+    PollAnswer,
+    PollOption,
+)
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
 
@@ -187,6 +194,34 @@ def restored_marks(poll: Poll, dropped: DroppedAnswer) -> frozenset[int]:
     if option_dates(poll) and set(titles.values()) <= set(dropped.offered):
         return frozenset({NONE_SUITS})
     return frozenset()
+
+
+def count_marks(answers: Sequence[PollAnswer]) -> Counter[int]:
+    """Return by key how many of these organisations have marked it."""
+    counts = Counter[int]()
+    for answer in answers:
+        counts.update(answer.keys)
+    return counts
+
+
+def best_date_keys(
+    poll: Poll, counts: Mapping[int, int], voter_counts: Mapping[int, int], *, local_now: datetime
+) -> list[int]:
+    """Return the marked dates that suit most voters and, among those, most organisations.
+
+    A date that has passed counts only if all the marked ones have.
+    """
+    scores = {}
+    future_keys = []
+    for key, day in option_dates(poll).items():
+        if not counts.get(key):
+            continue
+        scores[key] = (voter_counts.get(key, 0), counts[key])
+        if to_instant(day, END_OF_DAY, local_now.tzinfo) > local_now:
+            future_keys.append(key)
+    keys = future_keys or list(scores)
+    best_score = max((scores[key] for key in keys), default=None)
+    return [key for key in keys if scores[key] == best_score]
 
 
 def best_meeting_starts(

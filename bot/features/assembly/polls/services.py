@@ -10,7 +10,7 @@ from dataclasses import replace
 from datetime import UTC, datetime
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.polls import rules, views
+from bot.features.assembly.polls import rules, views, wording
 from bot.features.assembly.polls.models import NONE_SUITS, DroppedAnswer, Poll, PollAnswer
 from bot.framework.acting import ActingFor
 from bot.framework.messages import MessageKind
@@ -217,7 +217,7 @@ def answer(
         is_complete = is_filed or not rules.takes_several(poll)
         if is_complete and marks != old_marks:
             request.store.responses.clear_entered(Subject.of(poll), organisation_id)
-        text = views.marks_text(poll, marks) if is_complete else None
+        text = wording.marks_text(poll, marks) if is_complete else None
         responses.mark_answered(request, poll, acting_for, text)
     elif acting_for.is_entered:
         responses.undo_entry(request, poll, organisation_id)
@@ -227,7 +227,7 @@ def answer(
 
 
 def list_filing_options(context: Context, poll: Poll) -> Mapping[int, Text]:
-    return views.answer_labels(poll) if poll.is_open(context.now) else {}
+    return wording.answer_labels(poll) if poll.is_open(context.now) else {}
 
 
 def file_answer(

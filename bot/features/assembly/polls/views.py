@@ -1,53 +1,50 @@
-"""The notices of a poll, and the parts of its screens."""
+"""The head and the options of a poll, and its notices."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
-from datetime import datetime
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.polls import rules
-from bot.features.assembly.polls.models import NONE_SUITS, Poll, PollAnswer
-from bot.features.assembly.polls.wording import option_labels
+from bot.features.assembly.polls.models import Poll, PollAnswer
+from bot.features.assembly.polls.wording import answer_labels, day_of, hours_of, marks_text
+from bot.framework.dates import until_time
 from bot.framework.records.models import Response
 from bot.framework.request import Context
 from bot.framework.screen import (
-    Bars,
     Button,
+    Capitalised,
     Deadline,
     Heading,
-    Progress,
+    Icon,
+    Meta,
+    Options,
     Screen,
+    ShortDate,
+    Status,
     Text,
+    joined,
     screen,
 )
 
-MAX_NAMES_CHARS = 1500
-"""The room for names under all options together, so that a card fits one editable message."""
-MAX_MEETING_BUTTONS = 3
 
-
-def heading(poll: Poll) -> Text:
-    return Text.of("poll-heading", question=poll.question)
-
-
-def answer_labels(poll: Poll) -> dict[int, Text]:
-    """Return the label of everything that can be marked, by key."""
-    labels = option_labels([option.title for option in poll.options])
-    labels_by_key = {option.key: label for option, label in zip(poll.options, labels, strict=True)}
-    if rules.option_dates(poll):
-        labels_by_key[NONE_SUITS] = Text("poll-none-suits")
-    return labels_by_key
-
-
-def marks_text(poll: Poll, keys: Collection[int]) -> Text:
-    labels = [label for key, label in answer_labels(poll).items() if key in keys]
-    if not labels:
-        return Text("poll-no-answer")
-    joined, *others = labels
-    for label in others:
-        joined = Text.of("poll-joined", first=joined, second=label)
-    return joined
+def heading(context: Context, poll: Poll) -> Heading:
+    kind = Text("poll-kind-dates") if rules.option_dates(poll) else Text("record-name-poll")
+    head = Heading(poll.question, eyebrow=kind)
+    body = context.store.bodies.get(poll.body_id)
+    if not body.is_assembly:
+        head = replace(head, eyebrow=joined(kind, body.name))
+    if poll.cancel_reason:
+        return replace(head, status=Status(Text("poll-state-cancelled")))
+    if not poll.is_open(context.now):
+        return replace(head, status=Status(Text("poll-state-closed")))
+    meta = [
+        Meta(Icon.CLOCK, Capitalised(until_time(context, poll.closes_at))),
+        Meta(Icon.EYE, Text("poll-is-by-name")),
+    ]
+    return replace(head, status=Status(Text("poll-state-open"), "active"), meta=meta)
 
 
 def terms_text(poll: Poll) -> Text:
@@ -56,25 +53,49 @@ def terms_text(poll: Poll) -> Text:
     )
 
 
-def state_text(poll: Poll, now: datetime) -> Text:
-    """Say how and until when a poll can be answered, or that it is closed."""
-    if poll.is_open(now):
-        return terms_text(poll)
-    return Text("poll-is-closed")
+def options(poll: Poll, answer: PollAnswer | None = None) -> Options:
+    """Return the options, each of which a press ticks or unticks.
 
-
-def option_buttons(poll: Poll, answer: PollAnswer | None = None) -> list[Button]:
-    """Return a button for each option, which ticks or unticks it.
-
-    Without `answer` the buttons suit every recipient: the organisation is found at the press.
+    Without `answer` they suit every recipient: the organisation is found at the press.
     """
     organisation_id = answer.organisation_id if answer else 0
+    labels = answer_labels(poll)
+    dates = rules.option_dates(poll)
     buttons = []
-    for key, label in answer_labels(poll).items():
+    for key, label in labels.items():
         is_chosen = answer is not None and key in answer.keys
         toggle = callbacks.AnswerPoll(poll.id, organisation_id, key, int(not is_chosen))
-        buttons.append(Button(label, toggle).as_ballot_option(is_chosen=is_chosen))
-    return buttons
+        button = Button(label, toggle, is_chosen=is_chosen)
+        if key in dates:
+            button = _with_weekday_as_hint(button, poll, key)
+        buttons.append(button)
+
+    if dates:
+        prompt = Text("poll-prompt-dates")
+    elif poll.allows_several:
+        prompt = Text("poll-prompt-several")
+    else:
+        prompt = Text("poll-prompt-one")
+    block = Options(prompt, buttons, is_multiple=rules.takes_several(poll), is_ballot=True)
+    if answer is None:
+        return block
+    if answer.keys:
+        return replace(block, receipt=Text("poll-receipt"))
+    return replace(block, note=Text("poll-awaits-answer"))
+
+
+def _with_weekday_as_hint(button: Button, poll: Poll, key: int) -> Button:
+    """Label a date with its day. The time joins it only if a day is offered more than once."""
+    dates = rules.option_dates(poll)
+    day = day_of(dates[key])
+    weekday = ShortDate(dates[key], "EEEE")
+    hours = hours_of(poll.title_of(key))
+    days = {date(each.year, each.month, each.day) for each in dates.values()}
+    if len(days) < len(dates):
+        label = Text.of("day-and-time", day=day, time=hours)
+        return replace(button, label=label, hint=Text.of("as-is", text=weekday))
+    hint = Text.of("day-and-time", day=weekday, time=hours)
+    return replace(button, label=Text.of("as-is", text=day), hint=hint)
 
 
 def notice(context: Context, poll: Poll) -> Screen:
@@ -82,64 +103,15 @@ def notice(context: Context, poll: Poll) -> Screen:
 
     Once somebody answers, its copies in the chats turn into the card with the results.
     """
-    buttons = option_buttons(poll) if poll.is_open(context.now) else [_open_button(poll)]
-    return screen(
-        Heading(heading(poll)),
-        state_text(poll, context.now),
-        buttons=buttons,
-        live=callbacks.ShowPoll(poll.id),
-    )
-
-
-def result_bars(poll: Poll, answers: Sequence[PollAnswer], quorate_keys: Collection[int]) -> Bars:
-    """Show each option with the names of those who marked it, as many as fit."""
-    labels = answer_labels(poll)
-    bars = []
-    for key, label in labels.items():
-        names = [answer.name for answer in answers if key in answer.keys]
-        is_quorate = key in quorate_keys
-        text = Text.of("poll-tally", option=label, count=len(names), quorate=int(is_quorate))
-        shown_names = _take_fitting(names, MAX_NAMES_CHARS // len(labels))
-        if shown_names:
-            hidden_count = len(names) - len(shown_names)
-            names_line = Text.of("poll-names", names=", ".join(shown_names), more=hidden_count)
-            text = Text.of("lines", lines=(text, names_line))
-        bars.append(Progress(text, len(names), len(answers)))
-    return Bars(bars)
-
-
-def _take_fitting(names: Sequence[str], max_chars: int) -> list[str]:
-    """Return the first names that fit into `max_chars`, with their commas."""
-    fitting = []
-    length = 0
-    for name in names:
-        length += len(f"{name}, ")
-        if length > max_chars:
-            break
-        fitting.append(name)
-    return fitting
+    message = screen(heading(context, poll), live=callbacks.ShowPoll(poll.id))
+    if poll.is_open(context.now):
+        return message.append(options(poll))
+    return message.append_buttons(_open_button(poll))
 
 
 def turnout_text(answers: Sequence[PollAnswer]) -> Text:
     count = sum(bool(answer.keys) for answer in answers)
     return Text.of("poll-turnout", count=count, total=len(answers))
-
-
-def meeting_buttons(poll: Poll, starts: Mapping[int, datetime]) -> list[Button]:
-    """Return buttons that call a meeting at `starts`, given by option key. The first is primary.
-
-    An option with an end gives the meeting that end.
-    """
-    labels = answer_labels(poll)
-    titles = {option.key: option.title for option in poll.options}
-    buttons = []
-    for key, start in starts.items():
-        label = Text.of("poll-call-meeting", day=labels[key])
-        when = titles[key] if rules.read_end(titles[key]) else start.isoformat()
-        buttons.append(Button(label, callbacks.CallMeeting(poll.body_id, when)))
-    if buttons:
-        buttons[0] = buttons[0].as_primary()
-    return buttons[:MAX_MEETING_BUTTONS]
 
 
 def entry_button(poll: Poll, response: Response) -> Button:
@@ -148,17 +120,27 @@ def entry_button(poll: Poll, response: Response) -> Button:
 
 
 def closing_notice(poll: Poll, answers: Sequence[PollAnswer]) -> Screen:
-    return screen(closing_text(poll, answers, title=poll.question), buttons=[_open_button(poll)])
+    return screen(
+        Heading(Text.of("poll-closed-title", title=poll.question)),
+        outcome_text(poll, answers),
+        buttons=[_open_button(poll)],
+    )
 
 
 def closing_text(poll: Poll, answers: Sequence[PollAnswer], *, title: str) -> Text:
+    return Text.of("poll-closed", title=title, outcome=outcome_text(poll, answers))
+
+
+def outcome_text(poll: Poll, answers: Sequence[PollAnswer]) -> Text:
     """Name the option that most organisations chose, or all those that share first place."""
-    counts = {}
-    for option in poll.options:
-        counts[option.key] = sum(option.key in answer.keys for answer in answers)
-    most = max(counts.values())
-    leaders = marks_text(poll, [key for key, count in counts.items() if count == most])
-    return Text.of("poll-closed", title=title, count=most, leaders=leaders)
+    counts = rules.count_marks(answers)
+    most = max(counts[option.key] for option in poll.options)
+    if most == 0:
+        return Text("poll-nothing-chosen")
+    keys = [option.key for option in poll.options if counts[option.key] == most]
+    if len(keys) == 1:
+        return Text.of("poll-leader", option=marks_text(poll, keys), count=most)
+    return Text.of("poll-leaders", options=marks_text(poll, keys), count=most)
 
 
 def _open_button(poll: Poll) -> Button:

@@ -1,26 +1,69 @@
-"""How the options of a poll read, in its form and on its screens."""
+"""How the options and answers of a poll read, in its form and on its screens."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import date, datetime
 
-from bot.features.assembly.polls.rules import read_dates, read_end
+from bot.features.assembly.polls.models import NONE_SUITS, Poll
+from bot.features.assembly.polls.rules import option_dates, read_date_title, read_dates, read_end
 from bot.framework.screen import ShortDate, Text
 
 
 def option_labels(titles: Sequence[str]) -> list[Text]:
     """Return the label of each title. Dates get their weekday, as in "Tue, 10 March, 15:00"."""
     dates = read_dates(titles)
-    if dates:
-        return [_date_label(day, read_end(title)) for day, title in zip(dates, titles, strict=True)]
-    return [Text.of("as-is", text=title) for title in titles]
+    if not dates:
+        return [Text.of("as-is", text=title) for title in titles]
+    labels = []
+    for day, title in zip(dates, titles, strict=True):
+        weekday = ShortDate(day, "EEE")
+        labels.append(Text.of("poll-date", weekday=weekday, day=day_of(day), time=hours_of(title)))
+    return labels
 
 
-def _date_label(day: date, end: str | None) -> Text:
-    time = f"{day:%H:%M}" if isinstance(day, datetime) else None
-    if end:
-        time = f"{time}–{end}"
-    return Text.of(
-        "poll-date", weekday=ShortDate(day, "EEE"), day=ShortDate(day, "d MMMM"), time=time
-    )
+def day_of(day: date) -> ShortDate:
+    return ShortDate(day, "d MMMM")
+
+
+def hours_of(title: str) -> str | None:
+    """Return "15:00" or "15:00–17:30" from the title of a date; None if it names only a day."""
+    start = read_date_title(title)
+    if not isinstance(start, datetime):
+        return None
+    if end := read_end(title):
+        return f"{start:%H:%M}–{end}"
+    return f"{start:%H:%M}"
+
+
+def answer_labels(poll: Poll) -> dict[int, Text]:
+    """Return the label of everything that can be marked, by key."""
+    labels = option_labels([option.title for option in poll.options])
+    labels_by_key = {option.key: label for option, label in zip(poll.options, labels, strict=True)}
+    if option_dates(poll):
+        labels_by_key[NONE_SUITS] = Text("poll-none-suits")
+    return labels_by_key
+
+
+def marks_text(poll: Poll, keys: Collection[int]) -> Text:
+    labels = [label for key, label in answer_labels(poll).items() if key in keys]
+    if not labels:
+        return Text("poll-no-answer")
+    text = labels[0]
+    for label in labels[1:]:
+        text = Text.of("poll-joined", first=text, second=label)
+    return text
+
+
+def names_text(names: Sequence[str], max_chars: int) -> Text | None:
+    """Return as many names as fit, and how many more there are; None if not even one fits."""
+    fitting = []
+    length = 0
+    for name in names:
+        length += len(f"{name}, ")
+        if length > max_chars:
+            break
+        fitting.append(name)
+    if not fitting:
+        return None
+    return Text.of("poll-names", names=", ".join(fitting), more=len(names) - len(fitting))

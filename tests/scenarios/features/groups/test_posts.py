@@ -147,7 +147,7 @@ async def test_a_poll_is_answered_and_its_result_is_a_post(cluster: World, group
     await wait(cluster)
     card, result = list_posts(cluster, group)
     assert "Ответили: 1 из 2" in card
-    assert "Больше всего ответов (1): вт, 10 марта" in result
+    assert "Впереди вариант «вт, 10 марта" in result
 
 
 async def test_a_vote_is_cast_in_private_and_its_result_is_a_post(

@@ -164,7 +164,7 @@ async def test_a_director_gets_few_messages_and_the_secretary_no_echo(world: Wor
     assert FORGOTTEN in await world.says(DIRECTOR, "/desk")
     titles = [text.splitlines()[0] for text in secretary.take_unasked()]
     assert [title for title in titles if not title.startswith((SOON, LATE))] == [
-        "Опрос «Где встретимся?» закрыт. Больше всего ответов (1): В зале.",
+        "Опрос закрыт: Где встретимся?",
         "Протокол № 1 от 23 марта 2026 г. подписан",
         "Итог голосования № 2",
     ]

@@ -7,11 +7,12 @@ from pathlib import Path
 
 import pytest
 
+from bot.features.assembly.callbacks import ShowPoll, ShowPollAnswers
 from bot.sandbox.demo.cluster import load_participants
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.steps.assembly import add_body
-from tests.support.steps.callbacks import dispatch_callbacks
+from tests.support.steps.callbacks import dispatch_callbacks, press
 from tests.support.steps.emails import ANNA_EMAIL, email_text, link_email, open_email_world
 from tests.support.steps.live_cards import advance_time
 from tests.support.steps.people import open_organisation
@@ -43,6 +44,10 @@ async def is_awaited(world: World, person: int) -> bool:
     return "Ждём вашего ответа" in await world.says(person, "/desk")
 
 
+async def read_grid(world: World, person: int) -> str:
+    return await press(world, person, ShowPollAnswers(1))
+
+
 async def test_three_actions_send_a_poll_and_one_press_answers_in_the_notice(cluster: World):
     preview = await cluster.says(ORGANISER, "/poll", PLACES)
     assert "В зале\nВ парке" in preview
@@ -53,14 +58,14 @@ async def test_three_actions_send_a_poll_and_one_press_answers_in_the_notice(clu
     assert "Где встретимся?" in await cluster.says(SECOND, "/desk")
     count = len(cluster.messages(FIRST))
 
-    assert f"В зале — 1\n{FIRST_NAME}" in await cluster.presses(FIRST, "В зале")
-    assert "В зале — 0" in await cluster.presses(FIRST, "В парке")
+    assert f"В зале: 1\n{FIRST_NAME}" in await cluster.presses(FIRST, "В зале")
+    assert "В зале: 0" in await cluster.presses(FIRST, "В парке")
     assert "✓ В парке" in cluster.labels(FIRST)
     assert len(cluster.messages(FIRST)) == count
 
     await let_cards_refresh(cluster)
     for person in (OBSERVER, ORGANISER):
-        assert f"■■□□□□□□ В парке — 1\n{FIRST_NAME}" in cluster.screen(person)
+        assert f"■■□□□□□□ В парке: 1\n{FIRST_NAME}" in cluster.screen(person)
     assert not await is_awaited(cluster, FIRST)
 
 
@@ -68,22 +73,41 @@ async def test_each_press_toggles_when_several_answers_are_allowed(cluster: Worl
     await send_poll(cluster, PLACES, ru("label-poll_several"))
     await cluster.presses(FIRST, "В зале", "В парке")
     assert cluster.labels(FIRST)[:2] == ["✓ В зале", "✓ В парке"]
-    assert "ждём ваш ответ" in await cluster.presses(FIRST, "В зале", "В парке")
-    assert f"{SECOND_NAME}\nнет ответа" in await cluster.presses(FIRST, ru("poll-answers"))
+    assert ru("poll-awaits-answer") in await cluster.presses(FIRST, "В зале", "В парке")
+    answers = await cluster.presses(FIRST, ru("poll-answers"))
+    assert f"{FIRST_NAME} (вы)\nнет ответа" in answers
+    assert SECOND_NAME in answers.partition("Не ответили 3 организации")[2]
     assert await is_awaited(cluster, FIRST)
 
 
 async def test_dates_show_the_quorum_of_voters_and_open_the_meeting_form(cluster: World):
     await send_poll(cluster, DATES)
     await cluster.presses(FIRST, "10 марта", "11 марта")
-    assert "кворум будет" not in await cluster.presses(OBSERVER, "10 марта")
+    card = await cluster.presses(OBSERVER, "10 марта")
+    assert "Во вторник в 15:00 смогут 2 организации.\nДля кворума нужна ещё 1" in card
     card = await cluster.presses(SECOND, "11 марта")
-    assert "вт, 10 марта, 15:00 — 2\n" in card
-    assert "ср, 11 марта — 2, кворум будет" in card
+    assert "Пока удобнее всего 11 марта\nВ среду смогут 2 организации" in card
+    assert "Для кворума этого достаточно" in card
+    card = await press(cluster, ORGANISER, ShowPoll(1))
+    assert "вт, 10 марта, 15:00: 2\n" in card
+    assert "ср, 11 марта: 2 · кворум будет" in card
     await cluster.presses(ORGANISER, ru("poll-close"), ru("poll-call-meeting", day="ср, 11 марта"))
     assert "11 марта 2026 г., среда, 10:00" in await cluster.says(
         ORGANISER, "Совет", "Зал", "Разное"
     )
+
+
+async def test_page_has_the_grid_with_the_readers_organisation_first(cluster: World):
+    await send_poll(cluster, DATES)
+    await cluster.all_press({FIRST: "11 марта", SECOND: "11 марта"})
+    for person, name in ((FIRST, FIRST_NAME), (SECOND, SECOND_NAME)):
+        page = await telegram_user_browser(cluster, person)
+        assert re.search(rf"Смогут прийти 0 2 \w+ {name} \(вы\)", await page.opens("/polls/1"))
+
+
+async def test_two_times_of_one_day_get_different_buttons(cluster: World):
+    await send_poll(cluster, "Когда?\n10 марта 11:00\n10 марта 15:00")
+    assert cluster.labels(FIRST)[:2] == ["10 марта, 11:00", "10 марта, 15:00"]
 
 
 async def test_the_meeting_gets_the_end_of_the_winning_option(cluster: World):
@@ -99,10 +123,10 @@ async def test_the_meeting_gets_the_end_of_the_winning_option(cluster: World):
 async def test_none_suits_is_an_answer_that_excludes_the_dates(cluster: World):
     await send_poll(cluster, f"{DATES}\nНе смогу ни в один из дней")
     card = await cluster.presses(FIRST, "10 марта", ru("poll-none-suits"))
-    assert "15:00 — 0" in card
-    assert f"Ни одна не подходит — 1\n{FIRST_NAME}" in card
-    assert "Не смогу" not in card
-    assert "Ни одна не подходит — 0" in await cluster.presses(FIRST, "11 марта")
+    assert ru("poll-no-best-date") in card
+    assert cluster.labels(FIRST)[:3] == ["10 марта", "11 марта", "✓ Ни одна не подходит"]
+    await cluster.presses(FIRST, "11 марта")
+    assert cluster.labels(FIRST)[:3] == ["10 марта", "✓ 11 марта", "Ни одна не подходит"]
     await cluster.presses(SECOND, ru("poll-none-suits"))
     assert not await is_awaited(cluster, SECOND)
 
@@ -138,10 +162,10 @@ async def test_running_poll_gets_another_date_and_keeps_its_answers(cluster: Wor
 
     await cluster.says(ORGANISER, "опрос")
     card = await edit_poll(cluster, ru("label-poll_options"), "12 марта в 16:00")
-    assert f"ср, 11 марта — 1\n{FIRST_NAME}" in card
-    assert "чт, 12 марта, 16:00 — 0" in card
+    assert "ср, 11 марта: 1" in card
+    assert "чт, 12 марта, 16:00: 0" in card
     await let_cards_refresh(cluster)
-    assert {"✓ ср, 11 марта", "чт, 12 марта, 16:00"} <= {*cluster.labels(FIRST)}
+    assert {"✓ 11 марта", "12 марта"} <= {*cluster.labels(FIRST)}
     assert await is_awaited(cluster, SECOND)
     await advance_time(cluster, minutes=11)
     assert "Исправлено: Когда?" in cluster.screen(FIRST)
@@ -159,8 +183,8 @@ async def test_mended_option_keeps_its_answers_and_a_replaced_one_asks_again(clu
     await cluster.presses(FIRST, "В праке")
     await cluster.presses(SECOND, "В зале")
     card = await edit_poll(cluster, ru("label-poll_options"), "В парке\nНа заводе")
-    assert f"В парке — 1\n{FIRST_NAME}" in card
-    assert "На заводе — 0" in card
+    assert f"В парке: 1\n{FIRST_NAME}" in card
+    assert "На заводе: 0" in card
     assert [await is_awaited(cluster, each) for each in (FIRST, SECOND)] == [False, True]
     [(alert, _)] = await dispatch_callbacks(cluster, THIRD, ["pollans:1:0:1:1"])
     assert "Этого варианта больше нет" in alert
@@ -175,8 +199,8 @@ async def test_option_that_is_removed_by_mistake_returns_with_its_answers(cluste
 
     card = await edit_poll(cluster, ru("label-poll_options"), "В зале\nНа заводе")
 
-    assert f"На заводе — 1\n{FIRST_NAME}" in card
-    assert f"В зале — 1\n{SECOND_NAME}" in card
+    assert f"На заводе: 1\n{FIRST_NAME}" in card
+    assert f"В зале: 1\n{SECOND_NAME}" in card
     assert not await is_awaited(cluster, FIRST)
     assert await cluster.rows("SELECT * FROM responses WHERE organisation_id = 1") == responses
 
@@ -190,8 +214,10 @@ async def test_mistyped_date_that_is_mended_returns_the_answers_of_both_kinds(cl
 
     card = await edit_poll(cluster, ru("label-poll_options"), "10 марта\n11 марта")
 
-    assert all(f"{day} марта — 1\n{FIRST_NAME}" in card for day in (10, 11))
-    assert f"Ни одна не подходит — 1\n{SECOND_NAME}" in card
+    assert all(f"{day} марта: 1" in card for day in (10, 11))
+    grid = await read_grid(cluster, THIRD)
+    assert f"{FIRST_NAME} · 10 марта, вт · 11 марта, ср" in grid
+    assert f"{SECOND_NAME} · Ни одна не подходит" in grid
     assert not await is_awaited(cluster, SECOND)
 
 
@@ -199,7 +225,7 @@ async def test_none_suits_outlasts_a_date_that_is_removed_and_restored(cluster: 
     await send_poll(cluster, "Когда?\n10 марта\n11 марта\n12 марта")
     await cluster.presses(FIRST, ru("poll-none-suits"))
     await edit_poll(cluster, ru("label-poll_options"), "10 марта\n11 марта")
-    assert "Ни одна не подходит — 1" in await edit_poll(
+    assert "Ни одна не подходит: 1" in await edit_poll(
         cluster, ru("label-poll_options"), "12 марта"
     )
 
@@ -210,7 +236,7 @@ async def test_answer_that_returns_to_a_closed_poll_is_not_asked_for_again(clust
     await cluster.presses(ORGANISER, ru("poll-close"))
     await edit_poll(cluster, ru("label-poll_options"), "В зале\nВ парке")
     await edit_poll(cluster, ru("label-poll_options"), "В зале\nНа заводе")
-    assert "На заводе — 1" in await edit_poll(cluster, ru("label-poll_until"), "20.03.2026 18:00")
+    assert "На заводе: 1" in await edit_poll(cluster, ru("label-poll_until"), "20.03.2026 18:00")
     assert [await is_awaited(cluster, each) for each in (FIRST, SECOND)] == [False, True]
 
 
@@ -222,9 +248,7 @@ async def test_answer_returns_with_its_option_after_a_merge(cluster: World, pers
     await open_organisation(cluster, FIRST_NAME, ru("merge-button"), SECOND_NAME, ru("merge-yes"))
     await cluster.says(ORGANISER, "опрос")
     await cluster.presses(ORGANISER, "Где встретимся")
-    assert "На заводе — 1" in await edit_poll(
-        cluster, ru("label-poll_options"), "В зале\nНа заводе"
-    )
+    assert "На заводе: 1" in await edit_poll(cluster, ru("label-poll_options"), "В зале\nНа заводе")
 
 
 async def test_later_deadline_reopens_a_poll_that_was_closed_by_mistake(cluster: World):
@@ -232,12 +256,12 @@ async def test_later_deadline_reopens_a_poll_that_was_closed_by_mistake(cluster:
     await cluster.presses(FIRST, "В зале")
     await cluster.presses(ORGANISER, ru("poll-close"))
     assert not await is_awaited(cluster, SECOND)
-    assert "закроется 20 марта 2026 г., пятница, 18:00" in await edit_poll(
+    assert "До пятницы, 20 марта, 18:00" in await edit_poll(
         cluster, ru("label-poll_until"), "20 марта"
     )
     assert [await is_awaited(cluster, each) for each in (FIRST, SECOND)] == [False, True]
     await advance_time(cluster, days=10)
-    assert "В зале — 2" in await cluster.presses(SECOND, ru("record-open"), "В зале")
+    assert "В зале: 2" in await cluster.presses(SECOND, ru("record-open"), "В зале")
 
 
 async def test_poll_of_a_body_asks_and_counts_only_its_members(cluster: World):
@@ -245,12 +269,12 @@ async def test_poll_of_a_body_asks_and_counts_only_its_members(cluster: World):
     await send_poll(cluster, DATES, ru("label-body"), "Совет")
     assert "Какой день" not in cluster.screen(THIRD)
     card = await cluster.presses(FIRST, "11 марта")
-    assert "кворум будет" in card
+    assert "Для кворума этого достаточно" in card
     assert "Ответили: 1 из 2" in card
     assert card.count("Ответили") == 1
     await cluster.says(THIRD, "опрос")
-    assert "Орган: Совет" in await cluster.presses(THIRD, "Какой день")
-    assert "ср, 11 марта" not in cluster.labels(THIRD)
+    assert "Выбор даты · Совет" in await cluster.presses(THIRD, "Какой день")
+    assert "11 марта" not in cluster.labels(THIRD)
     [(alert, _)] = await dispatch_callbacks(cluster, THIRD, ["pollans:1:0:1:1"])
     assert "не нужен" in alert
 
@@ -259,11 +283,9 @@ async def test_staff_enter_an_answer_but_never_over_an_own_one(cluster: World):
     await send_poll(cluster)
     await cluster.presses(ORGANISER, ru("poll-enter"), FIRST_NAME, "В зале")
     assert "Организаторы внесли ответ" in cluster.screen(FIRST)
-    assert "В зале (внесено организаторами)" in await cluster.presses(ORGANISER, ru("form-back"))
+    assert "В зале · внесено организаторами" in await cluster.presses(ORGANISER, ru("form-back"))
 
-    assert f"В парке — 1\n{FIRST_NAME}" in await cluster.presses(
-        FIRST, ru("record-open"), "В парке"
-    )
+    assert f"В парке: 1\n{FIRST_NAME}" in await cluster.presses(FIRST, ru("record-open"), "В парке")
     [(alert, _)] = await dispatch_callbacks(cluster, ORGANISER, ["pollans:1:1:1:1"])
     assert "уже ответила сама" in alert
     await cluster.says(ORGANISER, "опрос")
@@ -278,11 +300,9 @@ async def test_representative_of_two_organisations_chooses_which_answers(cluster
     await cluster.presses(FIRST, SECOND_NAME)
     await let_cards_refresh(cluster)
     assert "✓ В парке" in cluster.labels(FIRST)
-    card = await cluster.presses(
-        FIRST, ru("form-back"), ru("poll-answer-for", name=FIRST_NAME), "В зале"
-    )
-    assert f"В зале — 1\n{FIRST_NAME}" in card
-    assert f"В парке — 1\n{SECOND_NAME}" in card
+    card = await cluster.presses(FIRST, ru("form-back"), FIRST_NAME, "В зале")
+    assert f"В зале: 1\n{FIRST_NAME}" in card
+    assert f"В парке: 1\n{SECOND_NAME}" in card
 
 
 async def test_answer_follows_a_merge(cluster: World):
@@ -291,7 +311,7 @@ async def test_answer_follows_a_merge(cluster: World):
     await open_organisation(cluster, FIRST_NAME, ru("merge-button"), SECOND_NAME, ru("merge-yes"))
     await cluster.says(SECOND, "опрос")
     card = await cluster.presses(SECOND, "Где встретимся")
-    assert f"В зале — 1\n{SECOND_NAME}" in card
+    assert f"В зале: 1\n{SECOND_NAME}" in card
     assert "Ответили: 1 из 3" in card
 
 
@@ -301,7 +321,7 @@ async def test_poll_closes_after_a_week_and_leaves_no_formal_trace(cluster: Worl
     world = await cluster.restart()
     await advance_time(world, days=7, hours=8, minutes=1)
     await advance_time(world, hours=15)  # that day is a holiday
-    assert "закрыт. Больше всего ответов (1): В зале." in world.screen(SECOND)
+    assert "Впереди вариант «В зале»: его выбрала 1 организация." in world.screen(SECOND)
     assert not await is_awaited(world, SECOND)
     [(alert, _)] = await dispatch_callbacks(world, SECOND, ["pollans:1:2:1:1"])
     assert alert == "Опрос закрыт."
@@ -336,5 +356,5 @@ async def test_poll_is_created_on_the_page_and_answered_from_an_email(tmp_path: 
         page = WebSite(world).new_client()
         await page.opens(link[1])
         assert await world.rows("SELECT * FROM poll_answers WHERE marks <> ''") == []
-        assert "ответ записан" in await page.presses("В парке")
-        assert '<progress value="1" max="3"' in page.html
+        assert "Ответ сохранён" in await page.presses("В парке")
+        assert "Ответили 1 из 3 организаций" in page.text

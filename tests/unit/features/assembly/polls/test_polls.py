@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.features.assembly.polls import rules
-from bot.features.assembly.polls.models import NONE_SUITS, Poll
+from bot.features.assembly.polls.models import NONE_SUITS, Poll, PollAnswer
 from bot.lib.refusal import Refusal
 
 ZONE = ZoneInfo("Asia/Novosibirsk")
@@ -74,3 +74,23 @@ def test_key_of_a_removed_option_is_not_used_again():
 def test_future_dates_with_a_quorum_are_offered_or_else_the_best(quorum: int, days: list[int]):
     starts = rules.best_meeting_starts(DATES, {1: 2, 2: 1, 3: 2}, quorum=quorum, local_now=NOON)
     assert [start.day for start in starts.values()] == days
+
+
+@pytest.mark.parametrize(
+    ("counts", "voter_counts", "expected"),
+    [
+        ({}, {}, []),
+        ({2: 5, 3: 4}, {2: 3, 3: 4}, [3]),  # voters decide
+        ({2: 5, 3: 4}, {2: 4, 3: 4}, [2]),  # and then observers
+        ({2: 4, 3: 4}, {2: 4, 3: 4}, [2, 3]),
+        ({1: 9, 2: 1}, {1: 9, 2: 1}, [2]),  # the first date has passed
+        ({1: 9}, {1: 9}, [1]),
+    ],
+)
+def test_best_date(counts: dict[int, int], voter_counts: dict[int, int], expected: list[int]):
+    assert rules.best_date_keys(DATES, counts, voter_counts, local_now=NOON) == expected
+
+
+def test_marks_are_counted_by_option():
+    answers = [PollAnswer(1, "А", frozenset({1, 2})), PollAnswer(2, "Б", frozenset({2}))]
+    assert rules.count_marks(answers) == {1: 1, 2: 2}
