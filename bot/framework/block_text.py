@@ -87,6 +87,8 @@ def _text_bar(done: int, total: int) -> str:
 def row_text(table: RenderedBlock, row: RenderedRow, *, has_all_columns: bool = False) -> str:
     """Return a row's day, title and status, and then its details or the cells of main columns."""
     title, *details = row.cells
+    if table.look == Look.THREAD:
+        title = bold(title)
     if row.lead and row.lead.kind == "day":
         title = f"{row.lead.text} {row.lead.month} · {title}"
     if row.status:
@@ -132,7 +134,10 @@ def list_table_lines(table: RenderedBlock, items: Sequence[str]) -> list[str]:
         if row.group != group:
             group = row.group
             lines.append(bold(group))
-        lines.append(item)
+        if table.look == Look.THREAD and row is not table.rows[0]:
+            lines.append(f"\n{item}")
+        else:
+            lines.append(item)
     if table.totals:
         lines.append(bold(row_text(table, table.totals)))
     return [line for line in lines if line]

@@ -339,7 +339,8 @@ def _estimate_heights(table: Table[Any]) -> list[int]:
 
 def _estimate_comment_height(row: Row) -> int:
     """Count a long comment as several rows, so that a page of them fits one chat message."""
+    height = 1
     comment = row.details[-1]
-    if not isinstance(comment, str):
-        return 1
-    return 1 + utf16_length(comment) // _COMMENT_UNITS_PER_ROW
+    if isinstance(comment, str):
+        height += utf16_length(comment) // _COMMENT_UNITS_PER_ROW
+    return max(height, len(row.buttons))

@@ -67,11 +67,11 @@ def discussion_screen(request: Request, ballot: Ballot) -> Screen:
 
     def to_row(comment: BallotComment) -> Row:
         row = _comment_row(request, comment)
-        is_editable = may_write and has_session and comment.author_id == request.actor.id
-        if request.actor.is_organiser or (is_editable and not comment.is_removed):
+        if request.actor.is_organiser:
             row = replace(row, link=callbacks.ShowBallotComment(comment.id))
-        if is_editable and not comment.is_removed:
-            row = replace(row, buttons=[_edit_button(comment)])
+        is_own = has_session and comment.author_id == request.actor.id
+        if is_own and may_write and not comment.is_removed:
+            row = replace(row, buttons=_list_author_buttons(comment))
         return row
 
     blocks: list[Block] = [
@@ -136,6 +136,17 @@ def _edit_button(comment: BallotComment) -> Button:
     return Button(Text("record-edit"), callbacks.WriteBallotComment(comment.ballot_id, comment.id))
 
 
+def _delete_button(comment: BallotComment) -> Button:
+    return Button(Text("record-delete"), callbacks.RemoveBallotComment(comment.id))
+
+
+def _list_author_buttons(comment: BallotComment) -> list[Button]:
+    buttons = [_edit_button(comment), _delete_button(comment)]
+    if comment.edited_at:
+        buttons.append(Button(Text("record-history"), callbacks.ShowBallotComment(comment.id)))
+    return buttons
+
+
 def comment_screen(request: Request, ballot: Ballot, comment: BallotComment) -> Screen:
     """Show one comment with what the user can do to it.
 
@@ -156,7 +167,7 @@ def comment_screen(request: Request, ballot: Ballot, comment: BallotComment) -> 
     if is_editable:
         buttons.append(_edit_button(comment).as_primary())
     if is_editable or (is_staff and not comment.is_removed):
-        buttons.append(Button(Text("record-delete"), callbacks.RemoveBallotComment(comment.id)))
+        buttons.append(_delete_button(comment))
     buttons.append(Button(Text("form-back"), callbacks.ShowDiscussion(ballot.id)).as_back())
     return screen(*blocks, buttons=buttons, source=callbacks.ShowBallotComment(comment.id))
 

@@ -134,10 +134,11 @@ async def test_those_outside_the_body_read_but_do_not_write(world: World):
 
 async def test_author_edits_and_deletes_and_nobody_else_does(cluster: World):
     await write(cluster, FIRST)
-    await cluster.presses(FIRST, f"Человек {FIRST}", ru("record-edit"))
+    await cluster.presses(FIRST, ru("record-edit"))
     await cluster.says(FIRST, "Смета в порядке")
     thread = await cluster.presses(FIRST, ru("form-send-ballot_comment"))
     assert f"{ru('discussion-edited-mark')}\nСмета в порядке" in thread
+    assert WORDS in await cluster.presses(FIRST, ru("record-history"))
     assert WORDS in await press(cluster, ORGANISER, ShowBallotComment(1))
     assert WORDS not in await press(cluster, SECOND, ShowBallotComment(1))
 
@@ -149,7 +150,7 @@ async def test_author_edits_and_deletes_and_nobody_else_does(cluster: World):
         await press(cluster, person, callback)
         assert cluster.alert(person) == ru("button-expired")
 
-    await cluster.presses(FIRST, f"Человек {FIRST}", ru("record-delete"), ru("record-delete-yes"))
+    await cluster.presses(FIRST, ru("record-delete"), ru("record-delete-yes"))
     assert await list_texts(cluster) == []
     assert WORDS not in str(await cluster.rows("SELECT * FROM changes"))
     await press(cluster, SECOND, ShowBallotComment(1))
