@@ -252,7 +252,7 @@ async def test_typed_contacts_and_codes_are_left_out(
     await press(cluster, ORGANISER, ClosePoll(1))
     await wait(cluster)
     await wait(cluster)
-    assert list_posts(cluster, group, f"Больше всего ответов (1): {posted}")
+    assert list_posts(cluster, group, f"Впереди вариант «{posted}»")
 
 
 async def test_questions_keep_their_numbers_when_one_is_withdrawn(

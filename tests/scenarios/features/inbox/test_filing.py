@@ -132,7 +132,7 @@ async def test_item_answers_two_requests_and_undoing_takes_both_back(cluster: Wo
     await cluster.presses(ORGANISER, "В парке")
     assert "Ответ: В парке" in cluster.screen(ANNA)
     card = await cluster.presses(ORGANISER, ru("rsvp-not_coming"))
-    assert "В парке: " in card
+    assert "В парке — " in card
     assert "Не смогу — " in card
     assert "Ответ: Не смогу" in cluster.screen(ANNA)
     assert sorted(await cluster.rows(RESPONSES)) == [("meeting", 1), ("poll", 1)]
