@@ -7,7 +7,7 @@ another, so that a message which was meant for the organisers is never published
 from __future__ import annotations
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.discussion import services, views
+from bot.features.assembly.discussion import access, services, views
 from bot.features.assembly.discussion.models import BallotComment
 from bot.features.assembly.models import Ballot
 from bot.features.assembly.policies import may_see
@@ -61,9 +61,9 @@ def show_comment(request: Request, ballot_comment: BallotComment) -> Screen:
 
 def prefill_comment(request: Request, ballot: Ballot, own_comment: int) -> Answers:
     if not own_comment:
-        services.check_may_write(request, ballot)
+        access.check_may_write(request, ballot)
         return {}
-    return {"text": str(services.get_editable(request, ballot, own_comment).text)}
+    return {"text": str(access.get_editable(request, ballot, own_comment).text)}
 
 
 def describe_publishing(_request: Request, answers: Answers) -> Text:
@@ -93,7 +93,7 @@ def take_field(
     ballot = request.store.ballots.get(callback.ballot_id)
     text = html_to_text_with_urls(message.content.html)
     try:
-        services.check_may_write(request, ballot)
+        access.check_may_write(request, ballot)
     except Refusal as refusal:  # the page no longer has a field to put the text back into
         raise Refusal("discussion-not-published", reason=refusal_text(refusal), text=text) from None
     return _publish(request, ballot, _parse_comment(text))
@@ -116,23 +116,23 @@ def warn_of_removal(request: Request, ballot_comment: BallotComment) -> Confirma
     ballot = request.store.ballots.get(ballot_comment.ballot_id)
     if ballot_comment.is_removed:
         raise Refusal("discussion-removed-mark")
-    if services.may_edit(request, ballot, ballot_comment):
+    if access.may_edit(request, ballot, ballot_comment):
         effect = Text("record-cannot-be-undone")
     elif request.actor.is_organiser:
         effect = Text("discussion-remove-effect")
     else:
-        services.check_may_write(request, ballot)
+        access.check_may_write(request, ballot)
         raise Refusal("button-expired")
     quote = Text.of("as-is", text=ballot_comment.text)
-    blocks = [Heading(Text("discussion-delete-sure")), quote, effect]
-    return Confirmation(blocks, Text("record-delete-yes"))
+    heading = Heading(Text("discussion-delete-sure"))
+    return Confirmation([heading, quote, effect], Text("record-delete-yes"))
 
 
 @routes.button(callbacks.RemoveBallotComment, refresh=show_comment, confirm=warn_of_removal)
 def remove_comment(request: Request, ballot_comment: BallotComment) -> Screen:
     """Delete the user's own comment, or remove another as staff. `warn_of_removal` has checked."""
     ballot = request.store.ballots.get(ballot_comment.ballot_id)
-    if services.may_edit(request, ballot, ballot_comment):
+    if access.may_edit(request, ballot, ballot_comment):
         services.delete(request, ballot_comment)
     else:
         services.remove(request, ballot_comment)

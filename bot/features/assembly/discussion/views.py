@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question
-from bot.features.assembly.discussion import services
+from bot.features.assembly.discussion import access
 from bot.features.assembly.discussion.models import BallotComment
 from bot.features.assembly.models import Ballot, Meeting
 from bot.features.assembly.operations.absentee import shorten
@@ -37,7 +37,7 @@ def discussion_section(request: Request, ballot: Ballot) -> Section | None:
     show = callbacks.ShowDiscussion(ballot.id)
     if ballot.id in counts:
         return Section(Text.of("discussion-button", count=counts[ballot.id]), show)
-    if services.is_open(request, ballot) and services.has_voice(request, ballot):
+    if access.is_open(request, ballot) and access.has_voice(request, ballot):
         return Section(Text("discussion-start"), show)
     return None
 
@@ -61,8 +61,8 @@ def reminder_part(context: Context, vote: Meeting) -> Screen:
 
 def discussion_screen(request: Request, ballot: Ballot) -> Screen:
     comments = request.store.ballot_comments.list_for(ballot.id)
-    is_open = services.is_open(request, ballot)
-    may_write = is_open and services.has_voice(request, ballot)
+    is_open = access.is_open(request, ballot)
+    may_write = is_open and access.has_voice(request, ballot)
     has_session = request.actor.link_subject is None
 
     def to_row(comment: BallotComment) -> Row:
@@ -152,7 +152,7 @@ def comment_screen(request: Request, ballot: Ballot, comment: BallotComment) -> 
 
     Its history is for staff, and for its author while they may edit it.
     """
-    is_editable = services.may_edit(request, ballot, comment)
+    is_editable = access.may_edit(request, ballot, comment)
     is_staff = request.actor.is_organiser
     row = _comment_row(request, comment)
     signature, words = row.details
