@@ -68,7 +68,6 @@ page-today = today
 page-all-rows = All { $count }
 page-no-rows = No row has the words “{ $query }”. Try another word, or a part of it.
 page-skip = Skip to content
-}
 page-unfinished = { $form }, { $day }.
 page-hide-draft = Hide this reminder
 page-confirm-title = One more step

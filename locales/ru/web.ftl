@@ -68,7 +68,6 @@ page-today = сегодня
 page-all-rows = Все { $count }
 page-no-rows = Строк со словами «{ $query }» нет. Попробуйте другое слово или его часть.
 page-skip = К содержанию
-}
 page-unfinished = { $form }, { $day }.
 page-hide-draft = Скрыть напоминание
 page-confirm-title = Ещё один шаг
