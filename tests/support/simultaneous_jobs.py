@@ -17,7 +17,8 @@ from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.world import World, make_settings
 
 ORGANISERS = (users.ORGANISER, users.SECOND_ORGANISER)
-ADOPTED_NOTICE, RUN_OFF_NOTICE = "Итог голосования № 1", "Итог голосования № 2"
+ADOPTED_NOTICE = f"Итог голосования: {absentee.QUESTION}"
+RUN_OFF_NOTICE = "Итог голосования: Где собраться?"
 ANNOUNCEMENT_NOTICE, MEETING_REMINDER, ACTION_ITEM_REMINDER = (
     "Объявление № 1",
     f"Напоминание: {meetings.TITLE}",

@@ -50,7 +50,7 @@ async def prepared(tmp_path_factory: pytest.TempPathFactory) -> Prepared:
     buttons = {}
     for number in ROUNDS:
         day = f"{START_TIME.day + number} марта"
-        await send_vote_with_firm_deadline(world, f"{day} 18:00")
+        await send_vote_with_firm_deadline(world, f"{day} 18:00", f"Утвердить смету № {number}")
         for voter in VOTERS:
             buttons[number, voter] = await world._find_button(voter, ru("ballot-choice-for"))
         await schedule_announcement(world, f"{day} 10:00")
@@ -98,7 +98,7 @@ async def play_round(
         for voter in voters:
             harness.telegram.press(voter, *prepared.vote_buttons[number, voter])
 
-    announcement, result = f"Объявление № {number}", f"Итог голосования № {number}"
+    announcement, result = f"Объявление № {number}", f"Итог голосования: Утвердить смету № {number}"
     harness.world.clock.current_time = START_TIME + timedelta(days=number)
     await advance_until(lambda: any(received(announcement)))
     owner = await workers.wait_for_owner()

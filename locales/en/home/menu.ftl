@@ -60,7 +60,7 @@ command-participants = the cluster’s participants
 command-meetings = cluster meetings
 command-poll = ask participants a quick question
 command-desk = my tasks
-command-ballots = ballots and decisions
+command-ballots = ballots and polls
 command-roadmap = cluster road map
 
 menu-preferences = Settings

@@ -221,7 +221,7 @@ result-took-part = Участвовали
 result-count = Подсчёт
 result-fact-recorded = Решение
 result-fact-votes = Голоса
-result-fact-code = Код проверки
+result-fact-code = Контрольный код
 result-code = <code>{ $code }</code>
 result-all-own = все поданы лично
 result-not-own = { $count ->
@@ -272,7 +272,7 @@ result-empty-seats = { $count ->
        *[other] { $count } мест не заняты
     }.
 result-withheld = Тайно проголосовало меньше кворума, поэтому голоса не публикуются.
-result-check-code = Код проверки <code>{ $code }</code>
+result-check-code = Контрольный код <code>{ $code }</code>
 result-dissents = { $count ->
         [one] Записано { $count } особое мнение
         [few] Записано { $count } особых мнения

@@ -61,7 +61,7 @@ command-participants = участники кластера
 command-meetings = собрания кластера
 command-poll = быстрый опрос участников
 command-desk = всё, что ждёт меня
-command-ballots = голосования и решения
+command-ballots = голосования и опросы
 command-roadmap = дорожная карта кластера
 
 menu-preferences = Настройки

@@ -28,11 +28,11 @@ async def vote_receipt(world: World) -> str:
 
 async def test_vote_receipt_remains_after_navigation(world: World, vote_receipt: str) -> None:
     assert "Голос принят" in vote_receipt
-    assert "Голос принят" not in await world.presses(MAKER, TO_BALLOT)
+    assert vote_receipt not in await world.presses(MAKER, TO_BALLOT)
     restarted = await world.restart()
     try:
         before = len(restarted.messages(MAKER))
-        await restarted.presses(MAKER, ru("form-back"), ru("form-back"), ru("menu-button"))
+        await restarted.presses(MAKER, ru("form-back"), ru("menu-button"))
         assert len(restarted.messages(MAKER)) == before, "navigation edits one message"
         assert vote_receipt in chat_transcript(restarted, MAKER)
     finally:
@@ -42,7 +42,7 @@ async def test_vote_receipt_remains_after_navigation(world: World, vote_receipt:
 async def test_tracking_code_appears_in_the_ballot_card(world: World, vote_receipt: str) -> None:
     [code] = TRACKING_CODE.findall(vote_receipt)
     await world.says(MAKER, "/ballots")
-    assert code in await world.presses(MAKER, QUESTION[:15], ru("absentee-to-question"))
+    assert code in await world.presses(MAKER, QUESTION[:15])
 
 
 @pytest.mark.parametrize(

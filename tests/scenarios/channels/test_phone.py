@@ -75,11 +75,11 @@ async def send_ballot(world: World, options: Sequence[str]) -> str:
     return await press(world, MEMBER, ShowBallot(vote.ballots[0].id))
 
 
-async def test_question_stands_right_above_many_options(world: World) -> None:
+async def test_many_options_stand_under_the_question(world: World) -> None:
     card = await send_ballot(world, LEGAL_FORMS)
 
     *options, last_row = keyboard(world, MEMBER)
-    assert card.endswith(QUESTION)
+    assert card.startswith(QUESTION)
     assert [button["text"] for row in options for button in row][:-2] == LEGAL_FORMS
     assert len(options) <= 6
     assert [button["text"] for button in last_row] == [ru("more-button"), ru("form-back")]

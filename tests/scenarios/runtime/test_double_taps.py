@@ -160,7 +160,7 @@ async def test_absentee_vote_is_sent_once_by_two_organisers(cluster: World) -> N
     await absentee.open_vote_card(cluster, vote, SECOND_ORGANISER)
     await double_tap(cluster, ru("absentee-send-now"), ORGANISER, SECOND_ORGANISER)
     assert await count_journal_entries(cluster, "ballot opened") == 1
-    assert count_messages(cluster, ANNA, "Заочное голосование № 1") == 1
+    assert count_messages(cluster, ANNA, "Заочное голосование") == 1
 
 
 async def test_absentee_vote_is_closed_once_by_two_organisers(cluster: World) -> None:
@@ -172,7 +172,7 @@ async def test_absentee_vote_is_closed_once_by_two_organisers(cluster: World) ->
         await cluster.presses(organiser, ru("absentee-close"))
     await double_tap(cluster, ru("absentee-close-yes"), ORGANISER, SECOND_ORGANISER)
     assert await count_journal_entries(cluster, "ballot counted") == 1
-    assert count_messages(cluster, VERA, "Итог голосования № 1") == 1
+    assert count_messages(cluster, VERA, "Итог голосования: ") == 1
     assert "только пока оно идёт" in cluster.alert(ORGANISER) + cluster.alert(SECOND_ORGANISER)
 
 
@@ -184,7 +184,7 @@ async def test_ballot_in_the_hall_is_opened_and_closed_once_by_two_organisers(
         await agenda.open_hands(cluster, ballot, account=organiser)
     await double_tap(cluster, ru("hall-vote"), ORGANISER, SECOND_ORGANISER)
     assert await count_journal_entries(cluster, "ballot opened") == 1
-    assert count_messages(cluster, VERA, "Голосование № 1") == 1
+    assert count_messages(cluster, VERA, ru("ballot-notice-in-hall")) == 1
 
     await cluster.all_press({ANNA: ru("ballot-choice-for"), VERA: ru("ballot-choice-for")})
     for organiser in (ORGANISER, SECOND_ORGANISER):

@@ -67,12 +67,12 @@ async def test_outdated_notices_are_dropped_after_an_outage(offline_world: World
     await end_outage(offline_world)
     received = texts_since(offline_world, ANNA, before)
     assert meetings.TITLE not in received, "it was yesterday"
-    [notice] = texts(offline_world, ANNA, "Заочное голосование № 2")
+    [notice] = texts(offline_world, ANNA, "Принять устав\nЗаочное голосование")
     assert "Голосование завершено" in notice, "it closed yesterday"
     assert "продлено" not in received
-    assert "Итог голосования № 2" in received
+    assert "Итог голосования: Принять устав" in received
     assert f"Напоминание: {absentee.QUESTION}" in received
-    assert "11 марта 2026 г., среда, 17:30" in received
+    assert "До среды, 11 марта, 17:30" in received
     assert "Голос принят" in await offline_world.presses(ANNA, ru("ballot-choice-for"))
 
 
@@ -84,9 +84,9 @@ async def test_outdated_notices_are_dropped_despite_a_restart(offline_world: Wor
     await end_outage(restarted)
     received = texts_since(restarted, VERA, before)
     assert meetings.TITLE not in received
-    [notice] = texts(restarted, VERA, "Заочное голосование № 2")
+    [notice] = texts(restarted, VERA, "Принять устав\nЗаочное голосование")
     assert "Голосование завершено" in notice
-    assert "Итог голосования № 2" in received
+    assert "Итог голосования: Принять устав" in received
     await restarted.app.close()
 
 

@@ -170,7 +170,11 @@ def test_demo_dates_are_working_days_in_order_whatever_today_is():
 
 @pytest.mark.extended
 async def test_things_to_try_work_repeatedly_during_the_new_year_holidays(tmp_path: Path):
-    expected = {"vote": "голоса ещё нет", "meet": "Как называется собрание?", "join": "реквизиты"}
+    expected = {
+        "vote": "Голос учитывается сразу",
+        "meet": "Как называется собрание?",
+        "join": "реквизиты",
+    }
     async with open_demo(tmp_path, now=datetime(2026, 1, 1, 20, tzinfo=UTC)) as world:
         [(starts_at,)] = await world.rows("SELECT max(starts_at) FROM meetings")
         assert from_micros(starts_at).date() > date(2026, 1, 11)

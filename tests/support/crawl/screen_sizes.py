@@ -20,7 +20,8 @@ MAX_RECEIPT_WORDS = 25
 _DOCUMENTS = {
     "consent": re.compile("<b>(Согласие на обработку персональных данных|Consent to)"),
     "erasure terms": re.compile("<b>Что остаётся после удаления данных"),
-    "ballot details": re.compile(r"<b>Голосование № \d+: подробности"),
+    "ballot details": re.compile(r"Подробности голосования № \d+"),
+    "votes by name": re.compile("^<b>Кто как голосовал</b>"),
     "legal form": re.compile("<b>Учредители:</b>"),
 }
 """Texts that may exceed MAX_WORDS. Other screens of the routes that show them may not."""

@@ -261,14 +261,17 @@ class Checker:
             raise InvariantError(Invariant.SECRECY, f"too few voted for numbers: {card.html}")
         labels = _BAR_LABELS | _list_titles(ballot)
         tallies = {labels[mark]: votes for mark, votes in (result.tallies or {}).items()}
-        turnout = f"Участвовали {ballot.took_part} из {len(ballot.roll)}"
+        turnout = f"Участвовали: {ballot.took_part} из {len(ballot.roll)}"
         text = " ".join(card.html.split())
-        winners = re.search(r"(?:Выбор|Избраны): (.*)", card.html)
+        quotation = " ".join(block.quote for block in card.blocks if block.kind == "callout")
+        winners = set()
+        if result.winners:
+            winners = {title for title in ballot.question.options if title in quotation}
         if (
             +Counter(bars) != Counter(tallies)
             or turnout not in text
             or _VERDICTS[result.verdict] not in text
-            or set(winners[1].split("; ") if winners else ()) != ballot.winning_titles
+            or winners != ballot.winning_titles
         ):
             yield f"expected {result} and {turnout!r} on {card.html}"
         if ballot.procedure == "secret":
@@ -373,7 +376,10 @@ class Checker:
         """An absentee vote is counted at its deadline, and can be cancelled until then."""
         actions, user, card = self._actions, self._organiser, callbacks.ShowBallot(ballot.id)
         if ballot.meeting.is_remote:
-            buttons = (card, RemoveRecord(ballot.id, "ballot"))
+            remove = RemoveRecord(ballot.id, "ballot")
+            if len(ballot.meeting.ballots) == 1:
+                remove = RemoveRecord(ballot.meeting.id, "absentee_vote")
+            buttons = (card, remove)
             return WayToFinish(user, buttons, partial(actions.wait_for_end, ballot.meeting))
         path = (card, callbacks.ShowHands(ballot.id))
         if ballot.procedure == "paper":
@@ -400,9 +406,12 @@ def _read_secret_choices(stored: StoredBallot) -> dict[str, str]:
 
 
 def _read_bars(screen: RenderedScreen) -> dict[str, int]:
-    rows = (row for block in screen.blocks if block.kind == "bars" for row in block.rows)
-    pairs = (row.cells[0].rpartition(":") for row in rows)
-    return {label: int(votes) for label, _colon, votes in pairs}
+    """Return the votes by label. The bars in the aside are about the delivery of the notice."""
+    bars = {}
+    for block in screen.blocks:
+        if block.look == "bars" and not block.is_aside:
+            bars |= {figure.label: int(figure.number) for figure in block.figures}
+    return bars
 
 
 def _list_titles(ballot: Ballot) -> dict[str, str]:

@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from copy import deepcopy
 
 from bot.features.assembly import callbacks
+from tests.support.labels import ru
 from tests.support.simulation.actions import Actions
 from tests.support.simulation.cluster import Row
 from tests.support.simulation.model import Ballot, Listing, Meeting
@@ -140,7 +141,7 @@ class Promises:
                     person not in last.roll[organisation] and people[person].listed_by == ORGANISER
                 ):
                     names.append(f"Человек {person}")
-                    words.append("представителей внесено организаторами")
+                    words.append("организаторы внесли")
         if last:
             words += _count_changes(last, ballot)
         return words, names
@@ -167,9 +168,9 @@ def _count_changes(last: Ballot, ballot: Ballot) -> Iterator[str]:
     old_ids = last.roll.keys() | last.left_out
     new_ids = ballot.roll.keys() | ballot.left_out
     if new_ids - old_ids:
-        yield f"новых организаций в списке голосующих — {len(new_ids - old_ids)}"
+        yield ru("roll-count-added", count=len(new_ids - old_ids))
     if old_ids - new_ids:
-        yield f"выбыло из списка голосующих — {len(old_ids - new_ids)}"
+        yield ru("roll-count-removed", count=len(old_ids - new_ids))
 
 
 def _describe_rights(listing: Listing | None) -> set[str]:

@@ -174,7 +174,7 @@ def check_numbers(result: str, ballot: ReferenceBallot) -> None:
         label = "Воздержались" if choice == "abstain" else CHOICE_LABELS[choice]
         assert f"{label}: {votes}" in result
     assert f"{expected['participated']} из {expected['eligible']}" in result
-    assert f"Нужно голосов: {expected['votes_needed']}" in result
+    assert f"нужно было {expected['votes_needed']}" in result
 
 
 async def _cast_votes(world: World, choices: dict[int, str]) -> None:
@@ -268,8 +268,8 @@ async def hold_run_off(world: World) -> None:
     result = _latest_message(world, head, "Решение принято")
     for line in ("Ассоциация: 11", "АНО: 7", "Воздержались: 1"):
         assert line in result
-    await world.says(head, "/ballots")
-    register = await world.presses(head, ru("ballots-decisions"))
+    await world.says(head, "/menu")
+    register = await world.presses(head, ru("menu-decisions"))
     assert f"в форме ассоциации (союза).\n{LEGAL_FORM_CITATION}" in register
     assert "к сведению. (Без голосования.)\nпротокол № 1 от 05.07.2016, п. 3.1" in register
     register += await world.presses(head, ru("page-later-arrow"))

@@ -192,10 +192,13 @@ def _votes_bar(ballot: Ballot, outcome: Outcome, key: str, *, is_first: bool) ->
     mark = None
     if is_first and _has_threshold(ballot) and outcome.verdict is not Verdict.NO_QUORUM:
         mark = Mark(outcome.needed, Text.of("result-mark-needed", needed=outcome.needed))
+    share = None
+    if not ballot.has_selection:  # where a vote has several marks, shares would exceed the whole
+        share = Text.of("result-share", percent=round(100 * votes / total))
     return Figure(
         tally_label(ballot, key),
         votes,
-        unit=Text.of("result-share", percent=round(100 * votes / total)),
+        unit=share,
         done=votes,
         total=total,
         mark=mark,

@@ -98,7 +98,7 @@ async def test_question_of_a_cancelled_absentee_vote_cannot_be_edited(world: Wor
     await enter_vote(world, ballot, FIRST_NAME, ru("ballot-choice-for"))
     await press(world, ORGANISER, RemoveRecord(ballot.meeting_id, "absentee_vote"))
     await world.says(ORGANISER, "Ошибка в тексте")
-    await world.presses(ORGANISER, ru("record-cancel-yes"))
+    await world.presses(ORGANISER, ru("ballot-cancel-yes"))
 
     await press(world, ORGANISER, callbacks.ShowBallot(ballot.id))
     assert ru("record-edit") not in await world.all_labels(ORGANISER)

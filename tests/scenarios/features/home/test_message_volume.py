@@ -166,7 +166,7 @@ async def test_a_director_gets_few_messages_and_the_secretary_no_echo(world: Wor
     assert [title for title in titles if not title.startswith((SOON, LATE))] == [
         "Опрос закрыт: Где встретимся?",
         "Протокол № 1 от 23 марта 2026 г. подписан",
-        "Итог голосования № 2",
+        f"Итог голосования: {absentee.QUESTION}",
     ]
 
     director = Chat(world, DIRECTOR)

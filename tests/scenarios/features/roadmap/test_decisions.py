@@ -51,7 +51,7 @@ async def hold_vote(world: World, *labels: str) -> None:
 
 async def test_choosing_the_legal_form_completes_its_milestone(planned: World) -> None:
     review = await press(planned, ORGANISER, NewLegalFormBallot())
-    assert "Веха: Опрос об организационно-правовой форме" in review
+    assert "Мероприятие: Опрос об организационно-правовой форме" in review
     await hold_vote(
         planned, ru("guide-option-ano"), ru("guide-option-ano"), ru("guide-option-fund")
     )
@@ -78,7 +78,7 @@ async def test_only_adopting_a_document_completes_its_milestone(
     planned: World, votes: tuple[str, ...], done: list[tuple[str]]
 ) -> None:
     await documents.add_document(planned, documents.strategy_file())
-    assert "Веха: Утверждение программы" in await documents.draft_adoption(planned)
+    assert "Мероприятие: Утверждение программы" in await documents.draft_adoption(planned)
     await hold_vote(planned, *votes)
     assert await planned.rows(DONE) == done
 

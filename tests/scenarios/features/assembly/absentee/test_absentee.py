@@ -80,7 +80,7 @@ async def register(world: World) -> list[str]:
 
 
 def notice_labels(world: World, person: int) -> list[str]:
-    [notice] = [m for m in world.messages(person) if m["text"].startswith("Заочное голосование")]
+    [notice] = [m for m in world.messages(person) if "Заочное голосование" in m["text"]]
     return [button["text"] for row in notice["buttons"] for button in row]
 
 
@@ -113,11 +113,12 @@ async def test_remote_ballot_takes_three_actions_and_a_vote_takes_one(cluster: W
     receipt = await member.presses(ru("ballot-choice-for"))
 
     assert (staff.actions, member.actions) == (3, 1)
-    assert "Голосуют 4 организации, срок: 10 марта 2026 г., вторник, 18:00" in review
+    assert "Голосуют 4 организации, до вторника, 10 марта, 18:00" in review
     assert QUESTION in notice
-    assert "10 марта 2026 г., вторник, 18:00" in notice
+    assert "До вторника, 10 марта, 18:00" in notice
     assert "Голос принят" in receipt
-    assert not any("собрани" in text.lower() for text in (review, card, notice))
+    assert card.startswith(f"{QUESTION}\nОбщее собрание, заочно\n")
+    assert not any("собрани" in text.lower() for text in (review, notice))
 
 
 async def test_own_votes_give_a_final_result_and_minutes_in_one_message(cluster: World):
@@ -140,7 +141,7 @@ async def test_own_votes_give_a_final_result_and_minutes_in_one_message(cluster:
 
 async def test_four_questions_are_one_notice_one_result_and_one_set_of_minutes(cluster: World):
     before = len(cluster.messages(GLEB))
-    assert "Вопросов: 4" in await compose_vote(cluster, FOUR_QUESTIONS)
+    assert "В нём 4 вопроса" in await compose_vote(cluster, FOUR_QUESTIONS)
     await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
     vote = await latest_vote(cluster)
     [notice] = cluster.messages(GLEB)[before:]
@@ -156,7 +157,7 @@ async def test_four_questions_are_one_notice_one_result_and_one_set_of_minutes(c
     await cluster.presses(VERA, ru("ballot-go-vote"), ru("ballot-choice-for"))
     card = await open_vote_card(cluster, vote)
     assert "Ответили: 2 из 4" in card
-    assert "".join([card, *cluster.labels(ORGANISER)]).count("Принять устав") == 1
+    assert card.count("Принять устав") == 1
     await reach_deadline(cluster, vote)
 
     [_notice, result] = cluster.messages(GLEB)[before:]
@@ -183,7 +184,9 @@ async def test_reminder_goes_to_those_who_have_not_answered_every_question(clust
     assert ru("ballot-go-vote") in cluster.labels(ANNA)
     assert cluster.labels(NEWCOMER) == [ru("record-open")]
     await wait(cluster, days=6)
-    assert ru("absentee-task-call", count=3) in await cluster.says(ORGANISER, "/desk")
+    assert ru(
+        "absentee-task-call", count=3, title="Утвердить смету (и ещё 1)"
+    ) in await cluster.says(ORGANISER, "/desk")
 
 
 async def test_ballots_section_leads_with_what_is_open_and_shows_unsigned_results(cluster: World):
@@ -205,6 +208,56 @@ async def test_ballots_section_leads_with_what_is_open_and_shows_unsigned_result
     assert "никому не видно" in await cluster.says(ORGANISER, "/ballots")
     assert QUESTION in await cluster.says(ANNA, "где проголосовать?")
     assert "Купить станок" in await cluster.says(ANNA, "какие итоги голосования?")
+
+
+@pytest.mark.parametrize("person", [ANNA, ORGANISER])
+async def test_vote_on_one_question_has_only_the_page_of_its_ballot(cluster: World, person: int):
+    vote = await send_vote(cluster)
+    await vote_in_notice(cluster, *[ru("ballot-choice-for")] * 3)
+
+    for _ in ("open", "counted"):
+        card = await open_card(cluster, person, vote.ballots[0])
+        labels = cluster.labels(person)
+        assert card.startswith(QUESTION)
+        assert (await open_vote_card(cluster, vote, person), cluster.labels(person)) == (
+            card,
+            labels,
+        )
+        await reach_deadline(cluster, vote)
+
+    assert ru("ballot-get-minutes") in labels
+
+
+async def test_tabs_list_polls_too_and_show_outcomes(cluster: World):
+    vote = await send_vote(cluster, "Где провести форум?", CHOICE)
+    await cluster.says(ORGANISER, "/poll Когда обедаем?\nРано\nПоздно")
+    await cluster.presses(ORGANISER, ru("form-send-poll"))
+    await cluster.presses(ANNA, "Рано")
+
+    shown = await press(cluster, ANNA, callbacks.ShowPolls())
+    assert f"Где провести форум? — {ru('ballots-awaits-answer')}" in shown
+    assert f"Когда обедаем? — {ru('ballots-has-answered')}" in shown
+    assert ru("ballots-no-results") in await cluster.presses(ANNA, ru("ballots-tab-closed"))
+
+    for person in VOTERS:
+        await assembly.cast_vote(cluster, vote.ballots[0], person, "B")
+    await reach_deadline(cluster, vote)
+
+    assert ru("ballots-none") in await cluster.says(ANNA, "/ballots")
+    shown = await cluster.presses(ANNA, ru("ballots-tab-closed"))
+    assert "Где провести форум? — Решение принято\nОмск" in shown
+    assert f"Когда обедаем? — {ru('ballots-poll-closed')}" in shown
+
+
+async def test_the_three_usual_majorities_come_first(cluster: World):
+    await compose_vote(cluster)
+    await cluster.presses(ORGANISER, ru("label-ballot_majority"))
+
+    assert [label.removeprefix("✓ ") for label in cluster.labels(ORGANISER)[:3]] == [
+        ru("ballot-majority-body"),
+        ru("ballot-majority-two_thirds"),
+        ru("ballot-majority-unanimous"),
+    ]
 
 
 async def test_ballot_is_sent_and_voted_on_the_website(cluster: World):
@@ -254,7 +307,7 @@ async def test_interested_member_is_left_out_told_why_and_not_counted(cluster: W
     await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
 
     for person in (ANNA, GLEB):
-        assert f"Не голосуют: {NAMES[3]}. Причина: Сторона договора" in cluster.screen(person)
+        assert f"Не голосует {NAMES[3]}. Причина: Сторона договора" in cluster.screen(person)
     assert ru("ballot-choice-for") not in cluster.labels(GLEB)
     await vote_in_notice(cluster, ru("ballot-choice-for"), ru("ballot-choice-for"))
     await reach_deadline(cluster, await latest_vote(cluster))
@@ -350,8 +403,8 @@ async def test_invented_organisations_are_announced_and_decide_nothing(cluster: 
     vote = await send_vote(cluster)
 
     notice = cluster.screen(BORIS)
-    assert "новых организаций в списке голосующих — 4" in notice
-    assert "представителей внесено организаторами — 1" in notice
+    assert "в списке голосующих 4 новые организации" in notice
+    assert "организаторы внесли 1 представителя" in notice
     details = await cluster.presses(BORIS, ru("ballot-details"))
     assert "ООО «Рога»: теперь голосует" in details
     assert f"Человек {NEWCOMER}" in details
@@ -445,7 +498,8 @@ async def test_words_are_mended_until_a_vote_is_pressed_and_then_only_annotated(
     await answer(cluster, ru("label-ballot_correction"), "Утвердить смету на год")
     await cluster.presses(ORGANISER, ru("record-save"))
 
-    assert "на гдо\nРедакционная поправка: Утвердить смету на год" in cluster.screen(BORIS)
+    assert cluster.screen(BORIS).startswith("Утвердить смету на гдо\n")
+    assert "Редакционная поправка: Утвердить смету на год" in cluster.screen(BORIS)
 
 
 async def test_options_of_an_open_ballot_can_be_respelled_but_not_added_to(cluster: World):
@@ -548,7 +602,7 @@ async def test_vote_that_opens_late_keeps_its_minimum_length(cluster: World):
 
     await wait(cluster, days=3)
 
-    assert "Срок: 10 марта 2026 г., вторник, 18:00" in cluster.screen(ANNA)
+    assert "До вторника, 10 марта, 18:00" in cluster.screen(ANNA)
 
 
 async def test_staff_are_told_if_a_scheduled_vote_cannot_open(cluster: World):
@@ -755,7 +809,7 @@ async def test_bot_that_was_off_for_over_an_hour_of_the_last_day_gives_one_more(
     await reach_deadline(world, vote)
 
     for person in (ANNA, ORGANISER):
-        assert ("Новый срок: 11 марта 2026 г., среда, 18:00" in world.screen(person)) == is_extended
+        assert ("можно до среды, 11 марта, 18:00" in world.screen(person)) == is_extended
         assert ("Итог голосования" in world.screen(person)) != is_extended
 
 
@@ -764,7 +818,7 @@ async def test_vote_is_extended_once_if_the_bot_was_off_across_the_deadline(clus
     await run_until(cluster, vote, days=2)
 
     world = await stay_off(cluster, days=3, hours=16)  # until Thursday, 10:00
-    assert "Новый срок: 13 марта 2026 г., пятница, 10:00" in world.screen(ANNA)
+    assert "можно до пятницы, 13 марта, 10:00" in world.screen(ANNA)
     assert "Голос принят" in await world.presses(ANNA, ru("ballot-choice-for"))
 
     world = await stay_off(world, days=1, hours=1)

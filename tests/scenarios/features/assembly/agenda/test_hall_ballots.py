@@ -58,7 +58,7 @@ async def list_informed(world: World) -> list[int]:
         number
         for number in NUMBERS
         for message in world.messages(VOTER_BASE + number)
-        if "Голосование №" in message["text"]
+        if ru("ballot-notice-in-hall") in message["text"]
     ]
 
 
@@ -289,9 +289,9 @@ async def test_a_mistyped_ballot_is_cancelled_from_its_item(world, meeting):
     await world.presses(ORGANISER, ru("hall-vote"))
     await world.presses(MEMBER, ru("ballot-choice-for"))
     await world.presses(ORGANISER, ru("hall-to-item"), "Взнос 500 000")
-    await world.presses_keys(ORGANISER, "record-cancel")
+    await world.presses_keys(ORGANISER, "ballot-cancel")
     await world.says(ORGANISER, "Опечатка в сумме")
-    await world.presses_keys(ORGANISER, "record-cancel-yes")
+    await world.presses_keys(ORGANISER, "ballot-cancel-yes")
     assert (await assembly.load_ballot(world, 1)).cancel_reason == "Опечатка в сумме"
     await open_item(world, meeting)
     assert world.labels(ORGANISER)[0] == ru("item-next")
@@ -480,12 +480,12 @@ async def test_a_motion_is_offered_again_unless_it_was_voted_down(
 
 async def test_members_read_the_terms_and_the_same_turnout_as_the_secretary(world, meeting):
     ballot = await put_choice_to_vote(world, meeting, "Орлова", "Ким")
-    terms = "Кворум — 4 из 7. Для решения нужно: больше половины участвующих"
+    terms = "Кворум — 4 из 7. Для решения нужно больше половины голосов участвующих"
     assert world.screen(MEMBER).count(terms) == 1
     await assembly.cast_vote(world, ballot, MEMBER, "A")
     assert ru("hall-turnout", voted=1, present=6) in await wait_for_refresh(world)
     await send_callback(world, MEMBER, callbacks.ShowBallot(1))
-    assert ru("ballot-turnout-in-hall", voted=1, present=6) in world.screen(MEMBER)
+    assert "Проголосовали: 1 из 6 присутствующих" in world.screen(MEMBER)
     assert world.screen(MEMBER).count(terms) == 1
 
 

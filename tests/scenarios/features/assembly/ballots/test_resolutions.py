@@ -85,7 +85,7 @@ async def test_every_form_is_stored_with_its_hint_and_resolution_in_both_languag
         assert option.hint.en == en(f"guide-hint-{option.key}")
         assert option.resolution.ru == ru(f"guide-resolution-{option.key}")
         assert option.resolution.en == en(f"guide-resolution-{option.key}")
-        assert f"{option.title}. {option.hint.ru}" in cluster.screen(ANNA)
+        assert f"{option.title} — {option.hint.ru}" in cluster.screen(ANNA)
     assert [item.title for item in await list_items(cluster, vote)] == [ru("guide-agenda-item")]
 
 
@@ -128,13 +128,12 @@ async def test_ready_made_question_and_titles_are_english_from_notice_to_minutes
     for voter in (BORIS, VERA, GLEB):
         await cluster.presses_keys(voter, "guide-option-fund")
     await reach_deadline(cluster, vote)
-    assert en("result-winners", options=en("guide-option-fund")) in await open_card(
-        cluster, ANNA, ballot
-    )
+    assert en("guide-resolution-fund") in await open_card(cluster, ANNA, ballot)
     for message in cluster.messages(ANNA)[seen_count:]:
         assert_is_english(f"{message['text']} {message['buttons']}")
     for callback in (
-        callbacks.ShowBallots(),
+        callbacks.ShowClosedBallots(),
+        callbacks.ShowBallotVotes(ballot.id),
         callbacks.ShowBallotDetails(ballot.id),
         callbacks.ShowMinutes(vote.id),
     ):
@@ -161,13 +160,14 @@ async def test_reworded_question_and_title_are_the_same_for_everybody(cluster: W
     assert cluster.labels(ANNA)[:2] == ["Фонд развития", en("guide-option-association")]
 
 
-async def test_page_has_each_hint_inside_its_button_and_the_resolutions_below(cluster: World):
+async def test_page_has_each_hint_inside_its_button_and_the_resolution_above(cluster: World):
     [ballot] = (await send_legal_forms(cluster)).ballots
     member = await PageClient.connect(cluster, ANNA)
     await member.send(callbacks.ShowBallot(ballot.id))
 
-    assert f'Фонд <small class="hint">{ru("guide-hint-fund")}</small></button>' in member.page.html
-    assert ru("guide-resolution-fund") in member.text
+    assert f'Фонд <small class="hint">{ru("guide-hint-fund")}</small>' in member.page.html
+    assert member.text.index(ru("guide-resolution-gist")) < member.text.index(ru("guide-hint-ano"))
+    assert ru("guide-resolution-fund") in await member.page.presses(ru("ballot-resolutions"))
 
 
 async def test_secret_ballot_lists_the_hints_in_its_notice_and_on_its_voting_screen(cluster):
@@ -212,7 +212,7 @@ async def test_secretary_rewords_a_resolution_until_somebody_votes(cluster: Worl
     assert list_resolutions(ballot)[3:5] == [ru("guide-resolution-nao"), OWN_WORDS]
     card = await press(cluster, ANNA, callbacks.ShowBallot(ballot.id))
     assert OWN_WORDS in card
-    assert card.endswith(ballot.question)
+    assert card.startswith(ballot.question)
 
     await assembly.cast_vote(cluster, ballot, ANNA, "E")
     await press(cluster, ORGANISER, EditRecord.of(ballot))
@@ -246,7 +246,7 @@ async def test_second_round_says_so_and_keeps_the_words(cluster: World):
         await assembly.cast_vote(cluster, second, voter, "B")
     await reach_deadline(cluster, await latest_vote(cluster))
     assert why in cluster.screen(BORIS)
-    assert f"Решение: {OWN_WORDS}" in cluster.screen(BORIS)
+    assert f"Решение принято\n{OWN_WORDS}" in cluster.screen(BORIS)
 
 
 async def test_any_choice_can_have_a_resolution_with_a_place(cluster: World):
@@ -256,12 +256,12 @@ async def test_any_choice_can_have_a_resolution_with_a_place(cluster: World):
         RESOLUTION: "Провести форум в городе [победитель]",
     }
     vote = await send_vote(cluster, "Где провести форум?", fields)
-    assert "Проект решения: Провести форум в городе ___." in cluster.screen(ANNA)
+    assert "Проект решения\nПровести форум в городе ___." in cluster.screen(ANNA)
 
     for voter in VOTERS:
         await assembly.cast_vote(cluster, vote.ballots[0], voter, "B")
     await reach_deadline(cluster, vote)
-    assert "Решение: Провести форум в городе Томск." in cluster.screen(ANNA)
+    assert "Решение принято\nПровести форум в городе Томск." in cluster.screen(ANNA)
 
 
 @pytest.mark.parametrize(

@@ -8,6 +8,7 @@ from hashlib import sha256
 import pytest
 
 from bot.features.assembly.ballots.details import export_votes
+from bot.features.assembly.callbacks import ShowBallotVotes
 from bot.features.assembly.models import (
     Ballot,
     BallotKind,
@@ -24,6 +25,7 @@ from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.assembly import options
+from tests.support.steps.callbacks import press
 from tests.support.steps.documents import last_file
 from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import add_voters
@@ -40,7 +42,7 @@ BY_MOST_VOTES = VotingTerms(threshold=Threshold.PLURALITY)
 CHOICE = {"kind": BallotKind.CHOICE, "options": PEOPLE}
 ELECTION = {**CHOICE, "seats": 2, "max_marks": 2, "terms": BY_MOST_VOTES}
 RANKING = {"kind": BallotKind.RANKING, "options": PEOPLE, "max_marks": 3}
-PHONE_LINES, PHONE_COLUMNS = 26, 44
+PHONE_LINES, PHONE_COLUMNS = 34, 44
 
 
 @pytest.fixture
@@ -60,22 +62,22 @@ async def hold(world: World, choices: str, **fields: object) -> Ballot:
 @pytest.mark.parametrize(
     ("fields", "choices", "expected"),
     [
-        ({}, "for for for against", ["Решение принято", "■■■■■■□□ За: 3", "Нужно голосов: 3"]),
-        ({}, "for against", ["Кворума нет", "Участвовали 2 из 5, кворум — 3"]),
-        (CHOICE, "B B B A", ["Выбор: Борис", "Борис: 3\n■■□□□□□□ Анна: 1"]),
-        (CHOICE, "A A B B abstain", ["Во второй тур выходят: Анна; Борис", "Воздержались: 1"]),
+        ({}, "for for for against", ["Решение принято", "■■■■■■□□ За: 3", "нужно было 3"]),
+        ({}, "for against", ["Кворума нет", "не хватило 1 организации", "Участвовали: 2 из 5"]),
+        (CHOICE, "B B B A", ["план: Борис.", "Борис: 3 · 75 %\n■■□□□□□□ Анна: 1"]),
+        (CHOICE, "A A B B abstain", ["Во второй тур выходят Анна; Борис", "Воздержались: 1"]),
         (CHOICE, "against_all against_all A", ["Решение не принято", "Против всех: 2"]),
-        ({**CHOICE, "options": PEOPLE[:1]}, "for for against", ["Выбор: Анна", "Против: 1"]),
-        (ELECTION, "AB AC A", ["Выбор: Анна", "Поровну: Борис; Вера", "Не занято мест: 1"]),
-        (RANKING, "CA CB AC", ["Выбор: Вера", "■■■■■■■■ 1. Вера", "□□□□□□□□ 3. Борис"]),
-        ({**RANKING, "seats": 0}, "C C C", ["Порядок определён", "2. Анна", "2. Борис"]),
+        ({**CHOICE, "options": PEOPLE[:1]}, "for for against", ["план: Анна.", "Против: 1"]),
+        (ELECTION, "AB AC A", ["план: Анна.", "Поровну набрали Борис; Вера", "1 место не занято"]),
+        (RANKING, "CA CB AC", ["план: Вера.", "■■■■■■■■ Вера: 1-е", "□□□□□□□□ Борис: 3-е"]),
+        ({**RANKING, "seats": 0}, "C C C", ["Порядок определён", "Анна: 2-е", "Борис: 2-е"]),
     ],
 )
 async def test_a_result_is_the_verdict_bars_and_numbers(cluster, fields, choices, expected):
     ballot = await hold(cluster, choices, **fields)
     result = await open_card(cluster, MEMBER, ballot)
     assert [part for part in expected if part not in result] == []
-    assert ("Выбор:" in result) == ("Выбор:" in expected[0])
+    assert ("план:" in result) == ("план:" in expected[0])
     for account in (MEMBER, ORGANISER):
         await cluster.says(account, "/language")
         await cluster.presses(account, ru("language-en"))
@@ -100,9 +102,26 @@ async def test_the_page_draws_bars_without_a_chart(cluster):
     ballot = await hold(cluster, "for for for against")
     browser = await telegram_user_browser(cluster, MEMBER)
     page = (await browser.client.get(f"/ballots/{ballot.id}")).text
-    assert '<progress value="3" max="4"' in page
+    assert '<rect class="on" width="75.0%"' in page
+    assert ru("result-mark-needed", needed=3) in page
     assert "■" not in page
     assert "/chart/" not in page
+
+
+async def test_the_page_of_a_result_names_the_voters_of_an_open_ballot_only(cluster):
+    ballot = await hold(cluster, "for for against")
+    secret = await hold(cluster, "for for against", procedure=Procedure.SECRET)
+    running = await open_remote_ballot(cluster)
+    await assembly.cast_vote(cluster, running, ACCOUNTS[1], "against")
+    browser = await telegram_user_browser(cluster, MEMBER)
+
+    page = " ".join((await browser.opens(f"/ballots/{ballot.id}")).split())
+    assert f"Против {NAMES[2]} Не голосовали" in page
+    assert "Ваш голос — «За»" in page
+    assert "№" not in page
+    for other in (secret, running):
+        assert NAMES[1] not in await browser.opens(f"/ballots/{other.id}")
+        assert NAMES[1] not in await press(cluster, MEMBER, ShowBallotVotes(other.id))
 
 
 async def test_the_check_code_the_hash_and_the_file_agree(cluster):
@@ -157,7 +176,7 @@ async def test_a_hall_ballot_leads_those_who_run_it_on_until_it_is_final(cluster
     await as_organiser(cluster, lambda request: votes.enter_paper_count(request, ballot, totals))
     await check("когда подпишут протокол", ru("ballot-correct-count"))
     await assembly.finalise(cluster, ballot)
-    await check("Недействительных бюллетеней: 1", None)
+    await check("1 бюллетень недействителен", None)
 
 
 @pytest.mark.parametrize("is_counted", [False, True])

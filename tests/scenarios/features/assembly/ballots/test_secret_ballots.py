@@ -214,7 +214,7 @@ async def test_the_limits_of_secrecy_are_one_press_from_the_card(cluster: World)
 
 async def test_a_secret_vote_asks_once_is_final_and_is_shown_to_nobody(cluster: World) -> None:
     await open_card(cluster, VOTER_2, BALLOT)
-    assert "изменить голос будет нельзя" in await cluster.presses(
+    assert "изменить его будет нельзя" in await cluster.presses(
         VOTER_2, ru("ballot-choice-against")
     )
     assert await cluster.rows("SELECT 1 FROM votes") == []

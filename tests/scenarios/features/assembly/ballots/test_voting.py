@@ -121,7 +121,7 @@ async def test_only_a_colleague_whose_vote_is_replaced_is_told(cluster):
     await vote(cluster, FIRST, ballot, ru("ballot-choice-for"))
     assert cluster.messages(COLLEAGUE) == before
 
-    assert f"{FIRST_NAME}: За" in await open_card(cluster, COLLEAGUE, ballot)
+    assert "в 10:00: За." in await open_card(cluster, COLLEAGUE, ballot)
     await cluster.presses(COLLEAGUE, ru("ballot-choice-against"))
     assert "Человек 592" in cluster.screen(FIRST)
     assert "Теперь: Против" in cluster.screen(FIRST)
@@ -131,7 +131,7 @@ async def test_only_a_colleague_whose_vote_is_replaced_is_told(cluster):
 async def test_marks_are_toggled_limited_and_confirmed(cluster):
     fields = {"kind": BallotKind.CHOICE, "options": PEOPLE, "seats": 2, "max_marks": 2}
     await open_card(cluster, FIRST, await open_remote_ballot(cluster, **fields))
-    assert "Выбрано: Анна; Вера." in await cluster.presses(FIRST, "Вера", "Анна", "Глеб")
+    assert "Вы выбрали: Анна; Вера\n" in await cluster.presses(FIRST, "Вера", "Анна", "Глеб")
     assert "не больше 2" in cluster.alert(FIRST)
     assert await list_votes(cluster) == []
     assert "Вера; Глеб" in await cluster.presses(FIRST, "Анна", "Глеб", CONFIRM)
@@ -147,6 +147,29 @@ async def test_a_ranking_is_built_on_the_page_without_an_address(cluster):
     assert Choose.TAG not in page.url
     assert "1. Вера; 2. Анна" in await page.presses(CONFIRM)
     assert await list_votes(cluster) == [(1, "CA", "own")]
+
+
+async def test_a_page_has_the_receipt_once_and_leads_to_the_next_question(cluster):
+    meeting = await assembly.add_meeting(cluster, "1", "2", is_remote=True)
+    first = await assembly.add_ballot(cluster, meeting, "Первый вопрос", item=1)
+    await assembly.add_ballot(cluster, meeting, "Второй вопрос", item=2)
+    page = await telegram_user_browser(cluster, FIRST)
+    assert "Для кворума нужны ещё 2 голоса" in await page.opens(f"/ballots/{first.id}")
+
+    shown = await page.presses(ru("ballot-choice-against"))
+
+    assert shown.count("Голос принят") == len(TRACKING_CODE.findall(shown)) == 1
+    assert 'id="status"' not in page.html
+    assert "Для кворума нужен ещё 1 голос" in shown
+    assert "Второй вопрос" in await page.presses(ru("ballot-next-question"))
+
+
+async def test_a_long_question_is_quoted_in_full_above_the_options(cluster):
+    question = "Утвердить смету:\n" + "аренда зала и перевод, " * 15 + "итого миллион"
+    card = await open_card(cluster, FIRST, await open_remote_ballot(cluster, question))
+
+    assert card.splitlines()[0].endswith("…")
+    assert card.index(question) < card.index(f"Голос {FIRST_NAME}")
 
 
 async def test_a_receipt_leads_through_the_questions_of_an_absentee_vote(cluster):
@@ -294,7 +317,9 @@ async def test_an_entry_is_corrected_after_the_count_until_the_result_is_final(c
         cluster, ORGANISER, ballot, ru("ballot-correct-entry"), FIRST_NAME, ru("ballot-choice-for")
     )
     assert "— За" in cluster.screen(FIRST)
-    assert "Решение принято. Итог вступит в силу" in await open_card(cluster, FIRST, ballot)
+    result = await open_card(cluster, FIRST, ballot)
+    assert "Решение принято" in result
+    assert ru("result-unsigned") in result
 
     await assembly.finalise(cluster, ballot)
     await press(cluster, ORGANISER, CastVote(ballot.id, 1, 0, "against"))

@@ -137,8 +137,8 @@ async def test_the_page_of_an_emailed_button_offers_it_once(cluster, browser):
     await browser.presses(ru("consent-agree"))
 
     await browser.opens(link)
-    assert len(re.findall(rf">\s*{ru('ballot-go-vote')}\s*<", browser.html)) == 1
-    await browser.presses(ru("ballot-go-vote"), ru("ballot-choice-against"), CONFIRM)
+    assert ru("ballot-go-vote") not in browser.text, "with a session, the page has the options"
+    await browser.presses(ru("ballot-choice-against"), CONFIRM)
 
 
 async def test_review_of_a_secret_ballot_names_those_who_have_only_a_phone(cluster):
@@ -154,7 +154,7 @@ async def test_legal_forms_have_hints_and_can_be_compared_without_signing_in(clu
     await press(cluster, ORGANISER, NewLegalFormBallot())
     await cluster.presses_keys(ORGANISER, "form-send-proposal")
 
-    assert f"Фонд. {ru('guide-hint-fund')}" in email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
+    assert f"Фонд — {ru('guide-hint-fund')}" in email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
     resolutions = await browser.opens(links(cluster)[ru("ballot-resolutions")])
     assert ru("guide-resolution-fund") in resolutions
     assert ru("guide-comparison") in await browser.opens(links(cluster)[ru("guide-compare")])

@@ -65,9 +65,9 @@ async def test_staff_see_whom_to_call_about_a_withdrawn_ballot(cluster, is_from_
         await open_card(cluster, ORGANISER, vote.ballots[0])
     else:
         await absentee.open_vote_card(cluster, vote)
-    await cluster.presses(ORGANISER, ru("record-cancel"))
+    await cluster.presses(ORGANISER, ru("ballot-cancel"))
     await cluster.says(ORGANISER, "Не та смета")
-    assert WHOM_TO_CALL in await cluster.presses(ORGANISER, ru("record-cancel-yes"))
+    assert WHOM_TO_CALL in await cluster.presses(ORGANISER, ru("ballot-cancel-yes"))
 
 
 async def test_a_deleted_meeting_is_named_by_its_date_and_leaves_the_calendar(cluster):
