@@ -94,10 +94,10 @@ absentee-close = Count now
 absentee-close-sure = <b>Every organisation has voted. Close the vote early?</b> Votes can then no longer be changed, and everybody gets the result.
 absentee-close-yes = Yes, close it
 absentee-not-all-voted = A vote can be closed early only while it is open, once every organisation has cast its own vote on every question.
-absentee-task-call = Last day of voting on “{ $title }”: { $count ->
+absentee-task-call = It is the last day of voting, and { $count ->
         [one] { $count } organisation has
        *[other] { $count } organisations have
-    } yet to answer
+    } not answered
 
 # The result.
 

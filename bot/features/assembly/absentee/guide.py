@@ -162,7 +162,7 @@ def show_compared_form(request: Request, ballot: Ballot, index: int) -> Screen:
     compare = Button(Text("guide-back-to-comparison"), callbacks.CompareLegalForms(ballot.id))
     return screen(
         *_describe_form(request, index),
-        buttons=[compare.as_back(), card_button(ballot).as_back()],
+        buttons=[card_button(ballot), compare.as_back()],
         source=callbacks.ShowComparedForm(ballot.id, index),
     )
 

@@ -184,9 +184,7 @@ async def test_reminder_goes_to_those_who_have_not_answered_every_question(clust
     assert ru("ballot-go-vote") in cluster.labels(ANNA)
     assert cluster.labels(NEWCOMER) == [ru("record-open")]
     await wait(cluster, days=6)
-    assert ru(
-        "absentee-task-call", count=3, title="Утвердить смету (и ещё 1)"
-    ) in await cluster.says(ORGANISER, "/desk")
+    assert ru("absentee-task-call", count=3) in await cluster.says(ORGANISER, "/desk")
 
 
 async def test_ballots_section_leads_with_what_is_open_and_shows_unsigned_results(cluster: World):

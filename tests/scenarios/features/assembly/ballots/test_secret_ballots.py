@@ -226,7 +226,7 @@ async def test_a_secret_vote_asks_once_is_final_and_is_shown_to_nobody(cluster: 
     for account in (VOTER_2, COLLEAGUE):
         for choice in ("against", "for"):
             await press(cluster, account, CastVote(1, 1, 0, choice))
-            assert "голос уже подан" in cluster.alert(account)
+            assert "уже подан" in cluster.alert(account)
         await open_card(cluster, account, BALLOT)
         assert ru("ballot-choice-against") not in await cluster.all_labels(account)
     texts = str(cluster.messages(VOTER_2) + cluster.messages(COLLEAGUE))

@@ -297,7 +297,7 @@ async def test_typed_words_show_the_buttons_and_cast_no_vote(cluster, text):
     assert await list_votes(cluster) == []
 
 
-async def test_a_reply_that_reads_like_a_vote_gets_the_buttons(cluster):
+async def test_a_reply_that_reads_like_a_vote_leads_to_the_buttons(cluster):
     await open_card(cluster, FIRST, await open_remote_ballot(cluster))
     cluster.telegram.say(
         FIRST, ru("ballot-choice-for"), reply_to=cluster.messages(FIRST)[-1]["message_id"]
@@ -305,7 +305,9 @@ async def test_a_reply_that_reads_like_a_vote_gets_the_buttons(cluster):
     await cluster.settle()
     assert "Это не голос" in cluster.screen(FIRST)
     assert await list_votes(cluster) == []
-    assert "Голос принят" in await cluster.presses(FIRST, ru("ballot-choice-for"))
+    assert "Голос принят" in await cluster.presses_keys(
+        FIRST, "inbox-to-ballot", "ballot-choice-for"
+    )
 
 
 async def test_an_entry_is_corrected_after_the_count_until_the_result_is_final(cluster):
