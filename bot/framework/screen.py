@@ -687,6 +687,16 @@ class Screen:
         return [*first, *self.buttons, *last]
 
     @property
+    def section_callbacks(self) -> list[Callback | None]:
+        """Those of the sections, even if `buttons` repeats one as another kind for the chat."""
+        buttons = [*self.block_buttons, *self.buttons]
+        callbacks = []
+        for button in buttons:
+            if button.kind is ButtonKind.SECTION and button.callback not in callbacks:
+                callbacks.append(button.callback)
+        return callbacks
+
+    @property
     def primary_button(self) -> Button | None:
         for button in self.actions:
             if button.kind is ButtonKind.PRIMARY:

@@ -132,8 +132,10 @@ def load_card(request: Request, path: str, query: Mapping[str, str]) -> Card:
     for block in screen.flat_blocks:
         if isinstance(block, Section):
             row_limits[codec.encode(block.callback)] = block.max_rows
-    links = [button.data for button in card.rendered.actions if button.kind == ButtonKind.SECTION]
-    for data in links:
+    for button in card.rendered.actions:
+        data = button.data
+        if button.kind != ButtonKind.SECTION and data not in row_limits:
+            continue
         section_screen = Router(request.app).refresh_screen(request, data)
         if section_screen is None or not section_screen.blocks:
             continue

@@ -58,12 +58,9 @@ def find_destination(request: Request, reply: Reply, origin: str) -> str | None:
         screen = load_screen(request, unquote(path))
     if screen.source:
         url = urls.to_path(codec, codec.encode(screen.source)) + separator + query
-        sections = [
-            button.callback for button in screen.actions if button.kind is ButtonKind.SECTION
-        ]
         if not source or codec.decode(source) == screen.source:
             return url
-        if codec.decode(source) in sections:
+        if codec.decode(source) in screen.section_callbacks:
             return f"{url}#{urls.to_anchor(codec, source)}"
     if not source:
         return None

@@ -80,6 +80,7 @@ def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: 
     dissent_buttons = []
     if not ballot.cancel_reason:
         dissent_buttons = decisions.dissent_buttons(request, ballot, box)
+    discussion = discussion_section(request, ballot)
     page = screen(
         _heading(request, meeting, ballot, box),
         _state_callout(ballot),
@@ -89,7 +90,7 @@ def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: 
             *record_part.flat_blocks,
             *_dissent_blocks(request, ballot, dissent_buttons),
         ),
-        discussion_section(request, ballot),
+        discussion,
         source=callbacks.ShowBallot(ballot.id),
     )
 
@@ -97,6 +98,8 @@ def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: 
     if ballot.is_open and meeting.is_remote and not request.sender.session:
         buttons = _bring_cancel_forward(buttons)
     buttons += [views.details_button(ballot), *dissent_buttons, *part.buttons]
+    if discussion and ballot.is_open and not request.actor.is_organiser:
+        buttons.append(discussion.button.as_fallback())  # many options would put it under "More"
     page = replace(page, buttons=_with_one_main_action(page, buttons))
     if ballot.is_open and request.actor.is_organiser:
         return replace(page, live=page.source)

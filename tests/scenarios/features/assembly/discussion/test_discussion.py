@@ -8,6 +8,8 @@ import pytest
 
 from bot.features.assembly.callbacks import (
     CastVote,
+    NewLegalFormBallot,
+    NextRound,
     RemoveBallotComment,
     ShowBallot,
     ShowBallotComment,
@@ -176,6 +178,24 @@ async def test_after_the_close_only_staff_change_anything_and_leave_a_mark(clust
     journal = str(await cluster.rows("SELECT entry FROM journal"))
     assert "ballot comment removed" in journal
     assert WORDS not in journal
+
+
+async def test_many_options_do_not_hide_the_discussion_in_the_chat(world: World):
+    await add_voters(world, 1, 2, 3)
+    await press(world, ORGANISER, NewLegalFormBallot())
+    await world.presses(ORGANISER, ru("form-send-proposal"))
+    await write(world, FIRST)
+    await press(world, SECOND, ShowBallot(BALLOT))
+    assert ru("discussion-button", count=1) in world.labels(SECOND)
+
+
+async def test_next_round_has_its_own_discussion_and_leads_to_the_previous_one(cluster: World):
+    await write(cluster, FIRST)
+    await reach_deadline(cluster, await latest_vote(cluster))
+    await press(cluster, ORGANISER, NextRound(BALLOT))
+    await cluster.presses(ORGANISER, ru("form-send-proposal"))
+    assert WORDS not in await write(cluster, SECOND, "Попробуем ещё раз", BALLOT + 1)
+    assert WORDS in await cluster.presses(SECOND, ru("discussion-of-previous-round"))
 
 
 async def test_discussed_ballot_can_no_longer_be_deleted(cluster: World):
