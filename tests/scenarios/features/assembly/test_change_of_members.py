@@ -236,7 +236,8 @@ async def test_poll_neither_awaits_nor_counts_those_who_left(cluster: World):
     await cluster.presses(SECOND, "В зале")
     await set_council(cluster, 1, 3)
     assert ru("poll-no-answers-yet") in await press(cluster, THIRD, callbacks.ShowPoll(1))
-    assert "Не ответили 2 организации" in await cluster.presses(THIRD, ru("poll-answers"))
+    answers = await cluster.presses(THIRD, ru("poll-answers"))
+    assert [name in answers for name in NAMES[:3]] == [True, False, True]
     await change_status(cluster, NAMES[0], OrganisationStatus.FORMER)
     assert await list_awaited_ids(cluster) == {3}
     await wait(cluster, days=10)
