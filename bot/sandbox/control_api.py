@@ -121,8 +121,11 @@ class ControlApi:
         """Return all accounts, the bot's name, the time zone and the state of the demo."""
         bot = {"name": self.telegram.bot_name, "username": self.telegram.bot_username}
         people = [self._person_json(person_id) for person_id in self.telegram.data.people]
+        guide = []
+        for name, hint in self.demo.guide.items():
+            guide.append({"name": name, "person": hint.person, "path": hint.path})
         demo = {
-            "guide": list(self.demo.guide),
+            "guide": guide,
             "language": self.demo.language,
             "sample": load_content(self.demo.language).sample_organisation,
             "ready": self.demo.is_ready,

@@ -17,6 +17,7 @@ from starlette.staticfiles import StaticFiles
 
 from bot.channels.email.parser import IncomingEmail
 from bot.channels.email.rendering import OutgoingEmail
+from bot.channels.web.static_files import static_url
 from bot.framework.i18n import Language
 from bot.lib.address import Address
 from bot.sandbox.demo.cluster import is_demo_address
@@ -28,7 +29,7 @@ _TEMPLATES = Environment(
 )
 _INBOX_POLICY = (
     "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; frame-src 'self'; "
-    "frame-ancestors 'none'; base-uri 'none'"
+    "font-src 'self'; frame-ancestors 'none'; base-uri 'none'"
 )
 _EMAIL_POLICY = (
     "default-src 'none'; style-src 'unsafe-inline'; img-src 'self' data:; form-action 'none'; "
@@ -101,6 +102,7 @@ class MailboxPages:
             language=language,
             labels=load_content(language).mailbox,
             address=self.address,
+            style_url=static_url("page.css"),
             emails=self.mailboxes.list_for(self.address),
         )
         headers = {"Content-Security-Policy": _INBOX_POLICY, "Cache-Control": "no-store"}

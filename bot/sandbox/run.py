@@ -25,6 +25,7 @@ from bot.app.composition import App, build_app, build_email_receiver, build_web_
 from bot.app.server.health import STARTING, health_routes, list_problems
 from bot.channels.email.parser import IncomingEmail
 from bot.channels.telegram.client import create_client
+from bot.channels.web.sessions import Authenticator, SessionGuard
 from bot.config import data_dir
 from bot.config.keys import web_signing_key
 from bot.config.settings import DEMO_LANGUAGE_FILE, Settings, demo_settings
@@ -44,6 +45,7 @@ from bot.sandbox.demo.driver import ChatDriver, InstantClock
 from bot.sandbox.demo.hints import list_hints
 from bot.sandbox.event_stream import EventStreams
 from bot.sandbox.mailbox import FakeMailboxes
+from bot.sandbox.quick_sign_in import QuickSignIn
 from bot.sandbox.server import create_sandbox_app
 from bot.sandbox.telegram.bot_api import BotApi
 from bot.sandbox.telegram.fake import FakeTelegram
@@ -177,20 +179,28 @@ class Sandbox:
         await self._app.database.transaction(lambda store: demo.add_mailbox_addresses(store, now))
         self._stop = asyncio.Event()
         await self._app.telegram_startup.run_once()
-        self._web_routes = build_web_routes(
-            self._app,
-            secret=web_signing_key(self._settings, ""),
-            public_url=self._settings.public_url,
-            send_email=self._mailboxes.send,
-            now=self._clock.now,
-            clock=self._clock.monotonic,
-        )
+        self._web_routes = self._build_web_routes(self._app)
         self._bot_task = asyncio.create_task(self._run_bot(self._app))
         self._autosave_task = asyncio.create_task(self._persistence.autosave())
         is_empty = (self._data_dir / READY_FILE).read_bytes() == b"empty"
         self._demo.guide = list_hints(is_empty=is_empty)
         self._demo.is_ready = True
         self._telegram.notify_change("people")
+
+    def _build_web_routes(self, app: App) -> list[BaseRoute]:
+        secret = web_signing_key(self._settings, "")
+        sessions = SessionGuard(
+            app.database, Authenticator(secret, is_secure=False), self._clock.now
+        )
+        website = build_web_routes(
+            app,
+            secret=secret,
+            public_url=self._settings.public_url,
+            send_email=self._mailboxes.send,
+            now=self._clock.now,
+            clock=self._clock.monotonic,
+        )
+        return [QuickSignIn(sessions, app.context).route, *website]
 
     async def _run_bot(self, app: App) -> None:
         backups = BackupWorker(app.settings, app.database, app.file_store, now=self._clock.now)

@@ -14,6 +14,7 @@ from starlette.routing import BaseRoute, Mount, Route
 from starlette.staticfiles import StaticFiles
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
+from bot.channels.web.static_files import CachedStaticFiles
 from bot.framework.i18n import Language
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.control_api import ControlApi, DemoInfo
@@ -32,7 +33,7 @@ _LOOPBACK_HOST = re.compile(
 _SECURITY_HEADERS = {
     "Content-Security-Policy": (
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
-        "connect-src 'self'; "
+        "font-src 'self'; connect-src 'self'; "
         "form-action 'none'; base-uri 'none'; frame-ancestors 'none'"
     ),
     "X-Content-Type-Options": "nosniff",
@@ -70,6 +71,7 @@ def create_sandbox_app(
             *extra_routes,
             *bot_api.routes,
             Route("/", lambda _request: FileResponse(PAGE_DIR / "index.html")),
+            Mount("/sandbox/site", CachedStaticFiles()),  # for the website's fonts and logo
             Mount("/sandbox/page", StaticFiles(directory=PAGE_DIR)),
             Mount("/sandbox", control.build_app()),
         ],

@@ -6,12 +6,14 @@ from dataclasses import dataclass
 
 from bot.features.assembly.callbacks import NewMeeting, ShowBallot
 from bot.features.people.callbacks import GiveConsent, StartApplication
+from bot.features.roadmap.callbacks import ShowActionItem
 from bot.framework.callbacks import CallbackCodec
 from bot.sandbox.demo.cluster import NEWCOMER, ORGANISERS, REPRESENTATIVE_ID_BASE
 from bot.sandbox.telegram.fake import FakeTelegram
 
 UNDECIDED_VOTER = REPRESENTATIVE_ID_BASE + 20
 LEGAL_FORM_BALLOT_ID = 10
+LATE_MILESTONE_ID = 21
 
 
 @dataclass(frozen=True)
@@ -24,19 +26,28 @@ class Hint:
     """The callback data that opens the screen; None stays at the menu."""
     is_in_group: bool = False
     """Whether the page shows the demo's group instead."""
+    path: str = ""
+    """The page of the website on which to do the same; "" if there is none."""
 
 
 def list_hints(*, is_empty: bool) -> dict[str, Hint]:
-    """Return the hints by the name under which the page has their texts."""
-    join = Hint(NEWCOMER, StartApplication.TAG)
+    """Return the hints by the name under which the page has their texts.
+
+    The customer's four jobs come first, in the order in which a cluster meets them.
+    """
+    secretary = ORGANISERS[0]
+    join = Hint(NEWCOMER, StartApplication.TAG, path="/")
     if is_empty:
-        return {"set_up": Hint(ORGANISERS[0]), "join": join}
-    show_ballot = CallbackCodec([ShowBallot]).encode(ShowBallot(LEGAL_FORM_BALLOT_ID))
+        return {"set_up": Hint(secretary, path="/"), "join": join}
+    codec = CallbackCodec([ShowBallot, ShowActionItem])
+    show_ballot = codec.encode(ShowBallot(LEGAL_FORM_BALLOT_ID))
+    show_milestone = codec.encode(ShowActionItem(LATE_MILESTONE_ID))
     return {
-        "vote": Hint(UNDECIDED_VOTER, show_ballot),
-        "group": Hint(UNDECIDED_VOTER, is_in_group=True),
-        "meet": Hint(ORGANISERS[0], NewMeeting.TAG),
         "join": join,
+        "meet": Hint(secretary, NewMeeting.TAG, path="/meetings"),
+        "vote": Hint(UNDECIDED_VOTER, show_ballot, path=f"/ballots/{LEGAL_FORM_BALLOT_ID}"),
+        "milestone": Hint(secretary, show_milestone, path=f"/action-items/{LATE_MILESTONE_ID}"),
+        "group": Hint(UNDECIDED_VOTER, is_in_group=True),
     }
 
 

@@ -8,7 +8,7 @@ import { drawGuide, drawTip } from "./guide.js";
 import { drawMessages, initScroll } from "./messages.js";
 import { listen } from "./events.js";
 import { chatUrl, chooseGroup, drawPeople, newGroup, newPerson } from "./people.js";
-import { botLinkParams, personOrigin } from "./text.js";
+import { botLinkParams, personOrigin, websiteUrl } from "./text.js";
 import { currentLanguage, setLanguage, setZone, translate } from "./i18n.js";
 
 const PAGE_SIZE = 100;
@@ -205,13 +205,15 @@ function drawStartPage() {
   if (state.demo.ready && !state.demo.guide.length) byId("app").dataset.side = "people";
   document.title = `${translate("sandbox")} · ${state.bot.name}`;
   [byId("title").textContent, byId("status").textContent] = [state.bot.name, translate("demo")];
-  for (const id of ["scroll", "bar", "composer", "group-avatar", "tip", "own-mail", "to-end"]) byId(id).hidden = true;
+  for (const id of ["scroll", "bar", "composer", "group-avatar", "tip", "own-mail", "own-site", "to-end"]) byId(id).hidden = true;
   for (const id of ["guide", "avatar"]) byId(id).hidden = false;
   drawGuide({ ...state, followHint, switchDemo });
 }
 
-// A link to the person's mailbox.
+// Links to the website as this person, and to their mailbox.
 function drawChannelLinks(person) {
+  byId("own-site").href = websiteUrl(person);
+  byId("own-site").hidden = false;
   byId("own-mail").href = `${personOrigin(person)}/mailbox`;
   byId("own-mail").hidden = false;
 }

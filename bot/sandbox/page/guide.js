@@ -2,8 +2,10 @@
 
 import { byId, icon, make, reconcile } from "./dom.js";
 import { currentLanguage, translate } from "./i18n.js";
+import { personOrigin, websiteUrl } from "./text.js";
 
-const HINT_ICONS = { vote: "ballot", group: "group", meet: "mail", join: "plus", set_up: "gear" };
+const JOB_ICONS = { join: "plus", meet: "calendar", vote: "ballot", milestone: "flag", set_up: "gear" };
+const VISITOR = 0;
 
 export function drawGuide({ demo, people, followHint, switchDemo }) {
   const draw = () => (demo.ready ? introduction(demo, followHint, switchDemo) : progress());
@@ -12,26 +14,44 @@ export function drawGuide({ demo, people, followHint, switchDemo }) {
   if (!demo.ready) byId("progress").value = people.filter(({ started }) => started).length / (people.length || 1);
 }
 
-const progress = () => make("div", {}, make("h3", {}, translate("setting")),
+const cover = (title, ...rest) => make("div", { className: "cover" }, make("h3", {}, title), ...rest);
+
+const progress = () => cover(translate("setting"),
   make("progress", { id: "progress", "aria-label": translate("setting") }), make("p", {}, translate("setting_text")));
 
 function introduction(demo, followHint, switchDemo) {
   const other = demo.language === "ru" ? "en" : "ru";
   const isOffered = other === currentLanguage();
-  const switchButton = make("button", { type: "button", className: isOffered && "main", onclick: () => switchDemo(other) }, translate(`demo_${other}`));
+  const switchButton = make("button", { type: "button", onclick: () => switchDemo(other) }, translate(`demo_${other}`));
+  const jobs = demo.guide.filter(({ name }) => Object.hasOwn(JOB_ICONS, name));
+  const hasGroup = demo.guide.some(({ name }) => name === "group");
   return make("div", {},
+    cover(translate("guide_title"), make("p", {}, translate("guide_text"))),
     isOffered && make("p", { className: "offer" }, translate("other_demo"), switchButton),
-    make("h3", {}, translate("guide_title")),
-    make("p", {}, translate("guide_text")),
-    make("ol", {}, demo.guide.map((name) => hint(name, followHint))),
-    make("p", {}, translate("guide_tabs")),
-    make("p", {}, icon("gear"), translate("guide_drawer")),
-    !isOffered && switchButton);
+    make("ol", {}, jobs.map((hint) => job(hint, followHint))),
+    make("div", { className: "more" },
+      make("h4", {}, translate("guide_more")),
+      make("div", { className: "choice" },
+        hasGroup && make("button", { type: "button", onclick: () => followHint("group") }, translate("try_group")),
+        newTabLink(personOrigin(VISITOR), translate("try_front_page")),
+        !isOffered && switchButton),
+      make("p", {}, icon("globe"), translate("guide_tabs")),
+      make("p", {}, icon("gear"), translate("guide_drawer"))));
 }
 
-const hint = (name, followHint) => make("li", {}, make("button", { type: "button", onclick: () => followHint(name) },
-  make("span", { className: "avatar" }, icon(HINT_ICONS[name])),
-  make("span", {}, make("b", {}, translate(`try_${name}`)), make("span", {}, translate(`try_${name}_text`)))));
+const newTabLink = (href, text, label) => make("a", { className: "button", href, target: "_blank", rel: "noopener", "aria-label": label }, text);
+
+// A job can be tried in the chat or on the website, as the person whose job it is.
+function job({ name, person, path }, followHint) {
+  const title = translate(`try_${name}`);
+  return make("li", {},
+    make("span", { className: "tile" }, icon(JOB_ICONS[name])),
+    make("h4", {}, title),
+    make("p", {}, translate(`try_${name}_text`)),
+    make("div", { className: "choice" },
+      make("button", { type: "button", className: "main", "aria-label": `${translate("in_chat")}: ${title}`, onclick: () => followHint(name) }, translate("in_chat")),
+      path !== "" && newTabLink(websiteUrl(person, path), translate("on_site"), `${translate("on_site")}: ${title}`)));
+}
 
 // Above the chat that a hint opened. For "join": a valid first answer, and who gets the application.
 export function drawTip({ hint: name, demo, people }) {

@@ -1,8 +1,9 @@
 // The sidebar: demo people, their chats and unread counts.
 
-import { byId, initials, make, post, reconcile, avatarTone } from "./dom.js";
+import { byId, icon, initials, make, post, reconcile, avatarTone } from "./dom.js";
 import { ask, showError } from "./dialogs.js";
 import { currentLanguage, translate } from "./i18n.js";
+import { websiteUrl } from "./text.js";
 
 export const chatUrl = (person, chat) => `/?person=${person}${chat && chat !== person ? `&chat=${chat}` : ""}`;
 
@@ -37,6 +38,7 @@ function row(user, { person, chat, dialogs, openChat }) {
         make("span", { className: "name", dir: "auto" }, user.name),
         make("span", { className: "note", dir: "auto" }, state || user.note || (user.username ? `@${user.username}` : String(user.id)))),
       unread(groups.length ? dialogs[0].unread : user.unread)),
+    make("a", { className: "icon to-site", href: websiteUrl(user.id), target: "_blank", rel: "noopener", title: translate("own_site"), "aria-label": translate("own_site") }, icon("globe")),
     groups.length > 0 && make("ul", {}, groups.map((dialog) => make("li", {},
       make("a", { href: chatUrl(person, dialog.chat_id), "aria-current": chat === dialog.chat_id ? "page" : null, onclick: (e) => openChat(e, person, dialog.chat_id) },
         make("span", { className: "avatar small", data: { tone: avatarTone(dialog.chat_id) }, "aria-hidden": "true" }, initials(dialog.title)),

@@ -28,6 +28,8 @@ export function safeUrl(url) {
 
 // Each person has a host name of their own, and so their own session on the website.
 export const personOrigin = (person) => `http://p${person}.localhost:${location.port}`;
+// Signs in as the person and opens a page of the website.
+export const websiteUrl = (person, path = "/") => `${personOrigin(person)}/enter?next=${path}`;
 
 function inBrowserOf(person, href) {
   const url = new URL(href);

@@ -182,6 +182,10 @@ async def test_things_to_try_work_repeatedly_during_the_new_year_holidays(tmp_pa
             person = open_hint(world.telegram, list_hints(is_empty=False)[name])
             await world.settle()
             assert expected[name] in world.screen(person)
+        person = open_hint(world.telegram, list_hints(is_empty=False)["milestone"])
+        await world.settle()
+        milestone_title, _result = load_content(Language.RU).overdue_milestone
+        assert milestone_title in world.screen(person)
 
 
 @pytest.mark.extended

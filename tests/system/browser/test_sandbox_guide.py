@@ -30,10 +30,10 @@ def demo(demo: SandboxHarness) -> SandboxHarness:
 async def test_first_visit_shows_a_guide_that_links_to_each_person(visit):
     page = await visit(None, width=380, height=740)
     guide = page.get_by_role("region", name="С чего начать")
-    await expect(guide).to_contain_text("Вступить в кластер")
+    await expect(guide).to_contain_text("Зарегистрировать организацию")
     await expect(page.get_by_role("textbox", name="Сообщение")).to_be_hidden()
     assert await page.evaluate(FIND_UNLABELLED_JS) == []
-    await guide.get_by_role("button", name="Вступить в кластер").click()
+    await guide.get_by_role("button", name="Зарегистрировать организацию").click()
     await expect(page).to_have_url(re.compile(rf"person={IVAN}&hint=join$"))
     await expect(guide).to_be_hidden()
     await expect(page.get_by_text("Для пробы: ООО «Ромашка»")).to_be_visible()

@@ -20,7 +20,9 @@ import pytest_asyncio
 from playwright.async_api import BrowserContext, Locator, Page, expect
 
 from bot.config.settings import allowed_env_names
+from bot.framework.i18n import Language
 from bot.sandbox.demo.cluster import CONTACT, NEWCOMER, ORGANISERS, REPRESENTATIVE_ID_BASE
+from bot.sandbox.demo.content import load_content
 from tests.support import fork_server
 from tests.support.bot_process import free_port, wait_until
 from tests.support.labels import en, ru
@@ -254,3 +256,26 @@ async def test_the_other_demos_open_the_website_too(shipped, context, people):
         chat = await Chat.open(shipped, context, person)
         await check_both_ways_in(chat)
         await chat.page.close()
+
+
+@pytest.mark.parametrize("shipped", [""], indirect=True, ids=["make run"])
+async def test_start_page_opens_each_job_on_the_website_in_one_press(shipped, context):
+    content = load_content(Language.RU)
+    expected_titles = {
+        "Зарегистрировать организацию": "Согласие на обработку",
+        "Созвать собрание": ru("menu-meetings"),
+        "Выбрать правовую форму": ru("guide-question"),
+        "Выполнить мероприятие": content.overdue_milestone[0],
+    }
+    start = await context.new_page()
+    await start.goto(shipped.url)
+    await expect(start.locator("#guide li h4")).to_have_text(list(expected_titles))
+    for job, title in expected_titles.items():
+        site = await open_tab(start.get_by_role("link", name=f"На сайте: {job}"))
+        await expect(site.locator("main")).to_contain_text(title)
+        await site.close()
+
+    person = start.locator("#people > li", has=start.locator(f'a[href="/?person={MEMBER}"]'))
+    name = await person.locator(".name").inner_text()
+    site = await open_tab(person.locator(".to-site"))
+    await expect(site.locator(".account .name")).to_have_text(name)

@@ -18,7 +18,7 @@ async def test_page_has_a_strict_content_security_policy(control_api):
     response = await control_api.get("/")
     assert response.headers["content-security-policy"] == (
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
-        "connect-src 'self'; "
+        "font-src 'self'; connect-src 'self'; "
         "form-action 'none'; base-uri 'none'; frame-ancestors 'none'"
     )
     assert response.headers["x-frame-options"] == "DENY"

@@ -105,7 +105,8 @@ async def test_a_copied_link_to_the_website_opens_it(anna, path: str) -> None:
 
 
 async def test_mailbox_page_uses_only_classes_of_its_stylesheets(anna) -> None:
-    used = set(re.findall(r'class="([^"]+)"', (await anna.get("/mailbox")).text))
+    attributes = re.findall(r'class="([^"]+)"', (await anna.get("/mailbox")).text)
+    used = set(" ".join(attributes).split())
     stylesheets = (ROOT / "bot/channels/web/static/page.css").read_text(encoding="utf-8")
     stylesheets += (await anna.get("/mailbox/static/mailbox.css")).text
     assert used
