@@ -209,6 +209,12 @@ class WebClient:
         )
 
     @property
+    def chosen_options(self) -> list[str]:
+        """The labels of the ticked answers in the page's panel of options."""
+        option = r'class="option"[^>]*aria-(?:pressed|current)="true">.*?</span><span>([^<]+)'
+        return [unescape(label).strip() for label in re.findall(option, self.html)]
+
+    @property
     def text(self) -> str:
         """The page without tags and with whitespace collapsed."""
         return " ".join(unescape(re.sub(r"<[^>]+>", " ", self.html)).split())

@@ -9,8 +9,11 @@ from unittest.mock import patch
 
 import pytest
 
-from bot.features.assembly.callbacks import GetMinutesScan, ShowBodies, ShowDecisions, ShowGuide
+from bot.features.assembly.callbacks import GetMinutesScan, ShowGuide
 from bot.features.cooperation.callbacks import ShowNeeds
+from bot.features.people.callbacks import ShowActivity
+from bot.framework.feature import MenuSection
+from bot.framework.menu import SECTION_LABELS
 from bot.framework.screen import Text
 from bot.lib.reports import render_process
 from storage.database import DatabaseUnavailableError
@@ -61,22 +64,15 @@ async def organiser_browser(world: World) -> WebClient:
 async def test_menu_highlights_the_section_of_the_page(world: World) -> None:
     vera = await organiser_browser(world)
     context = world.app.context
-    menu = vera.html.partition("</nav>")[0]
-    pages = [
-        (entry.callback, entry.label)
-        for entry in context.features.menu
-        if f">{context.in_default_language(Text(entry.label))}" in menu
-        and context.routes[type(entry.callback)].is_read_only
-    ]
-    assert len(pages) > 8
-    pages.append((ShowDecisions(), "menu-ballots"))  # by its Back button
-    pages.append((ShowGuide(), "menu-ballots"))  # by its section
-    pages.append((ShowNeeds(), "menu-cooperation"))
-    pages.append((ShowBodies(), "menu-preferences"))
-    for callback, label in pages:
+    pages = [(entry.callback, entry.section) for entry in context.features.menu if entry.section]
+    assert {section for _callback, section in pages} == set(MenuSection)
+    pages.append((ShowGuide(), MenuSection.BALLOTS))  # by the section of its route
+    pages.append((ShowNeeds(), MenuSection.PARTICIPANTS))
+    pages.append((ShowActivity(), MenuSection.PARTICIPANTS))  # by its Back button
+    for callback, section in pages:
         await vera.opens(f"/p/{context.renderer.codec.encode(callback)}")
-        highlighted = re.findall(r'aria-current="page">([^<]+?) ?<', vera.html)
-        assert highlighted == [context.in_default_language(Text(label))]
+        highlighted = re.findall(r'aria-current="page"><svg.*?</svg>([^<]+?) ?<', vera.html)
+        assert set(highlighted) == {context.in_default_language(SECTION_LABELS[section])}
 
 
 async def test_sign_out_reports_a_busy_database(world: World) -> None:

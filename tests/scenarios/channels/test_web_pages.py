@@ -161,9 +161,9 @@ async def test_each_section_is_authorised_separately(world: World) -> None:
 async def test_meeting_marks_the_chosen_rsvp_and_shows_badges_and_a_bar(world: World) -> None:
     anna = await telegram_user_browser(world, users.APPLICANT)
     await anna.opens("/meetings/1")
-    assert "aria-pressed" not in anna.html
+    assert anna.chosen_options == []
     await anna.presses(ru("rsvp-online"))
-    assert re.findall(r'aria-pressed="true"[^>]*>([^<]+)', anna.html) == [ru("rsvp-online")]
+    assert anna.chosen_options == [ru("rsvp-online")]
     assert '<span class="badge active">Будут онлайн</span>' in anna.html
     assert '<progress value="1"' in anna.html
 
@@ -174,9 +174,7 @@ async def test_ballot_marks_the_vote_in_force(world: World) -> None:
     await anna.opens("/ballots/1")
     await anna.presses(ru("ballot-choice-against"))
     await anna.opens("/ballots/1")
-    assert re.findall(r'aria-(?:pressed|current)="true"[^>]*>([^<]+)', anna.html) == [
-        ru("ballot-choice-against")
-    ]
+    assert anna.chosen_options == [ru("ballot-choice-against")]
 
 
 async def test_organisers_menu_does_not_offer_to_ask_the_organisers(world: World) -> None:

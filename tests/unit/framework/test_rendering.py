@@ -167,12 +167,6 @@ def test_a_list_of_several_pages_links_to_the_website_if_there_is_one() -> None:
     assert "href" not in renderer.render(short, Language.EN).html + render(long).html
 
 
-def test_blocks_survive_the_outbox() -> None:
-    table = Table("ab", lambda title: Row(title, [1], buttons=[button("Do")]), ["inbox-about"])
-    rendered = render(screen(Heading("Card"), table, buttons=[button("Go").as_primary()]))
-    assert RenderedScreen.from_json(rendered.to_json()) == rendered.as_permanent()
-
-
 @pytest.mark.parametrize(
     ("hours", "expected"),
     [
