@@ -1,6 +1,7 @@
 """Every route as every role: no exception, disclosure, unauthorised change or growing cost.
 
-The expectations are in tests/support/crawl/expectations.py.
+The expectations are in tests/support/crawl/expectations.py. The web crawl of the complete cluster
+is in browser/test_every_page.py, which also shows its pages to a browser.
 """
 
 from __future__ import annotations
@@ -16,7 +17,6 @@ from tests.support.crawl.run import Channel, assert_crawl_finds_nothing
     ("cluster", "channel"),
     [
         ("complete", "chat"),
-        pytest.param("complete", "web", marks=pytest.mark.nightly),
         pytest.param("imported", "chat", marks=pytest.mark.nightly),
         pytest.param("imported", "web", marks=pytest.mark.nightly),
     ],

@@ -17,6 +17,7 @@ from tests.support.crawl.roles import CRAWLED_ROLES
 from tests.support.crawl.screen_sizes import ScreenSizes
 from tests.support.crawl.visits import Visit
 from tests.support.crawl.web import WebCrawler
+from tests.support.page_checks import PageSamples
 from tests.support.paths import ROOT
 
 Channel = Literal["chat", "web"]
@@ -29,10 +30,12 @@ _MIN_SHARE_POSTED_FORMS = 0.5
 """The other forms need a file, a confirmation or an earlier step."""
 
 
-async def crawl(cluster: Cluster, channel: Channel, growth: GrowthCheck) -> AsyncIterator[Visit]:
+async def crawl(
+    cluster: Cluster, channel: Channel, growth: GrowthCheck, samples: PageSamples | None = None
+) -> AsyncIterator[Visit]:
     """Yield the visits of every role to every route."""
     if channel == "web":
-        async for visit in WebCrawler(cluster).crawl():
+        async for visit in WebCrawler(cluster, samples).crawl():
             yield visit
     else:
         crawler = ChatCrawler(cluster, growth)
@@ -42,15 +45,20 @@ async def crawl(cluster: Cluster, channel: Channel, growth: GrowthCheck) -> Asyn
             yield visit
 
 
-async def assert_crawl_finds_nothing(folder: Path, channel: Channel, *, is_imported: bool) -> None:
-    """Fail on any finding, and if the crawl reached too little for that to mean anything."""
+async def assert_crawl_finds_nothing(
+    folder: Path, channel: Channel, *, is_imported: bool, samples: PageSamples | None = None
+) -> None:
+    """Fail on any finding, and if the crawl reached too little for that to mean anything.
+
+    `samples` gets the pages that the web crawl sees.
+    """
     routes = {route_name(route) for route in ALL_FEATURES.routes}
     routes |= {f"form {route.form.name}" for route in ALL_FEATURES.forms}
     accepted, changed_tables, sizes = set(), set(), ScreenSizes()
     async with Cluster.build(folder, is_imported=is_imported) as cluster:
         findings, checker = list(Checker(cluster).check_setup()), Checker(cluster)
         growth = GrowthCheck(cluster)
-        async for visit in crawl(cluster, channel, growth):
+        async for visit in crawl(cluster, channel, growth, samples):
             findings += checker.check(visit)
             sizes.record(visit)
             changed_tables.update(change.table for change in visit.changes)

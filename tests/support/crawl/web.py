@@ -22,7 +22,7 @@ from bot.channels.web import navigation, urls
 from bot.channels.web.sessions import Authenticator, Visitor
 from bot.features.people.accounts.rules import SESSION_TTL
 from bot.framework.callbacks import Callback
-from bot.framework.feature import Command, Route
+from bot.framework.feature import Command, MenuEntry, Route
 from bot.framework.forms.engine import Draft
 from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile
 from bot.framework.request import Request
@@ -38,6 +38,7 @@ from tests.support.crawl.inputs import MISSING
 from tests.support.crawl.roles import CRAWLED_ROLES, Role
 from tests.support.crawl.states import STATES, State
 from tests.support.crawl.visits import ChangeLog, Visit, chart_text, extract_text, render_once
+from tests.support.page_checks import PageSamples
 from tests.support.web_client import PUBLIC_URL, SECRET
 
 _PAGES = (
@@ -55,7 +56,9 @@ _TOKENS = re.compile(r'name="page" value="[^"]+"|"/(file|picture|chart)/[^"]+"')
 class WebCrawler:
     """Produces visits, without judging them, with a session for every role."""
 
-    def __init__(self, cluster: Cluster) -> None:
+    def __init__(self, cluster: Cluster, samples: PageSamples | None = None) -> None:
+        """`samples` gets the HTML of the pages, for checking in a browser."""
+        self._samples = samples or PageSamples()
         self._cluster, self._chat = cluster, ChatCrawler(cluster)
         self._auth = Authenticator(SECRET, is_secure=True)
         self._visitors = {role: Visitor.new(role.sender.address) for role in CRAWLED_ROLES}
@@ -250,6 +253,11 @@ class WebCrawler:
                 page = await client.send(page.next_request)
             assert page.status_code in {200, 403, 404}, page.status_code
             text = extract_text(page.content)
+            if text.lstrip().startswith("<!doctype html>"):
+                is_reply = page.url.path.startswith("/now/")
+                self._samples.add(
+                    f"/reply/{fields.get('data')}" if is_reply else page.url.path, text
+                )
             assert fields or "login" not in page.url.path, "the session has ended"
             files = {(await client.get(link)).content: link for link in _SIGNED_LINK.findall(text)}
         self._signed_links = files | self._signed_links
@@ -295,11 +303,12 @@ def _serve_charts_as_text() -> Iterator[None]:
 def _skip_repeated_rendering(cluster: Cluster) -> Iterator[None]:
     """Leave out most menus, which `_PAGES` cover; render labels and files once."""
     translator = cluster.app.context.renderer.translator
-    for_language, build_menu = translator.for_language, navigation.build_menu
+    for_language = translator.for_language
+    list_entries = navigation.list_entries
 
-    def organiser_menu(request: Request, data: str) -> list[navigation.MenuItem]:
+    def organiser_menu(request: Request) -> list[MenuEntry]:
         is_organiser = request.actor.person_id == cluster.person_ids[Role.ORGANISER]
-        return build_menu(request, data) if is_organiser else []
+        return list_entries(request) if is_organiser else []
 
     @cache
     def translate_into(language: str) -> Callable[..., str]:
@@ -311,7 +320,7 @@ def _skip_repeated_rendering(cluster: Cluster) -> Iterator[None]:
         return render_once(file)
 
     with (
-        patch.multiple(navigation, build_menu=organiser_menu),
+        patch.multiple(navigation, list_entries=organiser_menu),
         patch.object(translator, "for_language", translate_into),
         patch("bot.runtime.inbound.reply.render_file", render_file),
     ):

@@ -1,0 +1,103 @@
+"""A meeting and a vote on the website with nothing but Tab, Enter, Space and typing."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from datetime import timedelta
+from pathlib import Path
+
+import pytest_asyncio
+from playwright.async_api import BrowserContext, Locator, Page, expect
+
+from bot.sandbox.demo.cluster import ORGANISERS
+from bot.sandbox.demo.hints import LEGAL_FORM_BALLOT_ID, UNDECIDED_VOTER
+from tests.support.demo import open_demo
+from tests.support.http_server import serve_asgi
+from tests.support.labels import ru
+from tests.support.sandbox_page import USES_BROWSER_LOOP, button
+from tests.support.web_client import WebSite, create_session_cookie
+from tests.support.world import World
+
+pytestmark = USES_BROWSER_LOOP
+
+MAX_TAB_PRESSES = 150
+TITLE = "Стратегическая сессия"
+HAS_VISIBLE_FOCUS_JS = """(element) =>
+  element === document.activeElement && getComputedStyle(element).outlineStyle !== "none"
+"""
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def demo_site(tmp_path: Path) -> AsyncIterator[tuple[World, str]]:
+    async with (
+        open_demo(tmp_path) as world,
+        serve_asgi(WebSite(world, "http://127.0.0.1").asgi_app) as url,
+    ):
+        yield world, url
+
+
+async def open_as(context: BrowserContext, site: tuple[World, str], account: int) -> Page:
+    world, url = site
+    await context.add_cookies([await create_session_cookie(world, account, url)])
+    page = await context.new_page()
+    await page.add_init_script("setInterval = () => {}")  # a refresh could move the focus
+    await page.goto(url)
+    return page
+
+
+async def tab_to(target: Locator) -> None:
+    """Press Tab until the target has the focus, and shows it."""
+    await expect(target).to_be_visible()
+    for _press in range(MAX_TAB_PRESSES):
+        if await target.evaluate(HAS_VISIBLE_FOCUS_JS):
+            return
+        await target.page.keyboard.press("Tab")
+    raise AssertionError(f"Tab does not reach {target}")
+
+
+async def activate(target: Locator, key: str = "Enter") -> None:
+    """Reach a link or button, press it, and wait for the page that it brings."""
+    await tab_to(target)
+    await target.page.keyboard.press(key)
+    await expect(target.page.locator("body[aria-busy]")).to_have_count(0)
+
+
+async def open_section(page: Page, key: str) -> None:
+    await activate(page.locator(".sections").get_by_role("link", name=ru(key)))
+
+
+async def type_into(field: Locator, text: str) -> None:
+    await tab_to(field)
+    await field.page.keyboard.type(text)
+
+
+async def test_a_meeting_is_called_and_answered(context: BrowserContext, demo_site) -> None:
+    world, _url = demo_site
+    secretary = await open_as(context, demo_site, ORGANISERS[0])
+    await open_section(secretary, "menu-meetings")
+    await activate(button(secretary, ru("meeting-new")))
+    await type_into(secretary.locator("#meeting_title"), TITLE)
+    day = world.clock.now() + timedelta(weeks=5)
+    await type_into(secretary.locator("#meeting_start"), f"{day:%m%d%Y}\t1100A")
+    await type_into(secretary.locator("#meeting_place"), "Технопарк")
+    await type_into(secretary.locator("#form textarea").first, "О стратегии")
+    await activate(secretary.locator("#form .primary"))
+    await activate(button(secretary, ru("form-send-meeting")))
+    await expect(secretary.locator("h1")).to_have_text(TITLE)
+
+    director = await open_as(context, demo_site, UNDECIDED_VOTER)
+    await open_section(director, "menu-meetings")
+    await activate(director.get_by_role("link", name=TITLE))
+    await activate(director.locator(".option").first)
+    await expect(director.locator('.option[aria-pressed="true"]')).to_have_count(1)
+
+
+async def test_a_vote_is_cast_and_changed(context: BrowserContext, demo_site) -> None:
+    director = await open_as(context, demo_site, UNDECIDED_VOTER)
+    await open_section(director, "menu-ballots")
+    await activate(director.locator(f'main a[href="/ballots/{LEGAL_FORM_BALLOT_ID}"]').first)
+    for position in (0, 1):
+        option = director.locator(".option").nth(position)
+        await activate(option, "Space")
+        await expect(option).to_have_attribute("aria-pressed", "true")
+        await expect(option).to_be_focused()
