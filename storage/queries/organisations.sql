@@ -199,6 +199,7 @@ ORDER BY o.folded_name, o.id;
 -- name: count_participation
 -- Count the meetings held and the remote ballots counted since :since that had an organisation on the roll, and those
 -- in which it took part. One row. CROSS JOIN makes SQLite start from the meetings of that period, not from all years.
+-- Full scan: only of the two subqueries, which have one row each.
 SELECT held.meeting_count, held.attended_count, counted.ballot_count, counted.voted_count
 FROM (
     SELECT count(*) AS meeting_count, count(CASE WHEN s.is_present = 1 THEN 1 END) AS attended_count
