@@ -161,6 +161,7 @@ directory-filter-former = Former
 directory-specialisation = What it does
 directory-colleagues = also { $names }
 directory-no-main = Not listed
+directory-no-role = Not given
 directory-invite = Invite the rest
 directory-import = Import a list
 directory-export = Export to Excel

@@ -165,6 +165,7 @@ directory-filter-former = Выбыли
 directory-specialisation = Чем занимается
 directory-colleagues = также { $names }
 directory-no-main = Не указан
+directory-no-role = Не указана
 directory-invite = Подключить остальных
 directory-import = Загрузить список
 directory-export = Выгрузить в Excel

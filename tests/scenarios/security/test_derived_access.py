@@ -99,7 +99,7 @@ async def test_a_former_member_gets_no_new_text(cluster: World, ending: str) -> 
     await cluster.settle()
     assert await cluster.rows("SELECT html FROM announcements WHERE id = 1") == [("Секрет новый",)]
     seen = str([replies, cluster.messages(ANNA), await download_personal_data(cluster, ANNA)])
-    assert ("больше не" if ending == "listing" else "участие в кластере прекращено") in seen
+    assert ("больше не" if ending == "listing" else "больше не участвует в кластере") in seen
     assert "Секрет " not in seen
 
 

@@ -134,7 +134,7 @@ def _role_choice(organisation: Organisation) -> Choice:
         if role != organisation.details.cluster_role:
             callback = callbacks.SetClusterRole(organisation.id, role)
             options.append(Button(CLUSTER_ROLE_LABELS[role], callback))
-    return Choice(views.role_text(organisation), options)
+    return Choice(views.role_text(organisation) or Text("directory-no-role"), options)
 
 
 def _status_choice(organisation: Organisation) -> Choice:
