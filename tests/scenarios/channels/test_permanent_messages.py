@@ -123,7 +123,7 @@ async def test_decided_application_card_is_edited_in_place(world: World) -> None
     await register_organisers(world)
     await submit_application(world, users.participant(2))
     before = len(world.messages(OLGA))
-    assert "принята" in await world.presses(OLGA, ru("application-accept"))
+    assert ru("application-status-accepted") in await world.presses(OLGA, ru("application-accept"))
     assert len(world.messages(OLGA)) == before
     await world.presses(OLGA, ru("application-organisation"))
     assert ru("application-status-accepted") in chat_transcript(world, OLGA)

@@ -10,6 +10,7 @@ from bot.framework.forms.callbacks import ResumeForm
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps.application_form import fill_application_until
 from tests.support.steps.callbacks import OUTDATED_ALERT, dispatch_callbacks
 from tests.support.steps.people import (
@@ -118,7 +119,7 @@ async def test_authorised_callback_from_a_missing_message_works(world: World) ->
     await submit_application(world, users.participant(2))
     world.telegram.press(users.ORGANISER, 99_999, encode(world, ACCEPT))
     await world.settle()
-    assert "принята" in world.screen(users.ORGANISER)
+    assert ru("application-status-accepted") in world.screen(users.ORGANISER)
     assert await world.rows("SELECT status FROM applications") == [("accepted",)]
 
 
@@ -158,7 +159,7 @@ async def test_buttons_of_a_decided_application_show_the_decision(world: World) 
         world.telegram.press(users.SECOND_ORGANISER, card["message_id"], data)
         await world.settle()
         assert "заявка уже принята" in world.alert(users.SECOND_ORGANISER)
-        assert "принята" in world.screen(users.SECOND_ORGANISER)
+        assert ru("application-status-accepted") in world.screen(users.SECOND_ORGANISER)
 
 
 async def test_former_organiser_cannot_use_an_old_application_card(

@@ -54,7 +54,9 @@ async def test_older_form_is_in_the_menu_when_the_newer_one_ends(
     await interrupt_organiser_form(world)
     await world.presses(ORGANISER, ru("application-refuse"))
     await world.says(ORGANISER, "не по адресу")
-    assert "отклонена" in await world.presses(ORGANISER, ru("form-send-application_refusal"))
+    assert ru("application-status-refused") in await world.presses(
+        ORGANISER, ru("form-send-application_refusal")
+    )
     await world.says(ORGANISER, "/menu")
     await world.presses(ORGANISER, ru("form-resume"))
     assert PLACE_PROMPT in await world.says(ORGANISER, "02.04.2026 10:00")

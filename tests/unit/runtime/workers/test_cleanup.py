@@ -23,7 +23,7 @@ async def test_refused_application_is_erased_after_thirty_days(world: World) -> 
     await world.app.cleanup.purge_expired()
     assert await world.rows("SELECT answers, status FROM applications") == [("{}", "refused")]
     text = await world.says(users.APPLICANT, "/applications")
-    assert "отклонена" in text
+    assert ru("application-status-refused") in text
     assert "Не по профилю" not in text
 
 
