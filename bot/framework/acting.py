@@ -13,7 +13,18 @@ from typing import TYPE_CHECKING, Annotated
 from bot.framework.callbacks import Callback
 from bot.framework.policies import decode_and_authorise
 from bot.framework.request import Request
-from bot.framework.screen import Block, Button, Heading, Row, Screen, Table, Text, TextInput, screen
+from bot.framework.screen import (
+    Avatar,
+    Block,
+    Button,
+    Heading,
+    Row,
+    Screen,
+    Table,
+    Text,
+    TextInput,
+    screen,
+)
 from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
 
@@ -22,6 +33,7 @@ if TYPE_CHECKING:
 
 FIELD = "acting_for"
 """The name of the callback's field and the handler's parameter. The field is 0 until resolved."""
+_MAX_ROWS_WITHOUT_SEARCH = 10
 
 
 @dataclass(frozen=True)
@@ -113,13 +125,18 @@ def show_picker(request: Request, callback: PickOrganisation, words: str = "") -
     matches = [candidate for candidate in candidates if contains_words(candidate.name, words)]
 
     def to_row(candidate: ActingFor) -> Row:
-        return Row(candidate.name, link=replace(action, **{FIELD: candidate.organisation_id}))
+        link = replace(action, **{FIELD: candidate.organisation_id})
+        return Row(candidate.name, link=link, lead=Avatar(candidate.name, is_organisation=True))
 
-    blocks: list[Block] = [Heading(Text("acting-which"))]
+    summary = None
     if any(candidate.is_entered for candidate in candidates):
-        blocks.append(Text("acting-entered"))
+        summary = Text("acting-entered")
+    search = None
+    if len(candidates) > _MAX_ROWS_WITHOUT_SEARCH:
+        search = Text("page-filter")
+    blocks: list[Block] = [Heading(Text("acting-which"), summary=summary)]
     if matches:
-        blocks.append(Table(matches, to_row))
+        blocks.append(Table(matches, to_row, search=search))
     else:
         blocks.append(Text("pick-no-match"))
         blocks.append(Table(candidates, to_row))

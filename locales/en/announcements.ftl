@@ -1,11 +1,11 @@
 # Announcements: the form, the notice, the list and the card.
 
 record-name-announcement = Announcement
-form-name-announcement = announcement
+form-name-announcement = new announcement
 form-send-announcement = Send
 label-announcement_text = Text
 question-announcement_text = <b>Write the announcement.</b> You can use formatting and links, and attach documents and photos. You will check everything before it is sent.
-field-announcement_text = <b>Text</b>
+field-announcement_text = <b>Text</b> The first line becomes the title and the email’s subject.
 label-announcement_files = Files
 question-announcement_files = <b>Files.</b> Send documents or photos, up to 20 MB each. Press a file’s button to remove it.
 field-announcement_files = <b>Files</b> Documents or photos, up to 20 MB each.
@@ -33,15 +33,18 @@ announcement-notice = { $text }
 announcement-number = Announcement No. { $number }
 announcement-corrected = Corrected on { $at }
 announcement-confirm-by = Please confirm reading by { $at }
+announcement-confirm = Confirm that you have read it
+announcement-confirm-until = Confirmations are awaited { $until }
 announcement-acknowledge = Mark as read
 announcement-noted = Marked as read: { $name }.
 announcement-undo = Undo
 
-announcement-new = New announcement
-announcements-none = There are no announcements yet.
-announcement-scheduled = scheduled: { $at }
-announcement-cancelled = withdrawn
-announcement-cancelled-because = <b>This announcement has been withdrawn.</b> Reason: { $reason }
-announcement-sent = Sent
-announcement-will-be-sent = Will be sent
+announcement-new = Write an announcement
+announcements-none = No announcements yet
+announcements-none-hint = Whatever the organisers send to your organisation will be here.
+announcements-none-staff-hint = Write a text and choose who it is for. We will send it and show you who has got it.
+announcement-scheduled = Scheduled
+announcement-cancelled = Withdrawn
+announcement-withdrawn = This announcement has been withdrawn
+announcement-in-groups = In the group “{ $names }”
 announcement-not-yours = This announcement is not addressed to you.

@@ -2,8 +2,8 @@
 
 button-expired = This button has expired. Choose an option below.
 edit-ignored = An edit of a message is not applied: the earlier text stands. Send the correction as a new message.
-command-unknown = This command is not available. Choose from the menu below or send /help.
-text-too-long = The text is too long. The character limit is { $limit }. Shorten it and send it again.
+command-unknown = This command is not available. Everything that you can do is in the menu.
+text-too-long = The text is too long: at most { $limit } characters fit. Shorten it and send it again.
 file-wrong-content = “{ $name }” was not accepted: it is a program, or its contents do not match its extension. Save the document again, for example as PDF or XLSX, and resend it.
 file-has-credentials = “{ $name }” was not accepted: it holds a sign-in code or a personal link, with which others could act in somebody else’s name. Remove that and send the file again.
 file-not-received = “{ $name }” could not be fetched from Telegram, although we tried many times. Please send it again.
@@ -20,7 +20,7 @@ error-notice = <b>Error in the bot, code { $code }. Pass it on to whoever mainta
 error-quarantined = <b>The bot skipped an incoming message that made it fail three times.</b>
     The sender got no reply. Give this code to whoever maintains the bot: <code>{ $id }</code>.
 error-reply-lost = The bot was restarted and its reply may have been lost. If you came by a link, open it again.
-error-reply-refused = Sorry, we could not show you the answer. What you did may have been saved: send /menu and check. If this happens again, give the organisers this code: { $code }.
+error-reply-refused = Sorry, we could not show you the answer. What you did may have been saved: open the menu and check. If this happens again, give the organisers this code: { $code }.
 error-clock-jump = <b>The server clock jumped by { $minutes } min. Tell whoever maintains the bot.</b>
     Ballots and reminders still follow the previous time. Unless the clock returns within { $wait } min, the bot will accept the new time.
 

@@ -37,10 +37,11 @@ form-draft-found = You have a draft
 form-draft-changed-at = { $form }, { $at }. Continue where you left off?
 form-resume = Continue
 form-start-over = Start over
-form-start-over-sure = Start over? All the answers in this draft will be deleted.
+form-start-over-sure = Start over?
 form-yes-start-over = Yes, start over
 form-delete = Delete draft
-form-delete-sure = <b>Delete the draft: { $form }?</b> Its answers will be lost.
+form-delete-sure = Delete the draft “{ $form }”?
+form-answers-will-go = All the answers in this draft will be deleted.
 form-yes-delete = Yes, delete
 form-deleted = The draft has been deleted.
 

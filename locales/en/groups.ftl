@@ -4,10 +4,12 @@
 
 group-chats = Telegram group
 group-chats-how = In a connected group the bot posts meetings, polls, ballots and their results. Posts do not show who answered what, contacts or video links, since a group may hold outsiders.
+group-chats-none = No groups yet
+group-chats-none-hint = Press “Connect a group” and choose it in Telegram. If you are not its administrator, pass a link on to one.
+group-links = Each body can have a group of its own
 group-connect = Connect a group
 group-connect-channel = Connect a channel
 group-link-for = Link: { $body }
-group-link-title = Connect a group: { $body }
 group-link-how = Press the button, or pass this link on to an administrator of the group. It works once, within a week:
     { $link }
 
@@ -15,6 +17,7 @@ group-link-how = Press the button, or pass this link on to an administrator of t
     <code>{ $command }</code>
 group-chat-connected = connected
 group-chat-disconnected = disconnected
+group-chat-broken = not working
 group-chat-disconnect = Disconnect
 group-chat-again = Resume
 group-chat-connected-notice = Connected: “{ $title }”
@@ -48,9 +51,17 @@ group-new-vote-deadline = <b>New deadline of the absentee vote:</b> { $at }.
 group-numbered = { $number }. { $text }
 group-withdrawn = Withdrawn.
 group-more = And { $count } more.
-group-answered = Answered: { $count } of { $total }.
+group-answered = { $count ->
+        [0] Nobody has answered yet
+        [one] { $count } of { $total } organisations has answered
+       *[other] { $count } of { $total } organisations have answered
+    }.
 group-vote-deadline = <b>Deadline: { $at }.</b> Votes are cast in the private chat with the bot.
-group-voted = Voted: { $count } of { $total }.
+group-voted = { $count ->
+        [0] Nobody has voted yet
+        [one] { $count } of { $total } organisations has voted
+       *[other] { $count } of { $total } organisations have voted
+    }.
 group-vote = Vote
 group-open = Details
 group-meeting-results = Results of the meeting: { $title }

@@ -49,10 +49,11 @@ inbox-task = { $count ->
     } waiting for an answer
 inbox-task-button = Go through
 inbox-task-quote = { $name }: “{ $text }”
-inbox-open-count = { $count ->
-        [0] No new messages. Whatever people write to the organisers comes here: from the chat, the website and email.
-       *[other] Waiting for you: { $count }.
-    }
+inbox-none = No new messages
+inbox-none-hint = Whatever people write to the organisers comes here: from the chat, the website and email.
+inbox-group-open = Waiting for an answer
+inbox-group-closed = Closed
+inbox-thread = Conversation
 inbox-heading = { $count ->
         [0] To { $sender }
        *[other] From { $sender }
@@ -75,9 +76,8 @@ inbox-subject = { $type ->
        *[other] { $kind } “{ $title }”
     }
 inbox-subject-application = Application to join
-inbox-about = About
-inbox-written-at = Sent
-inbox-email-subject = Email subject
+inbox-about = <i>{ $title }</i>
+inbox-email-subject = Email “{ $text }”
 inbox-forwarded = Forwarded from { $author }:
 # These stand above what can be read of a message that is neither a text nor a file.
 content-contact = Contact:
@@ -91,24 +91,21 @@ inbox-quoted = In reply to:
 inbox-continued = { $text }
 
     This is the start. Press “Open” to read it all.
-inbox-unverified = <b>The sender is not verified:</b> anybody could have written this email. Telephone before you act on it or open its files. An answer goes to the address on the card.
+inbox-unverified = The sender is not verified
+inbox-unverified-hint = Anybody could have written this email. Telephone before you act on it or open its files. An answer goes to the address on the card.
 inbox-cannot-vote = This message does not count in the ballot.
-inbox-state = State
-inbox-state-open = waiting
-inbox-state-closed = closed
+inbox-state-open = Waiting for an answer
+inbox-state-closed = Closed
 inbox-close = Close
 inbox-reopen = Reopen
 inbox-unfile = Undo the filing
 inbox-file-as = File as an answer
-inbox-file-as-one = <b>File as an answer:</b> { $name }
-    { $subjects }
+inbox-file-as-one = File as the answer of { $name }
 inbox-choice = { $option } — { $title }
-inbox-filed-as = Filed as
+inbox-filed-as = Filed
 inbox-cannot-file = Not filed: the organisation has answered by itself since, or answers are no longer taken.
 inbox-answer = Reply
-inbox-answers = Answers
-inbox-to = To
-inbox-answered-by = Author
+inbox-to = To { $name }
 form-name-inbox_answer = message from the organisers
 form-send-inbox_answer = Send
 question-inbox_answer_text = <b>What do you want to write for the organisers?</b> A reply to it will come to the inbox.

@@ -1,6 +1,8 @@
 # What all records share: editing, removing, history, recall, reminders and the call list.
 
 record-as-text = Copy as text
+record-as-text-title = Text to pass on
+record-as-text-hint = Copy it and send it to those whom our messages do not reach.
 record-text = <pre>{ $text }</pre>
 record-open = Open
 record-in-group = In the group
@@ -26,13 +28,13 @@ record-changed = Changed: { $title }
 record-delete = Delete
 record-delete-sure = Delete “{ $title }”?
 record-delete-yes = Yes, delete
-record-with-files = Files: { $names }
+record-with-files = Its files will be deleted too: { $names }
 record-will-be-recalled = The messages will disappear from the chats where Telegram allows it, and the links will close. Recipients will be told.
 record-cannot-be-undone = This cannot be undone.
 record-is-permanent = This is final: it can be neither deleted nor cancelled.
 record-is-relied-on = It can no longer be deleted: answers or minutes rely on it.
 record-deleted = Deleted.
-record-is-deleted = { $kind }: deleted on { $at }.
+record-is-deleted = This record was deleted on { $at } ({ $kind }).
 record-cancel = Withdraw
 record-cancelling = { $kind }: withdrawal
 question-record_reason = <b>Why are you withdrawing it?</b> Somebody has already responded, so it stays on record, and recipients will see the reason.
@@ -57,7 +59,9 @@ recall-by-email = an email cannot be deleted; links to deleted files are closed
 recall-not-deleted = the message in Telegram could not be deleted
 
 record-history = History
-history-title = History: { $title }
+history-title = History of changes
+history-none = Nothing has been changed
+history-none-hint = This page will show who changed what, and when.
 history-created = Created { $at }, { $name }
 history-edited = Edited { $at }, { $name }
 record-cancelled-by = Withdrawn { $at }, { $name }
@@ -91,13 +95,14 @@ reminder-title = Reminder: { $title }
 reminder-due = { $type ->
         [action_item] Your organisation has not reported it as done yet.
        *[other] Your organisation has not answered yet.
-    } Deadline: { $at }.
+    } { $deadline }
+reminder-until = You have { $until }.
+reminder-late = The deadline passed on { $day }.
 reminder-button = Remind them
 reminder-sent = The reminder has been sent.
 reminder-later = Quiet hours are in effect. The reminder goes out on { $at }.
 reminder-not-now = They were already reminded today, or everybody has answered. You can remind once a day.
 call-list-button = Call list
-call-list-title = Call list: { $title }
 call-list-task = { $count ->
         [one] { $count } organisation has
        *[other] { $count } organisations have
@@ -113,11 +118,15 @@ call-list-silent = Received, but not answered
 call-list-entered = Entered by the organisers
 call-list-organisation = Organisation
 call-list-contact = Whom to call
-call-list-empty = There is nobody to call.
+call-list-empty = There is nobody to call
+call-list-empty-hint = Everybody has got the message, and no answer is missing.
 call-list-person = { $person }, { $phone }
 call-list-nobody = no representative and no phone number
 
-pending-whom-to-phone = <b>These people cannot be reached. Please call them: { $count }</b>
+pending-whom-to-phone = <b>Please call: messages do not reach { $count } { $count ->
+        [one] organisation
+       *[other] organisations
+    }</b>
     { $lines }
 pending-line = { $name }: { $contact }
 pending-unreachable = It will not reach { $count ->

@@ -1,12 +1,14 @@
 search = Search
 search-submit = Find
+search-what = What are you looking for?
 search-hint = Type any words: a name or a part of it, a service, the subject of a decision, or “minutes no. 1”.
 search-heading = Search: “{ $words }”
-search-none = Nothing was found. Try other words.
+search-none = Nothing was found
+search-none-hint = Try other words, or a part of the name.
 search-corrected = You may have meant “{ $words }”.
 search-partial = Nothing has all of these words. Here is what comes closest.
-search-group = { $kind }: { $count }
-search-group-partial = { $kind } with some of the words: { $count }
+search-group = { $kind } ({ $count })
+search-group-partial = { $kind } with some of the words ({ $count })
 search-passage = { $before }<b>{ $word }</b>{ $after }
 search-minutes = Minutes No. { $number } of { $day }
 search-former-name = Formerly:

@@ -1,11 +1,11 @@
 # Announcements: the form, the notice, the list and the card.
 
 record-name-announcement = Объявление
-form-name-announcement = объявление
+form-name-announcement = новое объявление
 form-send-announcement = Отправить
 label-announcement_text = Текст
 question-announcement_text = <b>Напишите текст объявления.</b> Можно выделять слова, вставлять ссылки, прикладывать документы и фото. Перед отправкой вы всё проверите.
-field-announcement_text = <b>Текст</b>
+field-announcement_text = <b>Текст</b> Первая строка станет заголовком и темой письма.
 label-announcement_files = Файлы
 question-announcement_files = <b>Файлы.</b> Пришлите документы или фото, до 20 МБ каждый. Лишний можно убрать кнопкой.
 field-announcement_files = <b>Файлы</b> Документы или фото, до 20 МБ каждый.
@@ -32,16 +32,19 @@ announcement-notice = { $text }
     <i>{ $footer }</i>
 announcement-number = Объявление № { $number }
 announcement-corrected = Исправлено { $at }
-announcement-confirm-by = Подтвердите прочтение. Срок: { $at }
+announcement-confirm-by = Подтвердите прочтение не позже { $at }
+announcement-confirm = Подтвердите, что прочитали
+announcement-confirm-until = Ждём подтверждений { $until }
 announcement-acknowledge = Прочитано
 announcement-noted = Прочтение отмечено: { $name }.
 announcement-undo = Снять отметку
 
-announcement-new = Новое объявление
-announcements-none = Объявлений пока нет.
-announcement-scheduled = запланировано: { $at }
-announcement-cancelled = отозвано
-announcement-cancelled-because = <b>Объявление отозвано.</b> Причина: { $reason }
-announcement-sent = Отправлено
-announcement-will-be-sent = Будет отправлено
+announcement-new = Написать объявление
+announcements-none = Объявлений пока нет
+announcements-none-hint = Здесь будет всё, что организаторы разошлют вашей организации.
+announcements-none-staff-hint = Напишите текст и выберите, кому он адресован. Мы разошлём его и покажем, кто получил.
+announcement-scheduled = Запланировано
+announcement-cancelled = Отозвано
+announcement-withdrawn = Объявление отозвано
+announcement-in-groups = В группе «{ $names }»
 announcement-not-yours = Это объявление адресовано не вам.

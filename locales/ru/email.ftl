@@ -12,7 +12,7 @@ email-files-refused = Не поместились или не прошли пр�
 
 ## The footer, and stopping the mail
 
-email-listed-by = Ваш адрес указал(а) { $name } для организации { $organisation }.
+email-listed-by = Ваш адрес указан для организации { $organisation }; автор записи — { $name }.
 email-listed = Ваш адрес указан в списке кластера для организации { $organisation }.
 email-stop-not-me = Это не я / не писать мне
 email-stop = Не писать мне

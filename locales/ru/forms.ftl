@@ -37,10 +37,11 @@ form-draft-found = Остался черновик
 form-draft-changed-at = { $form }, { $at }. Продолжить с того же места?
 form-resume = Продолжить
 form-start-over = Начать заново
-form-start-over-sure = Начать заново? Все ответы этого черновика будут удалены.
+form-start-over-sure = Начать заново?
 form-yes-start-over = Да, начать заново
 form-delete = Удалить черновик
-form-delete-sure = <b>Удалить черновик: { $form }?</b> Его ответы не сохранятся.
+form-delete-sure = Удалить черновик «{ $form }»?
+form-answers-will-go = Все ответы этого черновика будут удалены.
 form-yes-delete = Да, удалить
 form-deleted = Черновик удалён.
 

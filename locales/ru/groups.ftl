@@ -4,10 +4,12 @@
 
 group-chats = Группа в Telegram
 group-chats-how = В подключённой группе бот публикует собрания, опросы, голосования и их итоги. Поимённых ответов, контактов и ссылок на видеосвязь там нет: в группе бывают посторонние.
+group-chats-none = Групп пока нет
+group-chats-none-hint = Нажмите «Подключить группу» и выберите её в Telegram. Если вы в ней не администратор, перешлите ему ссылку.
+group-links = У каждого органа может быть своя группа
 group-connect = Подключить группу
 group-connect-channel = Подключить канал
 group-link-for = Ссылка: { $body }
-group-link-title = Подключить группу: { $body }
 group-link-how = Нажмите кнопку или перешлите эту ссылку администратору группы. Она сработает один раз в течение недели:
     { $link }
 
@@ -15,6 +17,7 @@ group-link-how = Нажмите кнопку или перешлите эту с
     <code>{ $command }</code>
 group-chat-connected = подключена
 group-chat-disconnected = отключена
+group-chat-broken = не работает
 group-chat-disconnect = Отключить
 group-chat-again = Возобновить
 group-chat-connected-notice = Подключено: «{ $title }»
@@ -48,14 +51,24 @@ group-new-vote-deadline = <b>Новый срок заочного голосов
 group-numbered = { $number }. { $text }
 group-withdrawn = Вопрос снят.
 group-more = И ещё { $count }.
-group-answered = Ответили: { $count } из { $total }.
+group-answered = { $count ->
+        [0] Ответов пока нет
+        [one] Ответила { $count } организация из { $total }
+        [few] Ответили { $count } организации из { $total }
+       *[other] Ответили { $count } организаций из { $total }
+    }.
 group-vote-deadline = <b>Срок: { $at }.</b> Голосуют в личном чате с ботом.
-group-voted = Проголосовали: { $count } из { $total }.
+group-voted = { $count ->
+        [0] Голосов пока нет
+        [one] Проголосовала { $count } организация из { $total }
+        [few] Проголосовали { $count } организации из { $total }
+       *[other] Проголосовали { $count } организаций из { $total }
+    }.
 group-vote = Голосовать
 group-open = Подробнее
 group-meeting-results = Итоги собрания: { $title }
 group-vote-results = Итоги заочного голосования
-group-milestone = <b>Веха пройдена:</b> { $text }
+group-milestone = <b>Мероприятие выполнено:</b> { $text }
 
 ## Pop-ups, and the private chat after a link
 

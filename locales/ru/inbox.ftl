@@ -50,10 +50,11 @@ inbox-task = { $count ->
     }
 inbox-task-button = Разобрать
 inbox-task-quote = { $name }: «{ $text }»
-inbox-open-count = { $count ->
-        [0] Новых сообщений нет. Сюда приходит всё, что пишут организаторам: в чате, на сайте и по почте.
-       *[other] Ждут вас: { $count }.
-    }
+inbox-none = Новых сообщений нет
+inbox-none-hint = Сюда приходит всё, что пишут организаторам: в чате, на сайте и по почте.
+inbox-group-open = Ждут ответа
+inbox-group-closed = Закрыты
+inbox-thread = Переписка
 inbox-heading = { $count ->
         [0] Переписка: { $sender }
        *[other] Пишет { $sender }
@@ -76,9 +77,8 @@ inbox-subject = { $type ->
        *[other] { $kind } «{ $title }»
     }
 inbox-subject-application = Заявка на вступление
-inbox-about = О чём
-inbox-written-at = Отправлено
-inbox-email-subject = Тема письма
+inbox-about = <i>{ $title }</i>
+inbox-email-subject = Письмо «{ $text }»
 inbox-forwarded = Переслано, автор — { $author }:
 # These stand above what can be read of a message that is neither a text nor a file.
 content-contact = Контакт:
@@ -92,24 +92,21 @@ inbox-quoted = В ответ на:
 inbox-continued = { $text }
 
     Это начало. Чтобы прочитать всё, нажмите «Открыть».
-inbox-unverified = <b>Отправитель не подтверждён:</b> письмо мог написать кто угодно. Прежде чем выполнять просьбу или открывать файлы, позвоните. Ответ уйдёт на адрес из карточки.
+inbox-unverified = Отправитель не подтверждён
+inbox-unverified-hint = Письмо мог написать кто угодно. Прежде чем выполнять просьбу или открывать файлы, позвоните. Ответ уйдёт на адрес из карточки.
 inbox-cannot-vote = В голосовании это сообщение не учитывается.
-inbox-state = Состояние
-inbox-state-open = ждёт
-inbox-state-closed = закрыто
+inbox-state-open = Ждёт ответа
+inbox-state-closed = Закрыто
 inbox-close = Закрыть
 inbox-reopen = Вернуть во входящие
 inbox-unfile = Отменить запись
 inbox-file-as = Записать как ответ
-inbox-file-as-one = <b>Записать как ответ:</b> { $name }
-    { $subjects }
+inbox-file-as-one = Записать как ответ: { $name }
 inbox-choice = { $option } — { $title }
 inbox-filed-as = Записано
 inbox-cannot-file = Не записано: организация с тех пор ответила сама, или ответы уже не принимаются.
 inbox-answer = Ответить
-inbox-answers = Ответы
-inbox-to = Кому
-inbox-answered-by = Автор
+inbox-to = Получатель — { $name }
 form-name-inbox_answer = сообщение от организаторов
 form-send-inbox_answer = Отправить
 question-inbox_answer_text = <b>Что написать от имени организаторов?</b> Ответ на это сообщение придёт во «Входящие».

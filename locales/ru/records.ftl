@@ -1,6 +1,8 @@
 # What all records share: editing, removing, history, recall, reminders and the call list.
 
 record-as-text = Скопировать как текст
+record-as-text-title = Текст для пересылки
+record-as-text-hint = Скопируйте его и отправьте тем, до кого наши сообщения не доходят.
 record-text = <pre>{ $text }</pre>
 record-open = Открыть
 record-in-group = В группе
@@ -26,13 +28,13 @@ record-changed = Исправлено: { $title }
 record-delete = Удалить
 record-delete-sure = Удалить «{ $title }»?
 record-delete-yes = Да, удалить
-record-with-files = Файлы: { $names }
+record-with-files = Вместе с записью удалятся файлы: { $names }
 record-will-be-recalled = Сообщения исчезнут из чатов, если Telegram это позволит, а ссылки закроются. Получателям придёт уведомление.
 record-cannot-be-undone = Восстановить будет нельзя.
 record-is-permanent = Это уже вступило в силу: ни удалить, ни отменить нельзя.
 record-is-relied-on = Удалить уже нельзя: на эту запись опираются ответы или протоколы.
 record-deleted = Удалено.
-record-is-deleted = Эта запись удалена. { $kind }, дата удаления: { $at }.
+record-is-deleted = Эта запись удалена { $at } ({ $kind }).
 record-cancel = Отозвать
 record-cancelling = { $kind }: отзыв
 question-record_reason = <b>Почему отзываете?</b> Уже есть ответы, поэтому запись останется, а причину увидят получатели.
@@ -57,7 +59,9 @@ recall-by-email = письмо не удалить; ссылки на удалё
 recall-not-deleted = удалить сообщение в Telegram не удалось
 
 record-history = История
-history-title = История: { $title }
+history-title = История изменений
+history-none = Изменений не было
+history-none-hint = Здесь будет видно, кто, когда и что исправил.
 history-created = Создано { $at }, { $name }
 history-edited = Изменено { $at }, { $name }
 record-cancelled-by = Отозвано { $at }, { $name }
@@ -91,13 +95,14 @@ reminder-title = Напоминание: { $title }
 reminder-due = { $type ->
         [action_item] Ваша организация ещё не сообщила о выполнении.
        *[other] Ваша организация ещё не ответила.
-    } Срок: { $at }.
+    } { $deadline }
+reminder-until = Ждём { $until }.
+reminder-late = Срок прошёл { $day }.
 reminder-button = Напомнить
 reminder-sent = Напоминание отправлено.
 reminder-later = Сейчас тихие часы. Напоминание уйдёт { $at }.
 reminder-not-now = Сегодня уже напоминали, или все ответили. Напоминать можно раз в день.
 call-list-button = Кому позвонить
-call-list-title = Кому позвонить: { $title }
 call-list-task = { $type ->
         [action_item] { $count ->
             [one] Не отчиталась { $count } организация
@@ -122,11 +127,15 @@ call-list-silent = Получили, но не ответили
 call-list-entered = Внесено организаторами
 call-list-organisation = Организация
 call-list-contact = Кому звонить
-call-list-empty = Звонить некому.
+call-list-empty = Звонить некому
+call-list-empty-hint = Все получили сообщение, и ничьего ответа мы не ждём.
 call-list-person = { $person }, { $phone }
 call-list-nobody = нет ни представителя, ни телефона
 
-pending-whom-to-phone = <b>Позвоните тем, до кого не доходят сообщения: { $count }</b>
+pending-whom-to-phone = <b>Позвоните: сообщения не доходят до { $count } { $count ->
+        [one] организации
+       *[other] организаций
+    }</b>
     { $lines }
 pending-line = { $name }: { $contact }
 pending-unreachable = { $count ->

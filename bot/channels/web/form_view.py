@@ -95,14 +95,14 @@ def load_form_view(request: Request, draft: Draft, entered: Mapping[str, str]) -
 
 
 def _list_background(subject: RenderedScreen) -> list[RenderedBlock]:
-    """Return a card's summary, and its texts, facts and thread up to the first caption."""
+    """Return a card's summary, its texts and facts up to the first caption, and its thread."""
     blocks = []
     if subject.heading and subject.heading.text:
         blocks.append(RenderedBlock("text", subject.heading.text))
+    is_under_caption = False
     for block in subject.body:
-        if block.kind == "heading":
-            break
-        if block.kind in {"text", "facts"} or block.look == Look.THREAD:
+        is_under_caption = is_under_caption or block.kind == "heading"
+        if block.look == Look.THREAD or (block.kind in {"text", "facts"} and not is_under_caption):
             blocks.append(block)
     return blocks
 

@@ -9,12 +9,15 @@ from bot.features.announcements.callbacks import Place
 from bot.features.announcements.models import Announcement
 from bot.features.announcements.policies import POLICY
 from bot.features.home.views import menu_button
+from bot.features.inbox.views import write_button
 from bot.features.people.reachability import unreachable_lines
+from bot.framework import dates
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.feature import MenuSection
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.pickers import in_words
 from bot.framework.forms.questions import to_picked
+from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
 from bot.framework.records import copies, responses
 from bot.framework.records.cards import card
@@ -31,7 +34,20 @@ from bot.framework.records.filing import Filing
 from bot.framework.records.models import Action, Subject
 from bot.framework.request import JobContext, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Facts, Heading, Markup, Screen, Table, Text, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Callout,
+    Capitalised,
+    Heading,
+    Icon,
+    Markup,
+    Meta,
+    Screen,
+    Table,
+    Text,
+    screen,
+)
 
 ANNOUNCEMENT = RecordType[Announcement](
     model=Announcement,
@@ -84,15 +100,21 @@ def show_announcements(request: Request) -> Screen:
         headlines = request.store.announcements.list_sent_to(own_ids)
 
     blocks: list[Block] = [
-        Heading(Text("menu-announcements")),
-        Table(headlines, lambda headline: views.list_row(headline, request.now)),
+        Heading(Text("menu-messages")),
+        Table(headlines, lambda headline: views.list_row(request, headline)),
     ]
     if not headlines:
-        blocks.append(Text("announcements-none"))
+        hint = Text("announcements-none-hint")
+        if request.actor.is_organiser:
+            hint = Text("announcements-none-staff-hint")
+        blocks.append(Callout("neutral", Text("announcements-none"), text=hint))
 
     buttons = []
     if request.actor.is_organiser:
         buttons.append(Button(Text("announcement-new"), callbacks.NewAnnouncement()).as_primary())
+    else:
+        buttons.append(write_button())
+    buttons += list_tabs(request, callbacks.ShowAnnouncements())
     buttons.append(menu_button())
     return screen(*blocks, buttons=buttons, source=callbacks.ShowAnnouncements())
 
@@ -102,47 +124,52 @@ def show_announcement(request: Request, announcement: Announcement) -> Screen:
     """Show the card. Only staff can read the text of a cancelled announcement."""
     is_staff = request.actor.is_organiser
     cancel_reason = announcement.cancel_reason
-    remarks = views.list_remarks(announcement)
 
     blocks: list[Block] = []
     if cancel_reason:
-        blocks.append(Text.of("announcement-cancelled-because", reason=cancel_reason))
+        blocks.append(Callout("warning", Text("announcement-withdrawn"), text=cancel_reason))
     if is_staff or not cancel_reason:
-        blocks.append(Text.of("as-is", text=Markup(announcement.html)))
-    if remarks and not cancel_reason:
-        blocks.append(Text.of("lines", lines=tuple(remarks)))
-    blocks.append(_facts(request, announcement))
+        text = views.split_off_title(announcement)
+        heading = Heading(text.title, eyebrow=views.number(announcement))
+        if text.html:
+            blocks.append(Text.of("as-is", text=Markup(text.html)))
+    else:
+        heading = Heading(views.number(announcement))
+    heading = replace(
+        heading, status=views.status(announcement), meta=_list_meta(request, announcement)
+    )
+    if _awaits_acknowledgement(request, announcement):
+        blocks.append(views.acknowledgement_options(request, announcement))
 
     buttons = []
-    if _awaits_acknowledgement(request, announcement):
-        buttons.append(views.acknowledge_button(announcement, Place.CARD))
     if not is_staff and not cancel_reason:
         buttons.append(views.ask_button(announcement))
 
     # `card` adds what every record has: its files, Edit, History, Delete and the way back.
-    return card(
-        request, announcement, *blocks, heading=Heading(views.number(announcement)), buttons=buttons
-    )
+    return card(request, announcement, *blocks, heading=heading, buttons=buttons)
 
 
-def _facts(request: Request, announcement: Announcement) -> Facts:
-    """Return the time of sending and, for staff, the recipients and the groups."""
-    time_key = "announcement-sent" if announcement.is_sent else "announcement-will-be-sent"
+def _list_meta(request: Request, announcement: Announcement) -> list[Meta]:
+    """Return when it was sent and corrected; for staff also the recipients and the deadline."""
+    sent_at = dates.weekday_and_time(request, announcement.send_at)
+    meta = [Meta(Icon.CLOCK, Capitalised(sent_at))]
+    if announcement.corrected_at:
+        corrected = Text.of("announcement-corrected", at=announcement.corrected_at)
+        meta.append(Meta(Icon.INFO, corrected))
     if not request.actor.is_organiser:
-        return Facts({time_key: announcement.send_at})
+        return meta
 
     recipients = in_words(
         request, forms.ORGANISATIONS_QUESTION, to_picked(announcement.organisation_ids)
     )
-    groups = in_words(request, forms.GROUPS_QUESTION, to_picked(announcement.group_ids))
     body_name = in_words(request, forms.AUDIENCE_QUESTION, str(announcement.body_id or ""))
-    return Facts(
-        {
-            time_key: announcement.send_at,
-            "label-announcement_audience": body_name or recipients,
-            "label-announcement_groups": groups or None,
-        }
-    )
+    meta.append(Meta(Icon.PEOPLE, body_name or recipients))
+    if groups := in_words(request, forms.GROUPS_QUESTION, to_picked(announcement.group_ids)):
+        meta.append(Meta(Icon.MAIL, Text.of("announcement-in-groups", names=groups)))
+    if announcement.acknowledge_by and not announcement.cancel_reason:
+        until = dates.until_time(request, announcement.acknowledge_by)
+        meta.append(Meta(Icon.CHECK, Text.of("announcement-confirm-until", until=until)))
+    return meta
 
 
 def _awaits_acknowledgement(request: Request, announcement: Announcement) -> bool:

@@ -2,36 +2,60 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+import re
+from dataclasses import dataclass
 
 from bot.features.announcements import callbacks
 from bot.features.announcements.callbacks import Place
 from bot.features.announcements.models import Announcement, Headline
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.views import write_button
+from bot.framework import dates
 from bot.framework.records.models import Response
 from bot.framework.request import Context
-from bot.framework.screen import (
-    Button,
-    Markup,
-    Row,
-    Screen,
-    ShortTime,
-    Status,
-    Text,
-    screen,
-)
+from bot.framework.screen import Button, Markup, Options, Row, Screen, Status, Text, screen
 from bot.lib.parsing.rich_text import strip_html
 
 MAX_TITLE_CHARS = 60
+MAX_EXCERPT_CHARS = 100
+_OPENING = re.compile(
+    r"""
+    (?: <b> (?P<bold> [^<\n/@]{1,100} ) </b> (?=\n|$)
+      | (?P<plain> [^<\n/@]{1,100}? (?: \w{4}[.?!] (?=\s) | (?=\n|$) ) )
+    ) \s*
+    """,
+    re.VERBOSE,
+)
+"""A short first line or sentence without links. A dot after a short word is an abbreviation."""
+
+
+@dataclass(frozen=True)
+class TitledText:
+    """An announcement's text as its card and the list show it."""
+
+    title: str
+    html: str
+    """What follows the title or, if that had to be cut off, the whole text."""
+
+
+def split_off_title(announcement: Headline) -> TitledText:
+    match = _OPENING.match(announcement.html)
+    if match is None:
+        return TitledText(title(announcement), announcement.html)
+    opening = strip_html(match["bold"] or match["plain"]).strip()
+    return TitledText(opening.removesuffix("."), announcement.html[match.end() :])
 
 
 def title(announcement: Headline) -> str:
     """Return the first words of the text, at most MAX_TITLE_CHARS, since there is no title."""
-    text = " ".join(strip_html(announcement.html).split())
-    if len(text) <= MAX_TITLE_CHARS:
+    return _first_words(announcement.html, MAX_TITLE_CHARS)
+
+
+def _first_words(html: str, limit: int) -> str:
+    text = " ".join(strip_html(html).split())
+    if len(text) <= limit:
         return text
-    whole_words = text[:MAX_TITLE_CHARS].rsplit(" ", 1)[0]
+    whole_words = text[:limit].rsplit(" ", 1)[0]
     return whole_words.rstrip(",.:;—") + "…"
 
 
@@ -44,14 +68,14 @@ def notice(_context: Context, announcement: Announcement) -> Screen:
 
     The text comes before the number, because an email takes its subject from the first line.
     """
-    footer = [number(announcement), *list_remarks(announcement)]
+    footer = [number(announcement), *_list_remarks(announcement)]
     return screen(
         Text.of("announcement-notice", text=Markup(announcement.html), footer=tuple(footer)),
         buttons=notice_buttons(announcement, is_acknowledged=False),
     )
 
 
-def list_remarks(announcement: Announcement) -> list[Text]:
+def _list_remarks(announcement: Announcement) -> list[Text]:
     """Return the lines under the text: when it was corrected, and by when to confirm it."""
     remarks = []
     if announcement.corrected_at:
@@ -92,16 +116,36 @@ def entry_button(announcement: Announcement, response: Response) -> Button:
     return Button(Text("announcement-acknowledge"), enter)
 
 
-def status(announcement: Headline, now: datetime) -> Status | ShortTime:
-    """Return the time at which it was sent, or a badge if it is scheduled or cancelled."""
+def acknowledgement_options(context: Context, announcement: Announcement) -> Options:
+    """Return the panel under the text in which a reader confirms having read it."""
+    deadline = None
+    if announcement.acknowledge_by:
+        until = dates.until_time(context, announcement.acknowledge_by)
+        deadline = Text.of("announcement-confirm-until", until=until)
+    button = acknowledge_button(announcement, Place.CARD)
+    return Options(Text("announcement-confirm"), [button], note=deadline)
+
+
+def status(announcement: Headline) -> Status | None:
+    """Return the badge of an announcement that is withdrawn or not yet sent."""
     if announcement.cancel_reason:
-        return Status(Text("announcement-cancelled"), "bad")
-    send_at = ShortTime(announcement.send_at, now)
+        return Status(Text("announcement-cancelled"))
     if announcement.is_sent:
-        return send_at
-    return Status(Text.of("announcement-scheduled", at=send_at), "active")
+        return None
+    return Status(Text("announcement-scheduled"), "active")
 
 
-def list_row(announcement: Headline, now: datetime) -> Row:
-    link = callbacks.ShowAnnouncement(announcement.id)
-    return Row(title(announcement), [status(announcement, now)], link=link)
+def list_row(context: Context, announcement: Headline) -> Row:
+    text = split_off_title(announcement)
+    excerpt = None
+    if text.html != announcement.html:
+        excerpt = _first_words(text.html, MAX_EXCERPT_CHARS)
+    day = dates.local_day(context, announcement.send_at)
+    return Row(
+        text.title,
+        [excerpt],
+        link=callbacks.ShowAnnouncement(announcement.id),
+        lead=day,
+        status=status(announcement),
+        group=dates.month_and_year(day),
+    )

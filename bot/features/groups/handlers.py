@@ -18,8 +18,11 @@ from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
+    Aside,
     Button,
+    Callout,
     Heading,
+    Icon,
     Linkified,
     Row,
     Screen,
@@ -55,23 +58,31 @@ def show_chats(request: Request) -> Screen:
     bodies = {body.id: body for body in request.store.bodies.list_all()}
     link = _connect_link(request, services.make_code(request, ASSEMBLY_ID))
     buttons = [Button(Text("group-connect"), url=link).as_primary()]
+    buttons.append(menu_button())
+    chats = request.store.group_chats.list_all()
+    no_chats = None
+    if not chats:
+        no_chats = Callout("neutral", Text("group-chats-none"), text=Text("group-chats-none-hint"))
+    links = []
     for body in bodies.values():
         if not body.cancel_reason:
             label = Text.of("group-link-for", body=body_name(body))
-            buttons.append(Button(label, callbacks.ShowGroupLink(body.id)))
-    buttons.append(menu_button())
+            links.append(Button(label, callbacks.ShowGroupLink(body.id)))
     return screen(
-        Heading(Text("group-chats")),
-        Text("group-chats-how"),
-        Table(request.store.group_chats.list_all(), lambda chat: _to_row(chat, bodies)),
+        Heading(Text("group-chats"), summary=Text("group-chats-how")),
+        no_chats,
+        Table(chats, lambda chat: _to_row(chat, bodies)),
+        Aside(Callout("neutral", Text("group-links"), buttons=links)),
         buttons=buttons,
         source=callbacks.ShowGroupChats(),
     )
 
 
 def _to_row(chat: GroupChat, bodies: dict[int, Body]) -> Row:
+    problem = None
     if chat.problem:
-        status = Status(PROBLEM_LABELS[chat.problem], "bad")
+        status = Status(Text("group-chat-broken"), "bad")
+        problem = PROBLEM_LABELS[chat.problem]
     elif chat.is_connected:
         status = Status(Text("group-chat-connected"), "good")
     else:
@@ -86,7 +97,7 @@ def _to_row(chat: GroupChat, bodies: dict[int, Body]) -> Row:
         buttons.append(Button(Text("group-chat-disconnect"), disconnect))
 
     body = body_name(bodies[chat.body_id]) if chat.body_id in bodies else None
-    return Row(chat.title, [body, status], buttons=buttons)
+    return Row(chat.title, [body, problem], buttons=buttons, lead=Icon.PEOPLE, status=status)
 
 
 @routes.page(callbacks.ShowGroupLink, path="/bodies/{}/group", required_channel=TELEGRAM)
@@ -103,7 +114,7 @@ def show_link(request: Request, body: Body) -> Screen:
         buttons.append(Button(Text("group-connect-channel"), url=channel_link))
     buttons.append(Button(Text("form-back"), callbacks.ShowGroupChats()).as_back())
     return screen(
-        Heading(Text.of("group-link-title", body=body_name(body))),
+        Heading(Text("group-connect"), summary=Text.of("group-purpose", body=body_name(body))),
         Text.of("group-link-how", link=Linkified(link), command=Linkified(command)),
         buttons=buttons,
         source=callbacks.ShowGroupLink(body.id),

@@ -11,10 +11,12 @@ from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.choices import list_choices
 from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.features.inbox.policies import ANSWER_POLICY, ITEM_POLICY
+from bot.framework import dates
 from bot.framework.feature import Feature, FreeMessage, MenuSection, Task
 from bot.framework.forms.engine import HIDDEN_KEY, Answers
 from bot.framework.forms.services import fit_to_form, show_step
 from bot.framework.invitation_links import mask_invitations
+from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise_callback, authorise_form
 from bot.framework.records import access
@@ -31,13 +33,16 @@ from bot.framework.routing import Routes
 from bot.framework.screen import (
     Block,
     Button,
-    Facts,
+    Callout,
+    Capitalised,
     Heading,
     Icon,
+    Meta,
     Row,
     Screen,
     Table,
     Text,
+    lines,
     screen,
 )
 from bot.lib.refusal import Refusal
@@ -97,7 +102,13 @@ ANSWER = RecordType[InboxAnswer](
 )
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowInbox)
-routes.tab(MenuSection.MESSAGES, callbacks.ShowInbox(), "menu-inbox", 2)
+routes.tab(
+    MenuSection.MESSAGES,
+    callbacks.ShowInbox(),
+    "menu-inbox",
+    2,
+    count=lambda request: request.store.inbox.count_open(),
+)
 routes.job(services.NOTIFY_JOB)(services.notify_staff)
 
 
@@ -113,12 +124,14 @@ def show_inbox(request: Request) -> Screen:
     def to_row(item: InboxItem) -> Row:
         return views.list_row(request, item, find_link(item.subject))
 
-    open_count = sum(item.state is ItemState.OPEN for item in items)
+    nothing_waits = None
+    if not any(item.state is ItemState.OPEN for item in items):
+        nothing_waits = Callout("neutral", Text("inbox-none"), text=Text("inbox-none-hint"))
     return screen(
-        Heading(Text("menu-inbox")),
-        Text.of("inbox-open-count", count=open_count),
+        Heading(Text("menu-messages")),
+        nothing_waits,
         Table(items, to_row),
-        buttons=[menu_button()],
+        buttons=[*list_tabs(request, callbacks.ShowInbox()), menu_button()],
         source=callbacks.ShowInbox(),
     )
 
@@ -129,25 +142,20 @@ def show_item(request: Request, inbox_item: InboxItem) -> Screen:
     link = views.find_subject_link(request, item.subject)
     choices = list_choices(request, item)
     filed_choices = [choice for choice in choices if choice.key in item.filed_keys]
-    filed_as = None
-    if filed_choices:
-        lines = tuple(views.describe_choice(request, choice) for choice in filed_choices)
-        filed_as = Text.of("lines", lines=lines)
-    filing_part = views.filing_part(request, item, choices)
-    buttons = []
+
+    conversation: list[Block] = []
     if link is not None:
-        buttons.append(Button(link.title, link.show))
-    item_card = card(
-        request,
-        item,
-        *views.item_blocks(request, item, views.formatted(item.html)),
-        Facts({"inbox-state": views.status(item), "inbox-filed-as": filed_as}),
-        views.answer_table(request.store.inbox.list_answers(item.id)),
-        *filing_part.blocks,
-        heading=Heading(views.item_heading(item)),
-        buttons=buttons,
-    )
-    return item_card.prepend_buttons(*filing_part.buttons, *views.action_buttons(item))
+        conversation.append(Heading(Text("inbox-thread"), link=Button(link.kind, link.show)))
+    conversation.append(views.thread(request, item, request.store.inbox.list_answers(item.id)))
+    blocks = views.with_context(item, conversation)
+    if filed_choices:
+        filed_as = lines(*(views.describe_choice(request, choice) for choice in filed_choices))
+        blocks.append(Callout("good", Text("inbox-filed-as"), text=filed_as))
+    blocks += views.filing_part(request, item, choices).blocks
+
+    heading = replace(views.item_heading(item, link), status=views.status(item))
+    item_card = card(request, item, *blocks, heading=heading)
+    return item_card.prepend_buttons(*views.action_buttons(item))
 
 
 def _show_changed(request: Request, item: InboxItem) -> Screen:
@@ -208,16 +216,12 @@ def show_answer(request: Request, inbox_answer: InboxAnswer) -> Screen:
         inbox_answer = replace(
             inbox_answer, html=mask_invitations(request.store, inbox_answer.html)
         )
-    blocks: list[Block | None] = [
-        views.formatted(inbox_answer.html),
-        Facts({"inbox-written-at": inbox_answer.sent_at}),
-    ]
+    meta = [Meta(Icon.CLOCK, Capitalised(dates.weekday_and_time(request, inbox_answer.sent_at)))]
     if request.actor.is_organiser:
-        blocks.append(
-            Facts({"inbox-to": views.sender(item), "inbox-answered-by": inbox_answer.author_name})
-        )
-    heading = Text.of("inbox-answer-heading", count=item.message_count)
-    answer_card = card(request, inbox_answer, *blocks, heading=Heading(heading))
+        meta.append(Meta(Icon.PERSON, inbox_answer.author_name))
+        meta.append(Meta(Icon.MAIL, Text.of("inbox-to", name=views.sender(item))))
+    heading = Heading(Text.of("inbox-answer-heading", count=item.message_count), meta=meta)
+    answer_card = card(request, inbox_answer, views.formatted(inbox_answer.html), heading=heading)
     if request.actor.is_organiser:
         return answer_card
     return replace(answer_card, buttons=(views.write_button(), menu_button()))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from bot.features.inbox import callbacks
 from bot.features.inbox.callbacks import Topic
@@ -17,18 +17,24 @@ from bot.framework.rendered import RenderedButton
 from bot.framework.request import Context
 from bot.framework.screen import (
     Attachments,
+    Avatar,
     Block,
     Button,
-    Facts,
+    Callout,
     Heading,
+    Icon,
+    Look,
     Markup,
+    Meta,
+    Options,
     Row,
     Screen,
     ShortTime,
     Status,
     Table,
     Text,
-    Value,
+    joined,
+    lines,
     screen,
 )
 from bot.lib.parsing.rich_text import strip_html
@@ -46,6 +52,8 @@ class SubjectLink:
 
     title: Text
     show: Callback
+    kind: Text
+    """The name of its type, such as "Meeting"."""
 
 
 def find_subject_link(context: Context, subject: Subject | None) -> SubjectLink | None:
@@ -62,12 +70,13 @@ def find_subject_link(context: Context, subject: Subject | None) -> SubjectLink 
             kind=record_type.label,
             title=record_type.title(record),
         )
-        return SubjectLink(text, record_type.show(subject.id))
+        return SubjectLink(text, record_type.show(subject.id), record_type.label)
     if subject.type == "application":  # it is no `RecordType`, and its package is above this one
         paths = context.app.renderer.codec.paths
         callback_types = {path: callback_type for callback_type, path in paths.items()}
         show = callback_types["/applications/{}"](subject.id)  # type: ignore[call-arg]
-        return SubjectLink(Text("inbox-subject-application"), show)
+        name = Text("inbox-subject-application")
+        return SubjectLink(name, show, name)
     return None
 
 
@@ -113,43 +122,74 @@ def status(item: InboxItem) -> Status:
 
 def list_row(context: Context, item: InboxItem, link: SubjectLink | None) -> Row:
     subject = link.title if link else None
-    written_at = ShortTime(item.written_at, context.now)
-    details: list[Value] = [sender(item), subject, written_at, status(item)]
-    return Row(title(item), details, link=callbacks.ShowInboxItem(item.id))
+    group = Text("inbox-group-closed")
+    if item.state is ItemState.OPEN:
+        group = Text("inbox-group-open")
+    return Row(
+        title(item),
+        [joined(sender(item), ShortTime(item.written_at, context.now)), subject],
+        link=callbacks.ShowInboxItem(item.id),
+        lead=Avatar(item.name or ""),
+        group=group,
+    )
 
 
 def formatted(html: str) -> Text | None:
     return Text.of("as-is", text=Markup(html)) if html else None
 
 
-def item_heading(item: InboxItem) -> Text:
-    return Text.of("inbox-heading", sender=sender(item), count=item.message_count)
+def item_heading(item: InboxItem, link: SubjectLink | None) -> Heading:
+    """Name the sender, and below that what the item is about."""
+    meta = []
+    if link is not None:
+        meta.append(Meta(Icon.INFO, link.title))
+    if item.email_subject:
+        meta.append(Meta(Icon.MAIL, Text.of("inbox-email-subject", text=item.email_subject)))
+    return Heading(
+        Text.of("inbox-heading", sender=sender(item), count=item.message_count), meta=meta
+    )
 
 
-def item_blocks(context: Context, item: InboxItem, text: Text | None) -> list[Block | None]:
-    link = find_subject_link(context, item.subject)
-    subject_title = link.title if link else None
-    facts = {
-        "inbox-about": subject_title,
-        "inbox-written-at": item.written_at,
-        "inbox-email-subject": item.email_subject or None,
-    }
-    blocks: list[Block | None] = [Facts(facts)]
+def with_context(item: InboxItem, content: Sequence[Block | None]) -> list[Block | None]:
+    """Put an item's words between what staff must know before and after reading them."""
+    blocks: list[Block | None] = []
     if item.is_unverified:
-        blocks.append(Text("inbox-unverified"))
+        hint = Text("inbox-unverified-hint")
+        blocks.append(Callout("warning", Text("inbox-unverified"), text=hint))
     if item.quoted:
         blocks.append(Text.of("inbox-quoted", text=item.quoted))
-    blocks.append(text)
+    blocks += content
     if item.subject_type in VOTING_TYPES:
         blocks.append(Text("inbox-cannot-vote"))
     return blocks
 
 
-def answer_table(answers: Sequence[InboxAnswer]) -> Table[InboxAnswer]:
-    def to_row(answer: InboxAnswer) -> Row:
-        return Row(title(answer), [answer.author_name], link=callbacks.ShowInboxAnswer(answer.id))
+def thread(
+    context: Context, item: InboxItem, answers: Sequence[InboxAnswer]
+) -> Table[InboxItem | InboxAnswer]:
+    """Return the sender's words, unless staff wrote first, and the beginning of each answer."""
 
-    return Table(answers, to_row, caption=Text("inbox-answers"))
+    def to_row(message: InboxItem | InboxAnswer) -> Row:
+        if isinstance(message, InboxItem):
+            written_at = ShortTime(message.written_at, context.now)
+            return Row(
+                message.name or Text("person-nameless"),
+                [written_at, formatted(message.html) or title(message)],
+                lead=Avatar(message.name or ""),
+            )
+        signature = joined(message.author_name, ShortTime(message.sent_at, context.now))
+        words = shorten(strip_html(message.html), MAX_QUOTE_CHARS)
+        return Row(
+            Text.of("inbox-answer-heading", count=item.message_count),
+            [signature, words or title(message)],
+            link=callbacks.ShowInboxAnswer(message.id),
+            lead=Avatar(message.author_name or ""),
+        )
+
+    messages: list[InboxItem | InboxAnswer] = list(answers)
+    if item.html or item.files:
+        messages.insert(0, item)
+    return Table(messages, to_row, look=Look.THREAD)
 
 
 def action_buttons(item: InboxItem) -> list[Button]:
@@ -161,7 +201,7 @@ def action_buttons(item: InboxItem) -> list[Button]:
     else:
         label = Text("inbox-reopen")
     return [
-        Button(Text("inbox-answer"), callbacks.AnswerItem(item.id)),
+        Button(Text("inbox-answer"), callbacks.AnswerItem(item.id)).as_primary(),
         Button(label, callbacks.SetItemClosed(item.id, int(is_open))),
     ]
 
@@ -195,7 +235,9 @@ def filing_part(context: Context, item: InboxItem, choices: Sequence[FilingChoic
         name = None if has_one_organisation else choice.organisation.name
         link = callbacks.FileItem(item.id, choice.key)
         filed = Status(Text("inbox-filed-as"), "good") if choice.key in item.filed_keys else None
-        return Row(describe_choice(context, choice), [name, filed], link=link)
+        return Row(
+            describe_choice(context, choice), [name], link=link, lead=Icon.CHECK, status=filed
+        )
 
     return screen(Table(choices, to_row, caption=Text("inbox-file-as")))
 
@@ -211,9 +253,9 @@ def _filing_buttons(
     buttons = []
     for choice in choices:
         button = Button(choice.label, callbacks.FileItem(item.id, choice.key))
-        buttons.append(button.as_option(is_chosen=choice.key in item.filed_keys))
-    prompt = Text.of("inbox-file-as-one", name=choices[0].organisation.name, subjects=tuple(titles))
-    return screen(prompt, buttons=buttons)
+        buttons.append(replace(button, is_chosen=choice.key in item.filed_keys))
+    prompt = Text.of("inbox-file-as-one", name=choices[0].organisation.name)
+    return screen(Options(prompt, buttons, note=lines(*titles)))
 
 
 def staff_notice(context: Context, item: InboxItem, choices: Sequence[FilingChoice]) -> Screen:
@@ -230,11 +272,11 @@ def staff_notice(context: Context, item: InboxItem, choices: Sequence[FilingChoi
     # A refresh cannot edit a notice that is cut short or has files.
     live = None if is_long or item.files else show
     return screen(
-        Heading(item_heading(item)),
-        *item_blocks(context, item, text),
+        item_heading(item, find_subject_link(context, item.subject)),
+        *with_context(item, [text]),
         *filing.blocks,
         Attachments(item.files),
-        buttons=[*filing.buttons, *action_buttons(item), Button(Text("record-open"), show)],
+        buttons=[*action_buttons(item), Button(Text("record-open"), show)],
         live=live,
     )
 
@@ -291,7 +333,7 @@ def answer_notice(context: Context, item: InboxItem, answer: InboxAnswer) -> Scr
     ]
     link = find_subject_link(context, item.subject)
     if link is not None:
-        blocks.append(Facts({"inbox-about": link.title}))
+        blocks.append(Text.of("inbox-about", title=link.title))
     words = strip_html(item.html)
     if words and not item.is_unverified:
         blocks.append(Text.of("inbox-you-wrote", text=shorten(words, MAX_QUOTE_CHARS)))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from bot.features.assembly import callbacks as assembly
 from bot.features.assembly.meetings.services import list_upcoming
@@ -13,10 +13,12 @@ from bot.features.home.callbacks import ShowMenu
 from bot.features.people import callbacks as people
 from bot.features.search import rules
 from bot.framework.callbacks import Callback
+from bot.framework.feature import MenuSection
 from bot.framework.i18n import Language
+from bot.framework.menu import SECTION_ICONS, SECTION_LABELS, group_tabs, list_entries
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
-from bot.framework.screen import Text
+from bot.framework.screen import Icon, Text
 from bot.lib.parsing.matching import list_words
 
 _NEXT_MEETING_KEY = "meeting-next"
@@ -47,6 +49,9 @@ class Section:
     """Its label and its synonyms, in all languages."""
     details: str = ""
     """Other words that may be said of it."""
+    parent: str = ""
+    """The name of the menu's section, if this is one of its later tabs."""
+    icon: Icon = Icon.INFO
 
 
 def list_names(request: Request, key: str) -> str:
@@ -61,18 +66,40 @@ def list_names(request: Request, key: str) -> str:
 
 
 def list_sections(request: Request) -> list[Section]:
-    """Return the user's menu entries and the lists that are a step further."""
-    callbacks_by_key = dict(_PAGES_OUTSIDE_MENU)
-    for entry in request.app.features.menu:
-        if entry.is_visible_to(request):
-            callbacks_by_key[entry.label] = entry.callback
+    """Return the user's sections, tabs and other menu entries, and the lists a step further.
+
+    A page that goes by several names, as a section and its first tab do, is listed once.
+    """
     translate = request.app.renderer.translator.for_language(request.language)
-    sections = []
-    for key, callback in callbacks_by_key.items():
-        route = request.app.routes[type(callback)]
-        if request.has_permission(route.permission):
-            sections.append(Section(translate(key), callback, list_names(request, key)))
-    return sections
+    sections: dict[Callback, Section] = {}
+
+    def add(key: str, callback: Callback) -> None:
+        if not request.has_permission(request.app.routes[type(callback)].permission):
+            return
+        names = list_names(request, key)
+        if known := sections.get(callback):
+            sections[callback] = replace(known, names=f"{known.names} {names}")
+        else:
+            sections[callback] = Section(translate(key), callback, names)
+
+    entries = list_entries(request)
+    tabs_by_section = group_tabs(entries)
+    tabs_by_section.pop(MenuSection.HOME, None)  # its only tab has a name of its own
+    for key, callback in _PAGES_OUTSIDE_MENU.items():
+        add(key, callback)
+    for menu_section, tabs in tabs_by_section.items():
+        add(SECTION_LABELS[menu_section].key, tabs[0].callback)
+    for entry in entries:
+        add(entry.label, entry.callback)
+
+    for menu_section, tabs in tabs_by_section.items():
+        key = SECTION_LABELS[menu_section].key
+        for tab in tabs:
+            section = replace(sections[tab.callback], icon=SECTION_ICONS[menu_section])
+            if tab is not tabs[0]:
+                section = replace(section, parent=translate(key), details=list_names(request, key))
+            sections[tab.callback] = section
+    return list(sections.values())
 
 
 def _list_coming_meetings(request: Request) -> Iterator[Section]:

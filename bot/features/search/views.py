@@ -25,7 +25,22 @@ from bot.features.search.models import Contact, Entry, Hit, Kind, Void
 from bot.features.search.rules import Results
 from bot.features.search.sections import Section
 from bot.framework.callbacks import Callback
-from bot.framework.screen import Block, Heading, Row, Screen, Status, Table, Text, Value, screen
+from bot.framework.screen import (
+    Avatar,
+    Block,
+    Callout,
+    Heading,
+    Icon,
+    Lead,
+    Row,
+    Screen,
+    Status,
+    Table,
+    Text,
+    Value,
+    joined,
+    screen,
+)
 from bot.lib.parsing.matching import Term, find_passage
 from bot.lib.parsing.phone_and_email import format_phone
 from bot.lib.parsing.text_folding import fold_spelling
@@ -62,13 +77,26 @@ KIND_TEXT_KEYS = {
     Kind.ANNOUNCEMENT: "search-kind-announcement",
 }
 
+_KIND_ICONS = {
+    Kind.DECISION: Icon.DECISION,
+    Kind.DOCUMENT: Icon.FILE,
+    Kind.PROJECT: Icon.COOPERATION,
+    Kind.ACTION_ITEM: Icon.MILESTONE,
+    Kind.MEETING: Icon.CALENDAR,
+    Kind.MINUTES: Icon.FILE,
+    Kind.BALLOT: Icon.VOTE,
+    Kind.POLL: Icon.VOTE,
+    Kind.ANNOUNCEMENT: Icon.MAIL,
+}
+"""Organisations and people have their initials instead."""
+
 VOID_MARKS = {
-    Void.CANCELLED: Status(Text("search-void-cancelled"), "bad"),
-    Void.REPEALED: Status(Text("search-void-repealed"), "bad"),
-    Void.WITHDRAWN: Status(Text("search-void-withdrawn"), "bad"),
-    Void.SUPERSEDED: Status(Text("search-void-superseded"), "bad"),
+    Void.CANCELLED: Status(Text("search-void-cancelled")),
+    Void.REPEALED: Status(Text("search-void-repealed")),
+    Void.WITHDRAWN: Status(Text("search-void-withdrawn")),
+    Void.SUPERSEDED: Status(Text("search-void-superseded")),
     Void.CLOSED: Status(Text("search-void-closed")),
-    Void.LEFT: Status(Text("search-void-left"), "bad"),
+    Void.LEFT: Status(Text("search-void-left")),
 }
 
 
@@ -76,10 +104,10 @@ def results_screen(text: str, results: Results, sections: Sequence[Section]) -> 
     """Group the hits with the most words by kind, and then the others likewise."""
     if text:
         heading = Heading(Text.of("search-heading", words=_shorten(text)))
-        if_empty = Text("search-none")
+        if_empty = Callout("neutral", Text("search-none"), text=Text("search-none-hint"))
     else:
         heading = Heading(Text("search"))
-        if_empty = Text("search-hint")
+        if_empty = Callout("neutral", Text("search-what"), text=Text("search-hint"))
     if not results.hits:
         return screen(heading, if_empty, buttons=[menu_button()])
 
@@ -97,7 +125,7 @@ def results_screen(text: str, results: Results, sections: Sequence[Section]) -> 
     captions = {kind: _caption("search-group", kind, hits) for kind, hits in best_groups.items()}
     if len(best_groups) > 1 and len(best) > CHAT_PAGE_ROWS:
         # The first page cannot show all the groups, so it names them.
-        blocks.append(Text.of("lines", lines=tuple(captions.values())))
+        blocks[0] = replace(heading, summary=joined(*captions.values()))
     for kind, hits in best_groups.items():
         blocks.append(Table(hits, to_row, caption=captions[kind]))
     for kind, hits in _group_by_kind(others).items():
@@ -108,9 +136,19 @@ def results_screen(text: str, results: Results, sections: Sequence[Section]) -> 
 def hit_row(hit: Hit, results: Results, sections: Sequence[Section]) -> Row:
     """Return a hit as the screen of results shows it."""
     if hit.entry.kind is Kind.SECTION:
-        return Row(hit.entry.title, link=sections[hit.entry.id].callback)
+        section = sections[hit.entry.id]
+        return Row(hit.entry.title, [section.parent], link=section.callback, lead=section.icon)
     terms = [term for term in results.terms if term.word in hit.words_in_text]
-    return _with_void_mark(_row(hit.entry, terms), hit.entry.void)
+    row = replace(_row(hit.entry, terms), lead=_lead(hit.entry))
+    if hit.entry.void is None:
+        return row
+    return replace(row, status=VOID_MARKS[hit.entry.void])
+
+
+def _lead(entry: Entry) -> Lead:
+    if entry.kind in _KIND_ICONS:
+        return _KIND_ICONS[entry.kind]
+    return Avatar(entry.title, is_organisation=entry.kind is Kind.PARTICIPANT)
 
 
 def _group_by_kind(hits: Sequence[Hit]) -> dict[Kind, list[Hit]]:
@@ -136,12 +174,6 @@ def _shorten(text: str) -> str:
     if shortened == "…":
         return text[:MAX_TITLE_CHARS]
     return shortened
-
-
-def _with_void_mark(row: Row, void: Void | None) -> Row:
-    if void is None:
-        return row
-    return replace(row, details=[VOID_MARKS[void], *row.details])
 
 
 def _person_row(title: str, contact: Contact) -> Row:

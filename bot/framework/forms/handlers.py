@@ -12,7 +12,7 @@ from bot.framework.permissions import Permission
 from bot.framework.policies import authorise_form
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Screen, Text
+from bot.framework.screen import Capitalised, Heading, Screen, Text
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.USE_OWN_DATA)
@@ -156,7 +156,8 @@ def show_draft(request: Request, callback: callbacks.StepCallback) -> Screen:
 
 
 def _confirm_restart(_request: Request) -> Confirmation:
-    return Confirmation([Text("form-start-over-sure")], Text("form-yes-start-over"))
+    question = Heading(Text("form-start-over-sure"), summary=Text("form-answers-will-go"))
+    return Confirmation([question], Text("form-yes-start-over"))
 
 
 @routes.button(callbacks.RestartForm, refresh=show_draft, confirm=_confirm_restart)
@@ -170,7 +171,9 @@ def restart_form(request: Request, callback: callbacks.RestartForm) -> Screen:
 
 def _confirm_deletion(request: Request, callback: callbacks.DeleteDraft) -> Confirmation:
     title = request.app.forms[_get_draft(request, callback).form].form.title
-    return Confirmation([Text.of("form-delete-sure", form=title)], Text("form-yes-delete"))
+    question = Text.of("form-delete-sure", form=Capitalised(title))
+    heading = Heading(question, summary=Text("form-answers-will-go"))
+    return Confirmation([heading], Text("form-yes-delete"))
 
 
 @routes.button(callbacks.DeleteDraft, refresh=show_draft, confirm=_confirm_deletion)

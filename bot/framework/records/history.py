@@ -13,8 +13,10 @@ from bot.framework.records.declaration import CancelText, type_of
 from bot.framework.records.models import Action, Change, Holder, Record, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
+    Avatar,
     Block,
     Button,
+    Callout,
     Heading,
     Row,
     Screen,
@@ -61,7 +63,8 @@ def history_screen(request: Request, subject: Subject) -> Screen:
             if change.field is not None and change.field in questions:
                 details.append(_describe_edit(questions[change.field], change))
         time = ShortTime(change.at, request.now)
-        return Row(Text.of(title_key, at=time, name=change.author_name), details)
+        entry = Text.of(title_key, at=time, name=change.author_name)
+        return Row(entry, details, lead=Avatar(change.author_name or ""))
 
     title: str | Text
     if record is None:
@@ -71,7 +74,7 @@ def history_screen(request: Request, subject: Subject) -> Screen:
         title = record_type.title(record)
         back = record_type.show(subject.id)
 
-    blocks: list[Block] = [Heading(Text.of("history-title", title=title))]
+    blocks: list[Block] = [Heading(Text("history-title"), summary=title)]
     is_cancelled = any(change.action is Action.CANCELLED for change in changes)
     if record is not None and is_cancelled:
         blocks += responses.whom_to_call(request, record)
@@ -79,6 +82,8 @@ def history_screen(request: Request, subject: Subject) -> Screen:
     if holders:
         blocks += _describe_recall(request, holders)
     blocks.append(Table(changes, to_row))
+    if not changes:
+        blocks.append(Callout("neutral", Text("history-none"), text=Text("history-none-hint")))
 
     buttons = []
     if _has_old_values(changes) and access.may_edit(request, subject):

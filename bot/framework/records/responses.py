@@ -10,6 +10,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from enum import Enum, auto
 
+from bot.framework import dates
 from bot.framework.acting import ActingFor
 from bot.framework.feature import Task
 from bot.framework.i18n import restore_links
@@ -22,11 +23,12 @@ from bot.framework.records.models import Audience, Contact, Delivered, Record, R
 from bot.framework.request import Context, JobContext, Notification, Request
 from bot.framework.screen import (
     Aside,
+    Avatar,
     Block,
     Button,
     ButtonKind,
+    Callout,
     Column,
-    Deadline,
     Facts,
     Figure,
     Figures,
@@ -291,11 +293,16 @@ def _send_reminders(
 def _build_reminder(context: Context, record: Record, due_at: datetime) -> Screen:
     record_type = type_of(context, record)
     question = repeat_question(context, record)
+    if due_at > context.now:
+        deadline = Text.of("reminder-until", until=dates.until_time(context, due_at))
+    else:
+        day = dates.short_day(context, dates.local_day(context, due_at))
+        deadline = Text.of("reminder-late", day=day)
     addition = record_type.responding.reminder_part(context, record)
     reminder = screen(
         Heading(Text.of("reminder-title", title=record_type.title(record))),
         *question.blocks,
-        Text.of("reminder-due", type=record_type.name, at=Deadline(due_at)),
+        Text.of("reminder-due", type=record_type.name, deadline=deadline),
         buttons=[*question.buttons, Button(Text("record-open"), record_type.show(record.id))],
     )
     return reminder.append(*addition.blocks).append_buttons(*addition.buttons)
@@ -526,7 +533,7 @@ def show_as_text(request: Request, callback: callbacks.CopyAsText) -> Screen:
         if button.kind == ButtonKind.OPTION and not button.hint:  # the text lists those with one
             text += f"\n• {button.label}"
     return screen(
-        Heading(Text("record-as-text")),
+        Heading(Text("record-as-text-title"), summary=Text("record-as-text-hint")),
         Text.of("record-text", text=Linkified(text)),
         buttons=[Button(Text("form-back"), record_type.show(record.id)).as_back()],
         source=callback,
@@ -580,7 +587,8 @@ def call_list_screen(request: Request, record: Record) -> Screen:
             groups[group].append(contact)
 
     def to_row(contact: Contact) -> Row:
-        row = Row(contact.organisation, [_describe_contact(contact)])
+        avatar = Avatar(contact.organisation, is_organisation=True)
+        row = Row(contact.organisation, [_describe_contact(contact)], lead=avatar)
         response = responses_by_id.get(contact.organisation_id)
         if response is None:
             return row
@@ -589,12 +597,12 @@ def call_list_screen(request: Request, record: Record) -> Screen:
             return row
         return replace(row, buttons=[entry_button])
 
-    blocks: list[Block] = [Heading(Text.of("call-list-title", title=record_type.title(record)))]
+    blocks: list[Block] = [Heading(Text("call-list-button"), summary=record_type.title(record))]
     columns = (Column(Text("call-list-organisation")), Column(Text("call-list-contact")))
     for group, contacts in groups.items():
         blocks.append(Table(contacts, to_row, columns, caption=_CALL_GROUP_CAPTIONS[group]))
     if not any(groups.values()):
-        blocks.append(Text("call-list-empty"))
+        blocks.append(Callout("good", Text("call-list-empty"), text=Text("call-list-empty-hint")))
 
     buttons: list[Button | None] = []
     if groups[_CallGroup.SILENT] and _may_remind_by_hand(request, responses):

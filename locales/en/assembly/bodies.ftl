@@ -14,6 +14,7 @@ question-body = <b>Which body?</b> Only its members are notified.
 
 record-name-body = Body
 form-name-body = a new body
+body-form-summary = It will have its own meetings, ballots and minutes.
 form-send-body = Create
 label-body_name = Name
 question-body_name = <b>What is the body called?</b> For example, “Cluster council” or “Charter working group”.

@@ -15,6 +15,7 @@ question-body = <b>Какой орган?</b> Сообщения получат 
 
 record-name-body = Орган
 form-name-body = новый орган
+body-form-summary = У него будут свои заседания, голосования и протоколы.
 form-send-body = Создать
 label-body_name = Название
 question-body_name = <b>Как называется орган?</b> Например, «Совет кластера» или «Рабочая группа по уставу».

@@ -82,7 +82,7 @@ async def test_reply_reaches_the_inbox_and_is_answered_in_the_same_thread(
     reply = make_reply(email, "Можно ли прийти вдвоём?\n\nС уважением,\nАнна Демидова")
     reply.add_attachment(PDF, maintype="application", subtype="pdf", filename="Доверенность.pdf")
     card = await receive(cluster, inbox, reply)
-    assert "О чём: Объявление «Собрание" in card
+    assert "Объявление «Собрание" in card
     assert card.endswith("\n\nМожно ли прийти вдвоём?\n\nС уважением,\nАнна Демидова")
     assert received_files(cluster) == [PDF]
     receipt = cluster.mail.emails_to(ANNA_EMAIL)[-1]
@@ -443,7 +443,7 @@ async def test_reply_to_a_receipt_loses_the_quotation(
     for text in ("Буду", "Вдвоём"):
         await receive(cluster, inbox, make_reply(cluster.mail.emails_to(ANNA_EMAIL)[-1], text))
     assert await cluster.rows("SELECT html FROM inbox_items") == [("Буду",), ("Вдвоём",)]
-    assert "О чём: Объявление" in cluster.screen(ORGANISER).partition("В ответ на:")[0]
+    assert "Объявление" in cluster.screen(ORGANISER).partition("В ответ на:")[0]
 
 
 @pytest.mark.parametrize("way", ["reply", "forward", "absence"])

@@ -84,12 +84,12 @@ async def erase_owner(world: EmailWorld) -> None:
 
 async def test_footer_names_who_listed_the_address_until_consent(cluster: EmailWorld) -> None:
     text = email_text(last_email(cluster))
-    assert f"Ваш адрес указал(а) {users.NAMES[ORGANISER][0]}" in text
+    assert f"автор записи — {users.NAMES[ORGANISER][0]}" in text
     assert "для организации Лад" in text
     browser = await WebSite(cluster).new_client().logs_in(ANNA_EMAIL)
     await browser.presses(ru("consent-agree"))
     await send_announcement(cluster)
-    assert "Ваш адрес указал" not in email_text(last_email(cluster))
+    assert "Ваш адрес указан" not in email_text(last_email(cluster))
     assert ru("email-stop") in email_links(last_email(cluster))
 
 

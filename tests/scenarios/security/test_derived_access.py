@@ -92,7 +92,7 @@ async def test_a_former_member_gets_no_new_text(cluster: World, ending: str) -> 
     await remove_anna(cluster, ending)
     cluster.clock.tick(hours=11)
     await cluster.says(ORGANISER, "/menu")
-    await cluster.presses(ORGANISER, ru("menu-announcements"), "Старый пароль")
+    await cluster.presses(ORGANISER, ru("menu-messages"), "Старый пароль")
     await announcements.correct_announcement(cluster, "Секрет новый", ru("label-record_tell"))
     cluster.clock.tick(minutes=11)
     replies = await dispatch_callbacks(cluster, ANNA, ["no:1", "no:2"])

@@ -38,4 +38,4 @@ async def answer_item(world: World, text: str, organiser: int = ORGANISER) -> st
 
 async def open_inbox(world: World, *labels: str) -> str:
     await world.says(ORGANISER, "/menu")
-    return await world.presses(ORGANISER, ru("menu-inbox"), *labels)
+    return await world.presses(ORGANISER, ru("menu-messages"), ru("menu-inbox"), *labels)

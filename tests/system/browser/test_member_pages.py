@@ -264,7 +264,7 @@ async def test_organiser_attaches_a_file_to_an_announcement(
 ) -> None:
     page = await open_page(users.ORGANISER, width=DESKTOP_WIDTH)
     menu = page.get_by_role("navigation")
-    await menu.get_by_role("link", name=ru("menu-announcements")).click()
+    await menu.get_by_role("link", name=ru("menu-messages")).click()
     await button(page, ru("announcement-new")).click()
     await page.locator("#announcement_text").fill("Повестка в приложении")
     agenda = {"name": "Повестка.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.7 agenda"}

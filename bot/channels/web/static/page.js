@@ -83,7 +83,11 @@ function updateForm({ restore }) {
   form.querySelectorAll(".picker").forEach(updatePicker);
 }
 updateForm({ restore: true });
-document.addEventListener("input", () => updateForm({ restore: false }));
+document.addEventListener("input", ({ target }) => {
+  // Typing beside radio buttons chooses "Other"; the text would be ignored otherwise.
+  if (target.matches(".field > :is(input:not([type=file]), textarea)")) target.parentNode.querySelector("[type=radio][value='']")?.click();
+  updateForm({ restore: false });
+});
 
 function replacePage(page) {
   document.title = page.title;
@@ -95,7 +99,7 @@ function replacePage(page) {
 // For screen readers and keyboard users, focus the invalid field, the status or the heading.
 function focusContent() {
   const anchor = document.getElementById(location.hash.slice(1));
-  const target = document.querySelector("#errors, [aria-invalid]") ?? document.querySelector("#status") ?? anchor ?? document.querySelector("main h1");
+  const target = document.querySelector("#errors, [aria-invalid], .search.open [value='']") ?? document.querySelector("#status") ?? anchor ?? document.querySelector("main h1");
   if (!target.matches("input, textarea, select")) target.tabIndex = -1;
   target.focus({ preventScroll: true });
   scrollTo(0, 0);

@@ -137,6 +137,7 @@ BODY_FORM = Form(
         _days_question(BALLOT_DAYS, 1, MAX_BALLOT_DAYS, _DEFAULTS.min_ballot_days),
         _legal_force_question(_DEFAULTS.terms.legal_force),
     ),
+    summary=Text("body-form-summary"),
 )
 
 

@@ -47,9 +47,11 @@ async def test_a_text_and_one_press_send_it_to_everybody_now(cluster: World) -> 
     review = await compose_announcement(cluster)
     assert review == (
         f"Проверьте объявление для 2 организаций.\n\nТекст: {ANNOUNCEMENT_TEXT}\n"
-        "Кому: Всем участникам\nКогда: Сейчас\nС отметкой: нет"
+        "Кому: Всем участникам\nКогда: Сейчас\nС отметкой: нет\n\n"
+        "Чтобы приложить файлы, просто пришлите их."
     )
-    assert ru("label-announcement_groups") not in cluster.labels(ORGANISER), "no group is linked"
+    labels = await cluster.all_labels(ORGANISER)
+    assert ru("label-announcement_groups") not in labels, "no group is linked"
     assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
 
     await cluster.presses(ORGANISER, ru("form-send-announcement"))
@@ -69,8 +71,8 @@ async def test_double_press_after_a_restart_sends_it_once(cluster: World) -> Non
 
 async def test_a_member_cannot_announce(cluster: World) -> None:
     assert "недоступна" in await cluster.says(ANNA, "/announce")
-    await cluster.presses(ANNA, ru("menu-announcements"))
-    assert await cluster.all_labels(ANNA) == [ru("menu-button")]
+    await cluster.presses(ANNA, ru("menu-messages"))
+    assert await cluster.all_labels(ANNA) == [ru("inbox-write"), ru("menu-button")]
 
 
 async def test_everybody_reads_it_in_their_own_language(cluster: World) -> None:
@@ -237,7 +239,7 @@ async def test_only_ticked_organisations_get_it_and_can_read_it(cluster: World) 
     assert cluster.screen(ANNA) == NOTICE
     await open_card(cluster, person=BORIS)
     assert cluster.alert(BORIS) == "Это объявление адресовано не вам."
-    assert "Объявлений пока нет" in await cluster.presses(BORIS, ru("menu-announcements"))
+    assert "Объявлений пока нет" in await cluster.presses(BORIS, ru("menu-messages"))
     assert not texts(cluster, BORIS, ANNOUNCEMENT_TEXT)
 
 
@@ -329,11 +331,11 @@ async def test_now_ignores_quiet_hours(cluster: World) -> None:
 
 async def test_a_scheduled_one_is_hidden_until_it_goes_after_a_restart(cluster: World) -> None:
     card = await schedule(cluster, "03.03.2026 10:00")
-    assert "Будет отправлено: 3 марта 2026 г., вторник, 10:00 (НСК)" in card
+    assert "Запланировано\nВторник, 3 марта, 10:00" in card
     restarted = await cluster.restart()
     await wait(restarted, hours=23, minutes=59)
     await open_card(restarted, person=ANNA)
-    assert "Объявлений пока нет" in await restarted.presses(ANNA, ru("menu-announcements"))
+    assert "Объявлений пока нет" in await restarted.presses(ANNA, ru("menu-messages"))
     assert not texts(restarted, ANNA, ANNOUNCEMENT_TEXT)
     await wait(restarted, minutes=1)
     assert restarted.screen(ANNA) == NOTICE

@@ -58,7 +58,7 @@ async def test_defaults_send_it_to_everybody_after_a_review(
     await page.presses(ru("form-send-announcement"))
     await wait(cluster)
     assert (cluster.screen(ANNA), file_names(cluster, ANNA)) == (NOTICE, ["a.pdf"])
-    assert "Доставлено: 2 из 2" in await page.opens("/announcements/1")
+    assert "Доставлено 2 из 2" in await page.opens("/announcements/1")
 
 
 async def test_in_quiet_hours_the_morning_is_proposed(cluster: World, page: WebClient) -> None:
@@ -145,18 +145,19 @@ async def test_a_member_acknowledges_on_the_page(cluster: World, page: WebClient
     assert f"Прочтение отмечено: {ANNAS_ORGANISATION}" in await annas_page.presses(
         ru("announcement-acknowledge")
     )
-    assert "Ответили: 1 из 2" in await page.opens("/announcements/1")
+    assert "Ответили 1 из 2" in await page.opens("/announcements/1")
 
 
 async def test_deleting_closes_the_card(cluster: World, page: WebClient) -> None:
     await announce(cluster)
     annas_page = await telegram_user_browser(cluster, ANNA)
-    assert ANNOUNCEMENT_TEXT in await annas_page.opens("/announcements/1")
+    assert "Просим подтвердить участие." in await annas_page.opens("/announcements/1")
     await page.opens("/announcements/1")
     assert "Удалено" in await page.presses(ru("record-delete"), ru("record-delete-yes"))
 
     closed = await annas_page.opens("/announcements/1", status=httpx.codes.NOT_FOUND)
-    assert ANNOUNCEMENT_TEXT not in closed
+    assert "Собрание переносится" not in closed
+    assert "Просим подтвердить" not in closed
 
 
 async def test_cancelling_asks_for_the_reason(cluster: World, page: WebClient) -> None:

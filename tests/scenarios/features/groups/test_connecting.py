@@ -213,7 +213,7 @@ async def test_a_deleted_topic_is_reported_and_the_next_one_gets_the_card(cluste
         cluster.telegram.say(ORGANISER, command, chat_id=forum, thread_id=topic)
         await wait(cluster)
         await wait(cluster)
-        cards = [each for each in list_messages(cluster, forum) if "Ответили" in each["text"]]
+        cards = [each for each in list_messages(cluster, forum) if "Ответ" in each["text"]]
         assert [card["thread_id"] for card in cards] == [topic]
         if name == "Новости":
             cluster.telegram.delete_topic(forum, topic)
@@ -249,8 +249,8 @@ async def test_cards_follow_an_upgrade_to_a_supergroup(
     assert list_posts(cluster, supergroup, NOTICE) == [NOTICE]
     await press_in_group(cluster, supergroup, ANNA, ru("rsvp-coming"))
     await wait(cluster)
-    [card] = list_posts(cluster, supergroup, "Ответили")
-    assert "Ответили: 1 из 2" in card
+    [card] = list_posts(cluster, supergroup, "Ответ")
+    assert "Ответила 1 организация из 2" in card
     assert not texts(cluster, SECOND_ORGANISER, FAILED)
 
 
@@ -269,7 +269,7 @@ async def test_either_notice_of_an_upgrade_is_enough(
     monkeypatch.setattr(cluster.telegram, "queue_update", queue_unless_lost)
     supergroup = cluster.telegram.upgrade_to_supergroup(group, by=ORGANISER).id
     await wait(cluster)
-    assert len(list_posts(cluster, supergroup, "Ответили")) == 1
+    assert len(list_posts(cluster, supergroup, "Ответ")) == 1
 
 
 async def test_a_card_that_cannot_be_edited_is_posted_anew(cluster: World, group: int) -> None:
@@ -281,7 +281,7 @@ async def test_a_card_that_cannot_be_edited_is_posted_anew(cluster: World, group
     await cluster.presses(ANNA, ru("rsvp-coming"))
     for _ in range(2):
         await wait(cluster)
-    assert "Ответили: 1 из 2" in list_posts(cluster, group, "Ответили")[-1]
+    assert "Ответила 1 организация из 2" in list_posts(cluster, group, "Ответ")[-1]
 
 
 async def test_a_post_from_before_an_upgrade_is_listed_as_remaining(

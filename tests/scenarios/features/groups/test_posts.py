@@ -52,7 +52,7 @@ async def test_an_rsvp_is_a_pop_up_and_the_card_counts_it(cluster: World, group:
     await wait(cluster)
     await wait(cluster)
     [card] = list_posts(cluster, group)
-    assert "Ответили: 2 из 2" in card
+    assert "Ответили 2 организации из 2" in card
     assert "Для кворума достаточно" in card
     assert cluster.messages(ANNA) == private
 
@@ -81,7 +81,7 @@ async def test_a_chat_is_edited_at_most_once_in_ten_seconds(
     shown = list_posts(cluster, group)
     assert all(call.status != 429 for call in cluster.telegram.log)
     assert "Обещали быть 0 из 2" in shown[0]
-    assert "Ответили: 2 из 2" in shown[1]
+    assert "Ответили 2 организации из 2" in shown[1]
 
 
 async def test_a_correction_cancellation_and_deletion_reach_the_card(
@@ -146,7 +146,7 @@ async def test_a_poll_is_answered_and_its_result_is_a_post(cluster: World, group
     await wait(cluster)
     await wait(cluster)
     card, result = list_posts(cluster, group)
-    assert "Ответили: 1 из 2" in card
+    assert "Ответила 1 организация из 2" in card
     assert "Впереди вариант «вт, 10 марта" in result
 
 
@@ -159,7 +159,7 @@ async def test_a_vote_is_cast_in_private_and_its_result_is_a_post(
     await cluster.presses(ANNA, ru("ballot-choice-for"))
     await wait(cluster)
     [card] = list_posts(cluster, group)
-    assert "Проголосовали: 1 из 2" in card
+    assert "Проголосовала 1 организация из 2" in card
     await cluster.presses(BORIS, ru("ballot-choice-for"))
     await absentee.reach_deadline(cluster, vote)
     await wait(cluster)
@@ -225,7 +225,7 @@ async def test_a_reached_milestone_is_posted_with_the_mornings_news(
     cluster: World, group: int
 ) -> None:
     await reach_milestone(cluster)
-    assert list_posts(cluster, group) == ["Веха пройдена: Устав готов"]
+    assert list_posts(cluster, group) == ["Мероприятие выполнено: Устав готов"]
     await cluster.presses(ORGANISER, ru("action-reopen"))
     await wait(cluster)
     assert list_posts(cluster, group) == []
@@ -390,4 +390,4 @@ async def test_a_deleted_card_is_posted_anew_after_an_edit(
     await wait(cluster, minutes=11)
     [card] = list_posts(cluster, group)
     assert shown in card
-    assert "Ответили" in card
+    assert "Ответ" in card

@@ -28,8 +28,8 @@ async def test_reply_is_filed_as_an_rsvp_and_a_wrong_press_is_corrected(cluster:
     await call_meeting(cluster)
     await reply_to_newest(cluster, ANNA, "Буду")
     await let_staff_hear(cluster)
-    assert "закрыто" in await cluster.presses(ORGANISER, ru("rsvp-not_coming"))
-    assert "Записано: Буду" in await cluster.presses(ORGANISER, ru("rsvp-coming"))
+    assert "Закрыто" in await cluster.presses(ORGANISER, ru("rsvp-not_coming"))
+    assert "Записано\nБуду" in await cluster.presses(ORGANISER, ru("rsvp-coming"))
     assert await cluster.rows(RSVPS) == [("coming",)]
     assert await cluster.rows(RESPONSES) == [("meeting", 1)]
     assert "Новых сообщений нет" in await open_inbox(cluster)
@@ -63,7 +63,7 @@ async def test_later_reply_replaces_their_own_poll_answer(cluster: World) -> Non
     cluster.clock.tick(minutes=1)
     await reply_to_newest(cluster, ANNA, "Нет, лучше на воздухе")
     await let_staff_hear(cluster)
-    assert "Записано: В парке" in await cluster.presses(ORGANISER, "В парке")
+    assert "Записано\nВ парке" in await cluster.presses(ORGANISER, "В парке")
     assert await cluster.rows(RESPONSES) == [("poll", 1)]
     assert "В парке" in await cluster.presses(
         ORGANISER,
@@ -188,7 +188,7 @@ async def test_filed_comment_is_never_doubled_and_goes_with_its_item(cluster: Wo
     await reply_to_newest(cluster, ANNA, "Замечания в файле")
     file = pdf("Договор.pdf")
     await cluster.sends_file(ANNA, file.name, file.content, mime=file.mime)
-    assert "О чём: Обсуждение: Стратегия" in await let_staff_hear(cluster)
+    assert "Обсуждение: Стратегия" in await let_staff_hear(cluster)
     await cluster.presses(ORGANISER, ru("review-no-comments"), UNDO)
     assert await cluster.rows(RESPONSES) == []
     await cluster.presses(ORGANISER, ru("record-name-comment"), UNDO, ru("record-name-comment"))

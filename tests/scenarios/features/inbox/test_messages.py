@@ -52,7 +52,7 @@ async def test_reply_reaches_staff_with_its_subject_and_the_answer_comes_back(
     for organiser in (ORGANISER, SECOND_ORGANISER):
         notice = await let_staff_hear(cluster, organiser)
         assert re.match("Пишет Борис Заречный, ООО «Обь-Имплант»", notice)
-        assert "О чём: Объявление «Собрание переносится" in notice
+        assert "Объявление «Собрание переносится" in notice
         assert len(texts(cluster, organiser, QUESTION)) == 1
     await answer_item(cluster, "Можно.")
     answer = cluster.screen(ANNA)
@@ -60,11 +60,11 @@ async def test_reply_reaches_staff_with_its_subject_and_the_answer_comes_back(
     assert QUESTION in answer
     assert "Ольга" not in answer
     await wait(cluster, seconds=30)
-    assert "закрыто" in cluster.screen(SECOND_ORGANISER)
+    assert "Закрыто" in cluster.screen(SECOND_ORGANISER)
 
     assert await reply_to_newest(cluster, ANNA, "А втроём?") == SENT
     notice = await let_staff_hear(cluster)
-    assert all(words in notice for words in ("А втроём?", "Можно.", "О чём: Объявление"))
+    assert all(words in notice for words in ("А втроём?", "Можно.", "Объявление"))
     await reply_to_newest(cluster, ORGANISER, "И втроём.")
     assert "И втроём." in cluster.screen(ANNA)
 
@@ -76,7 +76,7 @@ async def test_open_items_are_a_task_until_closed_and_can_be_reopened(cluster: W
     receipts = texts(cluster, ANNA)
     await cluster.presses(ORGANISER, QUESTION, ru("inbox-close"))
     await let_staff_hear(cluster)
-    assert not texts(cluster, SECOND_ORGANISER, QUESTION), "it was dealt with first"
+    assert not texts(cluster, SECOND_ORGANISER, "Пишет"), "it was dealt with first"
     assert "ждёт ответа" not in await cluster.says(SECOND_ORGANISER, "/desk")
     await cluster.presses(ORGANISER, ru("inbox-reopen"))
     assert "1 сообщение ждёт ответа" in await cluster.says(SECOND_ORGANISER, "/desk")
@@ -109,7 +109,7 @@ async def test_recording_reaches_staff_in_the_chat(
     await cluster.settle()
     if not is_reply:
         await cluster.presses(ANNA, SEND)
-    assert ("О чём: Объявление" in await let_staff_hear(cluster)) is is_reply
+    assert ("Объявление" in await let_staff_hear(cluster)) is is_reply
     assert [m[kind] for m in cluster.messages(ORGANISER) if m.get(kind)] == [sent.content[kind]]
 
 
@@ -166,7 +166,7 @@ async def test_files_beyond_ten_go_on_in_a_second_item(cluster: World) -> None:
     await let_staff_hear(cluster)
     await wait(cluster, seconds=30)
     assert len(file_names(cluster, ORGANISER)) == 12
-    assert len(texts(cluster, ORGANISER, "О чём: Объявление")) == 2
+    assert len(texts(cluster, ORGANISER, "Объявление «")) == 2
 
 
 @pytest.mark.parametrize("way", ["reply", "alone", "form"])
@@ -256,7 +256,7 @@ async def test_a_written_message_is_sent_at_once_and_what_follows_joins_it(
 
     await let_staff_hear(cluster)
 
-    [notice] = texts(cluster, ORGANISER, "О чём: Объявление")
+    [notice] = texts(cluster, ORGANISER, "Объявление «")
     assert QUESTION in notice
     assert file_names(cluster, ORGANISER) == [file.name]
 
@@ -381,7 +381,7 @@ async def test_held_voice_goes_with_a_yes_or_a_reply(cluster: World, way: str, t
     await cluster.settle()
     assert cluster.screen(ANNA) == SENT
     notice = await let_staff_hear(cluster)
-    assert ("О чём: Объявление" in notice) is (way == "to notice")
+    assert ("Объявление" in notice) is (way == "to notice")
     assert (text in notice) is (text in {"Срочно", "См. выше"})
     assert sum(bool(each.get("voice")) for each in cluster.messages(ORGANISER)) == 1
     assert len(texts(cluster, ORGANISER, "Пишет")) == 1

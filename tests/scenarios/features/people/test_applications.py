@@ -267,7 +267,7 @@ async def test_question_to_the_applicant_is_answered_through_the_inbox(cluster: 
     cluster.telegram.say(APPLICANT, "В Бердске", reply_to=question["message_id"])
     await cluster.settle()
     assert "В Бердске" in await let_staff_hear(cluster, SECOND_ORGANISER)
-    assert "О чём: Заявка" in cluster.screen(SECOND_ORGANISER)
+    assert "Заявка" in cluster.screen(SECOND_ORGANISER)
 
 
 async def test_staff_find_pending_applications_under_a_tab_that_counts_them(cluster: World) -> None:

@@ -79,7 +79,7 @@ async def test_forgotten_item_is_reminded_of_twice_and_then_reaches_staff(cluste
     owner, other, staff = await list_messages_of_days(cluster, 60, OWNER, OTHER, ORGANISER)
 
     assert [text.partition("\n")[0] for text in owner] == ["Напоминание: Справка"] * 2
-    assert "ещё не сообщила о выполнении. Срок: " in owner[0]
+    assert "ещё не сообщила о выполнении. Ждём до " in owner[0]
     assert other == staff == []
     assert "Не отчиталась 1 организация\nСправка · срок прошёл" in await cluster.says(
         ORGANISER, "/desk"

@@ -122,7 +122,7 @@ async def test_the_chat_finds_only_what_the_person_may_open(cluster: World, pers
     for word in READERS:
         cluster.clock.tick(minutes=3)
         results = await cluster.says(person, word)
-        is_found = re.search(r"(?m): \d+$", results) is not None
+        is_found = re.search(r"(?m) \(\d+\)$", results) is not None
         is_staff_search = is_found and person == ORGANISER
         assert ("никому не отправлено" in results) != is_staff_search
         if is_found:

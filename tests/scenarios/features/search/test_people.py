@@ -49,7 +49,7 @@ async def test_only_staff_find_a_person_by_any_detail(cluster: World) -> None:
     for text in DETAILS:
         assert NAME in await cluster.says(ORGANISER, text), text
         page = await staff.searches(text)
-        assert f"{ru('search-kind-person')}: 1" in page, text
+        assert f"{ru('search-kind-person')} (1)" in page, text
         assert ru("search-partial") not in page, text
         if "Анне" not in text:
             assert ru("search-none") in await member.searches(text), text

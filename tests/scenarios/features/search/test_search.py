@@ -74,7 +74,7 @@ async def test_any_form_of_a_word_finds_every_decision(cluster: World, text: str
     browser = await telegram_user_browser(cluster, MEMBER)
     await browser.opens("/meetings")
     for results in (await read_all_pages(cluster, MEMBER), await browser.searches(text)):
-        assert "Решения: 5" in results
+        assert "Решения (5)" in results
         assert all(decision in results for decision in DECISIONS)
 
 
@@ -175,14 +175,14 @@ async def test_results_are_grouped_by_kind_and_quote_the_passage(cluster: World)
     await cluster.says(MEMBER, "выставка")
     results = await read_all_pages(cluster, MEMBER)
     for group, passage in {
-        "Документы: 1": "Положение\nРасходы на выставки делятся поровну.",
-        "Проекты: 1": "Общий стенд на выставке",
-        "Собрания: 1": "Выставка в Казани",
-        "Опросы: 1": "На выставку",
-        "Объявления: 1": "Заявки на выставку принимаем до среды.",
+        "Документы (1)": "Положение\nРасходы на выставки делятся поровну.",
+        "Проекты (1)": "Общий стенд на выставке",
+        "Собрания (1)": "Выставка в Казани",
+        "Опросы (1)": "На выставку",
+        "Объявления (1)": "Заявки на выставку принимаем до среды.",
     }.items():
         assert passage in results.partition(f"{group}\n• ")[2].partition("\n\n")[0]
-    assert "Протоколы: 9" in await cluster.says(MEMBER, "отчёты комиссий")
+    assert "Протоколы (9)" in await cluster.says(MEMBER, "отчёты комиссий")
 
 
 async def test_results_stay_and_keep_their_own_words(cluster: World) -> None:
@@ -220,7 +220,7 @@ async def test_search_follows_a_correction(cluster: World) -> None:
     await cluster.says(ORGANISER, "Привезли жёлтые шезлонги")
     await cluster.presses(ORGANISER, ru("record-save"))
     assert "Объявления" not in await cluster.says(ORGANISER, "тренажёры")
-    assert "Объявления: 1" in await cluster.says(ORGANISER, "желтый шезлонг")
+    assert "Объявления (1)" in await cluster.says(ORGANISER, "желтый шезлонг")
 
 
 async def test_english_words_are_stemmed_too(cluster: World) -> None:
@@ -228,7 +228,7 @@ async def test_english_words_are_stemmed_too(cluster: World) -> None:
     await cluster.says(MEMBER, "/language")
     await cluster.presses(MEMBER, ru("language-en"))
     results = await cluster.says(MEMBER, "company delivery")
-    assert "Announcements: 1" in results
+    assert "Announcements (1)" in results
     assert en("inbox-send", count=1) in cluster.labels(MEMBER)
 
 
@@ -269,16 +269,16 @@ async def test_a_sum_is_found_with_or_without_spaces(cluster: World) -> None:
     for text in ("Взнос 120 000 рублей", "Аренда 120000 рублей", "Зал на 120 мест"):
         await send_announcement(cluster, text)
     for text in ("120000", "120 000"):
-        assert "Объявления: 2" in await cluster.says(MEMBER, text)
+        assert "Объявления (2)" in await cluster.says(MEMBER, text)
 
 
 async def test_asking_what_was_decided_finds_decisions(cluster: World) -> None:
     results = await cluster.says(MEMBER, "что решили по томографу")
-    assert "Решения: 5" in results
+    assert "Решения (5)" in results
     assert "Всех слов сразу" not in results
 
 
 async def test_a_word_in_any_spelling_is_a_query(cluster: World) -> None:
     await send_announcement(cluster, "По\u00adстав\u00adка йода")
     for text in ("по\u00adставка", "поста\u0301вка", "и\u0306од", "пocтaвкa"):
-        assert "Объявления: 1" in await cluster.says(MEMBER, text), text
+        assert "Объявления (1)" in await cluster.says(MEMBER, text), text

@@ -193,7 +193,7 @@ async def test_results_that_match_well_stand_last_under_a_message(cluster: World
     assert cluster.labels(MEMBER)[-1].startswith("Счёт за аренду")
 
     await cluster.says(MEMBER, "мы не видели новостей кластера, выпуска")
-    assert "Объявления: 12" in await cluster.presses(MEMBER, ru("search-show-results"))
+    assert "Объявления (12)" in await cluster.presses(MEMBER, ru("search-show-results"))
 
 
 async def test_a_query_is_searched_for_while_an_answer_is_awaited(cluster: World) -> None:

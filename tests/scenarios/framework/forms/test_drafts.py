@@ -272,7 +272,7 @@ async def test_saved_draft_can_be_deleted(world: World) -> None:
     await world.presses(APPLICANT, ru("menu-apply"))
     await world.says(APPLICANT, users.participant(3).inn)
     assert "ответы сохранены в черновике" in await world.says(APPLICANT, ru("form-cancel").lower())
-    assert "Удалить черновик: заявка организации?" in await world.presses(
+    assert "Удалить черновик «Заявка организации»?" in await world.presses(
         APPLICANT, ru("form-delete")
     )
     assert "Черновик удалён" in await world.presses(APPLICANT, ru("form-yes-delete"))

@@ -137,7 +137,7 @@ async def test_the_files_of_a_deleted_record_go_too(cluster: World) -> None:
     await announce(cluster, files=("payroll.pdf",))
     await open_card(cluster, "payroll.pdf", person=ANNA)
     assert await is_stored(cluster)
-    assert "Файлы: payroll.pdf" in await open_card(cluster, ru("record-delete"))
+    assert "удалятся файлы: payroll.pdf" in await open_card(cluster, ru("record-delete"))
     await cluster.presses(ORGANISER, ru("record-delete-yes"))
     await wait(cluster)
     assert file_names(cluster, ANNA) == []

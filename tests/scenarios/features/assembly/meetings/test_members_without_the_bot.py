@@ -22,7 +22,7 @@ from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.steps.voting import enter_vote, open_card
 from tests.support.users import ORGANISER
 
-WHOM_TO_CALL = "Позвоните тем, до кого не доходят сообщения: 1\nДельта: Ким Олег, +7"
+WHOM_TO_CALL = "Позвоните: сообщения не доходят до 1 организации\nДельта: Ким Олег, +7"
 
 
 @pytest.fixture
