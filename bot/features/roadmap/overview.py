@@ -10,7 +10,6 @@ from bot.features.roadmap import callbacks, rules, views
 from bot.features.roadmap.lateness import visible_stages
 from bot.features.roadmap.models import ActionItem, Stage, State
 from bot.framework.chat_layout import shorten_label
-from bot.framework.dates import short_day
 from bot.framework.forms.questions import list_participants
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Request
@@ -23,6 +22,7 @@ from bot.framework.screen import (
     Figures,
     Look,
     Row,
+    ShortDate,
     Table,
     Text,
     Value,
@@ -70,7 +70,10 @@ def figures(request: Request, milestones: Sequence[ActionItem]) -> Figures:
 
 
 def _date_figure(request: Request, label: Text, milestone: ActionItem) -> Figure:
-    return Figure(label, short_day(request, milestone.due), note=milestone.text)
+    figure = Figure(label, ShortDate(milestone.due, "d MMMM"), note=milestone.text)
+    if milestone.due.year != request.today.year:
+        return replace(figure, unit=str(milestone.due.year))
+    return figure
 
 
 def _under_way_figure(request: Request, milestones: Sequence[ActionItem]) -> Figure:
