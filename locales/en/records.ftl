@@ -10,7 +10,6 @@ record-posted = posted
 record-post-failed = not posted
 record-files = Files
 record-file-is-deleted = This file has been deleted.
-record-progress = { $done } of { $total }
 record-delivered = Delivered
 record-answered = Answered
 

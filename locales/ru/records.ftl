@@ -10,7 +10,6 @@ record-posted = опубликовано
 record-post-failed = не опубликовано
 record-files = Файлы
 record-file-is-deleted = Этот файл удалён.
-record-progress = { $done } из { $total }
 record-delivered = Доставлено
 record-answered = Ответили
 
