@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+from collections.abc import Sequence
 from dataclasses import asdict
 from datetime import date
 
@@ -57,6 +59,15 @@ class ActionItemRepository(Repository):
     def list_current(self, since: date) -> list[ActionItem]:
         """Return done milestones, and the published items that are open or due from `since`."""
         return self._sql.list_of("list_current_action_items", ActionItem, since=since)
+
+    def list_assignment_ids(self) -> list[int]:
+        """Return the published items but the road map's own milestones, the open ones first."""
+        return [row[0] for row in self._sql.all("list_assignment_ids")]
+
+    def get_many(self, item_ids: Sequence[int]) -> dict[int, ActionItem]:
+        ids = json.dumps(list(item_ids))
+        items = self._sql.list_of("list_action_items_among", ActionItem, ids=ids)
+        return {item.id: item for item in items}
 
     def list_to_tell(self) -> list[ActionItem]:
         """Return the published items that are open, or of whose end nobody has been told."""

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import json
 import re
+from collections import Counter
 from collections.abc import Collection, Iterable
 from dataclasses import asdict, astuple, replace
 from datetime import datetime
 from typing import Any
 
 from bot.features.assembly.models import (
+    UNDISCLOSED,
     Ballot,
     BallotBox,
     BallotSubjectKind,
@@ -18,6 +20,7 @@ from bot.features.assembly.models import (
     PaperCount,
     RollEntry,
     Vote,
+    VoteTotals,
     VotingTerms,
 )
 from bot.lib.refusal import Refusal
@@ -149,6 +152,20 @@ class VoteRepository(Repository):
         roll = self._sql.list_of("list_part_of_ballot_roll", _to_roll_entry, **params)
         votes = self._sql.list_of("list_part_of_votes", Vote, person_id=person_id, **params)
         return BallotBox(tuple(roll), {vote.organisation_id: vote for vote in votes})
+
+    def load_totals(self, ballot_ids: Collection[int]) -> dict[int, VoteTotals]:
+        """Return the sums of these opened ballots by id, without loading their votes one by one."""
+        ids = json.dumps(list(ballot_ids))
+        choices: dict[int, Counter[str]] = {ballot_id: Counter() for ballot_id in ballot_ids}
+        for ballot_id, choice, total in self._sql.all("list_vote_totals", ids=ids):
+            if choice != UNDISCLOSED:
+                choices[ballot_id][choice] = total
+        for ballot_id, content in self._sql.all("list_secret_votes_among", ids=ids):
+            choices[ballot_id] = Counter(json.loads(content).values())
+        totals = dict.fromkeys(ballot_ids, VoteTotals({}, eligible=0, took_part=0))
+        for ballot_id, eligible, took_part in self._sql.all("list_turnouts", ids=ids):
+            totals[ballot_id] = VoteTotals(choices[ballot_id], eligible, took_part)
+        return totals
 
     def count_turnout(self, ballot_id: int) -> tuple[int, int]:
         """Return how many organisations have voted, and how many have a vote."""

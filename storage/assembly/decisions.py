@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Sequence
 from dataclasses import asdict
 from datetime import date
@@ -9,7 +10,7 @@ from functools import partial
 from operator import attrgetter
 from typing import Any
 
-from bot.features.assembly.models import Ballot, Decision, Dissent
+from bot.features.assembly.models import Ballot, Decision, Dissent, RegisterEntry
 from storage.assembly.ballots import ballot_from_row
 from storage.sql import Repository, from_row
 
@@ -67,18 +68,32 @@ class DecisionRepository(Repository):
         to_decision = partial(from_row, Decision, ballot=None)
         return self._sql.list_of("list_all_typed_decisions", to_decision)
 
-    def list_all(self) -> list[Decision]:
+    def list_entries(self) -> list[RegisterEntry]:
         """Return the whole register: the latest meeting first, and its decisions by clause."""
+        entries = self._sql.list_of("list_register_entries", _to_entry)
+        entries.sort(key=attrgetter("position", "id"))
+        entries.sort(key=attrgetter("decided_on", "meeting_id"), reverse=True)
+        return entries
+
+    def get_many(self, decision_ids: Sequence[int]) -> dict[int, Decision]:
+        """Return these decisions by id, in the given order."""
+        ids = json.dumps(list(decision_ids))
         ballots: dict[int, Ballot] = {}
-        for ballot in self._sql.list_of("list_ballots_of_decisions", ballot_from_row):
+        for ballot in self._sql.list_of("list_ballots_of_decisions", ballot_from_row, ids=ids):
             ballots[ballot.id] = ballot
-        decisions = self._sql.list_of(
-            "list_decisions",
-            lambda row: from_row(Decision, row, ballot=ballots.get(row["ballot_id"])),
-        )
-        decisions.sort(key=attrgetter("position", "id"))
-        decisions.sort(key=attrgetter("decided_on", "meeting_id"), reverse=True)
-        return decisions
+        decisions = {}
+        for row in self._sql.all("list_decisions", ids=ids):
+            decisions[row["id"]] = from_row(Decision, row, ballot=ballots.get(row["ballot_id"]))
+        return {decision_id: decisions[decision_id] for decision_id in decision_ids}
+
+    def list_all(self) -> list[Decision]:
+        """Return every decision, in the order of `list_entries`. That is too slow for a page."""
+        ids = [entry.id for entry in self.list_entries()]
+        return list(self.get_many(ids).values())
+
+    def list_ids_with_dissents(self, decision_ids: Sequence[int]) -> set[int]:
+        rows = self._sql.all("list_decisions_with_dissents", ids=json.dumps(list(decision_ids)))
+        return {row[0] for row in rows}
 
     def list_latest(self, limit: int) -> list[Decision]:
         """Return the decisions in force that were registered last, the newest first."""
@@ -89,6 +104,14 @@ class DecisionRepository(Repository):
         if row["ballot_id"] is not None:
             ballot = self._sql.find("find_ballot", ballot_from_row, id=row["ballot_id"])
         return from_row(Decision, row, ballot=ballot)
+
+
+def _to_entry(row: Any) -> RegisterEntry:  # noqa: ANN401 - untyped database row
+    decision_id, meeting_id, body_id, day, clause, ballot_id = row
+    decided_on = date.fromisoformat(day)
+    return RegisterEntry(
+        decision_id, meeting_id, body_id, decided_on, clause, ballot_id is not None
+    )
 
 
 class DissentRepository(Repository):

@@ -80,6 +80,22 @@ ORDER BY name, organisation_id;
 SELECT (SELECT count(*) FROM votes WHERE ballot_id = :ballot_id) AS voted,
     (SELECT count(*) FROM ballot_rolls WHERE ballot_id = :ballot_id AND is_left_out = 0) AS eligible;
 
+-- name: list_turnouts
+-- For each ballot in the JSON array :ids, count who has a vote, and who of them voted or was in the hall.
+SELECT r.ballot_id, count(*) AS eligible, count(CASE WHEN r.is_present = 1 OR v.ballot_id IS NOT NULL THEN 1 END) AS took_part
+FROM ballot_rolls r LEFT JOIN votes v ON v.ballot_id = r.ballot_id AND v.organisation_id = r.organisation_id
+WHERE r.ballot_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND r.is_left_out = 0
+GROUP BY r.ballot_id;
+
+-- name: list_vote_totals
+-- Count the votes for each choice of the ballots in the JSON array :ids. Secret choices are not in this table.
+SELECT ballot_id, choice, count(*) AS total FROM votes
+WHERE ballot_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) GROUP BY ballot_id, choice;
+
+-- name: list_secret_votes_among
+-- List the choices of the secret ballots in the JSON array :ids.
+SELECT ballot_id, choices FROM secret_votes WHERE ballot_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
+
 -- name: update_roll_presence!
 -- Mark the organisations in the JSON array :ids as present or absent on a ballot's roll.
 UPDATE ballot_rolls SET is_present = :is_present

@@ -42,15 +42,27 @@ WHERE i.meeting_id = :meeting_id ORDER BY d.id;
 -- List the decisions that were typed at any meeting.
 SELECT * FROM cited_decisions WHERE ballot_id IS NULL;
 
+-- name: list_register_entries
+-- List what is needed to sort and filter all decisions.
+-- Full scan: the register is sorted whole.
+SELECT id, meeting_id, body_id, decided_on, clause, ballot_id FROM cited_decisions;
+
 -- name: list_ballots_of_decisions
--- List the ballots that have a decision.
--- Full scan: the register is shown and searched whole.
-SELECT b.* FROM decisions d JOIN ballots b ON b.id = d.ballot_id;
+-- List the ballots of the decisions in the JSON array :ids.
+SELECT b.* FROM decisions d JOIN ballots b ON b.id = d.ballot_id
+WHERE d.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
 -- name: list_decisions
--- List all decisions.
--- Full scan: the register is shown and searched whole.
-SELECT * FROM cited_decisions;
+-- List the decisions in the JSON array :ids.
+SELECT * FROM cited_decisions WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
+
+-- name: list_decisions_with_dissents
+-- List those of the decisions in the JSON array :ids from which somebody dissents.
+SELECT d.id FROM decisions d
+WHERE d.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND (
+    EXISTS (SELECT 1 FROM dissents s WHERE s.ballot_id = d.ballot_id)
+    OR EXISTS (SELECT 1 FROM dissents s WHERE s.agenda_item_id = d.agenda_item_id)
+);
 
 -- name: list_latest_decisions
 -- List the decisions that were registered last and have not been repealed, the newest first.

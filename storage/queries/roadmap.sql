@@ -46,6 +46,18 @@ WHERE published_on IS NOT NULL
     AND (state = 'open' OR due >= :since OR (state = 'done' AND (phase IS NOT NULL OR project_id IS NOT NULL)))
 ORDER BY due, id;
 
+-- name: list_assignment_ids
+-- List the published items that were given at a meeting or are no milestones, without cancelled ones: first the open
+-- ones by due date, then the others with the latest first.
+-- Full scan: the list has those of all years.
+SELECT id FROM action_items
+WHERE published_on IS NOT NULL AND state <> 'cancelled' AND (agenda_item_id IS NOT NULL OR (phase IS NULL AND project_id IS NULL))
+ORDER BY state <> 'open', CASE state WHEN 'open' THEN due ELSE '' END, due DESC, id;
+
+-- name: list_action_items_among
+-- List the action items in the JSON array :ids.
+SELECT * FROM action_items_with_assignees WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
+
 -- name: list_action_items_to_tell
 -- List the published action items that are open, or of whose end nobody has been told, by due date.
 -- Full scan: only a job runs it, after a change and once a day.

@@ -521,6 +521,14 @@ class ShowDecisions(Callback, tag="decs"):
     pass
 
 
+class ShowBodyDecisions(Callback, tag="bodydecs"):
+    body_id: int
+
+
+class ShowAllActionItems(Callback, tag="allacts"):
+    pass
+
+
 class ShowDecision(Callback, tag="dec"):
     decision_id: int
 

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from enum import StrEnum
+from typing import NamedTuple
 
 ASSEMBLY_ID = 1
 """The id of the general assembly, which is built in."""
@@ -659,6 +660,17 @@ class BallotBox:
 
 
 @dataclass(frozen=True)
+class VoteTotals:
+    """The sums of a ballot box, which are enough to count it."""
+
+    choices: Mapping[str, int]
+    """How many votes each choice has."""
+    eligible: int
+    took_part: int
+    """How many of the eligible voted or were in the hall."""
+
+
+@dataclass(frozen=True)
 class Outcome:
     """A verdict and the figures behind it."""
 
@@ -733,9 +745,29 @@ class Decision:
     @property
     def position(self) -> tuple[int, ...]:
         """The key that sorts the decisions of one meeting as its minutes do."""
-        if self.clause is None:
-            return (self.id,)
-        return tuple(int(number) for number in self.clause.split("."))
+        return _position_in_minutes(self.id, self.clause)
+
+
+class RegisterEntry(NamedTuple):
+    """Enough of a `Decision` to sort and filter the register without loading its words."""
+
+    id: int
+    meeting_id: int
+    body_id: int
+    decided_on: date
+    clause: str | None
+    is_voted: bool
+
+    @property
+    def position(self) -> tuple[int, ...]:
+        """As `Decision.position`."""
+        return _position_in_minutes(self.id, self.clause)
+
+
+def _position_in_minutes(decision_id: int, clause: str | None) -> tuple[int, ...]:
+    if clause is None:
+        return (decision_id,)
+    return tuple(int(number) for number in clause.split("."))
 
 
 @dataclass(frozen=True)

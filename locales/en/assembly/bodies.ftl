@@ -1,14 +1,17 @@
 # Bodies: the general assembly, a council, a working group.
 
-bodies = Bodies and rules
+bodies = Bodies
+bodies-only-assembly = So far there is only the general assembly
 bodies-hint = A council or a working group has its own members and rules: only its members are invited, and they make its quorum.
-body-new = New body
+body-new = Create a body
 body-size = { $count ->
         [0] no members yet
         [one] { $count } organisation
        *[other] { $count } organisations
     }
-body-dissolved = dissolved
+body-dissolved = Dissolved
+body-of-all = all participants of the cluster
+body-is-elected = elected
 label-body = Body
 question-body = <b>Which body?</b> Only its members are notified.
 
@@ -21,6 +24,7 @@ question-body_name = <b>What is the body called?</b> For example, “Cluster cou
 field-body_name = <b>Name</b> For example, “Cluster council” or “Charter working group”.
 label-body_members = Members
 question-body_members = <b>Who is on it?</b> Tick the organisations. If they are to be elected, tick none.
+field-body_members = <b>Members</b> If they are to be elected, tick none.
 label-body_quorum = Quorum
 question-body_quorum = <b>How many of the organisations with a vote must take part?</b>
 body-quorum-gte_half = At least half
@@ -49,12 +53,19 @@ body-legal-force-founding_preparatory = Preparing the founding
 body-legal-force-statutory = Under the charter
 body-charter-note = For a body under a charter we propose the quorum “More than half” (Russian Law No. 7-FZ, art. 29): check it against the charter, and change it if need be. Every result is final only when its minutes are signed.
 
-body-dissolved-because = <b>This body is dissolved.</b> Reason: { $reason }
-body-list-register = <b>Members:</b> all { $count } participants of the cluster, { $voters } of them with a vote.
-body-member-elected = elected on { $day }
-body-member-by-elected = elected at a by-election on { $day }
-body-member-added = added by the organisers
-body-list-empty = <b>It has no members yet.</b> They can be elected, or listed by the organisers.
+body-dissolved-because = The reason given: { $reason }
+body-cancelled-title = This body is dissolved
+body-list-register = Every participant of the cluster belongs to it.
+body-voters = { $count ->
+        [0] Nobody has a vote yet
+       *[other] { $count } with a vote
+    }
+body-member-elected = Elected on { $day }
+body-member-by-elected = Elected at a by-election on { $day }
+body-member-added = Added by the organisers
+body-list-empty = It has no members yet
+body-list-empty-hint = Hold an election, or press “Edit” and tick the organisations.
+body-rules = Rules
 body-rule-quorum = { $rule ->
        *[gte_half] The quorum is at least half of the voters
         [gt_half] The quorum is more than half of the voters
@@ -88,10 +99,11 @@ body-rule-force = { $force ->
         [statutory] The body acts under a charter: every result is final only when its minutes are signed.
     }
 body-meetings = Meetings and minutes
-body-meetings-title = { $name }: meetings and minutes
-body-meetings-none = It has had no meetings or absentee votes yet.
+body-meetings-none = It has had no meetings or absentee votes yet
+body-meetings-none-hint = They will be here, with their minutes.
+body-meeting = meeting
 body-absentee-vote = absentee vote
-body-meeting-cancelled = cancelled
+body-meeting-cancelled = Cancelled
 body-meeting-minutes = minutes No. { $number }
 body-call-meeting = Call a meeting
 body-repeat-meeting = Like the last one

@@ -1,15 +1,18 @@
 # Bodies: the general assembly, a council, a working group.
 
-bodies = Органы и правила
+bodies = Органы
+bodies-only-assembly = Пока есть только общее собрание
 bodies-hint = У совета или рабочей группы свой состав и свои правила: на их заседания зовут только их членов, и кворум считается от них.
-body-new = Новый орган
+body-new = Создать орган
 body-size = { $count ->
         [0] состав не определён
         [one] { $count } организация
         [few] { $count } организации
        *[many] { $count } организаций
     }
-body-dissolved = распущен
+body-dissolved = Распущен
+body-of-all = все участники кластера
+body-is-elected = состав избран
 label-body = Орган
 question-body = <b>Какой орган?</b> Сообщения получат только его члены.
 
@@ -22,6 +25,7 @@ question-body_name = <b>Как называется орган?</b> Наприм
 field-body_name = <b>Название</b> Например, «Совет кластера» или «Рабочая группа по уставу».
 label-body_members = Состав
 question-body_members = <b>Кто в него входит?</b> Отметьте организации. Если состав будут избирать, никого не отмечайте.
+field-body_members = <b>Состав</b> Если его будут избирать, никого не отмечайте.
 label-body_quorum = Кворум
 question-body_quorum = <b>Сколько организаций с правом голоса должно участвовать?</b>
 body-quorum-gte_half = Не менее половины
@@ -34,13 +38,13 @@ body-threshold-majority = Простое большинство
 body-threshold-two_thirds = Две трети
 body-threshold-three_quarters = Три четверти
 body-threshold-unanimous = Единогласно
-label-body_base = Считается от
+label-body_base = Считать от
 question-body_base = <b>От кого считать большинство?</b>
 body-base-participating = Участвующих
 body-base-eligible = Всех с правом голоса
-label-body_notice_days = Дней на созыв
-question-body_notice_days = <b>За сколько дней созывать собрание?</b> Созвать позже тоже можно, но бот об этом предупредит.
-label-body_ballot_days = Дней на заочное
+label-body_notice_days = Срок созыва, дней
+question-body_notice_days = <b>За сколько дней созывать собрание?</b> Созвать позже тоже можно, но мы об этом предупредим.
+label-body_ballot_days = Заочное голосование, дней
 question-body_ballot_days = <b>Сколько рабочих дней, самое меньшее, идёт заочное голосование?</b>
 body-days-shape = Напишите число дней от { $least } до { $most }.
 label-body_legal_force = Статус решений
@@ -50,12 +54,19 @@ body-legal-force-founding_preparatory = Подготовка к учрежден
 body-legal-force-statutory = По уставу
 body-charter-note = Для органа по уставу предлагаем кворум «Больше половины» (статья 29 закона № 7-ФЗ): сверьте его с уставом и при необходимости измените. Любой итог станет окончательным только после подписания протокола.
 
-body-dissolved-because = <b>Орган распущен.</b> Причина: { $reason }
-body-list-register = <b>Состав</b> — все участники кластера: { $count }, из них с правом голоса { $voters }.
-body-member-elected = по итогам выборов { $day }
-body-member-by-elected = по итогам довыборов { $day }
-body-member-added = внесли организаторы
-body-list-empty = <b>Состав пока не определён.</b> Его можно избрать или внести вручную.
+body-dissolved-because = Причина — { $reason }
+body-cancelled-title = Орган распущен
+body-list-register = В него входят все участники кластера.
+body-voters = { $count ->
+        [0] Права голоса пока ни у кого нет
+       *[other] { $count } с правом голоса
+    }
+body-member-elected = В составе по итогам выборов { $day }
+body-member-by-elected = В составе по итогам довыборов { $day }
+body-member-added = В состав внесли организаторы
+body-list-empty = Состав пока не определён
+body-list-empty-hint = Проведите выборы или нажмите «Изменить» и отметьте организации.
+body-rules = Правила
 body-rule-quorum = { $rule ->
        *[gte_half] Кворум — не менее половины голосующих
         [gt_half] Кворум — больше половины голосующих
@@ -90,10 +101,11 @@ body-rule-force = { $force ->
         [statutory] Орган действует по уставу: любой итог окончателен только после подписания протокола.
     }
 body-meetings = Собрания и протоколы
-body-meetings-title = { $name }: собрания и протоколы
-body-meetings-none = Собраний и заочных голосований ещё не было.
+body-meetings-none = Собраний и заочных голосований ещё не было
+body-meetings-none-hint = Они появятся здесь вместе со своими протоколами.
+body-meeting = собрание
 body-absentee-vote = заочное голосование
-body-meeting-cancelled = отменено
+body-meeting-cancelled = Отменено
 body-meeting-minutes = протокол № { $number }
 body-call-meeting = Созвать собрание
 body-repeat-meeting = Как в прошлый раз

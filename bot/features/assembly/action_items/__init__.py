@@ -1,4 +1,4 @@
-"""Giving action items under an agenda item, one by one or as pasted lines.
+"""The list of all action items, and giving them under an agenda item, singly or as pasted lines.
 
 `parser` splits the pasted lines, and `services` finds the organisation or person that each names.
 The items themselves, with their cards, reports and messages, belong to `bot.features.roadmap`.

@@ -1,4 +1,4 @@
-"""Listing and adding the action items of an agenda item.
+"""Listing the action items of all meetings or of one agenda item, and adding them to it.
 
 Everything else about action items is in `bot.features.roadmap`.
 """
@@ -12,19 +12,55 @@ from bot.features.assembly.action_items import forms, services
 from bot.features.assembly.models import AgendaItem
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import show_meeting
+from bot.features.home.views import menu_button
 from bot.features.roadmap import forms as item_forms
 from bot.features.roadmap.callbacks import ShowActionItems
 from bot.features.roadmap.models import ActionItem
 from bot.features.roadmap.services import create
 from bot.features.roadmap.views import item_table
+from bot.framework.feature import MenuSection
 from bot.framework.forms.engine import Answers, Draft
+from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Heading, Screen, Text, screen
+from bot.framework.screen import Block, Button, Callout, Heading, Row, Screen, Table, Text, screen
+from bot.lib.batches import load_in_batches
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.RUN_MEETING)
+routes.tab(
+    MenuSection.DECISIONS,
+    callbacks.ShowAllActionItems(),
+    "action-all",
+    3,
+    permission=Permission.READ,
+)
+
+
+@routes.page(callbacks.ShowAllActionItems, permission=Permission.READ, path="/action-items")
+def show_all_action_items(request: Request) -> Screen:
+    ids = request.store.action_items.list_assignment_ids()
+    get_item = load_in_batches(ids, request.store.action_items.get_many)
+    item_to_row = item_table(request, []).to_row
+
+    def to_row(item_id: int) -> Row:
+        item = get_item(item_id)
+        group = Text("action-group-done")
+        if item.is_open:
+            group = Text("action-group-open")
+        return replace(item_to_row(item), group=group)
+
+    listing: Block = Table(ids, to_row, search=Text("action-search"))
+    if not ids:
+        listing = Callout("neutral", Text("action-none"), text=Text("action-none-hint"))
+    source = callbacks.ShowAllActionItems()
+    return screen(
+        Heading(Text("menu-decisions")),
+        listing,
+        buttons=[*list_tabs(request, source), menu_button()],
+        source=source,
+    )
 
 
 @routes.page(
@@ -33,12 +69,17 @@ routes = Routes(Permission.RUN_MEETING)
 def show_action_items(request: Request, agenda_item: AgendaItem) -> Screen:
     meeting = request.store.meetings.get(agenda_item.meeting_id)
     items = services.list_visible(request, meeting, agenda_item.id)
-    listing: Block = Text("action-none")
-    if items:
-        listing = item_table(request, items)
+    may_add = runs_meeting(request, meeting) and not meeting.cancel_reason
+
+    listing: Block = item_table(request, items)
+    if not items:
+        hint = Text("action-come-with-minutes")
+        if may_add:
+            hint = Text("action-give-hint")
+        listing = Callout("neutral", Text("action-none"), text=hint)
 
     buttons = []
-    if runs_meeting(request, meeting) and not meeting.cancel_reason:
+    if may_add:
         paste = Button(Text("action-give"), callbacks.NewActionItems(agenda_item.id))
         stepwise = Button(Text("action-give-stepwise"), callbacks.NewActionItem(agenda_item.id))
         buttons += [paste.as_primary(), stepwise]
@@ -47,7 +88,7 @@ def show_action_items(request: Request, agenda_item: AgendaItem) -> Screen:
     buttons.append(Button(Text("form-back"), back).as_back())
 
     return screen(
-        Heading(Text.of("action-of-item", title=agenda_item.title)),
+        Heading(Text("action-all"), summary=Text.of("action-of-item", title=agenda_item.title)),
         listing,
         buttons=buttons,
         source=ShowActionItems(agenda_item.id),

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.bodies import elections, forms, services, views, winners
 from bot.features.assembly.models import (
     ASSEMBLY_ID,
@@ -12,15 +13,16 @@ from bot.features.assembly.models import (
     BallotSubjectKind,
     Body,
     Meeting,
-    Member,
 )
-from bot.features.assembly.operations.ballots import decision_date
 from bot.features.assembly.policies import BODY_POLICY, may_see
 from bot.features.assembly.views import body_name, show_meeting
 from bot.features.home.views import menu_button
+from bot.framework.dates import local_day, month_and_year
 from bot.framework.feature import BallotSubject, Feature, MenuSection
 from bot.framework.forms.engine import Answers
+from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
+from bot.framework.records.callbacks import EditRecord
 from bot.framework.records.cards import card
 from bot.framework.records.declaration import (
     Editing,
@@ -32,17 +34,23 @@ from bot.framework.records.editing import created
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
+    Aside,
     Block,
     Button,
+    Callout,
+    Capitalised,
     Heading,
     Row,
     Screen,
-    ShortTime,
+    Section,
     Status,
     Table,
     Text,
+    joined,
     screen,
 )
+
+MAX_MEETINGS_ON_CARD = 5
 
 
 def _save_edit(request: Request, body: Body, answers: Answers) -> None:
@@ -81,14 +89,15 @@ def show_bodies(request: Request) -> Screen:
     bodies = sorted(request.store.bodies.list_all(), key=lambda body: bool(body.cancel_reason))
     participant_count = len(request.store.bodies.list_members(ASSEMBLY_ID))
     blocks: list[Block] = [
-        Heading(Text("bodies")),
+        Heading(Text("menu-participants")),
         Table(bodies, lambda body: views.list_row(body, participant_count)),
     ]
     if len(bodies) == 1:
-        blocks.append(Text("bodies-hint"))
+        blocks.append(Callout("neutral", Text("bodies-only-assembly"), text=Text("bodies-hint")))
     buttons = []
     if request.actor.is_organiser:
         buttons.append(Button(Text("body-new"), callbacks.NewBody()).as_primary())
+    buttons += list_tabs(request, callbacks.ShowBodies())
     buttons.append(menu_button())
     return screen(*blocks, buttons=buttons, source=callbacks.ShowBodies())
 
@@ -97,60 +106,41 @@ def show_bodies(request: Request) -> Screen:
 def show_body(request: Request, body: Body) -> Screen:
     members = request.store.bodies.list_members(body.id)
     meetings = _list_meetings(request, body)
+    may_manage = request.actor.is_organiser and not body.cancel_reason
 
     blocks: list[Block] = []
     if body.cancel_reason:
-        blocks.append(Text.of("body-dissolved-because", reason=body.cancel_reason))
-    blocks.append(_describe_list(request, body, members))
-    blocks.append(views.rules_text(body, sum(member.votes for member in members)))
-
-    buttons = []
-    if request.actor.is_organiser and not body.cancel_reason:
-        buttons += _staff_buttons(body, meetings, has_members=bool(members))
+        reason = Text.of("body-dissolved-because", reason=body.cancel_reason)
+        blocks.append(Callout("neutral", Text("body-cancelled-title"), text=reason))
+    if not body.is_assembly:
+        blocks += views.member_blocks(request, body, members, may_elect=may_manage)
+    edit = None
+    if may_manage:
+        edit = Button(Text("record-edit"), EditRecord.of(body))
+    rules = views.rules_text(body, sum(member.votes for member in members))
+    blocks.append(Aside(Heading(Text("body-rules"), link=edit), rules))
     if meetings:
         show_meetings = callbacks.ShowBodyMeetings(body.id)
-        buttons.append(Button(Text("body-meetings"), show_meetings).as_section())
+        blocks.append(Section(Text("body-meetings"), show_meetings, max_rows=MAX_MEETINGS_ON_CARD))
+    elif body.is_assembly:
+        blocks.append(views.no_meetings_callout())
+
+    buttons = []
+    if may_manage and members:
+        buttons += _meeting_buttons(body, meetings)
     if body.election_ids:
         latest = callbacks.ShowBallot(max(body.election_ids.values()))
         buttons.append(Button(Text("body-election"), latest))
-    return card(request, body, *blocks, buttons=buttons)
+    return card(request, body, *blocks, heading=views.heading(body, members), buttons=buttons)
 
 
-def _describe_list(request: Request, body: Body, members: Sequence[Member]) -> Block:
-    if body.is_assembly:
-        voters = sum(member.votes for member in members)
-        return Text.of("body-list-register", count=len(members), voters=voters)
-    if not members:
-        return Text("body-list-empty")
-
-    def to_row(member: Member) -> Row:
-        election_id = body.election_ids.get(member.organisation_id)
-        if election_id is None:
-            return Row(member.name, [Text("body-member-added")])
-        election = request.store.ballots.get(election_id)
-        day = decision_date(request, election)
-        if election.is_by_election:
-            return Row(member.name, [Text.of("body-member-by-elected", day=day)])
-        return Row(member.name, [Text.of("body-member-elected", day=day)])
-
-    return Table(members, to_row, caption=Text("label-body_members"))
-
-
-def _staff_buttons(body: Body, meetings: Sequence[Meeting], *, has_members: bool) -> list[Button]:
-    buttons = []
-    if has_members:
-        call_meeting = Button(Text("body-call-meeting"), callbacks.CallMeeting(body.id))
-        buttons.append(call_meeting.as_primary())
-        for meeting in meetings:  # the latest first
-            if not (meeting.is_remote or meeting.cancel_reason):
-                repeat = callbacks.CopyMeeting(meeting.id)
-                buttons.append(Button(Text("body-repeat-meeting"), repeat))
-                break
-    if not body.is_assembly:
-        elect = Button(Text("body-elect"), callbacks.NewElection(body.id))
-        if not has_members:
-            elect = elect.as_primary()
-        buttons.append(elect)
+def _meeting_buttons(body: Body, meetings: Sequence[Meeting]) -> list[Button]:
+    """Return the buttons that call a meeting: a new one, and one like the latest of `meetings`."""
+    buttons = [Button(Text("body-call-meeting"), callbacks.CallMeeting(body.id)).as_primary()]
+    for meeting in meetings:
+        if not (meeting.is_remote or meeting.cancel_reason):
+            buttons.append(Button(Text("body-repeat-meeting"), callbacks.CopyMeeting(meeting.id)))
+            break
     return buttons
 
 
@@ -171,17 +161,31 @@ def show_body_meetings(request: Request, body: Body) -> Screen:
 
     def to_row(meeting: Meeting) -> Row:
         held_at = meeting.ends_at if meeting.is_remote else meeting.held_at
-        number = minutes_numbers.get(meeting.id)
-        kind = Text("body-absentee-vote") if meeting.is_remote else None
-        minutes = Text.of("body-meeting-minutes", number=str(number)) if number else None
-        status = Status(Text("body-meeting-cancelled"), "bad") if meeting.cancel_reason else None
-        details = [ShortTime(held_at, request.now), kind, minutes, status]
-        return Row(meeting.title, details, link=show_meeting(meeting))
+        kind = Text("body-meeting")
+        if meeting.is_remote:
+            kind = Text("body-absentee-vote")
+        minutes = None
+        if number := minutes_numbers.get(meeting.id):
+            minutes = Text.of("body-meeting-minutes", number=str(number))
+        status = None
+        if meeting.cancel_reason:
+            status = Status(Text("body-meeting-cancelled"))
+        day = local_day(request, held_at)
+        return Row(
+            show_question(meeting.title),
+            [Capitalised(joined(kind, minutes))],
+            link=show_meeting(meeting),
+            lead=day,
+            status=status,
+            group=month_and_year(day),
+        )
 
     meetings = _list_meetings(request, body)
-    content: Block = Table(meetings, to_row) if meetings else Text("body-meetings-none")
+    content: Block = Table(meetings, to_row)
+    if not meetings:
+        content = views.no_meetings_callout()
     return screen(
-        Heading(Text.of("body-meetings-title", name=body_name(body))),
+        Heading(Text("body-meetings"), summary=body_name(body)),
         content,
         buttons=[Button(Text("form-back"), callbacks.ShowBody(body.id)).as_back()],
         source=callbacks.ShowBodyMeetings(body.id),

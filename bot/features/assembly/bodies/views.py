@@ -1,19 +1,104 @@
-"""A body's rules in plain words, and the rows of its lists."""
+"""A body's row in the list, and the parts of its card: its members and its rules in plain words."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from functools import cache
+
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting.majorities import quorum_needed
-from bot.features.assembly.models import Body
+from bot.features.assembly.models import Body, Member
+from bot.features.assembly.operations.ballots import decision_date
 from bot.features.assembly.views import body_name
-from bot.framework.screen import Row, Status, Text
+from bot.framework.request import Context
+from bot.framework.screen import (
+    Avatar,
+    Block,
+    Button,
+    Callout,
+    Capitalised,
+    Heading,
+    Icon,
+    Meta,
+    Row,
+    Status,
+    Table,
+    Text,
+    joined,
+)
+
+
+def _status(body: Body) -> Status | None:
+    if body.cancel_reason:
+        return Status(Text("body-dissolved"))
+    return None
 
 
 def list_row(body: Body, participant_count: int) -> Row:
-    count = participant_count if body.is_assembly else len(body.member_ids)
-    size = Text.of("body-size", count=count)
-    state = Status(Text("body-dissolved"), "bad") if body.cancel_reason else size
-    return Row(body_name(body), [state], link=callbacks.ShowBody(body.id))
+    size = Text.of("body-size", count=len(body.member_ids))
+    origin = None
+    if body.is_assembly:
+        size = Text.of("body-size", count=participant_count)
+        origin = Text("body-of-all")
+    elif body.election_ids:
+        origin = Text("body-is-elected")
+    return Row(
+        body_name(body),
+        [Capitalised(joined(size, origin))],
+        link=callbacks.ShowBody(body.id),
+        lead=Icon.BODY,
+        status=_status(body),
+    )
+
+
+def heading(body: Body, members: Sequence[Member]) -> Heading:
+    if not members:
+        return Heading(body_name(body), status=_status(body))
+    size = Text.of("body-size", count=len(members))
+    if not body.is_assembly:
+        return Heading(body_name(body), status=_status(body), meta=[Meta(Icon.PEOPLE, size)])
+    voters = Text.of("body-voters", count=sum(member.votes for member in members))
+    return Heading(
+        body_name(body),
+        summary=Text("body-list-register"),
+        meta=[Meta(Icon.PEOPLE, size), Meta(Icon.VOTE, voters)],
+    )
+
+
+def member_blocks(
+    context: Context, body: Body, members: Sequence[Member], *, may_elect: bool
+) -> list[Block]:
+    """Return the members with how each of them came, or say that there are none yet."""
+    elect = None
+    if may_elect:
+        elect = Button(Text("body-elect"), callbacks.NewElection(body.id))
+    if not members:
+        if elect is None:
+            return [Callout("neutral", Text("body-list-empty"))]
+        hint = Text("body-list-empty-hint")
+        return [
+            Callout("neutral", Text("body-list-empty"), text=hint, buttons=[elect.as_primary()])
+        ]
+
+    @cache  # one election seats many
+    def describe_origin(election_id: int | None) -> Text:
+        if election_id is None:
+            return Text("body-member-added")
+        election = context.store.ballots.get(election_id)
+        day = decision_date(context, election)
+        if election.is_by_election:
+            return Text.of("body-member-by-elected", day=day)
+        return Text.of("body-member-elected", day=day)
+
+    def to_row(member: Member) -> Row:
+        origin = describe_origin(body.election_ids.get(member.organisation_id))
+        return Row(member.name, [origin], lead=Avatar(member.name, is_organisation=True))
+
+    return [Heading(Text("label-body_members"), link=elect), Table(members, to_row)]
+
+
+def no_meetings_callout() -> Callout:
+    return Callout("neutral", Text("body-meetings-none"), text=Text("body-meetings-none-hint"))
 
 
 def rules_text(body: Body, voter_count: int) -> Text:

@@ -27,6 +27,7 @@ from bot.features.assembly.models import (
     Verdict,
     Vote,
     VoteSource,
+    VoteTotals,
 )
 from bot.features.people.models import Listing
 
@@ -45,19 +46,23 @@ class _Ruling(NamedTuple):
 
 def count_box(ballot: Ballot, box: BallotBox) -> Outcome:
     """Count a ballot. An organisation takes part if it voted or was in the hall."""
-    eligible = len(box.voters)
-    paper = ballot.paper_count
-    if paper:
-        outcome = count_choices(ballot, paper.totals, eligible=eligible, took_part=paper.issued)
-        voted = min(outcome.voted, paper.issued - paper.invalid)
-        return replace(outcome, voted=voted, invalid=paper.invalid)
-
     if ballot.is_secret:
         choices = Counter(box.secret_choices.values())
     else:
         choices = Counter(vote.choice for vote in box.votes.values())
     took_part = sum(entry.is_present or entry.organisation_id in box.votes for entry in box.voters)
-    return count_choices(ballot, choices, eligible=eligible, took_part=took_part)
+    return count_totals(ballot, VoteTotals(choices, len(box.voters), took_part))
+
+
+def count_totals(ballot: Ballot, totals: VoteTotals) -> Outcome:
+    """Count a ballot from the sums of its box or, if it was on paper, from those of its papers."""
+    eligible = totals.eligible
+    paper = ballot.paper_count
+    if paper:
+        outcome = count_choices(ballot, paper.totals, eligible=eligible, took_part=paper.issued)
+        voted = min(outcome.voted, paper.issued - paper.invalid)
+        return replace(outcome, voted=voted, invalid=paper.invalid)
+    return count_choices(ballot, totals.choices, eligible=eligible, took_part=totals.took_part)
 
 
 def count_choices(

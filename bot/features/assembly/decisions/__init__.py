@@ -6,5 +6,6 @@ signed.
 
 * `wording`: the words of a resolution, and how a decision is cited.
 * `typed`: finds the resolutions in an item's notes.
-* `dissents`, `views`, `handlers`: dissents, and the screens of the register.
+* `register`, `page`: the list of decisions, and the screen of one. `handlers`: their routes.
+* `dissents`, `views`: dissents, and their lines and buttons on other screens.
 """

@@ -22,7 +22,7 @@ from bot.framework.records import access
 from bot.framework.records.models import Audience, Subject
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import Block, Button, Callout, Heading, Row, Screen, Table, Text, screen
 from bot.lib.parsing.text import paragraph_parser
 from bot.lib.refusal import Refusal
 
@@ -38,7 +38,7 @@ def _has_dissent(context: Context, _person_id: int, subject: Subject) -> bool:
 
 DISSENT = MessageKind("dissent", before_send=_has_dissent)
 
-routes = Routes(Permission.REPRESENT)
+routes = Routes(Permission.REPRESENT, section=callbacks.ShowDecisions)
 
 
 def _list_roll_ids(request: Request, ballot: Ballot) -> list[int]:
@@ -65,11 +65,12 @@ def choose_subject(request: Request, minutes: Meeting) -> Screen:
         if list_item_roll_ids(request, item):
             title = Text.of("dissent-to-typed", title=item.title)
             rows.append(Row(title, link=callbacks.AddItemDissent(item.id, 0)))
-    prompt = Text("dissent-to-which") if rows else Text("dissent-to-nothing")
+    content: Block = Table(rows, lambda row: row)
+    if not rows:
+        content = Callout("neutral", Text("dissent-to-nothing"), text=Text("dissent-write-instead"))
     return screen(
-        Heading(Text("dissent-button")),
-        prompt,
-        Table(rows, lambda row: row),
+        Heading(Text("dissent-to-which"), eyebrow=Text("dissent-button")),
+        content,
         buttons=[Button(Text("form-back"), show_meeting(minutes)).as_back()],
         source=callbacks.ChooseDissent(minutes.id),
     )

@@ -1,16 +1,19 @@
-"""The register of decisions, its export, and repeals."""
+"""The routes of the register of decisions, its export, and repeals."""
 
 from __future__ import annotations
 
-from dataclasses import replace
 from functools import partial
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.decisions import dissents, views
-from bot.features.assembly.decisions.wording import citation, decision_source, decision_text
-from bot.features.assembly.models import ASSEMBLY_ID, Decision, LegalForce
-from bot.features.assembly.operations.votes import load_accessible_box
-from bot.features.assembly.views import body_name, show_meeting
+from bot.features.assembly.decisions import dissents, page, register
+from bot.features.assembly.decisions.wording import (
+    citation,
+    decision_source,
+    decision_text,
+    minutes_and_clause,
+)
+from bot.features.assembly.models import ASSEMBLY_ID, Body, Decision
+from bot.features.assembly.views import body_name
 from bot.framework.feature import Feature, MenuSection, merge_features
 from bot.framework.forms.engine import Answers, Form
 from bot.framework.forms.questions import in_user_language, pick, picked_ids
@@ -19,27 +22,15 @@ from bot.framework.permissions import Permission
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
-    Block,
     Button,
-    Facts,
-    Heading,
     Row,
     Screen,
-    Status,
-    Table,
     Text,
-    Value,
-    screen,
 )
 from bot.lib.reports import spreadsheet_writer
 
 REPEALED_BY = "repealed_by"
 
-_LEGAL_FORCE_LABELS = {
-    LegalForce.ADVISORY: Text("decision-force-advisory"),
-    LegalForce.FOUNDING_PREPARATORY: Text("decision-force-founding_preparatory"),
-    LegalForce.STATUTORY: Text("decision-force-statutory"),
-}
 _EXPORT_COLUMNS = (
     Text("table-decision-number"),
     Text("table-decision-date"),
@@ -48,7 +39,7 @@ _EXPORT_COLUMNS = (
     Text("table-decision-repealed-by"),
 )
 
-routes = Routes(Permission.SEE_MEETINGS)
+routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowDecisions)
 routes.tab(
     MenuSection.DECISIONS,
     callbacks.ShowDecisions(),
@@ -60,76 +51,17 @@ routes.tab(
 
 @routes.page(callbacks.ShowDecisions, permission=Permission.READ, path="/decisions")
 def show_decisions(request: Request) -> Screen:
-    decisions = request.store.decisions.list_all()
+    return register.register_screen(request)
 
-    def to_row(decision: Decision) -> Row:
-        repealed = Status(Text("decision-repealed"), "bad") if decision.repealed_by_id else None
-        link = callbacks.ShowDecision(decision.id)
-        return Row(decision_text(decision), [decision_source(decision), repealed], link=link)
 
-    content: Block = Table(decisions, to_row) if decisions else Text("decisions-none")
-    return screen(
-        Heading(Text("decisions")),
-        content,
-        buttons=[
-            Button(Text("minutes-all"), callbacks.ShowAllMinutes()),
-            Button(Text("form-back"), callbacks.ShowBallots()).as_back(),
-        ],
-        source=callbacks.ShowDecisions(),
-    )
+@routes.page(callbacks.ShowBodyDecisions, permission=Permission.READ, path="/bodies/{}/decisions")
+def show_body_decisions(request: Request, body: Body) -> Screen:
+    return register.register_screen(request, body)
 
 
 @routes.page(callbacks.ShowDecision, path="/decisions/{}")
 def show_decision(request: Request, decision: Decision) -> Screen:
-    store = request.store
-    ballot = decision.ballot
-    meeting = store.meetings.get(decision.meeting_id)
-    facts: dict[str, Value] = {
-        "decision-body": body_name(store.bodies.get(decision.body_id)),
-        "decision-date": decision.decided_on,
-        "decision-recorded": _minutes_and_clause(decision),
-    }
-    buttons: list[Button | None] = []
-    if ballot:
-        facts["decision-legal-force"] = _LEGAL_FORCE_LABELS[ballot.terms.legal_force]
-        buttons.append(Button(Text("decision-ballot"), callbacks.ShowBallot(ballot.id)))
-    buttons.append(Button(Text("decision-minutes"), callbacks.ShowMinutes(meeting.id)))
-    if decision.clause:
-        get_extract = callbacks.GetExtract(decision.agenda_item_id)
-        buttons.append(Button(Text("decision-extract"), get_extract))
-    if decision.repealed_by_id is not None:
-        repealing = store.decisions.get(decision.repealed_by_id)
-        facts["decision-repealed-by"] = citation(request, repealing)
-        buttons.append(Button(Text("decision-repealing"), callbacks.ShowDecision(repealing.id)))
-
-    if ballot:
-        dissent_lines = views.dissent_blocks(request, ballot)
-        buttons += views.dissent_buttons(request, ballot, load_accessible_box(request, ballot))
-    else:
-        item = store.agenda.get(decision.agenda_item_id)
-        dissent_lines = views.dissent_blocks(request, item)
-        buttons += views.item_dissent_buttons(request, item)
-
-    if request.actor.is_organiser:
-        buttons.append(_repeal_button(request, decision))
-    may_read_register = request.has_permission(Permission.READ)
-    back = callbacks.ShowDecisions() if may_read_register else show_meeting(meeting)
-    buttons.append(Button(Text("form-back"), back).as_back())
-    return screen(
-        Heading(Text("decision-title")),
-        decision_text(decision),
-        Facts(facts),
-        *dissent_lines,
-        buttons=buttons,
-        source=callbacks.ShowDecision(decision.id),
-    )
-
-
-def _minutes_and_clause(decision: Decision) -> Text:
-    """Return where a decision is recorded, for a place that gives its date and body already."""
-    if decision.clause is None:
-        return Text("decision-no-minutes")
-    return decision_source(replace(decision, body=None))
+    return page.decision_screen(request, decision, _repeal_button(request, decision))
 
 
 def cite_decision(context: Context, decision_id: int) -> Row:
@@ -138,6 +70,8 @@ def cite_decision(context: Context, decision_id: int) -> Row:
 
 
 def _repeal_button(request: Request, decision: Decision) -> Button | None:
+    if not request.actor.is_organiser:
+        return None
     if decision.repealed_by_id:
         return Button(Text("decision-undo-repeal"), callbacks.UndoRepeal(decision.id))
     if _list_repealing(request, decision):
@@ -145,27 +79,28 @@ def _repeal_button(request: Request, decision: Decision) -> Button | None:
     return None
 
 
-def _list_repealing(context: Context, decision: Decision) -> list[Decision]:
-    """Return the decisions that can repeal this one, the latest first.
+def _list_repealing(context: Context, decision: Decision) -> list[int]:
+    """Return the ids of the decisions that can repeal this one, the latest first.
 
     Those are the later decisions of the same body or of the general assembly. What was voted on
     can only be repealed by another vote.
     """
     candidates = []
-    for other in context.store.decisions.list_all():
+    for other in context.store.decisions.list_entries():
         is_later = (other.decided_on, other.id) > (decision.decided_on, decision.id)
         if other.meeting_id == decision.meeting_id:
             is_later = other.position > decision.position
-        is_strong_enough = other.ballot is not None or decision.ballot is None
+        is_strong_enough = other.is_voted or decision.ballot is None
         if is_later and is_strong_enough and other.body_id in {decision.body_id, ASSEMBLY_ID}:
-            candidates.append(other)
+            candidates.append(other.id)
     return candidates
 
 
 def _list_later_decisions(context: Context, decision_id: int) -> dict[int, str]:
     """Return {id: label} of the decisions that can repeal this one."""
     labels = {}
-    for other in _list_repealing(context, context.store.decisions.get(decision_id)):
+    ids = _list_repealing(context, context.store.decisions.get(decision_id))
+    for other in context.store.decisions.get_many(ids).values():
         words = in_user_language(context, decision_text(other))
         labels[other.id] = f"{other.decided_on:%d.%m.%Y}: {' '.join(words.split())}"
     return labels
@@ -214,12 +149,14 @@ def export_decisions(context: Context, language: Language) -> spreadsheet_writer
         repealed_by = ""
         if decision.repealed_by_id is not None:
             repealed_by = translate(citation(context, decisions[decision.repealed_by_id]))
-        source = translate(_minutes_and_clause(decision))
+        source = translate(minutes_and_clause(decision))
         rows.append((source, decision.decided_on, body, text, repealed_by))
     header = tuple(translate(column) for column in _EXPORT_COLUMNS)
     title = translate(Text("table-decisions"))
     return spreadsheet_writer.Table(title, header, tuple(rows), context.local_now)
 
 
-_HOOKS = Feature(exports={"decisions": export_decisions}, citations={"decision": cite_decision})
+_HOOKS = Feature(
+    exports={register.EXPORT_NAME: export_decisions}, citations={"decision": cite_decision}
+)
 FEATURE = merge_features([routes.feature(hooks=_HOOKS), dissents.FEATURE])

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 from textwrap import shorten
 
@@ -12,7 +13,15 @@ from bot.features.assembly.ballot_words import (
     show_question,
     show_titles,
 )
-from bot.features.assembly.models import WINNER_PLACE, Ballot, Bilingual, Decision, Option, Verdict
+from bot.features.assembly.models import (
+    WINNER_PLACE,
+    Ballot,
+    Bilingual,
+    Decision,
+    Option,
+    Outcome,
+    Verdict,
+)
 from bot.framework.request import Context
 from bot.framework.screen import ShortDate, Text
 from bot.lib.vocabulary.ballots import (
@@ -108,9 +117,13 @@ def ordering_resolution(question: str, places: Sequence[str]) -> Text:
 
 def typed_resolution(text: str, correction: str | None) -> Text:
     """Return a resolution that was typed without a ballot, marked so, and with any correction."""
-    if not text.endswith((".", "!", "?", "…")):
-        text = f"{text.rstrip(';,:')}."
-    return _with_correction(Text.of("resolution-typed", text=text), correction)
+    return _with_correction(Text.of("resolution-typed", text=_as_sentence(text)), correction)
+
+
+def _as_sentence(text: str) -> str:
+    if text.endswith((".", "!", "?", "…")):
+        return text
+    return f"{text.rstrip(';,:')}."
 
 
 def _with_correction(text: Text, correction: str | None) -> Text:
@@ -132,6 +145,23 @@ def decision_text(decision: Decision) -> Text:
     return _with_correction(voted_resolution(ballot, winners), decision.correction)
 
 
+def decision_title(decision: Decision) -> Text:
+    """Return `decision_text` without its mark "without a vote", for a place that says so itself."""
+    if decision.ballot:
+        return decision_text(decision)
+    words = Text.of("as-is", text=_as_sentence(decision.text or ""))
+    return _with_correction(words, decision.correction)
+
+
+def outcome_text(ballot: Ballot, outcome: Outcome) -> Text:
+    """Say how a ballot was adopted: "16 of 24 in favour", or "unanimously"."""
+    if ballot.has_selection:  # several winners have no one number
+        return Text.of("decision-turnout", count=outcome.took_part, of=outcome.eligible)
+    if outcome.leader_votes == outcome.took_part:
+        return Text("decision-unanimous")
+    return Text.of("decision-in-favour", count=outcome.leader_votes, of=outcome.took_part)
+
+
 def decision_source(decision: Decision) -> Text:
     """Say where a decision comes from, for a line that stands beside its words.
 
@@ -151,6 +181,13 @@ def decision_source(decision: Decision) -> Text:
     if decision.body:
         return Text.of("decision-of-body", source=source, body=decision.body)
     return source
+
+
+def minutes_and_clause(decision: Decision) -> Text:
+    """Return where a decision is recorded, for a place that gives its date and body already."""
+    if decision.clause is None:
+        return Text("decision-no-minutes")
+    return decision_source(replace(decision, body=None))
 
 
 def citation(context: Context, decision: Decision) -> Text:

@@ -64,7 +64,7 @@ async def find_growth(
 @pytest.mark.extended
 async def test_statements_do_not_grow_with_the_years(cluster: World) -> None:
     others = ("/minutes", "/decisions", "/polls", "/connectedness", "/needs", "/bodies/1")
-    paths = (*EVERYDAY, *LISTS, *others, "/search?q=стерилизация")
+    paths = (*EVERYDAY, *LISTS, *others, "/action-items", "/search?q=стерилизация")
     texts = (*COMMANDS, *LISTS, "стерилизация", "когда собрание?")
     assert await find_growth(cluster, count_statements, paths, texts) == {}
 

@@ -78,7 +78,7 @@ async def test_three_votes_decide_in_a_working_group_of_three(cluster: World):
         await assembly.cast_vote(cluster, ballot, person, "for")
     assert (await assembly.close_ballot(cluster, ballot)).verdict is Verdict.ADOPTED
     await open_body(cluster, "Рабочая группа", PEOPLE[-1])
-    assert "заочное голосование" in await cluster.presses(PEOPLE[-1], ru("body-meetings"))
+    assert "Заочное голосование" in await cluster.presses(PEOPLE[-1], ru("body-meetings"))
 
 
 async def test_meeting_called_from_the_card_invites_only_the_members(cluster: World):
@@ -113,7 +113,7 @@ async def test_change_of_list_is_told_only_to_those_concerned(cluster: World):
 
 async def test_assembly_has_editable_rules_and_cannot_be_removed(cluster: World):
     card = await open_body(cluster, ru("body-assembly"))
-    assert "все участники кластера: 7, из них с правом голоса 7" in card
+    assert "все участники кластера.\n7 организаций\n7 с правом голоса" in card
     assert not {ru("record-delete"), ru("body-cancel"), ru("body-elect")} & {
         *await cluster.all_labels(ORGANISER)
     }

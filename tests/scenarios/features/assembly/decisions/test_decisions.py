@@ -5,13 +5,14 @@ from __future__ import annotations
 import pytest
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import FOR, Ballot, BallotKind
+from bot.features.assembly.models import AGAINST, FOR, Ballot, BallotKind, Procedure
 from tests.support import users
 from tests.support.labels import ru, ru_prefix
 from tests.support.steps import assembly
 from tests.support.steps.callbacks import press
 from tests.support.steps.voters import add_representative, add_voters
 from tests.support.steps.voting import open_card, open_remote_ballot
+from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 REASON = "Взнос не обоснован сметой"
@@ -49,8 +50,49 @@ async def test_the_register_words_decisions_as_statements_and_omits_procedure(cl
 
     assert "Утвердить план работы." in shown
     assert "По вопросу «Где провести форум?» выбрать: Омск." in shown
-    assert "решение от 02.03.2026" in shown
+    assert "Март 2026" in shown
+    assert "Общее собрание · единогласно" in shown
     assert "Перейти" not in shown
+
+
+@pytest.mark.parametrize("procedure", [Procedure.OPEN, Procedure.SECRET])
+async def test_the_register_says_how_many_were_in_favour(cluster, procedure):
+    meeting = await assembly.add_meeting(cluster, is_remote=True)
+    ballot = await assembly.add_ballot(cluster, meeting, procedure=procedure)
+    for account, choice in ((501, FOR), (502, FOR), (503, AGAINST)):
+        await assembly.cast_vote(cluster, ballot, account, choice)
+    await assembly.close_ballot(cluster, ballot)
+
+    assert "за 2 из 3" in await press(cluster, 503, callbacks.ShowDecisions())
+    assert "за 2 из 3" in await press(cluster, 503, callbacks.ShowDecision(1))
+
+
+async def test_the_register_marks_an_adopted_result_that_awaits_a_signature(cluster):
+    meeting = await assembly.add_meeting(cluster)
+    await assembly.check_in(cluster, meeting)
+    for question, choice in (("Утвердить план", FOR), ("Утвердить взнос", AGAINST)):
+        ballot = await assembly.add_ballot(cluster, meeting, question)
+        await assembly.enter_hands(cluster, ballot, dict.fromkeys((1, 2, 3), choice))
+        await assembly.close_ballot(cluster, ballot)
+
+    shown = await press(cluster, 503, callbacks.ShowDecisions())
+
+    assert f"Утвердить план. — {ru('decision-awaits-signature')}" in shown
+    assert "взнос" not in shown
+
+
+async def test_the_register_is_narrowed_by_body_and_by_a_word(cluster):
+    group_id = await assembly.add_body(cluster, "Рабочая группа", [1, 2])
+    await adopt(cluster, "Утвердить взнос")
+    await adopt(cluster, "Нанять юриста", body_id=group_id)
+    browser = await telegram_user_browser(cluster, 503)
+
+    await browser.opens("/decisions")
+    of_group = await browser.presses("Рабочая группа")
+    found = await browser.opens("/decisions?find=взнос")
+
+    assert ("юриста" in of_group, "взнос" in of_group) == (True, False)
+    assert ("юриста" in found, "Утвердить взнос" in found) == (False, True)
 
 
 async def test_a_decision_is_repealed_only_by_a_later_one_of_its_body_or_the_assembly(cluster):
@@ -66,8 +108,8 @@ async def test_a_decision_is_repealed_only_by_a_later_one_of_its_body_or_the_ass
     assert "Отменить взнос" in await cluster.presses(users.ORGANISER, ru("decision-repeal"))
     shown = await cluster.presses(users.ORGANISER, ru("form-send-repeal"))
 
-    assert "Отменено решением: «Отменить взнос», решение от 02.03.2026" in shown
-    assert "отменено" in await press(cluster, 503, callbacks.ShowDecisions())
+    assert "позднее решение («Отменить взнос», решение от 02.03.2026)" in shown
+    assert ru("decision-repealed") in await press(cluster, 503, callbacks.ShowDecisions())
     assert "Отменено" not in await cluster.presses(users.ORGANISER, ru("decision-undo-repeal"))
 
 
@@ -78,6 +120,7 @@ async def test_a_dissent_from_a_final_decision_stands_beside_it_and_reaches_staf
 
     assert REASON in cluster.screen(users.ORGANISER)
     assert REASON in await press(cluster, 501, callbacks.ShowDecision(1))
+    assert ru("decision-has-dissent") in await press(cluster, 501, callbacks.ShowDecisions())
 
 
 async def test_a_dissent_is_changed_and_withdrawn_by_its_organisation(cluster):

@@ -47,6 +47,7 @@ MEMBER = CHAIR + 1
 FEE = "Взнос 500 000 руб. с каждого"
 MARKED_FEE = f"{FEE}. (Без голосования.)"
 CITED_FEE = "протокол № 1 от 02.03.2026, п. 2.1"
+LISTED_FEE = "Протокол № 1 от 02.03.2026, п. 2.1 · без голосования"
 
 
 @pytest.fixture
@@ -91,8 +92,8 @@ async def test_typed_resolution_is_shown_to_all_and_final_once_signed(
 
     await world.presses(CHAIR, ru("minutes-sign"))
 
-    assert f"{MARKED_FEE}\n{CITED_FEE}" in await read_register(world)
-    assert "Утвердить план.\nпротокол № 1 от 02.03.2026, п. 1.1" in await read_register(world)
+    assert f"{FEE}.\n{LISTED_FEE}" in await read_register(world)
+    assert "Утвердить план.\nПротокол № 1 от 02.03.2026, п. 1.1" in await read_register(world)
     assert f"{MARKED_FEE}\n{CITED_FEE}" in await world.says(MEMBER, "взносы")
     dossier = await download_dossier(world)
     assert MARKED_FEE in dossier.lines
@@ -248,7 +249,8 @@ async def test_correction_stands_beside_a_signed_resolution(world: World, meetin
     assert f"2.1. {corrected}" in world.screen(MEMBER)
     assert "поправка" not in await read_register(world)
     await sign_minutes(world, meeting, CHAIR)
-    assert f"{corrected}\n{CITED_FEE}" in await read_register(world)
+    listed = f"{FEE}. (Редакционная поправка: Взнос 50 000 руб. с каждого)\n{LISTED_FEE}"
+    assert listed in await read_register(world)
     assert len(await world.rows("SELECT id FROM decisions")) == 2
 
 
@@ -317,7 +319,7 @@ async def test_typed_decision_repeals_only_a_typed_one(world: World, meeting: Me
     await press(world, ORGANISER, callbacks.ShowDecision(typed_id))
     shown = await world.presses(ORGANISER, ru("decision-repeal"), ru("form-send-repeal"))
 
-    assert "Отменено решением: протокол № 2 от 02.03.2026, п. 1.1" in shown
+    assert "позднее решение (протокол № 2 от 02.03.2026, п. 1.1)" in shown
 
 
 async def test_register_and_dossier_follow_the_clauses(world: World, meeting: Meeting):

@@ -1,0 +1,163 @@
+"""The list of decisions, among which stand the adopted results that await a signature.
+
+The register grows with the years, so only the decisions of one page are loaded and worded.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from functools import partial
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.counting.choices import list_places, winning_options
+from bot.features.assembly.counting.rules import count_totals
+from bot.features.assembly.decisions import wording
+from bot.features.assembly.models import Ballot, Body, Outcome, RegisterEntry, Verdict
+from bot.features.assembly.operations.ballots import decision_date
+from bot.features.assembly.views import body_name
+from bot.features.home.views import menu_button
+from bot.features.people.callbacks import DownloadExport
+from bot.framework.callbacks import Callback
+from bot.framework.dates import month_and_year
+from bot.framework.menu import list_tabs
+from bot.framework.request import Context, Request
+from bot.framework.screen import (
+    Block,
+    Button,
+    Callout,
+    Capitalised,
+    Heading,
+    Row,
+    Screen,
+    Status,
+    Table,
+    Text,
+    Value,
+    joined,
+    screen,
+)
+from bot.lib.batches import load_in_batches
+
+EXPORT_NAME = "decisions"
+
+
+@dataclass(frozen=True)
+class _AwaitedResult:
+    """A ballot that will enter the register when its minutes are signed."""
+
+    ballot: Ballot
+    outcome: Outcome
+    body_id: int
+    decided_on: date
+
+
+_Item = RegisterEntry | _AwaitedResult
+
+
+def register_screen(request: Request, body: Body | None = None) -> Screen:
+    """Return the decisions of all bodies or of one, the latest first."""
+    bodies = {each.id: each for each in request.store.bodies.list_all()}
+    items: list[_Item] = [*_list_awaited(request), *request.store.decisions.list_entries()]
+    items.sort(key=lambda item: item.decided_on, reverse=True)
+    body_ids = {item.body_id for item in items}
+
+    source: Callback = callbacks.ShowDecisions()
+    if body:
+        source = callbacks.ShowBodyDecisions(body.id)
+        items = [item for item in items if item.body_id == body.id]
+    filters = []
+    if body or len(body_ids) > 1:
+        filters = _list_filters([each for each in bodies.values() if each.id in body_ids], source)
+
+    decision_ids = [item.id for item in items if isinstance(item, RegisterEntry)]
+    get_row = load_in_batches(decision_ids, partial(_load_rows, request))
+
+    def to_row(item: _Item) -> Row:
+        if isinstance(item, RegisterEntry):
+            return get_row(item.id)
+        return _awaited_row(item, bodies[item.body_id])
+
+    blocks: list[Block] = [Heading(Text("menu-decisions"))]
+    blocks.append(Table(items, to_row, filters=filters, search=Text("decisions-search")))
+    if not items:
+        blocks.append(Callout("neutral", Text("decisions-none"), text=Text("decisions-none-hint")))
+
+    buttons = list_tabs(request, callbacks.ShowDecisions())
+    if request.actor.is_organiser and decision_ids:
+        buttons.append(Button(Text("decisions-export"), DownloadExport(EXPORT_NAME)))
+    buttons.append(menu_button())
+    return screen(*blocks, buttons=buttons, source=source)
+
+
+def _list_filters(bodies: Sequence[Body], current: Callback) -> list[Button]:
+    buttons = [Button(Text("decisions-of-all"), callbacks.ShowDecisions())]
+    for body in bodies:
+        label = Text.of("as-is", text=body_name(body))
+        buttons.append(Button(label, callbacks.ShowBodyDecisions(body.id)))
+    return [button.as_tab(is_chosen=button.callback == current) for button in buttons]
+
+
+def _list_awaited(context: Context) -> list[_AwaitedResult]:
+    ballots = []
+    for ballot in context.store.ballots.list_unfinished():
+        if ballot.awaits_signature and not ballot.is_procedural:
+            ballots.append(ballot)
+    if not ballots:
+        return []
+    totals = context.store.votes.load_totals([ballot.id for ballot in ballots])
+    results = []
+    for ballot in ballots:
+        outcome = count_totals(ballot, totals[ballot.id])
+        if outcome.winners or outcome.verdict is Verdict.ORDERED:
+            body_id = context.store.meetings.get(ballot.meeting_id).body_id
+            results.append(_AwaitedResult(ballot, outcome, body_id, decision_date(context, ballot)))
+    return results
+
+
+def _awaited_row(result: _AwaitedResult, body: Body) -> Row:
+    ballot = result.ballot
+    if result.outcome.verdict is Verdict.ORDERED:
+        words = wording.ordering_resolution(ballot.question, list_places(ballot, result.outcome))
+    else:
+        words = wording.voted_resolution(ballot, winning_options(ballot, result.outcome))
+    return Row(
+        words,
+        [joined(body_name(body), wording.outcome_text(ballot, result.outcome))],
+        link=callbacks.ShowBallot(ballot.id),
+        lead=result.decided_on,
+        status=Status(Text("decision-awaits-signature"), "warning"),
+        group=month_and_year(result.decided_on),
+    )
+
+
+def _load_rows(context: Context, decision_ids: Sequence[int]) -> dict[int, Row]:
+    """Return the rows of these decisions by id."""
+    store = context.store
+    decisions = store.decisions.get_many(decision_ids).values()
+    totals = store.votes.load_totals([each.ballot.id for each in decisions if each.ballot])
+    ids_with_dissents = store.decisions.list_ids_with_dissents(decision_ids)
+
+    rows = {}
+    for decision in decisions:
+        outcome = Text("decision-without-vote")
+        if ballot := decision.ballot:
+            outcome = wording.outcome_text(ballot, count_totals(ballot, totals[ballot.id]))
+        source: Value = decision.body or Text("body-assembly")
+        if decision.clause is not None:
+            source = Capitalised(wording.decision_source(decision))
+        badge = None
+        if decision.repealed_by_id:
+            badge = Status(Text("decision-repealed"))
+        elif decision.id in ids_with_dissents:
+            badge = Status(Text("decision-has-dissent"))
+        rows[decision.id] = Row(
+            wording.decision_title(decision),
+            [joined(source, outcome)],
+            link=callbacks.ShowDecision(decision.id),
+            lead=decision.decided_on,
+            status=badge,
+            group=month_and_year(decision.decided_on),
+        )
+    return rows
