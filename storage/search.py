@@ -7,10 +7,12 @@ from collections.abc import Collection, Iterator, Mapping
 from datetime import datetime
 from itertools import groupby
 from operator import itemgetter
+from typing import Any
 from zoneinfo import ZoneInfo
 
 from bot.features.search.models import Contact, Entry, Kind, Void
 from bot.lib.parsing.rich_text import strip_html
+from storage.assembly.ballots import options_from_json
 from storage.sql import Repository
 
 _ALL_MEETINGS = 0
@@ -23,12 +25,29 @@ class SearchRepository(Repository):
     def list_of_meetings(
         self, zone: ZoneInfo, body_names: Mapping[int, str], guest_id: int | None, *, is_staff: bool
     ) -> Iterator[Entry]:
-        """Yield meetings, minutes and ballots: all, or those of one guest's meetings."""
+        """Yield meetings with their decisions, minutes and ballots: all, or one guest's."""
         if guest_id is None:
             guest_id = _ALL_MEETINGS
+        yield from self._list_decisions(guest_id)
         yield from self._list_meetings(zone, guest_id)
         yield from self._list_minutes(zone, body_names, guest_id)
         yield from self._list_ballots(zone, guest_id, is_staff=is_staff)
+
+    def _list_decisions(self, guest_id: int) -> Iterator[Entry]:
+        """Yield the decisions in their stored words. Only those that are shown get worded."""
+        for row in self._sql.all("list_searched_decisions", guest_id=guest_id):
+            texts = [row["correction"], row["winners"], row["resolution"]]
+            if row["winners"]:
+                texts += _list_ready_resolutions(row)
+            yield Entry(
+                Kind.DECISION,
+                row["id"],
+                row["title"],
+                _join(*texts),
+                day=row["decided_on"],
+                number=row["minutes_number"],
+                void=_to_void(row["void"]),
+            )
 
     def _list_meetings(self, zone: ZoneInfo, guest_id: int) -> Iterator[Entry]:
         rows = self._sql.all("list_searched_meetings", guest_id=guest_id)
@@ -114,6 +133,18 @@ def _join(*lines: str | None) -> str:
 def _list_titles(options: str) -> list[str]:
     """Return the titles in a stored list of options, which is JSON: [[key, title, ...], ...]."""
     return [title for _key, title, *_others in json.loads(options)]
+
+
+def _list_ready_resolutions(row: Any) -> list[str]:  # noqa: ANN401 - untyped database row
+    """Return, in both languages, the resolutions that came with a ballot or its winning options."""
+    texts = []
+    if row["subject_resolution"]:
+        texts += json.loads(row["subject_resolution"])
+    winners = row["winners"].splitlines()
+    for option in options_from_json(row["options"]):
+        if option.resolution and option.title in winners:
+            texts += [option.resolution.ru, option.resolution.en]
+    return texts
 
 
 def _to_day(microseconds: int, zone: ZoneInfo) -> str:

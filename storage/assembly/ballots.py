@@ -108,11 +108,15 @@ def ballot_from_row(row: Any) -> Ballot:  # noqa: ANN401 - untyped database row
         Ballot,
         row,
         terms=from_row(VotingTerms, row),
-        options=tuple(_to_option(fields) for fields in json.loads(row["options"])),
+        options=options_from_json(row["options"]),
         left_out_ids=tuple(json.loads(row["left_out_ids"])),
         paper_count=paper_count,
         subject_resolution=subject_resolution,
     )
+
+
+def options_from_json(stored: str) -> tuple[Option, ...]:
+    return tuple(_to_option(fields) for fields in json.loads(stored))
 
 
 def _to_option(stored: list[Any]) -> Option:

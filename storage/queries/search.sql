@@ -3,6 +3,15 @@
 -- :guest_id is the person whose meetings alone are searched, or 0 for all meetings.
 -- The column "void" is a value of `Void` for a record that no longer holds, and otherwise NULL.
 
+-- name: list_searched_decisions
+-- Repealed ones too, each with the stored texts from which its resolution is worded.
+-- Full scan: a search reads everything.
+SELECT d.id, d.decided_on, d.minutes_number, COALESCE(b.question, d.text) AS title, d.correction, d.winners,
+    b.resolution, b.subject_resolution, b.options, CASE WHEN d.repealed_by_id IS NOT NULL THEN 'repealed' END AS void
+FROM cited_decisions d LEFT JOIN ballots b ON b.id = d.ballot_id
+WHERE :guest_id = 0 OR d.meeting_id IN (SELECT meeting_id FROM meeting_guests WHERE person_id = :guest_id)
+ORDER BY d.decided_on DESC, d.meeting_id DESC, d.id;
+
 -- name: list_searched_meetings
 -- Those in a hall, with a row for each item of the agenda.
 SELECT m.id, m.starts_at AS at, m.title, m.place, i.title AS item, i.speaker,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from enum import StrEnum
 from typing import NamedTuple
@@ -75,7 +75,14 @@ class Entry(NamedTuple):
     contact: Contact | None = None
     """Set only for `Kind.PERSON`."""
     decision: Decision | None = None
-    """Set only for `Kind.DECISION`, whose result cites it."""
+    """Set only for `Kind.DECISION`, by `load_shown`. Its result cites it."""
+    load_shown: Callable[[], Entry] | None = None
+    """Returns the entry as a result shows it, if that is too slow to build for every search."""
+
+    def as_shown(self) -> Entry:
+        if self.load_shown is None:
+            return self
+        return self.load_shown()
 
 
 class Hit(NamedTuple):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from functools import lru_cache
 
 from bot.features.search.models import Entry, Hit, Kind
 from bot.lib.parsing.matching import (
@@ -17,6 +18,8 @@ from bot.lib.parsing.matching import (
 )
 from bot.lib.parsing.text_folding import fold_spelling, respell_in_lookalikes, spell_roughly
 
+_MAX_FOLDED_ENTRIES = 10_000
+"""About as many as a busy cluster has after 25 years."""
 _MIN_SOUNDED_CHARS = 5
 _MAX_TERMS_TO_GUESS = 3
 """The most keywords in a text in which fragments are looked for and typos are corrected.
@@ -47,7 +50,7 @@ def search(text: str, entries: Sequence[Entry], kind_names: Mapping[Kind, str]) 
     keywords = list_keywords(text)
     if not keywords:
         return Results(terms=[], hits=[], corrections=[])
-    texts = [fold_spelling(f"{entry.title}\n{entry.text}") for entry in entries]
+    texts = [_fold_entry(entry.title, entry.text) for entry in entries]
     names = {}
     for position, entry in enumerate(entries):
         if entry.names:
@@ -79,6 +82,12 @@ def search(text: str, entries: Sequence[Entry], kind_names: Mapping[Kind, str]) 
     hits = _list_hits(entries, positions, kind_names)
     hits.sort(key=lambda hit: _rank(hit, terms), reverse=True)
     return Results(terms, hits, corrections)
+
+
+@lru_cache(maxsize=_MAX_FOLDED_ENTRIES)
+def _fold_entry(title: str, text: str) -> str:
+    """Fold an entry's words. Every search reads all entries, and few change between two of them."""
+    return fold_spelling(f"{title}\n{text}")
 
 
 def _rank(hit: Hit, terms: Sequence[Term]) -> tuple[int, bool, str, int]:
@@ -137,6 +146,8 @@ def _list_hits(
     for position, entry in enumerate(entries):
         words_in_text = words_by_position.get(position, ())
         kind_words = words_by_kind[entry.kind]
+        if not (words_in_text or kind_words or typed_numbers):  # as most entries are
+            continue
         year = entry.day[:4]
         matching_numbers = typed_numbers & {str(entry.number), year}
         word_count = len(kind_words.union(matching_numbers, words_in_text))

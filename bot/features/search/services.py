@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import partial
 
 from bot.features.assembly.decisions.wording import decision_text
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
 from bot.features.search import rules
-from bot.features.search.models import Entry, Kind, Void
+from bot.features.search.models import Entry, Hit, Kind, Void
 from bot.features.search.sections import Section, list_names
 from bot.features.search.views import KIND_TEXT_KEYS
 from bot.framework.forms.questions import in_user_language
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
+from bot.lib.batches import load_in_batches
 from bot.lib.parsing.phone_and_email import format_phone
 
 
@@ -24,7 +27,8 @@ def search(request: Request, text: str, sections: Sequence[Section]) -> rules.Re
     if text:
         entries += _list_records(request)
     kind_names = {kind: list_names(request, KIND_TEXT_KEYS[kind]) for kind in Kind}
-    return rules.search(text, entries, kind_names)
+    results = rules.search(text, entries, kind_names)
+    return replace(results, hits=_with_decision_loaders(request, results.hits))
 
 
 def _list_records(request: Request) -> Iterator[Entry]:
@@ -40,7 +44,6 @@ def _list_records(request: Request) -> Iterator[Entry]:
     body_names = {body.id: body.name or assembly_name for body in request.store.bodies.list_all()}
     if request.has_permission(Permission.SEE_MEETINGS):
         guest_id = None if is_insider else request.actor.id
-        yield from _list_decisions(request, guest_id)
         yield from repository.list_of_meetings(zone, body_names, guest_id, is_staff=is_staff)
     if is_insider:
         own_ids = [organisation.id for organisation in request.list_own_organisations()]
@@ -52,26 +55,26 @@ def _list_records(request: Request) -> Iterator[Entry]:
         yield from _list_people(request)
 
 
-def _list_decisions(request: Request, guest_id: int | None) -> Iterator[Entry]:
-    """Yield the decisions, repealed ones too: all, or those of one guest's meetings.
+def _with_decision_loaders(request: Request, hits: Sequence[Hit]) -> list[Hit]:
+    """Let each decision that was found be loaded and worded only if it is shown."""
+    ids = [hit.entry.id for hit in hits if hit.entry.kind is Kind.DECISION]
+    get_decision = load_in_batches(ids, request.store.decisions.get_many)
 
-    A decision is found by its words as the register shows them, and by its ballot's question.
-    """
-    decisions = request.store.decisions.list_all()
-    if guest_id is not None:
-        meeting_ids = request.store.meetings.list_ids_of_guest(guest_id)
-        decisions = [decision for decision in decisions if decision.meeting_id in meeting_ids]
-    for decision in decisions:
+    def load_shown(entry: Entry) -> Entry:
+        decision = get_decision(entry.id)
         words = in_user_language(request, decision_text(decision))
         ballot_words = ""
         if decision.ballot:
             ballot_words = f"{decision.ballot.question}\n{decision.winners}"
-        day = decision.decided_on.isoformat()
-        number = decision.minutes_number
-        void = Void.REPEALED if decision.repealed_by_id else None
-        yield Entry(
-            Kind.DECISION, decision.id, words, ballot_words, day, number, void, decision=decision
-        )
+        return entry._replace(title=words, text=ballot_words, decision=decision)
+
+    completed = []
+    for hit in hits:
+        entry = hit.entry
+        if entry.kind is Kind.DECISION:
+            entry = entry._replace(load_shown=partial(load_shown, entry))
+        completed.append(Hit(entry, hit.word_count, hit.words_in_text))
+    return completed
 
 
 def _list_participants(request: Request) -> Iterator[Entry]:

@@ -139,7 +139,7 @@ def hit_row(hit: Hit, results: Results, sections: Sequence[Section]) -> Row:
         section = sections[hit.entry.id]
         return Row(hit.entry.title, [section.parent], link=section.callback, lead=section.icon)
     terms = [term for term in results.terms if term.word in hit.words_in_text]
-    row = replace(_row(hit.entry, terms), lead=_lead(hit.entry))
+    row = replace(_row(hit.entry.as_shown(), terms), lead=_lead(hit.entry))
     if hit.entry.void is None:
         return row
     return replace(row, status=VOID_MARKS[hit.entry.void])

@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
+from bot.features.assembly.callbacks import ShowBodies
 from tests.support.labels import ru
+from tests.support.steps.callbacks import press
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
 
 async def open_bodies(world: World, person: int = ORGANISER) -> str:
-    await world.says(person, "/menu")
-    return await world.presses(person, ru("menu-preferences"), ru("bodies"))
+    return await press(world, person, ShowBodies())
 
 
 async def open_body(world: World, name: str, person: int = ORGANISER) -> str:

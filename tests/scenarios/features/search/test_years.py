@@ -75,6 +75,15 @@ async def test_the_menu_help_and_tasks_read_nothing_of_the_past(cluster: World) 
     assert queries <= {("opens /", "list_milestones")}, "only the road map's progress counts all"
 
 
+async def test_lists_and_search_load_only_the_decisions_and_action_items_that_they_show(
+    cluster: World,
+) -> None:
+    paths = ("/decisions", "/action-items", "/search?q=нигденевстречается")
+    growth = await find_growth(cluster, count_rows, paths, ())
+    queries = {query for counts in growth.values() for query in counts}
+    assert not queries & {"list_decisions", "list_ballots_of_decisions", "list_action_items_among"}
+
+
 async def test_a_request_stops_being_a_task_two_months_after_its_deadline(cluster: World) -> None:
     await cluster.execute(
         "UPDATE responses SET due_at = :now WHERE subject_type = 'announcement'",

@@ -7,6 +7,8 @@ import pytest
 from bot.features.assembly import callbacks
 from bot.features.roadmap import lifecycle, news
 from bot.features.roadmap.callbacks import Place, SetDone, ShowActionItem, ShowActionItems
+from bot.features.roadmap.models import Stage
+from bot.features.roadmap.views import status
 from bot.framework.i18n import Language
 from bot.framework.request import Request
 from tests.support.labels import ru
@@ -50,8 +52,25 @@ async def publish(world: World, meeting_id: int = 1) -> list[str]:
     return await as_organiser(world, work)
 
 
+async def test_tab_has_published_items_with_open_ones_first_and_lateness_in_private(
+    cluster: World,
+) -> None:
+    await paste(cluster, "Обь-Имплант — справка — 10 марта\nОбь-Имплант — смета — 20 марта")
+    assert ru("action-none") in await press(cluster, HEAD, callbacks.ShowAllActionItems())
+    await publish(cluster)
+    await press(cluster, ORGANISER, SetDone(1, 1, Place.CARD))
+    cluster.clock.tick(days=30)
+    await cluster.settle()
+
+    late = ru(status(Stage.OVERDUE).text.key)
+    for account, sees_lateness in ((HEAD, True), (ORGANISER, True), (OTHER, False)):
+        shown = await press(cluster, account, callbacks.ShowAllActionItems())
+        assert shown.index("смета") < shown.index(ru("action-group-done")) < shown.index("справка")
+        assert (late in shown) == sees_lateness
+
+
 async def test_items_are_hidden_until_the_minutes_and_then_tracked(cluster: World) -> None:
-    assert "Поручения записаны: 2" in await paste(cluster, LINES)
+    assert "Записаны 2 поручения" in await paste(cluster, LINES)
     assert "справку" not in await cluster.says(HEAD, "/desk")
     assert "справку" not in await press(cluster, HEAD, ShowActionItems(1))
     assert "справку" not in await press(cluster, HEAD, ShowActionItem(1))
