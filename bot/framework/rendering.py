@@ -145,6 +145,8 @@ class _Rendering:
         actions = []
         for button in screen.actions:
             is_in_block = (button.callback, button.url) in block_targets
+            if button.kind is ButtonKind.TAB and button in screen.buttons:
+                is_in_block = False  # a tab stays one, though a filter leads to the same list
             for action in self.parts.buttons([button]):
                 actions.append(action._replace(is_in_block=is_in_block))
         return tuple(actions)

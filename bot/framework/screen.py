@@ -675,7 +675,10 @@ class Screen:
         """
         first: list[Button] = []
         last: list[Button] = []
-        own_targets = [(button.callback, button.url) for button in self.buttons]
+        own_targets = []
+        for button in self.buttons:
+            if button.kind is not ButtonKind.TAB:  # the filter "All" leads where its tab does
+                own_targets.append((button.callback, button.url))
         for block in self.flat_blocks:
             for button in list_block_buttons(block):
                 if (button.callback, button.url) in own_targets:

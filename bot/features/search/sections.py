@@ -25,8 +25,6 @@ _NEXT_MEETING_KEY = "meeting-next"
 _AGENDA_KEY = "label-meeting_agenda"
 _PAGES_OUTSIDE_MENU: dict[str, Callback] = {
     _NEXT_MEETING_KEY: assembly.ShowNextMeeting(),
-    "minutes-all": assembly.ShowAllMinutes(),
-    "decisions": assembly.ShowDecisions(),
     "polls": assembly.ShowPolls(),
     "projects": cooperation.ShowProjects(),
     "needs": cooperation.ShowNeeds(),

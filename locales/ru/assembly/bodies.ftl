@@ -61,9 +61,9 @@ body-voters = { $count ->
         [0] Права голоса пока ни у кого нет
        *[other] { $count } с правом голоса
     }
-body-member-elected = В составе по итогам выборов { $day }
-body-member-by-elected = В составе по итогам довыборов { $day }
-body-member-added = В состав внесли организаторы
+body-member-elected = По итогам выборов { $day }
+body-member-by-elected = По итогам довыборов { $day }
+body-member-added = Внесли организаторы
 body-list-empty = Состав пока не определён
 body-list-empty-hint = Проведите выборы или нажмите «Изменить» и отметьте организации.
 body-rules = Правила

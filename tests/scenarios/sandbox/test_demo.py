@@ -114,7 +114,7 @@ async def test_each_body_has_signed_minutes_and_the_council_is_elected(tmp_path:
     assert len(minutes) == 4, "the absentee vote has minutes too"
     assert not any("продлено" in message["text"] for message in world.messages(2001))
     assert all(final_at for (final_at,) in results)
-    assert "по итогам выборов" in council
+    assert "По итогам выборов" in council
     elected = [p.id for p in demo.load_participants() if p.short_name in council]
     assert sorted(elected) == sorted(COUNCIL)
 

@@ -112,22 +112,31 @@ def show_body(request: Request, body: Body) -> Screen:
     if body.cancel_reason:
         reason = Text.of("body-dissolved-because", reason=body.cancel_reason)
         blocks.append(Callout("neutral", Text("body-cancelled-title"), text=reason))
-    if not body.is_assembly:
-        blocks += views.member_blocks(request, body, members, may_elect=may_manage)
-    edit = None
-    if may_manage:
-        edit = Button(Text("record-edit"), EditRecord.of(body))
-    rules = views.rules_text(body, sum(member.votes for member in members))
-    blocks.append(Aside(Heading(Text("body-rules"), link=edit), rules))
-    if meetings:
-        show_meetings = callbacks.ShowBodyMeetings(body.id)
-        blocks.append(Section(Text("body-meetings"), show_meetings, max_rows=MAX_MEETINGS_ON_CARD))
-    elif body.is_assembly:
-        blocks.append(views.no_meetings_callout())
-
     buttons = []
     if may_manage and members:
         buttons += _meeting_buttons(body, meetings)
+    elect = None
+    if may_manage and not body.is_assembly:
+        elect = Button(Text("body-elect"), callbacks.NewElection(body.id))
+        if not members:
+            elect = elect.as_primary()
+        buttons.append(elect)
+    if not body.is_assembly:
+        blocks += views.member_blocks(request, body, members, elect)
+
+    edit = None
+    if may_manage:
+        edit = Button(Text("record-edit"), EditRecord.of(body))
+    rules = views.list_rules(body, sum(member.votes for member in members))
+    blocks.append(Aside(Heading(Text("body-rules"), link=edit), *rules))
+
+    if meetings:
+        show_meetings = callbacks.ShowBodyMeetings(body.id)
+        section = Section(Text("body-meetings"), show_meetings, max_rows=MAX_MEETINGS_ON_CARD)
+        blocks.append(section)
+        buttons.append(section.button)
+    elif body.is_assembly:
+        blocks.append(views.no_meetings_callout())
     if body.election_ids:
         latest = callbacks.ShowBallot(max(body.election_ids.values()))
         buttons.append(Button(Text("body-election"), latest))

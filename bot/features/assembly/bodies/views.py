@@ -25,6 +25,7 @@ from bot.framework.screen import (
     Table,
     Text,
     joined,
+    lines,
 )
 
 
@@ -66,19 +67,14 @@ def heading(body: Body, members: Sequence[Member]) -> Heading:
 
 
 def member_blocks(
-    context: Context, body: Body, members: Sequence[Member], *, may_elect: bool
+    context: Context, body: Body, members: Sequence[Member], elect: Button | None
 ) -> list[Block]:
     """Return the members with how each of them came, or say that there are none yet."""
-    elect = None
-    if may_elect:
-        elect = Button(Text("body-elect"), callbacks.NewElection(body.id))
     if not members:
         if elect is None:
             return [Callout("neutral", Text("body-list-empty"))]
         hint = Text("body-list-empty-hint")
-        return [
-            Callout("neutral", Text("body-list-empty"), text=hint, buttons=[elect.as_primary()])
-        ]
+        return [Callout("neutral", Text("body-list-empty"), text=hint, buttons=[elect])]
 
     @cache  # one election seats many
     def describe_origin(election_id: int | None) -> Text:
@@ -101,14 +97,13 @@ def no_meetings_callout() -> Callout:
     return Callout("neutral", Text("body-meetings-none"), text=Text("body-meetings-none-hint"))
 
 
-def rules_text(body: Body, voter_count: int) -> Text:
+def list_rules(body: Body, voter_count: int) -> list[Text]:
+    """Return three paragraphs: what a decision needs, the time limits, and its legal force."""
     terms = body.terms
     needed = quorum_needed(terms.quorum, voter_count) if voter_count else 0
-    lines = (
-        Text.of("body-rule-quorum", rule=str(terms.quorum), needed=needed, voters=voter_count),
-        Text.of("body-rule-majority", threshold=str(terms.threshold), base=str(terms.base)),
-        Text.of("body-rule-notice", days=body.notice_days),
-        Text.of("body-rule-ballot", days=body.min_ballot_days),
-        Text.of("body-rule-force", force=str(terms.legal_force)),
-    )
-    return Text.of("lines", lines=lines)
+    quorum = Text.of("body-rule-quorum", rule=str(terms.quorum), needed=needed, voters=voter_count)
+    majority = Text.of("body-rule-majority", threshold=str(terms.threshold), base=str(terms.base))
+    notice = Text.of("body-rule-notice", days=body.notice_days)
+    ballot = Text.of("body-rule-ballot", days=body.min_ballot_days)
+    force = Text.of("body-rule-force", force=str(terms.legal_force))
+    return [lines(quorum, majority), lines(notice, ballot), force]

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting.rules import count_totals
 from bot.features.assembly.decisions import views, wording
@@ -12,11 +14,14 @@ from bot.framework.callbacks import Callback
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.screen import (
+    Aside,
     Avatar,
     Block,
     Button,
     Callout,
     Capitalised,
+    Figure,
+    Figures,
     Heading,
     Icon,
     Meta,
@@ -40,23 +45,23 @@ def decision_screen(request: Request, decision: Decision, repeal_button: Button 
     blocks: list[Block] = [_heading(decision)]
     if decision.repealed_by_id is not None:
         blocks.append(_repeal_callout(request, store.decisions.get(decision.repealed_by_id)))
-    blocks.append(_adoption_callout(request, decision))
+    blocks.append(_adoption_callout(decision))
 
     subject: Ballot | AgendaItem
-    buttons: list[Button | None] = []
     if ballot := decision.ballot:
         subject = ballot
-        buttons += views.dissent_buttons(request, ballot, load_accessible_box(request, ballot))
+        blocks += _vote_blocks(request, ballot)
+        box = load_accessible_box(request, ballot)
+        dissent_buttons = views.dissent_buttons(request, ballot, box)
     else:
         subject = store.agenda.get(decision.agenda_item_id)
-        buttons += views.item_dissent_buttons(request, subject)
-    dissents = views.list_dissents(request, subject)
-    blocks.append(Table(dissents, _dissent_row, caption=Text("decision-dissents")))
+        dissent_buttons = views.item_dissent_buttons(request, subject)
+    blocks.append(_dissent_aside(views.list_dissents(request, subject), dissent_buttons))
 
     back: Callback = callbacks.ShowDecisions()
     if not request.has_permission(Permission.READ):
         back = show_meeting(store.meetings.get(decision.meeting_id))
-    buttons = [repeal_button, *buttons, Button(Text("form-back"), back).as_back()]
+    buttons = [*dissent_buttons, repeal_button, Button(Text("form-back"), back).as_back()]
     return screen(*blocks, buttons=buttons, source=callbacks.ShowDecision(decision.id))
 
 
@@ -84,8 +89,8 @@ def _repeal_callout(request: Request, repealing: Decision) -> Callout:
     )
 
 
-def _adoption_callout(request: Request, decision: Decision) -> Callout:
-    """Say how the decision was taken, with the way to its papers and its ballot."""
+def _adoption_callout(decision: Decision) -> Callout:
+    """Say how the decision was taken, with the way to its papers."""
     buttons = []
     if decision.clause:
         extract = Button(Text("decision-extract"), callbacks.GetExtract(decision.agenda_item_id))
@@ -93,17 +98,39 @@ def _adoption_callout(request: Request, decision: Decision) -> Callout:
     buttons.append(Button(Text("decision-minutes"), callbacks.ShowMinutes(decision.meeting_id)))
 
     if ballot := decision.ballot:
-        totals = request.store.votes.load_totals([ballot.id])[ballot.id]
-        outcome = wording.outcome_text(ballot, count_totals(ballot, totals))
-        title = Text.of("decision-adopted", outcome=outcome)
+        title = Text("decision-adopted")
         text = _LEGAL_FORCE_SENTENCES[ballot.terms.legal_force]
-        buttons.append(Button(Text("decision-ballot"), callbacks.ShowBallot(ballot.id)))
     else:
         title = Text("decision-adopted-without-vote")
         text = Text("decision-typed-is-signed")
     if decision.repealed_by_id:
         return Callout("neutral", title, text=text, buttons=buttons)
     return Callout("good", title, text=text, buttons=buttons)
+
+
+def _vote_blocks(request: Request, ballot: Ballot) -> list[Block]:
+    """Return the main numbers of the vote. The ballot's own screen has the rest."""
+    outcome = count_totals(ballot, request.store.votes.load_totals([ballot.id])[ballot.id])
+    figures = []
+    if not ballot.has_selection:
+        figures.append(_share(Text("decision-for"), outcome.leader_votes, outcome.took_part))
+    figures.append(_share(Text("decision-took-part"), outcome.took_part, outcome.eligible))
+    link = Button(Text("decision-ballot"), callbacks.ShowBallot(ballot.id))
+    return [Heading(Text("decision-vote"), link=link), Figures(figures)]
+
+
+def _share(label: Text, count: int, total: int) -> Figure:
+    return Figure(label, count, unit=Text.of("of-total", total=total), done=count, total=total)
+
+
+def _dissent_aside(dissents: Sequence[Dissent], buttons: Sequence[Button]) -> Aside:
+    """Return the dissents. The first of `buttons`, if the user has any, adds one."""
+    if not (dissents or buttons):
+        return Aside()
+    caption = Heading(Text("decision-dissents"), link=next(iter(buttons), None))
+    if not dissents:
+        return Aside(caption, Text("decision-no-dissents"))
+    return Aside(caption, Table(dissents, _dissent_row))
 
 
 def _dissent_row(dissent: Dissent) -> Row:

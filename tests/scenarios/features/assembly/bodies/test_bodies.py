@@ -153,8 +153,9 @@ async def test_body_that_has_met_is_dissolved_and_leaves_the_pickers(cluster: Wo
     await open_body(cluster, "Совет")
     assert await cluster.all_labels(ORGANISER) == [
         ru("body-meetings"),
-        ru("record-history"),
+        ru("more-button"),
         ru("form-back"),
+        ru("record-history"),
     ]
     log = await read_log(cluster)
     assert "Совет: орган распущен" in log
@@ -221,19 +222,19 @@ async def test_election_fills_the_body_only_once_it_is_final(cluster: World):
     await assembly.finalise(cluster, ballot)
     assert await list_member_ids(cluster) == (3, 5)
     await cluster.settle()
-    assert (await open_body(cluster, "Совет")).count("по итогам выборов 2 марта 2026") == 2
+    assert (await open_body(cluster, "Совет")).count("По итогам выборов 2 марта 2026") == 2
     assert ru("body-election") in await cluster.all_labels(ORGANISER)
     assert f"Совет: в состав избрана организация {NAMES[2]}" in await read_log(cluster)
 
     await cluster.presses(
         ORGANISER, ru("record-edit"), ru("label-body_quorum"), ru("body-quorum-two_thirds")
     )
-    assert "по итогам выборов" in await cluster.presses(ORGANISER, ru("record-save"))
+    assert "По итогам выборов" in await cluster.presses(ORGANISER, ru("record-save"))
     await cluster.presses(ORGANISER, ru("record-edit"), ru("label-body_members"))
     await cluster.says(ORGANISER, NAMES[0])
     card = await cluster.presses(ORGANISER, ru("form-complete"), ru("record-save"))
     assert f"{NAMES[0]}\n{ru('body-member-added')}" in card
-    assert card.count("по итогам выборов") == 2
+    assert card.count("По итогам выборов") == 2
 
 
 @pytest.mark.parametrize("order", [(0, 1), (1, 0)])

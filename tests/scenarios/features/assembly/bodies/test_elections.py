@@ -125,9 +125,9 @@ async def test_remote_by_election_adds_its_winner_and_the_card_says_how_each_cam
     await reach_deadline(cluster, await latest_vote(cluster))
 
     card = await open_body(cluster, COUNCIL)
-    assert f"{NAMES[0]}\nпо итогам выборов 3 марта 2026" in card
-    assert f"{NAMES[1]}\nвнесли организаторы" in card
-    assert f"{NAMES[2]}\nпо итогам довыборов " in card
+    assert f"{NAMES[0]}\nПо итогам выборов 3 марта 2026" in card
+    assert f"{NAMES[1]}\nВнесли организаторы" in card
+    assert f"{NAMES[2]}\nПо итогам довыборов " in card
     assert NAMES[3] not in card
     resolution = await as_organiser(
         cluster, lambda r: r.app.in_default_language(decision_text(r.store.decisions.get(2)))

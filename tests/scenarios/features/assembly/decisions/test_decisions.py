@@ -63,8 +63,9 @@ async def test_the_register_says_how_many_were_in_favour(cluster, procedure):
         await assembly.cast_vote(cluster, ballot, account, choice)
     await assembly.close_ballot(cluster, ballot)
 
-    assert "за 2 из 3" in await press(cluster, 503, callbacks.ShowDecisions())
-    assert "за 2 из 3" in await press(cluster, 503, callbacks.ShowDecision(1))
+    outcome = ru("decision-in-favour", count=2, of=3)
+    assert outcome in await press(cluster, 503, callbacks.ShowDecisions())
+    assert "За: 2 из 3" in await press(cluster, 503, callbacks.ShowDecision(1))
 
 
 async def test_the_register_marks_an_adopted_result_that_awaits_a_signature(cluster):
@@ -87,12 +88,14 @@ async def test_the_register_is_narrowed_by_body_and_by_a_word(cluster):
     await adopt(cluster, "Нанять юриста", body_id=group_id)
     browser = await telegram_user_browser(cluster, 503)
 
-    await browser.opens("/decisions")
+    assert "Решения Протоколы Поручения" in await browser.opens("/decisions")
     of_group = await browser.presses("Рабочая группа")
     found = await browser.opens("/decisions?find=взнос")
 
     assert ("юриста" in of_group, "взнос" in of_group) == (True, False)
     assert ("юриста" in found, "Утвердить взнос" in found) == (False, True)
+    await press(cluster, 503, callbacks.ShowBodyDecisions(group_id))
+    assert "взнос" in await cluster.presses(503, ru("decisions-of-all"))
 
 
 async def test_a_decision_is_repealed_only_by_a_later_one_of_its_body_or_the_assembly(cluster):
