@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
@@ -562,9 +561,7 @@ async def test_emailed_link_reads_the_minutes_but_does_not_sign(tmp_path: Path):
         assert await count_decisions(world) == 0
 
         await upload_scan(world)
-        scan_page = email_links(world.mail.emails_to(ANNA_EMAIL)[-1])[ru("minutes-get-scan")]
-        assert "скан.pdf" in await browser.opens(scan_page)
-        [scan_link] = re.findall(r'href="([^"]+[?&]file=\d+)"', browser.html)
+        scan_link = email_links(world.mail.emails_to(ANNA_EMAIL)[-1])[ru("minutes-get-scan")]
         assert (await browser.client.get(scan_link)).content == file_content("скан.pdf")
 
 
