@@ -81,6 +81,7 @@ async def capture_vote(browser: Browser, world: World) -> bytes:
 async def download_minutes(world: World) -> bytes:
     """Return the Word file of the council's minutes."""
     await world.says(UNDECIDED_VOTER, "/meetings")
+    await world.presses_keys(UNDECIDED_VOTER, "meetings-past")
     await world.presses(UNDECIDED_VOTER, load_content(world.language).council_meeting.title)
     await world.presses_keys(UNDECIDED_VOTER, "minutes-open", "minutes-get-file")
     return last_file(world, UNDECIDED_VOTER)
