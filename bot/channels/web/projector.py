@@ -11,6 +11,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
+from bot.channels.web.projector_size import choose_size_class
 from bot.channels.web.rendering import PageRenderer
 from bot.features.assembly.attendance import projector
 from bot.framework.rendered import RenderedScreen
@@ -57,7 +58,11 @@ class ProjectorPage:
             ended = screen(Heading(Text("projector-ended")))
             rendered = app.renderer.render(ended, app.default_language)
         response = self.pages.render_template(
-            "projector.html", app.default_language, rendered=rendered, qr_svg=qr_svg
+            "projector.html",
+            app.default_language,
+            rendered=rendered,
+            qr_svg=qr_svg,
+            size_class=choose_size_class(rendered),
         )
         if loaded:
             response.headers["Refresh"] = str(REFRESH_SECONDS)

@@ -178,4 +178,4 @@ projector-open = Open the view
 projector-ended = The meeting is over, or the link is wrong.
 projector-scan = To check in, point your phone’s camera here
 projector-on-paper = A paper ballot is under way
-projector-result = <b>Result of item { $number }.</b> { $question }
+projector-result = <b>Result of item { $number }</b>

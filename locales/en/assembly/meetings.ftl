@@ -3,7 +3,7 @@
 record-name-meeting = Meeting
 meetings-upcoming = Upcoming
 meetings-past = Past
-meetings-search = Title or place
+meetings-search = Title of the meeting
 meetings-none = No meeting is scheduled
 meetings-none-hint = When one is called, those invited get a message, and its agenda appears here.
 meetings-none-hint-staff = Call a meeting: the members get an invitation with the agenda, and answer with one press.

@@ -190,4 +190,4 @@ projector-open = Открыть экран
 projector-ended = Собрание завершено, или ссылка неверна.
 projector-scan = Чтобы отметиться, наведите камеру телефона
 projector-on-paper = Идёт голосование бюллетенями
-projector-result = <b>Итог по вопросу { $number }.</b> { $question }
+projector-result = <b>Итог по вопросу { $number }</b>

@@ -3,7 +3,7 @@
 record-name-meeting = Собрание
 meetings-upcoming = Предстоящие
 meetings-past = Прошедшие
-meetings-search = Название или место
+meetings-search = Название собрания
 meetings-none = Следующее собрание пока не назначено
 meetings-none-hint = Когда его созовут, приглашённые получат сообщение, а здесь появится повестка.
 meetings-none-hint-staff = Созовите собрание: участники получат приглашение с повесткой и ответят одним нажатием.

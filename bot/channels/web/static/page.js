@@ -119,6 +119,7 @@ function showRefusal(alertBox) {
 async function navigate(url, options, button) {
   const rowIndex = listRows().indexOf(button?.closest("tr, li"));
   const optionsBefore = optionButtons(button?.closest(".options")), top = button?.getBoundingClientRect().top;
+  const segmentIndex = [...button?.closest(".segments")?.children ?? []].indexOf(button);
   const navigationNumber = ++navigationCount;
   document.body.setAttribute("aria-busy", "true");
   try {
@@ -134,7 +135,11 @@ async function navigate(url, options, button) {
     history[isNewUrl && !(option && /\/now\//.test(shownPath)) ? "pushState" : "replaceState"](null, "", finalUrl + new URL(url).hash);
     shownPath = currentPath();
     const row = isNewUrl || document.querySelector("#status[role=alert]") ? null : listRows()[rowIndex];
-    if (row) row.querySelector("button, a")?.focus();
+    const segment = row?.querySelector(".segments")?.children[segmentIndex];
+    if (segment) {
+      segment.focus({ preventScroll: true });
+      scrollBy(0, segment.getBoundingClientRect().top - top);
+    } else if (row) row.querySelector("button, a")?.focus();
     else if (option && !document.querySelector(".body > [role=alert]")) {
       option.focus({ preventScroll: true });
       scrollBy(0, option.getBoundingClientRect().top - top);

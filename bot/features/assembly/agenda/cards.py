@@ -17,7 +17,7 @@ from bot.features.assembly.attendance.quorum import quorum_figures, quorum_sente
 from bot.features.assembly.attendance.seats import count_quorum
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.ballots import views as ballot_views
-from bot.features.assembly.ballots.results import result_blocks
+from bot.features.assembly.ballots.results import worded_result
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage
 from bot.features.assembly.operations.agenda import find_current
 from bot.features.assembly.operations.ballots import count
@@ -201,7 +201,8 @@ def _last_result(request: Request, state: ItemState) -> list[Block]:
     if not counted or any(ballot.is_open for ballot in state.ballots):
         return []
     last = max(counted, key=lambda ballot: (ballot.closed_at, ballot.id))
-    return [Heading(_wording(last)), *result_blocks(last, count(request, last))]
+    verdict, numbers = worded_result(last, count(request, last))
+    return [verdict, *numbers]
 
 
 def notes_blocks(request: Request, state: ItemState) -> list[Block]:

@@ -11,7 +11,7 @@ from bot.features.assembly.agenda.item_state import load_item_state
 from bot.features.assembly.agenda.rules import ABSENT
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.ballots import views as ballot_views
-from bot.features.assembly.ballots.results import result_blocks
+from bot.features.assembly.ballots.results import worded_result
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, RollEntry, Threshold
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
@@ -54,14 +54,13 @@ def hall_page(request: Request, hall: Hall, mark: str = "") -> Screen:
     is_filtered = mark == UNMARKED and ballot.is_open
     state = load_item_state(request, request.store.agenda.get(ballot.agenda_item_id))
 
-    blocks: list[Block | None] = [_motion_callout(request, hall)]
-    if ballot.verdict:
-        blocks += result_blocks(ballot, count_box(ballot, hall.box))
-    elif ballot.is_open and not ballot.is_on_paper and hall.present:
-        blocks.append(_figures(hall))
+    blocks = _list_ballot_blocks(request, hall)
     if hall.has_table:
         blocks.append(_hands_table(hall, is_filtered=is_filtered))
-    blocks.append(cards.item_aside(request, state, *cards.notes_blocks(request, state)))
+    notes = []
+    if rules.has_notes(state.item):
+        notes = cards.notes_blocks(request, state)
+    blocks.append(cards.item_aside(request, state, *notes))
     page = cards.item_card(request, state, blocks, item_buttons.ballot_buttons(state))
 
     source: callbacks.ShowHands | callbacks.AskForHands = callbacks.ShowHands(ballot.id)
@@ -95,18 +94,38 @@ def _list_head_buttons(hall: Hall, item_page: Screen) -> tuple[Button, ...]:
     return tuple(buttons)
 
 
-def _motion_callout(request: Request, hall: Hall) -> Callout:
+def _list_ballot_blocks(request: Request, hall: Hall) -> list[Block]:
+    """Return the motion with the figures so far or, once it is counted, the verdict."""
     ballot = hall.ballot
-    buttons = hall_views.list_actions(request, hall, rules.list_marks(ballot))
-    closing = hall_views.closing_button(hall)
-    if buttons and closing.kind is not ButtonKind.PRIMARY:
-        buttons = [buttons[0].as_primary(), *buttons[1:], closing]
-    else:
-        buttons = [closing, *buttons]
-    notes = [*hall_views.list_question_notes(request, ballot), *hall_views.list_hints(hall)]
+    buttons = _list_next_steps(request, hall)
+    hints = hall_views.list_hints(hall)
+    if ballot.verdict:
+        verdict, numbers = worded_result(ballot, count_box(ballot, hall.box))
+        return [replace(verdict, text=lines(verdict.text, *hints), buttons=buttons), *numbers]
+
+    notes = hall_views.list_question_notes(request, ballot, has_terms=not _shows_needed(hall))
     tone: StatusTone = "active" if ballot.is_open else "neutral"
     title = hall_views.state_title(hall)
-    return Callout(tone, title, show_question(ballot.question), lines(*notes), buttons)
+    motion = Callout(tone, title, show_question(ballot.question), lines(*notes, *hints), buttons)
+    if ballot.is_open and not ballot.is_on_paper and hall.present:
+        return [motion, _figures(hall)]
+    return [motion]
+
+
+def _list_next_steps(request: Request, hall: Hall) -> list[Button]:
+    """Return the buttons under the motion, the primary one first."""
+    actions = hall_views.list_actions(request, hall, rules.list_marks(hall.ballot))
+    closing = hall_views.closing_button(hall)
+    if actions and closing.kind is not ButtonKind.PRIMARY:
+        return [actions[0].as_primary(), *actions[1:], closing]
+    return [closing, *actions]
+
+
+def _shows_needed(hall: Hall) -> bool:
+    """Return whether the hands in favour can be held against the number that adopts a motion."""
+    ballot = hall.ballot
+    has_only_hands = ballot.is_for_or_against and hall.has_table and not ballot.is_pressed
+    return has_only_hands and hall.has_quorum and ballot.terms.threshold is not Threshold.PLURALITY
 
 
 def _figures(hall: Hall) -> Figures:
@@ -122,7 +141,7 @@ def _figures(hall: Hall) -> Figures:
     hands = [vote.choice for vote in votes if not vote.source.is_pressed]
     pressed_count = len(votes) - len(hands)
     in_favour = Figure(_SEGMENT_LABELS[FOR], hands.count(FOR))
-    if hall.has_quorum and not pressed_count and ballot.terms.threshold is not Threshold.PLURALITY:
+    if _shows_needed(hall):
         needed = count_box(ballot, hall.box).needed
         in_favour = replace(in_favour, unit=Text.of("hall-needed", needed=needed))
     figures = [

@@ -109,7 +109,7 @@ def state_title(hall: Hall) -> Text:
     return Text("hall-is-prepared")
 
 
-def list_question_notes(request: Request, ballot: Ballot) -> list[Text]:
+def list_question_notes(request: Request, ballot: Ballot, *, has_terms: bool = True) -> list[Text]:
     """Return what goes with the wording: its correction, its terms and its options."""
     notes = []
     if ballot.correction:
@@ -117,7 +117,7 @@ def list_question_notes(request: Request, ballot: Ballot) -> list[Text]:
     if ballot.is_procedural:
         notes.append(Text("ballot-procedural"))
     notes += ballot_views.list_notes(request, ballot)
-    if terms := ballot_views.terms_note(request, ballot):
+    if has_terms and (terms := ballot_views.terms_note(request, ballot)):
         notes.append(terms)
     for option in ballot.options:
         if ballot.opened_at:  # whoever enters hands needs room, and no help in choosing

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import hmac
+from dataclasses import replace
 
 from bot.features.assembly.attendance.quorum import quorum_figures
 from bot.features.assembly.attendance.seats import count_quorum
 from bot.features.assembly.ballot_words import show_question, show_titles
 from bot.features.assembly.ballots import views as ballot_views
-from bot.features.assembly.ballots.results import result_blocks
+from bot.features.assembly.ballots.results import worded_result
 from bot.features.assembly.models import Ballot, Meeting, Stage
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.agenda import find_current
@@ -80,24 +81,27 @@ def projector_screen(context: Context, meeting: Meeting) -> Screen:
 
     items = {item.id: item for item in context.store.agenda.list_for(meeting.id)}
     item = find_current(list(items.values()), meeting)
+    all_ballots = context.store.ballots.list_for_meeting(meeting.id)
+    open_ballots = [ballot for ballot in all_ballots if ballot.is_open]
+    counted = [ballot for ballot in all_ballots if ballot.closed_at and not ballot.cancel_reason]
+
     heading = Heading(meeting.title)
     if item:
         position = Text.of("item-position", number=item.number, total=len(items))
-        heading = Heading(item.title, joined(meeting.title, position), meta=speaker_meta(item))
-    blocks: list[Block | None] = [heading]
+        heading = Heading(item.title, joined(meeting.title, position))
+        if not any(ballot.agenda_item_id == item.id for ballot in open_ballots + counted):
+            heading = replace(heading, meta=speaker_meta(item))
+    blocks: list[Block] = [heading]
 
-    all_ballots = context.store.ballots.list_for_meeting(meeting.id)
-    open_ballots = [ballot for ballot in all_ballots if ballot.is_open]
     for ballot in open_ballots:
         blocks += _open_ballot_blocks(context, ballot)
-
-    counted = [ballot for ballot in all_ballots if ballot.closed_at and not ballot.cancel_reason]
     if counted and not open_ballots:
         last = max(counted, key=lambda ballot: (ballot.closed_at, ballot.id))
-        number = items[last.agenda_item_id].number
-        question = show_question(last.correction or last.question)
-        blocks.append(Text.of("projector-result", number=number, question=question))
-        blocks += result_blocks(last, ballots.count(context, last))
+        last_voted_item = items[last.agenda_item_id]
+        if last_voted_item != item:
+            blocks.append(Text.of("projector-result", number=last_voted_item.number))
+        verdict, numbers = worded_result(last, ballots.count(context, last))
+        blocks += [verdict, *numbers]
     return screen(*blocks, Aside(quorum_figures(count_quorum(context, meeting))))
 
 

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from itertools import chain
 
+from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.ballots import question, views
 from bot.features.assembly.counting.ballot_file import check_code
 from bot.features.assembly.counting.choices import winning_options
@@ -49,6 +51,18 @@ def result_blocks(ballot: Ballot, outcome: Outcome) -> list[Block]:
         numbers.append(Text.of("result-check-code", code=check_code(ballot.file_sha256)))
     blocks.append(Text.of("lines", lines=tuple(numbers)))
     return blocks
+
+
+def worded_result(ballot: Ballot, outcome: Outcome) -> tuple[Callout, list[Block]]:
+    """Return the verdict and the rest of `result_blocks`, for a page with another title.
+
+    The verdict quotes the question, unless it has a resolution to quote.
+    """
+    verdict = verdict_callout(ballot, outcome)
+    if verdict.quote is None:
+        wording = show_question(ballot.correction or ballot.question)
+        verdict = replace(verdict, quote=wording)
+    return verdict, result_blocks(ballot, outcome)[1:]
 
 
 def verdict_callout(ballot: Ballot, outcome: Outcome, ending: Text | None = None) -> Callout:

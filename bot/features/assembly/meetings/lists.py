@@ -152,6 +152,8 @@ def _table(
 def _details(request: Request, meeting: Meeting, body: Body) -> Text | None:
     weekday = Capitalised(ShortDate(local_day(request, meeting.starts_at), "EEEE"))
     when = Text.of("day-and-time", day=weekday, time=clock_time(request, meeting.starts_at))
+    if meeting.stage(request.now) is Stage.AFTER:
+        return joined(when, body.name)
     if meeting.link and not meeting.place:
         return joined(when, body.name, Text("meeting-format-online"))
     return joined(when, body.name, meeting.place)
