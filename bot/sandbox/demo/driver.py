@@ -265,7 +265,8 @@ def _match_button(wanted: str, parts: list[tuple[str, Buttons]]) -> str | None:
     matches = [data for label, data in buttons if label == shorten_label(wanted)]
     matches += [data for label, data in buttons if wanted in label]
     for item in (item for item in items if wanted in item):
-        matches += [data for label, data in buttons if item.startswith(label.partition("…")[0])]
+        title = re.sub(r"^(\d+\. )?\d+ \w+ · ", r"\1", item)  # a button has no "5 July · "
+        matches += [data for label, data in buttons if title.startswith(label.partition("…")[0])]
     return next(iter(matches), None)
 
 

@@ -155,7 +155,7 @@ async def test_each_section_is_authorised_separately(world: World) -> None:
         for account, count in ((users.ORGANISER, 2), (users.APPLICANT, 1)):
             browser = await telegram_user_browser(world, account)
             await browser.opens("/participants")
-            assert browser.html.count("<section") == count
+            assert browser.html.count("<section id=") == count
 
 
 async def test_meeting_marks_the_chosen_rsvp_and_shows_badges_and_a_bar(world: World) -> None:
@@ -165,7 +165,7 @@ async def test_meeting_marks_the_chosen_rsvp_and_shows_badges_and_a_bar(world: W
     await anna.presses(ru("rsvp-online"))
     assert anna.chosen_options == [ru("rsvp-online")]
     assert '<span class="badge active">Будут онлайн</span>' in anna.html
-    assert '<progress value="1"' in anna.html
+    assert anna.html.count('<rect class="on"') == 1
 
 
 async def test_ballot_marks_the_vote_in_force(world: World) -> None:

@@ -320,7 +320,8 @@ async def test_a_secret_election_has_no_hands_and_closed_early_decides_nothing(w
     assert world.labels(ORGANISER) == [ru("hall-close"), ru("hall-to-item")]
     assert "ещё не все" in await world.presses(ORGANISER, ru("hall-close"))
     shown = await world.presses(ORGANISER, ru("hall-close"))
-    assert "Кворума нет, голосование не состоялось." in shown
+    assert shown.startswith("Кворума нет")
+    assert "Голосование не состоялось." in shown
     assert "подпи" not in shown
     assert (await assembly.load_ballot(world, 1)).verdict is Verdict.NO_QUORUM
 
