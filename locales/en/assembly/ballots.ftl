@@ -225,6 +225,7 @@ result-leaders = { $count ->
        *[other] The run-off is between { $options }.
     }
 result-tied = There is a tie between { $options }.
+result-and = { $others } and { $last }
 result-evenly-split = The votes are tied: { $options }.
 result-tally = { $choice }: { $votes }
 result-choice-for = For

@@ -237,6 +237,7 @@ result-leaders = { $count ->
        *[other] Во второй тур выходят { $options }.
     }
 result-tied = Поровну набрали { $options }.
+result-and = { $others } и { $last }
 result-evenly-split = Голоса разделились поровну: { $options }.
 result-tally = { $choice }: { $votes }
 result-choice-for = За

@@ -63,7 +63,7 @@ async def test_double_tap_on_a_vote_leaves_one_receipt(
         world.telegram.press_label(MAKER, message_id, labels[-1])
     await world.settle()
     await world.presses(MAKER, TO_BALLOT)
-    assert chat_transcript(world, MAKER).count("Голос принят") == 1
+    assert chat_transcript(world, MAKER).count("Голос принят:") == 1
 
 
 async def test_double_tap_on_a_permanent_message_gets_one_reply(

@@ -54,8 +54,9 @@ def _part_for_ballot(request: Request, vote: AbsenteeVote) -> Screen:
     if vote.closed_at:
         minutes = card_part(request, vote)
         if ballot.awaits_signature:
-            blocks += minutes.flat_blocks
             buttons += minutes.buttons
+            if request.store.minutes.find_latest(vote.id):  # it says who is to sign
+                blocks += minutes.flat_blocks
         else:
             buttons += [replace(button, kind=ButtonKind.SECONDARY) for button in minutes.actions]
         ballot_buttons = card(request, ballot).buttons
@@ -106,14 +107,13 @@ def _show_questions(request: Request, vote: AbsenteeVote) -> Screen:
     heading = replace(views.heading(vote), eyebrow=body, status=views.status(request, vote))
     blocks: list[Block | None] = []
     buttons = _list_staff_buttons(request, vote)
+    minutes = card_part(request, vote)
     outcomes = {}
     own_states: dict[int, Status] = {}
     if vote.cancel_reason:
         blocks.append(ballot_views.cancelled_callout(vote.cancel_reason))
     elif vote.closed_at:
         outcomes = {each.id: ballots.count(request, each) for each in views.list_standing(vote)}
-        minutes = card_part(request, vote)
-        blocks += minutes.blocks
         buttons += minutes.buttons
         if request.actor.is_organiser:
             buttons += views.next_round_buttons(request, vote, outcomes)
@@ -126,8 +126,11 @@ def _show_questions(request: Request, vote: AbsenteeVote) -> Screen:
         return _question_row(ballot, outcomes.get(ballot.id), own_states.get(ballot.id))
 
     blocks.append(Table(vote.ballots, to_row, is_numbered=True))
+    blocks += minutes.blocks
     blocks.append(Aside(views.find_common_terms(request, vote)))
-    return card(request, vote, *blocks, heading=heading, buttons=buttons)
+    return card(
+        request, vote, *blocks, heading=heading, buttons=buttons, has_progress=not vote.closed_at
+    )
 
 
 def _question_row(ballot: Ballot, outcome: Outcome | None, own_state: Status | None) -> Row:

@@ -193,11 +193,14 @@ def _show_parent(meeting: Meeting, ballot: Ballot) -> Callback:
 
 
 def _with_one_main_action(page: Screen, buttons: Sequence[Button]) -> tuple[Button, ...]:
-    """Return each button once. Only the first is primary, and none if the blocks ask for more."""
+    """Return each button once, the primary ones first.
+
+    Only one stays primary, and none if the blocks have options or a main action of their own.
+    """
     main_kinds = {ButtonKind.PRIMARY, ButtonKind.OPTION}
     has_main_action = any(button.kind in main_kinds for button in page.block_buttons)
     kept: dict[Callback | None, Button] = {}
-    for button in buttons:
+    for button in sorted(buttons, key=lambda each: each.kind is not ButtonKind.PRIMARY):
         if button.kind is ButtonKind.PRIMARY and has_main_action:
             kept.setdefault(button.callback, replace(button, kind=ButtonKind.SECONDARY))
         else:

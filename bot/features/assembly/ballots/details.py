@@ -87,9 +87,8 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
         ballot = replace(ballot, terms=apply_body_terms(ballot, body.terms))
         box = replace(box, roll=tuple(build_roll(request, meeting, ballot)))
     heading = Heading(
-        question.title(ballot),
-        eyebrow=Text.of("ballot-details-heading", number=str(ballot.id)),
-        summary=question.summary(ballot),
+        Text.of("ballot-details-heading", number=str(ballot.id)),
+        summary=views.lines(question.title(ballot), question.summary(ballot)),
     )
     back = Button(Text("form-back"), callbacks.ShowBallot(ballot.id)).as_back()
     source = callbacks.ShowBallotDetails(ballot.id)

@@ -26,7 +26,7 @@ from bot.features.assembly.models import (
 )
 from bot.framework.screen import Block, Callout, Figure, Figures, Mark, StatusTone, Text
 
-MAX_RESULT_OPTIONS = 7
+MAX_RESULT_OPTIONS = 8
 """How many options get a bar in a result, so that it fits a phone. The details list all."""
 
 _TALLY_LABELS = {
@@ -134,7 +134,10 @@ def _describe_votes(ballot: Ballot, outcome: Outcome) -> Text | None:
 
 
 def _join_titles(ballot: Ballot, keys: Sequence[str]) -> Text:
-    return views.join_texts(views.key_text(ballot, key) for key in keys)
+    *others, last = [views.key_text(ballot, key) for key in keys]
+    if not others:
+        return last
+    return Text.of("result-and", others=views.join_texts(others), last=last)
 
 
 def _has_threshold(ballot: Ballot) -> bool:
@@ -257,8 +260,8 @@ def tally_label(ballot: Ballot, key: str) -> Text:
 def tally_text(ballot: Ballot, outcome: Outcome, key: str) -> Text:
     """Return a choice with its votes or its place, for a result in one line."""
     if _has_place(ballot, key):
-        place = _find_place(outcome, key)
-        return Text.of("ballot-numbered-option", place=place, option=tally_label(ballot, key))
+        place = Text.of("result-place", place=_find_place(outcome, key))
+        return Text.of("result-tally", choice=tally_label(ballot, key), votes=place)
     return Text.of("result-tally", choice=tally_label(ballot, key), votes=outcome.tallies[key])
 
 
