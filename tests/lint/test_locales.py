@@ -20,6 +20,7 @@ from bot.features.home.commands import describe_command
 from bot.framework.feature import FormRoute
 from bot.framework.forms import text_keys
 from bot.framework.i18n import zone_text_key
+from bot.framework.menu import SECTION_LABELS
 from bot.framework.records.declaration import CancelText
 from storage.people.privacy import list_references
 from tests.support.paths import ROOT, parse_module, python_files, relative_path
@@ -181,6 +182,7 @@ def list_optional_keys() -> set[str]:
 def list_synonym_keys() -> set[str]:
     """Return the keys of synonyms for the menu's entries and the messages that the search names."""
     searched_keys = {entry.label for entry in ALL_FEATURES.menu}
+    searched_keys |= {label.key for label in SECTION_LABELS.values()}
     searched_keys |= {record_type.label.key for record_type in ALL_FEATURES.record_types.values()}
     for path, node in product_nodes():
         if path.startswith("bot/features/search/") and isinstance(node, ast.Constant):

@@ -28,7 +28,7 @@ async def enter_reference_notes(world: World, number: int) -> None:
     if number == len(AGENDA.splitlines()):
         await world.presses(ORGANISER, ru("item-actions"))
         lines = [" — ".join(action_item) for action_item in reference_action_items()]
-        assert "Поручения записаны: 6" in await world.says(ORGANISER, "\n".join(lines))
+        assert ru("action-given", count=6) in await world.says(ORGANISER, "\n".join(lines))
 
 
 def assert_docx_matches_reference(content: bytes) -> None:
