@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting.rules import count_totals
@@ -127,7 +128,9 @@ def _dissent_aside(dissents: Sequence[Dissent], buttons: Sequence[Button]) -> As
     """Return the dissents. The first of `buttons`, if the user has any, adds one."""
     if not (dissents or buttons):
         return Aside()
-    caption = Heading(Text("decision-dissents"), link=next(iter(buttons), None))
+    caption = Heading(Text("decision-dissents"))
+    if buttons:
+        caption = replace(caption, link=replace(buttons[0], label=Text("decision-add-dissent")))
     if not dissents:
         return Aside(caption, Text("decision-no-dissents"))
     return Aside(caption, Table(dissents, _dissent_row))

@@ -1,4 +1,4 @@
-"""Dissents as they stand beside a result, and the buttons that lead to them and to a decision."""
+"""Dissents as they stand beside a result, and the buttons that add and withdraw them."""
 
 from __future__ import annotations
 
@@ -73,12 +73,3 @@ def _list_buttons(
             label = Text.of("dissent-withdraw", name=dissent.organisation)
             buttons.append(Button(label, withdraw(subject.id, dissent.organisation_id)))
     return buttons
-
-
-def decision_button(context: Context, ballot: Ballot) -> Button | None:
-    if not ballot.final_at:
-        return None
-    decision = context.store.decisions.find_for_ballot(ballot.id)
-    if decision is None:
-        return None
-    return Button(Text("decision-button"), callbacks.ShowDecision(decision.id))

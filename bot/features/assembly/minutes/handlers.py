@@ -49,7 +49,6 @@ from bot.framework.routing import Routes
 from bot.framework.screen import (
     Attachments,
     Button,
-    Heading,
     Icon,
     LazyFile,
     Screen,
@@ -90,7 +89,8 @@ def _get_edition(request: Request, meeting_id: int, number: int = 0) -> Edition:
 
 
 def _file_screen(file: LazyFile) -> Screen:
-    return screen(Heading(file.name), file)
+    """Return a file with only its name, so that a link to it is a download."""
+    return screen(Text.of("as-is", text=file.name), file)
 
 
 @routes.page(callbacks.ShowMinutesFiles, path="/minutes/{}/files", allows_email_link=True)

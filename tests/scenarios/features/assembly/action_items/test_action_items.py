@@ -65,7 +65,7 @@ async def test_tab_has_published_items_with_open_ones_first_and_lateness_in_priv
     late = ru(status(Stage.OVERDUE).text.key)
     for account, sees_lateness in ((HEAD, True), (ORGANISER, True), (OTHER, False)):
         shown = await press(cluster, account, callbacks.ShowAllActionItems())
-        assert shown.index("смета") < shown.index(ru("action-group-done")) < shown.index("справка")
+        assert shown.index("Смета") < shown.index(ru("action-group-done")) < shown.index("Справка")
         assert (late in shown) == sees_lateness
 
 

@@ -550,10 +550,7 @@ async def test_emailed_link_reads_the_minutes_but_does_not_sign(tmp_path: Path):
         links = email_links(world.mail.emails_to(ANNA_EMAIL)[-1])
 
         browser = WebSite(world).new_client()
-        assert "Протокол № 1 от 2026-03-02.docx" in await browser.opens(
-            links[ru("minutes-get-file")]
-        )
-        file = await browser.client.get(f"{links[ru('minutes-get-file')]}?file=generated")
+        file = await browser.client.get(links[ru("minutes-get-file")])
         assert "2 марта 2026 г.\t№ 1" in text_lines(file.content)
         assert "«за» — 7" in await browser.opens(links[ru("minutes-sign")])
         assert browser.text.index(QUESTION) < browser.text.index(ru("minutes-sign"))
