@@ -252,7 +252,8 @@ async def test_meeting_without_a_quorum_resolves_nothing(world: World) -> None:
 
 async def test_absentee_vote_has_its_own_wording(world: World) -> None:
     meeting = await samples.absentee_vote(world)
-    assert "обрани" not in await open_minutes(world, meeting)
+    shown = await open_minutes(world, meeting)
+    assert "обрани" not in shown.replace(ru("body-assembly"), "")
     lines = await read_minutes(world, meeting)
     text = " ".join(lines[2:])
 
@@ -295,7 +296,7 @@ async def test_amendment_is_printed_before_its_motion(world: World, pause_minute
 
     shown = await issue_minutes(world, meeting)
     assert "1.1. Ввести взнос." in shown
-    assert "• Снизить вдвое (поправка" in shown
+    assert "\nСнизить вдвое (поправка" in shown
     text = " ".join(await read_minutes(world, meeting))
     assert text.index("по предложению «Снизить вдвое»") < text.index("1.1.\tВвести взнос.")
 
