@@ -195,9 +195,9 @@ def name_to_greet(name: str) -> str:
     A name whose given part is not certain is returned whole: a surname alone would be rude.
     """
     match name.split():
-        case [_, first, last] if _PATRONYMIC.fullmatch(last) and _is_given_name(first):
+        case [_, first, last] if _PATRONYMIC.fullmatch(last) and not _PATRONYMIC.fullmatch(first):
             return f"{first} {last}"
-        case [first, middle, _] if _PATRONYMIC.fullmatch(middle) and _is_given_name(first):
+        case [first, middle, _] if _PATRONYMIC.fullmatch(middle):
             return f"{first} {middle}"
         case [first, last] if not _PATRONYMIC.fullmatch(last):
             given_names = [word for word in (first, last) if _is_given_name(word)]
