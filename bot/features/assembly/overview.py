@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import textwrap
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
@@ -12,7 +13,7 @@ from bot.features.assembly.attendance.cards import own_answer
 from bot.features.assembly.attendance.seats import Quorum, count_quorum
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.counting.majorities import quorum_needed
-from bot.features.assembly.decisions.wording import decision_source, decision_text
+from bot.features.assembly.decisions.wording import decision_source, decision_title
 from bot.features.assembly.meetings.services import list_upcoming
 from bot.features.assembly.models import ASSEMBLY_ID, Ballot, Decision, Meeting, Stage
 from bot.features.assembly.operations.absentee import shorten
@@ -22,6 +23,7 @@ from bot.features.assembly.polls.rules import option_dates
 from bot.framework.callbacks import Callback
 from bot.framework.dates import clock_time, local_day, short_day, until_time, weekday_and_time
 from bot.framework.feature import Feature, Overview
+from bot.framework.forms.questions import in_user_language
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.screen import (
@@ -43,6 +45,7 @@ from bot.framework.screen import (
 )
 
 MAX_DECISIONS = 2
+MAX_DECISION_CHARS = 160
 
 
 def build_overview(request: Request) -> Overview:
@@ -246,8 +249,13 @@ def _decision_blocks(request: Request) -> list[Block]:
         return []
 
     def to_row(decision: Decision) -> Row:
-        source = Capitalised(decision_source(decision))
-        return Row(decision_text(decision), [source], link=callbacks.ShowDecision(decision.id))
+        words = in_user_language(request, decision_title(decision))
+        excerpt = textwrap.shorten(words, MAX_DECISION_CHARS, placeholder="…")
+        mark = None
+        if decision.ballot is None:
+            mark = Text("decision-without-vote")
+        source = joined(Capitalised(decision_source(decision)), mark)
+        return Row(excerpt, [source], link=callbacks.ShowDecision(decision.id))
 
     link = Button(Text("overview-all-decisions"), callbacks.ShowDecisions())
     return [Heading(Text("overview-decisions"), link=link), Table(decisions, to_row)]

@@ -31,7 +31,10 @@ overview-answered = of { $total } { $count ->
         [one] has answered
        *[other] have answered
     }
-overview-can-come = of { $total } can come
+overview-can-come = of { $total } { $count ->
+        [one] is able to come
+       *[other] are able to come
+    }
 overview-quorum-mark = quorum: { $needed }
 overview-quorum-reached = There is a quorum
 overview-quorum-missing = { $count ->

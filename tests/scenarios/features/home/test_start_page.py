@@ -56,11 +56,11 @@ async def test_a_member_answers_the_invitation_with_one_press(cluster: World) ->
 
 
 async def test_the_tasks_are_listed_once_for_the_page_and_its_menu(cluster: World) -> None:
-    page = await telegram_user_browser(cluster, MEMBER)
+    assert f"{ru('page-home')} 2 " in (await open_start_page(cluster, MEMBER)).text
+    page = await telegram_user_browser(cluster, ORGANISER)
     with count_statements() as counts:
         await page.opens("/")
-    assert counts["list_responses_awaited_from"] == 1
-    assert f"{ru('page-home')} 2 " in page.text
+    assert counts["find_oldest_open_inbox_item"] == 1
 
 
 async def test_a_newcomer_sees_only_the_way_to_apply(cluster: World) -> None:

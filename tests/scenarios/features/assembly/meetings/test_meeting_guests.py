@@ -71,6 +71,14 @@ async def test_guest_who_signs_in_reads_that_meeting_only(cluster: EmailWorld) -
     assert meetings.PLACE not in await browser.opens("/meetings/1", status=403)
 
 
+async def test_a_guests_start_page_has_only_their_meeting(cluster: EmailWorld) -> None:
+    browser = await WebSite(cluster).new_client().logs_in(GUEST_EMAIL)
+    await browser.presses(ru("consent-agree"))
+    assert meetings.TITLE in await browser.opens("/")
+    assert len({link.action for link in browser.links if "/meetings/" in link.action}) == 1
+    assert ru("overview-decisions") not in browser.text
+
+
 async def test_members_see_the_names_of_guests_but_no_addresses(cluster: EmailWorld) -> None:
     assert "Гости\nАнна Орлова; Борис Ким" in await meetings.open_meeting(cluster, MEMBER)
     assert GUEST_EMAIL not in str(cluster.messages(MEMBER))

@@ -21,6 +21,7 @@ from bot.framework.records.callbacks import (
 from bot.framework.records.declaration import RecordType
 from bot.framework.records.models import Audience, Subject
 from bot.sandbox.telegram.models import Message
+from tests.support.labels import ru
 from tests.support.records import samples
 from tests.support.records.clients import ChatClient, Client, PageClient
 from tests.support.records.every_type import (
@@ -127,11 +128,9 @@ async def test_old_buttons_say_that_the_record_was_deleted_and_reach_nothing_els
             shown = await client.send(button)
             assert ("Удалено" if isinstance(button, ShowHistory) else IS_DELETED) in shown, button
             # A page falls back to the start page, where the successor may await an answer.
-            successor = (
-                "(Ждём вашего ответа|Выполнить и сообщить): «.*?»|Идёт голосование .*? Идёт, срок"
-                f"|{SAMPLE_WORD} FirstMeetingTitle Когда: .*? О собрании"
-            )
-            assert SAMPLE_WORD not in re.sub(successor, "", shown), button
+            captions = ("task-heading", "rsvp-question", "home-running", "home-coming")
+            above_lists = re.split("|".join(re.escape(ru(key)) for key in captions), shown)[0]
+            assert SAMPLE_WORD not in above_lists, button
     assert await read_state() == state
 
 
