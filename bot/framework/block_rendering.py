@@ -23,7 +23,6 @@ from bot.framework.rendered import (
 )
 from bot.framework.screen import (
     Avatar,
-    Bars,
     Block,
     Button,
     Callout,
@@ -36,7 +35,6 @@ from bot.framework.screen import (
     Icon,
     Lead,
     Options,
-    Progress,
     Row,
     Section,
     ShortTime,
@@ -65,8 +63,8 @@ class BlockRenderer:
     def block(self, block: Block) -> RenderedBlock | None:  # noqa: PLR0911 - one case per block
         """Translate any block but a table or an aside. A file has no block, and gives None."""
         match block:
-            case Text() | Progress():
-                return RenderedBlock("text", self.html(block), style=_style(block))
+            case Text():
+                return RenderedBlock("text", self.html(block))
             case Heading():
                 return self._heading(block)
             case Options():
@@ -77,8 +75,6 @@ class BlockRenderer:
                 return self._figures(block)
             case Facts():
                 return self._facts(block)
-            case Bars():
-                return RenderedBlock("bars", rows=tuple(map(self._cells, block.items)))
             case Section():
                 return RenderedBlock("section", buttons=self._block_buttons(block))
             case Chart():
@@ -274,8 +270,6 @@ def render_avatar(avatar: Avatar) -> RenderedLead:
 def _style(value: Value) -> Style:
     if isinstance(value, Status):
         return Style(value.tone)
-    if isinstance(value, Progress):
-        return Style("progress", value.done, value.total)
     if isinstance(value, date | ShortTime) and not isinstance(value, datetime):
         return Style("date")
     return Style("")

@@ -31,12 +31,7 @@ def list_lines(block: RenderedBlock, *, has_bars: bool = True) -> list[str]:
             lines = [_figure_text(figure, has_bar=is_drawn) for figure in block.figures]
         case "facts":
             lines = [f"<b>{row.cells[0]}:</b> {row.cells[1]}" for row in block.rows]
-        case "bars" if has_bars:
-            lines = [
-                f"{_text_bar(row.styles[0].done, row.styles[0].total)} {row.cells[0]}"
-                for row in block.rows
-            ]
-        case "bars":
+        case "bars":  # queued by version 1.0, whose chat messages are laid out already
             lines = [f"• {row.cells[0]}" for row in block.rows]
         case _:
             lines = [block.html]

@@ -20,7 +20,6 @@ from bot.framework.screen import (
     Deadline,
     Linkified,
     Markup,
-    Progress,
     ShortDate,
     ShortTime,
     Status,
@@ -168,7 +167,7 @@ class Translator:
                 return value.html
             case Linkified():
                 return html.escape(value.text, quote=False)
-            case Status() | Progress():
+            case Status():
                 return self._format_value(value.text, language)
             case Capitalised():
                 line = str(self._format_value(value.text, language))

@@ -50,9 +50,10 @@ class Style(NamedTuple):
     """What the web adds to the text of a value."""
 
     kind: str = ""
-    """One of "progress", "date", the tone of a `Status`, or "" for nothing."""
+    """Either "date", the tone of a `Status`, or "" for nothing."""
     done: int = 0
     total: int = 0
+    """These two are only in messages that version 1.0 queued. Nothing reads them."""
     options: tuple[RenderedButton, ...] = ()
     """Those of a `Choice`."""
     field_date: str = ""
@@ -141,7 +142,7 @@ class RenderedBlock:
     is_numbered: bool = False
     chart: Chart[str] | None = None
     style: Style | None = None
-    """That of a text, of a heading's status, or of a callout."""
+    """That of a heading's status, or of a callout."""
     text: str = ""
     """The heading's summary, the note of options, or the callout's text."""
     eyebrow: str = ""

@@ -215,7 +215,7 @@ class _Rendering:
         """Fill in `html` and `buttons`, adding "More" and the buttons that turn pages."""
         actions = _list_chat_actions(rendered.actions)
         is_paged = rendered.page_count > 1
-        blocks = list(rendered.blocks)
+        blocks = _name_current_tab(rendered)
         if hints := lay_out_hints([action for action in actions if not action.is_in_block]):
             # The last block stays next to the buttons: a ballot with many puts its question there.
             blocks.insert(-1, RenderedBlock("text", hints))
@@ -303,6 +303,18 @@ def _drop_caption(blocks: list[RenderedBlock]) -> None:
     headings = [block for block in blocks if block.kind == "heading"]
     if len(headings) > 1 and blocks[-1] is headings[-1]:
         blocks.pop()
+
+
+def _name_current_tab(rendered: RenderedScreen) -> list[RenderedBlock]:
+    """Return the blocks with the tab added to the title, as in "Decisions · Minutes"."""
+    blocks = list(rendered.blocks)
+    heading = rendered.heading
+    for action in rendered.actions:
+        is_current_tab = action.kind == ButtonKind.TAB and action.is_chosen
+        if heading and is_current_tab and not action.is_in_block and action.label != heading.html:
+            title = f"{heading.html} · {escape(action.label, quote=False)}"
+            blocks[len(rendered.status)] = replace(heading, html=title)
+    return blocks
 
 
 def _list_chat_actions(actions: Sequence[RenderedButton]) -> list[RenderedButton]:

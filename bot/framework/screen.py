@@ -105,15 +105,6 @@ class Status:
 
 
 @dataclass(frozen=True)
-class Progress:
-    """A share of a whole. The web adds a bar to `text`, which must give the numbers too."""
-
-    text: Text
-    done: int
-    total: int
-
-
-@dataclass(frozen=True)
 class Choice:
     """A cell that the web lets the user change in its row. Elsewhere it is only its text."""
 
@@ -137,7 +128,6 @@ Value = (
     | ShortDate
     | Capitalised
     | Status
-    | Progress
     | Choice
     | str
     | int
@@ -190,7 +180,11 @@ class ButtonKind(StrEnum):
     LEADING = "leading"
     """A primary button that a chat puts even above the options, which belong to something else."""
     OPTION = "option"
-    """One of several equal answers, such as an RSVP. Under "More" only if there are many."""
+    """One of several equal answers. A chat moves it under "More" only if there are many.
+
+    `Options` gives its buttons this kind. Outside that block it is for what only a chat shows: a
+    step of a form, or a new keyboard under an old text.
+    """
     PRIMARY = "primary"
     """The most likely next step; at most one per screen."""
     SECONDARY = "secondary"
@@ -219,7 +213,7 @@ class Button:
     is_chosen: bool = False
     """Whether this option is the answer in force, such as the vote already cast."""
     is_ballot_option: bool = False
-    """Whether it is an option of a ballot or poll, which a chat never moves under "More"."""
+    """Views leave it alone: `Options.actions` copies it from `Options.is_ballot`."""
     hint: Text | None = None
     """A line that explains an option: inside its button on a page, above the buttons elsewhere."""
     count: int = 0
@@ -228,17 +222,11 @@ class Button:
     def as_option(self, *, is_chosen: bool = False) -> Button:
         return replace(self, kind=ButtonKind.OPTION, is_chosen=is_chosen)
 
-    def as_ballot_option(self, *, is_chosen: bool = False) -> Button:
-        return replace(self, kind=ButtonKind.OPTION, is_chosen=is_chosen, is_ballot_option=True)
-
     def as_primary(self) -> Button:
         return replace(self, kind=ButtonKind.PRIMARY)
 
     def as_leading(self) -> Button:
         return replace(self, kind=ButtonKind.LEADING)
-
-    def as_section(self) -> Button:
-        return replace(self, kind=ButtonKind.SECTION)
 
     def as_tab(self, *, is_chosen: bool = False) -> Button:
         return replace(self, kind=ButtonKind.TAB, is_chosen=is_chosen)
@@ -495,13 +483,6 @@ class Aside:
 
 
 @dataclass(frozen=True)
-class Bars:
-    """Shares to compare, one per line. A chat draws the bars with characters; an email has none."""
-
-    items: Sequence[Progress]
-
-
-@dataclass(frozen=True)
 class Attachments:
     """Uploaded files. In a chat a single one gets the text as its caption."""
 
@@ -532,8 +513,6 @@ Block = (
     | Options
     | Callout
     | Figures
-    | Progress
-    | Bars
     | Facts
     | Table[Any]
     | Section

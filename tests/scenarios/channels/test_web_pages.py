@@ -17,7 +17,7 @@ from bot.features.assembly.models import Presence
 from bot.features.people.callbacks import AskToEraseMyData, ShowDirectory
 from bot.framework.callbacks import Callback, CallbackCodec
 from bot.framework.request import Request
-from bot.framework.screen import Button, Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import Heading, Row, Screen, Section, Table, Text, screen
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.outbox import APP_CONTEXT
@@ -150,8 +150,8 @@ async def test_long_table_is_paged(world: World) -> None:
 
 async def test_each_section_is_authorised_separately(world: World) -> None:
     sections = [ShowAgenda(1), ShowSeat(1, 1)]
-    buttons = [Button(Text("page-next"), callback).as_section() for callback in sections]
-    with replace_directory(world, screen(Heading("Список"), buttons=buttons)):
+    blocks = [Section(Text("page-next"), callback) for callback in sections]
+    with replace_directory(world, screen(Heading("Список"), *blocks)):
         for account, count in ((users.ORGANISER, 2), (users.APPLICANT, 1)):
             browser = await telegram_user_browser(world, account)
             await browser.opens("/participants")

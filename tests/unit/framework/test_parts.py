@@ -146,6 +146,13 @@ def test_rare_action_is_under_more_even_if_there_is_room() -> None:
     assert labels(render(card, more_count=1)) == ["Merge", "Back"]
 
 
+def test_chat_names_the_current_tab_and_offers_the_others() -> None:
+    tabs = [button("Decisions", 1).as_tab(), button("Minutes", 2).as_tab(is_chosen=True)]
+    rendered = render(screen(Heading("Decisions"), buttons=tabs, source=Open(2)))
+    assert rendered.html == "<b>Decisions · Minutes</b>"
+    assert labels(rendered) == ["Decisions"]
+
+
 def test_repeating_a_blocks_button_moves_it_in_the_chat() -> None:
     card = screen(ASIDE, buttons=[button("Check", 7), button("Edit", 1)])
     assert labels(render(card)) == ["Check", "Edit", "Roll"]

@@ -14,12 +14,13 @@ from bot.framework.i18n import Language, Translator
 from bot.framework.rendered import RenderedScreen
 from bot.framework.rendering import Renderer, Viewport
 from bot.framework.screen import (
-    Bars,
     Button,
     ButtonKind,
     Facts,
+    Figure,
+    Figures,
     Heading,
-    Progress,
+    Options,
     Row,
     Screen,
     ShortTime,
@@ -131,11 +132,11 @@ def test_any_screen_fits_a_phone_and_every_button_can_be_reached(
 
 def test_a_ballot_shows_all_its_options_and_one_more_row() -> None:
     titles = [f"The candidate number {number}" for number in range(9)]
-    options = [button(title).as_ballot_option() for title in titles]
+    options = Options("Who?", [button(title) for title in titles], is_ballot=True)
     others = [button("Details"), button("Remind the others"), button("Up").as_back()]
-    rendered = render(screen(Heading("Who?"), buttons=[*options, *others], source=Open(0)))
+    rendered = render(screen(options, buttons=others, source=Open(0)))
     assert labels(rendered) == [*titles, en("more-button"), "Up"]
-    assert len(rendered.buttons) == len(options) + 1
+    assert len(rendered.buttons) == len(titles) + 1
 
 
 def test_many_links_on_a_screen_without_pages_become_numbers() -> None:
@@ -194,21 +195,17 @@ def test_long_title_is_cut_between_words_unless_little_would_remain(title: str, 
     assert shorten_label(title) == expected
 
 
-def test_status_and_progress_are_plain_text_in_a_chat_and_survive_storage() -> None:
-    progress = Progress(Text.of("as-is", text="3 of 4"), 3, 4)
+def test_status_is_plain_text_in_a_chat() -> None:
     facts = Facts({"inbox-about": Status("A & B", "bad")})
-    rendered = render(screen(progress, facts, buttons=[button("Yes").as_option(is_chosen=True)]))
-    assert rendered.html == "3 of 4\n\n<b>About:</b> A &amp; B"
-    assert labels(rendered) == ["✓ Yes"]
-    assert RenderedScreen.from_json(rendered.to_json()) == rendered.as_permanent()
+    assert render(screen(facts)).html == "<b>About:</b> A &amp; B"
 
 
 def test_a_text_bar_is_empty_only_for_nothing_and_full_only_for_everything() -> None:
-    shares = [Progress(Text.of("as-is", text=str(done)), done, 100) for done in (0, 1, 50, 99, 100)]
-    assert render(screen(Bars(shares))).html.splitlines() == [
-        "□□□□□□□□ 0",
-        "■□□□□□□□ 1",
-        "■■■■□□□□ 50",
-        "■■■■■■■□ 99",
-        "■■■■■■■■ 100",
+    shares = [Figure("For", done, done=done, total=100) for done in (0, 1, 50, 99, 100)]
+    assert render(screen(Figures(shares, as_bars=True))).html.splitlines() == [
+        "□□□□□□□□ For: 0",
+        "■□□□□□□□ For: 1",
+        "■■■■□□□□ For: 50",
+        "■■■■■■■□ For: 99",
+        "■■■■■■■■ For: 100",
     ]
