@@ -44,7 +44,7 @@ group-code-refused = This link is incomplete, used or expired. Copy all of it, o
 ## Posts
 
 group-meeting = Meeting: { $title }
-group-online = online
+group-online = Online
 group-new-meeting-date = <b>New time of the meeting “{ $title }”:</b> { $when }.
 group-new-poll-deadline = <b>New deadline of the poll “{ $title }”:</b> { $at }.
 group-new-vote-deadline = <b>New deadline of the absentee vote:</b> { $at }.

@@ -44,7 +44,7 @@ group-code-refused = Ссылка неполная, уже использова�
 ## Posts
 
 group-meeting = Собрание: { $title }
-group-online = онлайн
+group-online = Онлайн
 group-new-meeting-date = <b>Новое время собрания «{ $title }»:</b> { $when }.
 group-new-poll-deadline = <b>Новый срок опроса «{ $title }»:</b> { $at }.
 group-new-vote-deadline = <b>Новый срок заочного голосования:</b> { $at }.

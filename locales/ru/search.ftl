@@ -62,7 +62,8 @@ search-words-search-kind-decision = решили решено
 search-words-menu-decisions = решили решено принятые реестр
 search-words-menu-button = начать старт главное привет здравствуйте здрасте приветствую добрый доброе день утро вечер
 search-words-menu-tasks = задания поручения дела что мне нам от меня нас нужно надо делать сделать требуется ждут
-search-words-menu-meetings = список прошедшие прошлые
+search-words-menu-meetings = список
+search-words-meetings-past = прошлые
 search-words-menu-ballots =
     голос голосовать проголосовать переголосовать изменить бюллетень заочное итоги результаты выборы победил второй тур
     закончилось заканчивается срок числа

@@ -37,9 +37,11 @@ from bot.framework.screen import (
     Attachments,
     Block,
     Button,
+    Capitalised,
     Deadline,
-    Facts,
     Heading,
+    Icon,
+    Meta,
     Screen,
     Text,
     screen,
@@ -133,9 +135,9 @@ def _meeting_card(context: Context, meeting: Meeting) -> Screen:
         was_planned = Text.of("meeting-was-planned", at=meeting.starts_at)
         return screen(Heading(Text.of("meeting-cancelled-title", title=title)), was_planned)
     place = _public(meeting.place) if meeting.place else Text("group-online")
+    meta = [Meta(Icon.CLOCK, Capitalised(period(context, meeting))), Meta(Icon.PLACE, place)]
     post = screen(
-        Heading(Text.of("group-meeting", title=title)),
-        Facts({"meeting-when": period(context, meeting), "label-meeting_place": place}),
+        Heading(Text.of("group-meeting", title=title), meta=meta),
         _numbered([_public(item.title) for item in context.store.agenda.list_for(meeting.id)]),
         buttons=[_open_button(context, meeting)],
     )

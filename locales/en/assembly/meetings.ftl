@@ -21,7 +21,6 @@ meeting-agenda-and-files = Agenda, files
 meeting-calendar = Add to calendar
 meeting-calendar-add = Add to your calendar
 meeting-calendar-remove = Remove from calendar
-meeting-when = When
 meeting-period = { $start }, until { $end }
 meeting-hours = { $day }, { $start }–{ $end }
 meeting-days = { $start } to { $end }

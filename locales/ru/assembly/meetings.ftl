@@ -21,7 +21,6 @@ meeting-agenda-and-files = Повестка, файлы
 meeting-calendar = В календарь
 meeting-calendar-add = Добавить в календарь
 meeting-calendar-remove = Убрать из календаря
-meeting-when = Когда
 meeting-period = { $start }, до { $end }
 meeting-hours = { $day }, { $start }–{ $end }
 meeting-days = { $start } — { $end }

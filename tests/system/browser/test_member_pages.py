@@ -277,6 +277,38 @@ async def test_organiser_attaches_a_file_to_an_announcement(
     assert (await file.value).suggested_filename == "Повестка.pdf"
 
 
+async def test_picker_filters_and_keeps_the_chosen_in_sight(
+    open_page: OpenPage, cluster: World
+) -> None:
+    await add_voters(cluster, 6, 7)  # a short list has no search
+    page = await open_page(users.ORGANISER, width=PHONE_WIDTH)
+    await page.goto(f"{page.url}bodies")
+    await button(page, ru("body-new")).first.click()
+    picker = page.locator("#body_members-field")
+    first_name = users.participant(2).short_name
+    await picker.get_by_role("checkbox", name=first_name).check()
+    await picker.get_by_role("searchbox").fill(users.participant(3).short_name)
+    await expect(picker.get_by_role("checkbox")).to_have_count(1)
+
+    await picker.get_by_role("button", name=first_name).click()
+
+    await expect(picker.locator(":checked")).to_have_count(0)
+
+
+async def test_one_press_saves_a_generated_file(open_page: OpenPage) -> None:
+    page = await open_page(users.ORGANISER, width=DESKTOP_WIDTH)
+    home_url = page.url
+    async with page.expect_download() as file:
+        await page.locator("footer").get_by_role("link", name=ru("page-my-data")).click()
+    assert (await file.value).suggested_filename == "my-data.html"
+
+    await page.goto(f"{home_url}spreadsheets")
+    async with page.expect_download() as file:
+        await page.locator("main a.title").first.click()
+    assert (await file.value).suggested_filename.endswith(".xlsx")
+    await expect(page.locator("body")).not_to_have_attribute("aria-busy", "true")
+
+
 async def test_refused_text_stays_in_its_field(
     browser: Browser, cluster: World, site_url: str
 ) -> None:

@@ -67,7 +67,7 @@ async def test_later_reply_replaces_their_own_poll_answer(cluster: World) -> Non
     assert await cluster.rows(RESPONSES) == [("poll", 1)]
     assert "В парке" in await cluster.presses(
         ORGANISER,
-        ru("inbox-subject", type="poll", kind=ru("record-name-poll"), title="Где встретимся?"),
+        ru("record-name-poll"),
         ru("poll-enter"),
     )
 

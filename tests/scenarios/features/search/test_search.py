@@ -135,6 +135,14 @@ async def test_a_section_opens_by_its_name_or_a_synonym(
     assert (await cluster.says(MEMBER, text)).startswith(start)
 
 
+async def test_a_section_and_its_later_tab_open_by_their_names(cluster: World) -> None:
+    assert (await cluster.says(MEMBER, "сообщения")).startswith(ru("menu-messages"))
+    cluster.clock.tick(minutes=3)
+    await cluster.says(MEMBER, "прошедшие собрания")
+    assert ru("meetings-past") not in cluster.labels(MEMBER), "it is the current tab"
+    assert ru("meetings-upcoming") in cluster.labels(MEMBER)
+
+
 @pytest.mark.parametrize(
     "text",
     [

@@ -212,7 +212,7 @@ async def test_the_only_option_is_saved_when_an_edit_makes_it_apply(cluster: Wor
         ANNAS_ORGANISATION,
         ru("form-complete"),
     )
-    assert f"Кому: {ANNAS_ORGANISATION}" in await cluster.presses(ORGANISER, ru("record-save"))
+    assert f"\n{ANNAS_ORGANISATION}\n" in await cluster.presses(ORGANISER, ru("record-save"))
 
 
 # Telling the recipients
