@@ -59,8 +59,8 @@ def links(*titles: str) -> Table[str]:
 
 
 def test_headings_and_facts_are_escaped_and_missing_facts_left_out() -> None:
-    card = screen(Heading("A <b>"), Facts({"inbox-about": "B & C", "inbox-written-at": None}))
-    assert render(card).html == "<b>A &lt;b&gt;</b>\n\n<b>About:</b> B &amp; C"
+    card = screen(Heading("A <b>"), Facts({"label-body": "B & C", "menu-help": None}))
+    assert render(card).html == "<b>A &lt;b&gt;</b>\n\n<b>Body:</b> B &amp; C"
 
 
 def test_pages_run_through_all_tables_and_stop_at_the_last() -> None:
@@ -132,7 +132,9 @@ def test_any_screen_fits_a_phone_and_every_button_can_be_reached(
 
 def test_a_ballot_shows_all_its_options_and_one_more_row() -> None:
     titles = [f"The candidate number {number}" for number in range(9)]
-    options = Options("Who?", [button(title) for title in titles], is_ballot=True)
+    options = Options(
+        "Who?", [replace(button(title), callback=Open(1)) for title in titles], is_ballot=True
+    )
     others = [button("Details"), button("Remind the others"), button("Up").as_back()]
     rendered = render(screen(options, buttons=others, source=Open(0)))
     assert labels(rendered) == [*titles, en("more-button"), "Up"]
@@ -196,8 +198,8 @@ def test_long_title_is_cut_between_words_unless_little_would_remain(title: str, 
 
 
 def test_status_is_plain_text_in_a_chat() -> None:
-    facts = Facts({"inbox-about": Status("A & B", "bad")})
-    assert render(screen(facts)).html == "<b>About:</b> A &amp; B"
+    facts = Facts({"label-body": Status("A & B", "bad")})
+    assert render(screen(facts)).html == "<b>Body:</b> A &amp; B"
 
 
 def test_a_text_bar_is_empty_only_for_nothing_and_full_only_for_everything() -> None:

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from bot.features.inbox.forms import ANSWER_FORM
-from bot.features.people.applications.models import ORGANISATION_KEY
+from bot.features.people.applications import models
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
 from bot.features.people.models import ListingDetails, OrganisationDetails
 from bot.features.people.organisations.rules import CLUSTER_ROLES, ENTREPRENEUR, is_entrepreneur_inn
@@ -41,17 +41,17 @@ from bot.lib.parsing.text import (
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.organisations import INN_LABEL, OGRN_LABEL
 
-ORGANISATION = ORGANISATION_KEY
+ORGANISATION = models.ORGANISATION_KEY
 FULL_NAME = "applicant_full_name"
 INN = "applicant_inn"
 OGRN = "applicant_ogrn"
 KPP = "applicant_kpp"
 ADDRESS = "applicant_address"
 ROLE = "applicant_role"
-SPECIALISATION = "applicant_specialisation"
-NAME = "applicant_name"
-POSITION = "applicant_position"
-PHONE = "applicant_phone"
+SPECIALISATION = models.SPECIALISATION_KEY
+NAME = models.NAME_KEY
+POSITION = models.POSITION_KEY
+PHONE = models.PHONE_KEY
 PARTICIPANT = "applicant_participant"
 
 IS_RUSSIAN = "is_russian"
@@ -182,7 +182,7 @@ def _pasted(question: Question) -> Question:
 
 
 APPLICATION_FORM = Form(
-    "application",
+    models.FORM_NAME,
     (
         replace(
             questions.text_question(ORGANISATION, _parse_short_name, Widget.TEXTAREA),

@@ -12,6 +12,11 @@ from bot.features.people.organisations.sameness import Match
 
 ORGANISATION_KEY = "applicant_organisation"
 """The answer that holds the organisation's short name."""
+SPECIALISATION_KEY = "applicant_specialisation"
+NAME_KEY = "applicant_name"
+POSITION_KEY = "applicant_position"
+PHONE_KEY = "applicant_phone"
+FORM_NAME = "application"
 
 MAX_APPLICATIONS_PER_DAY = 3
 """The limit for one address. Corrections do not count, since nobody is notified of them."""

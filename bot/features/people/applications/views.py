@@ -8,7 +8,7 @@ from bot.features.home.views import menu_button
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.views import write_button
 from bot.features.people import callbacks
-from bot.features.people.applications import forms
+from bot.features.people.applications import models
 from bot.features.people.applications.models import (
     Application,
     ApplicationReview,
@@ -59,11 +59,11 @@ _EFFECT_ON_MATCH = {
 }
 """What accepting does to the status of the organisation that is already there."""
 _ANSWERS_SHOWN_ELSEWHERE = {
-    forms.ORGANISATION,
-    forms.SPECIALISATION,
-    forms.NAME,
-    forms.POSITION,
-    forms.PHONE,
+    models.ORGANISATION_KEY,
+    models.SPECIALISATION_KEY,
+    models.NAME_KEY,
+    models.POSITION_KEY,
+    models.PHONE_KEY,
 }
 
 
@@ -82,7 +82,7 @@ def list_row(context: Context, application: Application) -> Row:
     sent = Text.of("application-sent-on", at=ShortTime(application.sent_at, context.now))
     return Row(
         application.organisation_name,
-        [answers.get(forms.SPECIALISATION), joined(answers.get(forms.NAME), sent)],
+        [answers.get(models.SPECIALISATION_KEY), joined(answers.get(models.NAME_KEY), sent)],
         callbacks.ShowApplication(application.id),
         lead=avatar(application),
     )
@@ -99,7 +99,7 @@ def card_heading(context: Context, application: Application) -> Heading:
     return Heading(
         application.organisation_name,
         eyebrow=number,
-        summary=application.answers.get(forms.SPECIALISATION),
+        summary=application.answers.get(models.SPECIALISATION_KEY),
         status=status,
         meta=meta,
         lead=avatar(application),
@@ -112,12 +112,12 @@ def card(context: Context, application: Application, panel: Callout | None = Non
     blocks: list[Block | None] = [card_heading(context, application), panel]
     if application.reason:
         blocks.append(Callout("bad", Text("application-reason"), text=application.reason))
-    if name := answers.get(forms.NAME):
-        phone = phone_text(answers[forms.PHONE]) if answers.get(forms.PHONE) else None
-        row = Row(name, [joined(answers.get(forms.POSITION), phone)], lead=Avatar(name))
+    if name := answers.get(models.NAME_KEY):
+        phone = phone_text(answers[models.PHONE_KEY]) if answers.get(models.PHONE_KEY) else None
+        row = Row(name, [joined(answers.get(models.POSITION_KEY), phone)], lead=Avatar(name))
         blocks.append(Table([row], lambda row: row, caption=Text("application-applicant")))
     requisites = []
-    for question in forms.APPLICATION_FORM.questions:
+    for question in context.app.forms[models.FORM_NAME].form.questions:
         if answers.get(question.key) and question.key not in _ANSWERS_SHOWN_ELSEWHERE:
             requisites.append(question)
     if requisites:
@@ -156,7 +156,7 @@ def decision_panel(review: ApplicationReview, account_name: str | None) -> Callo
         account_name: The name of the applicant's account, which may differ from the one given.
     """
     known_as = None
-    if account_name and account_name != review.application.answers[forms.NAME]:
+    if account_name and account_name != review.application.answers[models.NAME_KEY]:
         known_as = Text.of("application-known-as", name=account_name)
     tone: StatusTone = "neutral"
     effect = Text("application-effect")
