@@ -232,7 +232,9 @@ class Checker:
             for line in (*lines, *screen.html.splitlines()):
                 if re.search(voted, line) and re.search(_match_labels(ballot), line):
                     yield f"{onlooker} reads {line!r}"
-            if _read_bars(screen) or any(button.is_chosen for button in screen.all_buttons):
+            has_public_totals = ballot.is_counted and ballot.count().tallies is not None
+            shows_totals_early = _read_bars(screen) and not has_public_totals
+            if shows_totals_early or any(button.is_chosen for button in screen.all_buttons):
                 yield f"{onlooker} sees choices on {screen.html}"
 
     def check_no_code_is_stored(self) -> None:

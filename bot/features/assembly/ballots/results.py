@@ -26,7 +26,7 @@ from bot.features.assembly.models import (
 )
 from bot.framework.screen import Block, Callout, Figure, Figures, Mark, StatusTone, Text
 
-MAX_RESULT_OPTIONS = 8
+MAX_RESULT_OPTIONS = 7
 """How many options get a bar in a result, so that it fits a phone. The details list all."""
 
 _TALLY_LABELS = {
@@ -180,11 +180,13 @@ def bar_blocks(ballot: Ballot, outcome: Outcome) -> list[Block]:
         return []
     options = list_ordered_keys(ballot, outcome)
     built_in = [key for key in ballot.built_in_choices if outcome.tallies[key] or not options]
-    blocks: list[Block] = [bars(ballot, outcome, [*options[:MAX_RESULT_OPTIONS], *built_in])]
     hidden_count = len(options) - MAX_RESULT_OPTIONS
-    if hidden_count > 0:
-        blocks.append(Text.of("result-more-options", count=hidden_count))
-    return blocks
+    if hidden_count <= 1:  # one more bar takes no more room than saying that it is left out
+        return [bars(ballot, outcome, [*options, *built_in])]
+    return [
+        bars(ballot, outcome, [*options[:MAX_RESULT_OPTIONS], *built_in]),
+        Text.of("result-more-options", count=hidden_count),
+    ]
 
 
 def bars(ballot: Ballot, outcome: Outcome, keys: Sequence[str]) -> Figures:
