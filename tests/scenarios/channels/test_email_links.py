@@ -14,7 +14,6 @@ from tests.support import users
 from tests.support.labels import ru
 from tests.support.steps import absentee, documents, meetings, polls
 from tests.support.steps.announcements import (
-    ANNOUNCEMENT_TEXT,
     compose_announcement,
     send_announcement,
 )
@@ -110,7 +109,9 @@ async def test_announcement_is_acknowledged_and_its_file_closes_with_it(
     paths = email_links(email)
     assert not email_attachments(email)
     assert (await browser.client.get(paths["Устав.pdf"])).content == PDF
-    assert ANNOUNCEMENT_TEXT in await browser.opens(paths[ru("announcement-acknowledge")])
+    assert "Просим подтвердить участие." in await browser.opens(
+        paths[ru("announcement-acknowledge")]
+    )
     assert "Чтобы продолжить, нажмите «Прочитано»" in browser.text
     await browser.presses(ru("announcement-acknowledge"))
     assert await cluster.rows("SELECT COUNT(*) FROM responses WHERE answered_at > 0") == [(1,)]

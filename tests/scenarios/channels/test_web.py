@@ -132,7 +132,7 @@ async def test_action_link_from_an_email_needs_confirmation(world: World) -> Non
     )
     anna = await telegram_user_browser(world, ANNA)
     page_text = await anna.opens("/p/nk:1:0:n")
-    assert announcements.ANNOUNCEMENT_TEXT in page_text
+    assert "Просим подтвердить участие." in page_text
     assert "Чтобы продолжить, нажмите «Прочитано»" in page_text
     assert await world.rows("SELECT COUNT(answered_at) FROM responses") == [(0,)]
     assert "Прочтение отмечено" in await anna.presses(ru("announcement-acknowledge"))

@@ -111,6 +111,10 @@ def _legal_force_question(default: LegalForce) -> Question:
 
 
 _DEFAULTS = Body(name=None)
+_BASE_HINTS: dict[str, Text] = {
+    ThresholdBase.PARTICIPATING: Text("body-hint-participating"),
+    ThresholdBase.ELIGIBLE: Text("body-hint-eligible"),
+}
 
 BODY_FORM = Form(
     "body",
@@ -132,7 +136,10 @@ BODY_FORM = Form(
             ),
             _DEFAULTS.terms.threshold,
         ),
-        _rule_question(BASE, tuple(ThresholdBase), _DEFAULTS.terms.base),
+        replace(
+            _rule_question(BASE, tuple(ThresholdBase), _DEFAULTS.terms.base),
+            choice_hints=_BASE_HINTS,
+        ),
         _days_question(NOTICE_DAYS, 0, MAX_NOTICE_DAYS, _DEFAULTS.notice_days),
         _days_question(BALLOT_DAYS, 1, MAX_BALLOT_DAYS, _DEFAULTS.min_ballot_days),
         _legal_force_question(_DEFAULTS.terms.legal_force),

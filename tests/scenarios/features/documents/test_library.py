@@ -125,7 +125,7 @@ async def test_a_drafter_can_neither_relabel_a_document_nor_send_it_to_everybody
     for_staff = {ru("version-publish"), ru("review-new"), ru("version-to-ballot")}
     assert not for_staff & {*await cluster.all_labels(DRAFTER)}
     await cluster.presses(DRAFTER, ru("record-edit"))
-    assert ru("label-version_send") not in cluster.labels(DRAFTER)
+    assert ru("label-version_send") not in await cluster.all_labels(DRAFTER)
     for forged in (
         EditRecord(1, "document"),
         callbacks.NewDocument(),
@@ -283,7 +283,7 @@ async def test_a_text_on_a_ballot_or_adopted_can_be_neither_removed_nor_replaced
         }
         assert not hidden & {*await cluster.all_labels(ORGANISER)}
         await cluster.presses(ORGANISER, ru("record-edit"))
-        assert ru("label-version_file") not in cluster.labels(ORGANISER)
+        assert ru("label-version_file") not in await cluster.all_labels(ORGANISER)
         await wait_for_result(cluster)
 
 

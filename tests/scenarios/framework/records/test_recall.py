@@ -261,7 +261,7 @@ async def test_the_confirmation_is_asked_again_if_it_would_read_differently(clus
 async def test_back_from_the_confirmation_deletes_nothing(cluster: World) -> None:
     await announce(cluster)
     assert (await open_card(cluster, ru("record-delete"), ru("form-back"))).startswith(
-        "Объявление № 1"
+        "Собрание переносится на пятницу\nОбъявление № 1"
     )
     assert cluster.screen(ANNA) == NOTICE
 
@@ -291,9 +291,12 @@ async def test_what_was_acknowledged_is_cancelled_with_a_reason(cluster: World) 
 
     for person in (ANNA, BORIS):
         assert cluster.screen(person).endswith("Причина: Ошиблась датой")
-        assert "Ошиблась датой" in await open_card(cluster, person=person)
+        card = await open_card(cluster, person=person)
+        assert "Ошиблась датой" in card
+        assert "переносится" not in card
+        assert "Просим" not in card
         assert (texts(cluster, person, ANNOUNCEMENT_TEXT), file_names(cluster, person)) == ([], [])
     await cluster.presses(SECOND_ORGANISER, ru("record-save"))
     assert "отменено или отозвано" in cluster.alert(SECOND_ORGANISER)
-    assert ANNOUNCEMENT_TEXT in await open_card(cluster), "staff keep the text"
+    assert "Просим подтвердить участие." in await open_card(cluster), "staff keep the text"
     assert await cluster.all_labels(ORGANISER) == [ru("record-history"), ru("form-back")]

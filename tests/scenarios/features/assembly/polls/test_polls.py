@@ -53,7 +53,7 @@ async def test_three_actions_send_a_poll_and_one_press_answers_in_the_notice(clu
     assert "В зале\nВ парке" in preview
     assert "Опрашиваются 4 организации" in preview
     assert "поимённо" in preview
-    assert ru("label-body") not in cluster.labels(ORGANISER)
+    assert ru("label-body") not in await cluster.all_labels(ORGANISER)
     await cluster.presses(ORGANISER, ru("form-send-poll"))
     assert "Где встретимся?" in await cluster.says(SECOND, "/desk")
     count = len(cluster.messages(FIRST))
