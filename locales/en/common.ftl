@@ -1,6 +1,6 @@
 # Shared messages: errors, pagination, weekdays and time zones.
 
-button-expired = This button has expired. Choose an option below.
+button-expired = This button has expired. Here is what you can do now.
 edit-ignored = An edit of a message is not applied: the earlier text stands. Send the correction as a new message.
 command-unknown = This command is not available. Everything that you can do is in the menu.
 text-too-long = The text is too long: at most { $limit } characters fit. Shorten it and send it again.

@@ -26,7 +26,7 @@ document-you-draft-title = You are the drafter of “{ $title }”
 document-you-draft = The organisers have named your organisation ({ $name }) as the drafter of this document. You can upload its versions and answer comments.
 document-cancelled = Withdrawn
 document-missing = There is no such document, or you cannot see it.
-document-not-yours = Only the document's drafter and the organisers can do this.
+document-not-yours = Only the document’s drafter and the organisers can do this.
 
 record-name-document_version = Version
 version-number = Version { $edition }
@@ -94,7 +94,7 @@ version-ballot-question = Adopt the document “{ $title }”, version { $editio
 version-shown-at-opening = This text is still a draft. It is published when the ballot opens.
 version-is-decided = This version or a later one has been adopted. To go back to this text, upload it as a new version.
 version-is-on-ballot = Wait for the result of the ballot on { $title }.
-version-ballot-outdated = The document's title or file has changed, so the question is out of date. Open the document and press “Put to a vote” again.
+version-ballot-outdated = The document’s title or file has changed, so the question is out of date. Open the document and press “Put to a vote” again.
 version-not-seen = Participants have not seen this version. It opens to them when the voting starts.
 version-has-unanswered = { $count ->
         [one] { $count } comment has

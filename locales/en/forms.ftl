@@ -72,7 +72,10 @@ files-none = There are no files yet.
 pick-none = None
 pick-chosen = <b>Chosen:</b> { $names }
 pick-hint = There are { $count } options. To save paging, type part of a name.
-pick-fitting = { $count } options fit. Press one, or type more of the name.
+pick-fitting = { $count ->
+        [one] One option fits. Press it
+       *[other] { $count } options fit. Press one
+    }, or type more of the name.
 pick-no-match = Nothing matches. Here is the whole list.
 pick-not-found = “{ $words }” is not in the list. Type part of the name, or press a button.
 pick-gone = One of the chosen options is no longer available. Please check your choice.

@@ -24,14 +24,14 @@ group-chat-connected-notice = Connected: “{ $title }”
 group-chat-failed = The bot cannot post in “{ $title }”
 group-chat-problem-removed = The bot was removed or may not write. Let it back in and press “Resume”.
 group-chat-problem-topic = The topic is closed or deleted. Open it and press “Resume”, or connect another topic.
-group-chat-problem-refused = Telegram refused a post. Check the bot's rights and press “Resume”.
+group-chat-problem-refused = Telegram refused a post. Check the bot’s rights and press “Resume”.
 
 ## Answers to commands in a group
 
-group-greeting = This is the bot of “{ $cluster }”. It will post meetings, polls and results here as soon as an organiser's link has connected the group.
+group-greeting = This is the bot of “{ $cluster }”. It will post meetings, polls and results here as soon as an organiser’s link has connected the group.
 
     If no confirmation follows, the link has lost its code. An organiser then opens “Settings”, “Telegram group”, “Link” in the private chat with the bot, and an administrator of the group sends the command shown there to this chat.
-group-reply-in-private = Replies here do not reach the organisers' inbox: please write to the bot privately.
+group-reply-in-private = Replies here do not reach the organisers’ inbox: please write to the bot privately.
 group-only-private = Here the bot posts the general news of “{ $cluster }”. For your own matters, write to it privately.
 group-open-private = Open a private chat
 group-connected = <b>Connected.</b>
@@ -49,7 +49,7 @@ group-new-meeting-date = <b>New time of the meeting “{ $title }”:</b> { $whe
 group-new-poll-deadline = <b>New deadline of the poll “{ $title }”:</b> { $at }.
 group-new-vote-deadline = <b>New deadline of the absentee vote:</b> { $at }.
 group-numbered = { $number }. { $text }
-group-withdrawn = Withdrawn.
+group-withdrawn = The ballot on this question was cancelled.
 group-more = And { $count } more.
 group-answered = { $count ->
         [0] Nobody has answered yet
@@ -73,5 +73,5 @@ group-milestone = <b>Milestone reached:</b> { $text }
 group-answer-saved = Answer saved: { $name }, “{ $answer }”.
 group-answer-removed = Answer taken back: { $name }.
 group-button-expired = This button no longer works. Open the private chat with the bot.
-group-members-only = This is only for the cluster's participants. If you are one, confirm your email or ask the organisers for an invitation.
+group-members-only = This is only for the cluster’s participants. If you are one, confirm your email or ask the organisers for an invitation.
 group-not-for-you = This record was deleted, or is not addressed to your organisation.

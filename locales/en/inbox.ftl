@@ -47,7 +47,7 @@ inbox-task = { $count ->
         [one] { $count } message is
        *[other] { $count } messages are
     } waiting for an answer
-inbox-task-button = Go through
+inbox-task-button = Open the inbox
 inbox-task-quote = { $name }: “{ $text }”
 inbox-none = No new messages
 inbox-none-hint = Whatever people write to the organisers comes here: from the chat, the website and email.

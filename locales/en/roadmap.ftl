@@ -32,7 +32,7 @@ roadmap-chart-earlier = ← { $due }, { $status }
 
 ## One item
 
-record-name-action_item = Road map item
+record-name-action_item = Milestone or action item
 action-what = What to do
 action-state = Status
 action-who = Responsible
@@ -78,7 +78,7 @@ action-told-with-minutes = Whoever is responsible will hear of it with the minut
 action-will-be-announced = The milestone is reached. Participants will be told on the next working morning.
 action-done-late = It is recorded as done on { $day }. To correct the day, press “Edit” on its card.
 action-is-done = This is already done. If that is a mistake, an organiser can reopen it.
-action-is-cancelled = This item is cancelled and needs no report.
+action-is-cancelled = This is cancelled and needs no report.
 action-not-theirs = Another organisation is responsible for this, so the message cannot be filed as a report.
 task-reported = The report has come: read it and mark the item as done
 task-reported-button = Read the report
@@ -120,7 +120,7 @@ phase-development = Developing the cluster
 phase-initiation = Initiation
 phase-assembly = General assembly
 phase-strategy = Strategic documents
-phase-legal_form = Management organisation
+phase-legal_form = Specialised organisation
 phase-agreement = Participants’ agreement
 phase-formalisation = Official registration
 
@@ -218,7 +218,7 @@ news-action-moved = { $count ->
     }
 news-reassigned-title = Somebody else is now responsible: { $text }
 news-reassigned = No report is needed from you any more.
-news-deleted-title = Your road map item has been deleted
+news-deleted-title = Your milestone or action item has been deleted
 news-deleted = It was due on { $due }. Nothing needs to be done.
 
 ## The template
@@ -251,8 +251,8 @@ template-project_selection = Selection of joint cluster projects
 template-draft_programme = Draft development programme (strategy) of the cluster
 template-charter = Charter and founding documents
 template-agreement = Cluster participation agreement
-template-founding_meeting = Founders’ meeting of the management organisation
-template-registration = State registration of the management organisation
+template-founding_meeting = Founders’ meeting of the specialised organisation
+template-registration = State registration of the specialised organisation
 template-programme = Approval of the development programme and the cluster council
 template-official_status = Official registration: application and entry in the register
 template-result-founding_decision = Minutes of the body that made the decision

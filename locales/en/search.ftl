@@ -21,7 +21,10 @@ search-votes-take-buttons = Words cast no vote; only a button does.
 search-awaited = Your answer is awaited: <b>{ $title }</b>
 search-changeable = You can still change your answer: <b>{ $title }</b>
 search-under-way = Now under way: <b>{ $title }</b>
-search-found-too = Search results: { $count }
+search-found-too = Your words found { $count ->
+        [one] { $count } result
+       *[other] { $count } results
+    }
 search-show-results = Show what was found
 search-these-words = Search for these words
 search-none-either = If you were looking for something, try other words.

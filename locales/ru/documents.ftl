@@ -33,12 +33,12 @@ version-number = Редакция { $edition }
 version-dated = Редакция { $edition } от { $day }
 version-title = { $title }, редакция { $edition }
 version-status-draft = Черновик
-version-status-published = Опубликован
+version-status-published = Опубликовано
 version-status-in_review = На обсуждении
 version-status-on_ballot = На голосовании
 version-status-in_force = Действует
 version-status-superseded = Не действует
-version-status-cancelled = Отозван
+version-status-cancelled = Отозвано
 version-next-steps = Что сделать с редакцией { $edition }?
 version-is-adopted = Утверждена голосованием
 version-new = Загрузить редакцию
@@ -76,7 +76,7 @@ version-being-compared = Сравниваем с прежней редакцие
 version-change-counts = По сравнению с редакцией { $previous } { $paragraphs ->
         [one] изменён { $paragraphs } абзац
         [few] изменены { $paragraphs } абзаца
-       *[other] изменены { $paragraphs } абзацев
+       *[other] изменено { $paragraphs } абзацев
     }. Слов <b>добавлено</b> — { $added }, <s>удалено</s> — { $removed }.
 version-change = <i>{ $section }</i>
     { $text }

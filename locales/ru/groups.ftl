@@ -49,7 +49,7 @@ group-new-meeting-date = <b>Новое время собрания «{ $title }�
 group-new-poll-deadline = <b>Новый срок опроса «{ $title }»:</b> { $at }.
 group-new-vote-deadline = <b>Новый срок заочного голосования:</b> { $at }.
 group-numbered = { $number }. { $text }
-group-withdrawn = Вопрос снят.
+group-withdrawn = Голосование по вопросу отменено.
 group-more = И ещё { $count }.
 group-answered = { $count ->
         [0] Ответов пока нет

@@ -33,7 +33,7 @@ roadmap-chart-earlier = ← { $due }, { $status }
 
 ## One item
 
-record-name-action_item = Пункт дорожной карты
+record-name-action_item = Мероприятие или поручение
 action-what = Что сделать
 action-state = Состояние
 action-who = Ответственный
@@ -77,9 +77,9 @@ action-needs-no-report = Делать это больше не нужно
 action-unpublished = Поручение ждёт протокола
 action-told-with-minutes = Ответственный узнает о нём вместе с протоколом.
 action-will-be-announced = Мероприятие выполнено. Участники узнают об этом в ближайшее рабочее утро.
-action-done-late = Днём выполнения записано { $day }. Его можно исправить кнопкой «Изменить».
-action-is-done = Это уже выполнено. Если отметка ошибочна, организатор может вернуть пункт в работу.
-action-is-cancelled = Этот пункт отменён, отчёт не нужен.
+action-done-late = Дата выполнения — { $day }. Её можно исправить кнопкой «Изменить».
+action-is-done = Это уже выполнено. Если отметка ошибочна, организатор может вернуть это в работу.
+action-is-cancelled = Это отменено, отчёт не нужен.
 action-not-theirs = За это отвечает другая организация, поэтому записать сообщение как отчёт нельзя.
 task-reported = Пришёл отчёт: осталось отметить выполнение
 task-reported-button = Прочитать отчёт
@@ -219,8 +219,8 @@ news-action-moved = { $count ->
     }
 news-reassigned-title = Ответственный сменился: { $text }
 news-reassigned = Отчёт от вас больше не нужен.
-news-deleted-title = Ваш пункт дорожной карты удалён
-news-deleted = Пункта со сроком { $due } больше нет. Делать его не нужно.
+news-deleted-title = Ваше мероприятие или поручение удалено
+news-deleted = Срок был назначен на { $due }. Делать его не нужно.
 
 ## The template
 

@@ -21,7 +21,11 @@ search-votes-take-buttons = Словами голосовать нельзя, т
 search-awaited = Ждём вашего ответа: <b>{ $title }</b>
 search-changeable = Ответ ещё можно изменить: <b>{ $title }</b>
 search-under-way = Сейчас идёт: <b>{ $title }</b>
-search-found-too = Нашлось по вашим словам: { $count }
+search-found-too = По вашим словам { $count ->
+        [one] нашёлся { $count } результат
+        [few] нашлось { $count } результата
+       *[many] нашлось { $count } результатов
+    }
 search-show-results = Показать найденное
 search-these-words = Искать по этим словам
 search-none-either = Если вы что-то искали, попробуйте другие слова.

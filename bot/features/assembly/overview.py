@@ -94,8 +94,8 @@ def _list_staff_buttons(request: Request) -> list[Button]:
         return []
     return [
         Button(Text("meeting-new"), callbacks.NewMeeting()).as_primary(),
-        Button(Text("overview-new-ballot"), callbacks.NewAbsenteeVote()),
-        Button(Text("overview-new-poll"), callbacks.NewPoll()),
+        Button(Text("absentee-new"), callbacks.NewAbsenteeVote()),
+        Button(Text("poll-new"), callbacks.NewPoll()),
     ]
 
 

@@ -14,12 +14,12 @@ ballots-kind-remote = Absentee vote
 ballots-kind-poll = Poll
 ballots-poll-open = Open
 ballots-poll-closed = Poll closed
-ballots-poll-cancelled = Poll cancelled
+ballots-poll-cancelled = Poll withdrawn
 ballots-awaits-vote = Awaits your vote
 ballots-has-voted = You have voted
 ballots-awaits-answer = Awaits your answer
 ballots-has-answered = You have answered
-absentee-new = New ballot
+absentee-new = Start a ballot
 absentee-state-scheduled = Opens { $at }
 absentee-state-unsent = Not sent
 absentee-state-unsigned = The result awaits a signature
@@ -56,7 +56,7 @@ absentee-preview = <b>Check the ballot.</b> { $count ->
         [one] { $count } organisation votes
        *[other] { $count } organisations vote
     } { $until }.
-absentee-preview-no-secret-vote = Unable to vote: { $names }. A secret vote cannot be taken by phone, so enter their representatives' email addresses before sending.
+absentee-preview-no-secret-vote = Unable to vote: { $names }. A secret vote cannot be taken by phone, so enter their representatives’ email addresses before sending.
 absentee-preview-questions = There are { $count } questions, each voted on separately.
 absentee-preview-resolutions = Each option has its own resolution. The first one’s is: <i>{ $example }</i>
 absentee-preview-charter = A charter or the law may reserve some questions for a meeting.
@@ -69,9 +69,9 @@ absentee-heading = { $count ->
         [1] Absentee vote
        *[other] Absentee vote: { $count } questions
     }
-absentee-question-withdrawn = This question was withdrawn
+absentee-question-withdrawn = The ballot on this question was cancelled
 absentee-numbered = <b>{ $number }.</b> { $question }
-absentee-withdrawn = <b>{ $number }.</b> This question was withdrawn. Reason: { $reason }
+absentee-withdrawn = <b>{ $number }.</b> The ballot on this question was cancelled. Reason: { $reason }
 absentee-options = Options: { $options }
 absentee-is-secret = The ballot is secret.
 absentee-left-out = { $names } { $count ->

@@ -1,6 +1,6 @@
 # The action items of an agenda item.
 
-action-give = New action item
+action-give = Give an action item
 action-given = { $count ->
         [one] <b>The action item is recorded.</b> Whoever is responsible will hear with the minutes.
        *[other] <b>{ $count } action items are recorded.</b> Those responsible will hear with the minutes.
@@ -15,7 +15,7 @@ action-day-shape = Line { $number }: the date “{ $due }” is not clear or has
 action-who-unknown = Line { $number }: there is no participant or representative “{ $who }”. Check the name in the list of participants, correct it and send everything again.
 action-who-unclear = Line { $number }: “{ $who }” could be several participants: { $names }. Enter the full name and send everything again.
 action-person-unclear = Line { $number }: “{ $who }” could be several people: { $names }. Enter the full name and send everything again.
-action-too-many = You can add up to { $limit } action items at a time. Send the rest in another message.
+action-too-many = You can add up to { $limit } action items at a time. Add the rest separately.
 action-give-stepwise = Enter step by step
 action-none = There are no action items yet
 action-none-hint = They are given at meetings, and appear here with the minutes.

@@ -111,12 +111,16 @@ hall-no-quorum = <b>There is no quorum:</b> { $present ->
         [one] one is present
        *[other] { $present } are present
     }, and it takes { $needed }.
-hall-turnout = { $voted } of { $present } have voted.
+hall-turnout = { $voted ->
+        [0] Nobody has voted yet.
+        [one] { $voted } of { $present } has voted.
+       *[other] { $voted } of { $present } have voted.
+    }
 hall-voted = Voted
 hall-pressed-count = Voted themselves
 hall-needed = of { $needed } needed
 hall-on-paper = Hand out the papers, count them and enter the numbers.
-hall-secret-too-late = The meeting is over, so nobody can cast a secret vote in the bot. If the vote was on paper, choose that with “Edit”.
+hall-secret-too-late = The meeting is over, so nobody can cast a secret vote now. If the vote was on paper, choose that with “Edit”.
 hall-hint-prepared = “Vote” sends the question to those present. For a show of hands, press “Unanimously” or tick who is against.
 hall-hint = Tick the raised hands, and press “Close and count”.
 hall-hint-hands = Tick who is against and who abstains, then enter the others with one press.

@@ -50,11 +50,17 @@ attendance-present = Present
 attendance-were-present = Attended
 attendance-of-voters = of { $eligible } with a vote
 attendance-quorum-mark = quorum of { $needed }
-attendance-count = { $count } of { $eligible } with a vote { $stage ->
-        [before] expected
-        [running] present
-       *[after] attended
-    }. { $verdict }
+attendance-count = { $count ->
+        [0] { $stage ->
+            [before] Nobody with a vote has promised to come yet.
+           *[other] Nobody with a vote is checked in.
+        }
+       *[other] { $count } of { $eligible } with a vote { $stage ->
+            [before] expected
+            [running] present
+           *[after] attended
+        }.
+    } { $verdict }
 attendance-forecast = { $missing ->
         [0] That is enough for a quorum.
         [1] A quorum needs one more organisation.

@@ -1,6 +1,5 @@
 # A ballot's card, voting, results and details.
 
-ballot-heading = Ballot No. { $number }
 ballot-and = { $before }; { $last }
 ballot-sentences = { $first } { $second }
 ballot-numbered-option = { $place }. { $option }
@@ -81,7 +80,7 @@ ballot-meta-own-vote = Your vote was “{ $choice }”
 ballot-cancelled-title = This ballot was cancelled
 ballot-reason = Reason: { $reason }
 ballot-altered-title = The result cannot be trusted
-ballot-altered = This ballot's records differ from the journal: they are damaged, or were changed outside the bot. Please tell the organisers.
+ballot-altered = This ballot’s records differ from the journal: they are damaged, or were changed outside the bot. Please tell the organisers.
 ballot-publicity-open = Until the close a vote can be changed, and nobody sees the others’ votes. They are then published by name.
 ballot-publicity-secret = A secret ballot shows who voted, but not how. A vote cannot be changed.
 ballot-publicity-paper = Secret ballot on paper, in the hall.
@@ -95,7 +94,7 @@ ballot-of-organisations = of { $count ->
        *[other] { $count } organisations
     }
 ballot-of-present = of { $count } present
-ballot-mark-quorum = quorum { $needed }
+ballot-mark-quorum = quorum of { $needed }
 ballot-quorum-missing = { $count ->
         [0] There is a quorum.
         [one] The quorum needs { $count } more vote.
@@ -160,7 +159,7 @@ ballot-questions-remain = { $count ->
 ballot-change-vote = Change the vote
 ballot-all-answered = Every question has an answer. An open vote can be changed until the close.
 ballot-vote-replaced = Your vote on “{ $question }” was replaced by a colleague, { $person }.
-ballot-vote-now = It is now: <b>{ $choice }</b>.
+ballot-vote-now = The vote is now <b>{ $choice }</b>.
 
 # Votes that staff enter.
 
@@ -186,8 +185,8 @@ ballot-code-not-published = No counted ballot has this code. Check it, or try ag
 
 # The result.
 
-result-motion-adopted = { $votes } of { $base } voted for it; { $needed } had to.
-result-motion-rejected = Only { $votes } of { $base } voted for it; { $needed } had to.
+result-motion-adopted = { $votes } of { $base } voted for it, and it needed { $needed }.
+result-motion-rejected = { $votes } of { $base } voted for it, but it needed { $needed }.
 result-winner = “{ $option }” got { $votes ->
         [one] { $votes } vote
        *[other] { $votes } votes
@@ -211,7 +210,7 @@ result-fact-recorded = Decision
 result-fact-votes = Votes
 result-fact-code = Check code
 result-code = <code>{ $code }</code>
-result-all-own = all cast in person
+result-all-own = all cast by the organisations themselves
 result-not-own = { $count ->
         [one] { $count } of { $total } counts as entered
        *[other] { $count } of { $total } count as entered
@@ -255,8 +254,11 @@ result-empty-seats = { $count ->
     } not filled.
 result-withheld = Fewer than a quorum voted in secret, so the votes are not published.
 result-check-code = Check code <code>{ $code }</code>
-result-dissents = There are { $count } dissents; see the details.
-result-no-dissents = None so far. Yours would stand beside the result.
+result-dissents = { $count ->
+        [one] There is one dissent
+       *[other] There are { $count } dissents
+    }; see the details.
+result-no-dissents = None so far. If you disagree, your dissent will stand beside the result.
 
 # The details.
 
@@ -296,7 +298,7 @@ ballot-force-advisory = a recommendation
 ballot-force-founding_preparatory = prepares the founding, which all founders sign separately
 ballot-force-statutory = the body acts under a charter; the result is final only when the minutes are signed
 ballot-force-procedural = an amendment or a point of procedure, which is only minuted
-ballot-secrecy-limits = <b>The limits of secrecy.</b> A choice is stored apart from the organisation's name, but:
+ballot-secrecy-limits = <b>The limits of secrecy.</b> A choice is stored apart from the organisation’s name, but:
     • whoever runs the server, and Telegram, can learn a vote;
     • comparing backups made before and after it can reveal it;
     • a tracking code or a rare set of marks can prove to somebody how you voted;

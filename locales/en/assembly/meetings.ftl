@@ -76,9 +76,13 @@ meeting-preview-past = <b>This date has passed.</b> The meeting will be recorded
 meeting-short-notice = The rules ask for { $required ->
         [one] one day’s
        *[other] { $required } days’
-    } notice; this meeting has { $days }.
+    } notice, and this meeting is { $days ->
+        [0] today
+        [one] one day away
+       *[other] { $days } days away
+    }.
 meeting-title-lines = The title must be one line, but you sent { $count }. Send the title only: the agenda is asked for later.
-meeting-link-shape = This does not look like a link. Send the full address without spaces, for example https://meet.example.org/assembly.
+meeting-link-shape = This does not look like a link. Enter the full address without spaces, for example https://meet.example.org/assembly.
 meeting-has-begun = People have already checked in or voted at this meeting, so it cannot be postponed. Restore its date, and call one like it for the new day.
 meeting-guest-one-per-line = One line has several addresses. Put each guest on a line of their own.
 meeting-guest-needs-name = Add the guest’s name: “Ann Lee, { $email }”.

@@ -117,7 +117,11 @@ minutes-will-issue = <b>Issue Minutes No. { $number }?</b>
 minutes-will-reissue = <b>Issue edition { $edition } of Minutes No. { $number }?</b> The earlier one stays readable.
 minutes-will-close = This closes the meeting.
 minutes-will-be-sent = All members will get the minutes.
-minutes-turnout = { $count } of { $of } were present.
+minutes-turnout = { $count ->
+        [0] Nobody is checked in.
+        [one] { $count } of { $of } was present.
+       *[other] { $count } of { $of } were present.
+    }
 minutes-no-chair = No chair is named. Choose one, or the minutes will leave a blank.
 minutes-skipped = { $count ->
         [1] Item { $numbers } will be minuted as not considered.

@@ -1,7 +1,5 @@
 # Meetings, ballots, polls and decisions on the start page.
 
-overview-new-ballot = Start a ballot
-overview-new-poll = Run a poll
 
 overview-assembly = The general assembly
 overview-meeting = “{ $title }”
@@ -35,7 +33,7 @@ overview-can-come = of { $total } { $count ->
         [one] is able to come
        *[other] are able to come
     }
-overview-quorum-mark = quorum: { $needed }
+overview-quorum-mark = quorum of { $needed }
 overview-quorum-reached = There is a quorum
 overview-quorum-missing = { $count ->
         [one] { $count } more organisation is

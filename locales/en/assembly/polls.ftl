@@ -1,7 +1,7 @@
 # Polls: the form, the notice, the results and entering an answer.
 
 polls = Polls
-poll-new = New poll
+poll-new = Run a poll
 
 record-name-poll = Poll
 form-name-poll = a new poll
@@ -69,7 +69,11 @@ poll-of-organisations = of { $total } { $total ->
         [one] organisation
        *[other] organisations
     }
-poll-turnout = Answered: { $count } of { $total }.
+poll-turnout = { $count ->
+        [0] Nobody has answered yet.
+        [one] { $count } of { $total } has answered.
+       *[other] { $count } of { $total } have answered.
+    }
 poll-names = { $more ->
         [0] { $names }
        *[other] { $names } and { $more } more
@@ -98,7 +102,7 @@ poll-best-quorum = { $missing ->
        *[other] A quorum needs { $missing } more with a vote.
     }
 poll-best-tied = Just as good: { $dates }.
-poll-quorate = · a quorum
+poll-quorate = · enough for a quorum
 poll-call-meeting = Call for { $day }
 poll-what-next = What comes next
 poll-closes-itself = At the deadline the poll closes, and everybody gets the outcome.

@@ -7,8 +7,8 @@ checklist-describe-hint = Until then, members cannot sign in.
 checklist-describe-cluster = Describe the cluster
 checklist-add = { $count ->
         [0] Add participants
-        [one] { $count } participant is added
-       *[other] { $count } participants are added
+        [one] { $count } participant has been added
+       *[other] { $count } participants have been added
     }
 checklist-add-hint = Import the list that you have, or enter them one by one.
 checklist-joined = { $joined ->

@@ -118,7 +118,7 @@ application-accepted = Your application is accepted. Welcome to the cluster!
 application-no-news = Your organisation has no meeting or ballot at the moment. We will write when there is one.
 application-colleague-listed = { $organisation } has a new representative: { $name }
 application-colleague-listed-body = The organisers have accepted their application. If this is a mistake, write to them.
-application-refused = Your application is refused
+application-refused = Your application has been refused
 application-refused-body = Reason: { $reason }
 
     You can correct the application and send it again.

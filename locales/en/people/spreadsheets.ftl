@@ -154,7 +154,7 @@ import-done = The list is imported
 import-tasks-left = { $count } { $count ->
         [one] thing is
        *[other] things are
-    } still to mend or check. See your tasks.
+    } still to be corrected or checked. See your tasks.
 import-task = { $name }: something in the imported list was not read
 import-task-row = A row of the imported list was left out
 import-task-part = A part of the imported list was left out

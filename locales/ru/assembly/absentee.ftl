@@ -14,12 +14,12 @@ ballots-kind-remote = Заочно
 ballots-kind-poll = Опрос
 ballots-poll-open = Идёт опрос
 ballots-poll-closed = Опрос закрыт
-ballots-poll-cancelled = Опрос отменён
+ballots-poll-cancelled = Опрос отозван
 ballots-awaits-vote = Ждём ваш голос
 ballots-has-voted = Голос подан
-ballots-awaits-answer = Ждём ваш ответ
+ballots-awaits-answer = Ждём вашего ответа
 ballots-has-answered = Вы ответили
-absentee-new = Новое голосование
+absentee-new = Начать голосование
 absentee-state-scheduled = Откроется { $at }
 absentee-state-unsent = Не отправлено
 absentee-state-unsigned = Итог ждёт подписи
@@ -76,9 +76,9 @@ absentee-heading = { $count ->
         [few] Заочное голосование: { $count } вопроса
        *[other] Заочное голосование: { $count } вопросов
     }
-absentee-question-withdrawn = Вопрос снят
+absentee-question-withdrawn = Голосование по вопросу отменено
 absentee-numbered = <b>{ $number }.</b> { $question }
-absentee-withdrawn = <b>{ $number }.</b> Вопрос снят. Причина: { $reason }
+absentee-withdrawn = <b>{ $number }.</b> Голосование по вопросу отменено. Причина: { $reason }
 absentee-options = Варианты: { $options }
 absentee-is-secret = Голосование тайное.
 absentee-left-out = { $count ->

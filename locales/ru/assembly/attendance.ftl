@@ -56,11 +56,22 @@ attendance-present = Присутствуют
 attendance-were-present = Присутствовали
 attendance-of-voters = из { $eligible } с правом голоса
 attendance-quorum-mark = кворум — { $needed }
-attendance-count = { $stage ->
-        [before] Обещали быть
-        [running] Присутствуют
-       *[after] Присутствовали
-    } { $count } из { $eligible } с правом голоса. { $verdict }
+attendance-count = { $count ->
+        [0] { $stage ->
+            [before] Пока никто с правом голоса не обещал быть.
+           *[other] Никто с правом голоса не отмечен.
+        }
+        [one] { $stage ->
+            [before] Обещала быть
+            [running] Присутствует
+           *[after] Присутствовала
+        } { $count } из { $eligible } с правом голоса.
+       *[other] { $stage ->
+            [before] Обещали быть
+            [running] Присутствуют
+           *[after] Присутствовали
+        } { $count } из { $eligible } с правом голоса.
+    } { $verdict }
 attendance-forecast = { $missing ->
         [0] Для кворума достаточно.
         [1] Для кворума нужна ещё одна организация.

@@ -1,6 +1,5 @@
 # A ballot's card, voting, results and details.
 
-ballot-heading = Голосование № { $number }
 ballot-and = { $before }; { $last }
 ballot-sentences = { $first } { $second }
 ballot-numbered-option = { $place }. { $option }
@@ -167,7 +166,7 @@ ballot-questions-remain = { $count ->
 ballot-change-vote = Изменить голос
 ballot-all-answered = На все вопросы есть ответ. Открытый голос можно изменить до закрытия.
 ballot-vote-replaced = Ваш голос по вопросу «{ $question }» заменил другой представитель, { $person }.
-ballot-vote-now = Теперь: <b>{ $choice }</b>.
+ballot-vote-now = Теперь голос организации — <b>{ $choice }</b>.
 
 # Votes that staff enter.
 
@@ -212,7 +211,7 @@ result-unsigned = Итог вступит в силу, когда подпишу
 result-correctable = Итог станет окончательным, когда подпишут протокол.
 result-undecided = Голосование не состоялось.
 result-cancelled = Итог отменён и силы не имеет.
-result-final-since = Итог вступил в силу { $day }
+result-final-since = Итог вступил в силу { $day }.
 result-bars = Как распределились голоса
 result-share = · { $percent } %
 result-place = { $place }-е место
@@ -249,7 +248,10 @@ result-more-options = Ещё { $count ->
         [few] { $count } варианта
        *[other] { $count } вариантов
     } — в подробностях.
-result-turnout = Участвовали { $took_part } из { $eligible }{ $quorum ->
+result-turnout = { $took_part ->
+        [one] Участвовала
+       *[other] Участвовали
+    } { $took_part } из { $eligible }{ $quorum ->
         [0] .
        *[other] , кворум — { $quorum }.
     }
@@ -279,7 +281,7 @@ result-dissents = { $count ->
         [few] Записано { $count } особых мнения
        *[other] Записано { $count } особых мнений
     }, они в подробностях.
-result-no-dissents = Пока нет. Ваше встанет рядом с решением.
+result-no-dissents = Пока нет. Если вы не согласны, ваше мнение встанет рядом с итогом.
 
 # The details.
 

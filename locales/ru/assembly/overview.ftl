@@ -1,7 +1,5 @@
 # Meetings, ballots, polls and decisions on the start page.
 
-overview-new-ballot = Начать голосование
-overview-new-poll = Провести опрос
 
 overview-assembly = Общее собрание
 overview-meeting = «{ $title }»
@@ -17,7 +15,7 @@ overview-meeting-summary = { $when } { $missing ->
         [0] Обещавших прийти хватает для кворума.
         [one] Для кворума нужна ещё { $missing } организация.
         [few] Для кворума нужны ещё { $missing } организации.
-       *[other] Для кворума нужны ещё { $missing } организаций.
+       *[other] Для кворума нужно ещё { $missing } организаций.
     }
 overview-vote-summary = Идёт голосование: голоса принимаются { $until }.
 
@@ -47,7 +45,7 @@ overview-quorum-reached = Кворум есть
 overview-quorum-missing = { $count ->
         [one] Нужна ещё { $count } организация
         [few] Нужны ещё { $count } организации
-       *[other] Нужны ещё { $count } организаций
+       *[other] Нужно ещё { $count } организаций
     }
 overview-in-hall = Голосование идёт в зале
 overview-best-day = Удобнее всего { $day }

@@ -1,7 +1,7 @@
 # Polls: the form, the notice, the results and entering an answer.
 
 polls = Опросы
-poll-new = Новый опрос
+poll-new = Провести опрос
 
 record-name-poll = Опрос
 form-name-poll = новый опрос
@@ -23,9 +23,9 @@ question-poll_until = <b>Когда закрыть опрос?</b> Наприм�
 field-poll_until = <b>Когда закрыть опрос?</b> Закрытый опрос с новым сроком откроется снова.
 poll-until-usual = Неделя или до последней даты
 poll-needs-options = Нужны хотя бы два варианта, каждый с новой строки.
-poll-too-many-options = Вариантов слишком много: не больше { $most }. Объедините похожие и пришлите список ещё раз.
+poll-too-many-options = Вариантов слишком много: не больше { $most }. Объедините похожие и отправьте список ещё раз.
 poll-option-too-long = Вариант «{ $option }» длиннее { $longest } знаков и не поместится на кнопке. Сократите его.
-poll-same-options = Два варианта одинаковы. Уберите повтор и пришлите список ещё раз.
+poll-same-options = Два варианта одинаковы. Уберите повтор и отправьте список ещё раз.
 poll-bad-date = «{ $option }» не читается как будущая дата. Напишите, например, «12 марта 15:00» или уберите этот вариант.
 poll-nobody-to-ask = Спросить некого: в этом органе пока нет ни одной организации.
 poll-preview = <b>Проверьте опрос.</b> { $count ->
@@ -54,7 +54,7 @@ poll-terms = { $several ->
 poll-prompt-dates = Отметьте все удобные даты
 poll-prompt-several = Отметьте все подходящие варианты
 poll-prompt-one = Выберите один вариант
-poll-awaits-answer = Ждём ваш ответ: он сохранится сразу после нажатия.
+poll-awaits-answer = Ждём вашего ответа: он сохранится сразу после нажатия.
 poll-receipt = <b>Ответ сохранён.</b> До закрытия опроса его можно изменить.
 poll-answer-for-each = Ответьте за каждую свою организацию
 poll-answer-of = Отвечает { $name }
@@ -70,7 +70,11 @@ poll-of-organisations = из { $total } { $total ->
         [one] организации
        *[other] организаций
     }
-poll-turnout = Ответили: { $count } из { $total }.
+poll-turnout = { $count ->
+        [0] Ответов пока нет.
+        [one] Ответила { $count } из { $total }.
+       *[other] Ответили { $count } из { $total }.
+    }
 poll-names = { $more ->
         [0] { $names }
        *[other] { $names } и ещё { $more }
@@ -98,7 +102,8 @@ poll-best-attendance = { $when } { $count ->
 poll-best-quorum = { $missing ->
         [0] Для кворума этого достаточно.
         [one] Для кворума нужна ещё { $missing } с правом голоса.
-       *[other] Для кворума нужны ещё { $missing } с правом голоса.
+        [few] Для кворума нужны ещё { $missing } с правом голоса.
+       *[many] Для кворума нужно ещё { $missing } с правом голоса.
     }
 poll-best-tied = Так же удобно: { $dates }.
 poll-quorate = · кворум будет

@@ -13,11 +13,11 @@ checklist-add = { $count ->
     }
 checklist-add-hint = Загрузите свой список или внесите их по одному.
 checklist-joined = { $joined ->
-        [0] Пригласите их присоединиться
-        [one] Присоединился { $joined } из { $total }
-       *[other] Присоединились { $joined } из { $total }
+        [0] Пригласите их подключиться
+        [one] Подключился { $joined } из { $total }
+       *[other] Подключились { $joined } из { $total }
     }
-checklist-joined-hint = Кто присоединился, тот может голосовать сам.
+checklist-joined-hint = Кто подключился, тот может голосовать сам.
 checklist-invite = Пригласить участников
 checklist-meeting = Созовите первое собрание
 checklist-meeting-hint = Приглашения и напоминания разошлём мы.

@@ -121,10 +121,6 @@ def join_texts(texts: Iterable[Text]) -> Text:
     return joined
 
 
-def number(ballot: Ballot) -> Text:
-    return Text.of("ballot-heading", number=str(ballot.id))
-
-
 def short_question(ballot: Ballot) -> Text:
     return show_question(" ".join(ballot.question.split()), shorten_label)
 

@@ -47,7 +47,7 @@ async def test_a_text_and_one_press_send_it_to_everybody_now(cluster: World) -> 
     review = await compose_announcement(cluster)
     assert review == (
         f"Проверьте объявление для 2 организаций.\n\nТекст: {ANNOUNCEMENT_TEXT}\n"
-        "Кому: Всем участникам\nКогда: Сейчас\nС отметкой: нет\n\n"
+        "Кому: Всем участникам\nКогда: Сейчас\nПодтверждение: нет\n\n"
         "Чтобы приложить файлы, просто пришлите их."
     )
     labels = await cluster.all_labels(ORGANISER)
@@ -404,4 +404,4 @@ async def test_review_has_the_questions_under_one_button(cluster: World):
 
     await cluster.presses(ORGANISER, ru("form-correct"), ru("label-announcement_confirm"))
 
-    assert "С отметкой: да" in cluster.screen(ORGANISER)
+    assert "Подтверждение: да" in cluster.screen(ORGANISER)

@@ -127,7 +127,7 @@ async def test_only_adopted_decisions_and_signed_minutes_are_included(cluster: W
     await count_hands(cluster, meeting, "Повысить взнос", AGAINST)
     await count_hands(cluster, meeting, "Объявить перерыв", FOR, is_procedural=True)
     await minutes.issue_minutes(cluster, meeting)
-    assert "У 1 заседания нет подписанного протокола" in await open_dossier(cluster)
+    assert "У 1 собрания нет подписанного протокола" in await open_dossier(cluster)
     assert (await download_dossier(cluster)).annexes == {}
 
     await minutes.sign_minutes(cluster, meeting, FIRST)

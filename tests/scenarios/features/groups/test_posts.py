@@ -80,7 +80,7 @@ async def test_a_chat_is_edited_at_most_once_in_ten_seconds(
     assert all(later - earlier >= 10 for earlier, later in pairwise(edited_at))
     shown = list_posts(cluster, group)
     assert all(call.status != 429 for call in cluster.telegram.log)
-    assert "Обещали быть 0 из 2" in shown[0]
+    assert "Пока никто с правом голоса не обещал быть" in shown[0]
     assert "Ответили 2 организации из 2" in shown[1]
 
 
@@ -263,7 +263,7 @@ async def test_questions_keep_their_numbers_when_one_is_withdrawn(
         cluster, ORGANISER, lambda request: cancel_ballot(request, vote.ballots[0], "Ошибка")
     )
     await wait(cluster)
-    assert list_posts(cluster, group, "1. Вопрос снят.\n2. Принять устав")
+    assert list_posts(cluster, group, "1. Голосование по вопросу отменено.\n2. Принять устав")
 
 
 async def test_nothing_personal_is_ever_posted(cluster: World, group: int) -> None:

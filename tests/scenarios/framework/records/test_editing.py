@@ -229,7 +229,7 @@ async def test_corrections_within_ten_minutes_make_one_message(cluster: World) -
     assert not texts(cluster, ANNA, CHANGED)
     await wait(cluster, minutes=3)
     assert texts(cluster, ANNA, CHANGED) == [
-        f"{CHANGED}{NEW_TEXT}\n\nТекст: {NEW_TEXT}\nС отметкой\nБыло: нет\nСтало: да"
+        f"{CHANGED}{NEW_TEXT}\n\nТекст: {NEW_TEXT}\nПодтверждение\nБыло: нет\nСтало: да"
     ]
 
 

@@ -65,7 +65,7 @@ async def test_list_has_the_forecast_and_members_see_only_who_comes(
     assert ru("listing-add") in world.labels(IMPLANT)
     await world.presses(CERAMICS, ru("rsvp-not_coming"))
     staff_list = await open_list(world, meeting)
-    assert "Обещали быть 1 из 3 с правом голоса. Для кворума нужна ещё одна" in staff_list
+    assert "Обещала быть 1 из 3 с правом голоса. Для кворума нужна ещё одна" in staff_list
     assert "1 пришлёт коллегу · 1 не сможет · 1 без ответа" in staff_list
     member_list = await open_list(world, meeting, PARK)
     assert "Обь-Имплант" in member_list

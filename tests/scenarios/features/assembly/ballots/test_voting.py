@@ -124,7 +124,7 @@ async def test_only_a_colleague_whose_vote_is_replaced_is_told(cluster):
     assert "в 10:00: За." in await open_card(cluster, COLLEAGUE, ballot)
     await cluster.presses(COLLEAGUE, ru("ballot-choice-against"))
     assert "Человек 592" in cluster.screen(FIRST)
-    assert "Теперь: Против" in cluster.screen(FIRST)
+    assert "Теперь голос организации — Против" in cluster.screen(FIRST)
     assert await list_votes(cluster) == [(1, "against", "own")]
 
 
