@@ -1,0 +1,101 @@
+"""The rules of wording that a program can check. CONTRIBUTING.md has the others."""
+
+from __future__ import annotations
+
+import re
+from functools import cache
+
+import pytest
+from fluent.syntax import FluentParser, visitor
+from fluent.syntax import ast as ftl
+
+from tests.support.paths import ROOT
+
+BRACKETED_ENDING = re.compile(r"[а-яё][(/](?:а|на|ла|ая|ась|ей|ов|ы|и)\b|[a-z]\(e?s\)")
+"""A gender or a plural that is left to the reader, as in «указал(а)» or "file(s)"."""
+
+OTHER_WORD_FOR_MILESTONE = re.compile(r"\bвех(?:а|и|е|у|ой|ам|ами|ах)?\b", re.IGNORECASE)
+CHAT_COMMAND = re.compile(r"(?<![\w</.])/(?:[a-z]{2,}|\{)")
+
+CHAT_ONLY_KEYS = {"help-line", "start-consent-above"}
+"""Texts that neither the website nor an email can show, and that may therefore name a command."""
+
+KEYS_NOT_ON_SCREENS = {"project-milestone", "project-milestones", "search-words-menu-roadmap"}
+"""Headings in a project's Word passport, and words that people may search for."""
+
+
+class MessageReader(visitor.Visitor):
+    """Collects a message's words in all its variants, and its selectors."""
+
+    def __init__(self, message: ftl.Message) -> None:
+        self.words = ""
+        self.selectors: list[ftl.SelectExpression] = []
+        self.visit(message.value)
+
+    def visit_TextElement(self, node: ftl.TextElement) -> None:  # noqa: N802
+        self.words += node.value
+
+    def visit_Placeable(self, node: ftl.Placeable) -> None:  # noqa: N802
+        self.words += "{"
+        self.generic_visit(node)
+        self.words += "}"
+
+    def visit_SelectExpression(self, node: ftl.SelectExpression) -> None:  # noqa: N802
+        self.selectors.append(node)
+        for variant in node.variants:
+            self.words += " "
+            self.visit(variant.value)
+
+
+@cache
+def read_messages(language: str) -> dict[str, MessageReader]:
+    messages = {}
+    for path in (ROOT / "locales" / language).rglob("*.ftl"):
+        for entry in FluentParser(with_spans=False).parse(path.read_text(encoding="utf-8")).body:
+            if isinstance(entry, ftl.Message):
+                messages[entry.id.name] = MessageReader(entry)
+    return messages
+
+
+def find_keys(pattern: re.Pattern[str], language: str) -> set[str]:
+    messages = read_messages(language)
+    return {key for key, message in messages.items() if pattern.search(message.words)}
+
+
+@pytest.mark.parametrize("language", ["ru", "en"])
+def test_no_text_leaves_a_gender_or_plural_in_brackets(language):
+    assert find_keys(BRACKETED_ENDING, language) == set()
+
+
+def test_a_milestone_has_one_russian_name_on_screens():
+    assert find_keys(OTHER_WORD_FOR_MILESTONE, "ru") == KEYS_NOT_ON_SCREENS
+
+
+@pytest.mark.parametrize("language", ["ru", "en"])
+def test_only_texts_for_the_chat_name_its_commands(language):
+    assert find_keys(CHAT_COMMAND, language) == CHAT_ONLY_KEYS
+
+
+def test_a_russian_form_for_few_comes_with_the_form_for_twenty_one():
+    """The variant `[1]` matches only 1, so without `[one]` 21 would get the form for 5."""
+    offenders = set()
+    for key, message in read_messages("ru").items():
+        for selector in message.selectors:
+            names = {getattr(variant.key, "name", None) for variant in selector.variants}
+            if "few" in names and "one" not in names:
+                offenders.add(key)
+    assert offenders == set()
+
+
+@pytest.mark.parametrize(
+    ("pattern", "wrong", "right"),
+    [
+        (BRACKETED_ENDING, "Анна указал(а) адрес", "Создать в форме ассоциации (союза)"),
+        (BRACKETED_ENDING, "Attach the file(s)", "Attach the files (so far)"),
+        (OTHER_WORD_FOR_MILESTONE, "Ближайшая веха", "Ближайшее мероприятие"),
+        (CHAT_COMMAND, "Send /menu", "<b>Join</b> at https://zoom.us/join"),
+    ],
+)
+def test_patterns_tell_wrong_wording_from_right(pattern, wrong, right):
+    assert pattern.search(wrong)
+    assert not pattern.search(right)
