@@ -242,7 +242,7 @@ def _poll_card(context: Context, poll: Poll) -> Screen | None:
     return screen(
         Heading(Text.of("poll-heading", question=_public(poll.question))),
         terms,
-        poll_views.turnout_text(context.store.polls.list_answers(poll.id)),
+        _turnout(context, poll, "group-answered"),
         buttons=[_open_button(context, poll)],
     )
 

@@ -69,11 +69,6 @@ poll-of-organisations = of { $total } { $total ->
         [one] organisation
        *[other] organisations
     }
-poll-turnout = { $count ->
-        [0] Nobody has answered yet.
-        [one] { $count } of { $total } has answered.
-       *[other] { $count } of { $total } have answered.
-    }
 poll-names = { $more ->
         [0] { $names }
        *[other] { $names } and { $more } more

@@ -70,11 +70,6 @@ poll-of-organisations = из { $total } { $total ->
         [one] организации
        *[other] организаций
     }
-poll-turnout = { $count ->
-        [0] Ответов пока нет.
-        [one] Ответила { $count } из { $total }.
-       *[other] Ответили { $count } из { $total }.
-    }
 poll-names = { $more ->
         [0] { $names }
        *[other] { $names } и ещё { $more }

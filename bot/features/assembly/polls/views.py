@@ -109,11 +109,6 @@ def notice(context: Context, poll: Poll) -> Screen:
     return message.append_buttons(_open_button(poll))
 
 
-def turnout_text(answers: Sequence[PollAnswer]) -> Text:
-    count = sum(bool(answer.keys) for answer in answers)
-    return Text.of("poll-turnout", count=count, total=len(answers))
-
-
 def entry_button(poll: Poll, response: Response) -> Button:
     label = Text("poll-correct-entry") if response.answered_at else Text("poll-enter")
     return Button(label, callbacks.ShowPollFor(poll.id, response.organisation_id))
