@@ -239,10 +239,12 @@ def _poll_card(context: Context, poll: Poll) -> Screen | None:
     if poll.is_open(context.now):
         options = poll_views.options(_with_public_options(poll))
         terms = replace(options, prompt=None, note=poll_views.terms_text(poll))
+    answers = context.store.polls.list_answers(poll.id)
+    answered_count = sum(bool(answer.keys) for answer in answers)
     return screen(
         Heading(Text.of("poll-heading", question=_public(poll.question))),
         terms,
-        _turnout(context, poll, "group-answered"),
+        Text.of("group-answered", count=answered_count, total=len(answers)),
         buttons=[_open_button(context, poll)],
     )
 
