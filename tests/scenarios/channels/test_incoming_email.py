@@ -211,12 +211,7 @@ async def test_emailed_yes_is_filed_as_an_rsvp(cluster: EmailWorld, inbox: ImapI
     await cluster.presses(ORGANISER, ru("rsvp-coming"))
     assert "Ответили: 1 из 2" in await cluster.presses(
         ORGANISER,
-        ru(
-            "inbox-subject",
-            type="meeting",
-            kind=ru("record-name-meeting"),
-            title="Общее собрание участников",
-        ),
+        ru("record-name-meeting"),
     )
 
 

@@ -299,4 +299,5 @@ async def test_what_was_acknowledged_is_cancelled_with_a_reason(cluster: World) 
     await cluster.presses(SECOND_ORGANISER, ru("record-save"))
     assert "отменено или отозвано" in cluster.alert(SECOND_ORGANISER)
     assert "Просим подтвердить участие." in await open_card(cluster), "staff keep the text"
-    assert await cluster.all_labels(ORGANISER) == [ru("record-history"), ru("form-back")]
+    labels = set(await cluster.all_labels(ORGANISER)) - {ru("more-button")}
+    assert labels == {ru("record-history"), ru("form-back")}

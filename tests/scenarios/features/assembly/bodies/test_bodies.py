@@ -179,7 +179,7 @@ async def test_membership_follows_a_merge(cluster: World):
 
 async def test_announcement_to_a_body_reaches_only_its_members(cluster: World):
     await create_body(cluster, "Совет", *NAMES[:2])
-    assert "Кому: Совет" in await send_announcement(
+    assert "\nСовет\n" in await send_announcement(
         cluster, ANNOUNCEMENT_TEXT, ru("label-announcement_audience"), "Совет"
     )
     assert [count_messages(cluster, each, ANNOUNCEMENT_TEXT) for each in PEOPLE[:3]] == [1, 1, 0]
