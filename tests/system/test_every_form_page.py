@@ -74,7 +74,7 @@ async def complete(page: WebClient) -> bool:
     path = page.url
     for answer in ANSWERS:
         if 'id="form"' not in page.html:
-            await page.presses(ru("attendance-correct"))
+            await page.presses(ru("form-correct"))
         inputs = page.input_form.inputs
         keys = page.errors or (EDITED_FIELDS & inputs.keys())
         choices = dict(reversed(OPTION.findall(page.html)))
