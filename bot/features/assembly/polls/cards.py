@@ -114,15 +114,24 @@ def _option_blocks(
 def _date_blocks(
     request: Request, poll: Poll, answers: Sequence[PollAnswer], *, has_question: bool
 ) -> list[Block]:
-    """Return the best date beside the question or, for somebody who is not asked, in its place."""
+    """Return the best date beside the question or, for somebody who is not asked, in its place.
+
+    A page has the grid as well. A chat has only a button for that, so it always gets the numbers
+    here, and staff get the names.
+    """
     tally = results.tally_dates(request, poll, answers)
     if _is_answered(answers):
         best_date = results.best_date_callout(request, poll, answers, tally)
     else:
         best_date = _no_answers_callout(request, poll)
-    if has_question:
-        return [Aside(best_date)]
-    return [best_date, Aside(results.date_bars(poll, answers, tally))]
+    is_in_chat = not request.sender.session and request.actor.link_subject is None
+    has_names = is_in_chat and request.actor.is_organiser
+    bars = results.date_bars(poll, answers, tally, has_names=has_names)
+    if not has_question:
+        return [best_date, Aside(bars)]
+    if is_in_chat and _is_answered(answers):
+        return [Aside(best_date, bars)]
+    return [Aside(best_date)]
 
 
 def options_screen(

@@ -93,12 +93,18 @@ def option_bars(poll: Poll, answers: Sequence[PollAnswer]) -> Figures:
     return Figures(bars, as_bars=True)
 
 
-def date_bars(poll: Poll, answers: Sequence[PollAnswer], tally: DateTally) -> Figures:
+def date_bars(
+    poll: Poll, answers: Sequence[PollAnswer], tally: DateTally, *, has_names: bool = False
+) -> Figures:
     """Show how many can come on each date, and on which there would be a quorum."""
     counts = rules.count_marks(answers)
+    labels = answer_labels(poll)
     bars = []
-    for key, label in answer_labels(poll).items():
+    for key, label in labels.items():
         bar = Figure(label, counts[key], done=counts[key], total=len(answers), tone="neutral")
+        if has_names:
+            names = [answer.name for answer in answers if key in answer.keys]
+            bar = replace(bar, note=names_text(names, MAX_NAMES_CHARS // len(labels)))
         if key != NONE_SUITS and 0 < tally.quorum <= tally.voter_counts.get(key, 0):
             bar = replace(bar, unit=Text("poll-quorate"), tone="good")
         if counts[key] or key != NONE_SUITS:

@@ -358,3 +358,13 @@ async def test_poll_is_created_on_the_page_and_answered_from_an_email(tmp_path: 
         assert await world.rows("SELECT * FROM poll_answers WHERE marks <> ''") == []
         assert "Ответ сохранён" in await page.presses("В парке")
         assert "Ответили 1 из 3 организаций" in page.text
+
+
+async def test_a_chat_counts_each_date_on_the_card_and_gives_staff_the_names(cluster: World):
+    await send_poll(cluster, DATES)
+    await cluster.presses(FIRST, "10 марта")
+
+    members_card = await press(cluster, SECOND, ShowPoll(1))
+    assert "10 марта, 15:00: 1" in members_card
+    assert FIRST_NAME not in members_card
+    assert FIRST_NAME in await press(cluster, ORGANISER, ShowPoll(1))
