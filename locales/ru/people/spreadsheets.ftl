@@ -116,7 +116,7 @@ import-filled-person = + { $column } ({ $name }): { $value }
 import-row = Строка { NUMBER($row, useGrouping: 0) }: { $text }
 
 import-will-be-left-out = не загрузится
-import-was-left-out = не удалось загрузить
+import-was-left-out = не загружается
 import-note-read-as = { $column } «{ $cell }» — взято { $value }
 import-note-formula = { $column } { $outcome }: вместо значения ошибка формулы { $cell }
 import-note-rounded = { $column } «{ $cell }» { $outcome }: Excel округлил номер. Задайте столбцу формат «Текстовый» и введите номер заново
