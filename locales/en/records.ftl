@@ -10,6 +10,8 @@ record-posted = posted
 record-post-failed = not posted
 record-files = Files
 record-file-is-deleted = This file has been deleted.
+record-delivery = Delivery
+record-responses = Answers
 record-delivered = Delivered
 record-answered = Answered
 

@@ -10,6 +10,8 @@ record-posted = опубликовано
 record-post-failed = не опубликовано
 record-files = Файлы
 record-file-is-deleted = Этот файл удалён.
+record-delivery = Рассылка
+record-responses = Ответы
 record-delivered = Доставлено
 record-answered = Ответили
 

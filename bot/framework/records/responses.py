@@ -457,15 +457,15 @@ def with_progress(request: Request, record: Record, card: Screen) -> Screen:
     if responses:
         answered_label = Text(record_type.responding.answered_label)
         figures.append(_share(answered_label, len(responses) - missing_count, len(responses)))
-    posts = _describe_posts(request, record)
-    card = card.append(
-        Aside(Figures(figures, as_bars=True), Facts({"record-in-group": posts}) if posts else None)
-    )
-
+    caption = Heading(Text("record-delivery") if has_notice else Text("record-responses"))
     has_entries = any(response.is_entered for response in responses)
     if arrived_count < len(deliveries) or missing_count or has_entries:
-        return card.prepend_buttons(_call_button(record))
-    return card
+        call = _call_button(record)
+        caption = replace(caption, link=call)
+        card = card.prepend_buttons(call)  # a chat has it among the first
+    posts = _describe_posts(request, record)
+    in_group = Facts({"record-in-group": posts}) if posts else None
+    return card.append(Aside(caption, Figures(figures, as_bars=True), in_group))
 
 
 def _share(label: Text, done: int, total: int) -> Figure:

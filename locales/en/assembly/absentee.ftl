@@ -80,7 +80,6 @@ absentee-left-out = { $names } { $count ->
     } not vote. Reason: { $reason }
 absentee-is-over = Voting has closed
 absentee-my-vote = My votes
-absentee-delivery = Delivery
 absentee-add-question = Add a question
 absentee-send-now = Send now
 absentee-is-sent = This vote has already been sent or cancelled. For another question, start a new ballot.

@@ -87,7 +87,6 @@ absentee-left-out = { $count ->
     } { $names }. Причина: { $reason }
 absentee-is-over = Голосование завершено
 absentee-my-vote = Мои голоса
-absentee-delivery = Рассылка
 absentee-add-question = Добавить вопрос
 absentee-send-now = Разослать сейчас
 absentee-is-sent = Голосование уже разослано или отменено. Для нового вопроса создайте новое голосование.

@@ -14,7 +14,7 @@ from bot.features.assembly.minutes.views import card_part
 from bot.features.assembly.models import AbsenteeVote, Ballot, Outcome, Stage
 from bot.features.assembly.operations import absentee, ballots
 from bot.features.assembly.views import body_name
-from bot.framework.records.callbacks import RemoveRecord, ShowCallList
+from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.records.cards import card
 from bot.framework.request import Request
 from bot.framework.screen import (
@@ -23,7 +23,6 @@ from bot.framework.screen import (
     Button,
     ButtonKind,
     Figures,
-    Heading,
     Row,
     Screen,
     Status,
@@ -72,15 +71,9 @@ def _describe_delivery(vote_card: Screen) -> list[Block]:
     for block in vote_card.flat_blocks:
         if isinstance(block, Figures):
             blocks.append(replace(block, items=block.items[:1]))
-        elif not isinstance(block, Heading):
+        elif block is not vote_card.heading:
             blocks.append(block)
-    if not blocks:
-        return []
-    caption = Heading(Text("absentee-delivery"))
-    for button in vote_card.actions:
-        if isinstance(button.callback, ShowCallList):
-            caption = replace(caption, link=button)
-    return [caption, *blocks]
+    return blocks
 
 
 def _list_staff_buttons(request: Request, vote: AbsenteeVote) -> list[Button]:

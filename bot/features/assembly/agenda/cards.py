@@ -77,6 +77,7 @@ def current_item_part(request: Request, meeting: Meeting) -> Screen:
     open_ballots = [ballot for ballot in services.list_ballots(request, item) if ballot.is_open]
     if is_runner:
         buttons = [Button(Text("item-run"), show_item).as_primary()]
+        buttons.append(item_buttons.finish_button(meeting))
     elif open_ballots:
         to_vote = Button(Text("item-to-vote"), callbacks.ShowBallot(open_ballots[-1].id))
         buttons = [to_vote.as_primary(), Button(Text("item-current"), show_item)]
@@ -131,6 +132,9 @@ def item_card(
         )
     else:
         leading = item_buttons.reading_buttons(request, state)
+        if state.meeting.stage(request.now) is Stage.BEFORE:  # items are still being written
+            edit = EditRecord.of(item)
+            leading = [each for each in record_card.buttons if each.callback == edit] + leading
         note_input = None
     buttons = item_buttons.merge_buttons(leading, record_card.buttons, is_runner=state.is_runner)
     live = record_card.source if state.is_running else None
@@ -234,12 +238,17 @@ def _ballot_blocks(request: Request, state: ItemState) -> list[Block]:
     blocks: list[Block] = []
     add = None
     if state.is_runner:
-        add = Button(Text("item-other-ballot"), callbacks.NewBallot(state.item.id))
-    caption = Heading(Text("item-ballots"), link=add)
+        add = item_buttons.motion_button(request, state)
+    title = Text("item-ballots")
     if state.ballots:
+        caption = Heading(title, link=add)
         blocks += [caption, Table(state.ballots, to_row, is_numbered=len(state.ballots) > 1)]
-    elif state.is_runner and is_on_web(request):
-        blocks += [caption, Text("item-no-ballots")]
+    elif add and is_on_web(request):
+        other = Button(Text("item-other-ballot"), callbacks.NewBallot(state.item.id))
+        blocks += [
+            Heading(title),
+            Callout("neutral", Text("item-no-ballots"), buttons=[add, other]),
+        ]
     if state.ballots_left_open:
         blocks.append(Table(state.ballots_left_open, to_row, caption=Text("item-left-open")))
     return blocks

@@ -24,6 +24,14 @@ def finish_button(meeting: Meeting) -> Button:
     return Button(Text("item-finish"), callbacks.FinishMeeting(meeting.id))
 
 
+def motion_button(request: Request, state: ItemState) -> Button:
+    """Return "Move a motion" or, for a meeting that is still being prepared, its draft."""
+    label = Text("item-draft")
+    if state.is_minuting or request.store.minutes.find_latest(state.meeting.id):
+        label = Text("item-motion")
+    return Button(label, callbacks.NewMotion(state.item.id))
+
+
 def merge_buttons(
     leading: Sequence[Button], rest: Sequence[Button], *, is_runner: bool
 ) -> tuple[Button, ...]:
@@ -60,7 +68,7 @@ def minuting_buttons(request: Request, state: ItemState) -> list[Button]:
         buttons.append(ballot_views.next_round_button(unsettled[-1]))
     if not state.is_current:
         buttons.append(Button(Text("item-current"), _show(state.current)))
-    buttons.append(Button(Text("item-motion"), callbacks.NewMotion(item.id)))
+    buttons.append(motion_button(request, state))
     return buttons
 
 
@@ -110,8 +118,7 @@ def reading_buttons(request: Request, state: ItemState) -> list[Button]:
     if has_minutes and item.is_reached:
         buttons.append(Button(Text("item-extract"), callbacks.GetExtract(item.id)))
     if state.is_runner:
-        label = Text("item-motion") if has_minutes else Text("item-draft")
-        buttons.append(Button(label, callbacks.NewMotion(item.id)))
+        buttons.append(motion_button(request, state))
     return buttons
 
 
@@ -128,7 +135,8 @@ def other_buttons(request: Request, state: ItemState) -> list[Button | None]:
     if state.is_runner:
         buttons.append(Button(Text("item-other-ballot"), callbacks.NewBallot(item.id)))
     if state.is_runner and not has_legal_form_ballot(state.ballots):
-        buttons.append(Button(Text("guide-add-ballot"), callbacks.AddLegalFormBallot(item.id)))
+        legal_form = Button(Text("guide-add-ballot"), callbacks.AddLegalFormBallot(item.id))
+        buttons.append(legal_form.as_rare())
     if state.previous:
         buttons.append(Button(Text("item-previous"), _show(state.previous)))
     if state.is_minuting:

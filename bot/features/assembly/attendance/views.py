@@ -183,11 +183,14 @@ def list_screen(request: Request, meeting: Meeting) -> Screen:
     if is_runner and stage is Stage.BEFORE:
         meta.append(Meta(Icon.MAIL, _count_rsvps(seats)))
     buttons = []
+    sheet = None
     if is_runner and not meeting.cancel_reason:
-        buttons = _runner_buttons(request, meeting, seats)
+        sheet = Button(Text("sign-in-sheet"), GetGeneratedFile.of(meeting, SIGN_IN_SHEET))
+        buttons = [*_runner_buttons(request, meeting, seats), sheet]
     buttons.append(Button(Text("form-back"), callbacks.ShowMeeting(meeting.id)).as_back())
 
-    blocks: list[Block | None] = [Heading(list_title(stage, is_runner=is_runner), meta=meta)]
+    title = list_title(stage, is_runner=is_runner)
+    blocks: list[Block | None] = [Heading(title, meta=meta, link=sheet)]
     if is_runner and rules.takes_attendance(meeting, request.now):
         blocks.append(_check_in_all_callout(meeting, seats))
     if table.items:
@@ -271,13 +274,11 @@ def list_title(stage: Stage, *, is_runner: bool) -> Text:
 
 def _runner_buttons(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> list[Button]:
     """Return the buttons under the list for those who run the meeting."""
-    buttons = []
     if rules.takes_attendance(meeting, request.now):
-        buttons += _attendance_buttons(request, meeting, seats)
-    elif may_edit_rows(request, meeting):
-        buttons.append(Button(Text("rsvp-enter"), callbacks.ShowSeat(meeting.id)))
-    buttons.append(Button(Text("sign-in-sheet"), GetGeneratedFile.of(meeting, SIGN_IN_SHEET)))
-    return buttons
+        return _attendance_buttons(request, meeting, seats)
+    if may_edit_rows(request, meeting):
+        return [Button(Text("rsvp-enter"), callbacks.ShowSeat(meeting.id))]
+    return []
 
 
 def _attendance_buttons(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> list[Button]:
