@@ -258,7 +258,7 @@ result-dissents = { $count ->
         [one] There is one dissent
        *[other] There are { $count } dissents
     }; see the details.
-result-no-dissents = None so far. If you disagree, your dissent will stand beside the result.
+result-no-dissents = None so far. Yours would stand beside the result.
 
 # The details.
 
