@@ -20,15 +20,13 @@ def list_lines(block: RenderedBlock, *, has_bars: bool = True) -> list[str]:
         case "table":  # of the look CLAUSES
             lines = [bold(block.html), "\n\n".join(row_text(block, row) for row in block.rows)]
         case "heading":
-            meta = [row.cells[0] for row in block.rows]
-            lines = [bold(block.html), block.eyebrow, block.text, block.status, *meta]
+            lines = _list_heading_lines(block)
         case "options":
             lines = [bold(block.html), block.text, lay_out_hints(block.buttons), block.status]
         case "callout":
             lines = [bold(block.html), _quotation(block.quote), block.text]
         case "figures":
-            is_drawn = has_bars and block.look == "bars"
-            lines = [_figure_text(figure, has_bar=is_drawn) for figure in block.figures]
+            lines = [_figure_text(block, figure, has_bars=has_bars) for figure in block.figures]
         case "facts":
             lines = [f"<b>{row.cells[0]}:</b> {row.cells[1]}" for row in block.rows]
         case "bars":  # queued by version 1.0, whose chat messages are laid out already
@@ -36,6 +34,14 @@ def list_lines(block: RenderedBlock, *, has_bars: bool = True) -> list[str]:
         case _:
             lines = [block.html]
     return [line for line in lines if line]
+
+
+def _list_heading_lines(heading: RenderedBlock) -> list[str]:
+    """Return the title and its facts. The kind of the subject and its state share a line."""
+    meta = [row.cells[0] for row in heading.rows]
+    if heading.eyebrow and heading.status:
+        return [bold(heading.html), f"{heading.eyebrow} · {heading.status}", heading.text, *meta]
+    return [bold(heading.html), heading.eyebrow, heading.text, heading.status, *meta]
 
 
 def bold(html: str) -> str:
@@ -62,11 +68,14 @@ def lay_out_hints(buttons: Sequence[RenderedButton]) -> str:
     return "\n".join(lines)
 
 
-def _figure_text(figure: RenderedFigure, *, has_bar: bool) -> str:
+def _figure_text(block: RenderedBlock, figure: RenderedFigure, *, has_bars: bool) -> str:
+    """Write a figure. Among several, its note stays on its line, or it would read as another."""
     text = f"{figure.label}: {figure.number} {figure.unit}".rstrip()
-    if has_bar:
+    if has_bars and block.look == "bars":
         text = f"{_text_bar(figure.done, figure.total)} {text}"
-    if figure.note:
+    if figure.note and len(block.figures) > 1 and block.look != "bars":
+        text += f" · {figure.note}"
+    elif figure.note:
         text += f"\n{figure.note}"
     return text
 

@@ -289,6 +289,27 @@ def lay_out_buttons(
     return rows + last_rows
 
 
+def join_rows(
+    blocks: Sequence[RenderedBlock],
+    list_rows: Sequence[ButtonRow],
+    action_rows: Sequence[ButtonRow],
+) -> tuple[ButtonRow, ...]:
+    """Return the whole keyboard. A list comes first, except for a leading button.
+
+    A list that is only background, such as a ballot's files, also follows the main action.
+    """
+    first_kinds = {ButtonKind.LEADING}
+    if all(block.is_aside for block in blocks if block.kind == "table" and _has_buttons(block)):
+        first_kinds |= {ButtonKind.OPTION, ButtonKind.PRIMARY}
+    first_rows = [row for row in action_rows if row[0].kind in first_kinds]
+    last_rows = [row for row in action_rows if row[0].kind not in first_kinds]
+    return (*first_rows, *list_rows, *last_rows)
+
+
+def _has_buttons(table: RenderedBlock) -> bool:
+    return any(row.link or row.buttons for row in table.rows)
+
+
 def _tick_if_chosen(button: RenderedButton) -> RenderedButton:
     if button.is_chosen:
         return button._replace(label=f"✓ {button.label}")

@@ -229,15 +229,22 @@ class _Rendering:
             html, list_rows = chat_layout.lay_out_blocks(blocks, free_rows)
             overflow = []
 
+        earlier_page = rendered.page - 1
+        later_page = rendered.page + 1
+        if _is_thread(rendered):
+            earlier_page = rendered.page + 1
+            later_page = rendered.page - 1
         action_rows = chat_layout.lay_out_buttons(
             [action for action in actions if action not in overflow],
             self._more_button(len(overflow), rendered.source, more_label),
-            self._page_button(rendered, Text("page-earlier-arrow"), rendered.page - 1),
-            self._page_button(rendered, Text("page-later-arrow"), rendered.page + 1),
+            self._page_button(rendered, Text("page-earlier-arrow"), earlier_page),
+            self._page_button(rendered, Text("page-later-arrow"), later_page),
         )
         if is_paged:
             html += f"\n\n{self._page_footer(rendered)}"
-        return replace(rendered, html=html, buttons=(*list_rows, *action_rows))
+        return replace(
+            rendered, html=html, buttons=chat_layout.join_rows(blocks, list_rows, action_rows)
+        )
 
     def _more_screen(self, rendered: RenderedScreen) -> RenderedScreen | None:
         """Return the buttons under "More", with a further "More" if needed; None if none is."""
@@ -271,12 +278,20 @@ class _Rendering:
 
     def _page_footer(self, rendered: RenderedScreen) -> str:
         """Return the HTML of "Page 1 of 5", with a link to the website if there is one."""
-        position = Text.of("page-position", page=rendered.page + 1, total=rendered.page_count)
+        number = rendered.page + 1
+        if _is_thread(rendered):
+            number = rendered.page_count - rendered.page
+        position = Text.of("page-position", page=number, total=rendered.page_count)
         if self.page_url is None:
             return self.parts.html(position)
         url = escape(self.page_url(rendered.source))
         label = self.parts.html(Text("page-whole-list"))
         return f'{self.parts.html(position)} · <a href="{url}">{label}</a>'
+
+
+def _is_thread(rendered: RenderedScreen) -> bool:
+    """Return whether the pages run from the newest rows back. A chat numbers them the other way."""
+    return any(block.look == Look.THREAD for block in rendered.blocks)
 
 
 def _in_chat_order(block: Block) -> Block:

@@ -64,6 +64,7 @@ action-on-paper = { $stage ->
     }
 action-everybody = All participants
 action-staff = The organisers
+action-in-charge = Assigned to { $who }
 action-person = { $person } ({ $who })
 action-with-assignee = { $who }: { $text } — by { $due }
 action-other-owner = Somebody else…

@@ -65,6 +65,7 @@ action-on-paper = { $stage ->
     }
 action-everybody = Все участники
 action-staff = Организаторы
+action-in-charge = Исполнитель — { $who }
 action-person = { $person } ({ $who })
 action-with-assignee = { $who }: { $text } — до { $due }
 action-other-owner = Кто-то другой…

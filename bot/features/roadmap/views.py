@@ -129,7 +129,7 @@ def item_heading(request: Request, item: ActionItem) -> Heading:
         status=status(stage),
         meta=[
             Meta(Icon.CLOCK, Capitalised(until_day(request, item.due))),
-            Meta(Icon.PERSON, assignee_text(item)),
+            Meta(Icon.PERSON, Text.of("action-in-charge", who=assignee_text(item))),
         ],
     )
 

@@ -71,7 +71,7 @@ async def test_link_counts_only_after_one_press_of_the_other_side(cluster: World
     assert ru("link-dispute") not in cluster.labels(SUPPLIER)
     assert SUBJECT not in await cluster.says(CUSTOMER, "/desk")
     figures = await show_connectedness(cluster, THIRD)
-    assert "Всего связей: 1\nДействует 1" in figures
+    assert "Всего связей: 1 · Действует 1" in figures
     assert "33,3 %" in figures
     assert f"Без действующих связей · 1\n• {THIRD_NAME}" in figures
     received = await open_section(

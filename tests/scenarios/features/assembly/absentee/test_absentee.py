@@ -117,7 +117,7 @@ async def test_remote_ballot_takes_three_actions_and_a_vote_takes_one(cluster: W
     assert QUESTION in notice
     assert "До вторника, 10 марта, 18:00" in notice
     assert "Голос принят" in receipt
-    assert card.startswith(f"{QUESTION}\nОбщее собрание, заочно\n")
+    assert card.startswith(f"{QUESTION}\nОбщее собрание, заочно · ")
     assert not any("собрани" in text.lower() for text in (review, notice))
 
 
