@@ -13,7 +13,8 @@ from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedScreen
 from bot.framework.screen import ButtonKind, Look
 from bot.lib.parsing.rich_text import html_to_text_with_urls, sanitise_html, strip_html
 
-MAX_SUBJECT_CHARS = 70
+MAX_SUBJECT_CHARS = 120
+"""Enough for a usual question after "Reminder:"."""
 MIN_SUBJECT_CHARS = 25
 _KIND_ORDER: list[str] = [*ButtonKind]
 _CONTAINER_STYLE = "font-family: sans-serif; font-size: 16px; line-height: 1.5"
@@ -23,6 +24,7 @@ _BUTTON_STYLE = (
     "margin: 0 8px 8px 0; color: #14664f; text-decoration: none"
 )
 _PRIMARY_STYLE = f"{_BUTTON_STYLE}; background: #14664f; color: #fff; font-weight: bold"
+_LINK_STYLE = "display: inline-block; padding: 8px 0; margin: 0 20px 0 0; color: #14664f"
 _FOOTER_STYLE = "color: #666; font-size: 14px; margin: 24px 0 0"
 
 
@@ -64,7 +66,8 @@ def render_email(
     recognised.
     """
     paragraphs = [preface]
-    for block in rendered.blocks:
+    # The question stands last, right above the links that answer it.
+    for block in sorted(rendered.blocks, key=lambda block: block.kind == "options"):
         paragraphs.append("\n".join(_block_lines(block, to_url)))
     loose_actions = [action for action in rendered.actions if not action.is_in_block]
     paragraphs.append(lay_out_hints(loose_actions))
@@ -72,12 +75,15 @@ def render_email(
 
     link_lines = []
     buttons_html = ""
-    for action in sorted(rendered.actions, key=_position_of_kind):
-        if action.data == ShowMenu.TAG or action.kind == ButtonKind.TAB:
-            continue
-        url = action.url or to_url(action.data)
-        link_lines.append(f"{action.label}: {url}")
-        buttons_html += _button_html(action.label, url, action.kind)
+    has_answers = any(action.kind == ButtonKind.OPTION for action in rendered.actions)
+    for group in _group_actions(rendered):
+        buttons_html += "<div>"
+        for action in group:
+            url = action.url or to_url(action.data)
+            link_lines.append(f"{action.label}: {url}")
+            buttons_html += _button_html(action, url, has_answers=has_answers)
+        buttons_html += "</div>"
+        link_lines.append("")
 
     unsubscribe_url = ""
     footer_html = html.escape(footer)
@@ -88,10 +94,29 @@ def render_email(
 
     text = "\n\n".join([html_to_text_with_urls(body), "\n".join(link_lines), footer])
     text = re.sub(r"\n{3,}", "\n\n", text).strip()
-    html_body = _layout_html(sanitise_html(body), f"<div>{buttons_html}</div>", footer_html)
+    html_body = _layout_html(sanitise_html(body), buttons_html, footer_html)
+    return OutgoingEmail(_subject(rendered), text, html_body, unsubscribe_url=unsubscribe_url)
+
+
+def _subject(rendered: RenderedScreen) -> str:
+    """Return the title after its eyebrow: a question alone does not say that it is a ballot."""
+    title = rendered.title
+    if rendered.heading and rendered.heading.eyebrow:
+        title = f"{rendered.heading.eyebrow} · {title}"
     opening = (block.html for block in rendered.body[:2] if block.kind == "text")
-    subject = derive_subject("\n".join([rendered.title, *opening]))
-    return OutgoingEmail(subject, text, html_body, unsubscribe_url=unsubscribe_url)
+    return derive_subject("\n".join([title, *opening]))
+
+
+def _group_actions(rendered: RenderedScreen) -> list[list[RenderedButton]]:
+    """Return the answers and then the other actions, without the chat's navigation."""
+    answers = []
+    others = []
+    for action in sorted(rendered.actions, key=_position_of_kind):
+        if action.kind in {ButtonKind.LEADING, ButtonKind.OPTION}:
+            answers.append(action)
+        elif action.data != ShowMenu.TAG and action.kind != ButtonKind.TAB:
+            others.append(action)
+    return [group for group in (answers, others) if group]
 
 
 def _position_of_kind(button: RenderedButton) -> int:
@@ -126,9 +151,15 @@ def _layout_html(body: str, buttons: str, footer: str) -> str:
     )
 
 
-def _button_html(label: str, link: str, kind: str) -> str:
-    style = _PRIMARY_STYLE if kind == ButtonKind.PRIMARY else _BUTTON_STYLE
-    return f'<a href="{html.escape(link)}" style="{style}">{html.escape(label)}</a>'
+def _button_html(action: RenderedButton, link: str, *, has_answers: bool) -> str:
+    """Draw a button. Beside answers, another action is a plain link so as not to look like one."""
+    if action.kind == ButtonKind.PRIMARY:
+        style = _PRIMARY_STYLE
+    elif has_answers and action.kind != ButtonKind.OPTION:
+        style = _LINK_STYLE
+    else:
+        style = _BUTTON_STYLE
+    return f'<a href="{html.escape(link)}" style="{style}">{html.escape(action.label)}</a>'
 
 
 def derive_subject(body_html: str) -> str:

@@ -28,6 +28,7 @@ from bot.framework.screen import (
     Button,
     ButtonKind,
     Callout,
+    Capitalised,
     Column,
     Facts,
     Figure,
@@ -35,11 +36,13 @@ from bot.framework.screen import (
     Heading,
     Icon,
     Linkified,
+    Options,
     Row,
     Screen,
     Status,
     Table,
     Text,
+    Value,
     joined,
     lines,
     screen,
@@ -292,26 +295,35 @@ def _send_reminders(
 
 def _build_reminder(context: Context, record: Record, due_at: datetime) -> Screen:
     record_type = type_of(context, record)
-    question = repeat_question(context, record)
+    until = dates.until_time(context, due_at)
+    question = repeat_question(context, record, omitted_fact=Capitalised(until))
     if due_at > context.now:
-        deadline = Text.of("reminder-until", until=dates.until_time(context, due_at))
+        deadline = Text.of("reminder-until", until=until)
     else:
         day = dates.short_day(context, dates.local_day(context, due_at))
         deadline = Text.of("reminder-late", day=day)
     addition = record_type.responding.reminder_part(context, record)
-    reminder = screen(
+    answers = [button for button in question.buttons if button.kind is ButtonKind.OPTION]
+    buttons = [button for button in question.buttons if button not in answers]
+    buttons.append(Button(Text("record-open"), record_type.show(record.id)))
+    options = None
+    if answers:
+        options = Options(None, answers, is_ballot=answers[0].is_ballot_option)
+    return screen(
         Heading(Text.of("reminder-title", title=record_type.title(record))),
-        *question.blocks,
         Text.of("reminder-due", type=record_type.name, deadline=deadline),
-        buttons=[*question.buttons, Button(Text("record-open"), record_type.show(record.id))],
+        *question.blocks,
+        *addition.blocks,
+        options,
+        buttons=[*buttons, *addition.buttons],
     )
-    return reminder.append(*addition.blocks).append_buttons(*addition.buttons)
 
 
-def repeat_question(context: Context, record: Record) -> Screen:
+def repeat_question(context: Context, record: Record, omitted_fact: Value = None) -> Screen:
     """Return the key facts of a record's notice and the buttons that answer it, if it has any.
 
     The facts are those under its title or, if there are none, its first `Facts`.
+    `omitted_fact` is one that the caller states itself.
     """
     build_notice = type_of(context, record).messages.notice
     if build_notice is None:
@@ -323,7 +335,10 @@ def repeat_question(context: Context, record: Record) -> Screen:
     heading = notice.heading
     if heading is None or not heading.meta:
         return screen(*facts[:1], buttons=buttons)
-    return screen(lines(*(fact.text for fact in heading.meta)), buttons=buttons)
+    kept = [fact.text for fact in heading.meta if fact.text != omitted_fact]
+    if not kept:
+        return screen(buttons=buttons)
+    return screen(lines(*kept), buttons=buttons)
 
 
 def _may_remind_by_hand(request: Request, responses: Sequence[Response]) -> bool:

@@ -111,7 +111,7 @@ EVERYTHING = screen(HEADING, OPTIONS, VERDICT, BARS, GRID, TIMELINE, ASIDE)
 
 def test_chat_writes_each_part_as_lines() -> None:
     assert render(EVERYTHING).html.split("\n\n") == [
-        "<b>Which form?</b>\nAssembly\nWe choose one.\nOpen\nUntil Friday",
+        "<b>Which form?</b>\nAssembly · Open\nWe choose one.\nUntil Friday",
         "<b>Your vote</b>\n• <b>Fund</b> — No members\nIt is counted.",
         "<b>Adopted</b>\n<blockquote>Create a fund.</blockquote>\nBy 3 of 4.",
         "■■■■■■□□ Fund: 3 of 4",
@@ -127,7 +127,9 @@ def test_chat_offers_the_buttons_of_blocks_but_not_the_current_filter() -> None:
 
 def test_email_has_the_lines_and_buttons_without_bars_or_filters() -> None:
     email = render_email(render(EVERYTHING), to_url=lambda data: f"https://x/{data}", footer="")
-    assert email.subject.startswith("Which form?")
+    assert email.subject == "Assembly · Which form?"
+    answers = "It is counted.\n\nFund: https://x/o:1\nUnion: https://x/o:2\n\nMinutes"
+    assert answers in email.text
     for line in ("Until Friday", "Fund — No members", "Create a fund.", "Union: https://x/o:2"):
         assert line in email.text
     assert "\nFund: 3 of 4" in email.text
