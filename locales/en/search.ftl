@@ -26,6 +26,8 @@ search-found-too = Your words found { $count ->
        *[other] { $count } results
     }
 search-show-results = Show what was found
+search-may-be-comment = If this is a comment on the ballot, you can add it to the discussion.
+search-as-comment = Add to the discussion
 search-these-words = Search for these words
 search-none-either = If you were looking for something, try other words.
 

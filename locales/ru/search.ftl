@@ -27,6 +27,8 @@ search-found-too = По вашим словам { $count ->
        *[many] нашлось { $count } результатов
     }
 search-show-results = Показать найденное
+search-may-be-comment = Если это комментарий к голосованию, его можно добавить в обсуждение.
+search-as-comment = Добавить в обсуждение
 search-these-words = Искать по этим словам
 search-none-either = Если вы что-то искали, попробуйте другие слова.
 

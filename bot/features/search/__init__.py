@@ -7,6 +7,7 @@ inbox too, and that offer comes first if the text reads as a message:
 * `shapes`: whether a text is a phrase, a question or a statement, by its grammar alone.
 * `open_questions`: the invitations, polls and ballots that the text may be an answer to.
 * `typed_text`: decides from both, and from how well the search matches, and answers a message.
+* `typed_comments`: offers to make a comment of a message that was typed under a discussion.
 
 The search itself:
 

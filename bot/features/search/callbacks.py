@@ -17,3 +17,9 @@ class ShowResults(Callback, tag="found"):
     """Where the text starts in the item's HTML, which may hold several messages."""
     count: int
     """The length of the text in that HTML."""
+
+
+class CommentWithMessage(Callback, tag="talkheld"):
+    """Open the form of a comment with the unsent message that the user has just typed."""
+
+    ballot_id: int

@@ -5,10 +5,12 @@ from __future__ import annotations
 from dataclasses import replace
 from functools import partial
 
+from bot.features.assembly.discussion.handlers import show_discussion
+from bot.features.assembly.models import Ballot
 from bot.features.inbox import services as inbox
 from bot.features.inbox.models import InboxItem, ItemState
 from bot.features.inbox.views import write_button
-from bot.features.search import callbacks, services, shapes, typed_text, views
+from bot.features.search import callbacks, services, shapes, typed_comments, typed_text, views
 from bot.features.search.open_questions import list_open_questions
 from bot.features.search.rules import Results
 from bot.features.search.sections import Section, find_asked, list_sections
@@ -16,7 +18,7 @@ from bot.framework.feature import Feature, FreeMessage
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Screen
+from bot.framework.screen import Screen, Text
 from bot.lib.parsing.rich_text import sanitise_html, strip_html
 from bot.lib.refusal import Refusal
 
@@ -76,15 +78,23 @@ def answer_text(request: Request, message: FreeMessage) -> Screen | None:
     else:
         item = inbox.hold(request, message)
     source = callbacks.ShowResults(item.id, index=len(item.html) - len(html), count=len(html))
-    if is_query:
+    comment_button = typed_comments.find_comment_button(request)
+    if is_query and (results.hits or not comment_button):
         shown = _chat_results(request, text, results, sections, item)
         return replace(shown, source=source, permanent=True)
     shown = typed_text.asked_part(request, text, questions)
     is_answer = any(question.is_answered_by(text) for question in questions)
-    if not is_answer or reading.shape is shapes.Shape.PHRASE:
+    if comment_button:  # it takes the row of the results
+        shown = shown.prepend(Text("search-may-be-comment")).prepend_buttons(comment_button)
+    elif not is_answer or reading.shape is shapes.Shape.PHRASE:
         found = typed_text.found_part(reading, results, sections, source)
         shown = shown.append(*found.blocks).append_buttons(*found.buttons)
     return inbox.with_offer_first(request, shown, item)
+
+
+@routes.button(callbacks.CommentWithMessage, permission=Permission.READ, refresh=show_discussion)
+def comment_with_message(request: Request, ballot: Ballot) -> Screen:
+    return typed_comments.move_to_comment_form(request, ballot.id)
 
 
 def _may_be_message(request: Request, sections: list[Section], text: str) -> bool:

@@ -9,6 +9,7 @@ from datetime import timedelta
 from bot.features.assembly import callbacks as assembly
 from bot.features.assembly.ballot_words import show_question, title_words
 from bot.features.assembly.ballots import views as ballot_views
+from bot.features.assembly.ballots.question import deadline_meta
 from bot.features.assembly.ballots.typed import names_a_choice
 from bot.features.assembly.ballots.voters import list_own_voters
 from bot.features.assembly.ballots.voting_page import voter_line
@@ -22,7 +23,7 @@ from bot.framework.records import access, responses
 from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Subject
 from bot.framework.request import Request
-from bot.framework.screen import ButtonKind, Deadline, Screen, Text, screen
+from bot.framework.screen import ButtonKind, Screen, Text, screen
 from bot.lib.parsing.matching import list_keywords
 
 RECENT_PERIOD = timedelta(days=14)
@@ -136,7 +137,7 @@ def _list_ballots(request: Request) -> Iterator[OpenQuestion]:
         given_votes = [voter_line(request, ballot, voter) for voter in voters if voter.has_voted]
         deadline = None
         if meeting.is_remote:
-            deadline = Text.of("ballot-deadline", at=Deadline(meeting.ends_at))
+            deadline = Text.of("as-is", text=deadline_meta(request, meeting).text)
         prompt = screen(deadline, *given_votes)
         if able_voters:
             prompt = prompt.append_buttons(*ballot_views.voting_buttons(ballot))

@@ -84,7 +84,6 @@ ballot-altered = This ballot’s records differ from the journal: they are damag
 ballot-publicity-open = Until the close a vote can be changed, and nobody sees the others’ votes. They are then published by name.
 ballot-publicity-secret = A secret ballot shows who voted, but not how. A vote cannot be changed.
 ballot-publicity-paper = Secret ballot on paper, in the hall.
-ballot-deadline = Voting closes on { $at }.
 ballot-on-paper = Ballot papers are handed out in the hall
 ballot-awaits-votes = The representatives are voting
 ballot-awaits-count = Voting is over, and the count is still to come

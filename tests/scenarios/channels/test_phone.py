@@ -154,8 +154,8 @@ async def test_deadline_is_a_date_entity_only_in_the_chat(world: World) -> None:
     assert times == [vote.ends_at.timestamp()]
 
     renderer = world.app.context.renderer
-    deadline = Text.of("ballot-deadline", at=Deadline(vote.ends_at))
-    plain = Text.of("ballot-deadline", at=vote.ends_at)
+    deadline = Text.of("as-is", text=Deadline(vote.ends_at))
+    plain = Text.of("as-is", text=vote.ends_at)
     marked, unmarked = (renderer.render(screen(text), Language.RU) for text in (deadline, plain))
     assert to_page_html(marked.html, translate=str) == to_page_html(unmarked.html, translate=str)
     assert render_email(marked, to_url=str, footer="") == render_email(

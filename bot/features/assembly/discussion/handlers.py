@@ -25,8 +25,8 @@ from bot.lib.parsing.rich_text import html_to_text_with_urls
 from bot.lib.parsing.text import paragraph_parser
 from bot.lib.refusal import Refusal
 
-_parse_comment = paragraph_parser(services.MAX_COMMENT_CHARS)
-COMMENT_FORM = single_question_form("ballot_comment", _parse_comment, is_irreversible=True)
+parse_comment = paragraph_parser(services.MAX_COMMENT_CHARS)
+COMMENT_FORM = single_question_form("ballot_comment", parse_comment, is_irreversible=True)
 
 routes = Routes(Permission.READ, section=callbacks.ShowBallots)
 
@@ -96,7 +96,7 @@ def take_field(
         access.check_may_write(request, ballot)
     except Refusal as refusal:  # the page no longer has a field to put the text back into
         raise Refusal("discussion-not-published", reason=refusal_text(refusal), text=text) from None
-    return _publish(request, ballot, _parse_comment(text))
+    return _publish(request, ballot, parse_comment(text))
 
 
 def _publish(request: Request, ballot: Ballot, text: str) -> Screen:

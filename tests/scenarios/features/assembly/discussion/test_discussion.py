@@ -109,6 +109,28 @@ async def test_chat_text_is_never_published_without_a_press_after_it(cluster: Wo
     assert await list_texts(cluster) == []
 
 
+async def test_text_typed_under_the_thread_need_not_be_typed_again(cluster: World):
+    text = "Я считаю, что смету надо пересчитать"
+    await press(cluster, FIRST, ShowDiscussion(BALLOT))
+    await cluster.says(FIRST, text)
+    assert cluster.labels(FIRST)[1] == ru("search-as-comment")
+    assert text in await cluster.presses(FIRST, ru("search-as-comment"))
+    assert await list_texts(cluster) == []
+
+    assert NOT_A_VOTE in await cluster.presses(FIRST, ru("form-send-ballot_comment"))
+
+    assert cluster.labels(FIRST)[0] == ru("discussion-go-vote")
+    assert await list_texts(cluster) == [text]
+    assert await cluster.rows("SELECT id FROM inbox_items") == []
+
+
+async def test_typed_text_is_not_offered_as_a_comment_after_the_close(cluster: World):
+    await press(cluster, FIRST, ShowDiscussion(BALLOT))
+    await reach_deadline(cluster, await latest_vote(cluster))
+    await cluster.says(FIRST, "Я считаю, что смету надо пересчитать")
+    assert ru("search-as-comment") not in cluster.labels(FIRST)
+
+
 @pytest.mark.parametrize("procedure", ["ballot-procedure-open", "ballot-procedure-secret"])
 async def test_only_the_receipt_says_whether_the_author_has_voted(world: World, procedure: str):
     await add_voters(world, 1, 2, 3, OBSERVING)
@@ -187,6 +209,7 @@ async def test_many_options_do_not_hide_the_discussion_in_the_chat(world: World)
     await write(world, FIRST)
     await press(world, SECOND, ShowBallot(BALLOT))
     assert ru("discussion-button", count=1) in world.labels(SECOND)
+    assert world.labels(SECOND)[0] == "Ассоциация"
 
 
 async def test_next_round_has_its_own_discussion_and_leads_to_the_previous_one(cluster: World):
@@ -208,6 +231,7 @@ async def test_reminder_counts_the_comments_and_leads_to_them(cluster: World):
     await add_comments(cluster, FIRST, [WORDS, "И сроки"])
     await advance_time(cluster, days=4)
     assert ru("discussion-count", count=2) in cluster.screen(SECOND)
+    assert cluster.screen(SECOND).count("18:00") == 1
     assert WORDS in await cluster.presses(SECOND, ru("discussion-read"))
 
 
@@ -215,9 +239,10 @@ async def test_long_thread_opens_at_its_end_and_every_page_fits_a_message(cluste
     texts = [f"Довод {number}: " + "я" * length for number, length in enumerate([980, 390] * 6)]
     await add_comments(cluster, FIRST, texts)
     pages = [await press(cluster, SECOND, ShowDiscussion(BALLOT))]
-    while ru("page-later-arrow") in cluster.labels(SECOND):
-        pages.append(await cluster.presses(SECOND, ru("page-later-arrow")))
+    while ru("page-earlier-arrow") in cluster.labels(SECOND):
+        pages.append(await cluster.presses(SECOND, ru("page-earlier-arrow")))
 
+    assert ru("page-position", page=1, total=len(pages)) in pages[-1]
     assert texts[-1] in pages[0]
     assert all(sum(text in page for page in pages) == 1 for text in texts)
     assert all(page.startswith(ru("discussion")) for page in pages)
