@@ -18,7 +18,8 @@ def organisation_initials(name: str) -> str:
     """Return the first two capitals of the proper name: "BS" for «LLC "BioSensor-Ob"».
 
     The proper name is the last quotation. Without one it is what follows a leading abbreviation,
-    which is most often the legal form. A name without capitals gives its first letter.
+    which is most often the legal form. A single capital is followed by the next word's first
+    letter, and a name without capitals gives its first letter.
     """
     quotations = _INNERMOST_QUOTATION.findall(name)
     if quotations:
@@ -29,4 +30,6 @@ def organisation_initials(name: str) -> str:
             words = words[1:]
     letters = "".join(words)
     capitals = [letter for letter in letters if letter.isupper()]
+    if len(capitals) == 1 and len(words) > 1:
+        return person_initials(" ".join(words))
     return "".join(capitals[:2]) or letters[:1].upper()

@@ -16,6 +16,7 @@ from bot.lib.initials import organisation_initials, person_initials
         ("ФГБНУ «ИБМ» (демо)", "ИБ"),
         ("ИП Образцов О. О.", "ОО"),
         ("Минпромторг НСО", "МН"),
+        ("АО «Обской медтехнопарк»", "ОМ"),
         ("ЦКР НСО", "ЦК"),
         ('LLC "vector"', "V"),
         ("3d print", "3"),
