@@ -2,6 +2,7 @@ search = Search
 search-submit = Find
 search-what = What are you looking for?
 search-hint = Type any words: a name or a part of it, a service, the subject of a decision, or “minutes no. 1”.
+search-common-word = cluster
 search-heading = Search: “{ $words }”
 search-none = Nothing was found
 search-none-hint = Try other words, or a part of the name.

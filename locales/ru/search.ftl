@@ -2,6 +2,7 @@ search = Поиск
 search-submit = Найти
 search-what = Что найти?
 search-hint = Введите любые слова: название или его часть, услугу, тему решения или «протокол № 1».
+search-common-word = кластер
 search-heading = Поиск: «{ $words }»
 search-none = Ничего не нашлось
 search-none-hint = Попробуйте другие слова или часть названия.

@@ -115,6 +115,8 @@ def _list_coming_meetings(request: Request) -> Iterator[Section]:
 
 def find_asked(request: Request, text: str, sections: list[Section]) -> Section | None:
     """Return the page whose label was typed, or else the first that covers all the keywords."""
+    if rules.asks_for(text, list_names(request, "search-common-word")):
+        return None  # several labels have it, and it names none of them
     words = list_words(text)
     candidates = [section for section in sections if list_words(section.label) == words]
     candidates += _list_coming_meetings(request)

@@ -29,6 +29,7 @@ from bot.framework.screen import (
     Avatar,
     Block,
     Callout,
+    Capitalised,
     Heading,
     Icon,
     Lead,
@@ -206,6 +207,8 @@ def _row(entry: Entry, terms: Sequence[Term]) -> Row:
         if decision.ballot is None and title != entry.title:  # the mark was cut off with the end
             source = Text.of("search-typed-decision", source=source)
         return Row(title, [source, quote], link)
+    if entry.kind is Kind.ACTION_ITEM:
+        return Row(Capitalised(title), [day, quote], link)
     return Row(title, [day, quote], link)
 
 

@@ -135,6 +135,13 @@ async def test_a_section_opens_by_its_name_or_a_synonym(
     assert (await cluster.says(MEMBER, text)).startswith(start)
 
 
+async def test_the_word_cluster_is_searched_for_and_opens_no_section(cluster: World) -> None:
+    browser = await telegram_user_browser(cluster, MEMBER)
+    await browser.opens("/")
+    assert "Поиск:" in await browser.searches("кластер")
+    assert "Поиск:" not in await browser.searches("связанность кластера")
+
+
 async def test_a_section_and_its_later_tab_open_by_their_names(cluster: World) -> None:
     assert (await cluster.says(MEMBER, "сообщения")).startswith(ru("menu-messages"))
     cluster.clock.tick(minutes=3)
