@@ -82,15 +82,22 @@ def people_blocks(
 
     def to_row(listing: Listing) -> Row:
         email = listing.email if listing.name else None  # otherwise it is the title
+        contacts = joined(describe_phone(listing), email)
+        warning = None
+        if is_staff:
+            state = describe_state(listing)
+            if state.tone == "good":
+                contacts = joined(contacts, state.text)
+            else:
+                warning = state
         details: list[Value] = [
             joined(LISTING_ROLE_LABELS[listing.role], listing.position),
-            joined(describe_phone(listing), email),
+            contacts,
         ]
         if listing.power and listing.power.is_expired(today):
             details.append(describe_power(listing.power, today))
-        if is_staff:
-            state = describe_state(listing)
-            details.append(state.text if state.tone == "good" else state)
+        if warning:
+            details.append(warning)
         return Row(title(listing), details, callbacks.ShowListing(listing.id), lead=avatar(listing))
 
     link = None
