@@ -12,6 +12,7 @@ from bot.framework.screen import ButtonKind
 
 _PANEL_KINDS = {"options", "callout"}
 """The blocks that have a frame and a title of their own."""
+_MAX_BUTTONS_AT_FOOT = 2
 
 
 @dataclass
@@ -45,6 +46,7 @@ class Actions:
     folded: list[RenderedButton]
     """Those under "…"."""
     fallbacks: list[RenderedButton]
+    """Those at the foot of the page."""
     tabs: list[RenderedButton]
 
 
@@ -115,6 +117,9 @@ def arrange_actions(rendered: RenderedScreen) -> Actions:
 
     A screen without an address is a question or a receipt. It shows all its buttons, and its way
     back too, which other screens have as a breadcrumb.
+
+    If the main action is in a block and little else is offered, as for a member on a ballot's page,
+    the rest goes to the foot, so that nothing stands between the title and that action.
     """
 
     def of_kind(*kinds: ButtonKind) -> list[RenderedButton]:
@@ -127,7 +132,13 @@ def arrange_actions(rendered: RenderedScreen) -> Actions:
     primary = of_kind(ButtonKind.LEADING, ButtonKind.PRIMARY)
     secondary = of_kind(ButtonKind.SECONDARY)
     rare = [*of_kind(ButtonKind.RARE), *of_kind(ButtonKind.DESTRUCTIVE)]
-    if rendered.source:
+    fallbacks = of_kind(ButtonKind.FALLBACK)
+    has_few_buttons = not (primary or rare) and len(secondary) <= _MAX_BUTTONS_AT_FOOT
+    if rendered.source and has_few_buttons and _has_main_action_in_block(rendered):
+        shown = []
+        folded = []
+        fallbacks = [*secondary, *fallbacks]
+    elif rendered.source:
         shown = [*primary, *secondary[:1]]
         folded = [*secondary[1:], *rare]
     else:
@@ -138,6 +149,11 @@ def arrange_actions(rendered: RenderedScreen) -> Actions:
         options=of_kind(ButtonKind.OPTION),
         shown=shown,
         folded=folded,
-        fallbacks=of_kind(ButtonKind.FALLBACK),
+        fallbacks=fallbacks,
         tabs=of_kind(ButtonKind.TAB),
     )
+
+
+def _has_main_action_in_block(rendered: RenderedScreen) -> bool:
+    main_kinds = (ButtonKind.OPTION, ButtonKind.PRIMARY)
+    return any(button.is_in_block and button.kind in main_kinds for button in rendered.actions)

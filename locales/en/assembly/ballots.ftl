@@ -87,6 +87,7 @@ ballot-publicity-paper = Secret ballot on paper, in the hall.
 ballot-on-paper = Ballot papers are handed out in the hall
 ballot-awaits-votes = The representatives are voting
 ballot-awaits-count = Voting is over, and the count is still to come
+ballot-progress = Progress
 ballot-voted = Voted
 ballot-of-organisations = of { $count ->
         [one] { $count } organisation
@@ -312,6 +313,7 @@ ballot-previous-round = Previous round
 ballot-all-options = All options
 ballot-pairwise = Pairwise comparisons: how many organisations ranked each option above the other
 ballot-pair = { $option } — { $rival }: { $score }
+ballot-state-dissent = Add yours
 ballot-dissents = Dissents
 ballot-roll = The roll
 ballot-left-out = Left out of this ballot. Reason: { $reason }

@@ -89,6 +89,7 @@ ballot-publicity-paper = Тайное голосование бумажными 
 ballot-on-paper = Бюллетени выдают в зале
 ballot-awaits-votes = Ждём голоса представителей
 ballot-awaits-count = Голоса больше не принимаются, итог ещё не подведён
+ballot-progress = Ход голосования
 ballot-voted = Проголосовали
 ballot-of-organisations = из { $count ->
         [one] { $count } организации
@@ -335,6 +336,7 @@ ballot-previous-round = Предыдущий тур
 ballot-all-options = Все варианты
 ballot-pairwise = Попарные сравнения: сколько организаций поставили вариант выше другого
 ballot-pair = { $option } — { $rival }: { $score }
+ballot-state-dissent = Изложить
 ballot-dissents = Особые мнения
 ballot-roll = Список голосующих
 ballot-left-out = Не участвуют в голосовании. Причина: { $reason }

@@ -88,6 +88,25 @@ async def test_receipt_is_shown_once_on_the_page_where_it_was_pressed(world: Wor
     assert "Ответ записан" not in await anna.reloads()
 
 
+async def test_no_button_stands_between_a_ballots_title_and_its_options(world: World) -> None:
+    vote = await absentee.send_vote(world)
+    anna = await telegram_user_browser(world, users.APPLICANT)
+    await anna.opens(f"/ballots/{vote.ballots[0].id}")
+    above, _, below = anna.html.partition('<section class="options')
+    for label in (ru("ballot-details"), ru("dissent-button")):
+        assert label not in above
+        assert label in below
+
+
+async def test_the_footers_link_to_ones_data_opens_a_page_and_saves_nothing(world: World) -> None:
+    anna = await telegram_user_browser(world, users.APPLICANT)
+    await anna.opens("/")
+    page = await anna.presses(ru("page-my-data"))
+    assert ru("mydata-open") in page
+    assert ru("mydata-erase") in page
+    assert ru("page-download-started") not in page
+
+
 async def test_changed_section_returns_to_its_page_and_keeps_the_query(world: World) -> None:
     world.clock.tick(days=14)
     olga = await telegram_user_browser(world, users.ORGANISER)

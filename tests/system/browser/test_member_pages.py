@@ -298,8 +298,9 @@ async def test_picker_filters_and_keeps_the_chosen_in_sight(
 async def test_one_press_saves_a_generated_file(open_page: OpenPage) -> None:
     page = await open_page(users.ORGANISER, width=DESKTOP_WIDTH)
     home_url = page.url
+    await page.locator("footer").get_by_role("link", name=ru("page-my-data")).click()
     async with page.expect_download() as file:
-        await page.locator("footer").get_by_role("link", name=ru("page-my-data")).click()
+        await page.get_by_role("link", name=ru("mydata-open")).click()
     assert (await file.value).suggested_filename == "my-data.html"
 
     await page.goto(f"{home_url}spreadsheets")

@@ -182,7 +182,7 @@ def _dissent_blocks(request: Request, ballot: Ballot, buttons: Sequence[Button])
         return []
     caption = Heading(Text("ballot-dissents"))
     if buttons:
-        caption = replace(caption, link=buttons[0])
+        caption = replace(caption, link=replace(buttons[0], label=Text("ballot-state-dissent")))
     return [caption, *lines]
 
 

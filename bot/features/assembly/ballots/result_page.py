@@ -107,6 +107,8 @@ def _turnout(ballot: Ballot, outcome: Outcome) -> Figures:
         total=outcome.eligible,
         mark=mark,
     )
+    if outcome.took_part < outcome.quorum:
+        figure = replace(figure, tone="warning")
     return Figures([figure])
 
 

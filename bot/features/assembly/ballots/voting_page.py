@@ -21,6 +21,7 @@ from bot.framework.screen import (
     Callout,
     Figure,
     Figures,
+    Heading,
     Mark,
     Options,
     Screen,
@@ -64,7 +65,8 @@ def voting_part(request: Request, meeting: Meeting, ballot: Ballot, box: BallotB
         blocks.append(question.option_list(ballot))
     if len(voters) == 1 and voters[0].has_voted and meeting.is_remote and is_taking_votes:
         blocks.append(_offer_next_question(request, meeting, voters[0]))
-    blocks.append(Aside(_turnout(request, meeting, ballot)))
+    caption = Heading(Text("ballot-progress"), link=views.details_button(ballot))
+    blocks.append(Aside(caption, _turnout(request, meeting, ballot)))
     return screen(*blocks)
 
 
@@ -150,6 +152,8 @@ def _turnout(request: Request, meeting: Meeting, ballot: Ballot) -> Block | None
     if needed:
         mark = Mark(needed, Text.of("ballot-mark-quorum", needed=needed))
         quorum = Text.of("ballot-quorum-missing", count=max(needed - voted, 0))
+    if voted < needed:
+        figure = replace(figure, tone="warning")
     majority = None
     if ballot.seats:
         majority = Text.of("ballot-needs-majority", majority=views.describe_majority(ballot))
