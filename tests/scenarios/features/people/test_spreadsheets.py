@@ -67,7 +67,7 @@ async def test_list_is_imported_and_welcomed_in_the_chat(mailing: World, is_file
         preview = await upload_spreadsheet(mailing, participants_xlsx(2, 3))
     else:
         preview = await mailing.says(ORGANISER, LIST)
-    assert "Новых организаций: 2\nВсе с правом голоса\nНовых людей: 2" in preview
+    assert "Новых организаций: 2 · Все с правом голоса\nНовых людей: 2" in preview
     assert await mailing.rows("SELECT id FROM organisations") == []
     queued = await mailing.rows("SELECT id FROM outbox")
     assert "Список загружен" in await mailing.presses(ORGANISER, ru("import-confirm"))
@@ -291,7 +291,7 @@ async def test_unreadable_file_is_explained(cluster: World, content: bytes, erro
 async def test_thousand_rows_are_imported(cluster: World) -> None:
     rows = [(f"ООО «Завод {n}»", "Ким Ян", f"a{n}@example.org") for n in range(1000)]
     result = await import_list(cluster, make_xlsx(("Название", "ФИО", "Почта"), *rows))
-    assert "Новых организаций: 1000\nВсе с правом голоса\nНовых людей: 1000" in result.replace(
+    assert "Новых организаций: 1000 · Все с правом голоса\nНовых людей: 1000" in result.replace(
         "\xa0", ""
     )
 
