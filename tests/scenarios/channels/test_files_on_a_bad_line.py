@@ -199,7 +199,7 @@ async def test_version_and_comment_are_read_once_they_have_arrived(cluster: Worl
 
     cluster.telegram.faults.clear()
     await wait(cluster, minutes=5)
-    assert "из файла: 1" in await cluster.presses(ANNA, ru("comment-refresh"))
+    assert "выписано 1 замечание" in await cluster.presses(ANNA, ru("comment-refresh"))
     await open_version(cluster, ORGANISER, 2)
     assert ru("version-all-changes") in " ".join(await cluster.all_labels(ORGANISER))
 

@@ -56,7 +56,7 @@ async def test_menu_shows_the_four_jobs_at_once(world: World, person: int) -> No
         ru("menu-meetings"),
         ru("menu-ballots"),
         ru("menu-roadmap"),
-        ru("menu-announcements"),
+        ru("menu-participants"),
     } <= {*world.labels(person)}
     assert len(keyboard(world, person)) <= 6
 
@@ -78,11 +78,11 @@ async def send_ballot(world: World, options: Sequence[str]) -> str:
 async def test_many_options_stand_under_the_question(world: World) -> None:
     card = await send_ballot(world, LEGAL_FORMS)
 
-    *options, last_row = keyboard(world, MEMBER)
+    labels = world.labels(MEMBER)
     assert card.startswith(QUESTION)
-    assert [button["text"] for row in options for button in row][:-2] == LEGAL_FORMS
-    assert len(options) <= 6
-    assert [button["text"] for button in last_row] == [ru("more-button"), ru("form-back")]
+    assert labels[: len(LEGAL_FORMS)] == LEGAL_FORMS
+    assert labels[-1] == ru("form-back")
+    assert len(keyboard(world, MEMBER)) <= 8
 
 
 async def test_long_options_are_listed_in_full_and_their_buttons_differ(world: World) -> None:

@@ -203,7 +203,7 @@ async def test_organisers_menu_does_not_offer_to_ask_the_organisers(world: World
         assert (ru("inbox-write") in browser.html) is is_offered
 
 
-async def test_refusals_name_sections_and_tell_too_late_from_missing(world: World) -> None:
+async def test_refusals_tell_too_late_from_missing(world: World) -> None:
     world.clock.tick(days=15)
     await world.settle()
     vote = await absentee.send_vote(world)
@@ -211,4 +211,4 @@ async def test_refusals_name_sections_and_tell_too_late_from_missing(world: Worl
     assert "Страница недоступна" in await organiser.opens("/meetings/1/projector", status=404)
     assert "Такой страницы нет" in await organiser.opens("/meetings/9/projector", status=404)
     assert "Такой страницы нет" in await organiser.opens("/action-items/9", status=404)
-    assert "создайте новое: Голосования." in await post(organiser, SendNow(vote.id))
+    assert ru("absentee-is-sent") in await post(organiser, SendNow(vote.id))

@@ -54,7 +54,11 @@ def count_words(blocks: Sequence[RenderedBlock]) -> int:
 
 def measure(shown: RenderedScreen, *, is_receipt: bool) -> Size:
     visible = [each.data.lstrip("=#") or each.url for row in shown.buttons for each in row]
-    kinds = [action.kind for action in shown.actions if (action.data or action.url) in visible]
+    kinds = []
+    for action in shown.actions:
+        is_current_tab = action.kind == "tab" and action.is_chosen  # a filter may have its data
+        if action.target in visible and not is_current_tab:
+            kinds.append(action.kind)
     has_more = any(data.startswith(f"{ShowMoreButtons.TAG}:") for data in visible)
     is_menu = shown.source == ShowMenu.TAG
     widths = (label_width(each.label) * len(row) for row in shown.buttons for each in row)

@@ -11,6 +11,7 @@ from bot.features.documents.models import Conclusion
 from bot.features.home import callbacks as home
 from bot.features.home.places import option_id
 from bot.features.people import callbacks as people
+from bot.features.search.callbacks import CommentWithMessage
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
 from bot.framework.forms import callbacks as forms
@@ -44,14 +45,18 @@ class Press:
     label: str
 
 
-Step = Action | OpenInvitationLink | Press | type[Callback]
+class HideOpenDraft:
+    """The step of closing the website's banner about the draft in the previous reply."""
+
+
+Step = Action | OpenInvitationLink | HideOpenDraft | Press | type[Callback]
 
 
 @dataclass(frozen=True)
 class State:
     """How to reach a state. A callback class stands for that button of the previous reply."""
 
-    buttons: Sequence[Callback | type[Callback]]
+    buttons: Sequence[Step]
     """What every role presses in this state."""
     steps: Sequence[Role | Step] = ()
     """What ORGANISER does first; a role hands the remaining steps over to that person."""
@@ -131,6 +136,10 @@ STATES = (
     ),
     State([assembly.CloseEarly(OPEN_VOTE)], _ALL_VOTE),
     State([Confirm], [*_ALL_VOTE, assembly.CloseEarly(OPEN_VOTE)]),
+    State(
+        [CommentWithMessage(REMOTE_BALLOT)],
+        [Role.MAIN, assembly.ShowDiscussion(REMOTE_BALLOT), "Мы хотели бы сначала увидеть смету."],
+    ),
     # Documents
     State([documents.AnswerComment(1, 0, Conclusion.ACCEPTED)]),
     State([documents.ExplainAnswer(1, 0, Conclusion.REJECTED)]),
@@ -144,7 +153,7 @@ STATES = (
         sql="""INSERT INTO restore_times (name, at)
             VALUES ('pending restore', 1000000), ('backup', 0), ('restore', 1000000)""",
     ),
-    State([forms.RestartForm, forms.DeleteDraft, forms.HideDraftBanner], _FIND_DRAFT),
+    State([forms.RestartForm, forms.DeleteDraft, HideOpenDraft()], _FIND_DRAFT),
     State([Confirm], [*_FIND_DRAFT, forms.RestartForm]),
     State([Confirm], [*_FIND_DRAFT, forms.DeleteDraft]),
 )

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING
 from bot.features.assembly.callbacks import CastVote
 from bot.framework.callbacks import CallbackCodec
 from tests.support import users
-from tests.support.labels import ru
 from tests.support.steps.accounts import request_code
 from tests.support.steps.people import admit_organisation, register_organisers
 from tests.support.web_client import PUBLIC_URL, FakeMailer, WebClient, WebSite
@@ -62,5 +61,5 @@ async def _press_in_new_tab(client: WebClient, data: str) -> None:
     tab = WebClient(client.site, {})
     tab.client.cookies = client.client.cookies
     await tab.opens("/c/help")
-    form = tab.button(ru("menu-button"))
+    form = next(form for form in tab.forms if form.action == "/press")
     await tab.client.post(form.action, data={**form.fields, "data": data}, follow_redirects=False)

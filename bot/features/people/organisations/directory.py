@@ -84,11 +84,9 @@ def filter_directory(request: Request, selection: Selection) -> Screen:
         blocks.append(Callout("neutral", Text("directory-none"), text=Text("directory-none-body")))
 
     buttons = list_tabs(request, callbacks.ShowDirectory())
-    activity = Button(Text("activity-log"), callbacks.ShowActivity())
     if is_staff:
-        buttons += [*_staff_buttons(participants, people), activity.as_rare()]
-    else:
-        buttons.append(activity)
+        buttons += _staff_buttons(participants, people)
+    buttons.append(Button(Text("activity-log"), callbacks.ShowActivity()).as_rare())
     buttons.append(menu_button())
     return screen(*blocks, buttons=buttons, source=callbacks.FilterDirectory(selection))
 

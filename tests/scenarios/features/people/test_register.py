@@ -41,7 +41,7 @@ async def cluster(world: World) -> World:
 
 async def test_only_staff_learn_who_has_not_joined_and_who_has_left(cluster: World) -> None:
     register = await cluster.says(ORGANISER, "/participants")
-    assert "В реестре: 3 организации\n2 с правом голоса и 1 наблюдатель" in register
+    assert "В реестре: 3 организации · 2 с правом голоса и 1 наблюдатель" in register
     assert "Подключились: 2 из 3" in register
     not_joined = await cluster.presses(ORGANISER, ru("directory-filter-not-joined"))
     assert ABSENT in not_joined

@@ -182,7 +182,9 @@ async def test_history_is_recorded_with_its_dates_and_without_messages(cluster: 
 async def test_day_of_completion_is_corrected(cluster: World) -> None:
     await add_item(cluster, "Каталог", OWNER_NAME, "03.03.2026", ru("phase-initiation"))
     await wait(cluster, days=7)
-    assert "записано 9 марта. Его можно" in await cluster.presses(ORGANISER, ru("action-done"))
+    assert "Дата выполнения — 9 марта. Её можно" in await cluster.presses(
+        ORGANISER, ru("action-done")
+    )
     await cluster.presses(ORGANISER, ru("record-edit"), ru("label-action_done_on"))
     assert "ещё не наступил" in await cluster.says(ORGANISER, "10.03.2026")
     await cluster.says(ORGANISER, "02.03.2026")

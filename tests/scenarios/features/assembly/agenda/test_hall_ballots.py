@@ -447,7 +447,7 @@ async def test_equal_votes_for_two_options_are_called_a_tie_and_get_a_next_round
     ballot = await put_choice_to_vote(world, meeting, "Орлова", "Ким")
     for number, choice in zip(PRESENT, "AAABBB", strict=True):
         await assembly.cast_vote(world, ballot, VOTER_BASE + number, choice)
-    tie = ru("result-evenly-split", options="Орлова; Ким")
+    tie = ru("result-evenly-split", options="Орлова и Ким")
     assert tie in await world.presses(ORGANISER, ru("hall-close"))
     assert world.labels(ORGANISER)[0] == ru("hall-next-round")
     assert (await assembly.load_ballot(world, 1)).verdict is Verdict.NOT_ADOPTED

@@ -254,7 +254,7 @@ async def test_guest_checks_in_by_the_qr_code(world: World, running: Meeting) ->
     assert "как гость" in await scan_qr_code(world, running, STRANGER)
     shown = await open_list(world, running)
     assert "Степан Прохожий — На собрании\nГость" in shown
-    assert "0 из 4" in shown
+    assert "Никто с правом голоса не отмечен" in shown
 
 
 async def test_chair_enters_attendance_and_other_members_cannot(
