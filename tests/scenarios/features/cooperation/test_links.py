@@ -200,7 +200,7 @@ async def test_contract_and_share_reach_only_the_sides_and_the_organisers(cluste
     await edit_fields(cluster, CUSTOMER, {ru("label-link_contract"): "Д-17"})
     assert "Д-17" in (await open_link(cluster, SUPPLIER)).text
     await cluster.says(SUPPLIER, "/organisation")
-    assert "%: 66" in await edit_fields(
+    assert "Доля в кластере: 66" in await edit_fields(
         cluster, SUPPLIER, {ru("label-organisation_cluster_share"): "66%"}
     )
 
