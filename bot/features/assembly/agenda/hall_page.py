@@ -32,7 +32,6 @@ from bot.framework.screen import (
     StatusTone,
     Table,
     Text,
-    Value,
     lines,
 )
 
@@ -57,6 +56,8 @@ def hall_page(request: Request, hall: Hall, mark: str = "") -> Screen:
     blocks = _list_ballot_blocks(request, hall)
     if hall.has_table:
         blocks.append(_hands_table(hall, is_filtered=is_filtered))
+        if ballot.opened_at and not is_filtered:
+            blocks.append(_absent_table(hall))
     notes = []
     if rules.has_notes(state.item):
         notes = cards.notes_blocks(request, state)
@@ -160,11 +161,9 @@ def _list_unmarked(hall: Hall) -> list[RollEntry]:
 
 
 def _hands_table(hall: Hall, *, is_filtered: bool) -> Table[RollEntry]:
-    """Return the voters by name, those who are absent last. A hand moves no row."""
+    """Return the voters who are present, by name. A hand moves no row."""
     ballot = hall.ballot
     entries = hall.present
-    if ballot.opened_at:
-        entries += [entry for entry in hall.box.voters if not entry.is_present]
     filters = []
     if ballot.is_open:
         unmarked = _list_unmarked(hall)
@@ -188,6 +187,18 @@ def _hands_table(hall: Hall, *, is_filtered: bool) -> Table[RollEntry]:
     )
 
 
+def _absent_table(hall: Hall) -> Table[RollEntry]:
+    """Return the other voters, each with a menu: a latecomer's hand can still be entered."""
+
+    def to_row(entry: RollEntry) -> Row:
+        menu = hall_views.list_hand_buttons(hall, entry, rules.list_marks(hall.ballot))
+        avatar = Avatar(entry.name, is_organisation=True)
+        return Row(entry.name, lead=avatar, status=Choice(Text("hall-enter-late"), menu))
+
+    absent = [entry for entry in hall.box.voters if not entry.is_present]
+    return Table(absent, to_row, caption=Text("hall-absent-voters"))
+
+
 def _row(hall: Hall, entry: RollEntry) -> Row:
     ballot = hall.ballot
     avatar = Avatar(entry.name, is_organisation=True)
@@ -203,8 +214,5 @@ def _row(hall: Hall, entry: RollEntry) -> Row:
     for mark, label in _SEGMENT_LABELS.items():
         for button in hall_views.list_hand_buttons(hall, entry, [mark]):
             segments.append(replace(button, label=label, is_chosen=mark == choice))
-    title: Value = entry.name
-    if not entry.is_present:
-        title = lines(entry.name, Text("hall-absent"))
     state = Status(vote, _TONES.get(choice, "neutral"))
-    return Row(title, [Choice(state, segments)], lead=avatar)
+    return Row(entry.name, [Choice(state, segments)], lead=avatar)

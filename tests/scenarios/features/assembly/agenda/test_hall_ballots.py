@@ -330,7 +330,8 @@ async def test_on_the_web_a_hand_is_changed_in_its_row(world, meeting):
     await adopt_unanimously(world, "Ввести взносы")
     page = await telegram_user_browser(world, ORGANISER)
     await page.opens("/ballots/1/hands")
-    assert page.html.count('class="segments') == 7
+    assert page.html.count('class="segments') == len(PRESENT)
+    assert page.text.count(ru("hall-enter-late")) == 1
     await page.presses(ru("ballot-choice-against"))
     assert await read_votes(world) == all_for() | {FIRST: AGAINST}
 
