@@ -10,7 +10,7 @@ from bot.features.assembly.agenda.parser import format_agenda
 from bot.features.assembly.attendance.views import rsvp_options
 from bot.features.assembly.meetings import rules
 from bot.features.assembly.meetings.agenda_question import describe_line
-from bot.features.assembly.models import AgendaItem, Meeting
+from bot.features.assembly.models import AgendaItem, Meeting, Stage
 from bot.features.assembly.views import body_name, meeting_status
 from bot.framework.dates import clock_time, local_day, short_day, weekday_and_day, weekday_and_time
 from bot.framework.records.callbacks import GetGeneratedFile
@@ -94,12 +94,20 @@ def _describe_format(meeting: Meeting) -> Text | None:
     return None
 
 
+def _list_card_meta(context: Context, meeting: Meeting) -> list[Meta]:
+    """Return the plan. Once the meeting is over, its hours and its link would only mislead."""
+    if meeting.cancel_reason or meeting.stage(context.now) is not Stage.AFTER:
+        return _plan_meta(meeting, short_period(context, meeting))
+    day = weekday_and_day(context, local_day(context, meeting.held_at))
+    return _plan_meta(replace(meeting, link=""), day)
+
+
 def card_heading(context: Context, meeting: Meeting) -> Heading:
     return Heading(
         meeting.title,
         eyebrow=joined(_name_other_body(context, meeting), _describe_format(meeting)),
         status=meeting_status(meeting, context.now),
-        meta=_plan_meta(meeting, short_period(context, meeting)),
+        meta=_list_card_meta(context, meeting),
         lead=local_day(context, meeting.starts_at),
     )
 
