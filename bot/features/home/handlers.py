@@ -27,7 +27,7 @@ from bot.framework.menu import list_entries
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Heading, Screen, Text, screen
+from bot.framework.screen import Block, Button, ButtonKind, Heading, Screen, Text, screen
 
 routes = Routes(Permission.USE_OWN_DATA)
 routes.tab(
@@ -66,7 +66,8 @@ def show_menu(request: Request) -> Screen:
     urgent = dashboard_sections.find_urgent(request)
     if urgent is not None and urgent.primary_button is not None:
         blocks += urgent.blocks
-        buttons.insert(0, urgent.primary_button.as_leading())
+        buttons[0] = replace(buttons[0], kind=ButtonKind.SECONDARY)  # a screen has one main action
+        buttons.insert(0, urgent.primary_button)
     elif request.has_permission(Permission.READ):
         blocks.append(Text.of("menu-task-count", count=my_tasks.count_tasks(request)))
     if draft is not None:
