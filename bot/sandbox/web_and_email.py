@@ -18,7 +18,7 @@ from starlette.routing import BaseRoute
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from bot.channels.email.parser import IncomingEmail
-from bot.sandbox.demo.cluster import mailbox_address
+from bot.sandbox.demo.cluster import NEWCOMER, mailbox_address
 from bot.sandbox.demo.content import load_content
 from bot.sandbox.mailbox import FakeMailboxes, MailboxPages
 from bot.sandbox.telegram.fake import FakeTelegram
@@ -80,7 +80,8 @@ class HostRouter:
     def _redirect_links(self, person_id: int, host: str, page: str) -> str:
         """Lead a page's links to the person's own host, and to their chat in place of t.me."""
         page = page.replace(f'href="{self._public_url}', f'href="http://{host}')
-        return _BOT_LINK.sub(rf'href="{self._chat_url}/?person={person_id}&amp;\1"', page)
+        chat_person = person_id or NEWCOMER  # a guest has no account, so borrows the newcomer's
+        return _BOT_LINK.sub(rf'href="{self._chat_url}/?person={chat_person}&amp;\1"', page)
 
 
 def _editing_html(send: Send, edit: Callable[[str], str]) -> Send:
