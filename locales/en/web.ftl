@@ -64,6 +64,7 @@ page-aside = Details
 page-other-actions = Other actions
 page-account = Profile and settings, { $name }
 page-search-hint = Decisions, meetings, participants
+page-own-time = your time
 page-today = today
 page-all-rows = All { $count }
 page-no-rows = No row has the words “{ $query }”. Try another word, or a part of it.

@@ -64,6 +64,7 @@ page-aside = Сведения
 page-other-actions = Другие действия
 page-account = Профиль и настройки, { $name }
 page-search-hint = Решения, собрания, участники
+page-own-time = у вас
 page-today = сегодня
 page-all-rows = Все { $count }
 page-no-rows = Строк со словами «{ $query }» нет. Попробуйте другое слово или его часть.

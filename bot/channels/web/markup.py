@@ -5,12 +5,16 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 from dataclasses import dataclass
+from datetime import UTC, datetime
 
 from markupsafe import Markup, escape
 
 from bot.lib.parsing.rich_text import sanitise_html
 
 _EXPANDABLE_QUOTE = re.compile(r"<blockquote expandable>(.*?)</blockquote>", re.DOTALL)
+_TELEGRAM_TIME = re.compile(r'<tg-time unix="(\d{1,11})">([^<]*)</tg-time>')
+_MARKED_TIME = re.compile("\ue002([0-9]{1,11})\ue003([^<]*?)\ue004")
+"""Users cannot type these private characters: `normalise_text` drops them."""
 _LINKABLE = re.compile(
     r"""
     <a\ .*?</a> | <[^>]*>  # left as they are
@@ -77,13 +81,22 @@ def to_page_html(html: str, *, translate: Callable[[str], str]) -> Markup:
             label = escape(translate(SECTION_TEXT_KEYS[text]))
         return f'<a href="{targets[match.lastgroup]}">{label}</a>'
 
+    # The sanitiser drops Telegram's tag for a time, so marks keep its place.
+    html = _TELEGRAM_TIME.sub("\ue002\\1\ue003\\2\ue004", html)
     html = _LINKABLE.sub(link, sanitise_html(html))
+    html = _MARKED_TIME.sub(_time_element, html)
     read_more = translate("page-read-more")
     folded_quote = rf"<details><summary>{read_more}</summary><blockquote>\1</blockquote></details>"
     html = _EXPANDABLE_QUOTE.sub(folded_quote, html)
     html = html.replace('<a href="http', '<a target="_blank" rel="noopener" href="http')
     html = html.replace("<tg-spoiler>", "<span>").replace("</tg-spoiler>", "</span>")
     return Markup(html)  # noqa: S704 - sanitised above
+
+
+def _time_element(match: re.Match[str]) -> str:
+    """Mark a deadline for `page.js`, which adds the reader's own time in another zone."""
+    instant = datetime.fromtimestamp(int(match[1]), UTC)
+    return f'<time datetime="{instant.isoformat()}">{match[2]}</time>'
 
 
 def name_sections(text: str, *, translate: Callable[[str], str]) -> str:

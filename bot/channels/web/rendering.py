@@ -196,6 +196,7 @@ class PageRenderer:
         page = page_template.render(
             cluster=self.app_context.cluster_name,
             logo_url=logo_url,
+            time_zone=self.app_context.zone.key,
             language=language,
             other_languages=self._list_other_languages(language),
             translate=translate,

@@ -143,7 +143,7 @@ async def test_primary_and_destructive_buttons_are_coloured(world: World) -> Non
     assert list(styles(world, ORGANISER).values()) == ["danger"]
 
 
-async def test_deadline_is_a_date_entity_only_in_the_chat(world: World) -> None:
+async def test_deadline_is_a_date_entity_in_the_chat_and_a_time_on_a_page(world: World) -> None:
     await add_voters(world, 1, 2)
     vote = await send_vote(world)
 
@@ -157,7 +157,9 @@ async def test_deadline_is_a_date_entity_only_in_the_chat(world: World) -> None:
     deadline = Text.of("as-is", text=Deadline(vote.ends_at))
     plain = Text.of("as-is", text=vote.ends_at)
     marked, unmarked = (renderer.render(screen(text), Language.RU) for text in (deadline, plain))
-    assert to_page_html(marked.html, translate=str) == to_page_html(unmarked.html, translate=str)
+    on_page = to_page_html(marked.html, translate=str)
+    assert on_page.startswith("<time datetime=")
+    assert on_page.striptags() == to_page_html(unmarked.html, translate=str).striptags()
     assert render_email(marked, to_url=str, footer="") == render_email(
         unmarked, to_url=str, footer=""
     )

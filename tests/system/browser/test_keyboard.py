@@ -10,7 +10,7 @@ import pytest_asyncio
 from playwright.async_api import BrowserContext, Locator, Page, expect
 
 from bot.sandbox.demo.cluster import ORGANISERS
-from bot.sandbox.demo.hints import LEGAL_FORM_BALLOT_ID, UNDECIDED_VOTER
+from bot.sandbox.demo.hints import UNDECIDED_VOTER
 from tests.support.demo import open_demo
 from tests.support.http_server import serve_asgi
 from tests.support.labels import ru
@@ -78,7 +78,9 @@ async def test_a_meeting_is_called_and_answered(context: BrowserContext, demo_si
     await activate(button(secretary, ru("meeting-new")))
     await type_into(secretary.locator("#meeting_title"), TITLE)
     day = world.clock.now() + timedelta(weeks=5)
-    await type_into(secretary.locator("#meeting_start"), f"{day:%m%d%Y}\t1100A")
+    await tab_to(secretary.locator("#meeting_start"))
+    # The order of the keys in the browser's own date field depends on the machine's locale.
+    await secretary.locator("#meeting_start").fill(f"{day:%Y-%m-%d}T11:00")
     await type_into(secretary.locator("#meeting_place"), "Технопарк")
     await type_into(secretary.locator("#form textarea").first, "О стратегии")
     await activate(secretary.locator("#form .primary"))
@@ -92,12 +94,17 @@ async def test_a_meeting_is_called_and_answered(context: BrowserContext, demo_si
     await expect(director.locator('.option[aria-pressed="true"]')).to_have_count(1)
 
 
-async def test_a_vote_is_cast_and_changed(context: BrowserContext, demo_site) -> None:
+async def test_a_vote_is_cast_and_changed_without_losing_a_comment(
+    context: BrowserContext, demo_site
+) -> None:
     director = await open_as(context, demo_site, UNDECIDED_VOTER)
     await open_section(director, "menu-ballots")
-    await activate(director.locator(f'main a[href="/ballots/{LEGAL_FORM_BALLOT_ID}"]').first)
+    await activate(director.get_by_role("link", name=ru("guide-question")))
+    comment = director.get_by_label(ru("discussion-field"))
+    await type_into(comment, "Ещё думаем")
     for position in (0, 1):
         option = director.locator(".option").nth(position)
         await activate(option, "Space")
         await expect(option).to_have_attribute("aria-pressed", "true")
         await expect(option).to_be_focused()
+        await expect(comment).to_have_value("Ещё думаем")

@@ -89,11 +89,23 @@ document.addEventListener("input", ({ target }) => {
   updateForm({ restore: false });
 });
 
+// Times are in the cluster's zone. A reader whose clock differs is also told their own.
+function addOwnTimes() {
+  const { zone, ownTime } = document.body.dataset;
+  const clock = (instant, timeZone) => instant.toLocaleTimeString("en-GB", { timeZone, timeStyle: "short" });
+  for (const element of document.querySelectorAll("time[datetime]")) {
+    const instant = new Date(element.dateTime);
+    if (clock(instant) !== clock(instant, zone)) element.dataset.own = `${ownTime} ${clock(instant)}`;
+  }
+}
+addOwnTimes();
+
 function replacePage(page) {
   document.title = page.title;
   document.documentElement.lang = page.documentElement.lang;
   document.body.replaceWith(page.body);
   updateForm({ restore: true });
+  addOwnTimes();
 }
 
 // For screen readers and keyboard users, focus the invalid field, the status or the heading.
@@ -129,8 +141,12 @@ async function navigate(url, options, button) {
     if (navigationNumber !== navigationCount) return;
     if (isRefused) return showRefusal(page.querySelector("[role=alert]").cloneNode(true));
     const isNewUrl = finalUrl !== location.href.split("#")[0];
+    const unsentFields = [...document.querySelectorAll(".typed textarea")].filter((field) => field.value && field.form !== options?.form);
     replacePage(page);
-    const optionsAfter = optionButtons(/\/now\//.test(finalUrl) ? document.querySelector(".options") : null);
+    // A vote must not wipe a comment that is being written below it.
+    for (const { id, value } of unsentFields) if (options && document.getElementById(id)) document.getElementById(id).value = value;
+    const staysOnOptions = /\/now\//.test(finalUrl) || !(isNewUrl || document.querySelector("#status"));
+    const optionsAfter = optionButtons(staysOnOptions ? document.querySelector(".options") : null);
     const option = optionsAfter.length === optionsBefore.length ? optionsAfter[optionsBefore.indexOf(button)] : null;
     history[isNewUrl && !(option && /\/now\//.test(shownPath)) ? "pushState" : "replaceState"](null, "", finalUrl + new URL(url).hash);
     shownPath = currentPath();
@@ -162,7 +178,7 @@ document.addEventListener("submit", (event) => {
   const body = new FormData(form, button);
   // The server limits the number of fields, so a picker's ticks go as one.
   for (const { name } of form.querySelectorAll(".picks label:first-child [type=checkbox]")) body.set(name, body.getAll(name).join(" "));
-  if (form.method === "post") navigate(url, { method: "POST", body }, button);
+  if (form.method === "post") navigate(url, { method: "POST", body, form }, button);
   else navigate(searchUrl(form));
 });
 
@@ -201,7 +217,7 @@ document.addEventListener("input", ({ target }) => {
 document.addEventListener("click", (event) => {
   const link = event.target.closest("a");
   const isPlainClick = link && !event.ctrlKey && !event.metaKey && !event.shiftKey;
-  if (!isPlainClick || link.target || link.matches("[download]") || link.origin !== location.origin || link.getAttribute("href").startsWith("#")) return;
+  if (!isPlainClick || link.target || link.matches("[download], [href^='/login']") || link.origin !== location.origin || link.getAttribute("href").startsWith("#")) return;
   event.preventDefault();
   navigate(link.href);
 });
