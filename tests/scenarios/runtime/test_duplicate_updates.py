@@ -131,6 +131,7 @@ async def test_every_registration_step_is_idempotent(
         lambda: world.telegram.say(users.ORGANISER, "Исправьте адрес"),
         lambda: queue_callback(world, users.ORGANISER, ru("form-send-application_refusal")),
         lambda: queue_callback(world, APPLICANT, ru("application-edit")),
+        lambda: queue_callback(world, APPLICANT, ru("form-correct")),
         lambda: queue_callback(world, APPLICANT, ru("label-applicant_address")),
         lambda: world.telegram.say(APPLICANT, "633000, г. Бердск"),
         lambda: queue_callback(world, APPLICANT, ru("form-send-application")),

@@ -72,7 +72,7 @@ async def test_outdated_notices_are_dropped_after_an_outage(offline_world: World
     assert "продлено" not in received
     assert "Итог голосования: Принять устав" in received
     assert f"Напоминание: {absentee.QUESTION}" in received
-    assert "До среды, 11 марта, 17:30" in received
+    assert "до среды, 11 марта, 17:30" in received
     assert "Голос принят" in await offline_world.presses(ANNA, ru("ballot-choice-for"))
 
 

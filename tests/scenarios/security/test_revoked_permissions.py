@@ -61,6 +61,11 @@ async def _start_ballot(world: World) -> None:
     await world.presses(ORGANISER, ru("absentee-new"))
 
 
+async def _list_ballot_fields(world: World) -> None:
+    await absentee.compose_vote(world)
+    await world.presses(ORGANISER, ru("form-correct"))
+
+
 async def _fill_milestone(world: World) -> None:
     await start_item(
         world, "Каталог участников", users.participant(MANUFACTURER).short_name, "01.08.2026"
@@ -100,9 +105,7 @@ ORGANISER_FORMS = {
     "sending a change": FormCase(_fill_meeting_edit, button=ru("record-save")),
     "cancelling a meeting": FormCase(_fill_cancellation, button=ru("meeting-cancel-yes")),
     "writing a ballot": FormCase(_start_ballot, text=absentee.QUESTION),
-    "choosing the kind of a ballot": FormCase(
-        absentee.compose_vote, button=ru("label-ballot_kind")
-    ),
+    "choosing the kind of a ballot": FormCase(_list_ballot_fields, button=ru("label-ballot_kind")),
     "sending a ballot": FormCase(absentee.compose_vote, button=ru("form-send-absentee_vote")),
     "planning a milestone": FormCase(_fill_milestone, button=ru("form-send-action_item")),
     "writing an announcement": FormCase(_start_announcement, text=ANNOUNCEMENT_TEXT),
@@ -181,7 +184,7 @@ async def test_former_member_cannot_continue_a_form(world: World, form: FormCase
     before = await _snapshot(world)
     await _continue_form(world, ANNA, form)
     assert await _snapshot(world) == before
-    assert "Выбыла" in "\n".join(texts(world, ANNA)), "the menu replaces the form"
+    assert "больше не участвует" in world.screen(ANNA), "the menu replaces the form"
     assert "устарел" in world.alert(ANNA) or form.text
     await world.says(ANNA, "/menu")
     assert ru("form-resume") not in world.labels(ANNA)

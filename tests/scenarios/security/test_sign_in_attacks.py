@@ -63,7 +63,7 @@ async def test_code_works_only_where_it_was_asked_for(world: World) -> None:
         assert "Код не подошёл" in await mallory.types_code(code)
     assert "Код не подошёл" in await vera.types_code(chat_code)
     assert NAME in await world.says(VERA, chat_code)
-    assert "Мои задачи" in await vera.types_code(site_code)
+    assert "Доброе утро, Вера" in await vera.types_code(site_code)
 
 
 async def test_code_for_one_address_does_not_prove_another(world: World) -> None:
@@ -108,7 +108,8 @@ async def test_known_and_unknown_addresses_get_the_same_answers(world: World) ->
             answers += [world.screen(account), await world.says(account, WRONG_CODE)]
         browser = await ask_on_the_site(world, email)
         answers += [browser.text, await browser.types_code(WRONG_CODE)]
-        return [answer.replace(email, "…").partition("Учётная запись")[0] for answer in answers]
+        own_name = world.telegram.get_person(account).name  # it heads the account's card
+        return [answer.replace(email, "…").partition(own_name)[0] for answer in answers]
 
     await start_and_consent(world, users.COLLEAGUE)
     assert await probe(MALLORY, EMAIL) == await probe(users.COLLEAGUE, UNKNOWN_EMAIL)
@@ -184,7 +185,7 @@ async def test_chat_link_survives_a_preview_and_works_once(world: World) -> None
     await preview.opens(link)
     assert not preview.client.cookies
     await vera.opens(link)
-    assert "Мои задачи" in await vera.presses(ru("page-login"))
+    assert "Доброе утро, Вера" in await vera.presses(ru("page-login"))
     assert "уже использована" in await preview.presses(ru("page-login"))
 
 

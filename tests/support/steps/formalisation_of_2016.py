@@ -43,7 +43,7 @@ async def collect_links_and_projects(world: World) -> None:
     accounts = {member.id: (member.person, member.short_name) for member in members()}
     await seed_links(world, accounts)
     figures = await show_connectedness(world)
-    for expected in ("связей: 24\nДействуют 22", "пар: 21", "19 из 20", "11,1 %"):
+    for expected in ("связей: 24 · Действуют 22", "пар: 21", "19 из 20", "11,1 %"):
         assert expected in figures
     (supplier_id, supplier), (customer_id, customer) = accounts["org-06"], accounts["org-17"]
     await state_link(world, supplier_id, supplier, customer, "Рентген-аппараты")

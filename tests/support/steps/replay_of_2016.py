@@ -144,7 +144,7 @@ async def check_in_attendees(world: World) -> None:
             await open_meeting(world, member.person, button, title=SHORT_TITLE)
             world.clock.tick(minutes=1)
     card = await open_meeting(world, title=SHORT_TITLE)
-    assert "Присутствуют: 16 из 20 с правом голоса · Кворум есть." in card
+    assert "Присутствуют: 16 из 20 с правом голоса\nКворум есть." in card
 
 
 async def go_through_agenda(world: World) -> None:
@@ -260,7 +260,7 @@ async def hold_run_off(world: World) -> None:
     )
     await world.says(users.ORGANISER, "29.07.2016 18:00")
     await world.presses(users.ORGANISER, ru("form-send-proposal"))
-    assert "29 июля 2016 г., пятница, 18:00 (НСК)" in world.screen(members()[0].person)
+    assert "До пятницы, 29 июля, 18:00" in world.screen(members()[0].person)
     await _cast_votes(world, LEGAL_FORM_BALLOT.votes(2))
     world.clock.current_time = novosibirsk_time("2016-07-29 18:01")
     await world.settle()
@@ -270,11 +270,11 @@ async def hold_run_off(world: World) -> None:
         assert line in result
     await world.says(head, "/menu")
     register = await world.presses(head, ru("menu-decisions"))
-    assert f"в форме ассоциации (союза).\n{LEGAL_FORM_CITATION}" in register
-    assert "к сведению. (Без голосования.)\nпротокол № 1 от 05.07.2016, п. 3.1" in register
+    assert f"в форме ассоциации (союза).\n{LEGAL_FORM_CITATION.capitalize()}" in register
+    assert "к сведению.\nПротокол № 1 от 05.07.2016, п. 3.1 · без голосования" in register
     register += await world.presses(head, ru("page-later-arrow"))
     for ballot in MEETING_BALLOTS:
-        assert f"{ballot.question.rstrip('?')}.\nпротокол № 1 от 05.07.2016, п. " in register
+        assert f"{ballot.question.rstrip('?')}.\nПротокол № 1 от 05.07.2016, п. " in register
 
 
 async def check_september_roadmap(world: World) -> None:

@@ -64,9 +64,10 @@ async def test_english_demo_opens_with_four_things_to_try(
     page = await _open_in_english(context, sandbox_url)
     await expect(page.locator("#guide li")).to_have_count(4)
     for label, screen in {
-        "Vote on the legal form": "has not voted yet",
+        "Vote on the legal form": "A vote counts at once",
         "Call a meeting": "What is the meeting called?",
-        "Join the cluster": "Type your organisation’s name",
+        "Reach a milestone": load_content(Language.EN).overdue_milestone[0],
+        "Register an organisation": "Type your organisation’s name",
     }.items():
         await page.get_by_role("button", name=label).click()
         await expect(page.locator("#messages > *").last).to_contain_text(screen)
