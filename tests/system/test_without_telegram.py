@@ -92,7 +92,7 @@ async def test_registration_works_by_email_and_never_mentions_telegram(
         await log_in(olga, OLGA, code)
         assert "Теперь вы организатор" in await olga.presses(ru("consent-agree"))
         await olga.opens("/account")
-        await olga.presses(ru("account-edit-name"))
+        await olga.presses(ru("account-give-name"))
         await olga.writes("Ольга Секретарёва")
         assert "Ольга Секретарёва" in await olga.opens("/organisers")
 

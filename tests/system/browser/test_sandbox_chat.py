@@ -94,7 +94,7 @@ async def test_user_and_bot_text_is_escaped(visit, demo):
     buttons = inline_keyboard([[("<i>кнопка</i>", "yes"), ("сайт", "https://example.org/")]])
     demo.bot.call("sendMessage", chat_id=IVAN, text="<b>и бот</b>", reply_markup=buttons)
     await expect(button(page, "<i>кнопка</i>")).to_be_visible()
-    site = page.get_by_role("link", name="сайт")
+    site = page.get_by_role("link", name="сайт", exact=True)
     await expect(site).to_have_attribute("rel", "noopener noreferrer")
     assert await page.locator(".text img, .text i").count() == 0
     await expect(page).to_have_title("Иван Ким · Вече")
