@@ -92,7 +92,7 @@ async def play_round(
     def receipts(voter: int) -> list[str]:
         """A receipt usually replaces the notice, so it is not among the new messages."""
         texts = harness.texts(voter)
-        return [text for text in texts if "Голос принят" in text and f"№ {number}" in text]
+        return [text for text in texts if "Голос принят:" in text and f"№ {number}" in text]
 
     def vote(voters: tuple[int, ...]) -> None:
         for voter in voters:

@@ -163,7 +163,7 @@ async def test_owner_limits_each_client_and_believes_only_signed_addresses(
     forged = {FORWARDED_HEADER: sign_request(with_key("x" * 32), "forward GET /", ["::1", "http"])}
     assert (await client.get(owner, headers=forged)).status_code == 403
     signed = {FORWARDED_HEADER: sign_request(with_key(), "forward GET /", ["::1", "http"])}
-    assert (await client.get(owner, headers=signed)).is_redirect
+    assert (await client.get(owner, headers=signed)).status_code == 200
     assert (await client.get(other, headers=signed)).status_code == 503, "one hop only"
 
 
