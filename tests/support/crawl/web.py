@@ -253,7 +253,7 @@ class WebCrawler:
                 page = await client.send(page.next_request)
             assert page.status_code in {200, 403, 404}, page.status_code
             text = extract_text(page.content)
-            if text.lstrip().startswith("<!doctype html>"):
+            if "content-disposition" not in page.headers and "<!doctype html>" in text[:100]:
                 is_reply = page.url.path.startswith("/now/")
                 self._samples.add(
                     f"/reply/{fields.get('data')}" if is_reply else page.url.path, text

@@ -45,7 +45,8 @@ async def test_linked_pages_of_the_demo(browser: Browser, tmp_path: Path) -> Non
         for account in (ORGANISERS[0], UNDECIDED_VOTER, NEWCOMER):
             await follow_links(await telegram_user_browser(world, account), samples)
     assert {"/", "/login", "/ballots/{}", "/meetings/{}", "/roadmap"} <= samples.pages.keys()
-    assert await find_page_problems(browser, samples.pages) == []
+    problems = await find_page_problems(browser, samples.pages)
+    assert not problems, "\n".join(problems)
 
 
 @pytest.mark.nightly
@@ -54,7 +55,8 @@ async def test_every_route_as_every_role_on_the_web(browser: Browser, tmp_path: 
     await assert_crawl_finds_nothing(tmp_path, "web", is_imported=False, samples=samples)
     form_paths = {f"/forms/{route.form.name}" for route in ALL_FEATURES.forms}
     assert form_paths <= {name.removesuffix("/{}") for name in samples.pages}
-    assert await find_page_problems(browser, samples.pages) == []
+    problems = await find_page_problems(browser, samples.pages)
+    assert not problems, "\n".join(problems)
 
 
 async def test_the_check_finds_a_wide_page_and_a_nameless_button(browser: Browser) -> None:
