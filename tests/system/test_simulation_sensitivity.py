@@ -17,6 +17,7 @@ from bot.features.assembly.operations import votes
 from bot.features.people.listings import losses
 from bot.framework.records import responses
 from storage.assembly.minutes import MinutesRepository
+from tests.support import button_checks
 from tests.support.simulation.invariants import Invariant, InvariantError
 from tests.support.simulation.machine import simulate
 
@@ -161,3 +162,4 @@ def test_planted_fault_breaks_its_invariant(
     with pytest.raises(InvariantError) as failure:
         simulate(MAX_STEPS, shrinks=False)
     assert failure.value.invariant is FAULTS[plant]
+    button_checks.problems.clear()  # a text may name the button that the fault has hidden
