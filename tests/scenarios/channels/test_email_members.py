@@ -81,7 +81,7 @@ async def test_ranking_has_one_button_that_leads_to_all_options(cluster: EmailWo
     assert list(paths) == [ru("ballot-go-vote"), ru("record-open"), ru("ballot-details")]
     browser = await telegram_user_browser(cluster, MAKER)
     await browser.opens(paths[ru("ballot-go-vote")])
-    await browser.presses(ru("ballot-go-vote"), "Вера", "Анна", ru("ballot-confirm"))
+    await browser.presses("Вера", "Анна", ru("ballot-confirm"))
     assert await cluster.rows("SELECT choice FROM votes") == [("CA",)]
 
 

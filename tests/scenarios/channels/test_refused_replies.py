@@ -154,7 +154,7 @@ async def test_an_edit_that_cannot_be_made_becomes_a_new_message(
 
 async def test_buttons_that_cannot_be_replaced_come_in_a_new_message(world: World) -> None:
     await register_organisers(world)
-    await world.says(ORGANISER, "/menu")
+    await world.says(ORGANISER, "/participants")
     refuse(world, "editMessageReplyMarkup", "MESSAGE_ID_INVALID", times=ALWAYS)
     assert await world.presses(ORGANISER, ru("more-button")) == ru("delivery-buttons")
     assert world.labels(ORGANISER)
