@@ -142,10 +142,11 @@ async function navigate(url, options, button) {
     if (isRefused) return showRefusal(page.querySelector("[role=alert]").cloneNode(true));
     const isNewUrl = finalUrl !== location.href.split("#")[0];
     const unsentFields = [...document.querySelectorAll(".typed textarea")].filter((field) => field.value && field.form !== options?.form);
+    const isSameSubject = page.title === document.title;
     replacePage(page);
     // A vote must not wipe a comment that is being written below it.
     for (const { id, value } of unsentFields) if (options && document.getElementById(id)) document.getElementById(id).value = value;
-    const staysOnOptions = /\/now\//.test(finalUrl) || !(isNewUrl || document.querySelector("#status"));
+    const staysOnOptions = /\/now\//.test(finalUrl) || (isSameSubject && !document.querySelector("#status"));
     const optionsAfter = optionButtons(staysOnOptions ? document.querySelector(".options") : null);
     const option = optionsAfter.length === optionsBefore.length ? optionsAfter[optionsBefore.indexOf(button)] : null;
     history[isNewUrl && !(option && /\/now\//.test(shownPath)) ? "pushState" : "replaceState"](null, "", finalUrl + new URL(url).hash);
