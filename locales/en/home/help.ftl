@@ -2,7 +2,7 @@
 
 help-summary = This is where the cluster’s organisations meet, vote and follow their joint work.
 help-sign-in = No password is needed
-help-sign-in-text = You sign in with an emailed code, or with a link from our bot. The sign-in page says which of them this cluster has.
+help-sign-in-text = A one-time code or link takes its place. The sign-in page says how to get one.
 help-tasks = All that waits for you is on the home page
 help-tasks-text = Invitations, ballots and action items stay there until you answer. We write to you about each, and remind you before its deadline.
 help-meetings = One press answers an invitation
