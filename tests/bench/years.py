@@ -34,6 +34,8 @@ CARDS = (
     *("/participants/2", "/participants/2/links", "/bodies/1", "/bodies/1/meetings"),
     *("/meetings/1", "/minutes/1", "/ballots/1", "/decisions/1", "/documents/1"),
 )
+DATA_EXPORT = "/my-data"
+"""Not measured: it makes a file of every record that names the user, so it must grow with them."""
 
 
 async def measure(effort: Effort) -> list[Result]:
@@ -55,7 +57,7 @@ def _list_paths(world: World) -> list[str]:
     """Return every page without a parameter, some cards and the searches."""
     routes = world.app.context.features.routes
     pages = {route.path for route in routes if route.path and "{}" not in route.path}
-    return [*sorted(pages), *CARDS, *(f"/search?q={text}" for text in SEARCHES)]
+    return [*sorted(pages - {DATA_EXPORT}), *CARDS, *(f"/search?q={text}" for text in SEARCHES)]
 
 
 async def _find_slowest(old: World, demo: World, member: int, samples: int) -> tuple[float, float]:
