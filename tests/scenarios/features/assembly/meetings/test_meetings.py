@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -549,3 +550,18 @@ async def test_next_meeting_is_ones_own_and_offers_rsvps_until_the_reply(cluster
     assert "Буду очно" in await cluster.says(THIRD, "когда собрание?")
     assert ru("rsvp-not_coming") not in cluster.labels(THIRD)
     assert TITLE in await (await telegram_user_browser(cluster, THIRD)).opens("/")
+
+
+async def test_past_meeting_shows_neither_its_planned_hours_nor_its_link(cluster: World) -> None:
+    planned_hours = re.compile(r"\d\d:\d\d–\d\d:\d\d")
+    card = await call_meeting(cluster)
+    assert LINK in card
+    assert planned_hours.search(card)
+
+    cluster.clock.tick(days=60)
+    await cluster.settle()
+    card = await open_meeting(cluster)
+
+    assert PLACE in card
+    assert LINK not in card
+    assert not planned_hours.search(card)
