@@ -40,6 +40,7 @@ from storage.people.listings import ActivityRepository, InvitationRepository, Li
 from storage.people.organisations import OrganisationRepository
 from storage.people.people import PersonRepository
 from storage.people.privacy import PrivacyRepository
+from storage.people.register_columns import RegisterColumnRepository
 from storage.people.spreadsheets import ImportRepository
 from storage.people.staff import OrganiserRepository
 from storage.rate_limits import RateLimitRepository
@@ -112,6 +113,7 @@ class Store:
     privacy = _repository(PrivacyRepository)
     projects = _repository(ProjectRepository)
     rate_limits = _repository(RateLimitRepository)
+    register_columns = _repository(RegisterColumnRepository)
     responses = _repository(ResponseRepository)
     reviews = _repository(ReviewRepository)
     search = _repository(SearchRepository)

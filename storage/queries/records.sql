@@ -3,6 +3,12 @@
 INSERT INTO changes (subject_type, subject_id, action, field, old_value, new_value, needs_notice, author_id, at)
 VALUES (:type, :id, :action, :field, :old_value, :new_value, :needs_notice, :author_id, :at);
 
+-- name: insert_edits!
+-- Add the edits in the JSON array :edits to the histories of their records.
+INSERT INTO changes (subject_type, subject_id, action, field, old_value, new_value, author_id, at)
+SELECT value ->> 'type', CAST(value ->> 'id' AS BIGINT), 'edited', value ->> 'field', value ->> 'old', value ->> 'new', :author_id, :at
+FROM json_each(:edits);
+
 -- name: list_changes
 -- List a record's history, newest first.
 SELECT c.*, p.name AS author_name FROM changes c LEFT JOIN people p ON p.id = c.author_id

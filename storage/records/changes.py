@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import json
+from collections.abc import Iterable
 from datetime import datetime
 
-from bot.framework.records.models import Action, Change, Subject
+from bot.framework.records.models import Action, Change, Edit, Subject
 from storage.sql import Repository
 
 
@@ -33,6 +35,14 @@ class ChangeRepository(Repository):
             new_value=new_value,
             needs_notice=int(needs_notice),
         )
+
+    def add_edits(self, edits: Iterable[Edit], author_id: int, now: datetime) -> None:
+        """Add many edits, of which nobody is told, with one statement."""
+        rows = []
+        for edit in edits:
+            values = {"field": edit.field, "old": edit.old_value, "new": edit.new_value}
+            rows.append({**edit.subject._asdict(), **values})
+        self._sql.change("insert_edits", edits=json.dumps(rows), author_id=author_id, at=now)
 
     def list_for(self, subject: Subject) -> list[Change]:
         """Return a record's history, newest first."""

@@ -104,6 +104,16 @@ class Change:
 
 
 @dataclass(frozen=True)
+class Edit:
+    """A change of one field that is about to enter a record's history; see `Change`."""
+
+    subject: Subject
+    field: str
+    old_value: str | None
+    new_value: str | None
+
+
+@dataclass(frozen=True)
 class Copy:
     """An outbox message about a record."""
 

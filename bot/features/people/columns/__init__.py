@@ -1,0 +1,12 @@
+"""The columns that staff add to the register: fees, headcount, notes and the like.
+
+A column holds numbers in one unit, yes or no, or a text, and perhaps one value for each year. A
+*cell* is the place of one value. An empty cell is unknown, which is neither zero nor "no".
+
+Every value is confidential. Staff see it, and so do the organisation's representatives if it was
+asked of them. The history of the values therefore belongs to the column, which only staff can
+open, and not to the organisation. The journal gets no values at all.
+
+* `models`, `rules`: columns and cells; reading typed values, totals, and what may be printed.
+* `services`: storing values with their history. Every change of a cell goes through it.
+"""

@@ -1,0 +1,72 @@
+"""The register's own columns, and their cells."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from decimal import Decimal
+from enum import StrEnum
+from typing import NamedTuple
+
+NO_YEAR = 0
+"""The year of a cell in a column that is not by year."""
+
+CellValue = Decimal | bool | str
+"""What a cell holds, by the kind of its column. Test for None: zero and False are values."""
+
+
+class ColumnKind(StrEnum):
+    NUMBER = "number"
+    YES_NO = "yes_no"
+    TEXT = "text"
+
+
+class Printing(StrEnum):
+    """How a column appears in papers, from the least open to the most open."""
+
+    NOT_PRINTED = "not_printed"
+    TOTAL_ONLY = "total_only"
+    BY_ORGANISATION = "by_organisation"
+
+
+@dataclass(frozen=True, kw_only=True)
+class RegisterColumn:
+    id: int = 0
+    """0 until it is stored."""
+    name: str
+    kind: ColumnKind
+    unit: str | None = None
+    """What the numbers count, as staff typed it, such as "million roubles"."""
+    is_yearly: bool = False
+    """Whether an organisation has one value for each year."""
+    printing: Printing = Printing.NOT_PRINTED
+
+
+class CellKey(NamedTuple):
+    """The place of one value."""
+
+    column_id: int
+    organisation_id: int
+    year: int = NO_YEAR
+
+
+@dataclass(frozen=True)
+class Cell:
+    key: CellKey
+    value: CellValue | None
+    """None if the value has been cleared."""
+    printing_limit: Printing | None = None
+    """How openly the request that the organisation answered said that it would be printed.
+
+    It is None if the organisation has given no answer. It stays when staff correct or clear the
+    value, so that retyping an answer does not publish it.
+    """
+
+
+@dataclass(frozen=True)
+class Total:
+    """The sum of a column, with how much of the register it covers."""
+
+    amount: Decimal | None
+    """The sum of the numbers, or how many said "yes". None for texts, and if nothing is known."""
+    known_count: int
+    """How many organisations have a value."""

@@ -1,0 +1,146 @@
+"""Reads a typed figure, such as "1 250,5" or "12 million", exactly.
+
+Nothing is guessed. A figure that can be read in two ways, or that comes in another unit than the
+one that is wanted, is refused with a message that says how to write it.
+"""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from decimal import Decimal
+
+from bot.lib.parsing.text import normalise_text
+from bot.lib.parsing.text_folding import fold_case
+from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.quantities import MULTIPLIER_PATTERNS, UNIT_PATTERNS
+
+MAX_DIGITS = 15
+"""As many as a spreadsheet keeps, so that an exported figure comes back unchanged."""
+
+_FIGURE = re.compile(
+    r"(?P<minus>[-−–])? ?(?P<prefix>[$€£₽]|(?:rub|usd|eur|gbp) ?)? ?\+?"
+    r"(?P<digits>[0-9](?:[0-9 .,'’]*[0-9])?)(?P<suffix>.*)"
+)
+_SPELLINGS = (
+    re.compile(r"(?P<whole>\d+)(?:[.,](?P<fraction>\d+))?"),  # 1250,5
+    re.compile(r"(?P<whole>[1-9]\d{0,2}(?:[ '’]\d{3})+)(?:[.,](?P<fraction>\d+))?"),  # 1 250,5
+    re.compile(r"(?P<whole>[1-9]\d{0,2}(?:,\d{3})+)(?:\.(?P<fraction>\d+))?"),  # 1,250.5
+    re.compile(r"(?P<whole>[1-9]\d{0,2}(?:\.\d{3})+)(?:,(?P<fraction>\d+))?"),  # 1.250,5
+)
+_AMBIGUOUS = re.compile(r"-?[1-9]\d{0,2}(?P<mark>[.,])\d{3}")
+"""Such as "1,250", where the mark may stand after the thousands or before a fraction."""
+_UNIT_WORD = re.compile(r"[$€£₽%]|[^\s.$€£₽%]+")
+
+
+@dataclass(frozen=True)
+class _Unit:
+    """A unit, freed from its spelling: "thousand roubles" and "k RUB" are equal."""
+
+    multiplier: int
+    words: tuple[str, ...]
+    """The words that are not multipliers; empty if the unit does not say what it counts."""
+
+
+def parse_quantity(text: str, unit: str | None) -> Decimal:
+    """Return the number in a figure, which may repeat `unit` after it.
+
+    Raises:
+        Refusal: If the text is not one number, is ambiguous, has more than MAX_DIGITS digits, or
+            names another unit. If only the multiplier differs, or no unit is wanted, its
+            `suggestion` is the number as it should probably be typed.
+    """
+    figure = _FIGURE.fullmatch(fold_case(normalise_text(text)))
+    if figure is None:
+        raise Refusal("quantity-invalid")
+    sign = "-" if figure["minus"] else ""
+    wanted = _parse_unit(unit or "")
+    typed_words = f"{figure['prefix'] or ''} {figure['suffix']}"
+    typed = _parse_unit(typed_words)
+    if typed.words != wanted.words and not re.fullmatch(r"[^\d,;=+(-]*", typed_words):
+        raise Refusal("quantity-invalid")  # a range, a sum or a remark
+
+    number = _parse_digits(sign, figure["digits"])
+    if typed_words.strip(" ."):
+        _check_unit(number, typed, wanted, unit)
+    return number
+
+
+def _parse_digits(sign: str, digits: str) -> Decimal:
+    if ambiguous := _AMBIGUOUS.fullmatch(digits):
+        raise Refusal(
+            "quantity-ambiguous",
+            whole=sign + digits.replace(ambiguous["mark"], ""),
+            fraction=to_typed(Decimal(sign + digits.replace(",", ".")), ambiguous["mark"]),
+        )
+    for spelling in _SPELLINGS:
+        if match := spelling.fullmatch(digits):
+            whole = re.sub(r"\D", "", match["whole"]).lstrip("0")
+            fraction = (match["fraction"] or "").rstrip("0")
+            if len(whole) + len(fraction) > MAX_DIGITS:
+                raise Refusal("quantity-too-long", limit=MAX_DIGITS)
+            return Decimal(f"{sign}0{whole}.{fraction}") + 0  # adding turns -0 into 0
+    raise Refusal("quantity-invalid")
+
+
+def _check_unit(number: Decimal, typed: _Unit, wanted: _Unit, unit: str | None) -> None:
+    """Raise Refusal unless the typed unit is the wanted one, or just its multiplier."""
+    counts_the_same = not typed.words or typed.words == wanted.words
+    if counts_the_same and typed.multiplier == wanted.multiplier:
+        return
+    converted = number * typed.multiplier / wanted.multiplier
+    suggestion = to_typed(converted, ",")
+    if unit is None:
+        raise Refusal("quantity-without-unit", suggestion=suggestion, number=suggestion)
+    if counts_the_same:
+        raise Refusal("quantity-other-scale", suggestion=suggestion, number=suggestion, unit=unit)
+    raise Refusal("quantity-other-unit", unit=unit)
+
+
+def _parse_unit(text: str) -> _Unit:
+    multiplier = 1
+    words = []
+    for word in _UNIT_WORD.findall(fold_case(text)):
+        if factor := _find_multiplier(word):
+            multiplier *= factor
+        else:
+            words.append(_usual_spelling(word))
+    return _Unit(multiplier, tuple(words))
+
+
+def _find_multiplier(word: str) -> int | None:
+    for factor, pattern in MULTIPLIER_PATTERNS.items():
+        if re.fullmatch(pattern, word):
+            return factor
+    return None
+
+
+def _usual_spelling(word: str) -> str:
+    for name, pattern in UNIT_PATTERNS.items():
+        if re.fullmatch(pattern, word):
+            return name
+    return word
+
+
+def is_same_unit(first: str | None, second: str | None) -> bool:
+    """Return whether two units differ only in their spelling."""
+    return _parse_unit(first or "") == _parse_unit(second or "")
+
+
+def to_plain_digits(number: Decimal) -> str:
+    """Return a number without an exponent or needless zeros: "1250.5", "100"."""
+    digits = f"{number:f}"
+    if "." in digits:
+        return digits.rstrip("0").rstrip(".")
+    return digits
+
+
+def to_typed(number: Decimal, decimal_mark: str) -> str:
+    """Return a number so that `parse_quantity` reads it back, as for a field that is filled in.
+
+    1.125 would be ambiguous, and so becomes "1,1250".
+    """
+    digits = to_plain_digits(number).replace(".", decimal_mark)
+    if _AMBIGUOUS.fullmatch(digits):
+        return f"{digits}0"
+    return digits
