@@ -6,12 +6,14 @@ import html
 import re
 from collections.abc import Callable, Mapping
 from datetime import date, datetime
+from decimal import Decimal
 from enum import StrEnum
 from functools import cache
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
 from babel.dates import format_date
+from babel.numbers import get_decimal_symbol, get_group_symbol
 from fluent.runtime import FluentBundle, FluentResource
 
 from bot.framework.screen import (
@@ -163,6 +165,8 @@ class Translator:
                 return escape_user_text(value)
             case int():
                 return value
+            case Decimal():
+                return format_exact_number(value, language)
             case Markup():
                 return value.html
             case Linkified():
@@ -280,6 +284,19 @@ def refusal_text(refusal: Refusal) -> Text:
 def format_long_date(day: date, language: Language) -> str:
     """Return «5 июля 2016 г.» or "5 July 2016"."""
     return format_date(day, LONG_DATE_PATTERNS[language], locale=language)
+
+
+def format_exact_number(number: Decimal, language: Language) -> str:
+    """Return «1 250,5» or "1,250.5". Unlike Fluent's own formatting, this never rounds."""
+    digits = f"{number:,f}"
+    if "." in digits:
+        digits = digits.rstrip("0").rstrip(".")
+    return digits.translate(_number_symbols(language))
+
+
+@cache
+def _number_symbols(language: Language) -> dict[int, str]:
+    return {ord(","): get_group_symbol(language), ord("."): get_decimal_symbol(language)}
 
 
 def _default_locales_dir() -> Path:

@@ -28,6 +28,7 @@ from bot.lib.parsing.phone_and_email import parse_phone
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo import activities
 from bot.sandbox.demo.assembly import AssemblyScript
+from bot.sandbox.demo.columns import seed_columns
 from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.cooperation import seed_links, seed_projects
 from bot.sandbox.demo.documents import seed_strategy
@@ -179,6 +180,7 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
     for user_id in (*ORGANISERS, *member_user_ids):
         await start_and_consent(driver, user_id)
     await driver.app.database.transaction(partial(_list_participants, driver, listed))
+    await seed_columns(driver, ORGANISERS[0], {m.id: m.short_name for m in listed}, year=now.year)
     await driver.app.database.transaction(partial(_fill_front_page, driver))
     await driver.all_say(dict.fromkeys(member_user_ids, "/menu"))
 

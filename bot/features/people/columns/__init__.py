@@ -8,5 +8,6 @@ asked of them. The history of the values therefore belongs to the column, which 
 open, and not to the organisation. The journal gets no values at all.
 
 * `models`, `rules`: columns and cells; reading typed values, totals, and what may be printed.
+* `labels`: a column, a value and a total in words.
 * `services`: storing values with their history. Every change of a cell goes through it.
 """

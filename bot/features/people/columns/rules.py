@@ -15,11 +15,13 @@ from bot.features.people.columns.models import (
     Total,
 )
 from bot.lib.parsing import quantities
-from bot.lib.parsing.text import normalise_text
-from bot.lib.parsing.text_folding import fold_case
+from bot.lib.parsing.text import normalise_text, parse_line
+from bot.lib.parsing.text_folding import fold_case, fold_spelling
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.quantities import NO_WORDS, UNKNOWN_WORDS, YES_WORDS
 
+MAX_NAME_CHARS = 80
+MAX_UNIT_CHARS = 30
 MAX_TEXT_CHARS = 500
 MIN_VALUES_IN_PRINTED_TOTAL = 3
 """From a total of two, either organisation could work out the figure of the other."""
@@ -29,6 +31,43 @@ _STORED_NO = "no"
 _DASHES = frozenset({"", "-", "–", "—", "−"})
 _HISTORY_FIELD_PREFIX = "cell"
 _SUM_PRECISION_DIGITS = 60
+
+
+def parse_name(text: str) -> str:
+    """Read the name of a column; raise Refusal if it is empty, too long or only punctuation."""
+    name = parse_line(text, limit=MAX_NAME_CHARS).rstrip(" ,:;")
+    if not any(character.isalnum() for character in name):
+        raise Refusal("column-name-invalid")
+    return name
+
+
+def parse_unit(text: str) -> str | None:
+    """Read a unit such as "million roubles". A dash or an empty text gives None: no unit.
+
+    Raises:
+        Refusal: If it is too long, or is a number, as when somebody types a value instead.
+    """
+    if normalise_text(text) in _DASHES:
+        return None
+    unit = parse_line(text, limit=MAX_UNIT_CHARS)
+    if unit[0].isdigit():
+        raise Refusal("column-unit-invalid")
+    return unit
+
+
+def find_by_name(columns: Iterable[RegisterColumn], name: str) -> RegisterColumn | None:
+    """Return the column with this name, in any case or spelling."""
+    for column in columns:
+        if fold_spelling(column.name) == fold_spelling(name):
+            return column
+    return None
+
+
+def check_name_is_free(columns: Iterable[RegisterColumn], name: str, own_id: int = 0) -> None:
+    """Raise Refusal if a column has this name, unless it is the one with `own_id`."""
+    namesake = find_by_name(columns, name)
+    if namesake is not None and namesake.id != own_id:
+        raise Refusal("column-name-taken", name=namesake.name)
 
 
 def parse_value(text: str, column: RegisterColumn) -> CellValue | None:
