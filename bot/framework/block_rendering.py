@@ -84,8 +84,12 @@ class BlockRenderer:
     def _heading(self, heading: Heading) -> RenderedBlock:
         meta = []
         for fact in heading.meta:
-            if fact.text:
-                meta.append(replace(self._cells(fact.text), lead=self._lead(fact.icon)))
+            if not fact.text:
+                continue
+            row = self._cells(fact.text)
+            if fact.label:
+                row = self._cells(fact.text, fact.label)
+            meta.append(replace(row, lead=self._lead(fact.icon)))
         return RenderedBlock(
             "heading",
             self.html(heading.text),

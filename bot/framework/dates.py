@@ -2,6 +2,7 @@
 
 The results start in lower case, to fit into a sentence. At the start of a line, wrap them in
 `Capitalised`. Minutes and resolutions need complete dates, so they take a plain `date`.
+An email adds the year and the zone by itself: see `Renderer.render_message`.
 """
 
 from __future__ import annotations

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 import html
 import re
 from collections.abc import Callable, Mapping
@@ -90,6 +91,13 @@ class Translator:
             language: _load_bundle(locales_dir or _default_locales_dir(), language)
             for language in Language
         }
+        self._has_full_dates = False
+
+    def with_full_dates(self) -> Translator:
+        """Return a translator that writes every day with its year, and a time with its zone."""
+        translator = copy.copy(self)
+        translator._has_full_dates = True  # noqa: SLF001 - of the same class
+        return translator
 
     @property
     def _zone(self) -> ZoneInfo:
@@ -180,6 +188,10 @@ class Translator:
                 return ""
             case Choice():
                 return self._format_value(value.text, language)
+            case ShortDate(pattern="d MMMM" | "d MMMM y") if self._has_full_dates:
+                return format_long_date(value.day, language)
+            case ShortTime() if self._has_full_dates:
+                return self.format_datetime(value.at, language)
             case ShortDate():
                 return escape_user_text(format_date(value.day, value.pattern, language))
             case ShortTime():
@@ -187,6 +199,8 @@ class Translator:
             case Deadline(time):
                 instant = time.at if isinstance(time, ShortTime) else time
                 text = self._format_value(value.words or time, language)
+                if value.words and self._has_full_dates:
+                    text = f"{text} ({self._zone_label(instant.astimezone(self._zone), language)})"
                 return f'<tg-time unix="{int(instant.timestamp())}">{text}</tg-time>'
             case tuple():
                 return "\n".join(self._format(line, language) for line in value)

@@ -102,7 +102,7 @@ class RenderedFigure(NamedTuple):
 @dataclass(frozen=True)
 class RenderedRow:
     cells: tuple[str, ...]
-    """HTML: the title and its details, or the label and the value of a fact."""
+    """HTML: the title and its details, a fact's label and value, or a `Meta`'s text and label."""
     number: int = 0
     """The position in the whole table, counted from 1."""
     link: str = ""
@@ -193,6 +193,12 @@ class RenderedScreen:
     """The forum topic to send it to. It is set just before sending."""
     row_count: int = 0
     """The rows on all pages together."""
+    email_subject: str = ""
+    """The HTML of `Screen.email_subject`."""
+    language: str = ""
+    """That of a queued message; "" in a direct reply, and if version 1.0 queued it."""
+    sender_id: int = 0
+    """The organiser whose action queued the message, and who signs its email; 0 if none did."""
 
     @property
     def files(self) -> tuple[str, ...]:

@@ -78,6 +78,44 @@ class Renderer:
         parts = BlockRenderer(self.translator, self.codec, language, is_available)
         return _Rendering(parts, self.page_url, viewport).render(screen)
 
+    def render_message(
+        self,
+        screen: Screen,
+        language: Language,
+        *,
+        sender_id: int = 0,
+        is_available: Callable[[Callback], bool] = lambda _callback: True,
+    ) -> RenderedScreen:
+        """Render a screen for the outbox, which may send it to a chat or as an email.
+
+        Only an email uses the blocks of such a message. It is read days later and is forwarded, so
+        they have complete dates, and times with their zone. For `sender_id`, see `RenderedScreen`.
+        """
+        for_chat = self.render(screen, language, is_available=is_available)
+        parts = BlockRenderer(self.translator.with_full_dates(), self.codec, language, is_available)
+        rendering = _Rendering(parts, self.page_url, FIRST_PAGE)
+        for_email = rendering.render_blocks(_with_email_heading(screen))
+        subject = ""
+        if screen.email_subject:
+            subject = self.translator.to_html(screen.email_subject, language)
+        return replace(
+            for_chat,
+            blocks=for_email.blocks,
+            email_subject=subject,
+            language=language.value,
+            sender_id=sender_id,
+        )
+
+
+def _with_email_heading(screen: Screen) -> Screen:
+    if screen.email_heading is None:
+        return screen
+    if screen.heading is None:
+        return screen.prepend(screen.email_heading)
+    blocks = list(screen.blocks)
+    blocks[blocks.index(screen.heading)] = screen.email_heading
+    return replace(screen, blocks=tuple(blocks))
+
 
 @dataclass(frozen=True)
 class _Rendering:
@@ -88,6 +126,15 @@ class _Rendering:
     viewport: Viewport
 
     def render(self, screen: Screen) -> RenderedScreen:
+        rendered = self.render_blocks(screen)
+        if rendered.source and self.viewport.more_count:
+            more_screen = self._more_screen(rendered)
+            if more_screen is not None:
+                return more_screen
+        return self._with_chat_layout(rendered, screen.more_label)
+
+    def render_blocks(self, screen: Screen) -> RenderedScreen:
+        """Render everything but the chat's text and keyboard."""
         if self.viewport.query:
             screen = replace(screen, blocks=tuple(map(self._narrow_to_query, screen.blocks)))
         if self.viewport.rows_per_page is None:
@@ -100,7 +147,7 @@ class _Rendering:
         live = screen.live
         if page > 0:  # a refresh would return to the first page
             live = None
-        rendered = RenderedScreen(
+        return RenderedScreen(
             html="",
             alert=self.parts.plain_text(screen.alert),
             document=" ".join(files),
@@ -113,11 +160,6 @@ class _Rendering:
             calendar=screen.calendar,
             row_count=sum(len(table.items) for table in tables),
         )
-        if rendered.source and self.viewport.more_count:
-            more_screen = self._more_screen(rendered)
-            if more_screen is not None:
-                return more_screen
-        return self._with_chat_layout(rendered, screen.more_label)
 
     def _narrow_to_query(self, block: Block) -> Block:
         """Keep those items of a table with a search field whose rows have all the typed words."""

@@ -124,6 +124,11 @@ class Context:
         """The id of the acting person; 0 in a background job."""
         return 0
 
+    @property
+    def sender_id(self) -> int:
+        """The id of the organiser who signs the emails queued now; 0 if the secretariat does."""
+        return 0
+
     def audit(self, action: str, **details: str | int | None) -> str:
         """Append an action by the current actor to the journal and return the entry's hash."""
         return self.store.journal.append(
@@ -187,7 +192,10 @@ class Context:
             language = Language(notification.recipient.language)
             key = (id(notification.screen), language)
             if key not in bodies:
-                bodies[key] = self.app.renderer.render(notification.screen, language).to_json()
+                rendered = self.app.renderer.render_message(
+                    notification.screen, language, sender_id=self.sender_id
+                )
+                bodies[key] = rendered.to_json()
             messages.append(notification.to_message(bodies[key]))
         self.store.outbox.enqueue_all(messages, self.now)
 
@@ -248,6 +256,12 @@ class Request(Context):
     def actor_id(self) -> int:
         return self.actor.id
 
+    @property
+    def sender_id(self) -> int:
+        if self.actor.is_organiser:
+            return self.actor.id
+        return 0
+
     @contextmanager
     def savepoint(self) -> Iterator[None]:
         """Roll back the block's changes if it raises.
@@ -293,12 +307,11 @@ class Request(Context):
         self, screen: Screen, language: Language, viewport: Viewport = FIRST_PAGE
     ) -> RenderedScreen:
         """Render a screen, without the buttons for channels that are not configured."""
+        return self.app.renderer.render(screen, language, viewport, self._is_available)
 
-        def is_available(callback: Callback) -> bool:
-            channel = self.app.routes[type(callback)].required_channel
-            return not channel or channel in self.app.channels
-
-        return self.app.renderer.render(screen, language, viewport, is_available)
+    def _is_available(self, callback: Callback) -> bool:
+        channel = self.app.routes[type(callback)].required_channel
+        return not channel or channel in self.app.channels
 
     def queue_receipt(self, screen: Screen, *, key: str, is_chat_only: bool = False) -> Screen:
         """Queue a fallback copy of a receipt for the user, and return the screen unchanged.
@@ -309,7 +322,9 @@ class Request(Context):
         """
         if self.actor.link_subject is not None:  # the page is the receipt
             return screen
-        rendered = self.render(screen, self.language)
+        rendered = self.app.renderer.render_message(
+            screen, self.language, is_available=self._is_available
+        )
         delivery_id = self.store.outbox.enqueue(
             self.actor.id,
             kind=RECEIPT.name,

@@ -61,7 +61,7 @@ class Markup:
 class ShortTime:
     """A time that is short near today: "tomorrow, 11:00" or "5 July, 11:00".
 
-    Do not use it in notices, which are still read days later.
+    Do not use it in notices, which are still read days later. An email writes it in full.
     """
 
     at: datetime
@@ -253,6 +253,8 @@ class Meta:
     icon: Icon
     text: Value
     """None leaves the fact out."""
+    label: Value = None
+    """What an email, which has no icons, writes above it, such as "When"."""
 
 
 @dataclass(frozen=True)
@@ -474,6 +476,7 @@ class Section:
 class Aside:
     """Background to the main blocks: the right column of a wide page, and in place elsewhere.
 
+    An email prints its texts in small type.
     If a screen is put together from parts that each have one, a page joins them at the first.
     """
 
@@ -600,6 +603,10 @@ class Screen:
     """Replaces "More" in a chat, where the buttons under it have one purpose."""
     calendar: str = ""
     """An .ics file for an email to attach, where no button can lead to it any more."""
+    email_subject: Value = None
+    """The subject of its email, if the eyebrow and the title do not make a good one."""
+    email_heading: Heading | None = None
+    """Replaces the first heading in an email, or heads the email of a message that has none."""
     task_count: int | None = None
     """How many tasks the user has, if the screen lists them: the site's menu takes this count."""
 

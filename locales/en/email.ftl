@@ -10,6 +10,26 @@ email-unreadable = <b>An incoming email was not passed on.</b> It may be too lar
 email-files-resend = Files not passed on: { $files }. They are too large or too many, their contents do not match their extension, or they hold a sign-in code or a personal link. Remove such codes and links, save the files again, for example as PDF, and send them separately.
 email-files-refused = Files over the limit or with suspicious contents: { $names }. They remain in the cluster’s mailbox.
 
+## The layout
+
+email-kind-notice = Notice
+email-kind-invitation = Invitation
+email-when = When
+email-where = Where
+email-greeting = Hello,
+# Only Russian emails greet by name.
+email-greeting-named = { $gender ->
+       *[other] Dear { $name },
+    }
+email-options = Options
+email-signed =
+    Kind regards,
+    Cluster secretariat
+email-signed-by =
+    Kind regards,
+    { $name }
+    Cluster secretariat
+
 ## The footer, and stopping the mail
 
 email-listed-by = { $name } listed your address for { $organisation }.

@@ -10,6 +10,27 @@ email-unreadable = <b>Не удалось передать входящее пи
 email-files-resend = Не переданы файлы: { $files }. Они слишком большие, их слишком много, внутри не то, что обещает название, или в них есть код для входа либо личная ссылка. Уберите такие коды и ссылки, сохраните файлы заново, например в PDF, и отправьте отдельно.
 email-files-refused = Не поместились или не прошли проверку файлы: { $names }. Они остались в почтовом ящике кластера.
 
+## The layout
+
+email-kind-notice = Уведомление
+email-kind-invitation = Приглашение
+email-when = Когда
+email-where = Где
+email-greeting = Здравствуйте!
+# $name is a given name with a patronymic.
+email-greeting-named = { $gender ->
+        [female] Уважаемая
+       *[male] Уважаемый
+    } { $name }!
+email-options = Варианты
+email-signed =
+    С уважением,
+    секретариат кластера
+email-signed-by =
+    С уважением,
+    { $name },
+    секретариат кластера
+
 ## The footer, and stopping the mail
 
 email-listed-by = Ваш адрес указан для организации { $organisation }; автор записи — { $name }.

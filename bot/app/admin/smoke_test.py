@@ -15,6 +15,7 @@ from string import ascii_lowercase
 from typing import Any, TypeVar
 
 from bot.app.admin.checks import load_app_context, probe_email
+from bot.channels.email.frame import Frame
 from bot.channels.email.imap import IMAP_ERRORS, ImapClient
 from bot.channels.email.mime import split_sender
 from bot.channels.email.rendering import Attachment, render_email
@@ -324,8 +325,9 @@ async def _send_and_find_email(settings: Settings) -> Finding:
     _, address = split_sender(settings.mail_from)
     content = screen(Heading(Text("smoke-test-title")), Text("smoke-test-email"))
     mark = "".join(secrets.choice(ascii_lowercase) for _ in range(12))  # digits could form a code
+    rendered = app.renderer.render_message(content, app.default_language)
     email = replace(
-        render_email(app.renderer.render(content, app.default_language), to_url=str, footer=""),
+        render_email(rendered, Frame.of_cluster(app, app.default_language)),
         subject=f"Veche smoke test {mark}",
         attachments=(Attachment(FILE_NAME, FILE_CONTENT, "text/plain; charset=utf-8"),),
         is_auto_reply=True,

@@ -1,8 +1,9 @@
 """Email: notices go out by SMTP, and replies and bounces come in by IMAP.
 
-Going out, `channel` takes a screen from the outbox. `links` turns its buttons and files into
-signed links, `attachments` builds its calendar file, `rendering` makes the subject, text and HTML,
-`mime` builds the message, and `smtp` sends it.
+Going out, `channel` takes a screen from the outbox, and `composer` builds the email for its
+recipient: `links` signs the links of its buttons and files, `content` arranges its blocks, `frame`
+adds the letterhead, greeting and signature, and `rendering` writes the subject, text and HTML.
+`attachments` builds its calendar file, `mime` builds the message, and `smtp` sends it.
 
 Coming in, `poller` fetches unread emails through `imap`. `parser` reads each of them, with the
 help of `body` and `bounces`. `inbound` passes it to the dispatcher like a chat message, after

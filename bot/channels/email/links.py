@@ -21,7 +21,8 @@ class LinkBuilder:
     """Builds the links of one email."""
 
     app: AppContext
-    tokens: LinkTokens
+    tokens: LinkTokens | None
+    """None makes every link lead to the front page."""
     store: Store
     recipient: EmailRecipient | None
     """None if the address is nobody's; the links are then ordinary ones."""
@@ -40,18 +41,19 @@ class LinkBuilder:
         subject = subject_of(callback) if callback else NO_SUBJECT
         return self._url(subject, urls.to_path(codec, callback_data))
 
-    def link_files(self, rendered: RenderedScreen, delivery: OutboxEmail | None) -> RenderedScreen:
+    def link_files(self, rendered: RenderedScreen, subject: Subject) -> RenderedScreen:
         """Replace a message's files with links, or with their names if it is about nothing."""
         if not rendered.files:
             return rendered
         files = self.store.files.list_by_reference(rendered.files)
-        subject = message_subject(self.app, delivery) if delivery else NO_SUBJECT
         if subject.type in self.app.features.record_types:
             return with_file_links(rendered, subject, files, self.app.renderer.codec)
         block = RenderedBlock("text", "\n".join(html.escape(file.name) for file in files))
         return replace(rendered, document="", blocks=(*rendered.blocks, block))
 
     def _url(self, subject: Subject, path: str) -> str:
+        if self.tokens is None:
+            return self.app.public_url
         if self.recipient is None:
             return self.app.public_url + path
         token = self.tokens.create(self.store, self.recipient, subject)

@@ -1,31 +1,40 @@
-"""Renders screens as emails: subject, plain text and HTML, with buttons as links."""
+"""Writes an email's subject, and its frame and content as plain text and as HTML."""
 
 from __future__ import annotations
 
-import html
 import re
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
+from functools import cache, partial
+from pathlib import Path
 
-from bot.features.home.callbacks import ShowMenu
-from bot.framework.block_text import lay_out_hints, list_lines, list_table_lines, row_text
-from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedScreen
-from bot.framework.screen import ButtonKind, Look
+from jinja2 import Environment, FileSystemLoader, StrictUndefined, Template, pass_context
+from jinja2.runtime import Context
+from markupsafe import Markup
+
+from bot.channels.email.content import Content, ContentBuilder, Item, Link, Part
+from bot.channels.email.frame import Frame
+from bot.channels.web.markup import link_urls, name_sections
+from bot.framework.i18n import restore_links
+from bot.framework.rendered import RenderedScreen
 from bot.lib.parsing.rich_text import html_to_text_with_urls, sanitise_html, strip_html
 
 MAX_SUBJECT_CHARS = 120
 """Enough for a usual question after "Reminder:"."""
 MIN_SUBJECT_CHARS = 25
-_KIND_ORDER: list[str] = [*ButtonKind]
-_CONTAINER_STYLE = "font-family: sans-serif; font-size: 16px; line-height: 1.5"
-_BODY_STYLE = "white-space: pre-line; margin: 0 0 20px"
-_BUTTON_STYLE = (
-    "display: inline-block; padding: 8px 14px; border: 1px solid #14664f; border-radius: 6px; "
-    "margin: 0 8px 8px 0; color: #14664f; text-decoration: none"
-)
-_PRIMARY_STYLE = f"{_BUTTON_STYLE}; background: #14664f; color: #fff; font-weight: bold"
-_LINK_STYLE = "display: inline-block; padding: 8px 0; margin: 0 20px 0 0; color: #14664f"
-_FOOTER_STYLE = "color: #666; font-size: 14px; margin: 24px 0 0"
+_LINK_STYLE = "color:#14664f;text-decoration:underline"
+_QUOTATION_STYLE = "margin:8px 0;padding:0 0 0 12px;border-left:3px solid #dde3df"
+_QUOTATION = f'<blockquote class="rule" style="{_QUOTATION_STYLE}">'
+_STYLED_TAGS = {
+    "<a ": f'<a class="link" style="{_LINK_STYLE}" ',
+    "<blockquote>": _QUOTATION,
+    "<blockquote expandable>": _QUOTATION,
+    "<pre>": '<pre style="margin:0;white-space:pre-wrap">',
+    "<tg-spoiler>": "<span>",
+    "</tg-spoiler>": "</span>",
+    "\n": "<br>",
+}
+"""What replaces the markup of Telegram in an email."""
 
 
 @dataclass(frozen=True)
@@ -52,114 +61,114 @@ class OutgoingEmail:
 
 
 def render_email(
-    rendered: RenderedScreen,
-    *,
-    to_url: Callable[[str], str],
-    footer: str,
-    preface: str = "",
-    stop: RenderedButton | None = None,
+    rendered: RenderedScreen, frame: Frame, *, to_url: Callable[[str], str] = lambda _data: ""
 ) -> OutgoingEmail:
     """Render a screen as subject, text and HTML; `to_url` turns callback data into a link.
 
-    `preface` is HTML placed above the body. Below it come the plain-text `footer` and `stop`, the
-    link that stops the mail. Both versions have the same words, so that a quotation of either is
-    recognised.
+    Both versions have the same words in the same order, so that a quotation of either is
+    recognised in a reply.
     """
-    paragraphs = [preface]
-    # The question stands last, right above the links that answer it.
-    for block in sorted(rendered.blocks, key=lambda block: block.kind == "options"):
-        paragraphs.append("\n".join(_block_lines(block, to_url)))
-    loose_actions = [action for action in rendered.actions if not action.is_in_block]
-    paragraphs.append(lay_out_hints(loose_actions))
-    body = "\n\n".join(paragraph for paragraph in paragraphs if paragraph)
-
-    link_lines = []
-    buttons_html = ""
-    has_answers = any(action.kind == ButtonKind.OPTION for action in rendered.actions)
-    for group in _group_actions(rendered):
-        buttons_html += "<div>"
-        for action in group:
-            url = action.url or to_url(action.data)
-            link_lines.append(f"{action.label}: {url}")
-            buttons_html += _button_html(action, url, has_answers=has_answers)
-        buttons_html += "</div>"
-        link_lines.append("")
-
-    unsubscribe_url = ""
-    footer_html = html.escape(footer)
-    if stop:
-        footer += f"\n{stop.label}: {stop.url}"
-        footer_html += f'<br><a href="{html.escape(stop.url)}">{html.escape(stop.label)}</a>'
-        unsubscribe_url = stop.url
-
-    text = "\n\n".join([html_to_text_with_urls(body), "\n".join(link_lines), footer])
-    text = re.sub(r"\n{3,}", "\n\n", text).strip()
-    html_body = _layout_html(sanitise_html(body), buttons_html, footer_html)
-    return OutgoingEmail(_subject(rendered), text, html_body, unsubscribe_url=unsubscribe_url)
-
-
-def _subject(rendered: RenderedScreen) -> str:
-    """Return the title after its eyebrow: a question alone does not say that it is a ballot."""
-    title = rendered.title
-    if rendered.heading and rendered.heading.eyebrow:
-        title = f"{rendered.heading.eyebrow} · {title}"
-    opening = (block.html for block in rendered.body[:2] if block.kind == "text")
-    return derive_subject("\n".join([title, *opening]))
-
-
-def _group_actions(rendered: RenderedScreen) -> list[list[RenderedButton]]:
-    """Return the answers and then the other actions, without the chat's navigation."""
-    answers = []
-    others = []
-    for action in sorted(rendered.actions, key=_position_of_kind):
-        if action.kind in {ButtonKind.LEADING, ButtonKind.OPTION}:
-            answers.append(action)
-        elif action.data != ShowMenu.TAG and action.kind != ButtonKind.TAB:
-            others.append(action)
-    return [group for group in (answers, others) if group]
-
-
-def _position_of_kind(button: RenderedButton) -> int:
-    return _KIND_ORDER.index(button.kind)
-
-
-def _block_lines(block: RenderedBlock, to_url: Callable[[str], str]) -> list[str]:
-    """Return lines of HTML. A table becomes a list with all its columns, links and buttons."""
-    if block.kind != "table" or block.look == Look.CLAUSES:
-        return list_lines(block, has_bars=False)
-
-    def link(button: RenderedButton) -> str:
-        url = button.url or to_url(button.data)
-        return f'<a href="{html.escape(url)}">{html.escape(button.label, quote=False)}</a>'
-
-    items = []
-    for row in block.rows:
-        title, *details = row.cells
-        if row.link:
-            title = link(RenderedButton(strip_html(title), row.link))
-        text = row_text(block, replace(row, cells=(title, *details)), has_all_columns=True)
-        marker = f"{row.number}." if block.is_numbered else "•"
-        separator = " · " if block.columns else "\n"
-        items.append(separator.join([f"{marker} {text}", *map(link, row.buttons)]))
-    return list_table_lines(block, items)
-
-
-def _layout_html(body: str, buttons: str, footer: str) -> str:
-    return (
-        f'<div style="{_CONTAINER_STYLE}"><div style="{_BODY_STYLE}">{body}</div>{buttons}'
-        f'<p style="{_FOOTER_STYLE}">{footer}</p></div>'
+    content = ContentBuilder(frame.translate, cache(to_url)).build(rendered)
+    clean = partial(_clean, frame)
+    subject = _subject(rendered, content, clean)
+    html = _load_template().render(
+        subject=subject, frame=frame, content=content, link_style=_LINK_STYLE
     )
+    unsubscribe_url = ""
+    if frame.stop:
+        unsubscribe_url = frame.stop.url
+    text = _TextWriter(clean).write(frame, content)
+    return OutgoingEmail(subject, text, html, unsubscribe_url=unsubscribe_url)
 
 
-def _button_html(action: RenderedButton, link: str, *, has_answers: bool) -> str:
-    """Draw a button. Beside answers, another action is a plain link so as not to look like one."""
-    if action.kind == ButtonKind.PRIMARY:
-        style = _PRIMARY_STYLE
-    elif has_answers and action.kind != ButtonKind.OPTION:
-        style = _LINK_STYLE
+def _clean(frame: Frame, html: str) -> str:
+    """Sanitise Telegram HTML, and name the sections for which it has chat commands."""
+    translate = frame.translator.for_language(frame.language)
+    return name_sections(sanitise_html(html), translate=translate)
+
+
+@cache
+def _load_template() -> Template:
+    environment = Environment(
+        loader=FileSystemLoader(Path(__file__).parent / "templates"),
+        autoescape=True,
+        undefined=StrictUndefined,
+        trim_blocks=True,
+    )
+    environment.filters["rich"] = _to_email_html
+    return environment.get_template("email.html")
+
+
+@pass_context
+def _to_email_html(context: Context, html: str) -> Markup:
+    html = link_urls(_clean(context["frame"], html))
+    for tag, styled_tag in _STYLED_TAGS.items():
+        html = html.replace(tag, styled_tag)
+    return Markup(html)  # noqa: S704 - sanitised above
+
+
+@dataclass(frozen=True)
+class _TextWriter:
+    """Writes the plain-text part."""
+
+    clean: Callable[[str], str]
+
+    def write(self, frame: Frame, content: Content) -> str:
+        footer = list(frame.footer)
+        if frame.stop:
+            footer.append(_link_line(frame.stop))
+        paragraphs = [
+            frame.letterhead,
+            self._lines(content.kind, content.title),
+            frame.greeting,
+            *map(self._part, content.parts),
+            "\n".join(frame.signature),
+            "\n".join(footer),
+        ]
+        return re.sub(r"\n{3,}", "\n\n", "\n\n".join(paragraphs)).strip()
+
+    def _part(self, part: Part) -> str:
+        if part.kind == "box":
+            return "\n".join(map(self._fact, part.items))
+        if part.kind == "list":
+            return "\n".join(map(self._entry, part.items))
+        if part.links:
+            return "\n".join(map(_link_line, part.links))
+        return self._lines(part.html)
+
+    def _fact(self, item: Item) -> str:
+        if item.label:
+            return self._lines(f"{item.label}: {item.html}", item.note)
+        return self._lines(item.html, item.note)
+
+    def _entry(self, item: Item) -> str:
+        marker = item.label or "•"
+        return self._lines(f"{marker} {item.html}", item.note).replace("\n", "\n  ")
+
+    def _lines(self, *htmls: str) -> str:
+        return "\n".join(html_to_text_with_urls(self.clean(html)) for html in htmls if html)
+
+
+def _link_line(link: Link) -> str:
+    return f"{link.label}: {link.url}"
+
+
+def _subject(rendered: RenderedScreen, content: Content, clean: Callable[[str], str]) -> str:
+    """Return the screen's own subject, else its title after its kind, else its opening words.
+
+    The kind is needed because a question alone does not say that it is a ballot.
+    """
+    heading = rendered.heading
+    if rendered.email_subject:
+        lines = [" ".join(rendered.email_subject.split())]
+    elif heading and heading.eyebrow:
+        separator = " · " if ":" in strip_html(heading.html) else ": "
+        lines = [heading.eyebrow + separator + heading.html]
     else:
-        style = _BUTTON_STYLE
-    return f'<a href="{html.escape(link)}" style="{style}">{html.escape(action.label)}</a>'
+        lines = [block.html for block in rendered.body[:2] if block.kind == "text"]
+        lines.insert(0, rendered.title)
+    subject = derive_subject(clean("\n".join(lines))) or strip_html(content.title)
+    return restore_links(subject)
 
 
 def derive_subject(body_html: str) -> str:

@@ -10,7 +10,7 @@ from bot.lib.vocabulary.email import FROM_HEADER, ORIGINAL_MESSAGE, OTHER_HEADER
 
 _URL = re.compile(r"https?://[^\s<>()\[\]]+")
 _QUERY_VALUE = re.compile(r"=([^&]+)")
-_FORMATTING = re.compile(r"[\s<>()\[\]*/_:|\ufeff]")
+_FORMATTING = re.compile(r"[\s<>()\[\]*/_:|·•\ufeff]")
 _MARGIN = "> \n\xa0\ufeff"
 _MAX_ATTRIBUTION_CHARS = 1000
 

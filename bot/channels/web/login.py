@@ -15,6 +15,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import Route
 
+from bot.channels.email.frame import Frame
 from bot.channels.email.rendering import OutgoingEmail, render_email
 from bot.channels.web.actions import WebActions
 from bot.channels.web.double_clicks import DoubleClickGuard, new_form_nonce
@@ -246,7 +247,8 @@ class EmailLogin:
         app = self.actions.pages.app_context
         language = self.actions.pages.browser_language(request)
         message = views.code_email(app.cluster_name, code, Text("code-email-to-sign-in"))
-        return render_email(app.renderer.render(message, language), to_url=str, footer="")
+        rendered = app.renderer.render_message(message, language)
+        return render_email(rendered, Frame.of_cluster(app, language))
 
     async def _send_if_known(self, email: str, network: str, message: OutgoingEmail) -> None:
         address = email_address(email)

@@ -93,6 +93,17 @@ def to_page_html(html: str, *, translate: Callable[[str], str]) -> Markup:
     return Markup(html)  # noqa: S704 - sanitised above
 
 
+def link_urls(html: str) -> str:
+    """Turn the URLs in sanitised HTML into links, and nothing else."""
+
+    def link(match: re.Match[str]) -> str:
+        if match.lastgroup != "url":
+            return match[0]
+        return f'<a href="{match[0]}">{match[0]}</a>'
+
+    return _LINKABLE.sub(link, html)
+
+
 def _time_element(match: re.Match[str]) -> str:
     """Mark a deadline for `page.js`, which adds the reader's own time in another zone."""
     instant = datetime.fromtimestamp(int(match[1]), UTC)
@@ -100,7 +111,7 @@ def _time_element(match: re.Match[str]) -> str:
 
 
 def name_sections(text: str, *, translate: Callable[[str], str]) -> str:
-    """Replace the commands of sections with their names in plain text, such as an alert."""
+    """Replace the commands of sections with their names in sanitised HTML or plain text."""
 
     def section_name(match: re.Match[str]) -> str:
         key = SECTION_TEXT_KEYS.get(match[0])

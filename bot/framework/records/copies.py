@@ -370,14 +370,17 @@ def _plan_update(
     can_edit = cache(_can_edit)
 
     @cache
-    def render(identity: int, language: str) -> str:
-        return context.app.renderer.render(by_identity[identity], Language(language)).to_json()
+    def render(identity: int, language: str, sender_id: int) -> str:
+        rendered = context.app.renderer.render_message(
+            by_identity[identity], Language(language), sender_id=sender_id
+        )
+        return rendered.to_json()
 
     plan = _UpdatePlan()
     for copy in copies:
         body = ""
         if copy.id in screens:
-            body = render(id(screens[copy.id]), copy.language)
+            body = render(id(screens[copy.id]), copy.language, parse(copy.body).sender_id)
         if body and parse(body) == parse(copy.body):  # an older version's JSON has fewer fields
             continue
         if copy.is_being_sent:

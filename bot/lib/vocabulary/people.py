@@ -9,6 +9,17 @@ PATRONYMIC_ENDINGS = "вич|вна|чна|ьич|оглы|кызы"
 UPPER_CASE_PATRONYMIC_ENDINGS = "ВИЧ|ВНА|ЧНА"
 """The commonest of them, for a name that is written in capitals."""
 
+DAUGHTER_ENDINGS = ("овна", "евна", "ична")
+"""The endings of a woman's patronymic."""
+SON_ENDING = "ич"
+"""The ending of a man's patronymic, and of some surnames of either sex: Станкевич."""
+SURNAME_ENDINGS = ("ов", "ев", "ёв", "ин", "ын", "ский", "цкий", "ых", "ко", "ук", "юк", "ян")
+"""The commonest endings of a man's surname."""
+FEMALE_NAME_END = "(?:[аяи]|любовь|нинель|адель|гузель|гуль|ассоль|рахиль|эсфирь)$"
+"""A pattern for the end of a given name that may be a woman's: -a, -ya, -i, or one of a few."""
+RUSSIAN_NAME_WORD = "[А-ЯЁ][а-яё]+(?:-[А-ЯЁ][а-яё]+)?"
+"""A pattern for a capitalised Russian word, or two with a hyphen."""
+
 NAME_PARTICLES = frozenset({"оглы", "кызы", "van", "von", "de", "der", "al"})
 """The words of a name that have no capital. The first two mean "son of" and "daughter of"."""
 

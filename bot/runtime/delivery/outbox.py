@@ -416,7 +416,11 @@ def prepare_message(context: Context, message: QueuedMessage) -> str | None:
         with context.store.savepoint():
             decision = kind.before_send(context, message.person_id, Subject.from_key(message.key))
             if isinstance(decision, Screen):
-                return context.app.renderer.render(decision, Language(message.language)).to_json()
+                sender_id = RenderedScreen.from_json(message.body).sender_id
+                rendered = context.app.renderer.render_message(
+                    decision, Language(message.language), sender_id=sender_id
+                )
+                return rendered.to_json()
     except Refusal:  # what the message is about has been deleted
         return None
     except DatabaseUnavailableError:

@@ -13,6 +13,7 @@ from bot.features.people.callbacks import ShowOrganisation
 from bot.framework.i18n import Language
 from bot.framework.screen import Deadline, Text, screen
 from bot.sandbox.telegram.models import Json
+from tests.support.email_frames import FRAME
 from tests.support.labels import ru
 from tests.support.steps.absentee import compose_vote, open_vote_card, send_vote
 from tests.support.steps.callbacks import press
@@ -160,6 +161,4 @@ async def test_deadline_is_a_date_entity_in_the_chat_and_a_time_on_a_page(world:
     on_page = to_page_html(marked.html, translate=str)
     assert on_page.startswith("<time datetime=")
     assert on_page.striptags() == to_page_html(unmarked.html, translate=str).striptags()
-    assert render_email(marked, to_url=str, footer="") == render_email(
-        unmarked, to_url=str, footer=""
-    )
+    assert render_email(marked, FRAME) == render_email(unmarked, FRAME)

@@ -37,6 +37,7 @@ from bot.framework.screen import (
     lines,
     screen,
 )
+from tests.support.email_frames import FRAME
 
 
 class Open(Callback, tag="o"):
@@ -126,12 +127,11 @@ def test_chat_offers_the_buttons_of_blocks_but_not_the_current_filter() -> None:
 
 
 def test_email_has_the_lines_and_buttons_without_bars_or_filters() -> None:
-    email = render_email(render(EVERYTHING), to_url=lambda data: f"https://x/{data}", footer="")
-    assert email.subject == "Assembly · Which form?"
-    answers = "It is counted.\n\nFund: https://x/o:1\nUnion: https://x/o:2\n\nMinutes"
-    assert answers in email.text
-    for line in ("Until Friday", "Fund — No members", "Create a fund.", "Union: https://x/o:2"):
+    email = render_email(render(EVERYTHING), FRAME, to_url=lambda data: f"https://x/{data}")
+    assert email.subject == "Assembly: Which form?"
+    for line in ("Until Friday", "It is counted.", "Create a fund.", "Union (https://x/o:2)"):
         assert line in email.text
+    assert "• Fund (https://x/o:1)\n  No members" in email.text
     assert "\nFund: 3 of 4" in email.text
     assert "o:5" not in email.text
 

@@ -68,9 +68,9 @@ def _is_of_one_day(context: Context, meeting: Meeting) -> bool:
 
 
 def _plan_meta(meeting: Meeting, when: Value) -> list[Meta]:
-    meta = [Meta(Icon.CLOCK, Text.of("meeting-time", when=Capitalised(when)))]
+    meta = [Meta(Icon.CLOCK, Text.of("meeting-time", when=Capitalised(when)), Text("email-when"))]
     if meeting.place:
-        meta.append(Meta(Icon.PLACE, Linkified(meeting.place)))
+        meta.append(Meta(Icon.PLACE, Linkified(meeting.place), Text("email-where")))
     if meeting.link:
         meta.append(Meta(Icon.VIDEO, Text.of("meeting-join", link=Linkified(meeting.link))))
     return meta
@@ -130,13 +130,17 @@ def calendar_button(meeting: Meeting) -> Button:
 def notice(context: Context, meeting: Meeting) -> Screen:
     day = short_day(context, local_day(context, meeting.starts_at))
     title = Text.of("meeting-notice-title", day=day, title=meeting.title)
-    return screen(
-        _message_heading(context, meeting, title),
+    heading = _message_heading(context, meeting, title)
+    kind = joined(Text("email-kind-invitation"), heading.eyebrow)
+    message = screen(
+        heading,
         Heading(Text("label-meeting_agenda")),
         _agenda_text(context.store.agenda.list_for(meeting.id)),
         rsvp_options(meeting),
         buttons=[calendar_button(meeting), open_button(meeting)],
     )
+    email_heading = replace(heading, text=meeting.title, eyebrow=kind)
+    return replace(message, email_subject=title, email_heading=email_heading)
 
 
 def _agenda_text(items: Sequence[AgendaItem]) -> Text:

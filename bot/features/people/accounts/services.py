@@ -260,5 +260,6 @@ def _queue(
     context: Context, to: Address, message: Screen, language: str, expires_at: datetime
 ) -> None:
     if to.channel in context.app.channels:
-        body = context.app.renderer.render(message, Language(language)).as_permanent().to_json()
+        rendered = context.app.renderer.render_message(message, Language(language))
+        body = rendered.as_permanent().to_json()
         context.store.account_messages.add(to, body, now=context.now, expires_at=expires_at)

@@ -113,7 +113,8 @@ def tell_of_erasure(context: Context, listing: Listing) -> None:
     notice = screen(
         _end_heading(context, listing), Text("listing-ended-erased"), _changed_by(context)
     )
-    body = context.app.renderer.render(notice, Language(listing.language)).as_permanent().to_json()
+    rendered = context.app.renderer.render_message(notice, Language(listing.language))
+    body = rendered.as_permanent().to_json()
     expires_at = context.now + ERASURE_NOTICE_TTL
     for identity in context.store.people.list_identities(listing.person_id):
         if identity.channel == listing.channel and identity.channel in context.app.channels:

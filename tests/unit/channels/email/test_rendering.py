@@ -8,6 +8,7 @@ from bot.channels.email.rendering import render_email
 from bot.features.home.callbacks import ShowMenu
 from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedRow, RenderedScreen
 from bot.framework.screen import ButtonKind
+from tests.support.email_frames import FRAME
 from tests.support.labels import en
 
 ITEM = RenderedRow(("Budget", "", "Kim"), 1, "item:1", (RenderedButton("Vote", "vote:1"),))
@@ -26,7 +27,7 @@ NOTICE = RenderedScreen(
         RenderedButton(en("menu-button"), ShowMenu.TAG, kind=ButtonKind.BACK),
     ),
 )
-EMAIL = render_email(NOTICE, to_url="https://x.example/p/{}".format, footer="Bye")
+EMAIL = render_email(NOTICE, FRAME, to_url="https://x.example/p/{}".format)
 
 
 def test_heading_is_the_subject() -> None:
@@ -35,14 +36,19 @@ def test_heading_is_the_subject() -> None:
 
 def test_text_has_every_block_and_action_but_no_chat_navigation() -> None:
     assert EMAIL.text.split("\n\n") == [
+        "Optics cluster",
+        "Notice\nR&D meeting",
+        "Hello,",
         "Saved.",
-        "R&D meeting",
         "Place: Hall",
-        "Agenda\n1. Budget (https://x.example/p/item:1) · Kim · Vote (https://x.example/p/vote:1)",
-        "Join: https://meet.example\nAsk: https://x.example/p/ask",
+        "Join: https://meet.example",
+        "Ask: https://x.example/p/ask",
+        "Agenda",
+        "1. Budget (https://x.example/p/item:1)\n  Kim\n  Vote (https://x.example/p/vote:1)",
+        "Kind regards,\nCluster secretariat",
         "Bye",
     ]
 
 
 def test_only_the_primary_link_is_highlighted() -> None:
-    assert re.findall(r"background[^>]+>(\w+)", EMAIL.html) == ["Join"]
+    assert re.findall(r'class="button"[^>]+><a [^>]+>(\w+)', EMAIL.html) == ["Join"]

@@ -11,6 +11,7 @@ from bot.channels.email.body import html_to_text
 from bot.channels.email.rendering import render_email
 from bot.channels.email.reply_text import remove_quotation
 from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedScreen
+from tests.support.email_frames import FRAME
 from tests.support.labels import ru
 
 OURS = render_email(
@@ -22,8 +23,8 @@ OURS = render_email(
         ),
         actions=(RenderedButton(ru("rsvp-coming"), "r:1"),),
     ),
+    FRAME,
     to_url=lambda _data: "https://cluster.example/meetings/1",
-    footer="Вопрос организаторам? Просто ответьте на это письмо.",
 )
 QUOTED = indent(OURS.text, "> ")
 US = ("Кластер", "c@example.org")

@@ -154,7 +154,8 @@ async def test_legal_forms_have_hints_and_can_be_compared_without_signing_in(clu
     await press(cluster, ORGANISER, NewLegalFormBallot())
     await cluster.presses_keys(ORGANISER, "form-send-proposal")
 
-    assert f"Фонд — {ru('guide-hint-fund')}" in email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
+    text = email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
+    assert re.search(rf"Фонд \(\S+\)\s+{ru('guide-hint-fund')}", text)
     resolutions = await browser.opens(links(cluster)[ru("ballot-resolutions")])
     assert ru("guide-resolution-fund") in resolutions
     assert ru("guide-comparison") in await browser.opens(links(cluster)[ru("guide-compare")])

@@ -1,0 +1,263 @@
+"""Arranges the blocks and buttons of a screen as the content of an email.
+
+The order is: the covering text, a box of facts, one main button with the other actions as links,
+and then the lists and notes. "Building a screen" in CONTRIBUTING.md says what becomes what.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+from html import escape
+from itertools import groupby
+from typing import Literal
+
+from bot.features.home.callbacks import ShowMenu
+from bot.framework.block_text import bold, list_lines, row_text
+from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedRow, RenderedScreen
+from bot.framework.screen import ButtonKind, Look, Text
+from bot.lib.parsing.rich_text import strip_html
+
+_BOLD_OPENING = re.compile(r"<b>(?P<title>[^<\n]{1,200}?)(?:\.</b>\s|\.?</b>(?:\n|\Z))\s*")
+"""A bold first line or sentence, which serves as the title of a message that has no heading."""
+_KIND_ORDER: list[str] = [*ButtonKind]
+_MAIN_KINDS = {ButtonKind.LEADING, ButtonKind.PRIMARY}
+
+
+@dataclass(frozen=True)
+class Link:
+    """An action of an email."""
+
+    label: str
+    """Plain text."""
+    url: str
+
+
+@dataclass(frozen=True)
+class Item:
+    """A fact in a box, or an entry of a list. Its texts are Telegram HTML."""
+
+    html: str
+    label: str = ""
+    """What stands above a fact, or the number or day before an entry."""
+    note: str = ""
+    """Small type below."""
+
+
+@dataclass(frozen=True)
+class Part:
+    """A piece of an email between its greeting and its signature."""
+
+    kind: Literal["paragraph", "caption", "note", "box", "list", "button", "links"]
+    html: str = ""
+    """The Telegram HTML of a paragraph, caption or note."""
+    items: tuple[Item, ...] = ()
+    """Those of a box or list."""
+    links: tuple[Link, ...] = ()
+    """The button's only one, or the other actions."""
+
+
+@dataclass(frozen=True)
+class Content:
+    """What an email says, whoever reads it."""
+
+    kind: str
+    """The Telegram HTML of the line above the title, such as "Invitation"; may be empty."""
+    title: str
+    """Telegram HTML."""
+    parts: tuple[Part, ...]
+
+
+@dataclass(frozen=True)
+class ContentBuilder:
+    """Builds the content of one email."""
+
+    translate: Callable[[Text], str]
+    """Gives plain text in the reader's language."""
+    to_url: Callable[[str], str]
+    """Turns callback data into a link. Where it gives "", the action is left out."""
+
+    def build(self, rendered: RenderedScreen) -> Content:
+        rendered = _with_heading(rendered)
+        general_kind = escape(self.translate(Text("email-kind-notice")))
+        parts = tuple(self._list_parts(rendered))
+        heading = rendered.heading
+        if heading is None:
+            return Content("", general_kind, parts)
+        return Content(heading.eyebrow or general_kind, heading.html, parts)
+
+    def _list_parts(self, rendered: RenderedScreen) -> list[Part]:
+        heading = rendered.heading or RenderedBlock("heading")
+        body = [block for block in rendered.body if block.kind != "options"]
+        parts = self._convert(rendered.status)
+        parts.append(Part("paragraph", heading.text))
+        while body and body[0].kind == "text" and not body[0].is_aside:
+            parts += self._convert([body.pop(0)])
+        parts.append(Part("box", items=_list_heading_facts(heading)))
+        # "Sign" must stand under the resolutions. Other buttons come before the lists.
+        has_clauses = any(block.look == Look.CLAUSES for block in body)
+        while body and (has_clauses or not _starts_details(body[0]) or not _tidy(parts)):
+            parts += self._convert([body.pop(0)])
+        parts += self._list_action_parts(rendered)
+        parts += self._convert(body)
+        return _tidy(parts)
+
+    def _convert(self, blocks: Sequence[RenderedBlock]) -> list[Part]:
+        parts = []
+        for block in blocks:
+            if block.kind == "heading":
+                parts.append(Part("caption", block.html))
+            elif block.kind in {"facts", "figures", "callout"}:
+                parts.append(Part("box", items=_list_facts(block)))
+            elif block.kind == "table":
+                parts += self._list_table_parts(block)
+            elif block.is_aside:
+                parts.append(Part("note", block.html))
+            else:
+                parts.append(Part("paragraph", "\n".join(list_lines(block, has_bars=False))))
+        return parts
+
+    def _list_table_parts(self, table: RenderedBlock) -> list[Part]:
+        """Return a table as a list for each group of rows, with all columns, links and buttons."""
+        parts = [Part("caption", table.html)]
+        for group, rows in groupby(table.rows, key=lambda row: row.group):
+            parts.append(Part("caption", group))
+            parts.append(Part("list", items=tuple(self._row_item(table, row) for row in rows)))
+        if table.totals:
+            parts.append(Part("paragraph", bold(row_text(table, table.totals))))
+        return parts
+
+    def _row_item(self, table: RenderedBlock, row: RenderedRow) -> Item:
+        label = ""
+        if table.is_numbered:
+            label = f"{row.number}."
+        if table.look in {Look.CLAUSES, Look.THREAD}:  # every line matters, so none is small
+            return Item(row_text(table, row), label)
+
+        title, *details = row.cells
+        title, _, subtitle = title.partition("\n")
+        if row.link:
+            title = self._anchor(RenderedButton(strip_html(title), row.link))
+        if table.columns:
+            other_cells = replace(row, cells=("", *details), lead=None, status="")
+            details = [row_text(table, other_cells, has_all_columns=True)]
+        first_line = row_text(RenderedBlock("table"), replace(row, cells=(title,)))
+        buttons = [self._anchor(button) for button in row.buttons if self._link(button).url]
+        notes = [subtitle, *details, " · ".join(buttons)]
+        return Item(first_line, label, "\n".join(filter(None, notes)))
+
+    def _list_action_parts(self, rendered: RenderedScreen) -> list[Part]:
+        """Return the question, the main button, the other answers and the remaining actions."""
+        actions = _list_actions(rendered)
+        answers = [action for action in actions if action.kind == ButtonKind.OPTION]
+        others = [action for action in actions if action.kind != ButtonKind.OPTION]
+        is_listed = any(answer.is_ballot_option or answer.hint for answer in answers)
+        has_links = all(self._link(answer).url for answer in answers)
+        others = [action for action in others if self._link(action).url]
+
+        question = []
+        for block in rendered.blocks:
+            if block.kind == "options":
+                question.append(Part("caption", block.html))
+                question.append(Part("note", block.text))
+                question.append(Part("paragraph", block.status))
+
+        if is_listed or not has_links:  # no option of a ballot may stand out as the main button
+            if not _tidy(question):
+                question.append(Part("caption", escape(self.translate(Text("email-options")))))
+            options = Part("list", items=tuple(map(self._option_item, answers)))
+            return [*self._button_and_links(others), *question, options]
+        if others and others[0].kind in _MAIN_KINDS:
+            return [*question, *self._button_and_links([others[0], *answers, *others[1:]])]
+        if not answers:
+            return [*question, *self._button_and_links(others)]
+        other_links = Part("links", links=tuple(map(self._link, others)))
+        return [*question, *self._button_and_links(answers), other_links]
+
+    def _button_and_links(self, actions: Sequence[RenderedButton]) -> list[Part]:
+        """Make the first action the button, unless it destroys something, and the others links."""
+        links = tuple(map(self._link, actions))
+        if not actions or actions[0].kind == ButtonKind.DESTRUCTIVE:
+            return [Part("links", links=links)]
+        return [Part("button", links=links[:1]), Part("links", links=links[1:])]
+
+    def _option_item(self, option: RenderedButton) -> Item:
+        return Item(self._anchor(option), note=escape(option.hint, quote=False))
+
+    def _link(self, button: RenderedButton) -> Link:
+        return Link(button.label, button.url or self.to_url(button.data))
+
+    def _anchor(self, button: RenderedButton) -> str:
+        """Return the HTML of a link, or only its label if there is nowhere to lead to."""
+        link = self._link(button)
+        label = escape(link.label, quote=False)
+        if not link.url:
+            return label
+        return f'<a href="{escape(link.url)}">{label}</a>'
+
+
+def _with_heading(rendered: RenderedScreen) -> RenderedScreen:
+    """Turn the bold opening of a message that has no heading into one."""
+    if rendered.heading or not rendered.blocks or rendered.blocks[0].kind != "text":
+        return rendered
+    first, *others = rendered.blocks
+    opening = _BOLD_OPENING.match(first.html)
+    if opening is None:
+        return rendered
+    heading = RenderedBlock("heading", opening["title"])
+    rest = replace(first, html=first.html[opening.end() :])
+    return replace(rendered, blocks=(heading, rest, *others))
+
+
+def _starts_details(block: RenderedBlock) -> bool:
+    return block.is_aside or block.kind in {"heading", "table"}
+
+
+def _list_heading_facts(heading: RenderedBlock) -> tuple[Item, ...]:
+    facts = []
+    for row in heading.rows:
+        text, *label = row.cells
+        if not facts:
+            text = bold(text)
+        facts.append(Item(text, "".join(label)))
+    if heading.status:
+        facts.append(Item(heading.status))
+    return tuple(facts)
+
+
+def _list_facts(block: RenderedBlock) -> tuple[Item, ...]:
+    """Return what a block of facts, figures or a callout puts in a box."""
+    if block.kind == "callout":
+        lines = [bold(block.html), block.quote, block.text]
+        return tuple(Item(line) for line in lines if line)
+    facts = []
+    for row in block.rows:
+        label, value = row.cells
+        facts.append(Item(value, label))
+    for figure in block.figures:
+        number = f"{bold(figure.number)} {figure.unit}".rstrip()
+        facts.append(Item(number, figure.label, figure.note))
+    return tuple(facts)
+
+
+def _list_actions(rendered: RenderedScreen) -> list[RenderedButton]:
+    """Return the actions, the most important first, without the chat's navigation."""
+    actions = []
+    for action in sorted(rendered.actions, key=lambda action: _KIND_ORDER.index(action.kind)):
+        if action.data != ShowMenu.TAG and action.kind != ButtonKind.TAB:
+            actions.append(action)
+    return actions
+
+
+def _tidy(parts: Sequence[Part]) -> list[Part]:
+    """Leave out the empty parts, and join neighbouring boxes."""
+    kept: list[Part] = []
+    for part in parts:
+        if not (part.html or part.items or part.links):
+            continue
+        if kept and part.kind == kept[-1].kind == "box":
+            kept[-1] = replace(part, items=kept[-1].items + part.items)
+        else:
+            kept.append(part)
+    return kept
