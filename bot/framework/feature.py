@@ -374,6 +374,9 @@ class Feature:
     on_new_date: tuple[Callable[[Context, Any, datetime], None], ...] = ()
     """Called when people are told of a record's new date, with the record and when it was set."""
 
+    on_milestone_news: tuple[Callable[[Context, Any], None], ...] = ()
+    """Called with the `roadmap.notices.News` of which all participants have just been told."""
+
     on_members_changed: tuple[Callable[[Context], None], ...] = ()
     """Called by `members_have_changed`, once for each row of an import: only schedule a job."""
 
@@ -386,7 +389,7 @@ class Feature:
     citations: Mapping[str, Callable[[Context, int], Row]] = field(default_factory=dict)
     """Refer to an object of another feature, such as a decision, by its type and given its id.
 
-    The row's title is the citation, and its link opens the object.
+    The row's title is the citation, its one detail the object's words, and its link opens it.
     """
 
     participant_card: tuple[SubjectHandler, ...] = ()

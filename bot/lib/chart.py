@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Generic, Literal, NamedTuple, TypeVar
 
 Label = TypeVar("Label")
-Tone = Literal["accent", "muted", "good", "bad"]
+Tone = Literal["accent", "muted", "good", "warning", "bad"]
 
 WIDTH_PIXELS = 720
 """The width of a chart: twice that of a phone's screen."""

@@ -66,7 +66,9 @@ group-vote = Vote
 group-open = Details
 group-meeting-results = Results of the meeting: { $title }
 group-vote-results = Results of the absentee vote
-group-milestone = <b>Milestone reached:</b> { $text }
+group-milestone = { $kind }: { $text }
+group-milestone-line = • { $text }
+group-milestone-due = Due on { $due }.
 
 ## Pop-ups, and the private chat after a link
 

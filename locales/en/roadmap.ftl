@@ -151,7 +151,6 @@ field-report_files = <b>Files</b> Documents or photos, up to 20 MB each.
 news-paragraph = <b>{ $heading }</b>
     { $lines }
 news-several = News of the road map
-news-title = { $heading }: { $text }
 news-line = • { $text }. { $details }
 news-details = { $event ->
         [assigned] Due on { $due }
@@ -162,9 +161,45 @@ news-details = { $event ->
        *[other] Due on { $due } ({ $who })
     }
 news-moved = Now due on { $due } instead of { $old }
-news-result = <b>The result.</b> { $result }
-news-expected = <b>The expected result.</b> { $result }
-news-next = <b>What comes next.</b> { $text }, by { $due } ({ $who }).
+news-result = The result: { $result }
+news-decided = { $words } Source: { $citation }.
+news-assembly-held = The assembly was held. { $count ->
+        [one] One organisation
+       *[other] { $count } organisations
+    } took part.
+news-next = <b>What comes next.</b> { $text }, by { $due }.
+news-next-undated = <b>What comes next.</b> { $text }
+news-last = That was the last milestone in the cluster’s plan. Thank you to everybody who took part!
+news-last-of-project = That was the last milestone in the project’s plan.
+news-fact-result = Result
+news-fact-report = From the report
+news-fact-new-due = New due date
+news-fact-old-due = Previous due date
+news-fact-project = Project
+news-fact-owner = Responsible
+news-says-several = Here is what has changed in the cluster’s plan, and which dates are ahead.
+news-says-assigned = Please do this in time, and tell us the result.
+news-says-done = { $count ->
+        [1] We are glad to say that another step of the cluster’s road map is complete.
+       *[other] We are glad to say that more steps of the cluster’s road map are complete.
+    }
+news-says-action-done = Those responsible have reported, or the organisers have marked the work as done.
+news-says-reopened = The work is not finished yet, and continues.
+news-says-cancelled = Nothing needs to be done, and we expect no report.
+news-says-moved = { $count ->
+        [1] Please note the new date.
+       *[other] Please note the new dates.
+    }
+news-says-overdue = The work is not marked as done yet. Please report what is ready, or agree on a new date. We do not tell other members of this.
+news-says-soon = { $count ->
+        [1] This step of the cluster’s road map is coming up.
+       *[other] These steps of the cluster’s road map are coming up.
+    }
+news-says-reminder = The due date is close. If the work is done, please report it.
+news-milestone-reminder = { $count ->
+        [1] Reminder of a milestone
+       *[other] Reminder of milestones
+    }
 news-milestone-assigned = { $count ->
         [1] You are responsible for a milestone
        *[other] You are responsible for these milestones
@@ -217,7 +252,7 @@ news-action-moved = { $count ->
         [1] Action item moved
        *[other] Action items moved
     }
-news-reassigned-title = Somebody else is now responsible: { $text }
+news-reassigned-title = Somebody else is now responsible
 news-reassigned = No report is needed from you any more.
 news-deleted-title = Your milestone or action item has been deleted
 news-deleted = It was due on { $due }. Nothing needs to be done.
@@ -242,6 +277,10 @@ roadmap-template-applied = { $past ->
         [one] The road map is ready. One milestone’s date has passed: mark it as done or set a new date.
        *[other] The road map is ready. The dates of { $past } milestones have passed: mark those that are done, and set new dates for the rest.
     }
+roadmap-template-done = { $count ->
+        [one] One milestone has happened already, and is marked as done.
+       *[other] { $count } milestones have happened already, and are marked as done.
+    } Participants get no message about that.
 template-founding_decision = Decision to create the cluster
 template-initiative_group = Initiative group and rationale
 template-register = Questionnaires and register of potential participants

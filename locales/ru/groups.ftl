@@ -68,7 +68,9 @@ group-vote = Голосовать
 group-open = Подробнее
 group-meeting-results = Итоги собрания: { $title }
 group-vote-results = Итоги заочного голосования
-group-milestone = <b>Мероприятие выполнено:</b> { $text }
+group-milestone = { $kind }: { $text }
+group-milestone-line = • { $text }
+group-milestone-due = Срок — { $due }
 
 ## Pop-ups, and the private chat after a link
 

@@ -53,14 +53,14 @@ action-status-done = Выполнено
 action-status-cancelled = Отменено
 action-stage-planned = в плане
 action-stage-soon = скоро срок
-action-stage-overdue = просрочено
+action-stage-overdue = срок прошёл
 action-stage-reported = есть отчёт
 action-stage-done = выполнено
 action-stage-cancelled = отменено
 action-on-paper = { $stage ->
         [done] выполнено
         [reported] представлен отчёт
-        [overdue] срок истёк
+        [overdue] срок прошёл
        *[planned] запланировано
     }
 action-everybody = Все участники
@@ -152,7 +152,6 @@ field-report_files = <b>Файлы</b> Документы или фото, до 
 news-paragraph = <b>{ $heading }</b>
     { $lines }
 news-several = Новости дорожной карты
-news-title = { $heading }: { $text }
 news-line = • { $text }. { $details }
 news-details = { $event ->
         [assigned] Срок — { $due }
@@ -163,9 +162,46 @@ news-details = { $event ->
        *[other] Срок — { $due }, исполнитель — { $who }
     }
 news-moved = Новый срок — { $due } вместо { $old }
-news-result = <b>Результат.</b> { $result }
-news-expected = <b>Ожидаемый результат.</b> { $result }
-news-next = <b>Что дальше.</b> { $text } — до { $due }, исполнитель — { $who }.
+news-result = Результат — { $result }
+news-decided = { $words } Основание — { $citation }.
+news-assembly-held = Собрание состоялось. В нём { $count ->
+        [one] участвовала { $count } организация
+        [few] участвовали { $count } организации
+       *[other] участвовали { $count } организаций
+    }.
+news-next = <b>Что дальше.</b> { $text } — до { $due }
+news-next-undated = <b>Что дальше.</b> { $text }
+news-last = Это было последнее мероприятие в плане кластера. Спасибо всем, кто участвовал!
+news-last-of-project = Это было последнее мероприятие в плане проекта.
+news-fact-result = Результат
+news-fact-report = Из отчёта исполнителя
+news-fact-new-due = Новый срок
+news-fact-old-due = Прежний срок
+news-fact-project = Проект
+news-fact-owner = Исполнитель
+news-says-several = Сообщаем, что изменилось в плане кластера и какие сроки впереди.
+news-says-assigned = Просим выполнить это в срок и сообщить о результате.
+news-says-done = { $count ->
+        [1] Рады сообщить, что сделан ещё один шаг дорожной карты кластера.
+       *[other] Рады сообщить, что сделаны новые шаги дорожной карты кластера.
+    }
+news-says-action-done = Исполнители сообщили о выполнении, или его отметили организаторы.
+news-says-reopened = Работа ещё не закончена и продолжается.
+news-says-cancelled = Делать ничего не нужно, отчёта мы не ждём.
+news-says-moved = { $count ->
+        [1] Просим учесть новый срок.
+       *[other] Просим учесть новые сроки.
+    }
+news-says-overdue = Отметки о выполнении пока нет. Просим сообщить, что уже сделано, или договориться о новом сроке. Другим участникам мы об этом не пишем.
+news-says-soon = { $count ->
+        [1] Сообщаем о ближайшем шаге дорожной карты кластера.
+       *[other] Сообщаем о ближайших шагах дорожной карты кластера.
+    }
+news-says-reminder = Срок уже близко. Если всё готово, просим сообщить о выполнении.
+news-milestone-reminder = { $count ->
+        [1] Напоминание о мероприятии
+       *[other] Напоминание о мероприятиях
+    }
 news-milestone-assigned = { $count ->
         [1] Вы отвечаете за мероприятие
        *[other] Вы отвечаете за мероприятия
@@ -218,7 +254,7 @@ news-action-moved = { $count ->
         [1] Срок поручения перенесён
        *[other] Сроки поручений перенесены
     }
-news-reassigned-title = Ответственный сменился: { $text }
+news-reassigned-title = Ответственный сменился
 news-reassigned = Отчёт от вас больше не нужен.
 news-deleted-title = Ваше мероприятие или поручение удалено
 news-deleted = Срок был назначен на { $due }. Делать его не нужно.
@@ -243,6 +279,11 @@ roadmap-template-applied = { $past ->
         [one] Дорожная карта составлена. Срок { $past } мероприятия уже прошёл: отметьте выполнение или назначьте новый.
        *[other] Дорожная карта составлена. Сроки { $past } мероприятий уже прошли: отметьте выполненные, остальным назначьте новые.
     }
+roadmap-template-done = { $count ->
+        [one] { $count } мероприятие уже позади и отмечено как выполненное.
+        [few] { $count } мероприятия уже позади и отмечены как выполненные.
+       *[other] { $count } мероприятий уже позади и отмечены как выполненные.
+    } Участникам об этом писать не будем.
 template-founding_decision = Принципиальное решение о создании кластера
 template-initiative_group = Инициативная группа и обоснование целесообразности
 template-register = Анкетирование и реестр потенциальных участников

@@ -21,7 +21,7 @@ _TONES: dict[Stage, Tone] = {
     Stage.DONE: "good",
     Stage.SOON: "accent",
     Stage.REPORTED: "accent",
-    Stage.OVERDUE: "bad",
+    Stage.OVERDUE: "warning",
 }
 
 

@@ -10,6 +10,8 @@ from bot.features.groups import callbacks, posts, services
 from bot.features.groups.labels import PROBLEM_LABELS
 from bot.features.groups.models import GroupChat
 from bot.features.home.views import menu_button
+from bot.features.roadmap.handlers import show_roadmap
+from bot.features.roadmap.news import ROADMAP
 from bot.framework.feature import Feature
 from bot.framework.permissions import Permission
 from bot.framework.policies import Policy
@@ -36,7 +38,7 @@ from bot.lib.refusal import Refusal
 
 _CHANNEL_RIGHTS = "post_messages+edit_messages+delete_messages"
 """The administrator's rights that Telegram proposes when the bot is added to a channel."""
-_RECORD_CODE = re.compile(rf"({'|'.join(posts.POSTS)})-(\d{{1,9}})")
+_RECORD_CODE = re.compile(rf"({'|'.join([*posts.POSTS, ROADMAP.type])})-(\d{{1,9}})")
 """The result of `posts.start_code`, such as "meeting-12"."""
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowGroupChats)
@@ -133,8 +135,13 @@ def open_record(request: Request, code: str) -> Screen | None:
     match = _RECORD_CODE.fullmatch(code)
     if match is None:
         return None
+    subject = Subject(match[1], int(match[2]))
+    if subject.type == ROADMAP.type:
+        if not request.has_permission(Permission.READ):
+            raise Refusal("group-members-only")
+        return show_roadmap(request)
     try:
-        return access.show_card(request, Subject(match[1], int(match[2])))
+        return access.show_card(request, subject)
     except Refusal:
         if request.has_permission(Permission.READ):
             raise Refusal("group-not-for-you") from None
@@ -147,5 +154,6 @@ FEATURE = routes.feature(
         deep_links=(open_record,),
         group_posts=dict.fromkeys(posts.POSTS, posts.build),
         on_new_date=(services.post_new_date,),
+        on_milestone_news=(services.post_milestone_news,),
     )
 )

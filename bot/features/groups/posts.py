@@ -28,7 +28,11 @@ from bot.features.assembly.operations import ballots
 from bot.features.assembly.polls import views as poll_views
 from bot.features.assembly.polls.models import Poll
 from bot.features.groups.models import GroupChat
+from bot.features.roadmap import notices as milestone_notices
 from bot.features.roadmap.models import ActionItem, State
+from bot.features.roadmap.news import ROADMAP
+from bot.features.roadmap.notices import News
+from bot.features.roadmap.rules import Event
 from bot.framework.messages import MessageKind
 from bot.framework.records import responses
 from bot.framework.records.models import Record, Subject
@@ -55,7 +59,7 @@ MAX_LINES = 10
 MAX_LINE_CHARS = 300
 """The longest line. With MAX_LINES it keeps a post within one message, which can be edited."""
 NEWS_TTL = timedelta(days=7)
-"""How long a reached milestone, or a post that failed, is still worth posting."""
+"""How long a post that failed is still worth posting."""
 _PRIVATE_PATTERNS = (
     r"https?://\S+|\b(?:[a-z\d-]+\.)+[a-z]{2,}/\S*",  # a link
     r"\S*@\S+",  # an email address or a Telegram name
@@ -273,22 +277,47 @@ def _announcement(context: Context, announcement: Announcement) -> Screen | None
     )
 
 
-def _milestone(context: Context, item: ActionItem) -> Screen | None:
+def _reached_milestone(context: Context, item: ActionItem) -> Screen | None:
     if item.state is not State.DONE or not item.is_milestone:
         return None
-    text = Text.of("group-milestone", text=_public(item.text))
-    return screen(text, buttons=[_open_button(context, item)])
+    return milestone_news(context, ((Event.DONE, item),))
 
 
-def _is_fresh_milestone(context: Context, item: ActionItem) -> bool:
-    """Return whether a milestone was reached lately, and the members have been told.
+def milestone_news(context: Context, news: News) -> Screen:
+    """Return the post with a morning's news for everybody. It names no owner and no report."""
+    blocks: list[Block | None] = []
+    shown_news = news[:MAX_LINES]
+    for event, items in milestone_notices.group_by_event(shown_news).items():
+        caption = milestone_notices.caption(event, items)
+        if len(news) == 1:
+            title = Text.of("group-milestone", kind=caption, text=_public(items[0].text))
+            blocks += [Heading(title), _describe_milestone(context, event, items[0])]
+            continue
+        blocks.append(Heading(caption))
+        for item in items:
+            title = Text.of("group-milestone-line", text=_public(item.text))
+            blocks.append(lines(title, _describe_milestone(context, event, item)))
+    if len(news) > MAX_LINES:
+        blocks.append(Text.of("group-more", count=len(news) - MAX_LINES))
+    blocks.append(milestone_notices.describe_next(context, news, _public))
 
-    Waiting for the members' message gives staff time to undo a mistaken press of "Done".
-    """
-    if item.is_backdated or item.done_on is None:
-        return False
-    are_members_notified = item.notified_stage is item.stage(context.today)
-    return are_members_notified and context.today - item.done_on <= NEWS_TTL
+    if len(news) == 1:
+        return screen(*blocks, buttons=[_open_button(context, news[0][1])])
+    link = context.app.start_link(start_code(ROADMAP))
+    return screen(*blocks, buttons=[Button(Text("roadmap-show"), url=link)])
+
+
+def _describe_milestone(context: Context, event: Event, item: ActionItem) -> Text | None:
+    """Return a milestone's project, and its date if it is near or its result if it is reached."""
+    project = None
+    if item.project:
+        project = Text.of("phase-project", title=_public(item.project))
+    detail = None
+    if event is Event.SOON:
+        detail = Text.of("group-milestone-due", due=item.due)
+    elif event is Event.DONE and (result := milestone_notices.describe_result(context, item)):
+        detail = Text.of("news-result", result=_public(context.app.in_default_language(result)))
+    return lines(project, detail)
 
 
 def _is_coming_meeting(context: Context, meeting: Meeting) -> bool:
@@ -321,8 +350,8 @@ POSTS: Mapping[str, Posts[Any]] = {
         is_for=lambda announcement, chat: chat.id in announcement.group_ids,
     ),
     "action_item": Posts[ActionItem](
-        card=_milestone,
-        is_news=_is_fresh_milestone,
+        card=_reached_milestone,
+        is_news=lambda _context, _item: False,  # see `services.post_milestone_news`
         is_for=lambda _item, chat: chat.body_id == ASSEMBLY_ID,
     ),
 }

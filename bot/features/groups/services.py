@@ -6,10 +6,13 @@ import hmac
 from dataclasses import replace
 from datetime import datetime, timedelta
 
+from bot.features.assembly.models import ASSEMBLY_ID
 from bot.features.assembly.views import body_name
 from bot.features.groups import callbacks, posts
 from bot.features.groups.labels import PROBLEM_LABELS
 from bot.features.groups.models import ChatProblem, GroupChat
+from bot.features.roadmap.notices import News
+from bot.features.roadmap.rules import Event
 from bot.framework.messages import MessageKind
 from bot.framework.records import copies
 from bot.framework.records.declaration import type_of
@@ -231,6 +234,26 @@ def post_new_date(context: Context, record: Record, changed_at: datetime) -> Non
             context.notify(
                 recipient, post, kind=posts.NEW_DATE, key=key, about=record, not_before=send_at
             )
+
+
+def post_milestone_news(context: Context, news: News) -> None:
+    """Make one post of what everybody has been told this morning, in the assembly's chats.
+
+    The post of a single reached milestone is its card, which is recalled if it is reopened. Any
+    other stays as it is, since a group must not learn of a new date from an edit.
+    """
+    kind = copies.NEWS_POST
+    about = None
+    if len(news) == 1:
+        event, about = news[0]
+        if event is Event.DONE:
+            kind = posts.CARD
+    post = posts.milestone_news(context, news)
+    key = context.app.new_ref()
+    for chat in context.store.group_chats.list_connected():
+        if chat.body_id == ASSEMBLY_ID:
+            recipient = Addressee(chat.id, context.app.default_language)
+            context.notify(recipient, post, kind=kind, key=key, about=about)
 
 
 def _post_missing(context: Context, record: Record, *, send_at: datetime) -> None:

@@ -11,11 +11,13 @@ reported; a milestone stays open until staff or a decision close it.
 * `coming`: the next milestones on the start page.
 * `news`, `notices`: the job that tells people what has changed, and its messages.
 * `lifecycle`: publishing, closing and reopening, which minutes and decisions also do.
+* `template`, `past_events`: the template's milestones, tied to the real meetings and ballots.
 * `services`, `handlers`: what users do, and the routes.
 
 People are told of differences, not of events. An item stores what they last heard of it, and a job
-sends whatever has changed since. A day's changes to milestones thus make one message, and a change
-that was undone makes none.
+sends whatever has changed since. A day's news and reminders of milestones thus make one message,
+and a change that was undone makes none. Everybody and the group hear that a milestone is near or
+reached; reminders, new dates and missed ones go to its owner, or to staff.
 
 The assembly imports this package, and not the other way round. Giving action items under an agenda
 item is therefore in `bot.features.assembly.action_items`.

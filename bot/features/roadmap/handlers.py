@@ -18,6 +18,7 @@ from bot.features.roadmap import (
     policies,
     rules,
     services,
+    template,
     views,
 )
 from bot.features.roadmap.callbacks import Place
@@ -111,6 +112,7 @@ ACTION_ITEM = RecordType[ActionItem](
     responding=Responding(
         answered_label="reports",
         entry_button=views.entry_button,
+        has_own_reminders=lambda item: item.is_milestone,
         filing=Filing(services.list_filing_options, services.file_reply),
     ),
 )
@@ -181,9 +183,9 @@ def show_roadmap(request: Request) -> Screen:
 def _empty_callout(*, is_staff: bool) -> Callout:
     if not is_staff:
         return Callout("neutral", Text("roadmap-empty"), text=Text("roadmap-empty-for-members"))
-    template = Button(Text("roadmap-template"), callbacks.ApplyTemplate()).as_primary()
+    start = Button(Text("roadmap-template"), callbacks.ApplyTemplate()).as_primary()
     text = Text("roadmap-empty-for-staff")
-    return Callout("neutral", Text("roadmap-empty"), text=text, buttons=[template])
+    return Callout("neutral", Text("roadmap-empty"), text=text, buttons=[start])
 
 
 def _staff_buttons(milestones: Sequence[ActionItem]) -> list[Button]:
@@ -195,7 +197,7 @@ def _staff_buttons(milestones: Sequence[ActionItem]) -> list[Button]:
     from_template = [item for item in milestones if rules.is_from_template(item)]
     if not from_template:
         buttons.append(Button(Text("roadmap-template"), callbacks.ApplyTemplate()))
-    elif all(item.is_open for item in from_template):
+    elif rules.may_redate(from_template):
         buttons.append(Button(Text("roadmap-redate"), callbacks.ApplyTemplate()))
     buttons.append(Button(Text("roadmap-export"), DownloadExport("roadmap")).as_rare())
     return buttons
@@ -225,11 +227,11 @@ def _list_from_template(request: Request) -> list[ActionItem]:
     """Return the milestones that were made from the template.
 
     Raises:
-        Refusal: If one of them is done, since their dates are then no longer an estimate.
+        Refusal: If their dates are no longer estimates.
     """
     milestones = request.store.action_items.list_milestones()
     items = [item for item in milestones if rules.is_from_template(item)]
-    if not all(item.is_open for item in items):
+    if not rules.may_redate(items):
         raise Refusal("roadmap-has-template")
     return items
 
@@ -250,12 +252,16 @@ def _initial_template_answers(request: Request) -> Answers:
 def submit_template(request: Request, answers: Answers) -> Screen:
     """Add the template's milestones or, if they are there, count their dates from another day."""
     if items := _list_from_template(request):
-        services.redate_template(request, items, answers)
+        template.redate(request, items, answers)
     else:
-        services.apply_template(request, answers)
+        template.create_milestones(request, answers)
     milestones = request.store.action_items.list_milestones()
-    backdated_count = sum(rules.is_from_template(item) and item.is_backdated for item in milestones)
-    return show_roadmap(request).prepend(Text.of("roadmap-template-applied", past=backdated_count))
+    items = [item for item in milestones if rules.is_from_template(item)]
+    past_count = sum(item.is_open and item.is_backdated for item in items)
+    receipt = [Text.of("roadmap-template-applied", past=past_count)]
+    if done_count := sum(not item.is_open for item in items):
+        receipt.append(Text.of("roadmap-template-done", count=done_count))
+    return show_roadmap(request).prepend(*receipt)
 
 
 @routes.form(
@@ -381,7 +387,7 @@ def set_done(request: Request, action_item: ActionItem, enabled: int, place: Pla
     else:
         lifecycle.reopen(request, action_item)
     item = ACTION_ITEM.get(request, action_item.id)
-    if item.state is State.DONE and item.is_milestone and not item.is_backdated:
+    if item.state is State.DONE and item.is_milestone and not rules.is_history(item):
         receipt = [Text("action-will-be-announced")]
     else:
         receipt = [Text("record-saved")]

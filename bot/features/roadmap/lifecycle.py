@@ -3,19 +3,17 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import date, datetime, time
+from datetime import date, datetime
 
-from bot.features.roadmap import news
+from bot.features.roadmap import news, rules
 from bot.features.roadmap.models import ActionItem, State
 from bot.framework.records import responses
 from bot.framework.records.models import Subject
 from bot.framework.request import Context
 
-END_OF_DAY = time(23, 59)
-
 
 def deadline(context: Context, item: ActionItem) -> datetime:
-    return datetime.combine(item.due, END_OF_DAY, context.app.zone)
+    return rules.deadline(item, context.app.zone)
 
 
 def save(context: Context, item: ActionItem, *, is_new: bool = False) -> ActionItem:

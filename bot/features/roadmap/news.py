@@ -1,14 +1,16 @@
 """Tells people what has happened to action items, in one message for all of them.
 
 Each item remembers what was last told of it, and a job sends the difference: for milestones on
-the next working morning, for other items once the editor has had time to correct them.
+the next working morning, for other items once the editor has had time to correct them. The
+morning's message also has the reminders of milestones, so nobody gets two in a day.
 """
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from datetime import date
 from functools import cache
 
 from bot.features.roadmap import notices, rules
@@ -17,10 +19,10 @@ from bot.features.roadmap.notices import News
 from bot.features.roadmap.rules import Event
 from bot.framework.forms.questions import list_participants
 from bot.framework.messages import MessageKind
-from bot.framework.records import copies
+from bot.framework.records import copies, responses
 from bot.framework.records.models import CORRECTION_WINDOW, Action, Audience, Subject
 from bot.framework.request import Context, JobContext, Notification
-from bot.framework.screen import Heading, Screen, Text, screen
+from bot.framework.screen import Capitalised, Heading, Screen, Text, screen
 from bot.lib.work_calendar import QUIET_HOURS_END
 
 JOB = "notify of action items"
@@ -33,6 +35,9 @@ NEWS = MessageKind("roadmap news", is_bulk=True, keeps_old_values=True)
 WITHDRAWN = MessageKind("action item withdrawn", is_bulk=True)
 ROADMAP = Subject("roadmap", 0)
 """The subject of a message about several items, which deleting one of them must not recall."""
+
+_CAUSED_BY_TIME = {Event.SOON, Event.REMINDER, Event.OVERDUE}
+"""These are no echo of an edit, so the last editor hears of them too."""
 
 
 def list_owner_ids(context: Context, item: ActionItem) -> list[int]:
@@ -75,65 +80,122 @@ def _schedule_morning(context: Context) -> None:
 
 def tell(job: JobContext) -> None:
     """Send each person one message, and come back every morning while a milestone is ahead."""
+    calendar = job.app.calendar
+    if calendar.is_quiet(job.now):  # after downtime; the news may still change before morning
+        job.store.jobs.schedule(JOB, job.key, calendar.next_sending_time(job.now))
+        return
+
     is_morning = job.key == MILESTONES
     candidates = job.store.action_items.list_to_tell()
     items = [item for item in candidates if item.is_milestone == is_morning]
-    news_by_person = _collect_news(job, items)
-
-    @cache  # most people get the same news
-    def build_message(news: News) -> Screen:
-        return _build_message(job, news)
-
-    key = job.app.new_ref()
-    send_at = job.app.calendar.next_sending_time(job.now)
-    notifications = []
-    for person in job.store.copies.list_addressees(Audience(person_ids=list(news_by_person))):
-        news = tuple(news_by_person[person.person_id])
-        _event, first_item = news[0]
-        about = first_item if len(news) == 1 else ROADMAP
-        notifications.append(
-            Notification(person, build_message(news), NEWS, key, not_before=send_at, about=about)
-        )
-    job.notify_each(notifications)
+    public_news = _collect_public_news(job, items)
+    _send(job, _collect_news(job, items, public_news))
+    if public_news:
+        for post in job.app.features.on_milestone_news:
+            post(job, public_news)
     _mark_notified(job, items)
 
     if is_morning and any(item.is_open and item.due >= job.today for item in items):
         _schedule_morning(job)
 
 
-def _collect_news(
-    context: Context, items: Sequence[ActionItem]
-) -> dict[int, list[tuple[Event, ActionItem]]]:
-    """Return {person id: what is new to them}, with at most one event for each item."""
+def _send(context: Context, news_by_person: Mapping[int, News]) -> None:
+    @cache  # most people get the same news
+    def build_message(news: News) -> Screen:
+        return _build_message(context, news)
 
-    @cache
-    def list_everybody() -> set[int]:
-        member_ids = _list_people_ids(context, list(list_participants(context)))
-        return member_ids.union(context.store.organisers.list_ids())
+    key = context.app.new_ref()
+    notifications = []
+    for person in context.store.copies.list_addressees(Audience(person_ids=list(news_by_person))):
+        news = news_by_person[person.person_id]
+        _event, first_item = news[0]
+        about = first_item if len(news) == 1 else ROADMAP
+        notifications.append(Notification(person, build_message(news), NEWS, key, about=about))
+    context.notify_each(notifications)
 
-    news = defaultdict(list)
+
+def _news_day(context: Context, item: ActionItem) -> date:
+    next_working_day = context.app.calendar.add_working_days(context.today, 1)
+    return rules.news_day(item, context.today, next_working_day)
+
+
+def _collect_public_news(context: Context, items: Sequence[ActionItem]) -> News:
+    news = []
     for item in items:
-        event = rules.find_event(item, context.today)
-        events_by_person = {}
-        if event and rules.is_news_for_everybody(item, event):
-            events_by_person = dict.fromkeys(list_everybody(), event)
-        elif event is Event.OVERDUE:
-            events_by_person = dict.fromkeys(context.store.organisers.list_ids(), event)
-            events_by_person |= _for_assignees(context, item, event)
-        elif event is Event.DONE and item.notified_stage is Stage.REPORTED:
-            events_by_person = dict.fromkeys(context.store.organisers.list_ids(), event)
-        elif event and item.is_assignee_notified:
-            events_by_person = _for_assignees(context, item, event)
+        if event := rules.find_public_event(item, _news_day(context, item)):
+            news.append((event, item))
+    return tuple(news)
 
+
+def _collect_news(
+    job: JobContext, items: Sequence[ActionItem], public_news: News
+) -> dict[int, News]:
+    """Return {person id: what is new to them}, with at most one event for each item."""
+    public_events = {item.id: event for event, item in public_news}
+    everybody = set()
+    if public_news:
+        everybody = _list_people_ids(job, list(list_participants(job)))
+        everybody.update(job.store.organisers.list_ids())
+
+    news: dict[int, News] = defaultdict(tuple)
+    for item in items:
+        # Where somebody is told of an item for several reasons, the later one replaces the earlier.
+        layers = []
+        if _is_reminder_due(job, item):
+            layers.append(_for_owner_or_staff(job, item, Event.REMINDER))
+        if item.id in public_events:
+            layers.append(dict.fromkeys(everybody, public_events[item.id]))
+        layers.append(_find_private_events(job, item))
         awaits_report = item.is_open and not item.is_backdated and not item.is_reported
         if awaits_report and not item.is_assignee_notified:
-            events_by_person |= dict.fromkeys(_list_assignee_ids(context, item), Event.ASSIGNED)
+            layers.append(dict.fromkeys(_list_assignee_ids(job, item), Event.ASSIGNED))
 
-        for person_id, person_event in events_by_person.items():
-            is_caused_by_time = person_event in {Event.SOON, Event.OVERDUE}
-            if person_id != item.changed_by or is_caused_by_time:
-                news[person_id].append((person_event, item))
+        events_by_person = {}
+        for layer in layers:
+            for person_id, event in layer.items():
+                if person_id != item.changed_by or event in _CAUSED_BY_TIME:
+                    events_by_person[person_id] = event
+        for person_id, event in events_by_person.items():
+            news[person_id] += ((event, item),)
     return news
+
+
+def _is_reminder_due(job: JobContext, item: ActionItem) -> bool:
+    """Return whether a milestone's reminder falls on this morning, or was missed in downtime."""
+    if not item.is_milestone or item.stage(job.today) not in {Stage.PLANNED, Stage.SOON}:
+        return False
+    times = responses.reminder_times(job, rules.deadline(item, job.app.zone)).values()
+    return any(job.due_at <= at <= job.now for at in times)
+
+
+def _find_private_events(context: Context, item: ActionItem) -> dict[int, Event]:
+    """Return {person id: event} for what only an item's owner or the staff hear."""
+    day = _news_day(context, item)
+    event = rules.find_event(item, day)
+    if event is None or event is rules.find_public_event(item, day):
+        return {}
+    if event is Event.OVERDUE:
+        for_staff = dict.fromkeys(context.store.organisers.list_ids(), event)
+        return for_staff | _for_owner_or_staff(context, item, event)
+    if event is Event.DONE and item.notified_stage is Stage.REPORTED:
+        return dict.fromkeys(context.store.organisers.list_ids(), event)
+    if not item.is_assignee_notified:
+        return {}
+    if event is Event.MOVED:
+        return _for_owner_or_staff(context, item, event)
+    return _for_assignees(context, item, event)
+
+
+def _for_owner_or_staff(context: Context, item: ActionItem, event: Event) -> dict[int, Event]:
+    """Return {person id: event} for the owner or, if no message can reach one, for the staff."""
+    events = _for_assignees(context, item, event)
+    if item.is_for_everybody:
+        return events
+    if not item.has_owner_left:
+        for person_id in events:
+            if context.store.people.is_reachable(person_id, context.app.channels):
+                return events
+    return dict.fromkeys(context.store.organisers.list_ids(), event)
 
 
 def _for_assignees(context: Context, item: ActionItem, event: Event) -> dict[int, Event]:
@@ -143,8 +205,8 @@ def _for_assignees(context: Context, item: ActionItem, event: Event) -> dict[int
     """
     if not item.is_for_everybody or event is Event.CANCELLED:
         return dict.fromkeys(_list_assignee_ids(context, item), event)
-    responses = context.store.responses.list_for(Subject.of(item))
-    reported_ids = {response.organisation_id for response in responses if response.answered_at}
+    asked = responses.list_for(context, item)
+    reported_ids = {response.organisation_id for response in asked if response.answered_at}
     owner_ids = list_owner_ids(context, item)
     owing_ids = [owner_id for owner_id in owner_ids if owner_id not in reported_ids]
     if event is Event.DONE:
@@ -170,12 +232,11 @@ def _mark_notified(context: Context, items: Sequence[ActionItem]) -> None:
         notified = replace(
             item,
             is_assignee_notified=not item.is_backdated,
-            notified_stage=item.stage(context.today),
+            notified_stage=item.stage(_news_day(context, item)),
             notified_due=item.due,
         )
         if notified != item:
             context.store.action_items.update(notified)
-            copies.schedule_posts(context, notified)
 
 
 def take_for_minutes(context: Context, meeting_id: int) -> dict[int, Text]:
@@ -213,16 +274,16 @@ def tell_withdrawn(context: Context, item: ActionItem, *, is_deleted: bool) -> N
     if not (item.is_open and item.is_assignee_notified):
         return
     if is_deleted:
-        title = Text("news-deleted-title")
+        heading = Heading(Text("news-deleted-title"))
         text = Text.of("news-deleted", due=item.notified_due)
     else:
-        title = Text.of("news-reassigned-title", text=item.text)
+        heading = Heading(Capitalised(item.text), eyebrow=Text("news-reassigned-title"))
         text = Text("news-reassigned")
     about = ROADMAP if is_deleted else item
     assignees = Audience(person_ids=_list_assignee_ids(context, item))
     context.notify_all(
         context.store.copies.list_addressees(assignees),
-        screen(Heading(title), text),
+        screen(heading, text),
         kind=WITHDRAWN,
         key=context.app.new_ref(),
         about=about,

@@ -1,18 +1,34 @@
 """The messages that tell what has happened to milestones and action items.
 
-They name no person, so that erasing a person need not find them.
+They name no person, so that erasing a person need not find them. The functions that a group's post
+shares with them name no organisation either.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from datetime import date
+from functools import partial
 
-from bot.features.roadmap import callbacks, rules
+from bot.features.roadmap import callbacks, past_events, rules
 from bot.features.roadmap.models import ActionItem, Stage
 from bot.features.roadmap.rules import Event
-from bot.features.roadmap.views import assignee_on_paper
+from bot.features.roadmap.views import assignee_on_paper, phase_text, report_excerpt
 from bot.framework.request import Context
-from bot.framework.screen import Block, Button, Heading, Icon, Meta, Screen, Text, lines, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Capitalised,
+    Facts,
+    Heading,
+    Row,
+    Screen,
+    Table,
+    Text,
+    Value,
+    lines,
+    screen,
+)
 
 News = tuple[tuple[Event, ActionItem], ...]
 """What one person is told in one message."""
@@ -25,6 +41,7 @@ _MILESTONE_HEADING_KEYS = {
     Event.MOVED: "news-milestone-moved",
     Event.OVERDUE: "news-milestone-overdue",
     Event.SOON: "news-milestone-soon",
+    Event.REMINDER: "news-milestone-reminder",
 }
 """CLOSED is missing: everybody hears that a milestone is DONE."""
 
@@ -36,33 +53,73 @@ _ACTION_HEADING_KEYS = {
     Event.CANCELLED: "news-action-cancelled",
     Event.MOVED: "news-action-moved",
 }
-"""Other items are never announced as SOON or OVERDUE: their owners have reminders."""
+"""Other items are never SOON or OVERDUE: the framework reminds their owners."""
+
+_MILESTONE_SENTENCE_KEYS = {
+    Event.ASSIGNED: "news-says-assigned",
+    Event.DONE: "news-says-done",
+    Event.REOPENED: "news-says-reopened",
+    Event.CANCELLED: "news-says-cancelled",
+    Event.MOVED: "news-says-moved",
+    Event.OVERDUE: "news-says-overdue",
+    Event.SOON: "news-says-soon",
+    Event.REMINDER: "news-says-reminder",
+}
+
+_ACTION_SENTENCE_KEYS = {
+    Event.ASSIGNED: "news-says-assigned",
+    Event.DONE: "news-says-action-done",
+    Event.CLOSED: "news-says-cancelled",
+    Event.REOPENED: "news-says-reopened",
+    Event.CANCELLED: "news-says-cancelled",
+    Event.MOVED: "news-says-moved",
+}
 
 
 def paragraph(event: Event, items: Sequence[ActionItem]) -> Text:
     """Return a heading for the event and a line for each item, of which there is at least one."""
-    return Text.of("news-paragraph", heading=_heading(event, items), lines=_list(event, items))
+    item_lines = []
+    for item in items:
+        item_lines.append(Text.of("news-line", text=item.text, details=_details(event, item)))
+    return Text.of("news-paragraph", heading=caption(event, items), lines=lines(*item_lines))
 
 
-def _heading(event: Event, items: Sequence[ActionItem]) -> Text:
+def caption(event: Event, items: Sequence[ActionItem]) -> Text:
+    """Say what has happened to these items, such as "Milestones reached"."""
     keys = _MILESTONE_HEADING_KEYS if items[0].is_milestone else _ACTION_HEADING_KEYS
     return Text.of(keys[event], count=len(items))
 
 
-def _list(event: Event, items: Sequence[ActionItem]) -> Text:
-    item_lines = []
-    for item in items:
-        item_lines.append(Text.of("news-line", text=item.text, details=_details(event, item)))
-        if event is Event.DONE and item.is_milestone and item.result:
-            item_lines.append(Text.of("news-result", result=item.result))
-    return lines(*item_lines)
+def _sentence(event: Event, items: Sequence[ActionItem]) -> Text:
+    keys = _MILESTONE_SENTENCE_KEYS if items[0].is_milestone else _ACTION_SENTENCE_KEYS
+    return Text.of(keys[event], count=len(items))
 
 
 def _details(event: Event, item: ActionItem) -> Text:
-    """Say whose an item is and when it is due. A missed date is not repeated once it is moved."""
-    if event is Event.MOVED and item.notified_stage is not Stage.OVERDUE:
+    """Say whose an item is and when it is due."""
+    if _names_old_date(event, item):
         return Text.of("news-moved", old=item.notified_due, due=item.due)
     return Text.of("news-details", event=str(event), due=item.due, who=assignee_on_paper(item))
+
+
+def _names_old_date(event: Event, item: ActionItem) -> bool:
+    """Return whether the date has changed. A missed one is not repeated once it is moved."""
+    return event is Event.MOVED and item.notified_stage is not Stage.OVERDUE
+
+
+def _is_reopened_in_public(event: Event, item: ActionItem) -> bool:
+    """Return whether everybody reads of it. They get no date, which may be new or missed."""
+    return event is Event.REOPENED and item.is_milestone and item.notified_stage is Stage.DONE
+
+
+def group_by_event(news: News) -> dict[Event, list[ActionItem]]:
+    """Return the items of each event that occurs, in the order of `Event`."""
+    items_by_event = {}
+    for event in Event:
+        items = [item for item_event, item in news if item_event is event]
+        if items:
+            items_by_event[event] = items
+    return items_by_event
 
 
 def news_notice(context: Context, news: News, reasons: Sequence[Text]) -> Screen:
@@ -72,49 +129,106 @@ def news_notice(context: Context, news: News, reasons: Sequence[Text]) -> Screen
         blocks = _describe_one(context, event, item)
         button = Button(Text("record-open"), callbacks.ShowActionItem(item.id))
     else:
-        blocks = _describe_several(news)
+        blocks = _describe_several(context, news)
         button = Button(Text("roadmap-show"), callbacks.ShowRoadmap())
-    return screen(*blocks, *reasons, _describe_next(context, news), buttons=[button])
+    following = describe_next(context, news)
+    return screen(*blocks, *reasons, following, buttons=[button.as_primary()])
 
 
 def _describe_one(context: Context, event: Event, item: ActionItem) -> list[Block]:
-    title = Text.of("news-title", heading=_heading(event, [item]), text=item.text)
-    blocks: list[Block] = [Heading(title, meta=[Meta(Icon.MILESTONE, _details(event, item))])]
-    if event is Event.DONE and item.is_milestone:
-        if item.result:
-            blocks.append(Text.of("news-result", result=item.result))
-        if item.decision_id:
-            decision = context.app.features.citations["decision"](context, item.decision_id)
-            blocks.append(Text.of("action-done-by-decision", citation=decision.title))
-    elif event in {Event.ASSIGNED, Event.SOON} and item.result:
-        blocks.append(Text.of("news-expected", result=item.result))
-    return blocks
+    facts: dict[str, Value] = {}
+    if event is Event.DONE:
+        facts["news-fact-result"] = describe_result(context, item)
+        facts["news-fact-report"] = _quote_report(context, item)
+        facts["label-action_done_on"] = item.done_on
+    elif event is Event.MOVED:
+        facts["news-fact-new-due"] = item.due
+    elif not _is_reopened_in_public(event, item):
+        facts["label-action_due"] = item.due
+    if _names_old_date(event, item):
+        facts["news-fact-old-due"] = item.notified_due
+    facts["news-fact-project"] = item.project
+    facts["news-fact-owner"] = assignee_on_paper(item)
+    if event in {Event.ASSIGNED, Event.SOON, Event.REMINDER}:
+        facts["action-expected"] = item.result
+    heading = Heading(Capitalised(item.text), eyebrow=caption(event, [item]))
+    return [heading, _sentence(event, [item]), Facts(facts)]
 
 
-def _describe_several(news: News) -> list[Block]:
-    """Return a paragraph for each kind of event. If there is only one kind, it is the title."""
-    items_by_event = {}
-    for event in Event:
-        items = [item for item_event, item in news if item_event is event]
-        if items:
-            items_by_event[event] = items
+def _describe_several(context: Context, news: News) -> list[Block]:
+    """Return a list for each kind of event. If there is only one kind, it is the title."""
+    items_by_event = group_by_event(news)
+    kind = Text("menu-roadmap")
     if len(items_by_event) == 1:
         event, items = items_by_event.popitem()
-        return [Heading(_heading(event, items)), _list(event, items)]
-    blocks: list[Block] = [Heading(Text("news-several"))]
+        table = Table(items, partial(_to_row, context, event))
+        return [Heading(caption(event, items), eyebrow=kind), _sentence(event, items), table]
+    blocks: list[Block] = [Heading(Text("news-several")), Text("news-says-several")]
     for event, items in items_by_event.items():
-        blocks.append(paragraph(event, items))
+        to_row = partial(_to_row, context, event)
+        blocks.append(Table(items, to_row, caption=caption(event, items)))
     return blocks
 
 
-def _describe_next(context: Context, news: News) -> Text | None:
-    """Name the milestone that follows those which were reached, if there are both."""
+def _to_row(context: Context, event: Event, item: ActionItem) -> Row:
+    details: list[Value] = []
+    if item.project_id:
+        details.append(phase_text(item))
+    if event is Event.DONE:
+        result = describe_result(context, item) or _quote_report(context, item)
+        if result:
+            details.append(Text.of("news-result", result=result))
+    if not _is_reopened_in_public(event, item):
+        details.append(_details(event, item))
+    return Row(Capitalised(item.text), details)
+
+
+def describe_result(context: Context, item: ActionItem) -> Text | None:
+    """Say what a milestone that is reached has brought; None if nothing is known.
+
+    That is the decision that completed it, the meeting that it stood for, or else the result that
+    staff described.
+    """
+    if not item.is_milestone:
+        return None
+    if item.decision_id:
+        decision = context.app.features.citations["decision"](context, item.decision_id)
+        [words] = decision.details
+        return Text.of("news-decided", words=words, citation=decision.title)
+    if item.code == rules.ASSEMBLY_CODE and item.done_on:
+        attended_count = past_events.count_attendance(context, item.done_on)
+        if attended_count:
+            return Text.of("news-assembly-held", count=attended_count)
+    if item.result:
+        return Text.of("as-is", text=item.result)
+    return None
+
+
+def _quote_report(context: Context, item: ActionItem) -> str | None:
+    """Return the start of the latest report on a milestone, if all members may read it."""
+    if not item.is_milestone or item.is_for_everybody or item.decision_id:
+        return None
+    for report in context.store.action_items.list_reports(item.id):
+        if report.organisation_id == item.organisation_id:
+            return report_excerpt(report) or None
+    return None
+
+
+def describe_next(context: Context, news: News, clean: Callable[[str], str] = str) -> Text | None:
+    """Name the milestone that follows those which were reached, or say that none is left.
+
+    Args:
+        clean: Takes out of its typed text what the readers must not see.
+    """
     reached = [item for event, item in news if event is Event.DONE and item.is_milestone]
     if not reached:
         return None
     milestones = context.store.action_items.list_milestones()
-    following = rules.find_next(reached[-1], milestones, context.today)
-    if following is None:
-        return None
-    who = assignee_on_paper(following)
-    return Text.of("news-next", text=following.text, due=following.due, who=who)
+    if following := rules.find_next(reached[-1], milestones, context.today):
+        return Text.of("news-next", text=clean(following.text), due=following.due)
+    # Only late ones can be left. Their dates would say so.
+    if following := rules.find_next(reached[-1], milestones, date.min):
+        return Text.of("news-next-undated", text=clean(following.text))
+    if reached[-1].project_id:
+        return Text("news-last-of-project")
+    return Text("news-last")

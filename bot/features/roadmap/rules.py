@@ -4,21 +4,24 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from datetime import date, timedelta
+from datetime import date, datetime, time, timedelta, tzinfo
 from enum import StrEnum
 from itertools import chain
 from math import ceil
 
-from bot.features.roadmap.models import ActionItem, Phase, Stage
+from bot.features.roadmap.models import SOON, ActionItem, Phase, Stage
 from bot.lib.vocabulary.meetings import MILESTONE_CODES_BY_DOCUMENT_TITLE
 from bot.lib.work_calendar import WorkCalendar
 
+END_OF_DAY = time(23, 59)
 DEFAULT_DURATION = timedelta(days=14)
 """The length of a bar in the timeline if no earlier item shows when the work begins."""
 LONG_CLOSED_AFTER = timedelta(days=365)
 """How long after its date a closed item keeps its place in its phase."""
+MIN_WARNING = timedelta(days=3)
+"""The least warning of a milestone that is worth waiting for until after the days off."""
 
 ASSEMBLY_CODE = "assembly"
 LEGAL_FORM_CODE = "legal_form"
@@ -73,6 +76,59 @@ def template_due_date(entry: TemplateEntry, assembly_date: date, calendar: WorkC
     return calendar.working_day_on_or_before(day)
 
 
+PREPARATION_CODES = ("founding_decision", "initiative_group", "register")
+"""The steps that come before any meeting or ballot."""
+_EARLIER_CODES = {
+    "charter": (*PREPARATION_CODES, LEGAL_FORM_CODE),
+    "programme": (*PREPARATION_CODES, "draft_programme"),
+}
+"""The steps without which another cannot have happened. Any other needs only the preparation."""
+
+
+@dataclass(frozen=True)
+class StepDate:
+    """When a step of the template is due, or took place."""
+
+    day: date
+    is_done: bool = False
+    decision_id: int | None = None
+    """The decision that completed it."""
+
+
+def plan_template(
+    assembly_date: date, known: Mapping[str, StepDate], today: date, calendar: WorkCalendar
+) -> dict[str, StepDate]:
+    """Return the date of every step of the template, by its code.
+
+    Args:
+        known: The steps that have happened, or for which a meeting or ballot is under way. What
+            must have come before them counts as done, on its estimated day or else on theirs.
+    """
+    steps = {}
+    for entry in TEMPLATE:
+        steps[entry.code] = StepDate(template_due_date(entry, assembly_date, calendar))
+    for code, step in known.items():
+        for earlier_code in _EARLIER_CODES.get(code, PREPARATION_CODES):
+            estimate = steps[earlier_code].day
+            if step.is_done or estimate < today:
+                steps[earlier_code] = StepDate(min(estimate, step.day), is_done=True)
+    return steps | dict(known)
+
+
+def may_redate(items: Sequence[ActionItem]) -> bool:
+    """Return whether the template's dates are still estimates.
+
+    They are, unless a decision or a person has closed one of these milestones, or a meeting since.
+    """
+    for item in items:
+        if item.is_open:
+            continue
+        was_done_at_start = item.is_backdated and item.done_on == item.due
+        if item.decision_id or item.changed_by or not was_done_at_start:
+            return False
+    return True
+
+
 def is_from_template(item: ActionItem) -> bool:
     return any(entry.code == item.code for entry in TEMPLATE)
 
@@ -83,6 +139,10 @@ def find_document_code(title: str) -> str | None:
         if re.match(pattern, title.casefold()):
             return code
     return None
+
+
+def deadline(item: ActionItem, zone: tzinfo) -> datetime:
+    return datetime.combine(item.due, END_OF_DAY, zone)
 
 
 def by_urgency(items: Sequence[ActionItem]) -> list[ActionItem]:
@@ -172,6 +232,32 @@ class Event(StrEnum):
     MOVED = "moved"
     OVERDUE = "overdue"
     SOON = "soon"
+    REMINDER = "reminder"
+    """A milestone's date is days away. It follows from the calendar, not from a difference."""
+
+
+def is_history(item: ActionItem) -> bool:
+    """Return whether an item only records the past, so that nobody is told of it.
+
+    A milestone that was entered after its date is news after all once a decision completes it, or
+    if it is reached when staff have had a week to tick off what had happened before.
+    """
+    if item.is_milestone and item.done_on and item.published_on:
+        is_reached_later = item.done_on > item.published_on + SOON
+        if item.decision_id or is_reached_later:
+            return False
+    return item.is_backdated
+
+
+def news_day(item: ActionItem, today: date, next_working_day: date) -> date:
+    """Return the day as of which an item is told: today, unless long holidays are ahead.
+
+    A milestone that is due right after them is announced before them, more than a week ahead.
+    """
+    is_next_chance_too_late = next_working_day > item.due - MIN_WARNING
+    if item.is_milestone and is_next_chance_too_late:
+        return max(today, item.due - SOON)
+    return today
 
 
 def find_event(item: ActionItem, today: date) -> Event | None:
@@ -181,7 +267,7 @@ def find_event(item: ActionItem, today: date) -> Event | None:
     """
     stage = item.stage(today)
     notified_stage = item.notified_stage
-    if item.is_backdated or notified_stage is None or stage is Stage.REPORTED:
+    if is_history(item) or notified_stage is None or stage is Stage.REPORTED:
         return None
     if not item.is_open:
         return None if stage is notified_stage else Event(stage)
@@ -194,17 +280,23 @@ def find_event(item: ActionItem, today: date) -> Event | None:
     return None
 
 
-def is_news_for_everybody(item: ActionItem, event: Event) -> bool:
-    """Return whether all participants hear of an event, and not only the item's assignees.
+def find_public_event(item: ActionItem, today: date) -> Event | None:
+    """Return what all participants and the group hear of an item, besides its owner.
 
-    They hear that any milestone is due soon, is reached, or was not reached after all, and that one
-    of the cluster's own has a new date. They never hear that one is late.
+    They hear that a milestone is due within a week, is reached, or was not reached after all. They
+    never hear that it is late or has a new date. One that is put off by more than a week is
+    announced again when its week comes.
     """
-    if event is Event.REOPENED:
-        return item.is_milestone and item.notified_stage is Stage.DONE
-    if event is Event.MOVED:
-        return item.phase is not None
-    return item.is_milestone and event in {Event.SOON, Event.DONE}
+    event = find_event(item, today)
+    if event is None or not item.is_milestone:
+        return None
+    if event is Event.DONE:
+        return event
+    if event is Event.REOPENED and item.notified_stage is Stage.DONE:
+        return event
+    if item.stage(today) is Stage.SOON and item.notified_stage is Stage.PLANNED:
+        return Event.SOON
+    return None
 
 
 def stage_to_remember(item: ActionItem, today: date) -> Stage:

@@ -1,10 +1,8 @@
-"""Adding, changing and reporting on action items. The framework sends the reminders."""
+"""Adding, changing and reporting on action items. `news` tells people of it."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import replace
-from datetime import date
 
 from bot.features.roadmap import forms, lifecycle, news, rules
 from bot.features.roadmap.models import ActionItem, Report, Stage, State
@@ -17,24 +15,6 @@ from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Screen, Text
 from bot.lib.refusal import Refusal
-
-_TEMPLATE_TEXT_KEYS = {
-    "founding_decision": ("template-founding_decision", "template-result-founding_decision"),
-    "initiative_group": ("template-initiative_group", "template-result-initiative_group"),
-    "register": ("template-register", "template-result-register"),
-    "assembly": ("template-assembly", "template-result-assembly"),
-    "legal_form": ("template-legal_form", "template-result-legal_form"),
-    "cluster_map": ("template-cluster_map", "template-result-cluster_map"),
-    "project_selection": ("template-project_selection", "template-result-project_selection"),
-    "draft_programme": ("template-draft_programme", "template-result-draft_programme"),
-    "charter": ("template-charter", "template-result-charter"),
-    "agreement": ("template-agreement", "template-result-agreement"),
-    "founding_meeting": ("template-founding_meeting", "template-result-founding_meeting"),
-    "registration": ("template-registration", "template-result-registration"),
-    "programme": ("template-programme", "template-result-programme"),
-    "official_status": ("template-official_status", "template-result-official_status"),
-}
-"""The text and the expected result of each entry of `rules.TEMPLATE`, by its code."""
 
 
 def create(request: Request, item: ActionItem, *, is_published: bool = True) -> Screen:
@@ -51,40 +31,6 @@ def create(request: Request, item: ActionItem, *, is_published: bool = True) -> 
     item_id = request.store.action_items.add(item)
     item = lifecycle.save(request, replace(item, id=item_id), is_new=True)
     return editing.created(request, type_of(request, item), item.id)
-
-
-def apply_template(request: Request, answers: Answers) -> None:
-    """Add the template's milestones, all open and worded in the cluster's language."""
-    day = date.fromisoformat(answers[forms.ASSEMBLY_DATE])
-    translate = request.app.in_default_language
-    for entry in rules.TEMPLATE:
-        text_key, result_key = _TEMPLATE_TEXT_KEYS[entry.code]
-        owner = answers.get(forms.TEMPLATE_OWNERS[entry.role])
-        owner_id = int(owner) if owner else None
-        milestone = ActionItem(
-            text=translate(Text(text_key)),
-            result=translate(Text(result_key)),
-            due=rules.template_due_date(entry, day, request.app.calendar),
-            organisation_id=owner_id,
-            phase=entry.phase,
-            code=entry.code,
-        )
-        create(request, milestone)
-
-
-def redate_template(request: Request, items: Sequence[ActionItem], answers: Answers) -> None:
-    """Count the due dates of the template's milestones anew, as ordinary edits."""
-    day = date.fromisoformat(answers[forms.ASSEMBLY_DATE])
-    entries = {entry.code: entry for entry in rules.TEMPLATE}
-    for item in items:
-        due = rules.template_due_date(entries[str(item.code)], day, request.app.calendar)
-        editing.edit_record(request, item, {forms.DUE: due.isoformat()})
-        if not item.is_assignee_notified:  # nobody has heard of the old date
-            moved = request.store.action_items.get(item.id)
-            stage = rules.stage_to_remember(moved, request.today)
-            request.store.action_items.update(
-                replace(moved, notified_due=due, notified_stage=stage)
-            )
 
 
 def save_edit(request: Request, old: ActionItem, answers: Answers) -> None:
@@ -104,6 +50,9 @@ def save_edit(request: Request, old: ActionItem, answers: Answers) -> None:
     is_moved_to_past = new.due != old.due and new.stage(request.today) is Stage.OVERDUE
     if is_moved_to_past and new.notified_stage in {Stage.PLANNED, Stage.SOON}:
         new = replace(new, notified_stage=Stage.OVERDUE)  # a correction of the record is no news
+    if old.is_backdated and new.is_open and new.due != old.due:  # nobody has heard of it yet
+        stage = rules.stage_to_remember(new, request.today)
+        new = replace(new, notified_stage=stage, notified_due=new.due)
     lifecycle.save(request, new)
 
 

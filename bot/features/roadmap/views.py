@@ -149,10 +149,12 @@ def state_callout(request: Request, item: ActionItem, decision: Row | None) -> C
         return Callout("neutral", Text("action-needs-no-report"), buttons=buttons)
     if item.state is State.DONE:
         text = None
+        quote = None
         if decision:
+            [quote] = decision.details
             text = Text.of("action-done-by-decision", citation=decision.title)
             buttons.insert(0, Button(Text("action-open-decision"), decision.link))
-        return Callout("good", date_text(request, item), text=text, buttons=buttons)
+        return Callout("good", date_text(request, item), quote=quote, text=text, buttons=buttons)
     if item.is_reported:
         return Callout(
             "neutral", Text("action-is-reported"), text=Text("action-awaits-staff"), buttons=buttons
@@ -187,12 +189,15 @@ def report_title(report: Report) -> Text:
     return Text.of("report-title", name=report.organisation)
 
 
+def report_excerpt(report: Report) -> str:
+    return shorten(strip_html(report.html), MAX_EXCERPT_CHARS, placeholder="…")
+
+
 def report_table(context: Context, reports: Sequence[Report]) -> Table[Report]:
     def to_row(report: Report) -> Row:
-        excerpt = shorten(strip_html(report.html), MAX_EXCERPT_CHARS, placeholder="…")
         return Row(
             report_title(report),
-            [excerpt or None],
+            [report_excerpt(report) or None],
             callbacks.ShowReport(report.id),
             lead=Avatar(report.organisation, is_organisation=True),
             status=short_day(context, local_day(context, report.at)),

@@ -50,6 +50,8 @@ CHANGED = MessageKind(
     keeps_old_values=True,
 )
 RECALLED = MessageKind("notice recalled", is_bulk=True)
+NEWS_POST = MessageKind("group news", is_bulk=True, keeps_old_values=True)
+"""A post that says what was so on its day. It is never edited, and goes only with its record."""
 
 
 def list_addressees(context: Context, record: Record) -> dict[int, Addressee]:
@@ -234,7 +236,7 @@ def schedule_posts(context: Context, record: Record) -> None:
 
 def update_posts(context: Context, record: Record) -> None:
     """Do what `update_copies` does, for the group chats alone."""
-    posts = list_posts(context, record)
+    posts = [post for post in list_posts(context, record) if post.kind != NEWS_POST.name]
     being_sent = _update(context, record, posts, partial(_build_post, context, record))
     if being_sent:
         later = context.now + timedelta(seconds=POST_DELAY_SECONDS)
@@ -296,6 +298,8 @@ def _update_copies_of_existing(
     parse = cache(_parse)
 
     def may_need_change(copy: Copy) -> bool:
+        if copy.kind == NEWS_POST.name:
+            return False
         if copy.is_group or copy.kind == NOTICE.name or copy.person_id in dropped_ids:
             return True
         return not listed_files.issuperset(parse(copy.body).files)

@@ -138,6 +138,8 @@ class Responding(Generic[R]):
     """Lets staff file an item of the inbox as an answer to the record."""
     reminder_part: Callable[[Context, R], Screen] = lambda _context, _record: Screen(())
     """Returns the blocks and buttons that a reminder has besides those of the notice."""
+    has_own_reminders: Callable[[R], bool] = lambda _record: False
+    """Whether its feature sends the automatic reminders itself, to join them with other news."""
 
 
 @dataclass(frozen=True, kw_only=True)

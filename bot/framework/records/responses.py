@@ -251,6 +251,8 @@ def remind(job: JobContext) -> None:
     missing = _missing(job.store.responses.list_for(subject))
     if not missing or missing[0].due_at <= job.now:
         return
+    if type_of(job, subject).responding.has_own_reminders(access.load(job, subject)):
+        return
     due_at = missing[0].due_at
     passed = [name for name, at in reminder_times(job, due_at).items() if at <= job.now]
     if passed:

@@ -37,7 +37,13 @@ _ARROW_LENGTH = 14
 _INK = "#1b2430"
 _GREY = "#55606e"
 _GRID = "#dde2e8"
-_COLOURS = {"accent": "#2274ae", "muted": "#98a8b8", "good": "#2e8555", "bad": "#c43d32"}
+_COLOURS = {
+    "accent": "#2274ae",
+    "muted": "#98a8b8",
+    "good": "#2e8555",
+    "warning": "#b77c10",
+    "bad": "#c43d32",
+}
 
 
 def build_png(chart: Chart[str]) -> bytes:

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from bot.features.roadmap import lifecycle
 from bot.features.roadmap import services as roadmap
+from bot.features.roadmap import template
 from bot.features.roadmap.forms import ASSEMBLY_DATE
 from bot.features.roadmap.models import ActionItem, Phase
 from bot.features.roadmap.rules import TemplateRole
@@ -54,7 +54,7 @@ def plan_dates(today: date, calendar: WorkCalendar) -> DemoDates:
 
 
 def seed_roadmap(request: Request, owner_names: Sequence[str], dates: DemoDates) -> None:
-    """Apply the template, dated from the first assembly, and close its past milestones.
+    """Apply the template, dated from the first assembly, which it records as held.
 
     `owner_names` are the organisations for the template's roles. One extra milestone is overdue
     when seeding ends.
@@ -65,10 +65,7 @@ def seed_roadmap(request: Request, owner_names: Sequence[str], dates: DemoDates)
     for role, name in zip(TemplateRole, owner_names, strict=True):
         answers[f"template_{role}"] = str(ids_by_name[name])
     answers[ASSEMBLY_DATE] = dates.first_assembly.isoformat()
-    roadmap.apply_template(request, answers)
-    for item in request.store.action_items.list_milestones():
-        if item.is_backdated:
-            lifecycle.close(request, item, day=item.due)
+    template.create_milestones(request, answers)
     text, result = load_content(request.language).overdue_milestone
     extra = ActionItem(
         text=text,

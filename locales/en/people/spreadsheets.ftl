@@ -198,4 +198,5 @@ table-missing = Table not found. Choose another one.
 
 table-task = Task
 table-task-text = { $request }: “{ $title }”
+table-task-late = { $task }, overdue
 table-until = Due

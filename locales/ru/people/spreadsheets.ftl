@@ -203,4 +203,5 @@ table-missing = Такой таблицы нет. Выберите другую.
 
 table-task = Задача
 table-task-text = { $request }: «{ $title }»
+table-task-late = { $task } — срок прошёл
 table-until = Срок

@@ -207,15 +207,13 @@ async def create_assembly_roadmap(world: World) -> None:
     world.clock.current_time = novosibirsk_time("2016-07-05 13:00")
     await fill_roadmap_template(world)
     roadmap = await world.presses(users.ORGANISER, ru("form-send-roadmap_template"))
-    assert "Сроки 3 мероприятий уже прошли" in roadmap
+    assert "4 мероприятия уже позади" in roadmap
     assert "30 декабря" in await open_milestone(world, HEAD, 14)
     for number, day in ((1, "09.12.2014"), (2, "17.06.2016"), (3, "01.07.2016")):
         await open_milestone(world, users.ORGANISER, number)
-        await world.presses(users.ORGANISER, ru("action-done"))
         await edit_fields(
             world, users.ORGANISER, {ru("label-action_due"): day, ru("label-action_done_on"): day}
         )
-    await complete_milestone(world, HEAD, 4)
 
 
 async def hold_first_round(world: World) -> None:

@@ -66,7 +66,8 @@ def show_decision(request: Request, decision: Decision) -> Screen:
 
 def cite_decision(context: Context, decision_id: int) -> Row:
     decision = context.store.decisions.get(decision_id)
-    return Row(citation(context, decision), link=callbacks.ShowDecision(decision.id))
+    link = callbacks.ShowDecision(decision.id)
+    return Row(citation(context, decision), [decision_text(decision)], link)
 
 
 def _repeal_button(request: Request, decision: Decision) -> Button | None:

@@ -21,6 +21,7 @@ from bot.features.assembly.operations import meetings
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.operations.times import follow_edit
 from bot.features.people.listings.services import find_or_add_person, find_other_holder
+from bot.features.roadmap.template import follow_moved_meeting
 from bot.framework.forms.engine import Answers
 from bot.framework.messages import MessageKind
 from bot.framework.records import copies, editing, responses
@@ -128,6 +129,7 @@ def save_edit(request: Request, old: Meeting, answers: Answers) -> None:
     is_postponed = meeting.starts_at != old.starts_at and meeting.ends_at > request.now
     if not has_begun and (is_postponed or meeting.body_id != old.body_id):
         meeting = replace(meeting, closed_at=None, quorum=None)
+    follow_moved_meeting(request, old, meeting)
     _save(request, meeting, answers, old=old)
 
 

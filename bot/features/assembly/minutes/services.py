@@ -16,6 +16,7 @@ from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.roadmap import lifecycle as action_items
 from bot.features.roadmap.news import take_for_minutes
+from bot.features.roadmap.template import follow_held_meeting
 from bot.framework.i18n import Language
 from bot.framework.messages import MessageKind
 from bot.framework.records.models import Audience, Subject
@@ -80,6 +81,7 @@ def issue(
     edition = _add_edition(request, state, content, asked_id=asked_id, typo=typo)
 
     is_for_everybody = state.is_news(content) or tells_everybody
+    follow_held_meeting(request, meeting)
     action_items.publish(request, meeting.id)
     assigned = take_for_minutes(request, meeting.id)
     notices.send_issue(request, edition, content, assigned, is_for_everybody=is_for_everybody)

@@ -11,6 +11,7 @@ from bot.features.assembly.models import Meeting, Member, Seat
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.past_members import list_members_at
 from bot.features.assembly.operations.roll import list_seats, to_seats
+from bot.features.roadmap.template import follow_held_meeting
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
 
@@ -22,7 +23,8 @@ def close_meeting(context: Context, meeting: MeetingT) -> MeetingT:
     if meeting.closed_at or meeting.cancel_reason:
         return meeting
     store = context.store
-    store.seats.replace_all(meeting.id, _list_final_seats(context, meeting))
+    seats = _list_final_seats(context, meeting)
+    store.seats.replace_all(meeting.id, seats)
     quorum = store.bodies.get(meeting.body_id).terms.quorum
     meeting = replace(meeting, closed_at=context.now, quorum=quorum)
     store.meetings.update(meeting)
@@ -30,6 +32,9 @@ def close_meeting(context: Context, meeting: MeetingT) -> MeetingT:
     for ballot in store.ballots.list_for_meeting(meeting.id):
         if ballot.is_open and not ballot.is_on_paper:
             ballots.close_ballot(context, ballot)
+    # One that closed by itself and that nobody came to may yet be postponed.
+    if meeting.called_at is None or any(seat.is_present for seat in seats):
+        follow_held_meeting(context, meeting)
     return meeting
 
 

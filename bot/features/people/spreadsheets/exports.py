@@ -96,7 +96,10 @@ def organisation_tasks_table(context: Context, language: Language) -> Sheet:
         first_person = vars(people[0]) if people else {}
         contact = _to_cells(_CONTACT_COLUMNS, first_person, translate)
         for task in tasks[organisation.id]:
-            text = translate(Text.of("table-task-text", request=task.detail, title=task.text))
+            words = Text.of("table-task-text", request=task.detail, title=task.text)
+            if task.deadline and task.deadline < context.now:
+                words = Text.of("table-task-late", task=words)
+            text = translate(words)
             deadline = task.deadline.astimezone(context.app.zone) if task.deadline else None
             rows.append((organisation.name, text, deadline, *contact))
     return Sheet(translate(Text("table-tasks")), header, tuple(rows), context.local_now)

@@ -18,6 +18,7 @@ from tests.support.labels import ru
 from tests.support.steps import absentee, assembly, roadmap
 from tests.support.steps.announcements import ANNA, BORIS, ORGANISER
 from tests.support.steps.callbacks import press
+from tests.support.steps.cooperation import edit_fields
 from tests.support.steps.groups import TITLE, list_messages, list_posts, press_in_group
 from tests.support.steps.meetings import call_meeting, cancel_meeting, edit_meeting, open_meeting
 from tests.support.steps.polls import DATES, edit_poll, send_poll
@@ -225,8 +226,42 @@ async def test_a_reached_milestone_is_posted_with_the_mornings_news(
     cluster: World, group: int
 ) -> None:
     await reach_milestone(cluster)
-    assert list_posts(cluster, group) == ["Мероприятие выполнено: Устав готов"]
+    assert list_posts(cluster, group) == [
+        f"Мероприятие выполнено: Устав готов\n\n{ru('news-last')}"
+    ]
     await cluster.presses(ORGANISER, ru("action-reopen"))
+    await wait(cluster)
+    assert list_posts(cluster, group) == []
+
+
+async def test_milestones_of_one_week_make_one_post_and_their_lateness_none(
+    cluster: World, group: int
+) -> None:
+    for title in ("Каталог", "Сайт www.example.org/draft"):
+        await roadmap.add_item(
+            cluster, title, ANNAS_ORGANISATION, "12.03.2026", ru("phase-initiation")
+        )
+    await roadmap.list_messages_of_days(cluster, 14)
+    [post] = list_posts(cluster, group)
+    assert post.startswith("Скоро сроки мероприятий")
+    assert "• Каталог\nСрок — 12 марта" in post
+    assert "example" not in post
+    assert "Каталог" in await press_in_group(cluster, group, BORIS, ru("roadmap-show"))
+
+
+async def test_a_milestones_post_never_shows_a_new_date_and_goes_with_it(
+    cluster: World, group: int
+) -> None:
+    await roadmap.add_item(
+        cluster, "Каталог", ANNAS_ORGANISATION, "06.03.2026", ru("phase-initiation")
+    )
+    await wait(cluster, days=1)
+    posted = list_posts(cluster, group)
+    await edit_fields(cluster, ORGANISER, {ru("label-action_due"): "20.04.2026"})
+    await wait(cluster, days=1)
+    assert list_posts(cluster, group) == posted != []
+
+    await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     await wait(cluster)
     assert list_posts(cluster, group) == []
 

@@ -124,7 +124,6 @@ async def live_twelve_weeks(world: World, director: Chat, secretary: Chat) -> No
     await close_milestone(date(2026, 3, 19), 3)
     await live_until(world, date(2026, 3, 23), hour=10)
     await hold_assembly(world, director, secretary)
-    await close_milestone(date(2026, 3, 23), 4)
     await announce(date(2026, 3, 30), "Открыт приём заявок на выставку.")
 
     await live_until(world, date(2026, 4, 6))
@@ -162,8 +161,8 @@ async def test_a_director_gets_few_messages_and_the_secretary_no_echo(world: Wor
     assert sum(text.startswith(f"Напоминание: {FORGOTTEN}") for text in unasked) == 2
     assert sum(text.startswith(f"Напоминание: {meetings.TITLE}") for text in unasked) == 1
     assert FORGOTTEN in await world.says(DIRECTOR, "/desk")
-    titles = [text.splitlines()[0] for text in secretary.take_unasked()]
-    assert [title for title in titles if not title.startswith((SOON, LATE))] == [
+    others = [text for text in secretary.take_unasked() if SOON not in text and LATE not in text]
+    assert [text.splitlines()[0] for text in others] == [
         "Опрос закрыт: Где встретимся?",
         "Протокол № 1 от 23 марта 2026 г. подписан",
         f"Итог голосования: {absentee.QUESTION}",
@@ -171,8 +170,8 @@ async def test_a_director_gets_few_messages_and_the_secretary_no_echo(world: Wor
 
     director = Chat(world, DIRECTOR)
     await live_until(world, LAST_DEADLINE + timedelta(days=1))  # it is told as overdue
-    assert {text.partition(":")[0] for text in director.take_unasked()} == {SOON}
-    assert {text.partition(":")[0] for text in secretary.take_unasked()} == {SOON, LATE}
+    assert {text.splitlines()[1] for text in director.take_unasked()} == {SOON}
+    assert {text.splitlines()[1] for text in secretary.take_unasked()} == {SOON, LATE}
 
     await live_until(world, date(2027, 2, 25))
     assert director.take_unasked() == []

@@ -23,7 +23,7 @@ from tests.support.users import ORGANISER
 from tests.support.world import World
 
 VOTERS = (OWNER, OTHER, VOTER_BASE + 4)
-DONE = "SELECT code FROM action_items WHERE state = 'done'"
+DONE = "SELECT code FROM action_items WHERE state = 'done' AND decision_id IS NOT NULL"
 
 
 @pytest.fixture
@@ -63,7 +63,9 @@ async def test_choosing_the_legal_form_completes_its_milestone(planned: World) -
     )
     [messages] = await list_messages_of_days(planned, 30, OWNER)
     [news] = [text for text in messages if "Опрос об" in text]
-    assert "Мероприятие выполнено: Опрос об" in news
+    assert "Мероприятие выполнено" in news
+    assert "в форме автономной некоммерческой организации" in news
+    assert "Что дальше. Матрица" in news
 
 
 @pytest.mark.parametrize(
@@ -95,4 +97,4 @@ async def test_result_of_a_show_of_hands_waits_for_the_signature(planned: World)
 
     await minutes.sign_minutes(planned, meeting, OWNER)
     assert await planned.rows(DONE) == [("charter",)]
-    assert "Мероприятие выполнено" in str(await list_messages_of_days(planned, 1, OWNER))
+    assert "Результат — Утвердить устав." in str(await list_messages_of_days(planned, 1, OWNER))

@@ -69,7 +69,7 @@ async def test_closing_and_reopening_is_told_to_those_who_have_not_reported(clus
     ):
         await cluster.presses(ORGANISER, label)
         reported, [silent] = await list_messages_of_days(cluster, 1, OWNER, OTHER)
-        assert (reported, silent.partition("\n")[0]) == ([], f"{heading}: Прислать данные")
+        assert (reported, silent.splitlines()[:2]) == ([], ["Прислать данные", heading])
 
 
 async def test_forgotten_item_is_reminded_of_twice_and_then_reaches_staff(cluster: World) -> None:
@@ -109,7 +109,7 @@ async def test_reported_milestone_waits_for_staff_and_is_not_reminded_of(cluster
     await cluster.presses(ORGANISER, ru("action-done"))
     assert "Каталог" not in await cluster.says(SECOND_ORGANISER, "/desk")
     [news], echo = await list_messages_of_days(cluster, 3, OTHER, ORGANISER)
-    assert news.startswith("Мероприятие выполнено: Каталог")
+    assert news.startswith("Каталог\nМероприятие выполнено")
     assert echo == []
     await cluster.presses(
         OTHER, ru("record-open"), ru_prefix("report-title", "name"), "Каталог.pdf"
@@ -125,7 +125,7 @@ async def test_staff_return_a_reported_milestone_and_it_is_reported_again(cluste
     await cluster.presses(ORGANISER, ru("action-reopen"))
 
     [news], others = await list_messages_of_days(cluster, 1, OWNER, OTHER)
-    assert (news.partition("\n")[0], others) == ("Мероприятие возвращено в работу: Каталог", [])
+    assert (news.splitlines()[:2], others) == (["Каталог", "Мероприятие возвращено в работу"], [])
     await cluster.presses(OWNER, ru("record-open"))
     await send_report(cluster, OWNER, "Доделано")
     assert "Есть отчёт" in await open_item(cluster, ORGANISER, "Каталог")
@@ -135,7 +135,7 @@ async def test_milestone_is_renamed_and_deleted(cluster: World) -> None:
     await add_item(cluster, "Коталог", OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     await edit_fields(cluster, ORGANISER, {ru("label-action_text"): "Каталог"})
     [[assigned]] = await list_messages_of_days(cluster, 1, OWNER)
-    assert assigned.startswith("Вы отвечаете за мероприятие: Каталог")
+    assert assigned.startswith("Каталог\nВы отвечаете за мероприятие")
 
     await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     await wait(cluster)
@@ -155,7 +155,7 @@ async def test_item_with_a_report_is_cancelled_and_can_be_reopened(cluster: Worl
     await cluster.presses(ORGANISER, ru("record-cancel-yes"))
 
     [[news]] = await list_messages_of_days(cluster, 1, OWNER)
-    assert news.startswith("Мероприятие отменено")
+    assert news.startswith("Каталог\nМероприятие отменено")
     assert "Нет бумаги" in news
     assert "Каталог" not in await cluster.says(OTHER, "/roadmap")
     await open_item(cluster, ORGANISER, "Каталог")

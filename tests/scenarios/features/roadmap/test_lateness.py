@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import re
 from io import BytesIO
+from zipfile import ZipFile
 
 import docx
 import pytest
 
+from bot.features.people.callbacks import DownloadExport
 from tests.support.labels import ru
+from tests.support.steps.callbacks import press
 from tests.support.steps.cooperation import add_milestone, create_project, edit_fields, open_project
 from tests.support.steps.documents import last_file
 from tests.support.steps.roadmap import (
@@ -26,6 +29,21 @@ from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 LATE = re.compile(r"(?i)срок\w* (\w+ )?прош|прошёл срок|просроч|срок истёк")
+DATE_PART = re.compile(r"[\d.]+|сред[аы]|четверга?")
+DAY_MICROSECONDS = 24 * 60 * 60 * 10**6
+MEMBER_PATHS = (
+    "/",
+    "/roadmap",
+    "/roadmap/progress",
+    "/action-items",
+    "/action-items/3",
+    "/action-items/4",
+    "/action-items/5",
+    "/projects",
+    "/projects/1",
+    "/participants/1",
+    "/search?q=Каталог",
+)
 PHASE = ru("phase-initiation")
 
 
@@ -64,12 +82,56 @@ async def test_only_the_owner_and_staff_are_told_or_shown_that_an_item_is_late(l
     assert not LATE.search(str([message["text"] for message in late.messages(OTHER)]))
 
 
-async def test_new_date_of_a_late_milestone_is_told_without_the_missed_one(late: World) -> None:
+async def read_as_member(world: World) -> dict[str, list[str]]:
+    """Return the sorted lines of whatever shows OTHER an item, with markup and without numbers."""
+    shown = {}
+    page = await telegram_user_browser(world, OTHER)
+    for path in MEMBER_PATHS:
+        await page.opens(path)
+        shown[path] = re.sub(r'(value|href|action)="[^"]*"', "", page.html).replace("<", "\n<")
+    for typed in ("/roadmap", "/menu", "/desk", "Каталог"):
+        shown[f"chat {typed}"] = await world.says(OTHER, typed)
+    shown["card"] = await open_item(world, OTHER, "Справка")
+    shown["project"] = await open_project(world, OTHER, "Эндопротез")
+    await world.presses(OTHER, ru("project-download-passport"))
+    shown["passport"] = docx.Document(BytesIO(last_file(world, OTHER))).element.xml
+    return {name: sorted(DATE_PART.sub("", text).splitlines()) for name, text in shown.items()}
+
+
+async def test_member_sees_no_difference_but_the_date_between_late_and_due_today(
+    cluster: World,
+) -> None:
+    await create_project(cluster, OWNER, "Эндопротез")
+    for title in ("Выставка", "Сайт", "Каталог"):  # the first two fill the list of coming dates
+        await add_item(cluster, title, OWNER_NAME, "05.03.2026", PHASE)
+    await add_item(cluster, "Справка", OWNER_NAME, "05.03.2026")
+    await add_milestone(cluster, "Эндопротез", "Опытная партия", "05.03.2026")
+    await add_item(cluster, "Форум", OWNER_NAME, "05.03.2026", ru("phase-strategy"))
+    await list_messages_of_days(cluster, 3)
+    when_due_today = await read_as_member(cluster)
+
+    await cluster.execute("UPDATE action_items SET due = '2026-03-04' WHERE id IN (3, 4, 5)")
+    await cluster.execute(f"UPDATE responses SET due_at = due_at - {DAY_MICROSECONDS}")
+
+    assert LATE.search(await cluster.says(OWNER, "/roadmap"))
+    assert await read_as_member(cluster) == when_due_today
+
+
+async def test_papers_of_the_staff_say_what_is_late(late: World) -> None:
+    for export in ("roadmap", "tasks"):
+        await press(late, ORGANISER, DownloadExport(export))
+        workbook = ZipFile(BytesIO(last_file(late, ORGANISER)))
+        content = b"".join(workbook.read(name) for name in workbook.namelist())
+        assert "срок прошёл".encode() in content, export
+
+
+async def test_new_date_of_a_late_milestone_is_told_only_to_its_owner(late: World) -> None:
     await open_item(late, ORGANISER, "Каталог")
     await edit_fields(late, ORGANISER, {ru("label-action_due"): "20.04.2026"})
 
-    [[news]] = await list_messages_of_days(late, 2, OTHER)
+    [news], others = await list_messages_of_days(late, 2, OWNER, OTHER)
 
+    assert others == []
     assert "20 апреля" in news
     assert "12 марта" not in news
 
@@ -89,7 +151,7 @@ async def test_milestone_entered_days_before_its_date_is_still_announced(cluster
 
     [[news]] = await list_messages_of_days(cluster, 10, OTHER)
 
-    assert news.startswith("Скоро срок мероприятия: Каталог")
+    assert news.startswith("Каталог\nСкоро срок мероприятия")
 
 
 async def test_reached_milestone_is_told_with_its_result_and_the_next_one(late: World) -> None:
@@ -100,6 +162,6 @@ async def test_reached_milestone_is_told_with_its_result_and_the_next_one(late: 
 
     [[news]] = await list_messages_of_days(late, 2, OTHER)
 
-    assert news.startswith("Мероприятие выполнено: Сайт")
-    assert "Результат. Открыт" in news
+    assert news.startswith("Сайт\nМероприятие выполнено")
+    assert "Результат: Открыт" in news
     assert "Что дальше. Выставка — до 20 мая" in news, "and not the late one"

@@ -4,14 +4,17 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+import pytest
+
+from bot.features.people.models import OrganisationStatus
 from bot.features.roadmap.callbacks import ApplyTemplate
 from bot.features.roadmap.news import JOB
 from bot.sandbox.demo.driver import button_label
 from tests.support.labels import ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.cooperation import edit_fields
-from tests.support.steps.people import register_organisers
-from tests.support.steps.records import wait
+from tests.support.steps.people import change_status, register_organisers
+from tests.support.steps.records import texts, wait
 from tests.support.steps.roadmap import (
     ASSEMBLY_TIME,
     EVERYBODY,
@@ -22,19 +25,28 @@ from tests.support.steps.roadmap import (
     OTHER_NAME,
     OWNER,
     OWNER_NAME,
+    STAFF,
     add_item,
     create_roadmap,
     list_messages_of_days,
     open_item,
     open_milestone,
+    send_report,
 )
 from tests.support.steps.voters import add_representative
-from tests.support.users import ORGANISER
+from tests.support.users import ORGANISER, SECOND_ORGANISER
 from tests.support.world import World
+
+PHASE = ru("phase-initiation")
 
 
 def headings(messages: list[str]) -> list[str]:
     return [text.partition("\n")[0] for text in messages]
+
+
+def kinds(messages: list[str]) -> list[str]:
+    """Return what each message about the one milestone "Каталог" says has happened."""
+    return [text.splitlines()[1] for text in messages if text.startswith("Каталог")]
 
 
 async def test_milestones_of_one_day_share_their_messages_and_then_there_is_silence(
@@ -43,11 +55,18 @@ async def test_milestones_of_one_day_share_their_messages_and_then_there_is_sile
     for title in ("Каталог", "Сайт", "Выставка"):
         await add_item(cluster, title, OWNER_NAME, "19.03.2026", ru("phase-initiation"))
 
-    messages, staff = await list_messages_of_days(cluster, 120, OTHER, ORGANISER)
+    messages, staff, owner = await list_messages_of_days(cluster, 120, OTHER, ORGANISER, OWNER)
 
     assert headings(messages) == ["Скоро сроки мероприятий"]
     assert all(title in text for text in messages for title in ("Каталог", "Сайт", "Выставка"))
     assert headings(staff) == ["Скоро сроки мероприятий", "Сроки мероприятий прошли"]
+    assert headings(owner) == [
+        "Вы отвечаете за мероприятия",
+        "Скоро сроки мероприятий",
+        "Напоминание о мероприятиях",
+        "Напоминание о мероприятиях",
+        "Сроки мероприятий прошли",
+    ]
     states = await cluster.rows(f"SELECT DISTINCT state FROM jobs WHERE kind = '{JOB}'")
     assert ("waiting",) not in states
 
@@ -65,15 +84,17 @@ async def test_changes_of_one_day_make_one_message_without_those_undone(cluster:
 
     [news], [for_owner] = await list_messages_of_days(cluster, 3, OTHER, OWNER)
 
-    assert news == for_owner
-    assert headings(news.split("\n\n")) == [
+    assert headings(for_owner.split("\n\n")) == [
         "Новости дорожной карты",
+        ru("news-says-several"),
         "Мероприятие выполнено",
         "Срок мероприятия перенесён",
-        "Что дальше. Выставка — до 20 апреля 2026 г., исполнитель — ООО «Обь-Имплант».",
+        "Что дальше. Выставка — до 20 апреля 2026 г.",
     ]
-    assert "Сайт. Новый срок — 21 апреля 2026 г. вместо 20 апреля 2026 г." in news
-    assert news.count("Выставка") == 1
+    assert "Новый срок — 21 апреля 2026 г. вместо 20 апреля 2026 г." in for_owner
+    assert for_owner.count("Выставка") == 1
+    assert news.startswith("Каталог\nМероприятие выполнено")
+    assert "Сайт" not in news
 
 
 async def test_the_last_editor_of_a_milestone_is_reminded_like_everybody(cluster: World) -> None:
@@ -93,24 +114,24 @@ async def test_organiser_who_is_also_a_representative_gets_no_echo(cluster: Worl
     assert await list_messages_of_days(cluster, 1, ORGANISER) == [[]]
     await cluster.presses(ORGANISER, ru("action-done"))
     echo, others = await list_messages_of_days(cluster, 1, ORGANISER, OTHER)
-    assert (echo, headings(others)) == ([], ["Мероприятие выполнено: Каталог"])
+    assert (echo, headings(others)) == ([], ["Каталог"])
+    assert ru("news-last") in others[0]
 
 
-async def test_template_marks_nothing_as_done_and_sends_each_owner_one_message(
+async def test_template_takes_a_past_assembly_as_held_and_sends_each_owner_one_message(
     world: World,
 ) -> None:
     world.clock.current_time = ASSEMBLY_TIME + timedelta(days=1)
-    assert "Сроки 4 мероприятий уже прошли" in await create_roadmap(world)
-    assert await world.rows("SELECT state, COUNT(*) FROM action_items GROUP BY state") == [
-        ("open", 14)
-    ]
-    assert "Общее собрание потенциальных" in await world.says(ORGANISER, "/desk")
-    await open_milestone(world, ORGANISER, 4)
-    assert "Выполнено 5 июля" in await world.presses(ORGANISER, ru("action-done"))
+    receipt = await create_roadmap(world)
+    assert "4 мероприятия уже позади" in receipt
+    assert "прош" not in receipt
+    assert "Выполнено 5 июля" in await open_milestone(world, ORGANISER, 4)
 
     for messages in await list_messages_of_days(world, 7, HEAD, METHODIST, OFFICIAL):
         assert headings(messages) == ["Вы отвечаете за мероприятия"]
         assert "Общее собрание" not in messages[0]
+    await open_milestone(world, ORGANISER, 5)
+    await world.presses(ORGANISER, ru("action-done"))
     await press(world, ORGANISER, ApplyTemplate())
     assert "уже составлена" in world.alert(ORGANISER)
 
@@ -126,7 +147,9 @@ async def test_template_with_a_wrong_year_is_mended_in_three_actions(world: Worl
     await world.says(ORGANISER, "20 июля 2026")
     assert "уже прошли" not in await world.presses(ORGANISER, ru("form-send-roadmap_template"))
     assert await world.rows("SELECT count(*) FROM action_items WHERE due > '2026-03-02'") == [(14,)]
-    assert await world.rows("SELECT count(*) FROM action_items") == [(14,)]
+    assert await world.rows("SELECT state, count(*) FROM action_items GROUP BY state") == [
+        ("open", 14)
+    ]
 
 
 async def test_template_that_is_mended_at_once_tells_nobody_of_the_mistake(cluster: World) -> None:
@@ -194,10 +217,77 @@ async def test_day_of_completion_is_corrected(cluster: World) -> None:
 async def test_estimate_of_the_template_is_recent_and_never_the_day_of_completion(
     world: World,
 ) -> None:
-    world.clock.current_time = ASSEMBLY_TIME + timedelta(days=1)
+    world.clock.current_time = ASSEMBLY_TIME
     await create_roadmap(world)
     assert "3 июня" in await open_milestone(world, ORGANISER, 1)
     await edit_fields(world, ORGANISER, {ru("label-action_due"): "09.12.2014"})
     assert "Выполнено 9 декабря 2014" in await world.presses(ORGANISER, ru("action-done"))
     await open_milestone(world, ORGANISER, 2)
-    assert "Выполнено 6 июля" in await world.presses(ORGANISER, ru("action-done"))
+    assert "Выполнено 5 июля" in await world.presses(ORGANISER, ru("action-done"))
+
+
+@pytest.mark.parametrize("absence", ["no owner", "left", "unreachable"])
+async def test_staff_get_the_reminders_and_new_dates_that_no_owner_can(
+    cluster: World, absence: str
+) -> None:
+    owner = STAFF if absence == "no owner" else OWNER_NAME
+    await add_item(cluster, "Каталог", owner, "20.04.2026", PHASE)
+    await wait(cluster, days=1)
+    await edit_fields(cluster, ORGANISER, {ru("label-action_due"): "26.03.2026"})
+    if absence == "left":
+        await change_status(cluster, OWNER_NAME, OrganisationStatus.FORMER)
+    elif absence == "unreachable":
+        await cluster.execute(
+            f"UPDATE identities SET unreachable_since = 1 WHERE address = '{OWNER}'"
+        )
+    await wait(cluster)
+
+    staff, others = await list_messages_of_days(cluster, 24, SECOND_ORGANISER, OTHER)
+
+    assert kinds(staff) == [
+        "Срок мероприятия перенесён",
+        "Скоро срок мероприятия",
+        "Напоминание о мероприятии",
+        "Напоминание о мероприятии",
+        "Срок мероприятия прошёл",
+    ]
+    assert kinds(others) == ["Скоро срок мероприятия"]
+
+
+@pytest.mark.parametrize(
+    ("old_due", "new_due", "expected_count"),
+    [
+        ("20.04.2026", "06.03.2026", 1),  # it comes within a week
+        ("05.03.2026", "06.03.2026", 1),  # everybody has heard of it this week
+        ("05.03.2026", "20.03.2026", 2),  # its week comes again
+    ],
+)
+async def test_moved_milestone_is_announced_in_its_week_and_never_as_moved(
+    cluster: World, old_due: str, new_due: str, expected_count: int
+) -> None:
+    await add_item(cluster, "Каталог", OWNER_NAME, old_due, PHASE)
+    [before] = await list_messages_of_days(cluster, 1, OTHER)
+    await edit_fields(cluster, ORGANISER, {ru("label-action_due"): new_due})
+    [after] = await list_messages_of_days(cluster, 20, OTHER)
+    assert kinds(before + after) == ["Скоро срок мероприятия"] * expected_count
+
+
+async def test_downtime_that_ends_at_night_sends_nothing_that_is_undone_by_morning(
+    cluster: World,
+) -> None:
+    await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", PHASE)
+    await cluster.presses(ORGANISER, ru("action-done"))
+    await wait(cluster, days=1, hours=12)
+    await cluster.presses(ORGANISER, ru("action-reopen"))
+    await wait(cluster, hours=12)
+    assert not texts(cluster, OTHER, "Каталог")
+
+
+async def test_reached_milestone_quotes_the_owners_report(cluster: World) -> None:
+    await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", PHASE)
+    await open_item(cluster, OWNER, "Каталог")
+    await send_report(cluster, OWNER, "Издан тиражом 500 штук")
+    await open_item(cluster, ORGANISER, "Каталог")
+    await cluster.presses(ORGANISER, ru("action-done"))
+    [[news]] = await list_messages_of_days(cluster, 2, OTHER)
+    assert "Издан тиражом 500 штук" in news

@@ -85,9 +85,38 @@ def test_new_milestone_that_is_due_soon_is_yet_to_be_announced(days_left: int, s
     assert rules.stage_to_remember(MILESTONE, DUE - timedelta(days_left)) is stage
 
 
-def test_everybody_hears_that_a_milestone_is_near_moved_or_reached_but_never_late():
-    public = {event for event in Event if rules.is_news_for_everybody(MILESTONE, event)}
-    assert public == {Event.SOON, Event.MOVED, Event.DONE}
+@pytest.mark.parametrize(
+    ("change", "days_left", "event"),
+    [
+        ({}, 7, Event.SOON),
+        ({"notified_due": DUE + timedelta(30)}, 3, Event.SOON),
+        ({"notified_due": DUE - timedelta(1)}, 30, None),
+        ({"notified_due": DUE - timedelta(9), "notified_stage": Stage.OVERDUE}, 3, None),
+        ({}, -1, None),
+        ({"state": State.DONE}, 30, Event.DONE),
+        ({"notified_stage": Stage.DONE}, 30, Event.REOPENED),
+        ({"state": State.DONE, "phase": None}, 30, None),
+    ],
+)
+def test_everybody_hears_that_a_milestone_is_near_or_reached_but_never_moved_or_late(
+    change: dict, days_left: int, event: Event | None
+):
+    item = replace(MILESTONE, **change)
+    assert rules.find_public_event(item, DUE - timedelta(days_left)) is event
+
+
+def test_milestone_right_after_long_holidays_is_announced_before_them():
+    today = DUE - timedelta(12)
+    assert rules.news_day(MILESTONE, today, today + timedelta(3)) == today
+    assert MILESTONE.stage(rules.news_day(MILESTONE, today, DUE)) is Stage.SOON
+
+
+def test_step_entered_after_its_date_is_news_once_it_is_really_reached():
+    started = DUE + timedelta(30)
+    ticked_off = replace(MILESTONE, published_on=started, state=State.DONE, done_on=started)
+    assert rules.is_history(ticked_off)
+    assert not rules.is_history(replace(ticked_off, decision_id=1))
+    assert not rules.is_history(replace(ticked_off, done_on=started + timedelta(20)))
 
 
 def test_bar_starts_at_the_previous_milestone_of_its_phase():

@@ -52,7 +52,7 @@ def test_roadmap_of_any_size_is_drawn_with_statuses_in_words(count: int):
     chart = next(draw_pages(milestones, TODAY)).translate(
         lambda text: translate("as-is", text=text)
     )
-    assert chart.bars[0].note == "4 июл., срок истёк"
+    assert chart.bars[0].note == "4 июл., срок прошёл"
     for variant in (chart, chart.as_wide()):
         assert image_size(render_process.render(variant)) == variant.size
 

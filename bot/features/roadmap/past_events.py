@@ -1,0 +1,96 @@
+"""Finds the meetings, ballots and decisions that the steps of the template stand for.
+
+The assembly and the documents import this package, so their records are only read from the store.
+"""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from typing import TYPE_CHECKING
+
+from bot.features.roadmap import rules
+from bot.framework.dates import local_day
+from bot.framework.request import Context
+
+if TYPE_CHECKING:
+    from bot.features.assembly.models import Ballot, Meeting
+
+MAX_ASSEMBLY_SHIFT = timedelta(days=31)
+"""How far from the template's day a general meeting can be, and still be the one that is meant."""
+
+
+def meeting_day(context: Context, meeting: Meeting) -> date:
+    """Return the day of a meeting, or the last day of an absentee vote."""
+    if meeting.is_remote:
+        return local_day(context, meeting.ends_at)
+    return local_day(context, meeting.held_at)
+
+
+def is_general_meeting(context: Context, meeting: Meeting) -> bool:
+    if meeting.is_remote or meeting.cancel_reason:
+        return False
+    return context.store.bodies.get(meeting.body_id).is_assembly
+
+
+def find_general_meeting(context: Context, day: date) -> Meeting | None:
+    """Return the general meeting nearest to a day, held or called; None if none is near."""
+
+    def distance(meeting: Meeting) -> timedelta:
+        return abs(meeting_day(context, meeting) - day)
+
+    for meeting in sorted(context.store.meetings.list_all(is_remote=False), key=distance):
+        if distance(meeting) <= MAX_ASSEMBLY_SHIFT and is_general_meeting(context, meeting):
+            return meeting
+    return None
+
+
+def count_attendance(context: Context, day: date) -> int:
+    """Return how many organisations came to the general meeting of that day; 0 if unknown."""
+    meeting = find_general_meeting(context, day)
+    if meeting is None or meeting_day(context, meeting) != day:
+        return 0
+    return sum(seat.is_present for seat in context.store.seats.list_for(meeting.id))
+
+
+def find_code(context: Context, ballot: Ballot) -> str | None:
+    """Return the step of the template on which a ballot decides, if it does on any."""
+    if ballot.is_procedural or ballot.is_election:
+        return None
+    if ballot.is_on_legal_form:
+        return rules.LEGAL_FORM_CODE
+    if ballot.subject_id is None:
+        return None
+    version = context.store.documents.find_version(ballot.subject_id)
+    if version is None:
+        return None
+    return rules.find_document_code(version.title)
+
+
+def find_decisions(context: Context) -> dict[str, rules.StepDate]:
+    """Return the earliest decision in force on each step of the template, by its code."""
+    steps = {}
+    for decision in context.store.decisions.list_all():  # the latest comes first
+        if decision.ballot is None or decision.repealed_by_id:
+            continue
+        if code := find_code(context, decision.ballot):
+            steps[code] = rules.StepDate(decision.decided_on, is_done=True, decision_id=decision.id)
+    return steps
+
+
+def list_pending_ballots(context: Context) -> list[tuple[str, Ballot]]:
+    """Return (code, ballot) for the ballots on steps that are still to bring a decision."""
+    opened = [
+        *context.store.ballots.list_unfinished(),
+        *context.store.absentee_votes.list_undecided(),
+    ]
+    ballots = {ballot.id: ballot for ballot in opened}
+    coming = [*context.store.meetings.list_unclosed(), *context.store.absentee_votes.list_running()]
+    for meeting in coming:
+        for ballot in context.store.ballots.list_for_meeting(meeting.id):
+            if not ballot.final_at and not ballot.cancel_reason:
+                ballots[ballot.id] = ballot
+    pending = []
+    for ballot in ballots.values():
+        if code := find_code(context, ballot):
+            pending.append((code, ballot))
+    return pending

@@ -1,0 +1,167 @@
+"""Making the road map from the template, and keeping its steps with the meetings and ballots.
+
+A cluster may start the road map months after its first assembly. What has happened by then is
+recorded as done, and nobody is told of it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date
+from typing import TYPE_CHECKING
+
+from bot.features.roadmap import forms, lifecycle, past_events, rules, services
+from bot.features.roadmap.models import SOON, ActionItem, Stage, State
+from bot.features.roadmap.rules import StepDate
+from bot.framework.forms.engine import Answers
+from bot.framework.records import editing
+from bot.framework.request import Context, Request
+from bot.framework.screen import Text
+
+if TYPE_CHECKING:
+    from bot.features.assembly.models import Meeting
+
+_TEXT_KEYS = {
+    "founding_decision": ("template-founding_decision", "template-result-founding_decision"),
+    "initiative_group": ("template-initiative_group", "template-result-initiative_group"),
+    "register": ("template-register", "template-result-register"),
+    "assembly": ("template-assembly", "template-result-assembly"),
+    "legal_form": ("template-legal_form", "template-result-legal_form"),
+    "cluster_map": ("template-cluster_map", "template-result-cluster_map"),
+    "project_selection": ("template-project_selection", "template-result-project_selection"),
+    "draft_programme": ("template-draft_programme", "template-result-draft_programme"),
+    "charter": ("template-charter", "template-result-charter"),
+    "agreement": ("template-agreement", "template-result-agreement"),
+    "founding_meeting": ("template-founding_meeting", "template-result-founding_meeting"),
+    "registration": ("template-registration", "template-result-registration"),
+    "programme": ("template-programme", "template-result-programme"),
+    "official_status": ("template-official_status", "template-result-official_status"),
+}
+"""The text and the expected result of each entry of `rules.TEMPLATE`, by its code."""
+
+
+def create_milestones(request: Request, answers: Answers) -> None:
+    """Add the template's milestones, worded in the cluster's language."""
+    steps = _plan(request, answers)
+    translate = request.app.in_default_language
+    for entry in rules.TEMPLATE:
+        text_key, result_key = _TEXT_KEYS[entry.code]
+        owner = answers.get(forms.TEMPLATE_OWNERS[entry.role])
+        owner_id = int(owner) if owner else None
+        milestone = ActionItem(
+            text=translate(Text(text_key)),
+            result=translate(Text(result_key)),
+            due=steps[entry.code].day,
+            organisation_id=owner_id,
+            phase=entry.phase,
+            code=entry.code,
+        )
+        services.create(request, milestone)
+    _record_what_is_done(request, steps)
+    _tie_ballots(request)
+
+
+def redate(request: Request, items: Sequence[ActionItem], answers: Answers) -> None:
+    """Count the due dates of the template's milestones anew, as ordinary edits.
+
+    Those that were taken as done are looked at again too, since that followed from the old day.
+    """
+    steps = _plan(request, answers)
+    repository = request.store.action_items
+    for item in items:
+        if not item.is_open:
+            reopened = replace(item, state=State.OPEN, done_on=None)
+            lifecycle.save(request, replace(reopened, notified_stage=reopened.stage(request.today)))
+        due = steps[str(item.code)].day
+        editing.edit_record(request, item, {forms.DUE: due.isoformat()})
+        if not item.is_assignee_notified:  # nobody has heard of the old date
+            moved = repository.get(item.id)
+            stage = rules.stage_to_remember(moved, request.today)
+            repository.update(replace(moved, notified_due=due, notified_stage=stage))
+    _record_what_is_done(request, steps)
+    _tie_ballots(request)
+
+
+def _plan(context: Context, answers: Answers) -> dict[str, StepDate]:
+    """Return the date of each step by its code. Real events replace the template's estimates."""
+    assembly = _date_assembly(context, date.fromisoformat(answers[forms.ASSEMBLY_DATE]))
+    known = {}
+    for code, ballot in past_events.list_pending_ballots(context):
+        day = past_events.meeting_day(context, context.store.meetings.get(ballot.meeting_id))
+        if ballot.verdict or day < context.today:  # it awaits a signature or another round
+            day = context.today + SOON
+        known[code] = StepDate(day)
+    known |= past_events.find_decisions(context)
+    if assembly.is_done or past_events.find_general_meeting(context, assembly.day):
+        known[rules.ASSEMBLY_CODE] = assembly
+    return rules.plan_template(assembly.day, known, context.today, context.app.calendar)
+
+
+def _date_assembly(context: Context, typed_day: date) -> StepDate:
+    """Take the general meeting that staff mean. If none is entered, a past day is their word."""
+    meeting = past_events.find_general_meeting(context, typed_day)
+    if meeting is None:
+        return StepDate(typed_day, is_done=typed_day < context.today)
+    day = past_events.meeting_day(context, meeting)
+    return StepDate(day, is_done=bool(meeting.closed_at) or day < context.today)
+
+
+def _record_what_is_done(context: Context, steps: dict[str, StepDate]) -> None:
+    """Close the milestones that have happened, as if everybody had heard of that long ago."""
+    repository = context.store.action_items
+    for item in repository.list_open():
+        step = steps.get(item.code or "")
+        if step and step.is_done:
+            told = replace(item, notified_stage=Stage.DONE)
+            lifecycle.close(context, told, step.decision_id, day=step.day)
+            repository.update(replace(repository.get(item.id), changed_by=None))
+
+
+def _tie_ballots(context: Context) -> None:
+    """Let each ballot that is under way complete its step, unless it has another milestone."""
+    repository = context.store.action_items
+    for code, ballot in past_events.list_pending_ballots(context):
+        has_milestone = ballot.milestone_id and repository.find(ballot.milestone_id)
+        if not has_milestone and not ballot.final_at:
+            milestone_id = repository.find_id_by_code(code)
+            context.store.ballots.update(replace(ballot, milestone_id=milestone_id))
+
+
+def _find_open_step(context: Context, meeting: Meeting) -> ActionItem | None:
+    """Return the milestone of the general assembly, if it is open and this meeting is of it."""
+    if not past_events.is_general_meeting(context, meeting):
+        return None
+    item_id = context.store.action_items.find_id_by_code(rules.ASSEMBLY_CODE)
+    if item_id is None:
+        return None
+    return context.store.action_items.get(item_id)
+
+
+def follow_moved_meeting(context: Context, old: Meeting, meeting: Meeting) -> None:
+    """Move the assembly's milestone together with the general meeting of its day."""
+    item = _find_open_step(context, meeting)
+    day = past_events.meeting_day(context, meeting)
+    if item and item.due == past_events.meeting_day(context, old) and item.due != day:
+        lifecycle.save(context, replace(item, due=day))
+
+
+def follow_held_meeting(context: Context, meeting: Meeting) -> None:
+    """Complete the assembly's milestone if this is the general meeting that it stands for."""
+    item = _find_open_step(context, meeting)
+    if item is None:
+        return
+    nearest = past_events.find_general_meeting(context, item.due)
+    if nearest and nearest.id == meeting.id:
+        day = past_events.meeting_day(context, meeting)
+        lifecycle.close(context, item, day=min(day, context.today))
+        _record_preparation(context, day)
+
+
+def _record_preparation(context: Context, assembly_day: date) -> None:
+    """Close the steps that were past from the start and must have come before the assembly."""
+    steps = {}
+    for item in context.store.action_items.list_open():
+        if item.code in rules.PREPARATION_CODES and item.is_backdated:
+            steps[str(item.code)] = StepDate(min(item.due, assembly_day), is_done=True)
+    _record_what_is_done(context, steps)

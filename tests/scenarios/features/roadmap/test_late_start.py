@@ -1,0 +1,104 @@
+"""The template ties itself to the meetings and ballots that a cluster already has."""
+
+from __future__ import annotations
+
+from bot.features.assembly.callbacks import NewLegalFormBallot
+from bot.features.roadmap.callbacks import ApplyTemplate
+from tests.support.labels import ru
+from tests.support.steps import absentee, assembly, documents, meetings, minutes
+from tests.support.steps.callbacks import press
+from tests.support.steps.records import wait
+from tests.support.steps.roadmap import OTHER, OWNER, list_messages_of_days, open_milestone
+from tests.support.users import ORGANISER
+from tests.support.world import World
+
+PREPARATION = {"founding_decision", "initiative_group", "register"}
+
+
+async def start_template(world: World, day: str) -> str:
+    await press(world, ORGANISER, ApplyTemplate())
+    await world.says(ORGANISER, day)
+    return await world.presses(ORGANISER, *[ru("pick-none")] * 3, ru("form-send-roadmap_template"))
+
+
+async def list_done(world: World) -> dict[str, str]:
+    """Return the day of each step that is done, by its code."""
+    return dict(await world.rows("SELECT code, done_on FROM action_items WHERE state = 'done'"))
+
+
+async def send_ballot_and_vote(world: World, label: str) -> None:
+    await world.presses(ORGANISER, ru("form-send-proposal"))
+    await wait(world)
+    for person in (OWNER, OTHER):
+        await world.presses(person, label)
+
+
+async def close_ballot(world: World) -> None:
+    await absentee.reach_deadline(world, await absentee.latest_vote(world))
+    await list_messages_of_days(world, 3)
+
+
+async def test_what_has_happened_is_done_on_its_day_and_is_no_news(cluster: World) -> None:
+    await meetings.call_meeting(cluster, when="10.02.2026 10:00")
+    await press(cluster, ORGANISER, NewLegalFormBallot())
+    await send_ballot_and_vote(cluster, ru("guide-option-ano"))
+    await close_ballot(cluster)
+
+    receipt = await start_template(cluster, "12.02.2026")
+
+    [(decided_on,)] = await cluster.rows("SELECT decided_on FROM decisions")
+    done = await list_done(cluster)
+    assert set(done) == {*PREPARATION, "assembly", "legal_form"}
+    assert done["assembly"] == "2026-02-10"
+    assert done["legal_form"] == decided_on
+    assert "прош" not in receipt
+    assert "автономной некоммерческой" in await open_milestone(cluster, OTHER, 5)
+    assert await list_messages_of_days(cluster, 3, OTHER) == [[]]
+
+
+async def test_open_ballot_is_not_late_and_its_result_is_told(cluster: World) -> None:
+    await press(cluster, ORGANISER, NewLegalFormBallot())
+    await send_ballot_and_vote(cluster, ru("guide-option-ano"))
+
+    assert "прош" not in await start_template(cluster, "20.01.2026")
+    await close_ballot(cluster)
+
+    assert "legal_form" in await list_done(cluster)
+    [news] = [each["text"] for each in cluster.messages(OTHER) if "выполнено" in each["text"]]
+    assert "автономной некоммерческой" in news
+
+
+async def test_adopted_programme_has_had_its_draft(cluster: World) -> None:
+    await documents.add_document(cluster, documents.strategy_file())
+    await documents.draft_adoption(cluster)
+    await send_ballot_and_vote(cluster, ru("ballot-choice-for"))
+    await close_ballot(cluster)
+
+    await start_template(cluster, "20.01.2026")
+
+    done = await list_done(cluster)
+    assert set(done) == {*PREPARATION, "assembly", "draft_programme", "programme"}
+    assert done["draft_programme"] <= done["programme"]
+
+
+async def test_called_meeting_gives_the_date_and_takes_it_along(cluster: World) -> None:
+    await meetings.call_meeting(cluster, when="23.03.2026 10:00")
+    assert "прош" not in await start_template(cluster, "20.03.2026")
+    assert "23 марта" in await open_milestone(cluster, OTHER, 4)
+
+    await meetings.edit_meeting(cluster, ru("label-meeting_start"), "30.03.2026 10:00")
+
+    assert "30 марта" in await open_milestone(cluster, OTHER, 4)
+
+
+async def test_held_meeting_completes_its_step_and_those_before_it(cluster: World) -> None:
+    await start_template(cluster, "02.03.2026")
+    meeting = await assembly.add_meeting(cluster, chair_id=await minutes.person_id(cluster, OWNER))
+    await assembly.check_in(cluster, meeting)
+    await minutes.issue_minutes(cluster, meeting)
+    await wait(cluster)
+
+    [[news]] = await list_messages_of_days(cluster, 2, OTHER)
+
+    assert set(await list_done(cluster)) == {*PREPARATION, "assembly"}
+    assert "Собрание состоялось. В нём участвовали 3 организации." in news
