@@ -33,6 +33,14 @@ class JobRepository(Repository):
         """Cancel a waiting job; return False if none with this kind and key is waiting."""
         return self._sql.change("cancel_job", kind=kind, key=key, at=now) > 0
 
+    def cancel_all(self, kind: str, now: datetime) -> None:
+        """Cancel the waiting jobs of one kind, whatever their keys."""
+        self._sql.change("cancel_jobs_of_kind", kind=kind, at=now)
+
+    def list_waiting(self, kind: str) -> list[Job]:
+        """Return the waiting jobs of one kind, due or not, earliest first."""
+        return self._sql.list_of("list_waiting_jobs_of_kind", Job, kind=kind)
+
     def list_due(self, now: datetime, *, limit: int) -> list[Job]:
         """Return the waiting jobs whose time has come, earliest first."""
         return self._sql.list_of("list_due_jobs", Job, now=now, limit=limit)

@@ -10,10 +10,12 @@ from zoneinfo import ZoneInfo
 
 from bot.framework.callbacks import Callback
 from bot.framework.current_cluster import CurrentCluster
+from bot.framework.email_preview import SampleEmail
 from bot.framework.feature import Feature, FormRoute, Handler, Route
 from bot.framework.i18n import Language
 from bot.framework.problems import Problem
 from bot.framework.rendering import Renderer
+from bot.framework.request import Context
 from bot.framework.screen import Text
 from bot.lib.address import TELEGRAM
 from bot.lib.work_calendar import WorkCalendar
@@ -64,6 +66,8 @@ class AppContext:
     """
     signing_key: Callable[[str], str]
     """Returns the installation's secret key, given the hash of the last restore's journal entry."""
+    write_sample_email: Callable[[Context, int], SampleEmail]
+    """Returns the email of a queued message, given its id, for staff to look at."""
     identity: BotIdentity
     channels: tuple[str, ...] = (TELEGRAM,)
     """The configured channels through which people can be notified."""

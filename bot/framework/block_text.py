@@ -12,6 +12,8 @@ BAR_CHARS = 8
 """The length of a bar that is drawn with characters."""
 MAX_UNCUT_OPTION_CHARS = 34
 """The longest label that a phone shows in full on a button, beside a tick."""
+MAX_QUOTED_EMAIL_CHARS = 3400
+"""A longer email may need two chat messages, and a quotation cannot be divided between them."""
 
 
 def list_lines(block: RenderedBlock, *, has_bars: bool = True) -> list[str]:
@@ -29,6 +31,8 @@ def list_lines(block: RenderedBlock, *, has_bars: bool = True) -> list[str]:
             lines = [_figure_text(block, figure, has_bars=has_bars) for figure in block.figures]
         case "facts":
             lines = [f"<b>{row.cells[0]}:</b> {row.cells[1]}" for row in block.rows]
+        case "email" if len(block.html) <= MAX_QUOTED_EMAIL_CHARS:
+            lines = [_quotation(block.html)]
         case "bars":  # queued by version 1.0, whose chat messages are laid out already
             lines = [f"• {row.cells[0]}" for row in block.rows]
         case _:

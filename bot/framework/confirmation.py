@@ -12,6 +12,7 @@ from typing import Annotated, Any
 from zlib import crc32
 
 from bot.framework.callbacks import Callback
+from bot.framework.email_preview import preview_button
 from bot.framework.feature import Route
 from bot.framework.request import Request
 from bot.framework.screen import Block, Button, Screen, Text, screen
@@ -51,8 +52,10 @@ def run_if_agreed(
         return route.handler(request, callback)
     if agreed_digest is not None:
         question = question.prepend(Text("confirm-changed"))
-    yes = Button(confirmation.yes, Confirm(digest, renderer.codec.encode(callback)))
-    question = question.append_buttons(yes.as_destructive())
+    yes = Confirm(digest, renderer.codec.encode(callback))
+    question = question.append_buttons(Button(confirmation.yes, yes).as_destructive())
+    if route.email_preview:
+        question = question.append_buttons(preview_button(renderer.codec, yes))
     if origin := route.read_only_handler(request, callback).source:
         question = question.append_buttons(Button(Text("form-back"), origin).as_back())
     return question

@@ -24,6 +24,7 @@ from bot.lib.parsing.rich_text import RichText
 if TYPE_CHECKING:
     from bot.features.assembly.models import Ballot, BallotSubjectKind, Bilingual, Outcome
     from bot.framework.acting import ActingFor
+    from bot.framework.email_preview import EmailPreview
     from bot.framework.records.declaration import RecordType
     from bot.lib.reports.spreadsheet_writer import Table
 
@@ -149,6 +150,8 @@ class Route:
 
     Emails are forwarded, so it must show no contacts, and be harmless to repeat.
     """
+    email_preview: EmailPreview | None = None
+    """Set if staff may see the button's email first. Its screen adds `preview_button`."""
 
     @property
     def read_only_handler(self) -> Handler:
@@ -186,6 +189,8 @@ class FormRoute:
     """Given the subject, raises Refusal if the form no longer applies, as to a cancelled record."""
     initial: Callable[[Request, int], Answers] | None = None
     """Given the subject, returns the answers with which the form opens."""
+    email_preview: EmailPreview | None = None
+    """Set if staff may see the form's email first. The form then has a button for that."""
 
     @property
     def needs_confirmation(self) -> bool:

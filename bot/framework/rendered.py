@@ -122,7 +122,17 @@ class RenderedRow:
 
 
 BlockKind = Literal[
-    "heading", "text", "options", "callout", "figures", "facts", "table", "section", "bars", "chart"
+    "heading",
+    "text",
+    "options",
+    "callout",
+    "figures",
+    "facts",
+    "table",
+    "section",
+    "bars",
+    "chart",
+    "email",
 ]
 
 
@@ -149,6 +159,7 @@ class RenderedBlock:
     status: str = ""
     """The heading's status, or the receipt of options."""
     quote: str = ""
+    """The callout's quotation, or the whole HTML document of an email, whose words are `html`."""
     lead: RenderedLead | None = None
     buttons: tuple[RenderedButton, ...] = ()
     """The options, the callout's buttons, the heading's link, the filters or the section's one."""

@@ -24,6 +24,7 @@ from bot.framework import acting as acting_module
 from bot.framework.acting import Acting, ActingFor, PickOrganisation
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirmation, run_if_agreed
+from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import (
     AnswerCheck,
     DashboardSection,
@@ -40,7 +41,7 @@ from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.forms.subjects import pack_callback, unpack_callback
 from bot.framework.permissions import Permission
 from bot.framework.policies import keep_id, object_ids
-from bot.framework.records import access, editing
+from bot.framework.records import access, editing, email_previews
 from bot.framework.records.declaration import RecordType
 from bot.framework.records.models import Subject
 from bot.framework.request import Request
@@ -183,7 +184,7 @@ class Routes:
         )
         self._parts.append(Feature(menu=(entry,)))
 
-    def button(
+    def button(  # noqa: PLR0913 - named options
         self,
         callback_type: type[Callback],
         *,
@@ -191,8 +192,10 @@ class Routes:
         permission: Permission | None = None,
         confirm: Callable[..., Confirmation | None] | None = None,
         acting: Acting | None = None,
+        required_channel: str = "",
         allows_email_link: bool = False,
         authorise: Callable[..., object] | None = None,
+        email_preview: EmailPreview | None = None,
     ) -> Callable[[H], H]:
         """Declare a handler that changes something.
 
@@ -200,8 +203,10 @@ class Routes:
             refresh: Shows the current state, for a press that is refused or repeated.
             confirm: Returns what the user must agree to first, or None to act at once.
             acting: Set if the action is done for an organisation.
+            required_channel: Its buttons are hidden unless this channel is configured.
             allows_email_link: See `Route.allows_email_link`.
             authorise: See `Route.authorise`.
+            email_preview: See `Route.email_preview`.
         """
 
         def register(handler: H) -> H:
@@ -210,10 +215,12 @@ class Routes:
                 _bind(handler),
                 permission or self._permission,
                 refresh=_bind(refresh),
+                required_channel=required_channel,
                 section=self._section,
                 functions=_without_none(handler, refresh, confirm),
                 allows_email_link=allows_email_link,
                 authorise=_bind_optional(authorise),
+                email_preview=email_preview,
             )
             if confirm:
                 ask_first = partial(run_if_agreed, route, _bind(confirm))
@@ -237,6 +244,7 @@ class Routes:
         submit_label: Callable[[Request, Answers], Text] | None = None,
         checks: Mapping[str, AnswerCheck] | None = None,
         acting: Acting | None = None,
+        email_preview: EmailPreview | None = None,
     ) -> Callable[[H], H]:
         """Declare the handler of a submitted form, and the button that opens the form.
 
@@ -251,6 +259,7 @@ class Routes:
             preview: Returns what submitting will do. With it, a page has a review too.
             submit_label: See `FormRoute.submit_label`.
             checks: See `FormRoute.checks`.
+            email_preview: See `FormRoute.email_preview`.
         """
         permission = permission or self._permission
         opener_type = callback_type or Callback
@@ -281,6 +290,7 @@ class Routes:
                 checks=checks or {},
                 subject=lambda subject: object_ids(unpack_callback(opener_type, subject)),
                 submit_label=submit_label,
+                email_preview=email_preview,
             )
             if acting:
                 check_acting = _bind_to_subject(_check_acting, opener_type)
@@ -333,6 +343,7 @@ def _declare(record_type: RecordType[Any]) -> Feature:
         submit=partial(editing.save_edit, record_type),
         initial=partial(editing.initial_answers, record_type),
         checks=conflict_checks,
+        email_preview=email_previews.for_edit(record_type),
     )
     forms = [edit]
     if record_type.removal.cancel:
@@ -340,6 +351,7 @@ def _declare(record_type: RecordType[Any]) -> Feature:
             editing.cancel_form(record_type),
             submit=partial(editing.submit_cancellation, record_type),
             warning=partial(editing.describe_cancellation, record_type),
+            email_preview=email_previews.for_cancellation(record_type),
         )
         forms.append(cancel)
     return Feature(

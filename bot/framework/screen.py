@@ -496,6 +496,16 @@ class Attachments:
 
 
 @dataclass(frozen=True)
+class EmailBody:
+    """An email to look at: in a frame on a page, and as its words in a chat."""
+
+    html: str
+    """The whole HTML document."""
+    text: str
+    """Its plain-text part."""
+
+
+@dataclass(frozen=True)
 class TextFile:
     """A small generated text file."""
 
@@ -524,6 +534,7 @@ Block = (
     | Aside
     | Chart[Value]
     | Attachments
+    | EmailBody
     | TextFile
     | LazyFile
 )

@@ -31,3 +31,11 @@ UPDATE jobs SET state = :state, finished_at = :at WHERE id = :id AND state = 'wa
 -- name: postpone_job!
 -- Count a failure and set the time of the retry.
 UPDATE jobs SET not_before = :not_before, failed_attempts = failed_attempts + 1 WHERE id = :id AND state = 'waiting';
+
+-- name: cancel_jobs_of_kind!
+-- Cancel all waiting jobs of one kind.
+UPDATE jobs SET state = 'cancelled', finished_at = :at WHERE kind = :kind AND state = 'waiting';
+
+-- name: list_waiting_jobs_of_kind
+-- List the waiting jobs of one kind, due or not, earliest first.
+SELECT id, kind, key, due_at, failed_attempts FROM jobs WHERE kind = :kind AND state = 'waiting' ORDER BY not_before, id;

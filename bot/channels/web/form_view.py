@@ -6,6 +6,7 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
+from bot.framework import email_preview
 from bot.framework.forms import engine, fields, pickers, services, text_keys, views
 from bot.framework.forms.callbacks import LeaveForm
 from bot.framework.forms.engine import Answers, Draft, Form, Question, Widget
@@ -57,6 +58,8 @@ class FormView:
     """What the record's card says, to be read beside the fields."""
     is_editable_later: bool
     """Whether it creates a record at once, which the same form can then edit."""
+    has_email_preview: bool
+    """Whether the fields have "Preview the email". A form with a review offers it there."""
     last_step: RenderedScreen | None
     """The confirmation to show instead of the fields."""
 
@@ -90,6 +93,7 @@ def load_form_view(request: Request, draft: Draft, entered: Mapping[str, str]) -
         subject=subject,
         background=background,
         is_editable_later=draft.form in record_forms and not route.needs_confirmation,
+        has_email_preview=not route.needs_confirmation and email_preview.is_offered(request, draft),
         last_step=_render_last_step(request, draft),
     )
 

@@ -13,6 +13,7 @@ from bot.features.inbox.views import write_button
 from bot.features.people.reachability import unreachable_lines
 from bot.framework import dates
 from bot.framework.acting import Acting, ActingFor
+from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import MenuSection
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.pickers import in_words
@@ -195,6 +196,7 @@ def describe_sending(request: Request, answers: Answers) -> Text:
     refresh=show_announcements,
     initial=forms.default_time,
     preview=describe_sending,
+    email_preview=EmailPreview(job=services.SEND_JOB),
 )
 def submit_announcement(request: Request, answers: Answers) -> Screen:
     """Save a new announcement and show its card. Unless it is for later, it is sent now."""

@@ -23,6 +23,7 @@ from bot.features.people.organisations.partners import find_suppliers
 from bot.features.people.spreadsheets.exports import export_file_screen
 from bot.features.roadmap import forms as item_forms
 from bot.features.roadmap.lateness import visible_stages
+from bot.features.roadmap.services import EMAIL_PREVIEW
 from bot.features.roadmap.services import create as create_item
 from bot.features.roadmap.views import item_table
 from bot.framework.acting import Acting, ActingFor
@@ -441,6 +442,7 @@ def assign_to_lead(request: Request, project: Project) -> Answers:
     permission=Permission.MANAGE,
     refresh=show_project,
     initial=assign_to_lead,
+    email_preview=EMAIL_PREVIEW,
 )
 def submit_milestone(request: Request, project: Project, answers: Answers) -> Screen:
     milestone = item_forms.from_answers(request, answers)

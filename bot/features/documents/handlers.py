@@ -26,8 +26,9 @@ from bot.features.people.reachability import unreachable_lines
 from bot.features.roadmap.rules import find_document_code
 from bot.framework.confirmation import Confirmation
 from bot.framework.dates import until_day
+from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import BallotSubject, Feature, MenuSection, merge_features
-from bot.framework.forms.engine import HIDDEN_KEY, Answers
+from bot.framework.forms.engine import HIDDEN_KEY, Answers, Draft
 from bot.framework.forms.questions import NO, YES, list_participants
 from bot.framework.menu import list_tabs
 from bot.framework.messages import MessageKind
@@ -366,6 +367,10 @@ def _describe_publishing(request: Request, title: str | Text, file: str) -> Text
     return Text.of("lines", lines=(question, *unreachable_lines(request)))
 
 
+def _is_sent_at_once(_request: Request, draft: Draft) -> bool:
+    return draft.answers.get(forms.SEND) == YES
+
+
 @routes.form(
     callbacks.NewVersion,
     forms.VERSION_FORM,
@@ -373,6 +378,7 @@ def _describe_publishing(request: Request, title: str | Text, file: str) -> Text
     refresh=show_document,
     initial=prepare_upload,
     preview=describe_upload,
+    email_preview=EmailPreview(when=_is_sent_at_once),
 )
 def submit_version(request: Request, document: Document, answers: Answers) -> Screen:
     """Add a draft, unless staff send it at once. Staff are told of a drafter's upload."""
@@ -414,6 +420,7 @@ def confirm_publishing(request: Request, document_version: DocumentVersion) -> C
     permission=Permission.MANAGE,
     refresh=show_version,
     confirm=confirm_publishing,
+    email_preview=EmailPreview(),
 )
 def publish_version(request: Request, document_version: DocumentVersion) -> Screen:
     sent = replace(document_version, is_sent=True)
@@ -486,6 +493,7 @@ def describe_review(request: Request, document_version: DocumentVersion) -> Text
     refresh=show_version,
     initial=prepare_review,
     preview=describe_review,
+    email_preview=EmailPreview(),
 )
 def submit_review(request: Request, document_version: DocumentVersion, answers: Answers) -> Screen:
     prepare_review(request, document_version)

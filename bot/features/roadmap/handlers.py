@@ -269,6 +269,7 @@ def submit_template(request: Request, answers: Answers) -> Screen:
     forms.ITEM_FORM,
     refresh=show_roadmap,
     initial=lambda _request: {HIDDEN_KEY: forms.DONE_ON},
+    email_preview=services.EMAIL_PREVIEW,
 )
 def submit_item(request: Request, answers: Answers) -> Screen:
     return services.create(request, forms.from_answers(request, answers))

@@ -7,7 +7,8 @@ from dataclasses import replace
 from bot.features.roadmap import forms, lifecycle, news, rules
 from bot.features.roadmap.models import ActionItem, Report, Stage, State
 from bot.framework.acting import ActingFor
-from bot.framework.forms.engine import Answers
+from bot.framework.email_preview import EmailPreview
+from bot.framework.forms.engine import Answers, Draft
 from bot.framework.records import editing, responses
 from bot.framework.records.declaration import type_of
 from bot.framework.records.filing import Reply
@@ -15,6 +16,14 @@ from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Screen, Text
 from bot.lib.refusal import Refusal
+
+
+def may_tell_assignees(_request: Request, draft: Draft) -> bool:
+    """Return False for a new item that is for the staff, of which nobody is told."""
+    return draft.answers.get(forms.ASSIGNEE) != forms.AssigneeKind.STAFF
+
+
+EMAIL_PREVIEW = EmailPreview(job=news.JOB, when=may_tell_assignees)
 
 
 def create(request: Request, item: ActionItem, *, is_published: bool = True) -> Screen:

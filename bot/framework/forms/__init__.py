@@ -10,6 +10,7 @@ person may have several, but only one is open in the chat and takes what they ty
 * `services`: opening, answering, submitting and leaving a form.
 * `handlers`, `callbacks`: the buttons that all forms share.
 * `views`, `pickers`: the screens of the steps in a chat.
+* `previews`: the email that submitting would send.
 * `fields`: the same form as the fields of a web page.
 * `subjects`: how the button that opened a form is stored in its draft.
 

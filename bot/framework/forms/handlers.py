@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import replace
 
 from bot.framework.confirmation import Confirmation
-from bot.framework.forms import callbacks, engine, pickers, services
+from bot.framework.feature import FormRoute
+from bot.framework.forms import callbacks, engine, pickers, previews, services
 from bot.framework.forms.engine import Draft, Question, Widget
 from bot.framework.forms.questions import NO, YES
 from bot.framework.permissions import Permission
@@ -121,17 +123,28 @@ def show_draft_or_subject(request: Request, callback: callbacks.SubmitForm) -> S
 
 @routes.button(callbacks.SubmitForm, refresh=show_draft_or_subject)
 def submit_form(request: Request, callback: callbacks.SubmitForm) -> Screen:
-    """Submit a form from its review screen.
+    """Submit a form from its review screen, or from the preview of its email."""
+    return _finish_form(request, callback, services.submit_draft)
 
-    If an answer is no longer valid, such as a time that has passed, ask for it again instead.
-    """
+
+def preview_form(request: Request, callback: callbacks.SubmitForm) -> Screen:
+    """Show the email that this button would send."""
+    return _finish_form(request, callback, previews.preview_draft)
+
+
+def _finish_form(
+    request: Request,
+    callback: callbacks.SubmitForm,
+    finish: Callable[[Request, FormRoute, Draft], Screen],
+) -> Screen:
+    """Call `finish`, or ask again for an answer that is no longer valid, such as a past time."""
     draft = _get_draft(request, callback)
     route = request.app.forms[draft.form]
     revalidated = engine.revalidate(route.form, draft, now=request.local_now)
     if revalidated.step != engine.REVIEW_STEP:
         refusal = engine.find_validation_error(route.form, draft, now=request.local_now)
         return services.save_and_show_step(request, revalidated, refusal=refusal)
-    return services.submit_draft(request, route, revalidated)
+    return finish(request, route, revalidated)
 
 
 def show_named_draft(request: Request, callback: callbacks.ResumeForm) -> Screen:

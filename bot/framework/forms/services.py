@@ -5,14 +5,15 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 
+from bot.framework import email_preview
 from bot.framework.feature import FormRoute
 from bot.framework.forms import engine, pickers, text_keys, views
-from bot.framework.forms.callbacks import ResumeForm
+from bot.framework.forms.callbacks import ResumeForm, SubmitForm
 from bot.framework.forms.engine import Draft, Form, Question, Widget
 from bot.framework.i18n import match_label, refusal_text
 from bot.framework.policies import authorise_form
 from bot.framework.request import Request
-from bot.framework.screen import Screen, Text
+from bot.framework.screen import Button, Screen, Text
 from bot.lib.refusal import Refusal
 
 _TRANSITIONS = {
@@ -218,10 +219,21 @@ def show_confirmation(request: Request, draft: Draft) -> Screen:
     route = request.app.forms[draft.form]
     warning = route.warning(request, draft) if route.warning else None
     in_words = pickers.answers_in_words(request, route.form, draft.answers, draft.subject)
-    form = route.form
+    confirmation = views.confirmation_screen(route.form, draft, in_words, warning)
+    confirmation = confirmation.append_buttons(submit_button(request, draft))
+    if email_preview.is_offered(request, draft):
+        submit = SubmitForm(draft.version, draft.subject, draft.form)
+        preview = email_preview.preview_button(request.app.renderer.codec, submit)
+        confirmation = confirmation.append_buttons(preview)
+    return confirmation
+
+
+def submit_button(request: Request, draft: Draft) -> Button:
+    route = request.app.forms[draft.form]
+    label = route.form.submit_label or Text(text_keys.submit_key(route.form))
     if route.submit_label:
-        form = replace(form, submit_label=route.submit_label(request, draft.answers))
-    return views.confirmation_screen(form, draft, in_words, warning)
+        label = route.submit_label(request, draft.answers)
+    return Button(label, SubmitForm(draft.version, draft.subject, draft.form)).as_primary()
 
 
 def _attached_files(request: Request, form: Form, draft: Draft, question: Question) -> list[Text]:
@@ -358,6 +370,20 @@ def submit_draft(request: Request, route: FormRoute, draft: Draft) -> Screen:
 
     Nothing is submitted if a check returns a screen, which is shown instead.
     """
+    if obstacle := check_complete_draft(request, route, draft):
+        return obstacle
+    submission = replace(draft, answers=engine.answers_to_submit(route.form, draft.answers))
+    try:
+        with request.store.savepoint():
+            result = route.submit(request, submission)
+    except engine.QuestionNeededError as needed:
+        return ask_needed_question(request, draft, needed)
+    request.store.drafts.delete(request.actor.id, draft)
+    return result
+
+
+def check_complete_draft(request: Request, route: FormRoute, draft: Draft) -> Screen | None:
+    """Check the answers against the database; return the screen to show if one does not pass."""
     if stale := pickers.find_stale_answer(request, route.form, draft):
         key = stale.question.key
         answers = engine.merge(draft.answers, {key: stale.remaining or None})
@@ -365,20 +391,18 @@ def submit_draft(request: Request, route: FormRoute, draft: Draft) -> Screen:
         return save_and_show_step(request, draft, refusal=stale.refusal)
     if _find_unusable_answer(request, draft):
         return save_and_show_step(request, draft)
-    answers = engine.answers_to_submit(route.form, draft.answers)
-    submission = replace(draft, answers=answers)
     # The checks of an edit may save the draft again, so they need all of its answers.
-    draft_to_check = draft if route.form.is_edit else submission
-    if check_screen := _run_checks(request, draft_to_check, route.checks):
-        return check_screen
-    try:
-        with request.store.savepoint():
-            result = route.submit(request, submission)
-    except engine.QuestionNeededError as needed:
-        draft = replace(draft, answers=engine.merge(draft.answers, needed.updates))
-        return save_and_show_step(request, engine.advance(route.form, draft), refusal=needed.reason)
-    request.store.drafts.delete(request.actor.id, draft)
-    return result
+    if not route.form.is_edit:
+        draft = replace(draft, answers=engine.answers_to_submit(route.form, draft.answers))
+    return _run_checks(request, draft, route.checks)
+
+
+def ask_needed_question(
+    request: Request, draft: Draft, needed: engine.QuestionNeededError
+) -> Screen:
+    form = request.app.forms[draft.form].form
+    draft = replace(draft, answers=engine.merge(draft.answers, needed.updates))
+    return save_and_show_step(request, engine.advance(form, draft), refusal=needed.reason)
 
 
 def _submit_without_review(request: Request, route: FormRoute, draft: Draft) -> Screen:

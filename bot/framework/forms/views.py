@@ -194,7 +194,7 @@ def _navigation_with_answer(form: Form, draft: Draft, question: Question) -> lis
 def confirmation_screen(
     form: Form, draft: Draft, in_words: Mapping[str, str], warning: Text | None
 ) -> Screen:
-    """Show all answers as they were understood, with the button that submits them.
+    """Show all answers as they were understood.
 
     `warning` replaces the default heading. A single-question form lists no answers: the warning
     should quote the answer. `in_words` are the answers with names in place of ids.
@@ -209,10 +209,7 @@ def confirmation_screen(
         blocks.append(answer_facts(listed_questions, in_words))
     for question in questions:
         blocks += question.notes(in_words)
-
-    label = form.submit_label or Text(text_keys.submit_key(form))
-    submit = callbacks.SubmitForm(draft.version, draft.subject, form.name)
-    return screen(*blocks, buttons=[Button(label, submit).as_primary()])
+    return screen(*blocks)
 
 
 def review_screen(form: Form, draft: Draft, confirmation: Screen) -> Screen:
@@ -229,7 +226,12 @@ def review_screen(form: Form, draft: Draft, confirmation: Screen) -> Screen:
     if len(questions) > MAX_FIELD_BUTTONS:
         questions = tuple(sorted(questions, key=_is_rarely_changed))
     fields = [_field_button(question, draft) for question in questions]
-    if not form.is_edit:
+    if form.is_edit:
+        # The preview of the email comes after the fields, so that it pushes none under "More".
+        submit, *others = confirmation.buttons
+        fields += [button.as_option() for button in others]
+        confirmation = replace(confirmation, buttons=(submit,))
+    else:
         fields = [field.as_rare() for field in fields]
         confirmation = replace(confirmation, more_label=Text("form-correct"))
         if any(question.is_file_list for question in questions):

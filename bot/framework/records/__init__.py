@@ -36,6 +36,7 @@ The modules:
 * `access`: applies a type's policy to the shared buttons.
 * `cards`: builds a record's card.
 * `editing`, `history`, `copies`, `responses`: the behaviour described above.
+* `email_previews`: when staff may see the email of an edit or a cancellation first.
 * `files`: serves stored and generated files to whoever may read their record.
 * `callbacks`, `handlers`: the shared buttons, and their routes and jobs.
 """

@@ -180,7 +180,7 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
 
     keys_to_tell: set[str] = set()
     if old_addressees:
-        keys_to_tell = _list_keys_to_tell(record_type.editing.form, draft) & changed.keys()
+        keys_to_tell = list_keys_to_tell(record_type.editing.form, draft) & changed.keys()
     _add_to_history(request, subject, old=current, changed=changed, keys_to_tell=keys_to_tell)
     _audit(request, subject, Action.EDITED, changed)
     if keys_to_tell:
@@ -204,7 +204,7 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
     return response.prepend(Text("record-saved-to-tell"))
 
 
-def _list_keys_to_tell(form: Form, draft: Draft) -> set[str]:
+def list_keys_to_tell(form: Form, draft: Draft) -> set[str]:
     """Return the keys of the questions whose change, in this edit, recipients would hear of."""
     is_requested = draft.answers.get(TELL_KEY) == YES
     keys = set()

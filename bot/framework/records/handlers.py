@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TypeVar
 
+from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import Feature
 from bot.framework.permissions import Permission
 from bot.framework.records import access, callbacks, copies, editing, files, history, responses
@@ -65,9 +66,12 @@ routes.page(callbacks.ShowCallList, authorise=_may_follow_up)(responses.show_cal
 routes.page(callbacks.CopyAsText, permission=Permission.MANAGE, authorise=_may_read)(
     responses.show_as_text
 )
-routes.button(callbacks.RemindByHand, refresh=responses.show_call_list, authorise=_may_follow_up)(
-    responses.remind_by_hand
-)
+routes.button(
+    callbacks.RemindByHand,
+    refresh=responses.show_call_list,
+    authorise=_may_follow_up,
+    email_preview=EmailPreview(),
+)(responses.remind_by_hand)
 
 # Files
 routes.button(

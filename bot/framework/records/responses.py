@@ -12,6 +12,7 @@ from enum import Enum, auto
 
 from bot.framework import dates
 from bot.framework.acting import ActingFor
+from bot.framework.email_preview import preview_button
 from bot.framework.feature import Task
 from bot.framework.i18n import restore_links
 from bot.framework.menu import find_section_icon
@@ -622,9 +623,11 @@ def call_list_screen(request: Request, record: Record) -> Screen:
         blocks.append(Callout("good", Text("call-list-empty"), text=Text("call-list-empty-hint")))
 
     buttons: list[Button | None] = []
-    if groups[_CallGroup.SILENT] and _may_remind_by_hand(request, responses):
-        remind_button = Button(Text("reminder-button"), callbacks.RemindByHand.of(record))
-        buttons.append(remind_button.as_primary())
     buttons.append(as_text_button(request, record))
+    if groups[_CallGroup.SILENT] and _may_remind_by_hand(request, responses):
+        remind = callbacks.RemindByHand.of(record)
+        buttons.insert(0, Button(Text("reminder-button"), remind).as_primary())
+        if request.actor.is_organiser:
+            buttons.append(preview_button(request.app.renderer.codec, remind).as_rare())
     buttons.append(Button(Text("form-back"), record_type.show(record.id)).as_back())
     return screen(*blocks, buttons=buttons, source=callbacks.ShowCallList.of(record))

@@ -19,6 +19,7 @@ from bot.features.search.callbacks import ShowResults
 from bot.framework.acting import PickOrganisation
 from bot.framework.callbacks import Callback, ShowMoreButtons, ShowPage
 from bot.framework.confirmation import Confirm
+from bot.framework.email_preview import PreviewEmail
 from bot.framework.feature import Command, Route
 from bot.framework.forms import callbacks as forms
 from bot.framework.forms.engine import Draft, Widget, applicable_questions, current_question
@@ -187,6 +188,12 @@ class ChatCrawler:
             return [route.trigger(1, self._app.renderer.codec.encode(one)) for one in sources]
         if route.trigger is Confirm:
             return self._confirmations
+        if route.trigger is PreviewEmail:  # most confirmations have no preview, and are refused
+            declared = self._list_buttons(
+                each for each in ALL_FEATURES.routes if each.email_preview
+            )
+            actions = chain(self._confirmations, declared)
+            return [PreviewEmail(self._app.renderer.codec.encode(one)) for one in actions]
         if route.trigger is PickOrganisation:
             actions = self._list_buttons(each for each in ALL_FEATURES.routes if each.list_acting)
             unresolved = (action for action in actions if not action.acting_for)

@@ -22,6 +22,7 @@ _DOCUMENTS = {
     "erasure terms": re.compile("<b>Что остаётся после удаления данных"),
     "ballot details": re.compile(r"Подробности голосования № \d+"),
     "votes by name": re.compile("^<b>Кто как голосовал</b>"),
+    "email preview": re.compile("^<b>Так будет выглядеть (письмо|сообщение)</b>"),
     "legal form": re.compile("<b>Учредители:</b>"),
 }
 """Texts that may exceed MAX_WORDS. Other screens of the routes that show them may not."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from bot.features.announcements.callbacks import NewAnnouncement
 from bot.features.assembly import callbacks as assembly
 from bot.features.documents import callbacks as documents
 from bot.features.documents.models import Conclusion
@@ -14,6 +15,7 @@ from bot.features.people import callbacks as people
 from bot.features.search.callbacks import CommentWithMessage
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
+from bot.framework.email_preview import PreviewEmail
 from bot.framework.forms import callbacks as forms
 from bot.framework.records.callbacks import EditRecord
 from tests.support.crawl.assembly import (
@@ -144,6 +146,7 @@ STATES = (
     State([documents.AnswerComment(1, 0, Conclusion.ACCEPTED)]),
     State([documents.ExplainAnswer(1, 0, Conclusion.REJECTED)]),
     # Messages and forms
+    State([PreviewEmail], [NewAnnouncement(), "Новости кластера"]),
     State(
         [forms.PickOption, forms.ShowOptions],
         [EditRecord(SENT_NEWS, "announcement"), Press(ru("label-announcement_recipients"))],

@@ -14,6 +14,7 @@ from bot.features.assembly.minutes.views import card_part
 from bot.features.assembly.models import AbsenteeVote, Ballot, Outcome, Stage
 from bot.features.assembly.operations import absentee, ballots
 from bot.features.assembly.views import body_name
+from bot.framework.email_preview import preview_button
 from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.records.cards import card
 from bot.framework.request import Request
@@ -85,8 +86,9 @@ def _list_staff_buttons(request: Request, vote: AbsenteeVote) -> list[Button]:
     buttons = []
     if vote.stage(request.now) is Stage.BEFORE:
         if not any(ballots.must_be_edited(request, ballot) for ballot in vote.ballots):
-            send_now = Button(Text("absentee-send-now"), callbacks.SendNow(vote.id))
-            buttons.append(send_now.as_primary())
+            send_now = callbacks.SendNow(vote.id)
+            buttons.append(Button(Text("absentee-send-now"), send_now).as_primary())
+            buttons.append(preview_button(request.app.renderer.codec, send_now).as_rare())
         if len(vote.ballots) < forms.MAX_QUESTIONS:
             buttons.append(Button(Text("absentee-add-question"), callbacks.AddQuestion(vote.id)))
     elif services.may_close_early(request, vote):

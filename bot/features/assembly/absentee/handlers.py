@@ -27,8 +27,9 @@ from bot.features.assembly.views import body_as_object
 from bot.features.people.reachability import list_unable_to_vote, unreachable_names_lines
 from bot.framework import dates
 from bot.framework.confirmation import Confirmation
+from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import Feature, merge_features
-from bot.framework.forms.engine import Answers, answers_to_submit
+from bot.framework.forms.engine import Answers, Draft, answers_to_submit
 from bot.framework.permissions import Permission
 from bot.framework.records import access, copies
 from bot.framework.records.declaration import (
@@ -187,10 +188,15 @@ def _describe_fixed_content(ballot: Ballot) -> list[Text]:
     refresh=overview.show_ballots,
     initial=forms.initial_answers,
     preview=describe_sending,
+    email_preview=EmailPreview(job=services.OPEN_JOB),
 )
 def submit_vote(request: Request, answers: Answers) -> Screen:
     answers = add_new_body(request, answers)
     return created(request, ABSENTEE_VOTE, services.add(request, answers))
+
+
+def _is_remote(_request: Request, draft: Draft) -> bool:
+    return not draft.answers.get(forms.ITEM)
 
 
 @routes.form(
@@ -199,6 +205,7 @@ def submit_vote(request: Request, answers: Answers) -> Screen:
     refresh=overview.show_ballots,
     initial=forms.initial_answers,
     preview=describe_sending,
+    email_preview=EmailPreview(job=services.OPEN_JOB, when=_is_remote),
 )
 def submit_proposal(request: Request, answers: Answers) -> Screen:
     """Send a prefilled ballot, or prepare it under an item of a coming meeting."""
@@ -232,7 +239,7 @@ def submit_question(request: Request, absentee_vote: AbsenteeVote, answers: Answ
     return access.show_card(request, absentee_vote)
 
 
-@routes.button(callbacks.SendNow, refresh=show_vote)
+@routes.button(callbacks.SendNow, refresh=show_vote, email_preview=EmailPreview())
 def send_now(request: Request, absentee_vote: AbsenteeVote) -> Screen:
     vote = services.open_vote(request, absentee_vote)
     copies.send_notice(request, vote)

@@ -14,10 +14,12 @@ from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import show_meeting
 from bot.features.home.views import menu_button
 from bot.features.roadmap import forms as item_forms
+from bot.features.roadmap import news
 from bot.features.roadmap.callbacks import ShowActionItems
 from bot.features.roadmap.models import ActionItem
-from bot.features.roadmap.services import create
+from bot.features.roadmap.services import create, may_tell_assignees
 from bot.features.roadmap.views import item_table
+from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import MenuSection
 from bot.framework.forms.engine import Answers, Draft
 from bot.framework.menu import list_tabs
@@ -113,12 +115,23 @@ def _check_assignees(request: Request, _draft: Draft, answer: str) -> None:
     services.from_lines(request, answer)
 
 
+def _is_told_at_once(request: Request, draft: Draft) -> bool:
+    """Return False until the minutes are issued: the items then go out with them."""
+    meeting_id = request.store.agenda.get(draft.subject).meeting_id
+    is_published = request.store.minutes.find_latest(meeting_id) is not None
+    return is_published and may_tell_assignees(request, draft)
+
+
+_EMAIL_PREVIEW = EmailPreview(job=news.JOB, when=_is_told_at_once)
+
+
 @routes.form(
     callbacks.NewActionItems,
     forms.PASTE_FORM,
     refresh=show_action_items,
     initial=_check_may_add,
     checks={forms.LINES: _check_assignees},
+    email_preview=_EMAIL_PREVIEW,
 )
 def submit_action_items(request: Request, agenda_item: AgendaItem, answers: Answers) -> Screen:
     items = services.from_lines(request, answers[forms.LINES])
@@ -134,6 +147,7 @@ def submit_action_items(request: Request, agenda_item: AgendaItem, answers: Answ
     item_forms.MEETING_ITEM_FORM,
     refresh=show_action_items,
     initial=_check_may_add,
+    email_preview=_EMAIL_PREVIEW,
 )
 def submit_action_item(request: Request, agenda_item: AgendaItem, answers: Answers) -> Screen:
     return _add(request, agenda_item, item_forms.from_answers(request, answers))

@@ -15,8 +15,9 @@ from bot.features.assembly.operations.meetings import has_final_result
 from bot.features.assembly.policies import MEETING_POLICY
 from bot.features.home.views import menu_button
 from bot.features.people.reachability import unreachable_lines
+from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import Feature, MenuSection
-from bot.framework.forms.engine import Answers, ParseContext
+from bot.framework.forms.engine import Answers, Draft, ParseContext
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.permissions import Permission
 from bot.framework.records.declaration import (
@@ -137,6 +138,11 @@ def _submit_label(request: Request, answers: Answers) -> Text:
     return Text("form-send-meeting")
 
 
+def _is_ahead(request: Request, draft: Draft) -> bool:
+    """Return False for a past meeting, which is only recorded."""
+    return forms.from_answers(draft.answers).ends_at > request.now
+
+
 @routes.form(
     callbacks.NewMeeting,
     forms.MEETING_FORM,
@@ -145,6 +151,7 @@ def _submit_label(request: Request, answers: Answers) -> Text:
     initial=forms.default_secretary,
     preview=describe_calling,
     submit_label=_submit_label,
+    email_preview=EmailPreview(when=_is_ahead),
 )
 def submit_meeting(request: Request, answers: Answers) -> Screen:
     return created(request, MEETING, services.add(request, answers))

@@ -34,6 +34,7 @@ from bot.features.assembly.operations.meetings import check_may_be_dated
 from bot.features.assembly.policies import runs_meeting
 from bot.framework.callbacks import Callback
 from bot.framework.dates import short_day
+from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import PRIORITY_AT_RISK, Feature, MenuSection, Task
 from bot.framework.forms import engine
 from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, Draft
@@ -330,6 +331,7 @@ def _issue(
     refresh=show_minutes,
     initial=default_answers,
     preview=describe_issue,
+    email_preview=EmailPreview(),
     checks={
         forms.BEGAN: check_times,
         forms.ENDED: check_times,
@@ -440,6 +442,7 @@ def describe_scan(request: Request, answers: Answers) -> Text:
     refresh=show_minutes,
     initial=check_takes_scan,
     preview=describe_scan,
+    email_preview=EmailPreview(),
 )
 def submit_scan(request: Request, minutes: Meeting, number: int, answers: Answers) -> Screen:
     references = dict.fromkeys([answers[forms.SCAN], *answers.get(forms.PAGES, "").split()])

@@ -9,6 +9,7 @@ from bot.features.assembly.polls import cards, forms, rules, services, views
 from bot.features.assembly.polls.models import Poll
 from bot.features.people.reachability import unreachable_lines
 from bot.framework.acting import Acting, ActingFor
+from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import Feature
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.services import find_open_draft, handle_answer, open_form_with_defaults
@@ -162,6 +163,7 @@ def describe_sending(request: Request, answers: Answers) -> Text:
     permission=Permission.MANAGE,
     refresh=show_polls,
     preview=describe_sending,
+    email_preview=EmailPreview(),
 )
 def submit_poll(request: Request, answers: Answers) -> Screen:
     return created(request, POLL, services.add(request, _read_answers(request, answers)))

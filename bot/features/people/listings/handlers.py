@@ -13,6 +13,7 @@ from bot.features.people.organisations.directory import show_directory
 from bot.features.people.organisations.handlers import show_by_id, show_organisation
 from bot.features.people.policies import LISTING_POLICY, may_manage_people
 from bot.framework.confirmation import Confirmation
+from bot.framework.email_preview import preview_button
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers, QuestionNeededError
 from bot.framework.messages import MessageKind
@@ -197,8 +198,9 @@ def _staff_buttons(request: Request, listing: Listing, organisation: Organisatio
     buttons = []
     can_be_welcomed = EMAIL in request.app.channels and listing.channel == EMAIL
     if can_be_welcomed and organisation.is_participant and not listing.has_signed_in:
-        welcome = Button(Text("form-send-welcome"), callbacks.Welcome(listing.id))
-        buttons.append(welcome.as_primary())
+        welcome = callbacks.Welcome(listing.id)
+        buttons.append(Button(Text("form-send-welcome"), welcome).as_primary())
+        buttons.append(preview_button(request.app.renderer.codec, welcome).as_rare())
     if listing.person_id != request.actor.id:
         merge = Button(Text("merge-button"), callbacks.ChooseSamePerson(listing.id))
         erase = Button(Text("listing-erase"), callbacks.ErasePerson(listing.person_id))

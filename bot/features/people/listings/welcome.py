@@ -12,6 +12,7 @@ from bot.features.people.listings.handlers import show_listing
 from bot.features.people.listings.invitations import make_invitations
 from bot.features.people.members import members_have_changed
 from bot.features.people.models import Listing
+from bot.framework.email_preview import EmailPreview, preview_button
 from bot.framework.feature import Task
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form
@@ -125,6 +126,12 @@ def show_not_joined(request: Request) -> Screen:
     invite = Button(Text("invitation-file"), callbacks.InviteEverybody())
     if any(listing.name for listing in listings):
         buttons.append(invite)
+    if unwelcomed_ids:
+        # A page shows it in this callout. A chat has it last, where it displaces no other button.
+        preview = preview_button(request.app.renderer.codec, callbacks.WelcomeEverybody())
+        title = Text.of("welcome-waiting", count=len(unwelcomed_ids))
+        blocks.append(Callout("neutral", title, buttons=[preview]))
+        buttons.append(preview)
     unreachable_ids = {listing.person_id for listing in listings if listing.name}
     unreachable_ids -= {listing.person_id for listing in reachable}
     if unreachable_ids:
@@ -139,7 +146,7 @@ def show_not_joined(request: Request) -> Screen:
     return screen(*blocks, buttons=buttons, source=callbacks.ShowNotJoined())
 
 
-@routes.button(callbacks.WelcomeEverybody, refresh=show_not_joined)
+@routes.button(callbacks.WelcomeEverybody, refresh=show_not_joined, email_preview=EmailPreview())
 def welcome_everybody(request: Request) -> Screen:
     done = _send(request, list_unwelcomed_ids(request))
     return show_not_joined(request).prepend(done)
@@ -149,13 +156,14 @@ def welcome_everybody(request: Request) -> Screen:
     callbacks.WelcomeTicked,
     Form("welcome", (questions.pick(RECIPIENTS, options=_list_recipients, many=True),)),
     refresh=show_not_joined,
+    email_preview=EmailPreview(),
 )
 def submit_welcome(request: Request, answers: Answers) -> Screen:
     done = _send(request, questions.picked_ids(answers[RECIPIENTS]))
     return show_not_joined(request).prepend(done)
 
 
-@routes.button(callbacks.Welcome, refresh=show_listing)
+@routes.button(callbacks.Welcome, refresh=show_listing, email_preview=EmailPreview())
 def welcome_one(request: Request, listing: Listing) -> Screen:
     done = _send(request, [listing.person_id])
     return show_listing(request, listing).prepend(done)

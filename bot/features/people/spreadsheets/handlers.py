@@ -11,6 +11,7 @@ from bot.features.people.listings.welcome import list_unwelcomed_ids
 from bot.features.people.organisations.forms import ORGANISATION_FORM, PREFIX
 from bot.features.people.spreadsheets import forms, services, tasks, views
 from bot.features.people.spreadsheets.models import Import, ParsedList
+from bot.framework.email_preview import preview_button
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.services import open_form_with_defaults
@@ -137,7 +138,17 @@ def confirm_import(request: Request, import_id: int, fingerprint: int) -> Screen
     task_count = services.apply_plan(request, plan)
     request.store.imports.delete_of_person(request.actor.id)
     result = views.result_screen(plan, len(list_unwelcomed_ids(request)), task_count)
-    return replace(result, edit_in_place=True, permanent=True)
+    return replace(_with_preview(request, result), edit_in_place=True, permanent=True)
+
+
+def _with_preview(request: Request, result: Screen) -> Screen:
+    """Put "Preview the email" right after "Welcome everybody", if the screen offers that."""
+    buttons = []
+    for button in result.buttons:
+        buttons.append(button)
+        if isinstance(button.callback, callbacks.WelcomeEverybody):
+            buttons.append(preview_button(request.app.renderer.codec, button.callback))
+    return replace(result, buttons=tuple(buttons))
 
 
 @routes.button(callbacks.DiscardImport, refresh=show_import)

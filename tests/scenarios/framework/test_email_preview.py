@@ -1,0 +1,328 @@
+"""Before sending to many, staff can see the email, and it is the one that is then sent."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import AsyncIterator
+from pathlib import Path
+
+import pytest
+
+from bot.app.registry import ALL_FEATURES
+from bot.channels.email.rendering import OutgoingEmail
+from bot.features.announcements import forms as announcement
+from bot.features.announcements.callbacks import NewAnnouncement
+from bot.features.assembly.callbacks import ClosePoll
+from bot.features.documents.callbacks import PublishVersion
+from bot.features.people import callbacks as people
+from bot.features.roadmap import forms as action_item
+from bot.features.roadmap.callbacks import NewRoadmapItem
+from bot.framework.callbacks import Callback
+from bot.framework.confirmation import Confirm
+from bot.framework.email_preview import PreviewEmail
+from bot.framework.forms.callbacks import SubmitForm
+from bot.framework.forms.questions import YES
+from bot.framework.records.callbacks import RemindByHand, ShowCallList
+from bot.framework.records.editing import TELL_KEY
+from tests.support import users
+from tests.support.labels import ru
+from tests.support.records.clients import ChatClient, Client, PageClient
+from tests.support.records.samples import Sample
+from tests.support.records.setup import MEMBERS, set_up_cluster
+from tests.support.steps.emails import link_email
+from tests.support.steps.voters import add_voters
+from tests.support.users import ORGANISER
+from tests.support.web_client import PUBLIC_URL, FakeMailer
+from tests.support.world import World, make_settings
+
+TYPES = ALL_FEATURES.record_types
+READERS = {MEMBERS[0]: "first@example.org", MEMBERS[1]: "second@example.org"}
+"""The members who get emails. The third one uses Telegram."""
+TABLES = ("journal", "outbox", "jobs", "changes", "responses", "files", "sqlite_sequence")
+IN_TWO_DAYS = "2026-03-04T12:00"
+
+
+def answer(value: str) -> Sample:
+    return Sample(value, value)
+
+
+FOR_EVERYBODY = {
+    "action_item": {action_item.ASSIGNEE: answer("everybody")},
+    "document_version": {"version_send": answer(YES)},
+}
+"""The answers without which these records would not go to many."""
+KNOWN_TO_GO_TO_MANY = {"announcement", "meeting", "absentee_vote", "poll", "review", *FOR_EVERYBODY}
+"""Any other type is found by the messages that it queues."""
+
+
+@pytest.fixture
+async def cluster(tmp_path: Path) -> AsyncIterator[World]:
+    world = await World.open(make_settings(tmp_path, public_url=PUBLIC_URL), mail=FakeMailer())
+    users.add_accounts(world.telegram)
+    await set_up_cluster(world)
+    for account, address in READERS.items():
+        await link_email(world, account, address)
+    yield world
+    await world.close()
+
+
+async def read_tables(world: World) -> dict[str, list]:
+    rows = {}
+    for table in TABLES:
+        rows[table] = await world.rows(f"SELECT * FROM {table} ORDER BY 1")
+    rows["sqlite_sequence"] = [row for row in rows["sqlite_sequence"] if row[0] != "drafts"]
+    return rows
+
+
+def list_words(text: str) -> list[str]:
+    return re.findall(r"\w+", re.sub(r"https?://\S+", "", text))
+
+
+def without_targets(html: str) -> str:
+    return re.sub(r' href="[^"]*"', "", html)
+
+
+class Previewing(Client):
+    """Remembers the last preview, and opens one before each form that offers it is submitted."""
+
+    preview_text = ""
+    preview_html = ""
+
+    async def press(self, callback_type: type[Callback], **values: object) -> str:
+        if callback_type is SubmitForm:
+            self.preview_text = ""
+            if self.find(PreviewEmail):
+                await self.preview()
+        return await super().press(callback_type, **values)
+
+    async def preview(self) -> None:
+        """Press "Preview the email", and check that this sends and stores nothing."""
+        self.world.app.mailer.emails.clear()
+        before = await read_tables(self.world)
+        self.preview_text = await self.press(PreviewEmail)
+        assert await read_tables(self.world) == before
+        assert not self.world.app.mailer.emails
+        if isinstance(self, PageClient):
+            self.preview_html = (await self.page.client.get(find_frame(self.page.html))).text
+
+    async def assert_sent_as_previewed(self, *, hours: int = 0) -> OutgoingEmail:
+        self.world.clock.tick(hours=hours)
+        await self.world.settle()
+        mailboxes = self.world.app.mailer.emails
+        [address] = [address for address in mailboxes if address in self.preview_text]
+        email = mailboxes[address][0]
+        assert " ".join(email.subject.split()) in self.preview_text
+        if isinstance(self, PageClient):
+            assert self.preview_html == without_targets(email.html)
+        else:
+            assert " ".join(list_words(email.text)) in " ".join(list_words(self.preview_text))
+            assert "://" not in self.preview_text
+        return email
+
+
+class InChat(Previewing, ChatClient):
+    pass
+
+
+class OnPage(Previewing, PageClient):
+    pass
+
+
+def find_frame(page: str) -> str:
+    [path] = re.findall(r'<iframe class="email" src="([^"]+)" sandbox=', page)
+    return path
+
+
+@pytest.fixture(params=[InChat, OnPage], ids=["chat", "page"])
+async def secretary(request: pytest.FixtureRequest, cluster: World) -> Previewing:
+    return await request.param.connect(cluster, ORGANISER)
+
+
+@pytest.mark.parametrize("name", TYPES)
+async def test_every_record_that_goes_to_many_is_sent_as_it_was_previewed(cluster, name):
+    if name == "link":
+        await add_voters(cluster, 5)  # so that each of its two sides has two samples
+    secretary = InChat(cluster, ORGANISER)
+    record_id = await secretary.create(TYPES[name], given=FOR_EVERYBODY.get(name))
+    cluster.clock.tick(hours=24)
+    await cluster.settle()
+
+    [(recipient_count,)] = await cluster.rows(
+        f"""SELECT count(DISTINCT person_id) FROM outbox
+        WHERE subject_type = '{name}' AND subject_id = {record_id}"""
+    )
+    if name in KNOWN_TO_GO_TO_MANY or recipient_count >= len(MEMBERS):
+        assert secretary.preview_text, f"Declare `email_preview` on the form of a {name}."
+        assert ru("email-preview-by-email", count=2) in secretary.preview_text
+        assert ru("email-preview-by-chat", count=1) in secretary.preview_text
+        await secretary.assert_sent_as_previewed()
+
+
+@pytest.mark.parametrize("name", ["announcement", "meeting", "absentee_vote", "poll"])
+async def test_the_page_frames_the_very_email_without_its_links(cluster, name):
+    secretary = await OnPage.connect(cluster, ORGANISER)
+    await secretary.create(TYPES[name])
+
+    await secretary.assert_sent_as_previewed()
+    assert "href" not in secretary.preview_html
+
+
+async def test_a_scheduled_announcement_is_previewed_and_not_another_that_waits(secretary):
+    sooner = {announcement.TEXT: answer("Другое"), announcement.SEND_AT: answer("2026-03-04T15:00")}
+    await secretary.create(TYPES["announcement"], given=sooner)
+    await secretary.create(TYPES["announcement"], given={announcement.SEND_AT: answer(IN_TWO_DAYS)})
+
+    assert "4 марта, 12:00" in secretary.preview_text
+    assert "Другое" not in secretary.preview_text + secretary.preview_html
+    await secretary.assert_sent_as_previewed(hours=72)
+
+
+async def test_back_leads_to_the_form_with_its_text_and_files(cluster):
+    page = (await OnPage.connect(cluster, ORGANISER)).page
+    await page.opens("/announcements")
+    await page.presses(ru("announcement-new"))
+    await page.attaches("Смета.pdf", **{announcement.TEXT: "Новости кластера"})
+
+    await page.presses(ru("email-preview-button"))
+    frame = await page.client.get(find_frame(page.html))
+    assert "Смета.pdf" in frame.text
+    assert "sandbox" in frame.headers["content-security-policy"]
+    assert "script" not in frame.headers["content-security-policy"]
+    colleague = await OnPage.connect(cluster, ORGANISER)
+    assert (await colleague.page.client.get(find_frame(page.html))).status_code == 404
+
+    review = await page.presses(ru("form-back"))
+    assert "Новости кластера" in review
+    assert "Смета.pdf" in review
+    assert not cluster.app.mailer.emails
+
+
+async def test_sending_takes_one_press_with_or_without_the_preview(cluster):
+    secretary = InChat(cluster, ORGANISER)
+    await secretary.send(NewAnnouncement())
+    await cluster.says(ORGANISER, "Новости кластера")
+    assert ru("form-send-announcement") in cluster.labels(ORGANISER)
+
+    await cluster.presses(ORGANISER, ru("email-preview-button"))
+    assert cluster.labels(ORGANISER) == [ru("form-send-announcement"), ru("form-back")]
+    await cluster.presses(ORGANISER, ru("form-send-announcement"))
+    assert cluster.app.mailer.emails.keys() == set(READERS.values())
+
+
+async def test_a_page_without_a_review_previews_what_is_typed(cluster):
+    secretary = await OnPage.connect(cluster, ORGANISER)
+    await secretary.send(NewRoadmapItem())
+    page = secretary.page
+    button = page.button(ru("email-preview-button"))
+    typed = {action_item.TEXT: "Прислать справку", action_item.ASSIGNEE: "everybody"}
+
+    await page.submits(button, **typed)
+    assert action_item.DUE in page.errors
+
+    button = page.button(ru("email-preview-button"))
+    await page.submits(button, **{action_item.DUE: "2026-04-20", action_item.PHASE: "0"})
+    assert "Прислать справку" in (await page.client.get(find_frame(page.html))).text
+
+    await page.presses(ru("form-back"))
+    assert page.input_form.fields[action_item.TEXT] == "Прислать справку"
+    await page.presses(ru("email-preview-button"), ru("form-send-action_item"))
+    await cluster.settle()
+    assert cluster.app.mailer.emails.keys() == set(READERS.values())
+
+
+async def list_newcomer(world: World) -> int:
+    """Add somebody who has only an email address to a participant; return the listing's id."""
+    secretary = ChatClient(world, ORGANISER)
+    details = {
+        "listing_name": answer("Пётр Иванович Новиков"),
+        "listing_email": answer("new@example.org"),
+    }
+    return await secretary.create(TYPES["listing"], given=details)
+
+
+@pytest.mark.parametrize("button", [people.WelcomeEverybody, people.Welcome])
+async def test_the_welcome_is_previewed_and_sent_from_there(cluster, secretary, button):
+    listing_id = await list_newcomer(cluster)
+    await secretary.send(people.ShowNotJoined())
+    if button is people.Welcome:
+        await secretary.send(people.ShowListing(listing_id))
+
+    await secretary.preview()
+    assert await cluster.app.database.read(lambda store: store.listings.list_welcomed()) == {}
+    await secretary.press(button)
+
+    email = await secretary.assert_sent_as_previewed()
+    assert "Пётр Иванович" in email.text
+
+
+async def test_an_import_offers_the_preview_of_the_welcome(cluster):
+    secretary = InChat(cluster, ORGANISER)
+    await secretary.send(people.ShowDirectory())
+    await cluster.presses(ORGANISER, ru("import-start"))
+    await cluster.says(ORGANISER, "ООО «Ромашка» — Анна Орлова, orlova@example.org")
+    await cluster.presses(ORGANISER, ru("import-confirm"), ru("email-preview-button"))
+
+    assert "orlova@example.org" in cluster.screen(ORGANISER)
+    assert not cluster.app.mailer.emails
+
+
+async def test_a_confirmed_action_is_sent_from_its_preview_without_asking_again(secretary):
+    draft = {"version_send": answer("no")}
+    version_id = await secretary.create(TYPES["document_version"], given=draft)
+    assert not secretary.preview_text
+    await secretary.send(PublishVersion(version_id))
+
+    await secretary.preview()
+    await secretary.press(Confirm)
+
+    await secretary.assert_sent_as_previewed()
+
+
+async def test_a_reminder_is_previewed(secretary):
+    poll_id = await secretary.create(TYPES["poll"])
+    secretary.world.clock.tick(hours=1)
+    await secretary.send(ShowCallList(poll_id, "poll"))
+
+    await secretary.preview()
+    await secretary.press(RemindByHand)
+
+    await secretary.assert_sent_as_previewed()
+
+
+async def test_a_correction_is_previewed_only_if_it_will_be_told(cluster):
+    secretary = InChat(cluster, ORGANISER)
+    record_id = await secretary.create(TYPES["announcement"])
+    await secretary.edit(TYPES["announcement"], record_id, {announcement.TEXT: answer("Опечатка")})
+    assert not secretary.preview_text
+
+    told = {announcement.TEXT: answer("Новый текст"), TELL_KEY: answer(YES)}
+    await secretary.edit(TYPES["announcement"], record_id, told)
+
+    await secretary.assert_sent_as_previewed(hours=1)
+
+
+async def test_if_all_use_telegram_their_message_is_shown_instead(cluster):
+    await cluster.execute("UPDATE identities SET unreachable_since = NULL")
+    secretary = InChat(cluster, ORGANISER)
+    await secretary.create(TYPES["announcement"], given={announcement.TEXT: answer("Новости")})
+
+    assert ru("email-preview-chat") in secretary.preview_text
+    assert "Новости" in secretary.preview_text
+
+
+async def test_a_cluster_without_mail_offers_no_email(world):
+    await set_up_cluster(world)
+    secretary = InChat(world, ORGANISER)
+    await secretary.create(TYPES["announcement"])
+
+    assert not any(isinstance(button, PreviewEmail) for button in secretary.seen_buttons)
+
+
+async def test_only_staff_preview_and_only_what_is_declared(cluster):
+    secretary = InChat(cluster, ORGANISER)
+    poll_id = await secretary.create(TYPES["poll"])
+    closing = PreviewEmail(secretary.codec.encode(ClosePoll(poll_id)))
+    reminding = PreviewEmail(secretary.codec.encode(RemindByHand(poll_id, "poll")))
+
+    assert ru("button-expired") in await secretary.send(closing)
+    assert ru("button-expired") in await InChat(cluster, MEMBERS[2]).send(reminding)
