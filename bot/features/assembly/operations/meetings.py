@@ -32,8 +32,8 @@ def close_meeting(context: Context, meeting: MeetingT) -> MeetingT:
     for ballot in store.ballots.list_for_meeting(meeting.id):
         if ballot.is_open and not ballot.is_on_paper:
             ballots.close_ballot(context, ballot)
-    # One that closed by itself and that nobody came to may yet be postponed.
-    if meeting.called_at is None or any(seat.is_present for seat in seats):
+    # One that closed by itself, with no sign that it took place, may yet be postponed.
+    if context.actor_id or meeting.began_at or any(seat.is_present for seat in seats):
         follow_held_meeting(context, meeting)
     return meeting
 
