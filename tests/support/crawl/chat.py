@@ -188,12 +188,8 @@ class ChatCrawler:
             return [route.trigger(1, self._app.renderer.codec.encode(one)) for one in sources]
         if route.trigger is Confirm:
             return self._confirmations
-        if route.trigger is PreviewEmail:  # most confirmations have no preview, and are refused
-            declared = self._list_buttons(
-                each for each in ALL_FEATURES.routes if each.email_preview
-            )
-            actions = chain(self._confirmations, declared)
-            return [PreviewEmail(self._app.renderer.codec.encode(one)) for one in actions]
+        if route.trigger is PreviewEmail:
+            return self._previews
         if route.trigger is PickOrganisation:
             actions = self._list_buttons(each for each in ALL_FEATURES.routes if each.list_acting)
             unresolved = (action for action in actions if not action.acting_for)
@@ -213,6 +209,20 @@ class ChatCrawler:
             shown = (each for each in map(codec.decode, visit.buttons) if isinstance(each, Confirm))
             confirmations.append(next(shown, Confirm(0, codec.encode(action))))
         return confirmations
+
+    @cached_property
+    def _previews(self) -> list[PreviewEmail]:
+        """The previews of buttons that the organiser is shown, and one that is refused."""
+        declared = self._list_buttons(each for each in ALL_FEATURES.routes if each.email_preview)
+        shown = []
+        refused = []
+        for action in chain(self._confirmations, declared):
+            preview = PreviewEmail(self._app.renderer.codec.encode(action))
+            if self.try_action(Role.ORGANISER, preview, "PreviewEmail").is_accepted:
+                shown.append(preview)
+            else:
+                refused.append(preview)
+        return [*refused[:1], *shown]
 
     def _open_route(self, route: Route, role: Role) -> Iterator[Visit]:
         """Try every object; then other options and missing objects, and a duplicate update."""
