@@ -10,6 +10,7 @@ from operator import itemgetter
 from typing import Any
 from zoneinfo import ZoneInfo
 
+from bot.features.announcements.rules import find_subject
 from bot.features.search.models import Contact, Entry, Kind, Void
 from bot.lib.parsing.rich_text import strip_html
 from storage.assembly.ballots import options_from_json
@@ -91,15 +92,18 @@ class SearchRepository(Repository):
     def list_announcements(
         self, zone: ZoneInfo, own_ids: Collection[int], *, is_staff: bool
     ) -> Iterator[Entry]:
-        """Yield the announcements, which have no titles. `own_ids` are the user's organisations."""
+        """Yield the announcements. `own_ids` are the user's organisations."""
         rows = self._sql.all(
             "list_searched_announcements", ids=json.dumps(list(own_ids)), is_staff=int(is_staff)
         )
-        for announcement_id, at, html, void in rows:
+        for announcement_id, at, typed_subject, html, void in rows:
+            subject = find_subject(typed_subject, html).subject
             text = strip_html(html)
             day = _to_day(at, zone)
             number = announcement_id
-            yield Entry(Kind.ANNOUNCEMENT, announcement_id, "", text, day, number, _to_void(void))
+            yield Entry(
+                Kind.ANNOUNCEMENT, announcement_id, subject, text, day, number, _to_void(void)
+            )
 
     def list_documents(self, acting_ids: Collection[int], *, is_staff: bool) -> Iterator[Entry]:
         """Yield each document with the texts of its latest version and of the one in force.

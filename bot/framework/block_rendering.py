@@ -103,6 +103,7 @@ class BlockRenderer:
             style=_style(heading.status),
             lead=self._lead(heading.lead),
             buttons=self._block_buttons(heading),
+            is_excerpt=heading.is_excerpt,
         )
 
     def _options(self, options: Options) -> RenderedBlock:

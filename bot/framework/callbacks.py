@@ -108,6 +108,8 @@ class CallbackCodec:
         if callback_type is None:
             raise UnknownCallbackError
         hints = callback_type.FIELD_TYPES
+        if data == tag and all(hasattr(callback_type, name) for name in hints):
+            return callback_type()  # it may have gained these defaults since the button was sent
         # The last field may itself contain colons. Split at least once, so that data with fields
         # is refused for a type that has none.
         max_splits = max(len(hints), 1)

@@ -63,10 +63,14 @@ def lay_out_blocks(blocks: Sequence[RenderedBlock], max_rows: int) -> tuple[str,
     keyboard: list[ButtonRow] = []
     is_after_caption = False
     has_title = False
+    footer = ""
     for block in blocks:
         if block.kind == "table" and block.look != Look.CLAUSES:
             lines, rows = _lay_out_table(block, max_rows - len(keyboard))
             keyboard += rows
+        elif block.is_excerpt:
+            lines = []
+            footer = f"\n\n<i>{block.eyebrow}</i>"
         else:
             lines = list_lines(block)
         if lines:
@@ -74,7 +78,7 @@ def lay_out_blocks(blocks: Sequence[RenderedBlock], max_rows: int) -> tuple[str,
             text += "\n".join(lines)
         is_after_caption = has_title and block.kind == "heading"
         has_title = has_title or block.kind == "heading"
-    return text.lstrip("\n"), keyboard
+    return text.lstrip("\n") + footer, keyboard
 
 
 def _lay_out_table(table: RenderedBlock, max_rows: int) -> tuple[list[str], list[ButtonRow]]:

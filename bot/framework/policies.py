@@ -42,7 +42,9 @@ _FIELDS_WITHOUT_POLICY = frozenset(
         # Looked up only among the organisations for which the user may act.
         "acting_for",
         # Looked up only on the roll of the ballot or meeting of the same callback.
-        *("voter", "invitee"),
+        *("voter", "invitee", "guest"),
+        # Looked up only among the participants, and only for staff.
+        "recipient",
         # Looked up only among the user's comments under the ballot of the same callback.
         "own_comment",
     }

@@ -174,6 +174,8 @@ class RenderedBlock:
     """In ISO format."""
     is_aside: bool = False
     """Whether it is part of the `Aside`."""
+    is_excerpt: bool = False
+    """See `Heading.is_excerpt`."""
 
 
 @dataclass(frozen=True)

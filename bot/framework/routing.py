@@ -253,7 +253,7 @@ class Routes:
         Args:
             callback_type: None for a form that only other handlers open, with prefilled answers.
             refresh: Shows where the form was opened from.
-            command: A chat command that opens the form too, if the callback has no fields.
+            command: A chat command that opens the form too, with 0 in any field of the callback.
             initial: Returns defaults that depend on the moment or the subject. It may raise
                 Refusal to keep the form from being opened.
             preview: Returns what submitting will do. With it, a page has a review too.

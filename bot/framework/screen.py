@@ -275,6 +275,11 @@ class Heading:
     lead: Lead = None
     link: Button | None = None
     """A small action beside a caption, such as "Add"."""
+    is_excerpt: bool = False
+    """Whether the title only repeats the first words of the text.
+
+    A chat then begins with the text, and has only the eyebrow, at the end.
+    """
 
 
 @dataclass(frozen=True)
@@ -626,6 +631,26 @@ class Screen:
 
     def append(self, *blocks: Block) -> Screen:
         return replace(self, blocks=(*self.blocks, *blocks))
+
+    def amend_heading(self, **changes: Any) -> Screen:  # noqa: ANN401 - fields of `Heading`
+        """Return a copy in which these fields of the first heading are replaced."""
+        blocks: list[Block] = []
+        for block in self.blocks:
+            if isinstance(block, Heading) and block is self.heading:
+                blocks.append(replace(block, **changes))
+            else:
+                blocks.append(block)
+        return replace(self, blocks=tuple(blocks))
+
+    def amend_options(self, **changes: Any) -> Screen:  # noqa: ANN401 - fields of `Options`
+        """Return a copy in which these fields of its options, if it has any, are replaced."""
+        blocks: list[Block] = []
+        for block in self.blocks:
+            if isinstance(block, Options):
+                blocks.append(replace(block, **changes))
+            else:
+                blocks.append(block)
+        return replace(self, blocks=tuple(blocks))
 
     def prepend_buttons(self, *buttons: Button) -> Screen:
         return replace(self, buttons=(*buttons, *self.buttons))

@@ -5,7 +5,10 @@ form-name-announcement = new announcement
 form-send-announcement = Send
 label-announcement_text = Text
 question-announcement_text = <b>Write the announcement.</b> You can use formatting and links, and attach documents and photos. You will check everything before it is sent.
-field-announcement_text = <b>Text</b> The first line becomes the title and the email’s subject.
+field-announcement_text = <b>Text</b> An email gets its greeting and signature automatically.
+label-announcement_subject = Subject
+question-announcement_subject = <b>Subject</b> It heads the announcement and its email. Without one, the opening of the text is used.
+announcement-default-subject = The subject will be the opening of the text: “{ $subject }”.
 label-announcement_files = Files
 question-announcement_files = <b>Files.</b> Send documents or photos, up to 20 MB each. Press a file’s button to remove it.
 field-announcement_files = <b>Files</b> Documents or photos, up to 20 MB each.
@@ -27,9 +30,7 @@ announcement-preview = <b>Check the announcement</b> for { $count ->
        *[other] { $count } organisations
     }.
 
-announcement-notice = { $text }
-
-    <i>{ $footer }</i>
+announcement-remarks = <i>{ $remarks }</i>
 announcement-number = Announcement No. { $number }
 announcement-corrected = Corrected on { $at }
 announcement-confirm-by = Please confirm reading by { $at }
@@ -40,6 +41,7 @@ announcement-noted = Marked as read: { $name }.
 announcement-undo = Undo
 
 announcement-new = Write an announcement
+announcement-write-to = Write
 announcements-none = No announcements yet
 announcements-none-hint = Whatever the organisers send to your organisation will be here.
 announcements-none-staff-hint = Write a text and choose who it is for. We will send it and show you who has got it.

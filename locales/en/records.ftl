@@ -25,6 +25,8 @@ question-record_tell = <b>Tell recipients of this change</b> Otherwise chat mess
 record-changed-meanwhile = <b>Somebody else has just changed “{ $label }”.</b> Keep the new value or answer again. Your version: { $yours }
 record-fixed-meanwhile = <b>“{ $label }” can no longer be changed,</b> so your version was not taken: { $yours }
 record-changed = Changed: { $title }
+record-changed-opening = Please note these changes.
+record-notice-changed-opening = Please note these changes to our message of { $day }.
 
 record-delete = Delete
 record-delete-sure = Delete “{ $title }”?
@@ -47,9 +49,17 @@ record-is-cancelled = This has been cancelled or withdrawn and can no longer be 
 
 record-placeholder = This message has been recalled.
 record-placeholder-replaced = This message has been replaced with a corrected one.
-record-recalled = <b>{ $kind } recalled.</b>
-    It was sent on { $at }. Please disregard it and do not pass it on.
-record-file-recalled = <b>A file has been recalled.</b> It was sent on { $at }. Do not forward it. The same message without it follows.
+record-recalled-title = Recalled: { $title }
+record-recalled-untitled = { $kind } recalled
+record-was-sent = We sent you this message on { $at }. { $explanation }
+record-recalled = It has been recalled: please disregard it and do not forward it. No reply is needed.
+record-no-longer-yours = It no longer concerns you: please disregard it and do not forward it. No reply is needed.
+record-file-recalled-title = File recalled: { $title }
+record-file-recalled = The file came with the message that we sent you on { $at }. Do not forward it, and delete it if you have saved it. The same message without it follows.
+record-recalled-files = { $count ->
+        [1] The recalled file is
+       *[other] The recalled files are
+    } { $names }
 recall-progress = Removed from chats: { $removed } of { $total }.{ $waiting ->
         [0] {""}
        *[other] {" "}Queued: { $waiting }.

@@ -100,7 +100,8 @@ label-action_for = Assigned to
 question-action_for = <b>Who is responsible?</b>
 action-for-organisation = An organisation
 action-for-person = A person
-action-for-everybody = All participants
+action-for-everybody = All participants with a vote
+action-corrected-due = It is due on { $due }.
 action-for-staff = The organisers
 label-action_organisation = Organisation
 question-action_organisation = <b>Which organisation?</b>
@@ -254,8 +255,8 @@ news-action-moved = { $count ->
     }
 news-reassigned-title = Somebody else is now responsible
 news-reassigned = No report is needed from you any more.
-news-deleted-title = Your milestone or action item has been deleted
-news-deleted = It was due on { $due }. Nothing needs to be done.
+news-deleted-title = Recalled: { $text }
+news-deleted = This action item or milestone, which was due on { $due }, has been deleted. Nothing needs to be done or reported.
 
 ## The template
 

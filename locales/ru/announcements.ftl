@@ -5,7 +5,10 @@ form-name-announcement = новое объявление
 form-send-announcement = Отправить
 label-announcement_text = Текст
 question-announcement_text = <b>Напишите текст объявления.</b> Можно выделять слова, вставлять ссылки, прикладывать документы и фото. Перед отправкой вы всё проверите.
-field-announcement_text = <b>Текст</b> Первая строка станет заголовком и темой письма.
+field-announcement_text = <b>Текст</b> Приветствие и подпись в письме появятся сами.
+label-announcement_subject = Тема
+question-announcement_subject = <b>Тема</b> Это заголовок объявления и тема письма. Если её не указать, темой станет начало текста.
+announcement-default-subject = Темой станет начало текста: «{ $subject }».
 label-announcement_files = Файлы
 question-announcement_files = <b>Файлы.</b> Пришлите документы или фото, до 20 МБ каждый. Лишний можно убрать кнопкой.
 field-announcement_files = <b>Файлы</b> Документы или фото, до 20 МБ каждый.
@@ -27,9 +30,7 @@ announcement-preview = <b>Проверьте объявление</b> для { $
        *[other] { $count } организаций
     }.
 
-announcement-notice = { $text }
-
-    <i>{ $footer }</i>
+announcement-remarks = <i>{ $remarks }</i>
 announcement-number = Объявление № { $number }
 announcement-corrected = Исправлено { $at }
 announcement-confirm-by = Подтвердите прочтение не позже { $at }
@@ -40,6 +41,7 @@ announcement-noted = Прочтение отмечено: { $name }.
 announcement-undo = Снять отметку
 
 announcement-new = Написать объявление
+announcement-write-to = Написать
 announcements-none = Объявлений пока нет
 announcements-none-hint = Здесь будет всё, что организаторы разошлют вашей организации.
 announcements-none-staff-hint = Напишите текст и выберите, кому он адресован. Мы разошлём его и покажем, кто получил.

@@ -25,6 +25,8 @@ question-record_tell = <b>Сообщить получателям о правк�
 record-changed-meanwhile = <b>Поле «{ $label }» только что изменил кто-то другой.</b> Оставьте новое значение или ответьте ещё раз. Ваш вариант: { $yours }
 record-fixed-meanwhile = <b>Поле «{ $label }» уже нельзя изменить,</b> поэтому ваш вариант не учтён: { $yours }
 record-changed = Исправлено: { $title }
+record-changed-opening = Просим учесть изменения.
+record-notice-changed-opening = Просим учесть изменения в нашем сообщении от { $day }
 
 record-delete = Удалить
 record-delete-sure = Удалить «{ $title }»?
@@ -47,9 +49,17 @@ record-is-cancelled = Это уже отменено или отозвано, и
 
 record-placeholder = Сообщение отозвано.
 record-placeholder-replaced = Сообщение заменено исправленным.
-record-recalled = <b>{ $kind }: сообщение отозвано.</b>
-    Оно было отправлено { $at }. Не учитывайте и не пересылайте его.
-record-file-recalled = <b>Файл отозван.</b> Он был отправлен { $at }. Не пересылайте его. Ниже то же сообщение без него.
+record-recalled-title = Отозвано: { $title }
+record-recalled-untitled = { $kind }: сообщение отозвано
+record-was-sent = Мы отправили вам это сообщение { $at }. { $explanation }
+record-recalled = Теперь оно отозвано: не учитывайте и не пересылайте его. Отвечать не нужно.
+record-no-longer-yours = К вам оно больше не относится: не учитывайте и не пересылайте его. Отвечать не нужно.
+record-file-recalled-title = Файл отозван: { $title }
+record-file-recalled = Файл был в сообщении, которое мы отправили вам { $at }. Не пересылайте его и удалите, если сохранили. Следом придёт то же сообщение без него.
+record-recalled-files = { $count ->
+        [1] Отозван файл
+       *[other] Отозваны файлы
+    }: { $names }
 recall-progress = Убрано из чатов: { $removed } из { $total }.{ $waiting ->
         [0] {""}
        *[other] {" "}В очереди: { $waiting }.

@@ -101,7 +101,8 @@ label-action_for = Кто отвечает
 question-action_for = <b>Кто отвечает?</b>
 action-for-organisation = Организация
 action-for-person = Человек
-action-for-everybody = Все участники
+action-for-everybody = Все участники с правом голоса
+action-corrected-due = Срок выполнения — { $due }
 action-for-staff = Организаторы
 label-action_organisation = Организация
 question-action_organisation = <b>Какая организация?</b>
@@ -256,8 +257,8 @@ news-action-moved = { $count ->
     }
 news-reassigned-title = Ответственный сменился
 news-reassigned = Отчёт от вас больше не нужен.
-news-deleted-title = Ваше мероприятие или поручение удалено
-news-deleted = Срок был назначен на { $due }. Делать его не нужно.
+news-deleted-title = Отозвано: { $text }
+news-deleted = Это поручение или мероприятие со сроком { $due } удалено. Выполнять его и отчитываться не нужно.
 
 ## The template
 

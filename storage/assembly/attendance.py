@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 
 from bot.features.assembly.models import Meeting, Rsvp
 from storage.sql import Repository, from_row
@@ -55,6 +56,21 @@ class AttendanceRepository(Repository):
         """Mark these guests as present or absent, and return whether anything changed."""
         params = {"ids": json.dumps(list(person_ids)), "is_present": int(is_present)}
         return bool(self._sql.change("set_guests_present", meeting_id=meeting_id, **params))
+
+    def save_guest_rsvp(
+        self, meeting_id: int, person_id: int, answer: Rsvp, now: datetime, *, is_entered: bool
+    ) -> None:
+        self._sql.change(
+            "update_guest_rsvp",
+            meeting_id=meeting_id,
+            person_id=person_id,
+            rsvp=answer.value,
+            now=now,
+            is_entered=int(is_entered),
+        )
+
+    def clear_guest_rsvps(self, meeting_id: int, given_until: datetime) -> None:
+        self._sql.change("clear_guest_rsvps", meeting_id=meeting_id, given_until=given_until)
 
     def list_attendee_names(self, meeting_id: int) -> dict[int, str | None]:
         """Return the names of the attendees who are known people, by organisation id."""

@@ -5,7 +5,7 @@ INSERT INTO announcements (html, send_at) VALUES (:html, :send_at) RETURNING id;
 -- name: update_announcement!
 -- Overwrite every column of an announcement.
 UPDATE announcements
-SET html = :html, files = :files, body_id = :body_id,
+SET subject = :subject, html = :html, files = :files, body_id = :body_id,
     send_at = :send_at, is_sent = CAST(:is_sent AS INTEGER),
     asks_acknowledgement = CAST(:asks_acknowledgement AS INTEGER), acknowledge_by = :acknowledge_by,
     corrected_at = :corrected_at, cancel_reason = :cancel_reason
@@ -22,11 +22,11 @@ SELECT * FROM announcements WHERE id = :id;
 -- name: list_announcements
 -- List all announcements, the latest time first, so that the scheduled ones lead.
 -- Full scan: the list shows every announcement; a few hundred a year.
-SELECT id, html, send_at, is_sent, cancel_reason FROM announcements ORDER BY send_at DESC, id DESC;
+SELECT id, subject, html, send_at, is_sent, cancel_reason FROM announcements ORDER BY send_at DESC, id DESC;
 
 -- name: list_announcements_sent_to
 -- List the sent, uncancelled announcements for the general assembly or for any organisation in the JSON array :ids.
-SELECT id, html, send_at, is_sent, cancel_reason FROM announcements a
+SELECT id, subject, html, send_at, is_sent, cancel_reason FROM announcements a
 WHERE is_sent = 1 AND cancel_reason IS NULL AND (body_id = 1 OR EXISTS (
     SELECT 1 FROM announcement_organisations o
     WHERE o.announcement_id = a.id AND o.organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))

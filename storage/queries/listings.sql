@@ -97,8 +97,9 @@ WHERE closed_at IS NULL AND (chair_id = :source_id OR secretary_id = :source_id)
 -- name: copy_person_guest_places!
 -- Make the target a guest wherever the source person is one, at meetings that are not closed. The target counts as
 -- listed now.
-INSERT INTO meeting_guests (meeting_id, person_id, listed_at, is_present)
-SELECT g.meeting_id, :target_id, :now, g.is_present FROM meeting_guests g JOIN meetings m ON m.id = g.meeting_id
+INSERT INTO meeting_guests (meeting_id, person_id, listed_at, is_present, rsvp, rsvp_at, is_rsvp_entered)
+SELECT g.meeting_id, :target_id, :now, g.is_present, g.rsvp, g.rsvp_at, g.is_rsvp_entered
+FROM meeting_guests g JOIN meetings m ON m.id = g.meeting_id
 WHERE g.person_id = :source_id AND m.closed_at IS NULL
 ON CONFLICT DO NOTHING;
 

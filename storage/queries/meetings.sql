@@ -7,7 +7,7 @@ VALUES (:ref, :body_id, :is_remote, :title, :starts_at, :ends_at, '') RETURNING 
 -- Overwrite every column of a meeting that can change, apart from its real times.
 UPDATE meetings SET body_id = :body_id, title = :title, starts_at = :starts_at, ends_at = :ends_at, place = :place,
     link = :link, files = :files, chair_id = :chair_id, secretary_id = :secretary_id, current_item_id = :current_item_id,
-    called_at = :called_at, closed_at = :closed_at, quorum = :quorum, cancel_reason = :cancel_reason
+    covering_text = :covering_text, called_at = :called_at, closed_at = :closed_at, quorum = :quorum, cancel_reason = :cancel_reason
 WHERE id = :id;
 
 -- name: update_meeting_real_times!
@@ -128,7 +128,7 @@ ORDER BY 1;
 
 -- name: list_meeting_guests
 -- List a meeting's guests in the order in which they became known to the cluster.
-SELECT g.person_id, COALESCE(p.name, '') AS name, g.is_present,
+SELECT g.person_id, COALESCE(p.name, '') AS name, g.is_present, g.rsvp, g.is_rsvp_entered,
     (SELECT i.address FROM identities i WHERE i.person_id = p.id AND i.channel = 'email') AS email
 FROM meeting_guests g JOIN people p ON p.id = g.person_id WHERE g.meeting_id = :meeting_id ORDER BY g.person_id;
 

@@ -180,7 +180,7 @@ WHERE (state = 'quarantined' OR reason = 'payload') AND finished_at > :since;
 
 -- name: erase_old_delivery_bodies!
 -- Erase the bodies of old messages, keeping their rows.
-UPDATE outbox SET body = '' WHERE finished_at <= :before AND body <> '';
+UPDATE outbox SET body = '', emailed_title = NULL WHERE finished_at <= :before AND body <> '';
 
 -- name: delete_old_attempts!
 -- Delete attempts that are past their retention period.

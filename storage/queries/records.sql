@@ -51,7 +51,8 @@ ORDER BY p.id;
 
 -- name: list_copies
 -- List the messages about a record that have not been recalled, except edits and deletions of other messages.
-SELECT o.id, o.person_id, p.language, o.kind, o.state, o.body, o.message_id, o.uncertain_attempts, o.due_at,
+SELECT o.id, o.person_id, p.language, o.kind, o.state, o.body, o.message_id, o.uncertain_attempts, o.due_at, o.emailed_title,
+    o.emailed_title IS NOT NULL AS is_retitled,
     EXISTS (SELECT 1 FROM group_chats g WHERE g.id = o.person_id) AS is_group,
     (o.needs_access = 0 OR EXISTS (SELECT 1 FROM insiders WHERE person_id = o.person_id)) AS has_access
 FROM outbox o JOIN people p ON p.id = o.person_id
@@ -68,6 +69,14 @@ WHERE o.subject_type = :type AND o.subject_id = :id AND o.recalled_at IS NULL OR
 -- Set the body of the messages in the JSON array :ids.
 UPDATE outbox SET body = :body WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
+-- name: update_emailed_title!
+-- Note the title with which the emails in the JSON array :ids went out.
+UPDATE outbox SET emailed_title = :title WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
+
+-- name: erase_emailed_titles!
+-- Erase the earlier titles of the emails about a record.
+UPDATE outbox SET emailed_title = '' WHERE subject_type = :type AND subject_id = :id AND emailed_title IS NOT NULL;
+
 -- name: mark_copies_outdated!
 -- Mark the messages in the JSON array :ids as outdated, and clear that mark on the record's other messages.
 UPDATE outbox SET is_outdated = CASE WHEN id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) THEN 1 ELSE 0 END
@@ -82,7 +91,7 @@ SELECT is_outdated FROM outbox WHERE id = :id;
 -- Mark the messages in the JSON array :ids as recalled, erase their bodies and cancel the queued ones. None of them may
 -- be in the middle of being sent.
 UPDATE outbox
-SET recalled_at = :now, body = '', finished_at = COALESCE(finished_at, :now),
+SET recalled_at = :now, body = '', emailed_title = NULL, finished_at = COALESCE(finished_at, :now),
     state = CASE state WHEN 'ready' THEN 'cancelled' ELSE state END
 WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 

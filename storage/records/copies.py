@@ -37,6 +37,12 @@ class CopyRepository(Repository):
         for body, ids in ids_by_body.items():
             self._sql.change("update_copy_bodies", body=body, ids=json.dumps(ids))
 
+    def save_emailed_title(self, ids: Sequence[int], title: str) -> None:
+        self._sql.change("update_emailed_title", title=title, ids=json.dumps(ids))
+
+    def erase_emailed_titles(self, subject: Subject) -> None:
+        self._sql.change("erase_emailed_titles", **subject._asdict())
+
     def mark_outdated(self, subject: Subject, ids: Sequence[int]) -> None:
         """Mark these of a record's messages as outdated, and clear the mark on its others.
 

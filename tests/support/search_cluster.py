@@ -328,6 +328,7 @@ def _add_announcements(request: Request, records: Records, council_id: int) -> N
     ) -> int:
         announcement = Announcement(
             id=0,
+            subject="",
             html=KEYWORD,
             send_at=request.now,
             is_sent=True,

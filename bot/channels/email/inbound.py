@@ -19,11 +19,11 @@ from bot.features.assembly.attendance.replies import (
     has_moved_since,
     list_calendar_rsvps,
 )
-from bot.features.assembly.callbacks import RecordRsvp
 from bot.features.assembly.models import Meeting
 from bot.features.inbox.models import MAX_TEXT_CHARS
 from bot.features.people.models import Person
 from bot.framework.app_context import AppContext
+from bot.framework.callbacks import Callback
 from bot.framework.email_links import NO_SUBJECT, subject_of
 from bot.framework.feature import Quote, SourceEmail
 from bot.framework.messages import ERROR_NOTICE
@@ -158,7 +158,7 @@ class EmailReceiver:
         Returns whether it was recorded, and a line that tells staff what the calendar said.
         """
 
-        def load(store: Store) -> tuple[Meeting | None, list[RecordRsvp]]:
+        def load(store: Store) -> tuple[Meeting | None, list[Callback]]:
             context = Context(self.now(), store, self.app)
             meeting = find_calendar_meeting(context, email.calendar_uid)
             if meeting is None or not email.is_verified:
@@ -169,9 +169,9 @@ class EmailReceiver:
 
         meeting, rsvps = await self.database.read(load)
         is_recorded = bool(rsvps)
-        for rsvp in rsvps:
+        for position, rsvp in enumerate(rsvps):
             sender = Sender(email.sender, "", link_subject=subject_of(rsvp))
-            key = self._hash_for(email, f"{email.message_id} rsvp {rsvp.acting_for}")
+            key = self._hash_for(email, f"{email.message_id} rsvp {position}")
             press = ButtonPress(self.app.renderer.codec.encode(rsvp), "")
             reply = await self.dispatcher.handle(
                 IncomingUpdate(derive_update_id(key), 0, sender, press)

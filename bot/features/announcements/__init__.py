@@ -4,6 +4,7 @@ This package is the model for a new type of record. Each of its modules imports 
 stand before it in this list, which is also the order in which to read them:
 
 * `models`: the record itself.
+* `rules`: its subject, which is taken from the text unless staff type one.
 * `callbacks`: the data of its buttons.
 * `policies`: who may read and change it.
 * `forms`: the questions that write it, and the conversion between their answers and the record.

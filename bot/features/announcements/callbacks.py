@@ -32,6 +32,9 @@ class ShowAnnouncement(Callback, tag="no"):
 class NewAnnouncement(Callback, tag="nw"):
     """Open the form that writes an announcement."""
 
+    recipient: int = 0
+    """The id of the only organisation to write to; 0 proposes all participants."""
+
 
 class Acknowledge(Callback, tag="nk"):
     """Confirm that an organisation has read an announcement."""

@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
 
+from bot.features.announcements import rules
 from bot.features.announcements.models import Announcement
 from bot.features.assembly.models import ASSEMBLY_ID
 from bot.framework.forms import questions
@@ -13,6 +14,8 @@ from bot.framework.forms.engine import Answers, Form, Tell
 from bot.framework.forms.questions import NO, NOW, YES, in_user_language, picked_ids, to_picked
 from bot.framework.request import Context
 from bot.framework.screen import Text
+from bot.lib.parsing.text import line_parser
+from bot.lib.refusal import Refusal
 
 MAX_TEXT_CHARS = 3800
 """The longest text: Telegram's 4096, less room for the footer and for the mark of a repeat."""
@@ -24,6 +27,7 @@ TICKED = "0"
 
 # The keys of the questions. Each has the messages `question-<key>` and `label-<key>`.
 TEXT = "announcement_text"
+SUBJECT = "announcement_subject"
 FILES = "announcement_files"
 AUDIENCE = "announcement_audience"
 ORGANISATIONS = "announcement_recipients"
@@ -61,7 +65,20 @@ def _is_for_ticked_organisations(answers: Answers) -> bool:
     return answers.get(AUDIENCE) == TICKED
 
 
+def _describe_default_subject(answers: Answers) -> list[Text]:
+    """Show in the review which subject the text gives, unless the author has typed one."""
+    if answers.get(SUBJECT) or not answers.get(TEXT):
+        return []
+    subject = rules.find_subject("", answers[TEXT]).subject
+    return [Text.of("announcement-default-subject", subject=subject)]
+
+
 TEXT_QUESTION = questions.formatted_text(TEXT, limit=MAX_TEXT_CHARS)
+
+SUBJECT_QUESTION = replace(
+    questions.optional_text(SUBJECT, line_parser(rules.MAX_SUBJECT_CHARS)),
+    notes=_describe_default_subject,
+)
 
 AUDIENCE_QUESTION = replace(
     questions.pick(
@@ -95,6 +112,7 @@ ANNOUNCEMENT_FORM = Form(
     "announcement",
     (
         TEXT_QUESTION,
+        SUBJECT_QUESTION,
         questions.files(FILES),
         AUDIENCE_QUESTION,
         ORGANISATIONS_QUESTION,
@@ -105,15 +123,24 @@ ANNOUNCEMENT_FORM = Form(
 )
 
 
-def default_time(context: Context) -> Answers:
-    """Propose the end of quiet hours as the time of sending, if they have begun.
+def initial_answers(context: Context, recipient: int) -> Answers:
+    """Return the answers with which the form opens; for `recipient`, see `NewAnnouncement`.
 
-    The author can still choose "Now", which ignores quiet hours.
+    During quiet hours it proposes to send when they end. The author can still choose "Now".
+
+    Raises:
+        Refusal: If the recipient is not a participant.
     """
+    answers = {}
+    if recipient:
+        if recipient not in questions.list_participants(context):
+            raise Refusal("button-expired")
+        answers[AUDIENCE] = TICKED
+        answers[ORGANISATIONS] = str(recipient)
     send_at = context.app.calendar.next_sending_time(context.now)
-    if send_at == context.now:
-        return {}
-    return {SEND_AT: send_at.astimezone(UTC).isoformat()}
+    if send_at != context.now:
+        answers[SEND_AT] = send_at.astimezone(UTC).isoformat()
+    return answers
 
 
 def to_answers(announcement: Announcement) -> Answers:
@@ -131,6 +158,7 @@ def to_answers(announcement: Announcement) -> Answers:
 
     answers = {
         TEXT: announcement.html,
+        SUBJECT: announcement.subject,
         FILES: announcement.files,
         AUDIENCE: audience,
         ORGANISATIONS: ticked_organisations,
@@ -156,6 +184,7 @@ def from_answers(answers: Answers, now: datetime) -> Announcement:
 
     return Announcement(
         id=0,
+        subject=answers.get(SUBJECT, ""),
         html=answers[TEXT],
         send_at=send_at,
         is_sent=False,
@@ -182,6 +211,6 @@ def apply_answers(old: Announcement, answers: Answers, now: datetime) -> Announc
         new = replace(new, organisation_ids=old.organisation_ids)
     if new.asks_acknowledgement:
         new = replace(new, acknowledge_by=old.acknowledge_by)
-    if new.html != old.html or new.files != old.files:
+    if new.subject != old.subject or new.html != old.html or new.files != old.files:
         new = replace(new, corrected_at=now)
     return new

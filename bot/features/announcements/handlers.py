@@ -14,7 +14,7 @@ from bot.features.people.reachability import unreachable_lines
 from bot.framework import dates
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.email_preview import EmailPreview
-from bot.framework.feature import MenuSection
+from bot.framework.feature import Feature, MenuSection
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.pickers import in_words
 from bot.framework.forms.questions import to_picked
@@ -72,6 +72,7 @@ ANNOUNCEMENT = RecordType[Announcement](
         audience=services.audience,
         notice=views.notice,
         chooses_own_time=True,
+        amend_correction=services.amend_correction,
     ),
     responding=Responding(
         entry_button=views.entry_button,
@@ -130,8 +131,8 @@ def show_announcement(request: Request, announcement: Announcement) -> Screen:
     if cancel_reason:
         blocks.append(Callout("warning", Text("announcement-withdrawn"), text=cancel_reason))
     if is_staff or not cancel_reason:
-        text = views.split_off_title(announcement)
-        heading = Heading(text.title, eyebrow=views.number(announcement))
+        text = views.split_off_subject(announcement)
+        heading = Heading(text.subject, eyebrow=views.number(announcement))
         if text.html:
             blocks.append(Text.of("as-is", text=Markup(text.html)))
     else:
@@ -194,7 +195,7 @@ def describe_sending(request: Request, answers: Answers) -> Text:
     permission=Permission.MANAGE,
     command="announce",
     refresh=show_announcements,
-    initial=forms.default_time,
+    initial=forms.initial_answers,
     preview=describe_sending,
     email_preview=EmailPreview(job=services.SEND_JOB),
 )
@@ -202,6 +203,14 @@ def submit_announcement(request: Request, answers: Answers) -> Screen:
     """Save a new announcement and show its card. Unless it is for later, it is sent now."""
     announcement_id = services.add(request, answers)
     return created(request, ANNOUNCEMENT, announcement_id)
+
+
+def offer_to_write(request: Request, organisation_id: int) -> Screen:
+    """Give staff the button that writes to one organisation, unless nobody is listed for it."""
+    if not request.actor.is_organiser or not request.store.listings.list_for(organisation_id):
+        return screen()
+    write = Button(Text("announcement-write-to"), callbacks.NewAnnouncement(organisation_id))
+    return screen(buttons=[write.as_primary()])
 
 
 @routes.job(services.SEND_JOB)
@@ -272,4 +281,4 @@ def undo_acknowledgement(
     return show_call_list(request, announcement)
 
 
-FEATURE = routes.feature(ANNOUNCEMENT)
+FEATURE = routes.feature(ANNOUNCEMENT, hooks=Feature(participant_card=(offer_to_write,)))

@@ -13,6 +13,8 @@ class Headline:
     """The part of an announcement that a list shows."""
 
     id: int
+    subject: str
+    """The subject as staff typed it; "" if it is to be taken from the text."""
     html: str
     """The text, as sanitised Telegram HTML."""
     send_at: datetime
@@ -39,7 +41,7 @@ class Announcement(Headline):
     acknowledge_by: datetime | None
     """The deadline for confirming; None unless the recipients have been asked."""
     corrected_at: datetime | None
-    """When the text or the files were last changed after sending."""
+    """When the subject, the text or the files were last changed after sending."""
 
     @property
     def is_for_everybody(self) -> bool:

@@ -5,18 +5,19 @@ Delivering the notice, recalling its copies and reminding are done by `bot.frame
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, time
 
-from bot.features.announcements import forms
+from bot.features.announcements import forms, views
 from bot.features.announcements.models import Announcement
 from bot.framework.acting import ActingFor
 from bot.framework.forms.engine import Answers
 from bot.framework.records import responses
 from bot.framework.records.filing import Reply
-from bot.framework.records.models import Audience
+from bot.framework.records.models import Audience, Change
 from bot.framework.request import Context, Request
-from bot.framework.screen import Text
+from bot.framework.screen import Markup, Screen, Text
 from bot.lib.refusal import Refusal
 
 SEND_JOB = "send announcement"
@@ -107,6 +108,16 @@ def audience(_context: Context, announcement: Announcement) -> Audience:
     if not announcement.is_sent:
         return Audience()
     return Audience(announcement.organisation_ids)
+
+
+def amend_correction(
+    _context: Context, announcement: Announcement, changes: Sequence[Change], message: Screen
+) -> Screen:
+    """Name the announcement by its number, and add its text unless the correction quotes it."""
+    message = message.amend_heading(eyebrow=views.number(announcement))
+    if any(change.field == forms.TEXT for change in changes):
+        return message
+    return message.append(Text.of("as-is", text=Markup(announcement.html)))
 
 
 def list_asked_ids(_context: Context, announcement: Announcement) -> tuple[int, ...]:

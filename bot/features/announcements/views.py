@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-import re
-from dataclasses import dataclass
+from dataclasses import replace
 
-from bot.features.announcements import callbacks
+from bot.features.announcements import callbacks, rules
 from bot.features.announcements.callbacks import Place
 from bot.features.announcements.models import Announcement, Headline
 from bot.features.inbox.callbacks import Topic
@@ -13,50 +12,17 @@ from bot.features.inbox.views import write_button
 from bot.framework import dates
 from bot.framework.records.models import Response
 from bot.framework.request import Context
-from bot.framework.screen import Button, Markup, Options, Row, Screen, Status, Text, screen
-from bot.lib.parsing.rich_text import strip_html
+from bot.framework.screen import Button, Heading, Markup, Options, Row, Screen, Status, Text, screen
 
-MAX_TITLE_CHARS = 60
 MAX_EXCERPT_CHARS = 100
-_OPENING = re.compile(
-    r"""
-    (?: <b> (?P<bold> [^<\n/@]{1,100} ) </b> (?=\n|$)
-      | (?P<plain> [^<\n/@]{1,100}? (?: \w{4}[.?!] (?=\s) | (?=\n|$) ) )
-    ) \s*
-    """,
-    re.VERBOSE,
-)
-"""A short first line or sentence without links. A dot after a short word is an abbreviation."""
 
 
-@dataclass(frozen=True)
-class TitledText:
-    """An announcement's text as its card and the list show it."""
-
-    title: str
-    html: str
-    """What follows the title or, if that had to be cut off, the whole text."""
-
-
-def split_off_title(announcement: Headline) -> TitledText:
-    match = _OPENING.match(announcement.html)
-    if match is None:
-        return TitledText(title(announcement), announcement.html)
-    opening = strip_html(match["bold"] or match["plain"]).strip()
-    return TitledText(opening.removesuffix("."), announcement.html[match.end() :])
+def split_off_subject(announcement: Headline) -> rules.TitledText:
+    return rules.find_subject(announcement.subject, announcement.html)
 
 
 def title(announcement: Headline) -> str:
-    """Return the first words of the text, at most MAX_TITLE_CHARS, since there is no title."""
-    return _first_words(announcement.html, MAX_TITLE_CHARS)
-
-
-def _first_words(html: str, limit: int) -> str:
-    text = " ".join(strip_html(html).split())
-    if len(text) <= limit:
-        return text
-    whole_words = text[:limit].rsplit(" ", 1)[0]
-    return whole_words.rstrip(",.:;—") + "…"
+    return split_off_subject(announcement).subject
 
 
 def number(announcement: Headline) -> Text:
@@ -64,15 +30,21 @@ def number(announcement: Headline) -> Text:
 
 
 def notice(_context: Context, announcement: Announcement) -> Screen:
-    """Return the message that the recipients get.
-
-    The text comes before the number, because an email takes its subject from the first line.
-    """
-    footer = [number(announcement), *_list_remarks(announcement)]
-    return screen(
-        Text.of("announcement-notice", text=Markup(announcement.html), footer=tuple(footer)),
+    """Return the message that the recipients get."""
+    text = split_off_subject(announcement)
+    html = text.html
+    if text.is_excerpt:
+        html = announcement.html
+    message = screen(
+        Heading(text.subject, eyebrow=number(announcement), is_excerpt=text.is_excerpt),
+        Text.of("as-is", text=Markup(html)),
         buttons=notice_buttons(announcement, is_acknowledged=False),
     )
+    message = replace(message, email_subject=text.subject)
+    remarks = _list_remarks(announcement)
+    if remarks:
+        return message.append(Text.of("announcement-remarks", remarks=tuple(remarks)))
+    return message
 
 
 def _list_remarks(announcement: Announcement) -> list[Text]:
@@ -136,13 +108,13 @@ def status(announcement: Headline) -> Status | None:
 
 
 def list_row(context: Context, announcement: Headline) -> Row:
-    text = split_off_title(announcement)
+    text = split_off_subject(announcement)
     excerpt = None
-    if text.html != announcement.html:
-        excerpt = _first_words(text.html, MAX_EXCERPT_CHARS)
+    if announcement.subject or text.html != announcement.html:
+        excerpt = rules.first_words(text.html, MAX_EXCERPT_CHARS)
     day = dates.local_day(context, announcement.send_at)
     return Row(
-        text.title,
+        text.subject,
         [excerpt],
         link=callbacks.ShowAnnouncement(announcement.id),
         lead=day,

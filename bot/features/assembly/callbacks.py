@@ -131,6 +131,15 @@ class RecordRsvp(Callback, tag="rsvp"):
     """The version of the answer that staff saw when they entered this one."""
 
 
+class RecordGuestRsvp(Callback, tag="grsvp"):
+    meeting_id: int
+    answer: Rsvp
+    guest: int = 0
+    """The id of the person whose answer staff enter; 0 for the user's own."""
+    version: int = 0
+    """The version of the answer that staff saw when they entered this one."""
+
+
 class CheckIn(Callback, tag="here"):
     meeting_id: int
     mode: Presence

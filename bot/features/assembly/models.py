@@ -156,6 +156,8 @@ class Meeting:
     link: str | None = None
     files: str = ""
     """The references of its files, separated by spaces."""
+    covering_text: str = ""
+    """The words with which its notice opens; "" for the usual ones. Nobody votes on them."""
     chair_id: int | None = None
     secretary_id: int | None = None
     current_item_id: int | None = None
@@ -277,6 +279,10 @@ class Guest:
     name: str
     email: str | None
     is_present: bool
+    rsvp: Rsvp | None = None
+    """Their own answer, which counts towards no quorum."""
+    is_rsvp_entered: bool = False
+    """Whether staff entered the answer."""
 
 
 @dataclass(frozen=True)

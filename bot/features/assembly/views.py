@@ -8,8 +8,15 @@ from datetime import datetime
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import AgendaItem, Body, Meeting, Stage
 from bot.framework.callbacks import Callback
-from bot.framework.screen import Icon, Meta, Status, Text
+from bot.framework.screen import Icon, Linkified, Meta, Status, Text
 from bot.lib.vocabulary.ballots import UNDECLINED_BODY_PATTERN
+
+
+def covering_text(meeting: Meeting) -> Text | None:
+    """Return the covering text of a meeting or an absentee vote; None unless staff typed one."""
+    if not meeting.covering_text:
+        return None
+    return Text.of("as-is", text=Linkified(meeting.covering_text))
 
 
 def body_name(body: Body) -> str | Text:

@@ -136,7 +136,7 @@ PROJECT = RecordType[Project](
     messages=Messages(
         audience=lambda _context, project: Audience([project.lead_id, *project.participants]),
         notice=views.project_notice,
-        recall_notice=lambda _context, _project: screen(Text("project-recalled")),
+        amend_recall=lambda _context, _project, message: message.append(Text("project-recalled")),
     ),
     downloads={"passport": _passport},
 )

@@ -172,8 +172,9 @@ def link_notice(_context: Context, link: Link) -> Screen:
 
 def link_ended_notice(link: Link) -> Screen:
     return screen(
-        Heading(Text("link-notice-ended")),
-        link_title(link),
+        Heading(Text.of("link-notice-ended", subject=link.subject)),
+        Text.of("link-sides", supplier=link.supplier_name, customer=link.customer_name),
+        Text("link-notice-ended-advice"),
         buttons=[Button(Text("record-open"), callbacks.ShowLink(link.id))],
     )
 

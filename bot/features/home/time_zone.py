@@ -6,7 +6,7 @@ ordinary edit, which reschedules its jobs, and its recipients are told.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
@@ -20,10 +20,11 @@ from bot.framework.forms.engine import QuestionNeededError, Widget
 from bot.framework.forms.text_keys import label_key
 from bot.framework.i18n import Language, Translator
 from bot.framework.records import copies, editing, history
+from bot.framework.records.corrections import build_correction
 from bot.framework.records.declaration import RecordType, type_of
 from bot.framework.records.models import Change, Record, Subject
 from bot.framework.request import Notification, Request
-from bot.framework.screen import Block, Button, Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import Block, Heading, Row, Screen, Table, Text
 from bot.lib.refusal import Refusal
 
 MAX_SHOWN_MOVES = 5
@@ -153,10 +154,9 @@ def _notify_recipients(
     nearest_time = times[move.first_key]
     other_changes = [change for change in changes if change.field not in times]
     other_lines = history.describe_net_changes(request, record, other_changes)
-    guest_ids = copies.list_guest_ids(request, record)
 
     @cache
-    def build(language: Language, *, is_guest: bool) -> Screen:
+    def build(language: Language) -> Callable[[int], Screen]:
         lines = tuple(
             Text.of(
                 "history-was-now",
@@ -166,17 +166,12 @@ def _notify_recipients(
             )
             for key, old in move.old_times.items()
         )
-        message = screen(
-            Heading(Text.of("record-changed", title=record_type.title(record))),
-            Text("cluster-zone-changed"),
-            Text.of("lines", lines=lines + other_lines),
-            buttons=[Button(Text("record-open"), record_type.show(record.id))],
+        # Its times keep their days on the calendar, so they are not among the changes.
+        opening = Text("cluster-zone-changed")
+        message = build_correction(
+            request, record, other_changes, opening=opening, lines=lines + other_lines
         )
-        if changes:  # its times keep their days on the calendar, so nobody is asked again
-            message = record_type.messages.amend_correction(request, record, other_changes, message)
-        if is_guest:
-            return copies.for_guest(request, message)
-        return message
+        return copies.fit_to_readers(request, record, message)
 
     message_key = request.app.new_ref()
     send_at = request.app.calendar.next_sending_time(request.now)
@@ -186,7 +181,7 @@ def _notify_recipients(
     for addressee in copies.list_addressees(request, record).values():
         if addressee.person_id == request.actor_id:
             continue
-        message = build(Language(addressee.language), is_guest=addressee.person_id in guest_ids)
+        message = build(Language(addressee.language))(addressee.person_id)
         notifications.append(
             Notification(
                 addressee, message, copies.CHANGED, message_key, not_before=not_before, about=record

@@ -43,7 +43,7 @@ from bot.framework.records.declaration import (
     Responding,
 )
 from bot.framework.records.filing import Filing, Reply
-from bot.framework.records.models import Audience
+from bot.framework.records.models import Audience, Change
 from bot.framework.records.responses import OVERDUE_TASK_TTL
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
@@ -78,6 +78,13 @@ def _list_editable(request: Request, item: ActionItem) -> Collection[str]:
     return keys
 
 
+def _amend_correction(
+    _context: Context, item: ActionItem, _changes: Sequence[Change], message: Screen
+) -> Screen:
+    """Add the date by which the corrected item is due."""
+    return message.append(Text.of("action-corrected-due", due=item.due))
+
+
 def _audience(context: Context, item: ActionItem) -> Audience:
     return Audience(news.list_owner_ids(context, item))
 
@@ -108,7 +115,7 @@ ACTION_ITEM = RecordType[ActionItem](
         is_relied_on=services.is_relied_on,
         cancel=services.cancel,
     ),
-    messages=Messages(audience=_audience),
+    messages=Messages(audience=_audience, amend_correction=_amend_correction),
     responding=Responding(
         answered_label="reports",
         entry_button=views.entry_button,
@@ -484,6 +491,8 @@ FEATURE = routes.feature(
     ACTION_ITEM,
     REPORT,
     hooks=Feature(
+        jobs={lifecycle.UPDATE_OWNERS_JOB: lifecycle.update_owners},
+        on_members_changed=(lifecycle.schedule_owner_update,),
         tasks=(list_tasks,),
         overviews=(build_overview,),
         exports={"roadmap": export_roadmap},

@@ -9,7 +9,9 @@ from bot.features.roadmap import news, rules
 from bot.features.roadmap.models import ActionItem, State
 from bot.framework.records import responses
 from bot.framework.records.models import Subject
-from bot.framework.request import Context
+from bot.framework.request import Context, JobContext
+
+UPDATE_OWNERS_JOB = "update owners of action items"
 
 
 def deadline(context: Context, item: ActionItem) -> datetime:
@@ -66,3 +68,26 @@ def reopen(context: Context, item: ActionItem) -> None:
     if item.is_reported:
         context.store.responses.clear(Subject.of(item), news.list_owner_ids(context, item))
     context.audit("action_item reopened", action_item=item.id)
+
+
+def schedule_owner_update(context: Context) -> None:
+    context.store.jobs.schedule(UPDATE_OWNERS_JOB, "", context.now)
+
+
+def update_owners(job: JobContext) -> None:
+    """Await reports on the open items for everybody from those who have a vote now.
+
+    Whoever gets the vote after an item's deadline is not asked for it. Reports that were given
+    stay, and an ordinary item is closed if the only missing ones are no longer owed.
+    """
+    for item in job.store.action_items.list_open():
+        if not item.is_for_everybody or item.is_backdated or item.is_reported:
+            continue
+        owner_ids = set(news.list_owner_ids(job, item))
+        due_at = deadline(job, item)
+        if due_at <= job.now:
+            owner_ids &= {response.organisation_id for response in responses.list_for(job, item)}
+        responses.update_asked(job, item, sorted(owner_ids), due_at)
+        updated = job.store.action_items.get(item.id)
+        if updated.is_reported and not updated.is_milestone:
+            close(job, updated)

@@ -54,7 +54,7 @@ class ActionItem:
     person_id: int | None = None
     """The assignee. It reads as None once they have left the organisation, which keeps the item."""
     is_for_everybody: bool = False
-    """Whether each member of the meeting's body, or else each participant, reports for itself."""
+    """Whether each voter of the meeting's body, or else of the cluster, reports for itself."""
     phase: Phase | None = None
     project_id: int | None = None
     has_owner_left_project: bool = False

@@ -41,15 +41,19 @@ _CAUSED_BY_TIME = {Event.SOON, Event.REMINDER, Event.OVERDUE}
 
 
 def list_owner_ids(context: Context, item: ActionItem) -> list[int]:
-    """Return the participants that are to report on it; none until it is published."""
+    """Return the participants that are to report on it; none until it is published.
+
+    An item for everybody is only for those who have a vote.
+    """
     if item.is_for_staff or item.has_owner_left or not item.published_on:
         return []
     if item.organisation_id:
         return [item.organisation_id]
     if item.body_id:
         members = context.store.bodies.list_members(item.body_id)
-        return [member.organisation_id for member in members]
-    return list(list_participants(context))
+        return [member.organisation_id for member in members if member.votes]
+    organisations = context.store.organisations.list_all()
+    return [organisation.id for organisation in organisations if organisation.votes]
 
 
 def _list_assignee_ids(context: Context, item: ActionItem) -> set[int]:
@@ -267,14 +271,11 @@ def describe_for_minutes(context: Context, meeting_id: int) -> dict[int, Text]:
 
 
 def tell_withdrawn(context: Context, item: ActionItem, *, is_deleted: bool) -> None:
-    """Tell the assignees who knew of an open item that it was deleted or given to another.
-
-    The text of a deleted item is not quoted, since it may have been the mistake.
-    """
+    """Tell the assignees who knew of an open item that it was deleted or given to another."""
     if not (item.is_open and item.is_assignee_notified):
         return
     if is_deleted:
-        heading = Heading(Text("news-deleted-title"))
+        heading = Heading(Text.of("news-deleted-title", text=item.text))
         text = Text.of("news-deleted", due=item.notified_due)
     else:
         heading = Heading(Capitalised(item.text), eyebrow=Text("news-reassigned-title"))

@@ -22,6 +22,7 @@ from bot.framework.request import Context, Request
 from bot.framework.screen import Markup, Text, date_with_weekday
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime
 from bot.lib.parsing.rich_text import html_text_length, sanitise_html
+from bot.lib.parsing.text import paragraph_parser
 from bot.lib.refusal import Refusal
 
 YES = "yes"
@@ -35,6 +36,8 @@ NOW = "now"
 
 MAX_FILES = 10
 """The most files in one answer: as many as fit in a Telegram album."""
+
+MAX_COVERING_TEXT_CHARS = 1000
 
 Condition = Callable[[Mapping[str, str]], bool]
 
@@ -76,6 +79,11 @@ def text_question(
 def optional_text(key: str, parse: Callable[[str], str], widget: Widget = Widget.LINE) -> Question:
     """Build a free-text question that starts empty, and so appears only in the review."""
     return replace(text_question(key, parse, widget, optional=True), default="")
+
+
+def covering_text(key: str) -> Question:
+    """Build the optional question for the words with which a notice opens."""
+    return optional_text(key, paragraph_parser(MAX_COVERING_TEXT_CHARS), Widget.TEXTAREA)
 
 
 def single_question_form(

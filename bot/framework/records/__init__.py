@@ -6,7 +6,7 @@ below without writing it. The tests in tests/scenarios/framework/records/ run ov
 **Editing** uses the form that created the record. Only changed answers are checked and saved, and a
 field that somebody else has changed meanwhile is asked again. Recipients are told of a change to a
 question marked `Tell.ALWAYS`, and of other changes only if the editor says so. Corrections within
-ten minutes make one message.
+ten minutes make one message, which also has the facts and the answer buttons of the notice.
 
 **Deleting** is possible while nobody has relied on the record. After that it can only be cancelled,
 with a reason, and once it `is_permanent` it can be neither. Ids are never reused and the history
@@ -18,7 +18,7 @@ changed, and deletes those of a removed record. A message that is being sent at 
 marked as outdated, and is dealt with when its attempt ends. Emails cannot be recalled, so they link
 to files instead of attaching them. A card that somebody opened in the chat is a direct reply, which
 the outbox does not know and a recall cannot reach. For that reason stored files never go out as
-direct replies.
+direct replies. Whoever may have read a notice is told of its recall, under the title that they got.
 
 **History** is the table `changes`, which staff can read, and the author while they may still edit
 the record. Its values can be erased.
@@ -37,6 +37,7 @@ The modules:
 * `cards`: builds a record's card.
 * `editing`, `history`, `copies`, `responses`: the behaviour described above.
 * `email_previews`: when staff may see the email of an edit or a cancellation first.
+* `corrections`, `recalls`: word the messages about an edit and a recall.
 * `files`: serves stored and generated files to whoever may read their record.
 * `callbacks`, `handlers`: the shared buttons, and their routes and jobs.
 """

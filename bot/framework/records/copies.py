@@ -15,9 +15,10 @@ from math import ceil
 from bot.framework.forms.questions import list_participants
 from bot.framework.i18n import Language
 from bot.framework.messages import MessageKind
+from bot.framework.records import recalls
 from bot.framework.records.access import is_cancelled
 from bot.framework.records.declaration import type_of
-from bot.framework.records.models import Action, Addressee, Audience, Change, Copy, Record, Subject
+from bot.framework.records.models import Addressee, Audience, Copy, Record, Subject
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context, JobContext, Notification
 from bot.framework.screen import Attachments, Button, Screen, Text, screen
@@ -93,11 +94,12 @@ def send_notice(context: Context, record: Record, *, except_ids: Collection[int]
     notice_for = cache(partial(_build_notice, context, record))
     key = context.app.new_ref()
     guest_ids = list_guest_ids(context, record)
+    invited_ids = list_invited_ids(context, record, guest_ids)
     notifications = []
     for person_id, addressee in list_addressees(context, record).items():
         if person_id == context.actor_id or person_id in except_ids:
             continue
-        notice = notice_for(is_guest=person_id in guest_ids)
+        notice = notice_for(is_guest=person_id in guest_ids, is_invited=person_id in invited_ids)
         not_before = unless_too_late(context, record, send_at)
         notifications.append(
             Notification(addressee, notice, NOTICE, key, not_before=not_before, about=record)
@@ -175,6 +177,31 @@ def list_guest_ids(context: Context, record: Record) -> set[int]:
     return guest_ids
 
 
+def list_invited_ids(context: Context, record: Record, guest_ids: set[int]) -> set[int]:
+    """Return those of `list_guest_ids` who answer for themselves."""
+    if not guest_ids:
+        return set()
+    audience = type_of(context, record).messages.audience(context, record)
+    return guest_ids.intersection(audience.invited_ids)
+
+
+def fit_to_readers(context: Context, record: Record, message: Screen) -> Callable[[int], Screen]:
+    """Return a function that gives the message with the buttons for the person with this id."""
+    guest_ids = list_guest_ids(context, record)
+    invited_ids = list_invited_ids(context, record, guest_ids)
+    for_informed = for_guest(context, message)
+    for_invited = for_guest(context, type_of(context, record).messages.for_invited(record, message))
+
+    def fit(person_id: int) -> Screen:
+        if person_id in invited_ids:
+            return for_invited
+        if person_id in guest_ids:
+            return for_informed
+        return message
+
+    return fit
+
+
 def for_guest(context: Context, message: Screen) -> Screen:
     """Return a message without the buttons that act for an organisation."""
 
@@ -193,7 +220,12 @@ def _list_answered_ids(context: Context, subject: Subject) -> set[int]:
 
 
 def _build_notice(
-    context: Context, record: Record, *, is_guest: bool, is_answered: bool = False
+    context: Context,
+    record: Record,
+    *,
+    is_guest: bool,
+    is_invited: bool = False,
+    is_answered: bool = False,
 ) -> Screen:
     """Build a record's notice with its files. Once answered, its primary button is ticked."""
     record_type = type_of(context, record)
@@ -205,6 +237,8 @@ def _build_notice(
     if is_answered and primary:
         notice = notice.keep_buttons(lambda button: button != primary)
         notice = notice.prepend_buttons(primary.as_option(is_chosen=True))
+    if is_invited:
+        notice = record_type.messages.for_invited(record, notice)
     if is_guest:
         return for_guest(context, notice)
     return notice
@@ -292,6 +326,7 @@ def _update_copies_of_existing(
     listed_files = set(type_of(context, record).files(record))
     answered_ids = _list_answered_ids(context, Subject.of(record))
     guest_ids = list_guest_ids(context, record)
+    invited_ids = list_invited_ids(context, record, guest_ids)
     notice_holder_ids = {copy.person_id for copy in copies if copy.kind == NOTICE.name}
     dropped_ids = notice_holder_ids - addressees.keys()
     notice_for = cache(partial(_build_notice, context, record))
@@ -310,7 +345,9 @@ def _update_copies_of_existing(
         if copy.kind != NOTICE.name or copy.person_id not in addressees:
             return None
         return notice_for(
-            is_guest=copy.person_id in guest_ids, is_answered=copy.person_id in answered_ids
+            is_guest=copy.person_id in guest_ids,
+            is_invited=copy.person_id in invited_ids,
+            is_answered=copy.person_id in answered_ids,
         )
 
     return _update(context, record, [copy for copy in copies if may_need_change(copy)], build)
@@ -343,13 +380,15 @@ def _update(
 
     changing = [*plan.to_edit, *plan.to_resend, *plan.to_recall]
     context.store.copies.cancel_replacements(subject, changing, context.now)
+    recalls.keep_emailed_titles(context, copies, plan.to_edit)
     context.store.copies.save_bodies(plan.to_edit)
     _remove(context, subject, plan.to_resend, Text("record-placeholder-replaced"))
     _remove(context, subject, plan.to_recall, Text("record-placeholder"))
     key = context.app.new_ref()
     _queue_edits(context, subject, plan.to_edit, screens=screens, key=key)
     _queue_again(context, subject, plan.to_resend, screens=screens, key=key)
-    _tell_of_recall(context, record, plan.to_recall)
+    read_notices = [copy for copy in plan.to_recall if _needs_recall_message(context, copy)]
+    tell_of_recall(context, record, read_notices)
     return plan.being_sent
 
 
@@ -435,17 +474,23 @@ def _queue_again(
     They go even in quiet hours, or the notice would be missing until the morning.
     """
     parse = cache(_parse)
-    warnings = []
+    removed_files = {}
     new_messages = []
     for copy in copies:
         new_screen = screens[copy.id]
+        old_files = set(parse(copy.body).files)
+        new_files = _list_files(new_screen)
         # A strict subset: a file that was replaced with another needs no warning.
-        if not copy.is_group and _list_files(new_screen) < set(parse(copy.body).files):
-            warning = screen(Text.of("record-file-recalled", at=copy.due_at))
-            warnings.append(Notification(copy, warning, RECALLED, str(copy.id), about=subject))
+        if not copy.is_group and new_files < old_files:
+            removed_files[copy.id] = old_files - new_files
         kind = MessageKind.DECLARED[copy.kind]
         new_messages.append(Notification(copy, new_screen, kind, key, about=subject))
-    context.notify_each(warnings)
+    to_warn = [copy for copy in copies if copy.id in removed_files]
+    warnings = recalls.build_file_recalls(context, subject, to_warn, removed_files)
+    context.notify_each(
+        Notification(copy, warnings[copy.id], RECALLED, str(copy.id), about=subject)
+        for copy in to_warn
+    )
     context.notify_each(new_messages)
 
 
@@ -482,6 +527,7 @@ def remove_corrections(context: Context, subject: Subject) -> None:
     copies = context.store.copies.list_current(subject)
     corrections = [copy for copy in copies if copy.kind in kinds and not copy.is_being_sent]
     _remove(context, subject, corrections, Text("record-placeholder"))
+    context.store.copies.erase_emailed_titles(subject)
 
 
 def _remove(context: Context, subject: Subject, copies: Sequence[Copy], placeholder: Text) -> None:
@@ -514,44 +560,28 @@ def _remove(context: Context, subject: Subject, copies: Sequence[Copy], placehol
     context.notify_each(removals)
 
 
-def _tell_of_recall(context: Context, record: Record, copies: Sequence[Copy]) -> None:
-    """Tell those who may have read the notice. It is not quoted: it may have been the mistake.
+def tell_of_recall(context: Context, record: Record, notices: Sequence[Copy]) -> None:
+    """Tell the holders of these notices that they are recalled.
 
     `record` is only a `Subject` if it was deleted in an earlier transaction.
     """
-    subject = Subject.of(record)
-    cancellation = context.store.changes.find(subject, Action.CANCELLED)
-    build = cache(partial(_build_recall_notice, context, record, cancellation))
+    messages = recalls.build_recalls(context, record, notices)
     notifications = []
-    for copy in copies:
-        may_be_told = copy.has_access and copy.person_id != context.actor_id
-        if copy.kind == NOTICE.name and copy.may_have_arrived and may_be_told:
-            notice, send_at = build(copy.due_at)
-            notifications.append(
-                Notification(
-                    copy, notice, RECALLED, str(copy.id), not_before=send_at, about=subject
-                )
+    for copy in notices:
+        send_at = follow_up_time(context, copy.due_at)
+        if not isinstance(record, Subject):
+            send_at = unless_too_late(context, record, send_at)
+        notifications.append(
+            Notification(
+                copy, messages[copy.id], RECALLED, str(copy.id), not_before=send_at, about=record
             )
+        )
     context.notify_each(notifications)
 
 
-def _build_recall_notice(
-    context: Context, record: Record, cancellation: Change | None, sent_at: datetime
-) -> tuple[Screen, datetime]:
-    """Return the message that recalls a notice of the time `sent_at`, and when to send it."""
-    record_type = type_of(context, record)
-    messages = record_type.messages
-    send_at = follow_up_time(context, sent_at)
-    is_loaded = not isinstance(record, Subject)
-    if is_loaded and cancellation and messages.cancellation_notice:
-        return messages.cancellation_notice(record), unless_too_late(context, record, send_at)
-    if is_loaded and messages.recall_notice:
-        return messages.recall_notice(context, record), unless_too_late(context, record, send_at)
-
-    notice = screen(Text.of("record-recalled", kind=record_type.label, at=sent_at))
-    if cancellation:
-        notice = notice.append(Text.of("record-reason", reason=cancellation.new_value))
-    return notice, send_at
+def _needs_recall_message(context: Context, copy: Copy) -> bool:
+    may_be_told = copy.has_access and copy.person_id != context.actor_id
+    return copy.kind == NOTICE.name and copy.may_have_arrived and may_be_told
 
 
 def update_outdated_copies(job: JobContext) -> None:

@@ -118,12 +118,16 @@ class Messages(Generic[R]):
     It runs only if they have not been undone, so it may also do what the message announces.
     """
     cancellation_notice: Callable[[R], Screen] | None = None
-    """Builds the message that it was cancelled. The general one does not name the record."""
-    recall_notice: Callable[[Context, R], Screen] | None = None
-    """Builds the message that it was deleted, or no longer concerns the reader.
+    """Builds the message that it was cancelled, in place of the general recall with the reason."""
+    amend_recall: Callable[[Context, R, Screen], Screen] = lambda _context, _record, message: (
+        message
+    )
+    """Adds to the message that it was deleted, or no longer concerns the reader.
 
     It must quote no typed text, which may be the very thing that is being recalled.
     """
+    for_invited: Callable[[R, Screen], Screen] = lambda _record, message: message
+    """Gives a notice or a correction the answer buttons of those in `Audience.invited_ids`."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -7,6 +7,7 @@ from dataclasses import replace
 from hashlib import sha256
 from typing import Any
 
+from bot.framework import dates
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirmation
 from bot.framework.forms import engine, pickers, text_keys
@@ -15,6 +16,7 @@ from bot.framework.forms.questions import YES, switch, text_question
 from bot.framework.forms.services import open_form_with_defaults, save_and_show_step
 from bot.framework.policies import authorise_callback
 from bot.framework.records import access, callbacks, copies, history, responses
+from bot.framework.records.corrections import build_correction
 from bot.framework.records.declaration import CancelText, RecordType, type_of
 from bot.framework.records.models import CORRECTION_WINDOW, Action, Change, Copy, Record, Subject
 from bot.framework.request import Context, JobContext, Notification, Request
@@ -296,22 +298,19 @@ def tell_changes(job: JobContext) -> None:
         earlier_ids = copies.send_notice_to_newcomers(job, record)
         skipped_ids |= addressees.keys() - earlier_ids
 
-    message = screen(
-        Heading(Text.of("record-changed", title=record_type.title(record))),
-        Text.of("lines", lines=lines),
-        buttons=[Button(Text("record-open"), record_type.show(record.id))],
-    )
-    message = record_type.messages.amend_correction(job, record, changes, message)
-    guest_ids = copies.list_guest_ids(job, record)
-    guest_message = copies.for_guest(job, message)
     sent_at = min((copy.due_at for copy in notices), default=changes[0].at)
+    opening = Text("record-changed-opening")
+    if notices:
+        opening = Text.of("record-notice-changed-opening", day=dates.local_day(job, sent_at))
+    message = build_correction(job, record, changes, opening=opening, lines=lines)
+    message_for = copies.fit_to_readers(job, record, message)
     send_at = copies.unless_too_late(job, record, copies.follow_up_time(job, sent_at))
     key = str(changes[-1].id)
     notifications = []
     for person_id, addressee in addressees.items():
         if person_id in skipped_ids:
             continue
-        correction = guest_message if person_id in guest_ids else message
+        correction = message_for(person_id)
         notifications.append(
             Notification(
                 addressee, correction, copies.CHANGED, key, not_before=send_at, about=record

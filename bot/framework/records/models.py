@@ -58,6 +58,8 @@ class Audience:
     """Further people."""
     informed_ids: Collection[int] = ()
     """Those of its people who cannot answer, and so get no buttons that act for an organisation."""
+    invited_ids: Collection[int] = ()
+    """Those of `person_ids` who answer for themselves, unless they can for an organisation."""
 
 
 @dataclass(frozen=True)
@@ -140,10 +142,18 @@ class Copy:
     """How many attempts to send it ended without a known result."""
     due_at: datetime
     """When it was meant to go; after quiet hours, if it waited for their end."""
+    is_retitled: bool = False
+    """Whether it is a sent email whose `body` has got another title since."""
+    emailed_title: str | None = None
+    """The title with which such an email went out; None if that has been erased."""
 
     @property
     def is_sent(self) -> bool:
         return self.state == "sent"
+
+    @property
+    def is_sent_email(self) -> bool:
+        return self.is_sent and self.message_id is None and not self.is_group
 
     @property
     def is_being_sent(self) -> bool:

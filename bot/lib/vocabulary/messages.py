@@ -18,6 +18,15 @@ GREETINGS = _words(
 )
 """The words of "hello" and "good morning", which may stand before anything."""
 
+SALUTATION_PATTERN = (
+    # "Dear" and whoever is addressed.
+    r"(?:уважаем(?:ые|ый|ая)|дорог(?:ие|ой|ая)|dear) [^,.!:<\n]{1,40}"
+    # "Good afternoon", "hello", "colleagues", "friends".
+    r"|добрый (?:день|вечер)|доброе утро|здравствуйте|(?:всем )?привет|коллеги|друзья"
+    r"|good (?:morning|afternoon|evening)|(?:hello|hi)(?: all| everybody| everyone)?|colleagues"
+)
+"""How a text addresses its readers before it says what it is about, without the punctuation."""
+
 OPENING_PARTICLES = _words("а и ну так вот пожалуйста плз плиз and so well please pls plz")
 """Words that may stand before a question without changing it: "and", "well", "so", "please"."""
 

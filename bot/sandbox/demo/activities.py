@@ -78,7 +78,10 @@ def seed_roadmap(request: Request, owner_names: Sequence[str], dates: DemoDates)
 
 
 async def seed_announcement(driver: ChatDriver, organiser_id: int) -> None:
-    await driver.says(organiser_id, "/announce", load_content(driver.language).announcement)
+    content = load_content(driver.language)
+    await driver.says(organiser_id, "/announce", content.announcement)
+    await driver.presses_keys(organiser_id, "label-announcement_subject")
+    await driver.says(organiser_id, content.announcement_subject)
     await driver.presses_keys(
         organiser_id, "label-announcement_send_at", "send-time-now", "form-send-announcement"
     )

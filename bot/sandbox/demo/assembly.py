@@ -124,6 +124,8 @@ class AssemblyScript:
         where = f"{content.meeting_place}, {MEETING_LINK}"
         day = self.dates.second_assembly
         await self._fill_meeting_form(content.meeting_title, day, where, content.agenda, VOTERS[0])
+        await self._press("label-meeting_covering_text")
+        await self._say(content.meeting_covering_text)
         await self._press("label-meeting_files")
         await self.driver.sends_file(self.secretary, f"{title}.xlsx", programme, mime=XLSX_MIME)
         await self._press("form-send-meeting")
@@ -136,6 +138,8 @@ class AssemblyScript:
         """Send the ballot that a visitor can vote in; ten participants already have."""
         await self._open(callbacks.NewLegalFormBallot())
         await self._set_deadline(self.dates.ballot_end)
+        await self._press("label-absentee_covering_text")
+        await self._say(self._content.legal_form_covering_text)
         await self._press("form-send-proposal")
         await self._press_as_voters(LEGAL_FORM_VOTES)
 

@@ -73,6 +73,7 @@ class DemoContent(BaseModel):
     """Labels by `DemoParticipant` field."""
     meeting_title: str
     meeting_place: str
+    meeting_covering_text: str
     agenda: list[str]
     """Lines of the form "title — speaker — minutes"."""
     strategy: DemoStrategy
@@ -87,9 +88,11 @@ class DemoContent(BaseModel):
     absentee_ranking: list[str]
     """The question and its options."""
     agenda_motion: str
+    legal_form_covering_text: str
     legal_form_comments: tuple[str, ...]
     date_poll: str
     overdue_milestone: tuple[str, str]
+    announcement_subject: str
     announcement: str
     announcement_reply: str
     please_wait: str

@@ -52,6 +52,9 @@ question-absentee_files = <b>Papers for the vote.</b> Attach the files.
 label-absentee_files = Files
 question-absentee_item = <b>Vote at a meeting instead?</b> Choose the agenda item.
 label-absentee_item = At a meeting
+label-absentee_covering_text = Covering text
+question-absentee_covering_text = <b>Covering text</b> The notice opens with it. It is not voted on, and stays out of the minutes. Without one it says “We ask your organisation to vote”.
+absentee-covering-text = We ask your organisation to vote.
 absentee-preview = <b>Check the ballot.</b> { $count ->
         [one] { $count } organisation votes
        *[other] { $count } organisations vote
@@ -86,6 +89,8 @@ absentee-is-sent = This vote has already been sent or cancelled. For another que
 absentee-not-opened-title = The ballot was not sent: “{ $title }”
 absentee-not-opened = Open it, correct it and send it.
 absentee-cancelled-title = The ballot was cancelled: “{ $title }”
+absentee-was-announced = This absentee vote was announced on { $at }. There is no need to vote any more.
+absentee-votes-stand = If your organisation has voted already, its vote stands.
 absentee-cancelled-notice = Votes already cast do not count. Reason: { $reason }
 absentee-extended-title = Voting has been extended: “{ $title }”
 absentee-extended = The bot or Telegram was down for over an hour of its last day, so you can vote { $until }. Votes already cast stand.

@@ -34,6 +34,11 @@ rsvp-change = Change RSVP
 rsvp-entered = RSVP entered: { $name } — “{ $answer }”.
 rsvp-closed = The meeting has started, so RSVPs are closed.
 rsvp-own-answer-stands = { $name } has answered for itself. You can see its answer under “Who is coming”.
+rsvp-guest-is-coming = Will come
+rsvp-guest-is-online = Online
+rsvp-guest-is-not_coming = Cannot come
+rsvp-guest-answer-stands = { $name } has answered already. You can see the answer under “Who is coming”.
+rsvp-not-a-guest = This button is only for the meeting’s guests. An organisation answers on the meeting’s page.
 rsvp-from-calendar = Reply from a calendar: { $status ->
         [accepted] invitation accepted
         [declined] invitation declined
@@ -88,7 +93,6 @@ attendance-status = Attendance
 attendance-meeting = Meeting
 attendance-observer = { $name } (observer)
 attendance-guest = { $name } (guest)
-attendance-is-guest = Guest
 attendance-has-no-vote = Without a vote
 attendance-entered-later = { $name } (listed after that day)
 attendance-guest-came = Present

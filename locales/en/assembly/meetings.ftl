@@ -66,6 +66,9 @@ label-meeting_secretary = Secretary
 question-meeting_secretary = <b>Who takes the minutes?</b>
 label-meeting_guests = Guests
 question-meeting_guests = <b>Guests</b> One per line: “Ann Lee, lee@example.org”. The email is optional; a guest who has one gets the invitation and sees only this meeting.
+label-meeting_covering_text = Covering text
+question-meeting_covering_text = <b>Covering text</b> The invitation opens with it; an email gets its greeting and signature automatically. Without one it says “We invite you to take part”.
+meeting-covering-text = We invite you to take part.
 
 meeting-preview = <b>Call the meeting?</b> { $when }. The invitation goes to { $count ->
         [0] no organisation: the body has no members yet
@@ -111,8 +114,9 @@ meeting-reminder = We look forward to seeing you. If your plans have changed, pl
 meeting-asked-again = <b>The date has changed, so earlier RSVPs no longer count.</b>
 meeting-cancelled-title = Meeting cancelled: { $title }
 meeting-was-planned = It was planned for { $at }.
-meeting-recalled-title = The invitation for { $day } has been recalled
-meeting-recalled = You were invited to a meeting on { $at }. Please disregard that invitation and do not pass it on. If the meeting is still in your calendar, remove it.
+item-on-agenda = Item { $number } of the agenda. { $title }, { $at }
+meeting-cancelled-advice = There is no need to come. If the meeting is still in your calendar, remove it.
+meeting-recalled = You were invited to a meeting on { $at }. If it is still in your calendar, remove it.
 
 meeting-cancel = Cancel meeting
 meeting-cancelling = Cancelling a meeting

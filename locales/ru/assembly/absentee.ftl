@@ -52,6 +52,9 @@ question-absentee_files = <b>Материалы к голосованию.</b> �
 label-absentee_files = Файлы
 question-absentee_item = <b>Голосовать не заочно, а на собрании?</b> Выберите вопрос повестки.
 label-absentee_item = На собрании
+label-absentee_covering_text = Сопроводительный текст
+question-absentee_covering_text = <b>Сопроводительный текст</b> С него начнётся извещение. На голосование он не ставится и в протокол не входит. Если не указать: «Просим вашу организацию проголосовать».
+absentee-covering-text = Просим вашу организацию проголосовать.
 absentee-preview = <b>Проверьте голосование.</b> { $count ->
         [one] Голосует { $count } организация
         [few] Голосуют { $count } организации
@@ -93,6 +96,8 @@ absentee-is-sent = Голосование уже разослано или от�
 absentee-not-opened-title = Голосование не разослано: «{ $title }»
 absentee-not-opened = Откройте его, исправьте и разошлите.
 absentee-cancelled-title = Голосование отменено: «{ $title }»
+absentee-was-announced = Это заочное голосование было объявлено { $at }. Голосовать больше не нужно.
+absentee-votes-stand = Если ваша организация уже проголосовала, её голос остаётся в силе.
 absentee-cancelled-notice = Поданные голоса не учитываются. Причина: { $reason }
 absentee-extended-title = Голосование продлено: «{ $title }»
 absentee-extended = В последний день бот или Telegram не работал больше часа, поэтому голосовать можно { $until }. Поданные голоса сохранены.

@@ -40,6 +40,11 @@ rsvp-change = Изменить ответ
 rsvp-entered = Ответ внесён: { $name } — «{ $answer }».
 rsvp-closed = Собрание уже началось, ответы больше не принимаются.
 rsvp-own-answer-stands = { $name }: организация уже ответила сама. Посмотрите её ответ в списке «Кто придёт».
+rsvp-guest-is-coming = Придёт
+rsvp-guest-is-online = Онлайн
+rsvp-guest-is-not_coming = Не сможет
+rsvp-guest-answer-stands = { $name }: от гостя уже пришёл ответ. Посмотрите его в списке «Кто придёт».
+rsvp-not-a-guest = Эта кнопка — только для гостей собрания. За организацию можно ответить на странице собрания.
 rsvp-from-calendar = Ответ из календаря: { $status ->
         [accepted] приглашение принято
         [declined] приглашение отклонено
@@ -104,7 +109,6 @@ attendance-status = Участие
 attendance-meeting = Собрание
 attendance-observer = { $name } (наблюдатель)
 attendance-guest = { $name } (гость)
-attendance-is-guest = Гость
 attendance-has-no-vote = Без права голоса
 attendance-entered-later = { $name } (в списке с более поздней даты)
 attendance-guest-came = На собрании

@@ -66,6 +66,9 @@ label-meeting_secretary = Секретарь
 question-meeting_secretary = <b>Кто ведёт протокол?</b>
 label-meeting_guests = Гости
 question-meeting_guests = <b>Гости</b> Каждый с новой строки: «Анна Орлова, orlova@example.org». Почту можно не указывать; гость с почтой получит приглашение и увидит только это собрание.
+label-meeting_covering_text = Сопроводительный текст
+question-meeting_covering_text = <b>Сопроводительный текст</b> С него начнётся приглашение; приветствие и подпись в письме появятся сами. Если не указать: «Приглашаем вас принять участие».
+meeting-covering-text = Приглашаем вас принять участие.
 
 meeting-preview = <b>Созвать собрание?</b> { $when }. { $count ->
         [0] Приглашать некого: в составе пока никого нет
@@ -118,8 +121,9 @@ meeting-reminder = Ждём вас на собрании. Если планы и
 meeting-asked-again = <b>Дата изменилась, прежние ответы об участии больше не действуют.</b>
 meeting-cancelled-title = Собрание отменено: { $title }
 meeting-was-planned = Оно было назначено на { $at }.
-meeting-recalled-title = Приглашение на { $day } отозвано
-meeting-recalled = Вас приглашали на собрание { $at }. Не учитывайте и не пересылайте это приглашение, а если собрание осталось в календаре, удалите его.
+item-on-agenda = Вопрос { $number } повестки. { $title }, { $at }
+meeting-cancelled-advice = Приходить не нужно. Если собрание осталось в вашем календаре, удалите его.
+meeting-recalled = Вас приглашали на собрание { $at }. Если оно осталось в вашем календаре, удалите его.
 
 meeting-cancel = Отменить собрание
 meeting-cancelling = Отмена собрания

@@ -11,6 +11,7 @@ from tests.support.labels import ru
 from tests.support.steps import meetings
 from tests.support.steps.announcements import (
     ANNA,
+    ANNOUNCEMENT_SUBJECT,
     ANNOUNCEMENT_TEXT,
     ORGANISER,
     correct_announcement,
@@ -45,7 +46,7 @@ async def test_correction_and_recall_are_threaded_under_the_announcement(
     await link_email(cluster, ANNA)
     await send_announcement(cluster)
     [first] = cluster.mail.emails_to(ANNA_EMAIL)
-    assert first["Subject"] == ANNOUNCEMENT_TEXT
+    assert first["Subject"] == ANNOUNCEMENT_SUBJECT
     assert first["From"].addresses[0].display_name == "Кластер «Обской»"
     assert first["Auto-Submitted"] == "auto-generated"
     assert first["List-Unsubscribe"] == f"<{PUBLIC_URL}{email_links(first)[ru('email-stop')]}>"
@@ -114,7 +115,7 @@ async def test_emails_respect_quiet_hours(cluster: EmailWorld) -> None:
         await cluster.settle()
     assert [email["Subject"] for email in cluster.mail.emails_to(ANNA_EMAIL)[before:]] == [
         f"Напоминание: {meetings.TITLE}",
-        ANNOUNCEMENT_TEXT,
+        ANNOUNCEMENT_SUBJECT,
     ]
 
 
@@ -139,6 +140,6 @@ async def test_email_uses_the_recipients_language(cluster: EmailWorld) -> None:
     await link_email(cluster, ANNA)
     await send_announcement(cluster)
     email = cluster.mail.emails_to(ANNA_EMAIL)[-1]
-    assert email["Subject"] == ANNOUNCEMENT_TEXT
+    assert email["Subject"] == ANNOUNCEMENT_SUBJECT
     assert "Announcement No. 1" in email_text(email)
     assert "Stop these emails" in email_text(email)

@@ -12,6 +12,7 @@ from tests.support import users
 from tests.support.labels import ru
 from tests.support.steps import absentee, assembly, meetings, minutes
 from tests.support.steps.announcements import (
+    ANNOUNCEMENT_SUBJECT,
     ANNOUNCEMENT_TEXT,
     correct_announcement,
     send_announcement,
@@ -75,7 +76,7 @@ async def test_after_a_day_without_telegram_everybody_has_each_notice_once_and_h
         subjects = [str(email["Subject"]) for email in emails]
         [notice] = [email for email in emails if email["Subject"].startswith("Приглашение")]
         assert list(email_attachments(notice)) == ["meeting.ics"]
-        assert subjects.count(ANNOUNCEMENT_TEXT) == 1
+        assert subjects.count(ANNOUNCEMENT_SUBJECT) == 1
         assert sum("протокол № 1" in subject.lower() for subject in subjects) == 1
         [ballot] = [email for email in emails if ru("ballot-choice-for") in email_links(email)]
         browser = WebSite(cluster).new_client()

@@ -34,7 +34,7 @@ from tests.support.world import World, make_settings
 OPEN_TO_LINKS = {
     *("ShowLink", "ShowProject"),
     *("ShowAnnouncement", "Acknowledge", "GetStoredFile", "GetGeneratedFile"),
-    *("ShowMeeting", "ShowAgenda", "RecordRsvp", "ShowActionItem"),
+    *("ShowMeeting", "ShowAgenda", "RecordRsvp", "RecordGuestRsvp", "ShowActionItem"),
     *("ShowMinutes", "ShowMinutesFiles", "GetMinutesFile", "GetMinutesScan"),
     *("ShowBallot", "ShowBallotDetails", "ShowBallotVotes", "ShowAbsenteeVote"),
     *("ShowDiscussion", "ShowResolutions", "CompareLegalForms", "ShowComparedForm"),

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache
 from itertools import product
 
@@ -252,6 +252,7 @@ _ROUTE_GRANTS = {
     },
     # Without one organisation's report, an item for everybody is open again.
     ("RemoveRecord", "action_items"): [Grant(MEMBERS, "common_item", "id")],
+    ("RecordGuestRsvp", "meeting_guests"): [Grant(GUESTS, "person")],
     ("AnswerPoll", "jobs"): [Grant(INFORMED)],  # even the same answer refreshes the notices
     # The first pressed vote fixes a ballot's words. Whose a secret vote is shows in `votes`.
     ("CastVote", "ballots"): [Grant(VOTERS)],
@@ -375,7 +376,9 @@ class Checker:
 
     def check_setup(self) -> Iterator[Finding]:
         """Yield the findings in the notifications that were sent while the cluster was built."""
-        yield from self.check(Visit(Role.ORGANISER, "setup", "setup", changes=self._deliveries))
+        # The recall of an email repeats its subject. The loop below checks who got that.
+        setup = Visit(Role.ORGANISER, "setup", "setup", changes=self._deliveries)
+        yield from self.check(replace(setup, known="CancelledNews"))
         for role in Role:
             text = self._emails.get(role.email, "")
             reader = _as_recipient(role)

@@ -16,6 +16,7 @@ ORGANISER, SECOND_ORGANISER, ANNA, BORIS = (
 )
 SUPPLIER = 7
 ANNOUNCEMENT_TEXT = "Собрание переносится на пятницу. Просим подтвердить участие."
+ANNOUNCEMENT_SUBJECT = "Собрание переносится на пятницу"
 
 
 @cached_step

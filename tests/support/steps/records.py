@@ -15,7 +15,7 @@ from tests.support.world import World
 ANNAS_ORGANISATION, BORISS_ORGANISATION = "ООО «Обь-Имплант»", "ООО «СтериУпак»"
 """Those of `set_up_audience`."""
 NOTICE = f"{ANNOUNCEMENT_TEXT}\n\nОбъявление № 1"
-RECALLED = "Объявление: сообщение отозвано."
+RECALLED = "Отозвано: Собрание переносится на пятницу"
 ONLY_ANNA = (
     ru("label-announcement_audience"),
     ru("announcement-audience-0"),

@@ -13,7 +13,7 @@ from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.minutes.views import card_part
 from bot.features.assembly.models import AbsenteeVote, Ballot, Outcome, Stage
 from bot.features.assembly.operations import absentee, ballots
-from bot.features.assembly.views import body_name
+from bot.features.assembly.views import body_name, covering_text
 from bot.framework.email_preview import preview_button
 from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.records.cards import card
@@ -114,6 +114,7 @@ def _show_questions(request: Request, vote: AbsenteeVote) -> Screen:
             buttons += views.next_round_buttons(request, vote, outcomes)
     else:
         heading = replace(heading, meta=views.list_meta(request, vote))
+        blocks.append(covering_text(vote))
         own_states = _find_own_states(request, vote)
         buttons = _list_voting_buttons(vote, own_states) + buttons
 

@@ -45,6 +45,7 @@ BODY = "absentee_body"
 OPENS_AT = "absentee_opens_at"
 FILES = "absentee_files"
 ITEM = "absentee_item"
+COVERING_TEXT = "absentee_covering_text"
 USUAL = "usual"
 """The deadline that follows from the opening and the body."""
 
@@ -133,6 +134,7 @@ ABSENTEE_FORM = Form(
         *_BALLOT_QUESTIONS,
         *_VOTE_QUESTIONS,
         *ballot_forms.RULE_QUESTIONS,
+        questions.covering_text(COVERING_TEXT),
     ),
     find_unusable_choices=_find_unusable_choices,
 )
@@ -144,6 +146,7 @@ PROPOSAL_FORM = Form(
         questions.pick(ITEM, options=_list_coming_items, optional=True),
         *map(_unless_at_meeting, _VOTE_QUESTIONS),
         *ballot_forms.RULE_QUESTIONS,
+        _unless_at_meeting(questions.covering_text(COVERING_TEXT)),
     ),
     find_unusable_choices=_find_unusable_choices,
 )
@@ -251,7 +254,7 @@ def join_questions(ballots: Sequence[Ballot]) -> str:
 
 def to_answers(vote: AbsenteeVote) -> Answers:
     """Return what can still be changed. Each of several questions is edited on its own card."""
-    answers = {FILES: vote.files}
+    answers = {FILES: vote.files, COVERING_TEXT: vote.covering_text}
     if not vote.closed_at:
         answers[DEADLINE] = vote.ends_at.isoformat()
     if not vote.called_at:

@@ -54,7 +54,7 @@ from bot.lib.refusal import Refusal
 
 
 def _list_editable(request: Request, vote: AbsenteeVote) -> Collection[str]:
-    keys = {forms.DEADLINE, forms.BODY, forms.OPENS_AT, forms.FILES}
+    keys = {forms.DEADLINE, forms.BODY, forms.OPENS_AT, forms.FILES, forms.COVERING_TEXT}
     if any(ballot.previous_id for ballot in vote.ballots):
         keys.remove(forms.BODY)  # a next round stays with the body of the first
     keys.update(record.list_editable(request, vote.ballots[0]))
@@ -100,6 +100,7 @@ ABSENTEE_VOTE = RecordType[AbsenteeVote](
         audience=services.audience,
         notice=views.notice,
         chooses_own_time=True,
+        amend_correction=views.amend_correction,
         cancellation_notice=views.cancellation_notice,
     ),
     responding=Responding(entry_button=_entry_button, reminder_part=reminder_part),
@@ -291,8 +292,8 @@ def propose_corrected(request: Request, ballot: Ballot) -> Screen:
         question = ballot.correction or ballot.question
     draft = replace(ballot, question=question, correction=None, opened_at=None)
     draft = fit_to_body(draft, ballots.get_body_terms(request, ballot))
-    files = {forms.FILES: vote.files}
-    return propose(request, draft, body_id=vote.body_id, answers=files, ask=ballot_forms.QUESTION)
+    kept = {forms.FILES: vote.files, forms.COVERING_TEXT: vote.covering_text}
+    return propose(request, draft, body_id=vote.body_id, answers=kept, ask=ballot_forms.QUESTION)
 
 
 def show_body(request: Request, body: Body) -> Screen:

@@ -84,7 +84,7 @@ def audience(context: Context, vote: AbsenteeVote) -> Audience:
 
 
 def apply_answers(context: Context, vote: AbsenteeVote, answers: Answers) -> AbsenteeVote:
-    """Return a vote with the body, times and files of a form. Nothing is checked or saved."""
+    """Return a vote with the body, times, covering text and files of a form, not yet checked."""
     vote = replace(vote, body_id=forms.read_body_id(answers, vote.body_id))
     if opens_at := answers.get(forms.OPENS_AT):
         starts_at = context.now if opens_at == NOW else datetime.fromisoformat(opens_at)
@@ -95,7 +95,8 @@ def apply_answers(context: Context, vote: AbsenteeVote, answers: Answers) -> Abs
         vote = replace(vote, ends_at=deadline)
     elif forms.DEADLINE in answers:
         vote = replace(vote, ends_at=datetime.fromisoformat(answers[forms.DEADLINE]))
-    return replace(vote, files=answers.get(forms.FILES, vote.files))
+    covering_text = answers.get(forms.COVERING_TEXT, vote.covering_text)
+    return replace(vote, covering_text=covering_text, files=answers.get(forms.FILES, vote.files))
 
 
 def draft_vote(context: Context, answers: Answers) -> AbsenteeVote:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
@@ -16,8 +16,10 @@ from bot.features.assembly.ballots.roll_changes import roll_change_line
 from bot.features.assembly.ballots.views import lines
 from bot.features.assembly.counting.rules import list_evenly_split, may_have_next_round
 from bot.features.assembly.models import AbsenteeVote, Ballot, Meeting, Outcome, Stage, Verdict
+from bot.features.assembly.views import covering_text
 from bot.framework import dates
 from bot.framework.i18n import refusal_text
+from bot.framework.records.models import Change
 from bot.framework.request import Context
 from bot.framework.screen import (
     Block,
@@ -148,19 +150,37 @@ def notice(context: Context, vote: AbsenteeVote) -> Screen:
         part = screen(*_describe_questions(context, vote), buttons=reference_buttons(vote))
 
     buttons = [*part.buttons, open_button(vote), ballot_views.details_button(first)]
+    opening = None
     if vote.closed_at:
         title = replace(title, status=Status(Text("absentee-is-over")))
     else:
         title = replace(title, meta=list_meta(context, vote))
+        opening = covering_text(vote) or Text("absentee-covering-text")
         if len(vote.ballots) > 1 or not ballot_views.takes_one_press(first):
             buttons.insert(0, ballot_views.start_voting_button(vote))
-    return screen(title, *part.blocks, roll_change_line(context, first), buttons=buttons)
+    return screen(title, opening, *part.blocks, roll_change_line(context, first), buttons=buttons)
+
+
+def amend_correction(
+    _context: Context, vote: AbsenteeVote, _changes: Sequence[Change], message: Screen
+) -> Screen:
+    """Give the questions in full, since the correction has the buttons that vote on them."""
+    if len(vote.ballots) == 1:
+        title = Text.of("record-changed", title=question.title(vote.ballots[0]))
+        message = message.amend_heading(text=title)
+    else:
+        for number, ballot in enumerate(vote.ballots, 1):
+            message = message.append(_numbered_question(number, ballot))
+    if vote.closed_at:
+        return message
+    return message.append(Text("absentee-votes-stand"))
 
 
 def cancellation_notice(vote: AbsenteeVote) -> Screen:
     """Return the notice of a cancellation. It names the vote, so that voters know which it was."""
     return screen(
         Heading(Text.of("absentee-cancelled-title", title=show_question(vote.title))),
+        Text.of("absentee-was-announced", at=vote.starts_at),
         Text.of("absentee-cancelled-notice", reason=vote.cancel_reason),
     )
 

@@ -51,7 +51,7 @@ AGENDA_ITEM = RecordType[AgendaItem](
         save=services.save_edit,
     ),
     removal=Removal(delete=services.delete_item, is_relied_on=services.is_relied_on),
-    messages=Messages(audience=services.audience),
+    messages=Messages(audience=services.audience, amend_correction=services.amend_correction),
     files=lambda item: item.files.split(),
 )
 

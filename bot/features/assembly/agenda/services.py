@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
@@ -14,8 +14,9 @@ from bot.framework.forms.engine import Answers
 from bot.framework.records import copies
 from bot.framework.records.declaration import type_of
 from bot.framework.records.editing import delete_record
-from bot.framework.records.models import Audience
+from bot.framework.records.models import Audience, Change
 from bot.framework.request import Context, Request
+from bot.framework.screen import Icon, Meta, Screen, Text
 from bot.lib.refusal import Refusal
 
 NOTE_TAKING_PAUSE = timedelta(hours=1)
@@ -114,6 +115,15 @@ def audience(context: Context, item: AgendaItem) -> Audience:
     if not is_changeable(meeting) or meeting.stage(context.now) is not Stage.BEFORE:
         return Audience()
     return type_of(context, meeting).messages.audience(context, meeting)
+
+
+def amend_correction(
+    context: Context, item: AgendaItem, _changes: Sequence[Change], message: Screen
+) -> Screen:
+    """Say on the agenda of which meeting the corrected item stands."""
+    meeting = context.store.meetings.get(item.meeting_id)
+    place = Text.of("item-on-agenda", number=item.number, title=meeting.title, at=meeting.starts_at)
+    return message.amend_heading(meta=[Meta(Icon.CALENDAR, place)])
 
 
 def is_relied_on(context: Context, item: AgendaItem) -> bool:

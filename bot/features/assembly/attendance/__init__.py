@@ -7,6 +7,7 @@ else, and can correct the list even after the meeting.
 * `rules`: which answers and check-ins a meeting takes, and who is assumed to have come.
 * `seats`: reading the seats, and counting the quorum.
 * `labels`, `views`, `forms`: the list "Who came?", its rows and its forms.
+* `guests`: the RSVPs of guests, who have no seat and answer for themselves.
 * `quorum`: the quorum as a sentence and as a figure.
 * `cards`: the parts that the meeting's card and other screens include.
 * `services`, `handlers`: saving, and the routes.

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.attendance import rules, views
+from bot.features.assembly.attendance import guests, rules, views
 from bot.features.assembly.attendance.labels import RSVP_LABELS
 from bot.features.assembly.attendance.quorum import quorum_figures
 from bot.features.assembly.attendance.seats import count_quorum
@@ -29,6 +29,8 @@ def own_answer(request: Request, meeting: Meeting) -> Options | Text | None:
     """Ask the user to check in or else to RSVP. If neither is needed, say what is on record."""
     listings = request.store.listings.list_for_person(request.actor.id)
     own_seats = list_seats(request, meeting, [listing.organisation_id for listing in listings])
+    if not own_seats:
+        return guests.own_answer(request, meeting)
     stage = meeting.stage(request.now)
     receipt = _describe_own_seats(own_seats, stage)
 

@@ -6,9 +6,13 @@ import re
 from collections.abc import Sequence
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.attendance import forms, projector, rules, services, views
+from bot.features.assembly.attendance import forms, guests, projector, rules, services, views
 from bot.features.assembly.attendance.export import export_rsvps
-from bot.features.assembly.attendance.labels import PRESENCE_LABELS, RSVP_STATUS_LABELS
+from bot.features.assembly.attendance.labels import (
+    GUEST_STATUS_LABELS,
+    PRESENCE_LABELS,
+    RSVP_STATUS_LABELS,
+)
 from bot.features.assembly.attendance.seats import get_seat, list_invited_ids
 from bot.features.assembly.callbacks import Arrivals
 from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
@@ -82,6 +86,28 @@ def record_rsvp(
         return receipt.append(Text("rsvp-colleague-ask"))
     add = Button(Text("listing-add"), NewListing(acting_for.organisation_id))
     return receipt.append(Text("rsvp-colleague-add")).prepend_buttons(add)
+
+
+@routes.button(
+    callbacks.RecordGuestRsvp,
+    permission=Permission.SEE_MEETINGS,
+    refresh=show_card,
+    allows_email_link=True,
+)
+def record_guest_rsvp(
+    request: Request, meeting: Meeting, answer: Rsvp, guest: int, version: int
+) -> Screen:
+    """Save the user's answer as a guest or, for staff, the answer of the guest with this id."""
+    if guest and not request.actor.is_organiser:
+        raise Refusal("button-expired")
+    invited = guests.find_guest(request, meeting, guest or request.actor.id)
+    if invited is None:
+        raise Refusal("rsvp-not-a-guest")
+    guests.save_rsvp(request, meeting, invited, answer, version)
+    if not guest:
+        return views.rsvp_receipt(meeting, invited.name, answer)
+    entered = Text.of("rsvp-entered", name=invited.name, answer=GUEST_STATUS_LABELS[answer])
+    return show_attendance(request, meeting).prepend(entered)
 
 
 # Checking oneself in
@@ -183,7 +209,7 @@ def submit_ticks(request: Request, meeting: Meeting, answers: Answers) -> Screen
     removed = were_present - ticked
 
     seats = list_seats(request, meeting)
-    guests = request.store.meetings.list_guests(meeting.id)
+    invited = request.store.meetings.list_guests(meeting.id)
     absent = [seat for seat in seats if seat.is_present and forms.option_id(seat) in removed]
     offered = [*seats, *list_later_seats(request, meeting)]
     arrived = [seat for seat in offered if forms.option_id(seat) in added]
@@ -191,8 +217,8 @@ def submit_ticks(request: Request, meeting: Meeting, answers: Answers) -> Screen
     services.enter_arrivals(request, meeting, arrived)
     correct_roll(request, meeting)
 
-    arrived_guest_ids = [guest.person_id for guest in guests if forms.option_id(guest) in added]
-    absent_guest_ids = [guest.person_id for guest in guests if forms.option_id(guest) in removed]
+    arrived_guest_ids = [guest.person_id for guest in invited if forms.option_id(guest) in added]
+    absent_guest_ids = [guest.person_id for guest in invited if forms.option_id(guest) in removed]
     services.set_guests_present(request, meeting, arrived_guest_ids, is_present=True)
     services.set_guests_present(request, meeting, absent_guest_ids, is_present=False)
     return _show_after_entry(request, meeting, seats)
@@ -223,19 +249,32 @@ def show_seat(request: Request, meeting: Meeting, invitee: int) -> Screen:
         return show_attendance(request, meeting)
     if invitee:
         return views.seat_screen(request, meeting, get_seat(request, meeting, invitee))
-    return views.seat_picker_screen(meeting, list_seats(request, meeting), is_filtered=False)
+    invited = _list_enterable_guests(request, meeting)
+    return views.seat_picker_screen(
+        meeting, list_seats(request, meeting), invited, is_filtered=False
+    )
+
+
+def _list_enterable_guests(request: Request, meeting: Meeting) -> list[Guest]:
+    if not guests.may_enter_rsvps(request, meeting):
+        return []
+    return request.store.meetings.list_guests(meeting.id)
 
 
 def find_seat(request: Request, target: callbacks.ShowSeat, message: FreeMessage) -> Screen | None:
-    """Find the organisations that a typed text names; None if there are none."""
+    """Find the organisations and guests that a typed text names; None if there are none."""
     meeting = request.store.meetings.get(target.meeting_id)
     words = strip_html(message.content.html)
     matches = [seat for seat in list_seats(request, meeting) if contains_words(seat.name, words)]
-    if not (words.strip() and matches):
+    invited = _list_enterable_guests(request, meeting)
+    invited = [guest for guest in invited if contains_words(guest.name, words)]
+    if not words.strip() or not (matches or invited):
         return None
-    if len(matches) == 1:
+    if len(matches) == 1 and not invited:
         return show_seat(request, meeting, matches[0].organisation_id)
-    return views.seat_picker_screen(meeting, matches[:MAX_MATCHES], is_filtered=True)
+    return views.seat_picker_screen(
+        meeting, matches[:MAX_MATCHES], invited[:MAX_MATCHES], is_filtered=True
+    )
 
 
 @routes.button(callbacks.SetPresence, refresh=show_attendance)

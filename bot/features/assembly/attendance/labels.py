@@ -22,6 +22,14 @@ RSVP_STATUS_LABELS = {
 }
 """An answer as others read it in a list, such as "Not coming"."""
 
+GUEST_STATUS_LABELS = {
+    Rsvp.COMING: Text("rsvp-guest-is-coming"),
+    Rsvp.ONLINE: Text("rsvp-guest-is-online"),
+    Rsvp.NOT_COMING: Text("rsvp-guest-is-not_coming"),
+    None: Text("rsvp-is-missing"),
+}
+"""The same for a guest, who is one person."""
+
 PRESENCE_LABELS = {
     Presence.IN_PERSON: Text("attendance-is-in_person"),
     Presence.ONLINE: Text("attendance-is-online"),

@@ -6,12 +6,13 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.attendance import rules, services
+from bot.features.assembly.attendance import guests, rules, services
 from bot.features.assembly.attendance.labels import RSVP_LABELS
 from bot.features.assembly.attendance.seats import filter_own, get_seat, rsvp_version
 from bot.features.assembly.models import Meeting, Rsvp
 from bot.features.assembly.operations.roll import list_seats
 from bot.framework.acting import ActingFor
+from bot.framework.callbacks import Callback
 from bot.framework.records import responses
 from bot.framework.records.filing import Filing, Reply
 from bot.framework.records.models import Response, Subject
@@ -40,17 +41,23 @@ def has_moved_since(context: Context, meeting: Meeting, version: int) -> bool:
 
 def list_calendar_rsvps(
     context: Context, meeting: Meeting, person_id: int, status: str
-) -> list[callbacks.RecordRsvp]:
+) -> list[Callback]:
     """Return the presses that a calendar's reply stands for, one for each own organisation.
 
+    A guest who has no such organisation answers for themselves.
     There are none for a `status` other than "accepted" and "declined".
     """
     if status not in {"accepted", "declined"}:
         return []
-    presses = []
+    is_accepted = status == "accepted"
+    presses: list[Callback] = []
     for seat in filter_own(context, person_id, list_seats(context, meeting)):
-        answer = rules.answer_from_calendar(meeting, seat, is_accepted=status == "accepted")
+        answer = rules.answer_from_calendar(meeting, seat, is_accepted=is_accepted)
         presses.append(callbacks.RecordRsvp(meeting.id, answer, seat.organisation_id))
+    guest = guests.find_guest(context, meeting, person_id)
+    if guest and not presses:
+        answer = rules.answer_from_calendar(meeting, guest, is_accepted=is_accepted)
+        presses.append(callbacks.RecordGuestRsvp(meeting.id, answer))
     return presses
 
 

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from bot.features.assembly.models import Meeting, Presence, Rsvp, Seat, Stage
+from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
 from bot.features.people.models import Listing
 from bot.lib.refusal import Refusal
 
@@ -32,6 +32,17 @@ def list_answers(meeting: Meeting) -> tuple[Rsvp, ...]:
     answer_by_mode = {Presence.IN_PERSON: Rsvp.COMING, Presence.ONLINE: Rsvp.ONLINE}
     coming = [answer_by_mode[mode] for mode in list_modes(meeting)]
     return (*coming, Rsvp.COLLEAGUE, Rsvp.NOT_COMING)
+
+
+def list_guest_answers(meeting: Meeting) -> list[Rsvp]:
+    """Return the RSVPs of a guest, who is invited in person and so sends no colleague."""
+    return [answer for answer in list_answers(meeting) if answer is not Rsvp.COLLEAGUE]
+
+
+def is_coming_or_came(invitee: Seat | Guest, stage: Stage) -> bool:
+    if invitee.is_present:
+        return True
+    return stage is not Stage.AFTER and invitee.rsvp in PROMISES
 
 
 def takes_rsvps(meeting: Meeting, now: datetime) -> bool:
@@ -70,17 +81,17 @@ def awaits_entry(meeting: Meeting, seats: Sequence[Seat]) -> bool:
     return not (is_correction(meeting, seats) or any(seat.is_entered for seat in seats))
 
 
-def answer_from_calendar(meeting: Meeting, seat: Seat, *, is_accepted: bool) -> Rsvp:
+def answer_from_calendar(meeting: Meeting, invitee: Seat | Guest, *, is_accepted: bool) -> Rsvp:
     """Return the RSVP for a calendar's yes or no.
 
     An earlier answer that says the same in more detail stays: "online" after a yes, and "a
     colleague will come" after a no.
     """
     if is_accepted:
-        if seat.rsvp is Rsvp.ONLINE and meeting.link:
+        if invitee.rsvp is Rsvp.ONLINE and meeting.link:
             return Rsvp.ONLINE
         return list_answers(meeting)[0]
-    if seat.rsvp is Rsvp.COLLEAGUE:
+    if invitee.rsvp is Rsvp.COLLEAGUE:
         return Rsvp.COLLEAGUE
     return Rsvp.NOT_COMING
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from bot.features.assembly.attendance import rules
 from bot.features.assembly.counting.majorities import quorum_needed
-from bot.features.assembly.models import Meeting, Rsvp, Seat, Stage
+from bot.features.assembly.models import Guest, Meeting, Rsvp, Seat, Stage
 from bot.features.assembly.operations.roll import has_reached_end, list_seats
 from bot.framework.records import responses
 from bot.framework.request import Context
@@ -88,8 +88,8 @@ def list_entered_rsvp_ids(context: Context, meeting: Meeting) -> set[int]:
     return {response.organisation_id for response in asked if response.is_entered}
 
 
-def rsvp_version(seat: Seat) -> int:
+def rsvp_version(invitee: Seat | Guest) -> int:
     """Return a number that changes with the answer; 0 if there is none."""
-    if seat.rsvp is None:
+    if invitee.rsvp is None:
         return 0
-    return list(Rsvp).index(seat.rsvp) + 1
+    return list(Rsvp).index(invitee.rsvp) + 1

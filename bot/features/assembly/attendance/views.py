@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.attendance import rules
+from bot.features.assembly.attendance import guests, rules
 from bot.features.assembly.attendance.labels import PRESENCE_LABELS, RSVP_LABELS, RSVP_STATUS_LABELS
 from bot.features.assembly.attendance.quorum import quorum_sentence
 from bot.features.assembly.attendance.seats import (
@@ -177,7 +177,8 @@ def list_screen(request: Request, meeting: Meeting) -> Screen:
     stage = meeting.stage(request.now)
     seats = list_seats(request, meeting)
     is_runner = runs_meeting(request, meeting)
-    table = _invitee_table(request, meeting, seats)
+    table = _seat_table(request, meeting, seats)
+    guest_table = guests.guest_table(request, meeting)
 
     meta = [Meta(Icon.PEOPLE, quorum_sentence(count_quorum(request, meeting)))]
     if is_runner and stage is Stage.BEFORE:
@@ -193,8 +194,8 @@ def list_screen(request: Request, meeting: Meeting) -> Screen:
     blocks: list[Block | None] = [Heading(title, meta=meta, link=sheet)]
     if is_runner and rules.takes_attendance(meeting, request.now):
         blocks.append(_check_in_all_callout(meeting, seats))
-    if table.items:
-        blocks.append(table)
+    if table.items or guest_table.items:
+        blocks += [table, guest_table]
     elif is_runner:
         blocks.append(Callout("neutral", Text("attendance-nobody-invited")))
     else:
@@ -207,18 +208,14 @@ def list_screen(request: Request, meeting: Meeting) -> Screen:
     return screen(*blocks, buttons=buttons, source=source, text_input=name_search)
 
 
-def _invitee_table(
-    request: Request, meeting: Meeting, seats: Sequence[Seat]
-) -> Table[Seat | Guest]:
+def _seat_table(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> Table[Seat]:
     stage = meeting.stage(request.now)
     is_runner = runs_meeting(request, meeting)
     is_editable = may_edit_rows(request, meeting)
     names = name_attendees(request, meeting, seats)
     entered_ids = list_entered_rsvp_ids(request, meeting)
 
-    def to_row(invitee: Seat | Guest) -> Row:
-        if isinstance(invitee, Guest):
-            return _guest_row(invitee)
+    def to_row(invitee: Seat) -> Row:
         state: Value = _status(invitee, stage)
         if is_editable:
             options = _entry_buttons(request, meeting, invitee)
@@ -236,9 +233,9 @@ def _invitee_table(
         avatar = Avatar(invitee.name, is_organisation=True)
         return Row(invitee.name, [joined(*notes)], lead=avatar, status=state)
 
-    invitees: list[Seat | Guest] = [*seats, *request.store.meetings.list_guests(meeting.id)]
+    invitees = list(seats)
     if not is_runner:
-        invitees = [invitee for invitee in invitees if _is_coming_or_came(invitee, stage)]
+        invitees = [invitee for invitee in invitees if rules.is_coming_or_came(invitee, stage)]
     if len(invitees) < MIN_SEARCHED_ROWS:
         return Table(invitees, to_row)
     return Table(invitees, to_row, search=Text("attendance-search"))
@@ -249,19 +246,6 @@ def _is_as_usual(seat: Seat, stage: Stage) -> bool:
     if stage is Stage.BEFORE:
         return seat.rsvp is Rsvp.COMING
     return stage is Stage.AFTER and rules.presence_of(seat) is Presence.IN_PERSON
-
-
-def _guest_row(guest: Guest) -> Row:
-    state = None
-    if guest.is_present:
-        state = Status(Text("attendance-guest-came"), "good")
-    return Row(guest.name, [Text("attendance-is-guest")], lead=Avatar(guest.name), status=state)
-
-
-def _is_coming_or_came(invitee: Seat | Guest, stage: Stage) -> bool:
-    if invitee.is_present:
-        return True
-    return stage is not Stage.AFTER and isinstance(invitee, Seat) and invitee.rsvp in rules.PROMISES
 
 
 def list_title(stage: Stage, *, is_runner: bool) -> Text:
@@ -337,11 +321,14 @@ def _back_to_list(meeting: Meeting) -> Button:
     return Button(Text("form-back"), callbacks.ShowAttendance(meeting.id)).as_back()
 
 
-def seat_picker_screen(meeting: Meeting, seats: Sequence[Seat], *, is_filtered: bool) -> Screen:
+def seat_picker_screen(
+    meeting: Meeting, seats: Sequence[Seat], invited: Sequence[Guest], *, is_filtered: bool
+) -> Screen:
     """Ask which organisation is meant.
 
     Args:
-        is_filtered: `seats` are the matches of a typed name, which no callback can show again.
+        invited: The guests whose answers can be entered right here.
+        is_filtered: These are the matches of a typed name, which no callback can show again.
     """
 
     def to_row(seat: Seat) -> Row:
@@ -353,6 +340,7 @@ def seat_picker_screen(meeting: Meeting, seats: Sequence[Seat], *, is_filtered: 
     return screen(
         Heading(Text("attendance-which"), summary=Text("attendance-which-hint")),
         Table(seats, to_row, search=Text("attendance-search")),
+        guests.entry_table(meeting, invited),
         buttons=[_back_to_list(meeting)],
         source=source,
         text_input=TextInput(show_picker),

@@ -16,7 +16,7 @@ from bot.features.assembly.discussion.views import discussion_section
 from bot.features.assembly.models import AbsenteeVote, Ballot, BallotBox, Meeting, Stage
 from bot.features.assembly.operations import votes
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.views import body_name, show_meeting
+from bot.features.assembly.views import body_name, covering_text, show_meeting
 from bot.framework import dates
 from bot.framework.callbacks import Callback
 from bot.framework.records.callbacks import RemoveRecord
@@ -81,9 +81,13 @@ def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: 
     if not ballot.cancel_reason:
         dissent_buttons = decisions.dissent_buttons(request, ballot, box)
     discussion = discussion_section(request, ballot)
+    opening = None
+    if meeting.is_remote and not (ballot.verdict or ballot.cancel_reason):
+        opening = covering_text(meeting)
     page = screen(
         _heading(request, meeting, ballot, box),
         _state_callout(ballot),
+        opening,
         *part.blocks,
         Aside(
             _materials(request, meeting, ballot),

@@ -13,6 +13,7 @@ from bot.features.assembly.meetings import views
 from bot.features.assembly.minutes import views as minutes
 from bot.features.assembly.models import Meeting, Stage
 from bot.features.assembly.policies import runs_meeting
+from bot.features.assembly.views import covering_text
 from bot.features.home.views import menu_button
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.views import write_button
@@ -85,7 +86,7 @@ def _leading_part(request: Request, meeting: Meeting) -> Screen:
     own_answer = attendance.own_answer(request, meeting)
     turnout = attendance.turnout(request, meeting)
     if stage is Stage.BEFORE:
-        return screen(own_answer, turnout)
+        return screen(covering_text(meeting), own_answer, turnout)
 
     item_part = current_item_part(request, meeting)
     if stage is Stage.RUNNING:

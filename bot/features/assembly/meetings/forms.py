@@ -41,6 +41,7 @@ FILES = "meeting_files"
 CHAIR = "meeting_chair"
 SECRETARY = "meeting_secretary"
 GUESTS = "meeting_guests"
+COVERING_TEXT = "meeting_covering_text"
 
 _URL_WITHOUT_SCHEME = re.compile(r"(?:[\w-]+\.)+[^\W\d_]{2,}(?:[/?:]|$)")
 _URL_IN_TEXT = re.compile(r"(?i:https?://)\S+[^\s.,;)]|\b(?:[a-z\d-]+\.)+[a-z]{2,}/\S*[^\s.,;)]")
@@ -223,6 +224,7 @@ MEETING_FORM = Form(
             default="",
             tell=Tell.NEVER,
         ),
+        questions.covering_text(COVERING_TEXT),
     ),
 )
 
@@ -244,6 +246,7 @@ def to_answers(meeting: Meeting) -> Answers:
         FILES: meeting.files,
         CHAIR: str(meeting.chair_id or ""),
         SECRETARY: str(meeting.secretary_id or ""),
+        COVERING_TEXT: meeting.covering_text,
     }
 
 
@@ -291,6 +294,7 @@ def from_answers(answers: Answers, base: Meeting | None = None) -> Meeting:
         place=answers[PLACE] or None,
         link=answers[LINK] or None,
         files=answers[FILES],
+        covering_text=answers.get(COVERING_TEXT, ""),
         chair_id=_picked_person_id(answers, CHAIR),
         secretary_id=_picked_person_id(answers, SECRETARY),
     )

@@ -12,11 +12,12 @@ from datetime import date, datetime, time
 from bot.features.assembly.agenda import rules as item_rules
 from bot.features.assembly.agenda import services as item_services
 from bot.features.assembly.agenda.parser import decode_agenda
+from bot.features.assembly.attendance.guests import guest_options
 from bot.features.assembly.attendance.rules import filter_promised
 from bot.features.assembly.meetings import forms, rules, views
 from bot.features.assembly.meetings.agenda_question import AGENDA
 from bot.features.assembly.meetings.rules import GuestLine
-from bot.features.assembly.models import OVERRUN, Guest, Meeting, Stage
+from bot.features.assembly.models import OVERRUN, Guest, Meeting, Rsvp, Stage
 from bot.features.assembly.operations import meetings
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.operations.times import follow_edit
@@ -55,7 +56,9 @@ def audience(context: Context, meeting: Meeting) -> Audience:
     if meeting.called_at is None:
         return Audience()
     organisation_ids = [seat.organisation_id for seat in list_seats(context, meeting)]
-    return Audience(organisation_ids, context.store.meetings.list_invited_person_ids(meeting))
+    person_ids = context.store.meetings.list_invited_person_ids(meeting)
+    guest_ids = [guest.person_id for guest in context.store.meetings.list_guests(meeting.id)]
+    return Audience(organisation_ids, person_ids, invited_ids=guest_ids)
 
 
 def list_upcoming(request: Request) -> list[Meeting]:
@@ -166,6 +169,7 @@ def _drop_rsvps(context: Context, meeting: Meeting, *, given_until: datetime) ->
     cleared = [replace(seat, rsvp=None, rsvp_by=None) for seat in outdated]
     context.store.seats.save(meeting.id, cleared)
     context.store.responses.clear(Subject.of(meeting), [seat.organisation_id for seat in cleared])
+    context.store.attendance.clear_guest_rsvps(meeting.id, given_until)
     _ask_for_rsvps(context, meeting)
     copies.schedule_posts(context, meeting)
 
@@ -386,33 +390,46 @@ def _tell_former_participants(context: Context, meeting: Meeting) -> None:
     leaver_ids = context.store.listings.filter_people_of_leavers(
         [copy.person_id for copy in arrived]
     )
-    notice = views.recall_notice(context, meeting)
-    send_at = context.app.calendar.next_sending_time(context.now)
-    send_at = copies.unless_too_late(context, meeting, send_at)
-    context.notify_each(
-        Notification(copy, notice, copies.RECALLED, str(copy.id), not_before=send_at, about=meeting)
-        for copy in arrived
-        if copy.person_id in leaver_ids
-    )
+    leavers_notices = [copy for copy in arrived if copy.person_id in leaver_ids]
+    copies.tell_of_recall(context, meeting, leavers_notices)
 
 
 def remind_those_coming(job: JobContext) -> None:
-    """Remind the organisations that promised to come, and all guests, who give no RSVP."""
+    """Remind the organisations that promised to come, and the guests who have not declined.
+
+    Nothing else reminds a guest to answer, so one who has not is asked again here.
+    """
     meeting = find(job, int(job.key))
     if meeting is None or not _is_ahead(job, meeting):
         return
     seats = list_seats(job, meeting)
     coming_ids = [seat.organisation_id for seat in filter_promised(seats)]
-    guest_ids = [guest.person_id for guest in job.store.meetings.list_guests(meeting.id)]
-    job.notify_all(
-        job.store.copies.list_addressees(Audience(coming_ids, guest_ids)),
-        views.reminder(job, meeting),
-        kind=REMINDER,
-        key=_local_day(job, meeting).isoformat(),
-        about=meeting,
-        not_before=job.app.calendar.next_sending_time(job.now),
-        expires_at=meeting.starts_at,
-    )
+    guests = job.store.meetings.list_guests(meeting.id)
+    guest_ids = [guest.person_id for guest in guests if guest.rsvp is not Rsvp.NOT_COMING]
+    silent_ids = copies.list_invited_ids(job, meeting, copies.list_guest_ids(job, meeting))
+    silent_ids -= {guest.person_id for guest in guests if guest.rsvp}
+
+    reminder = views.reminder(job, meeting)
+    reminder_with_question = reminder.append(guest_options(meeting))
+    key = _local_day(job, meeting).isoformat()
+    send_at = job.app.calendar.next_sending_time(job.now)
+    notifications = []
+    for addressee in job.store.copies.list_addressees(Audience(coming_ids, guest_ids)):
+        message = reminder
+        if addressee.person_id in silent_ids:
+            message = reminder_with_question
+        notifications.append(
+            Notification(
+                addressee,
+                message,
+                REMINDER,
+                key,
+                not_before=send_at,
+                expires_at=meeting.starts_at,
+                about=meeting,
+            )
+        )
+    job.notify_each(notifications)
 
 
 def close_overrun(job: JobContext) -> None:

@@ -7,11 +7,12 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.agenda.parser import format_agenda
+from bot.features.assembly.attendance.guests import guest_options
 from bot.features.assembly.attendance.views import rsvp_options
 from bot.features.assembly.meetings import rules
 from bot.features.assembly.meetings.agenda_question import describe_line
 from bot.features.assembly.models import AgendaItem, Meeting, Stage
-from bot.features.assembly.views import body_name, meeting_status
+from bot.features.assembly.views import body_name, covering_text, meeting_status
 from bot.framework.dates import clock_time, local_day, short_day, weekday_and_day, weekday_and_time
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.records.models import Subject
@@ -134,6 +135,7 @@ def notice(context: Context, meeting: Meeting) -> Screen:
     kind = joined(Text("email-kind-invitation"), heading.eyebrow)
     message = screen(
         heading,
+        covering_text(meeting) or Text("meeting-covering-text"),
         Heading(Text("label-meeting_agenda")),
         _agenda_text(context.store.agenda.list_for(meeting.id)),
         rsvp_options(meeting),
@@ -161,8 +163,13 @@ def amend_correction(meeting: Meeting, message: Screen, *, asks_again: bool) -> 
     """Add the ways to answer anew and to correct one's calendar."""
     message = replace(message, buttons=(calendar_button(meeting), open_button(meeting)))
     if asks_again:
-        return message.append(Text("meeting-asked-again"), rsvp_options(meeting))
-    return message.append(replace(rsvp_options(meeting), prompt=Text("rsvp-question-again")))
+        return message.amend_options(note=Text("meeting-asked-again"))
+    return message.amend_options(prompt=Text("rsvp-question-again"))
+
+
+def for_guest(meeting: Meeting, message: Screen) -> Screen:
+    """Return a message whose answers are a guest's own, not an organisation's."""
+    return message.amend_options(buttons=guest_options(meeting).buttons)
 
 
 def reminder(context: Context, meeting: Meeting) -> Screen:
@@ -179,22 +186,16 @@ def cancellation_notice(meeting: Meeting) -> Screen:
         Heading(Text.of("meeting-cancelled-title", title=meeting.title)),
         Text.of("meeting-was-planned", at=meeting.starts_at),
         Text.of("record-reason", reason=meeting.cancel_reason),
+        Text("meeting-cancelled-advice"),
         buttons=[calendar_button(meeting)],
     )
 
 
-def recall_notice(context: Context, meeting: Meeting) -> Screen:
-    """Return the message that withdraws the notice of a deleted meeting, or from one who has left.
-
-    It names only the time, since any of the meeting's words may have been the mistake.
-    """
-    day = meeting.starts_at.astimezone(context.app.zone).date()
+def amend_recall(context: Context, meeting: Meeting, message: Screen) -> Screen:
+    """Add the time of the meeting to the recall of its notice, and cancel its calendar entry."""
     title = context.app.in_default_language(Text("record-name-meeting"))
     event = replace(_calendar_event(context, meeting), title=title, is_cancelled=True)
-    message = screen(
-        Heading(Text.of("meeting-recalled-title", day=day)),
-        Text.of("meeting-recalled", at=meeting.starts_at),
-    )
+    message = message.append(Text.of("meeting-recalled", at=meeting.starts_at))
     return replace(message, calendar=render_ical(event))
 
 

@@ -126,6 +126,8 @@ def is_relied_on(context: Context, meeting: Meeting) -> bool:
         return True
     if any(seat.rsvp or seat.is_present for seat in context.store.seats.list_for(meeting.id)):
         return True
+    if any(guest.rsvp for guest in context.store.meetings.list_guests(meeting.id)):
+        return True
     all_ballots = context.store.ballots.list_for_meeting(meeting.id)
     return any(ballots.is_relied_on(context, ballot) for ballot in all_ballots)
 

@@ -35,6 +35,11 @@ _VALUE_LABELS: dict[str, dict[str, Text]] = {
         "secret": Text("data-choice-secret"),
     },
     "language": {language.value: label for language, label in LANGUAGE_LABELS.items()},
+    "rsvp": {
+        "coming": Text("rsvp-coming"),
+        "online": Text("rsvp-online"),
+        "not_coming": Text("rsvp-not_coming"),
+    },
     "role": {role.value: label for role, label in LISTING_ROLE_LABELS.items()},
 }
 """The texts for stored values, by column and value."""

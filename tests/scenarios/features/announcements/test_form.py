@@ -48,6 +48,7 @@ async def test_a_text_and_one_press_send_it_to_everybody_now(cluster: World) -> 
     assert review == (
         f"Проверьте объявление для 2 организаций.\n\nТекст: {ANNOUNCEMENT_TEXT}\n"
         "Кому: Всем участникам\nКогда: Сейчас\nПодтверждение: нет\n\n"
+        "Темой станет начало текста: «Собрание переносится на пятницу».\n\n"
         "Чтобы приложить файлы, просто пришлите их."
     )
     labels = await cluster.all_labels(ORGANISER)
@@ -376,7 +377,9 @@ async def test_a_message_or_caption_at_the_review_continues_the_text(cluster: Wo
     await cluster.says(ORGANISER, "Второй абзац")
     await attach(cluster, "agenda.pdf", caption="Третий абзац")
     await cluster.presses(ORGANISER, ru("form-send-announcement"))
-    assert cluster.screen(ANNA).startswith("Первый абзац\n\nВторой абзац\n\nТретий абзац\n")
+    assert cluster.screen(ANNA).endswith(
+        "Первый абзац\nОбъявление № 1\n\nВторой абзац\n\nТретий абзац"
+    )
     assert file_names(cluster, ANNA) == ["agenda.pdf"]
 
 

@@ -48,7 +48,7 @@ NAMES = [users.participant(number).short_name for number in NUMBERS]
 COUNCIL = "Совет"
 COUNCIL_ID = 2
 INVITATION = "Повестка"
-RECALL = "отозвано"
+RECALL = "Отозвано: "
 QUESTION = "Где встретимся?"
 
 
@@ -241,7 +241,8 @@ async def test_poll_neither_awaits_nor_counts_those_who_left(cluster: World):
     await change_status(cluster, NAMES[0], OrganisationStatus.FORMER)
     assert await list_awaited_ids(cluster) == {3}
     await wait(cluster, days=10)
-    assert not texts(cluster, SECOND, QUESTION)
+    [recall] = texts(cluster, SECOND, QUESTION)
+    assert recall.startswith(RECALL)
 
 
 async def test_opened_ballot_keeps_its_roll(cluster: World):

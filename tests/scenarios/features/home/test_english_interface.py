@@ -190,7 +190,7 @@ async def test_announcement_from_review_to_recall(detector: RussianTextDetector)
         en("record-delete"),
         en("record-delete-yes"),
     )
-    assert "Announcement recalled" in world.screen(ANNA)
+    assert "Recalled: " in world.screen(ANNA)
     await assert_no_russian(detector, since)
 
 

@@ -139,8 +139,9 @@ async def test_milestone_is_renamed_and_deleted(cluster: World) -> None:
 
     await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     await wait(cluster)
-    assert not texts(cluster, OWNER, "Каталог")
-    assert "Делать его не нужно" in cluster.screen(OWNER)
+    [recall] = texts(cluster, OWNER, "Каталог")
+    assert recall.startswith("Отозвано: Каталог")
+    assert "Выполнять его и отчитываться не нужно" in cluster.screen(OWNER)
     assert "Мероприятий пока нет" in await cluster.says(OWNER, "/roadmap")
     assert await list_messages_of_days(cluster, 55, OWNER, OTHER) == [[], []]
 

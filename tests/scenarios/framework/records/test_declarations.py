@@ -297,7 +297,8 @@ async def test_a_new_date_is_told_unasked_and_a_new_title_is_not(cluster: World)
     await wait(cluster, minutes=10)
     notice, correction = texts(cluster, ANNA)[-2:]
     assert notice == "Визит: Осмотр"
-    assert correction.startswith("Исправлено: Осмотр\n\nДата\nБыло: 20 марта")
+    assert correction.startswith("Исправлено: Осмотр\n")
+    assert "\n\nДата\nБыло: 20 марта" in correction
     assert "Стало: 23 марта" in correction
     assert "Название" not in correction
 
@@ -309,7 +310,7 @@ async def test_a_notice_waits_for_the_morning_and_is_recalled_by_that_time(clust
     await wait(cluster, hours=10)
     assert cluster.screen(ANNA) == "Визит: Экскурсия"
     await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
-    assert "отправлено 3 марта 2026 г., вторник, 09:00" in cluster.screen(ANNA)
+    assert "это сообщение 3 марта 2026 г., вторник, 09:00" in cluster.screen(ANNA)
 
 
 # Reminders

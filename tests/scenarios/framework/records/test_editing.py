@@ -53,7 +53,7 @@ async def test_a_correction_changes_the_notice_silently(cluster: World) -> None:
     await wait(cluster, hours=1)
     notice = cluster.messages(ANNA)[-1]
     assert notice["message_id"] == notice_id
-    assert notice["text"].startswith(f"{NEW_TEXT}\n\nОбъявление № 1\nИсправлено 2 марта")
+    assert notice["text"].startswith(f"{NEW_TEXT}\n\nИсправлено 2 марта")
 
 
 async def test_an_edit_without_changes_touches_nothing(cluster: World) -> None:
@@ -144,7 +144,7 @@ async def test_at_night_a_notice_with_other_files_is_replaced_at_once(cluster: W
         ru("form-complete"),
     )
     assert file_names(cluster, ANNA) == []
-    assert cluster.screen(ANNA).startswith(NOTICE)
+    assert cluster.screen(ANNA).startswith(ANNOUNCEMENT_TEXT)
 
 
 # The audience
@@ -157,7 +157,8 @@ async def test_narrowing_recalls_everything_from_those_taken_off(cluster: World)
     await open_card(cluster, "agenda.pdf", person=BORIS)
     annas_chat = cluster.messages(ANNA)
     await edit(cluster, *ONLY_ANNA)
-    assert cluster.screen(BORIS).startswith(RECALLED)
+    assert cluster.screen(BORIS).startswith("Отозвано: Объявление № 1")
+    assert ru("record-no-longer-yours") in cluster.screen(BORIS)
     assert (file_names(cluster, BORIS), texts(cluster, BORIS, CHANGED)) == ([], [])
     assert cluster.messages(ANNA) == annas_chat
 
@@ -172,7 +173,7 @@ async def test_widening_sends_only_the_notice_and_only_to_those_added(cluster: W
         text=NEW_TEXT,
     )
     await wait(cluster, minutes=10)
-    assert [len(texts(cluster, person, "Объявление № 1")) for person in (ANNA, BORIS)] == [1, 1]
+    assert [len(texts(cluster, person, "\n\nОбъявление № 1")) for person in (ANNA, BORIS)] == [1, 1]
     assert [len(texts(cluster, person, CHANGED)) for person in (ANNA, BORIS)] == [1, 0]
 
 
@@ -229,7 +230,11 @@ async def test_corrections_within_ten_minutes_make_one_message(cluster: World) -
     assert not texts(cluster, ANNA, CHANGED)
     await wait(cluster, minutes=3)
     assert texts(cluster, ANNA, CHANGED) == [
-        f"{CHANGED}{NEW_TEXT}\n\nТекст: {NEW_TEXT}\nПодтверждение\nБыло: нет\nСтало: да"
+        (
+            f"{CHANGED}Собрание переносится на субботу\nОбъявление № 1\n\n"
+            "Просим учесть изменения в нашем сообщении от 2 марта 2026 г.\n\n"
+            f"Текст: {NEW_TEXT}\nПодтверждение\nБыло: нет\nСтало: да"
+        )
     ]
 
 
@@ -294,7 +299,7 @@ async def test_a_resent_notice_is_not_followed_by_a_message_about_the_change(
         ru("label-record_tell"),
     )
     await wait(cluster, minutes=10)
-    assert cluster.screen(ANNA).startswith(NOTICE)
+    assert cluster.screen(ANNA).startswith(ANNOUNCEMENT_TEXT)
 
 
 async def test_erasing_old_values_takes_back_the_messages_that_quote_them(cluster: World) -> None:

@@ -68,7 +68,9 @@ async def test_deleting_removes_copies_and_tells_who_had_one(cluster: World) -> 
 
     await wait(cluster, hours=1)
     assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
-    assert cluster.screen(ANNA).startswith(f"{RECALLED}\nОно было отправлено 2 марта")
+    assert cluster.screen(ANNA).startswith(
+        f"{RECALLED}\nОбъявление\n\nМы отправили вам это сообщение 2 марта"
+    )
     assert texts(cluster, BORIS) == boriss_chat, "his copy was still queued"
     assert ANNOUNCEMENT_TEXT not in str(await cluster.rows("SELECT body FROM outbox"))
 
@@ -271,7 +273,7 @@ async def test_an_answer_during_the_confirmation_turns_it_into_cancelling(cluste
     await open_card(cluster, ru("record-delete"))
     await cluster.presses(ANNA, ru("announcement-acknowledge"))
     assert "Почему отзываете?" in await cluster.presses(ORGANISER, ru("record-delete-yes"))
-    assert texts(cluster, BORIS, NOTICE)
+    assert texts(cluster, BORIS, ANNOUNCEMENT_TEXT)
 
 
 async def test_what_was_acknowledged_is_cancelled_with_a_reason(cluster: World) -> None:

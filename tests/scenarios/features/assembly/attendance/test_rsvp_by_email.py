@@ -189,11 +189,12 @@ async def test_accepting_an_outdated_invitation_is_left_to_the_organisers(
     assert await list_rsvps(cluster) == [("coming",)]
 
 
-async def test_a_guests_calendar_reply_reaches_the_organisers(
+async def test_a_guests_calendar_reply_is_their_own_answer(
     cluster: EmailWorld, inbox: ImapInbox
 ) -> None:
     await meetings.call_meeting(cluster)
     await meetings.edit_meeting(cluster, ru("label-meeting_guests"), "Ким Олег, kim@example.org")
     reply = calendar_reply(cluster, "DECLINED", sender="kim@example.org", notice=1)
     await deliver(cluster, inbox, reply)
-    assert "приглашение отклонено" in await let_staff_hear(cluster)
+    assert await cluster.rows("SELECT rsvp FROM meeting_guests") == [("not_coming",)]
+    assert await list_rsvps(cluster) == []

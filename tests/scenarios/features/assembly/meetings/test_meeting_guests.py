@@ -9,13 +9,16 @@ import pytest
 
 from tests.support.labels import ru
 from tests.support.steps import meetings
+from tests.support.steps.assembly import add_body
 from tests.support.steps.emails import (
     EmailWorld,
     email_attachments,
     email_links,
     email_text,
+    link_email,
     open_email_world,
 )
+from tests.support.steps.people import as_organiser
 from tests.support.steps.records import wait
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER
@@ -42,7 +45,8 @@ async def test_guest_gets_the_notice_of_that_meeting_only(cluster: EmailWorld) -
     [notice] = cluster.mail.emails_to(GUEST_EMAIL)
     for fact in (meetings.TITLE, "16 марта 2026", meetings.PLACE, "О создании кластера"):
         assert fact in email_text(notice).replace("\xa0", " ")
-    assert ru("rsvp-coming") not in email_links(notice)
+    assert ru("rsvp-coming") in email_links(notice)
+    assert ru("rsvp-colleague") not in email_links(notice)
     assert b"METHOD:REQUEST" in email_attachments(notice)["meeting.ics"]
 
     browser, link = WebSite(cluster).new_client(), email_links(notice)[ru("meeting-open")]
@@ -89,7 +93,7 @@ async def test_guest_hears_of_a_new_date_and_of_the_cancellation(cluster: EmailW
     await wait(cluster, minutes=10)
     correction = cluster.mail.emails_to(GUEST_EMAIL)[-1]
     assert b"DTSTART:20260317" in email_attachments(correction)["meeting.ics"]
-    assert ru("rsvp-coming") not in email_links(correction)
+    assert ru("rsvp-coming") in email_links(correction)
 
     await meetings.open_meeting(cluster, MEMBER, ru("rsvp-coming"))
     await meetings.open_meeting(cluster, ORGANISER, ru("meeting-cancel"))
@@ -123,3 +127,70 @@ async def test_guest_who_is_to_chair_another_meeting_is_invited(cluster: EmailWo
     )
     assert "Анна Орлова\nПредседатель" in card
     assert OTHER_ITEM in email_text(cluster.mail.emails_to(GUEST_EMAIL)[-1])
+
+
+async def answer_by_link(world: EmailWorld, label: str) -> str:
+    browser = WebSite(world).new_client()
+    await browser.opens(email_links(world.mail.emails_to(GUEST_EMAIL)[0])[label])
+    return await browser.presses(label)
+
+
+async def list_guest_rsvps(world: EmailWorld) -> list[object]:
+    return [
+        rsvp for (rsvp,) in await world.rows("SELECT rsvp FROM meeting_guests ORDER BY person_id")
+    ]
+
+
+async def test_guest_answers_by_link_and_is_listed_apart_from_the_quorum(
+    cluster: EmailWorld,
+) -> None:
+    assert "Анна Орлова — «Буду очно»" in await answer_by_link(cluster, ru("rsvp-coming"))
+    shown = await meetings.open_meeting(cluster, ORGANISER, ru("attendance-who-comes"))
+    assert "Пока никто с правом голоса не обещал быть" in shown
+    assert f"Анна Орлова — {ru('rsvp-guest-is-coming')}" in shown.partition("Гости")[2]
+
+
+async def test_guest_answers_on_the_website(cluster: EmailWorld) -> None:
+    browser = await WebSite(cluster).new_client().logs_in(GUEST_EMAIL)
+    await browser.presses(ru("consent-agree"))
+    await browser.opens("/meetings/1")
+    await browser.presses(ru("rsvp-online"))
+    assert await list_guest_rsvps(cluster) == ["online", None]
+
+
+async def test_guest_from_another_body_answers_in_the_chat(cluster: EmailWorld) -> None:
+    await add_body(cluster, "Совет", [2])
+    await link_email(cluster, MEMBER, "guest@example.org", is_only_channel=False)
+    name = await as_organiser(cluster, lambda request: request.store.listings.list_for(1)[0].name)
+    await meetings.call_meeting(
+        cluster, title="Встреча", body="Совет", guests=f"{name}, guest@example.org"
+    )
+    await wait(cluster)
+    assert "Встреча" in await cluster.presses(MEMBER, ru("rsvp-coming"))
+    assert await cluster.rows("SELECT rsvp FROM meeting_guests WHERE meeting_id = 3") == [
+        ("coming",)
+    ]
+
+
+async def test_staff_enter_the_answer_of_a_guest_in_the_chat(cluster: EmailWorld) -> None:
+    await meetings.open_meeting(cluster, ORGANISER, ru("attendance-who-comes"), ru("rsvp-enter"))
+    await cluster.says(ORGANISER, "Ким")
+    shown = await cluster.presses(ORGANISER, ru("rsvp-guest-is-not_coming"))
+    assert "Ответ внесён: Борис Ким" in shown
+    assert await list_guest_rsvps(cluster) == [None, "not_coming"]
+
+
+@pytest.mark.parametrize(("answer", "email_count"), [("rsvp-coming", 2), ("rsvp-not_coming", 1)])
+async def test_guest_who_has_answered_is_reminded_only_if_coming(
+    cluster: EmailWorld, answer: str, email_count: int
+) -> None:
+    await answer_by_link(cluster, ru(answer))
+    await wait(cluster, days=11, hours=6)
+    assert len(cluster.mail.emails_to(GUEST_EMAIL)) == email_count
+
+
+async def test_guest_is_asked_again_after_a_new_date(cluster: EmailWorld) -> None:
+    await answer_by_link(cluster, ru("rsvp-coming"))
+    await meetings.edit_meeting(cluster, ru("label-meeting_start"), "17 марта 10:00")
+    await wait(cluster, minutes=10)
+    assert await list_guest_rsvps(cluster) == [None, None]

@@ -40,6 +40,13 @@ FILES_OF_PARENT = {"review": 1}
 
 MEMBER = MEMBERS[0]
 IS_DELETED = "Эта запись удалена"
+RECALL_KINDS = ("notice recalled", "action item withdrawn")
+
+
+async def list_recall_ids(world: World) -> set[int]:
+    """Return the chat messages that tell of a recall, and so repeat the title that was sent."""
+    rows = await world.rows(f"SELECT message_id FROM outbox WHERE kind IN {RECALL_KINDS}")
+    return {message_id for (message_id,) in rows}
 
 
 async def create_and_send(client: Client, record_type: RecordType) -> int:
@@ -156,21 +163,24 @@ async def test_deleting_recalls_every_copy_and_file(
     links = re.findall(r'"(/(?:files?|picture)/[^"]+)"', page.page.html)
     audience = await read_audience(author, record_type, record_id)
 
-    def list_holders() -> set[int]:
+    async def list_holders() -> set[int]:
+        recall_ids = await list_recall_ids(world)
         return {
             message.chat_id
             for message in list_bot_messages(world, except_chat=ORGANISER)
-            if any(word in f"{message.text} {message.content}" for word in (SAMPLE_WORD, *names))
+            if message.message_id not in recall_ids
+            and any(word in f"{message.text} {message.content}" for word in (SAMPLE_WORD, *names))
         }
 
     if record_type.messages.notice:
         others = {*audience.person_ids} - {await author.read(lambda request: request.actor.id)}
-        assert len(list_holders()) >= len(audience.organisation_ids) + len(others) > 0
+        assert len(await list_holders()) >= len(audience.organisation_ids) + len(others) > 0
 
     await author.delete(record_type, record_id)
 
-    assert list_holders() == set()
-    assert SAMPLE_WORD not in str(await world.rows("SELECT body FROM outbox"))
+    assert await list_holders() == set()
+    bodies = await world.rows(f"SELECT body FROM outbox WHERE kind NOT IN {RECALL_KINDS}")
+    assert SAMPLE_WORD not in str(bodies)
     assert not {*names} & {name for (name,) in await world.rows("SELECT name FROM files")}
     for link in links:
         assert (await page.page.client.get(link)).content not in map(samples.file_content, names)
@@ -185,6 +195,8 @@ async def test_deleted_record_sends_nothing_later(
     for _ in range(2):
         world.clock.current_time += samples.FIRST_SAMPLE_PASSED_AFTER
         await world.settle()
-    texts = [message.text for message in list_bot_messages(world, except_chat=ORGANISER)]
+    recall_ids = await list_recall_ids(world)
+    messages = list_bot_messages(world, except_chat=ORGANISER)
+    texts = [message.text for message in messages if message.message_id not in recall_ids]
     assert SAMPLE_WORD not in str(texts)
     assert await world.rows("SELECT kind FROM jobs WHERE state = 'failed'") == []
