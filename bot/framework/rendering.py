@@ -88,8 +88,8 @@ class Renderer:
     ) -> RenderedScreen:
         """Render a screen for the outbox, which may send it to a chat or as an email.
 
-        Only an email uses the blocks of such a message. It is read days later and is forwarded, so
-        they have complete dates, and times with their zone. For `sender_id`, see `RenderedScreen`.
+        Only an email shows the blocks and actions of such a message. It is read days later, so they
+        have complete dates, and times with their zone. For `sender_id`, see `RenderedScreen`.
         """
         for_chat = self.render(screen, language, is_available=is_available)
         parts = BlockRenderer(self.translator.with_full_dates(), self.codec, language, is_available)
@@ -101,6 +101,7 @@ class Renderer:
         return replace(
             for_chat,
             blocks=for_email.blocks,
+            actions=for_email.actions,
             email_subject=subject,
             language=language.value,
             sender_id=sender_id,

@@ -652,6 +652,10 @@ class Screen:
                 blocks.append(block)
         return replace(self, blocks=tuple(blocks))
 
+    def titled_for_email(self, title: Value) -> Screen:
+        """Return a copy with a title that only its email has. A chat's short message needs none."""
+        return replace(self, email_heading=Heading(title))
+
     def prepend_buttons(self, *buttons: Button) -> Screen:
         return replace(self, buttons=(*buttons, *self.buttons))
 

@@ -9,7 +9,7 @@ from bot.framework.forms.engine import Draft
 from bot.framework.forms.views import resume_draft_button
 from bot.framework.messages import MessageKind
 from bot.framework.request import Context, Recipient
-from bot.framework.screen import Text, screen
+from bot.framework.screen import Screen, Text, screen
 from bot.lib.address import Address
 from storage.files import FileRecord, FileState
 
@@ -30,6 +30,7 @@ def report_not_received(context: Context, file: FileRecord, message_key: str) ->
             context.store.drafts.save(file.sender_id, changed, context.now, is_open=False)
             resume_button = resume_draft_button(draft)
     notice = screen(Text.of(message_key, name=file.name), buttons=[resume_button])
+    notice = notice.titled_for_email(Text.of("email-title-file-not-saved", name=file.name))
     sender = context.store.people.get(file.sender_id)
     context.notify(sender, notice, kind=NOT_RECEIVED, key=context.app.new_ref())
 
@@ -39,6 +40,7 @@ def report_waiting_for_space(context: Context, file: FileRecord) -> None:
     if file.sender_id is None:
         return
     notice = screen(Text.of("file-waits-for-space", name=file.name))
+    notice = notice.titled_for_email(Text.of("email-title-file-not-saved", name=file.name))
     sender = context.store.people.get(file.sender_id)
     context.notify(sender, notice, kind=NOT_RECEIVED, key=f"no space:{file.id}")
 
@@ -64,10 +66,14 @@ def _without_file(context: Context, draft: Draft, reference: str) -> Draft | Non
     return None
 
 
+def _not_sent_notice(text: Text) -> Screen:
+    return screen(text).titled_for_email(Text("email-title-file-not-sent"))
+
+
 def report_reply_not_sent(context: Context, to: Address) -> None:
     """Tell somebody that the file which they asked for will not come."""
     if person := context.store.people.find_by_address(to):
-        notice = screen(Text("file-reply-not-sent"))
+        notice = _not_sent_notice(Text("file-reply-not-sent"))
         context.notify(person, notice, kind=NOT_SENT, key=context.app.new_ref())
 
 
@@ -88,10 +94,10 @@ def report_not_sent(context: Context, to: Address | None, reference: str) -> Non
     recipient = store.people.find_by_address(to) if to else None
     if recipient:
         responsible.pop(recipient.person_id, None)
-        notice = screen(Text.of("file-not-sent-to-you", name=file.name))
+        notice = _not_sent_notice(Text.of("file-not-sent-to-you", name=file.name))
         context.notify(recipient, notice, kind=NOT_SENT, key=context.app.new_ref())
     if file.state == FileState.REJECTED:  # its sender was told why; sending it again is no use
         return
-    notice = screen(Text.of("file-not-sent", name=file.name))
+    notice = _not_sent_notice(Text.of("file-not-sent", name=file.name))
     key = f"{file.id}:{context.now.date()}"
     context.notify_all(responsible.values(), notice, kind=NOT_SENT, key=key)

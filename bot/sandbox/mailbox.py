@@ -5,6 +5,8 @@ from __future__ import annotations
 import secrets
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
+from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
 from urllib.parse import quote
 
@@ -18,7 +20,7 @@ from starlette.staticfiles import StaticFiles
 from bot.channels.email.parser import IncomingEmail
 from bot.channels.email.rendering import OutgoingEmail
 from bot.channels.web.static_files import static_url
-from bot.framework.i18n import Language
+from bot.framework.i18n import Language, format_long_date
 from bot.lib.address import Address
 from bot.sandbox.demo.cluster import is_demo_address
 from bot.sandbox.demo.content import load_content
@@ -36,10 +38,7 @@ _EMAIL_POLICY = (
     "frame-ancestors 'self'; sandbox allow-same-origin allow-top-navigation-by-user-activation"
 )
 """What a mail program allows: styles and links, but no scripts or forms."""
-_EMAIL_HEAD = (
-    '<!doctype html><base target="_top">'
-    "<style>html { background: #fff; overflow-wrap: anywhere } body { margin: 16px }</style>"
-)
+_EMAIL_HEAD = '<!doctype html><base target="_top">'
 """What a mail program puts around an email's own HTML."""
 
 
@@ -49,17 +48,22 @@ class SentEmail:
     """Its place among the emails to everybody, counted from 0."""
     recipient: str
     email: OutgoingEmail
+    sent_at: datetime
+    """In the cluster's time zone."""
 
 
 class FakeMailboxes:
     """Replaces the SMTP server, and holds the outgoing emails in memory."""
 
-    def __init__(self) -> None:
+    def __init__(self, local_now: Callable[[], datetime] = lambda: datetime.now(UTC)) -> None:
+        self._local_now = local_now
         self._sent: list[SentEmail] = []
         self.language = Language.RU
+        self.sender = ""
+        """What the From header of every email would say."""
 
     async def send(self, to: Address, email: OutgoingEmail) -> None:
-        self._sent.append(SentEmail(len(self._sent), to.value, email))
+        self._sent.append(SentEmail(len(self._sent), to.value, email, self._local_now()))
 
     def clear(self) -> None:
         self._sent.clear()
@@ -102,6 +106,8 @@ class MailboxPages:
             language=language,
             labels=load_content(language).mailbox,
             address=self.address,
+            sender=self.mailboxes.sender,
+            format_day=partial(format_long_date, language=language),
             style_url=static_url("page.css"),
             emails=self.mailboxes.list_for(self.address),
         )

@@ -11,7 +11,7 @@ import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from itertools import count
 from pathlib import Path
 
@@ -55,6 +55,7 @@ from bot.sandbox.web_and_email import HostRouter
 from storage.readonly import has_unsupported_schema
 from storage.store import Store
 
+SENDER_ADDRESS = "secretariat@cluster.example"
 BOT_ID = 4200000000
 FAKE_MAILBOX_URL = SecretStr("imap://sandbox")
 """A mailbox that is never contacted. With one set, emails invite replies to the fake inbox."""
@@ -92,11 +93,14 @@ class Sandbox:
         self._app: App | None = None
         self._stop = asyncio.Event()
         self._bot_task: asyncio.Task[None] | None = None
-        self._mailboxes = FakeMailboxes()
+        self._mailboxes = FakeMailboxes(self._local_now)
         self._web_routes: Sequence[BaseRoute] = ()
         self._demo = DemoInfo(is_ready=False)
         self._restart_lock = asyncio.Lock()
         self._select_demo(Language(settings.default_language))
+
+    def _local_now(self) -> datetime:
+        return self._clock.now().astimezone(self._settings.time_zone)
 
     def _select_demo(self, language: Language) -> None:
         """Use the settings, data folder and clock of this language. The bot must be stopped."""
@@ -113,6 +117,7 @@ class Sandbox:
         self._clock.offset = self._load_clock_offset()
         self._telegram.bot_name = content.bot_name
         self._mailboxes.language = language
+        self._mailboxes.sender = f"{self._settings.cluster_name} <{SENDER_ADDRESS}>"
         self._demo.language = language
         self._demo.notes = demo.account_descriptions(language)
         (base.data_dir / DEMO_LANGUAGE_FILE).write_text(language, encoding="utf-8")

@@ -1,6 +1,6 @@
 # Outgoing and incoming email.
 
-email-footer-reply = A question for the organisers? Just reply to this email.
+email-footer-reply = A reply to this email goes to the secretariat.
 email-from-stranger-subject = Your email was not forwarded
 email-from-stranger =
     We do not recognise this address, so your email has not been forwarded or stored.
@@ -14,6 +14,9 @@ email-files-refused = Files over the limit or with suspicious contents: { $names
 
 email-kind-notice = Notice
 email-kind-invitation = Invitation
+email-kind-reminder = Reminder
+email-deadline = Deadline
+email-on-behalf-of = On behalf of
 email-when = When
 email-where = Where
 email-greeting = Hello,
@@ -21,7 +24,14 @@ email-greeting = Hello,
 email-greeting-named = { $gender ->
        *[other] Dear { $name },
     }
+email-files = Files
 email-options = Options
+# $type is the type of record that the email is about.
+email-vote-button = { $type ->
+        [poll] Answer
+       *[other] Vote
+    }
+email-if-links-fail = If the links do not open, write to us in a reply to this email.
 email-signed =
     Kind regards,
     Cluster secretariat
@@ -29,6 +39,37 @@ email-signed-by =
     Kind regards,
     { $name }
     Cluster secretariat
+
+## Subjects and titles that only an email has
+
+email-subject-vote = Vote by { $day }: { $questions }
+email-subject-results = Results of the vote: { $questions }
+email-subject-poll = Poll until { $day }: { $question }
+email-title-code = Confirmation code
+email-title-vote-receipt = Vote counted: { $question }
+email-title-vote-taken-back = Entered vote withdrawn: { $question }
+email-title-vote-replaced = Your vote was replaced: { $question }
+email-title-response-entered = Your answer was entered: { $title }
+email-title-entry-undone = Entered answer withdrawn: { $title }
+email-title-body-members = Change of members: { $name }
+email-title-body-dissolved = Body dissolved: { $name }
+email-title-body-deleted = A body of the cluster was deleted
+email-title-project-left = Change of a project’s participants: { $title }
+email-title-draft = New draft: { $title }
+email-title-review = Review of a document: { $title }
+email-title-inbox-receipt = The secretariat has received your email
+email-title-file-not-saved = File not saved: { $name }
+email-title-file-not-sent = A file could not be sent
+email-title-problem = A technical problem in the cluster
+email-subject-minutes = { $minutes }: { $title }
+email-subject-minutes-reminder = Reminder: the minutes await your signature — { $title }
+email-minutes-opening = Here are the minutes: { $title }.
+email-results-opening = Here are the results of the vote.
+email-welcome-opening = Your address is now in the cluster’s register of participants.
+email-review-opening = We ask you to read the document and send your comments.
+email-link-opening = Here are the details of a link between your organisation and another participant.
+email-code-opening = Here is the code to confirm that this address is yours.
+email-poll-opening = We ask your organisation to answer this question.
 
 ## The footer, and stopping the mail
 

@@ -25,7 +25,7 @@ inbox-send = { $count ->
     }
 inbox-sent = <b>Sent to the organisers.</b>
 inbox-added = Added to your message to the organisers.
-inbox-not-a-vote = <b>This is not a vote:</b> words cannot cast one. Open the ballot and press a button.
+inbox-not-a-vote = <b>This is not a vote:</b> words cannot cast one. Open the ballot and choose an option.
 inbox-to-ballot = Open the ballot
 inbox-text-only = We take files, photos and voice messages only from participants, so they were not sent. Write to the organisers in text.
 inbox-enough = The message was not sent: too many have come from you within a day. Write again tomorrow.

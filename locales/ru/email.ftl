@@ -1,6 +1,6 @@
 # Outgoing and incoming email.
 
-email-footer-reply = Вопрос организаторам? Просто ответьте на это письмо.
+email-footer-reply = Ответ на это письмо получит секретариат.
 email-from-stranger-subject = Ваше письмо не передано
 email-from-stranger =
     Этот адрес нам незнаком, поэтому письмо никому не передано и не сохранено.
@@ -14,6 +14,9 @@ email-files-refused = Не поместились или не прошли пр�
 
 email-kind-notice = Уведомление
 email-kind-invitation = Приглашение
+email-kind-reminder = Напоминание
+email-deadline = Срок
+email-on-behalf-of = От чьего имени
 email-when = Когда
 email-where = Где
 email-greeting = Здравствуйте!
@@ -22,7 +25,14 @@ email-greeting-named = { $gender ->
         [female] Уважаемая
        *[male] Уважаемый
     } { $name }!
+email-files = Файлы
 email-options = Варианты
+# $type is the type of record that the email is about.
+email-vote-button = { $type ->
+        [poll] Ответить
+       *[other] Проголосовать
+    }
+email-if-links-fail = Если ссылки не открываются, напишите нам в ответ на это письмо.
 email-signed =
     С уважением,
     секретариат кластера
@@ -30,6 +40,37 @@ email-signed-by =
     С уважением,
     { $name },
     секретариат кластера
+
+## Subjects and titles that only an email has
+
+email-subject-vote = Голосование до { $day }: { $questions }
+email-subject-results = Итоги голосования: { $questions }
+email-subject-poll = Опрос до { $day }: { $question }
+email-title-code = Код подтверждения
+email-title-vote-receipt = Голос учтён: { $question }
+email-title-vote-taken-back = Внесённый голос отменён: { $question }
+email-title-vote-replaced = Ваш голос заменён: { $question }
+email-title-response-entered = Внесён ваш ответ: { $title }
+email-title-entry-undone = Внесённый ответ отменён: { $title }
+email-title-body-members = Изменение состава: { $name }
+email-title-body-dissolved = Орган распущен: { $name }
+email-title-body-deleted = Орган кластера удалён организаторами
+email-title-project-left = Изменение состава проекта: { $title }
+email-title-draft = Новый черновик: { $title }
+email-title-review = Обсуждение документа: { $title }
+email-title-inbox-receipt = Ваше письмо получено секретариатом
+email-title-file-not-saved = Файл не сохранён: { $name }
+email-title-file-not-sent = Не удалось отправить файл
+email-title-problem = Техническая неполадка в кластере
+email-subject-minutes = { $minutes }: { $title }
+email-subject-minutes-reminder = Напоминание: протокол ждёт вашей подписи — { $title }
+email-minutes-opening = Направляем протокол: { $title }.
+email-results-opening = Сообщаем итоги голосования.
+email-welcome-opening = Ваш адрес внесён в реестр участников кластера.
+email-review-opening = Просим ознакомиться с документом и прислать замечания.
+email-link-opening = Направляем сведения о связи вашей организации с другим участником кластера.
+email-code-opening = Направляем код, чтобы подтвердить, что это ваш адрес.
+email-poll-opening = Просим вашу организацию ответить на вопрос.
 
 ## The footer, and stopping the mail
 

@@ -28,14 +28,16 @@ _SHOW_PAGE_JS = """async (html) => {
   await document.fonts.ready;
 }"""
 """Replaces the body, as the site's own script does, so that axe is loaded only once."""
-_FIND_PROBLEMS_JS = """async () => {
+_FIND_PROBLEMS_JS = """async (rules) => {
   const problems = [];
   if (document.documentElement.scrollWidth > innerWidth) {
     const elements = [...document.querySelectorAll("body *")];
     const widest = elements.findLast((each) => each.getBoundingClientRect().right > innerWidth);
     problems.push(`scrolls sideways: ${widest?.outerHTML.slice(0, 200)}`);
   }
-  const { violations } = await axe.run({ resultTypes: ["violations"], preload: false });
+  const options = { resultTypes: ["violations"], preload: false };
+  if (rules) options.runOnly = rules;
+  const { violations } = await axe.run(options);
   for (const { id, nodes } of violations) problems.push(`${id}: ${nodes[0].html.slice(0, 200)}`);
   return problems;
 }"""
@@ -97,3 +99,20 @@ async def find_page_problems(browser: Browser, pages: Mapping[str, str]) -> list
 async def _check(tab: Page, html: str) -> list[str]:
     await tab.evaluate(_SHOW_PAGE_JS, html)
     return await tab.evaluate(_FIND_PROBLEMS_JS)
+
+
+async def find_email_problems(browser: Browser, emails: Mapping[str, str]) -> list[str]:
+    """Return which of these emails scroll sideways or lack contrast on a phone, light or dark."""
+    problems = []
+    async with await browser.new_context(viewport={"width": min(WIDTHS), "height": 800}) as context:
+        context.set_default_timeout(HANG_TIMEOUT_MS)
+        tab = await context.new_page()
+        await tab.set_content(next(iter(emails.values())))  # all have the same style sheet
+        await Axe().run(tab)  # loads axe into the tab
+        for scheme in ("light", "dark"):
+            await tab.emulate_media(color_scheme=scheme)
+            for name, html in emails.items():
+                await tab.evaluate(_SHOW_PAGE_JS, html)
+                for problem in await tab.evaluate(_FIND_PROBLEMS_JS, ["color-contrast"]):
+                    problems.append(f"{name}, {scheme}: {problem}")
+    return problems

@@ -2,11 +2,18 @@
 
 from __future__ import annotations
 
-from bot.channels.email.rendering import OutgoingEmail
+from dataclasses import replace
+from html import escape
+from zoneinfo import ZoneInfo
+
+from bot.channels.email.frame import Frame
+from bot.channels.email.rendering import OutgoingEmail, render_email
 from bot.channels.email.smtp import SmtpClient
 from bot.channels.telegram.client import create_configured_client
 from bot.channels.telegram.sender import NO_LINK_PREVIEW, TelegramSender
 from bot.config.settings import Settings
+from bot.framework.i18n import Language, Translator, escape_user_text, restore_links
+from bot.framework.rendered import RenderedBlock, RenderedScreen
 from bot.lib.address import EMAIL, Address
 from bot.runtime.clock import make_clock
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
@@ -21,8 +28,10 @@ def is_reachable(settings: Settings, to: Address) -> bool:
     return settings.has_bot_token
 
 
-async def send_to_operator(settings: Settings, to: Address, subject: str, body: str) -> None:
-    """Send a plain text once, on a connection of its own.
+async def send_to_operator(
+    settings: Settings, to: Address, subject: str, body: str, *, cluster: str, language: Language
+) -> None:
+    """Send a plain text once, on a connection of its own. `cluster` is an email's letterhead.
 
     Raises:
         DeliveryError: If that fails, or the address's channel is not set up.
@@ -30,9 +39,20 @@ async def send_to_operator(settings: Settings, to: Address, subject: str, body: 
     if not is_reachable(settings, to):
         raise DeliveryError(SendFailure(SendOutcome.NOT_SENT, detail="no such channel"))
     if to.channel == EMAIL:
-        await _send_email(settings, to, OutgoingEmail(subject, body))
+        await _send_email(settings, to, _build_email(subject, body, cluster, language))
     else:
         await _send_to_chat(settings, to, f"{subject}\n\n{body}"[:MAX_CHAT_CHARS])
+
+
+def _build_email(subject: str, body: str, cluster: str, language: Language) -> OutgoingEmail:
+    frame = Frame(Translator(ZoneInfo("UTC")), language, cluster, is_signed=False)
+    # Escaped as user input, so that a path such as /start is not taken for a chat command.
+    text = RenderedBlock("text", escape_user_text(body))
+    message = RenderedScreen("", blocks=(RenderedBlock("heading", escape(subject)), text))
+    email = render_email(message, frame)
+    return replace(
+        email, subject=subject, text=restore_links(email.text), html=restore_links(email.html)
+    )
 
 
 async def _send_email(settings: Settings, to: Address, email: OutgoingEmail) -> None:

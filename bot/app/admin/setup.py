@@ -110,7 +110,9 @@ async def try_contact(settings: Settings) -> str:
             sender = "bot" if to.channel == TELEGRAM else "mail server"
             raise CheckFailedError(f"OPERATOR_CONTACT: there is no {sender} to write to {to.value}")
         try:
-            await send_to_operator(settings, to, subject, body)
+            await send_to_operator(
+                settings, to, subject, body, cluster=app.cluster_name, language=app.default_language
+            )
         except DeliveryError as error:
             raise await _explain_unsent(settings, to, error.failure) from None
     return "A test message was sent: see that it has arrived."

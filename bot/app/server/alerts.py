@@ -216,7 +216,14 @@ class ProblemAlerts(Worker):
         reached = []
         for contact in contacts:
             try:
-                await send_to_operator(self._settings, contact, subject, f"{details}\n\n{since}")
+                await send_to_operator(
+                    self._settings,
+                    contact,
+                    subject,
+                    f"{details}\n\n{since}",
+                    cluster=cluster,
+                    language=self._language,
+                )
             except DeliveryError as error:
                 log.warning("an alert was not sent", channel=contact.channel, reason=str(error))
             else:

@@ -3,18 +3,19 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from html import escape
 
 from bot.channels.email.content import Link
 from bot.channels.email.frame import Frame
 from bot.channels.email.links import LinkBuilder
 from bot.channels.email.rendering import OutgoingEmail, render_email
 from bot.framework.app_context import AppContext
-from bot.framework.email_links import NO_SUBJECT
-from bot.framework.i18n import Language
+from bot.framework.email_links import NO_SUBJECT, find_subject_page
+from bot.framework.i18n import Language, escape_user_text
 from bot.framework.invitation_links import has_invitation, mask_invitations
 from bot.framework.records.models import Subject
-from bot.framework.rendered import RenderedButton, RenderedScreen
-from bot.framework.screen import Text
+from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedRow, RenderedScreen
+from bot.framework.screen import ButtonKind, Text
 from bot.runtime.link_tokens import LinkTokens
 from storage.emails import EmailRecipient
 from storage.store import Store
@@ -51,30 +52,85 @@ class EmailComposer:
         if person_id is not None:
             recipient = store.emails.find_recipient(person_id)
         links = LinkBuilder(self.app, self.link_tokens, store, recipient)
-        frame = Frame.of_cluster(self.app, language)
-        rendered = links.link_files(rendered, about)
+        frame = self._build_frame(store, rendered, links, language)
+        if has_invitation(store, rendered.html):  # it was meant for a chat that cannot be reached
+            rendered = _with_note(
+                _without_invitations(store, rendered), frame, Text("invitation-not-emailed")
+            )
+        rendered = links.link_files(rendered, about, escape(frame.translate(Text("email-files"))))
         if rendered.page_count > 1:
             whole_list = RenderedButton(frame.translate(Text("page-read-more")), rendered.source)
             rendered = replace(rendered, actions=(whole_list, *rendered.actions))
+        rendered = _with_vote_button(self.app, frame, rendered, about)
+        if person_id is not None:
+            rendered = _with_voting_organisations(store, frame, rendered, about, person_id)
+        if self.accepts_replies and any(map(_is_answer, rendered.actions)):
+            rendered = _with_note(rendered, frame, Text("email-if-links-fail"))
+        return render_email(rendered, frame, to_url=links.to_url)
 
+    def _build_frame(
+        self, store: Store, rendered: RenderedScreen, links: LinkBuilder, language: Language
+    ) -> Frame:
+        frame = Frame.of_cluster(self.app, language)
         footer = []
-        if has_invitation(store, rendered.html):  # it was meant for a chat that cannot be reached
-            rendered = _without_invitations(store, rendered)
-            footer.append(Text("invitation-not-emailed"))
         if self.accepts_replies:
             footer.append(Text("email-footer-reply"))
+        recipient = links.recipient
         if recipient:
             stop_label = Text("email-stop")
             if not recipient.has_signed_in:
                 footer += _describe_listings(store, recipient)
                 stop_label = Text("email-stop-not-me")
-            frame = replace(frame, reader_name=_find_reader_name(store, recipient.person_id))
-            if links.stop_url:
-                frame = replace(frame, stop=Link(frame.translate(stop_label), links.stop_url))
-        if rendered.sender_id and rendered.sender_id != person_id:
+            stop = Link(frame.translate(stop_label), links.stop_url)
+            reader_name = _find_reader_name(store, recipient.person_id)
+            frame = replace(frame, reader_name=reader_name, stop=stop)
+        is_to_oneself = recipient and recipient.person_id == rendered.sender_id
+        if rendered.sender_id and not is_to_oneself:
             frame = replace(frame, sender_name=store.people.get(rendered.sender_id).name)
-        frame = replace(frame, footer=(*map(frame.translate, footer), *frame.footer))
-        return render_email(rendered, frame, to_url=links.to_url)
+        return replace(frame, footer=(*map(frame.translate, footer), *frame.footer))
+
+
+def _with_note(rendered: RenderedScreen, frame: Frame, text: Text) -> RenderedScreen:
+    note = RenderedBlock("text", escape(frame.translate(text), quote=False), is_aside=True)
+    return replace(rendered, blocks=(*rendered.blocks, note))
+
+
+def _is_answer(action: RenderedButton) -> bool:
+    return bool(action.data) and action.kind in {ButtonKind.OPTION, ButtonKind.PRIMARY}
+
+
+def _with_vote_button(
+    app: AppContext, frame: Frame, rendered: RenderedScreen, about: Subject
+) -> RenderedScreen:
+    """Make the way to a ballot or poll the main button, since none of its options may be."""
+    has_options = any(action.is_ballot_option for action in rendered.actions)
+    has_primary = any(action.kind == ButtonKind.PRIMARY for action in rendered.actions)
+    if has_primary or not has_options:
+        return rendered
+    page = find_subject_page(app, about)
+    if page is None:
+        return rendered
+    label = frame.translate(Text.of("email-vote-button", type=about.type))
+    button = RenderedButton(label, app.renderer.codec.encode(page), kind=ButtonKind.PRIMARY)
+    return replace(rendered, actions=(button, *rendered.without_actions([button.data]).actions))
+
+
+def _with_voting_organisations(
+    store: Store, frame: Frame, rendered: RenderedScreen, about: Subject, person_id: int
+) -> RenderedScreen:
+    """Add to the facts of an email that asks for an absentee vote on whose behalf it is cast."""
+    heading = rendered.heading
+    if about.type != "absentee_vote" or not heading or not any(map(_is_answer, rendered.actions)):
+        return rendered
+    roll = store.absentee_votes.list_roll(about.id)
+    ids = [each for each in store.organisations.list_acting_ids(person_id) if each in roll]
+    if not ids:
+        return rendered
+    names = "\n".join(each.name for each in store.organisations.get_many(ids).values())
+    fact = RenderedRow((escape_user_text(names), frame.translate(Text("email-on-behalf-of"))))
+    blocks = list(rendered.blocks)
+    blocks[len(rendered.status)] = replace(heading, rows=(*heading.rows, fact))
+    return replace(rendered, blocks=tuple(blocks))
 
 
 def _find_reader_name(store: Store, person_id: int) -> str | None:

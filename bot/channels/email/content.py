@@ -16,13 +16,14 @@ from typing import Literal
 from bot.features.home.callbacks import ShowMenu
 from bot.framework.block_text import bold, list_lines, row_text
 from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedRow, RenderedScreen
-from bot.framework.screen import ButtonKind, Look, Text
+from bot.framework.screen import ButtonKind, Icon, Look, Text
 from bot.lib.parsing.rich_text import strip_html
 
 _BOLD_OPENING = re.compile(r"<b>(?P<title>[^<\n]{1,200}?)(?:\.</b>\s|\.?</b>(?:\n|\Z))\s*")
 """A bold first line or sentence, which serves as the title of a message that has no heading."""
+_NUMBERED_LINE = re.compile(r"(?P<number>\d{1,3}\.) (?P<text>.+)")
+_NUMBERED_CLAUSE = re.compile(r"<b>(?P<number>[\d.]{2,8})</b> (?P<text>.+)", re.DOTALL)
 _KIND_ORDER: list[str] = [*ButtonKind]
-_MAIN_KINDS = {ButtonKind.LEADING, ButtonKind.PRIMARY}
 
 
 @dataclass(frozen=True)
@@ -79,7 +80,6 @@ class ContentBuilder:
     """Turns callback data into a link. Where it gives "", the action is left out."""
 
     def build(self, rendered: RenderedScreen) -> Content:
-        rendered = _with_heading(rendered)
         general_kind = escape(self.translate(Text("email-kind-notice")))
         parts = tuple(self._list_parts(rendered))
         heading = rendered.heading
@@ -95,9 +95,8 @@ class ContentBuilder:
         while body and body[0].kind == "text" and not body[0].is_aside:
             parts += self._convert([body.pop(0)])
         parts.append(Part("box", items=_list_heading_facts(heading)))
-        # "Sign" must stand under the resolutions. Other buttons come before the lists.
-        has_clauses = any(block.look == Look.CLAUSES for block in body)
-        while body and (has_clauses or not _starts_details(body[0]) or not _tidy(parts)):
+        is_read_first = _must_be_read_first(rendered)
+        while body and (is_read_first or not _starts_details(body[0]) or not _tidy(parts)):
             parts += self._convert([body.pop(0)])
         parts += self._list_action_parts(rendered)
         parts += self._convert(body)
@@ -115,7 +114,7 @@ class ContentBuilder:
             elif block.is_aside:
                 parts.append(Part("note", block.html))
             else:
-                parts.append(Part("paragraph", "\n".join(list_lines(block, has_bars=False))))
+                parts.append(_text_part("\n".join(list_lines(block, has_bars=False))))
         return parts
 
     def _list_table_parts(self, table: RenderedBlock) -> list[Part]:
@@ -133,7 +132,10 @@ class ContentBuilder:
         if table.is_numbered:
             label = f"{row.number}."
         if table.look in {Look.CLAUSES, Look.THREAD}:  # every line matters, so none is small
-            return Item(row_text(table, row), label)
+            text = row_text(table, row)
+            if numbered := _NUMBERED_CLAUSE.fullmatch(text):
+                return Item(numbered["text"], numbered["number"])
+            return Item(text, label)
 
         title, *details = row.cells
         title, _, subtitle = title.partition("\n")
@@ -168,8 +170,12 @@ class ContentBuilder:
                 question.append(Part("caption", escape(self.translate(Text("email-options")))))
             options = Part("list", items=tuple(map(self._option_item, answers)))
             return [*self._button_and_links(others), *question, options]
-        if others and others[0].kind in _MAIN_KINDS:
+        has_main = bool(others) and others[0].kind in {ButtonKind.LEADING, ButtonKind.PRIMARY}
+        if has_main and others[0].is_in_block:
             return [*question, *self._button_and_links([others[0], *answers, *others[1:]])]
+        if has_main:  # the question is about something else
+            answer_links = Part("links", links=tuple(map(self._link, answers)))
+            return [*self._button_and_links(others), *question, answer_links]
         if not answers:
             return [*question, *self._button_and_links(others)]
         other_links = Part("links", links=tuple(map(self._link, others)))
@@ -197,7 +203,7 @@ class ContentBuilder:
         return f'<a href="{escape(link.url)}">{label}</a>'
 
 
-def _with_heading(rendered: RenderedScreen) -> RenderedScreen:
+def with_heading(rendered: RenderedScreen) -> RenderedScreen:
     """Turn the bold opening of a message that has no heading into one."""
     if rendered.heading or not rendered.blocks or rendered.blocks[0].kind != "text":
         return rendered
@@ -210,6 +216,25 @@ def _with_heading(rendered: RenderedScreen) -> RenderedScreen:
     return replace(rendered, blocks=(heading, rest, *others))
 
 
+def _text_part(html: str) -> Part:
+    """Return a paragraph, or a list if every line is numbered, as in an agenda."""
+    items = []
+    for line in html.split("\n"):
+        numbered = _NUMBERED_LINE.fullmatch(line)
+        if numbered is None:
+            return Part("paragraph", html)
+        items.append(Item(numbered["text"], numbered["number"]))
+    return Part("list", items=tuple(items))
+
+
+def _must_be_read_first(rendered: RenderedScreen) -> bool:
+    """Return whether the buttons go under all the text: they sign it, or cannot be undone."""
+    if any(block.look == Look.CLAUSES for block in rendered.blocks):
+        return True
+    loose_actions = [action for action in rendered.actions if not action.is_in_block]
+    return any(action.kind == ButtonKind.DESTRUCTIVE for action in loose_actions)
+
+
 def _starts_details(block: RenderedBlock) -> bool:
     return block.is_aside or block.kind in {"heading", "table"}
 
@@ -218,7 +243,7 @@ def _list_heading_facts(heading: RenderedBlock) -> tuple[Item, ...]:
     facts = []
     for row in heading.rows:
         text, *label = row.cells
-        if not facts:
+        if row is heading.rows[0] and row.lead and row.lead.text == Icon.CLOCK:
             text = bold(text)
         facts.append(Item(text, "".join(label)))
     if heading.status:

@@ -41,11 +41,19 @@ class LinkBuilder:
         subject = subject_of(callback) if callback else NO_SUBJECT
         return self._url(subject, urls.to_path(codec, callback_data))
 
-    def link_files(self, rendered: RenderedScreen, subject: Subject) -> RenderedScreen:
-        """Replace a message's files with links, or with their names if it is about nothing."""
+    def link_files(
+        self, rendered: RenderedScreen, subject: Subject, caption: str
+    ) -> RenderedScreen:
+        """Replace a message's files with links, or with their names if it is about nothing.
+
+        `caption` is the HTML above them.
+        """
         if not rendered.files:
             return rendered
         files = self.store.files.list_by_reference(rendered.files)
+        if not files:
+            return rendered
+        rendered = replace(rendered, blocks=(*rendered.blocks, RenderedBlock("table", caption)))
         if subject.type in self.app.features.record_types:
             return with_file_links(rendered, subject, files, self.app.renderer.codec)
         block = RenderedBlock("text", "\n".join(html.escape(file.name) for file in files))

@@ -12,7 +12,7 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined, Template, pas
 from jinja2.runtime import Context
 from markupsafe import Markup
 
-from bot.channels.email.content import Content, ContentBuilder, Item, Link, Part
+from bot.channels.email.content import Content, ContentBuilder, Item, Link, Part, with_heading
 from bot.channels.email.frame import Frame
 from bot.channels.web.markup import link_urls, name_sections
 from bot.framework.i18n import restore_links
@@ -21,7 +21,9 @@ from bot.lib.parsing.rich_text import html_to_text_with_urls, sanitise_html, str
 
 MAX_SUBJECT_CHARS = 120
 """Enough for a usual question after "Reminder:"."""
-MIN_SUBJECT_CHARS = 25
+MIN_SUBJECT_CHARS = 20
+_UNBREAKABLE_SPACE = re.compile(r"(?<=\s\d) (?=\w)|(?<=\s\d\d) (?=\w)|(?<=\d) (?=\w\.)| (?=—)")
+"""A space after a day or a year, or before a dash, where a line should not end."""
 _LINK_STYLE = "color:#14664f;text-decoration:underline"
 _QUOTATION_STYLE = "margin:8px 0;padding:0 0 0 12px;border-left:3px solid #dde3df"
 _QUOTATION = f'<blockquote class="rule" style="{_QUOTATION_STYLE}">'
@@ -68,6 +70,7 @@ def render_email(
     Both versions have the same words in the same order, so that a quotation of either is
     recognised in a reply.
     """
+    rendered = with_heading(rendered)
     content = ContentBuilder(frame.translate, cache(to_url)).build(rendered)
     clean = partial(_clean, frame)
     subject = _subject(rendered, content, clean)
@@ -102,6 +105,7 @@ def _load_template() -> Template:
 @pass_context
 def _to_email_html(context: Context, html: str) -> Markup:
     html = link_urls(_clean(context["frame"], html))
+    html = _UNBREAKABLE_SPACE.sub("\xa0", html)
     for tag, styled_tag in _STYLED_TAGS.items():
         html = html.replace(tag, styled_tag)
     return Markup(html)  # noqa: S704 - sanitised above
@@ -162,7 +166,9 @@ def _subject(rendered: RenderedScreen, content: Content, clean: Callable[[str], 
     if rendered.email_subject:
         lines = [" ".join(rendered.email_subject.split())]
     elif heading and heading.eyebrow:
-        separator = " · " if ":" in strip_html(heading.html) else ": "
+        separator = ": "
+        if ":" in strip_html(heading.eyebrow + heading.html):
+            separator = " · "
         lines = [heading.eyebrow + separator + heading.html]
     else:
         lines = [block.html for block in rendered.body[:2] if block.kind == "text"]

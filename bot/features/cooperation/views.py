@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
+from dataclasses import replace
 
 from bot.features.cooperation import callbacks
 from bot.features.cooperation.labels import LINK_KIND_LABELS, STAGE_LABELS
@@ -163,11 +164,13 @@ def link_notice(_context: Context, link: Link) -> Screen:
         Meta(Icon.CALENDAR, joined(LINK_KIND_LABELS[link.kind], _active_or_planned(link))),
         Meta(Icon.INFO, Capitalised(confirmation_text(link))),
     ]
-    return screen(
-        Heading(Text.of(heading_key, subject=link.subject), meta=meta),
+    heading = Heading(Text.of(heading_key, subject=link.subject), meta=meta)
+    notice = screen(
+        heading,
         link_question(link),
         buttons=[Button(Text("record-open"), callbacks.ShowLink(link.id))],
     )
+    return replace(notice, email_heading=replace(heading, summary=Text("email-link-opening")))
 
 
 def link_ended_notice(link: Link) -> Screen:
@@ -393,4 +396,5 @@ def project_notice(_context: Context, project: Project) -> Screen:
 
 def leaving_notice(project: Project, name: str) -> Screen:
     text = Text.of("project-left-notice", name=name, title=project.title)
-    return screen(text, buttons=[_open_project(project)])
+    title = Text.of("email-title-project-left", title=project.title)
+    return screen(text, buttons=[_open_project(project)]).titled_for_email(title)

@@ -394,15 +394,24 @@ def submit_version(request: Request, document: Document, answers: Answers) -> Sc
     )
     if not is_staff:
         version = VERSION.get(request, version_id)
-        text = Text.of("version-was-uploaded", name=version.drafter, title=VERSION.title(version))
         request.notify_all(
             request.store.organisers.list_all(),
-            screen(text, buttons=[Button(Text("record-open"), callbacks.ShowVersion(version_id))]),
+            upload_notice(version),
             kind=UPLOADED,
             about=version,
             not_before=request.app.calendar.next_sending_time(request.now),
         )
     return created(request, VERSION, version_id)
+
+
+def upload_notice(version: DocumentVersion) -> Screen:
+    """Tell staff of a drafter's new version."""
+    title = VERSION.title(version)
+    notice = screen(
+        Text.of("version-was-uploaded", name=version.drafter, title=title),
+        buttons=[Button(Text("record-open"), callbacks.ShowVersion(version.id))],
+    )
+    return notice.titled_for_email(Text.of("email-title-draft", title=title))
 
 
 def confirm_publishing(request: Request, document_version: DocumentVersion) -> Confirmation | None:

@@ -322,11 +322,11 @@ def receipt(context: Context, item: InboxItem, *, is_addition: bool = False) -> 
             buttons.append(Button(Text("inbox-to-ballot"), link.show).as_primary())
     if item.is_unverified:
         blocks.append(Text("inbox-unverified-own"))
-    return screen(*blocks, buttons=buttons)
+    return screen(*blocks, buttons=buttons).titled_for_email(Text("email-title-inbox-receipt"))
 
 
 def answer_notice(context: Context, item: InboxItem, answer: InboxAnswer) -> Screen:
-    """Return an answer as its recipient gets it. The organiser who wrote it is not named."""
+    """Return an answer as its recipient gets it. Only an email names the organiser."""
     blocks: list[Block | None] = [
         Heading(Text.of("inbox-answer-heading", count=item.message_count)),
         formatted(answer.html),

@@ -71,6 +71,7 @@ def send_stored_file(request: Request, callback: callbacks.GetStoredFile) -> Scr
     subject = callback.subject
     key = request.app.new_ref()
     message = screen(Text.of("as-is", text=file.name), Attachments(file.reference))
+    message = message.titled_for_email(file.name)
     user = Addressee(request.actor.id, request.language)
     request.notify(user, message, kind=FILE, key=key, about=subject)
     request.store.emails.prefer_channel(user.person_id, TELEGRAM, FILE.name, f"{subject.key}:{key}")

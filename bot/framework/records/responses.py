@@ -150,6 +150,8 @@ def _audit_and_notify_of_entry(
         Text.of("response-entered", name=acting_for.name, title=record_type.title(record)),
         buttons=[Button(Text("record-open"), record_type.show(record.id))],
     )
+    title = Text.of("email-title-response-entered", title=record_type.title(record))
+    message = message.titled_for_email(title)
     if answer:
         message = message.append(Facts({"response-answer": answer}))
     request.notify_all(
@@ -207,9 +209,11 @@ def undo_entry(
     else:
         kind = OWN_RESTORED
         text = Text.of("response-own-restored", title=record_type.title(record))
+    message = screen(text, buttons=[Button(Text("record-open"), record_type.show(record.id))])
+    title = Text.of("email-title-entry-undone", title=record_type.title(record))
     request.notify_all(
         recipients,
-        screen(text, buttons=[Button(Text("record-open"), record_type.show(record.id))]),
+        message.titled_for_email(title),
         kind=kind,
         key=entry_hash,
         about=record,
@@ -312,14 +316,25 @@ def _build_reminder(context: Context, record: Record, due_at: datetime) -> Scree
     options = None
     if answers:
         options = Options(None, answers, is_ballot=answers[0].is_ballot_option)
-    return screen(
-        Heading(Text.of("reminder-title", title=record_type.title(record))),
+    title = Text.of("reminder-title", title=record_type.title(record))
+    reminder = screen(
+        Heading(title),
         Text.of("reminder-due", type=record_type.name, deadline=deadline),
-        *question.blocks,
+        *map(_in_box, question.blocks),
         *addition.blocks,
         options,
         buttons=[*buttons, *addition.buttons],
     )
+    kind = joined(Text("email-kind-reminder"), record_type.label)
+    email_heading = Heading(record_type.title(record), eyebrow=kind)
+    return replace(reminder, email_subject=title, email_heading=email_heading)
+
+
+def _in_box(facts: Block) -> Block:
+    """Return lines of facts as a block that an email sets apart. A chat shows the same lines."""
+    if isinstance(facts, Text):
+        return Callout("neutral", None, text=facts)
+    return facts
 
 
 def repeat_question(context: Context, record: Record, omitted_fact: Value = None) -> Screen:

@@ -261,7 +261,8 @@ class Dispatcher:
 
         def unit(store: Store) -> None:
             context = Context(self._now(), store, self._app)
-            context.notify_organisers(screen(text), kind=ERROR_NOTICE, key=key)
+            notice = screen(text).titled_for_email(Text("email-title-problem"))
+            context.notify_organisers(notice, kind=ERROR_NOTICE, key=key)
 
         await self._database.transaction(unit)
 
@@ -397,6 +398,7 @@ class Dispatcher:
             with store.savepoint():
                 request = self._build_request(store, incoming.sender, now)
                 notice = screen(Text.of("error-notice", code=error_code, kind=type(error).__name__))
+                notice = notice.titled_for_email(Text("email-title-problem"))
                 daily_key = f"{type(error).__name__}:{request.today.isoformat()}"
                 request.notify_organisers(notice, kind=ERROR_NOTICE, key=daily_key)
             with store.savepoint():  # the organisers are told even if the apology fails

@@ -91,9 +91,9 @@ ballot-cancelled = Отменено.
 ballot-cancelled-by = Отменено { $at }, { $name }
 absentee-and-more = (и ещё { $count })
 
-roll-changed = После голосования { $day } { $changes }. Имена — по кнопке «Подробнее».
-roll-first = Список голосующих и их представители — по кнопке «Подробнее».
-roll-first-with-organisers = Список голосующих и их представители — по кнопке «Подробнее». Организаторы среди представителей: { $names }.
+roll-changed = После голосования { $day } { $changes }. Имена — в разделе «Подробнее».
+roll-first = Список голосующих и их представители — в разделе «Подробнее».
+roll-first-with-organisers = Список голосующих и их представители — в разделе «Подробнее». Организаторы среди представителей: { $names }.
 roll-with-representatives = Голосующие и их представители
 roll-organiser = { $name } (организатор)
 roll-no-representative = представителя нет

@@ -78,7 +78,7 @@ async def test_reply_reaches_the_inbox_and_is_answered_in_the_same_thread(
     await set_up_audience(cluster)
     await link_email(cluster, ANNA)
     email = await announce_by_email(cluster)
-    assert "Просто ответьте на это письмо" in email_text(email)
+    assert ru("email-footer-reply") in email_text(email)
     reply = make_reply(email, "Можно ли прийти вдвоём?\n\nС уважением,\nАнна Демидова")
     reply.add_attachment(PDF, maintype="application", subtype="pdf", filename="Доверенность.pdf")
     card = await receive(cluster, inbox, reply)

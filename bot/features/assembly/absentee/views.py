@@ -22,6 +22,7 @@ from bot.framework.i18n import refusal_text
 from bot.framework.records.models import Change
 from bot.framework.request import Context
 from bot.framework.screen import (
+    Aside,
     Block,
     Button,
     Heading,
@@ -158,7 +159,16 @@ def notice(context: Context, vote: AbsenteeVote) -> Screen:
         opening = covering_text(vote) or Text("absentee-covering-text")
         if len(vote.ballots) > 1 or not ballot_views.takes_one_press(first):
             buttons.insert(0, ballot_views.start_voting_button(vote))
-    return screen(title, opening, *part.blocks, roll_change_line(context, first), buttons=buttons)
+    roll_note = Aside(roll_change_line(context, first))
+    message = screen(title, opening, *part.blocks, roll_note, buttons=buttons)
+    day = dates.short_day(context, dates.local_day(context, vote.ends_at))
+    subject = Text.of("email-subject-vote", day=day, questions=_name_questions(vote))
+    return replace(message, email_subject=subject)
+
+
+def _name_questions(vote: AbsenteeVote) -> Text:
+    """Return the questions in one line, for the subject of an email."""
+    return ballot_views.join_texts(map(question.title, list_standing(vote) or vote.ballots))
 
 
 def amend_correction(
@@ -258,11 +268,13 @@ def result_notice(context: Context, vote: AbsenteeVote, outcomes: Mapping[int, O
     if len(vote.ballots) == 1:
         [only] = vote.ballots
         title = Text.of("absentee-result-title", question=question.title(only))
-        blocks = [Heading(title, eyebrow=body, summary=question.summary(only))]
-        blocks += _describe_only_result(context, only, outcomes.get(only.id))
+        summary = question.summary(only)
+        blocks = _describe_only_result(context, only, outcomes.get(only.id))
     else:
-        blocks = [Heading(Text("absentee-results-title"), eyebrow=body)]
-        blocks += _describe_results(context, vote, outcomes)
+        title = Text("absentee-results-title")
+        summary = None
+        blocks = _describe_results(context, vote, outcomes)
+    head = Heading(title, eyebrow=body, summary=summary)
     buttons = []
     if any(ballot.awaits_signature for ballot in vote.ballots):
         if len(vote.ballots) > MAX_FULL_RESULTS:  # a full result says that itself
@@ -270,7 +282,13 @@ def result_notice(context: Context, vote: AbsenteeVote, outcomes: Mapping[int, O
     elif context.store.minutes.find_latest(vote.id):
         buttons.append(Button(Text("ballot-to-minutes"), callbacks.ShowMinutes(vote.id)))
     buttons.append(open_button(vote))
-    return screen(*blocks, buttons=buttons)
+    message = screen(head, *blocks, buttons=buttons)
+    opening = lines(Text("email-results-opening"), summary)
+    message = replace(message, email_heading=replace(head, summary=opening))
+    if len(vote.ballots) == 1:
+        return message
+    subject = Text.of("email-subject-results", questions=_name_questions(vote))
+    return replace(message, email_subject=subject)
 
 
 def next_round_buttons(

@@ -12,7 +12,7 @@ from bot.framework.messages import MessageKind
 from bot.framework.records import copies
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, Notification
-from bot.framework.screen import Heading, Screen, Text, screen
+from bot.framework.screen import Aside, Heading, Screen, Text, screen
 
 
 def voting_notice(context: Context, ballot: Ballot) -> Screen:
@@ -28,7 +28,8 @@ def voting_notice(context: Context, ballot: Ballot) -> Screen:
     buttons = [*body.buttons, views.details_button(ballot)]
     if not views.takes_one_press(ballot):
         buttons = views.voting_buttons(ballot) + buttons
-    return screen(heading, *body.blocks, roll_change_line(context, ballot), buttons=buttons)
+    roll_note = Aside(roll_change_line(context, ballot))
+    return screen(heading, *body.blocks, roll_note, buttons=buttons)
 
 
 def _current_notice(context: Context, _person_id: int, subject: Subject) -> bool | Screen:

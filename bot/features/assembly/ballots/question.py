@@ -11,6 +11,7 @@ from bot.features.assembly.operations.absentee import shorten
 from bot.framework import dates
 from bot.framework.request import Context
 from bot.framework.screen import (
+    Aside,
     Block,
     Callout,
     Capitalised,
@@ -55,7 +56,8 @@ def summary(ballot: Ballot) -> Text | None:
 
 
 def deadline_meta(context: Context, vote: Meeting) -> Meta:
-    return Meta(Icon.CLOCK, Capitalised(dates.until_time(context, vote.ends_at)))
+    until = Capitalised(dates.until_time(context, vote.ends_at))
+    return Meta(Icon.CLOCK, until, Text("email-deadline"))
 
 
 def publicity_meta(ballot: Ballot) -> Meta:
@@ -115,7 +117,7 @@ def notice_part(context: Context, meeting: Meeting, ballot: Ballot) -> Screen:
         blocks.append(views.notice_options(ballot))
     else:
         blocks.append(option_list(ballot))
-    blocks.append(views.terms_note(context, ballot))
+    blocks.append(Aside(views.terms_note(context, ballot)))
     buttons = [views.subject_button(ballot)]
     if ballot.is_on_legal_form and ballot.is_open:
         buttons.append(views.compare_button(ballot))

@@ -189,7 +189,8 @@ def cast_vote(
         key = f"{ballot.id}:{vote.organisation_id}"
         request.queue_receipt(_secret_reminder(ballot), key=key, is_chat_only=True)
         return replace(receipt_screen, has_secret=True)
-    request.queue_receipt(receipt_screen, key=str(vote.tracking_code))
+    title = Text.of("email-title-vote-receipt", question=question.title(ballot))
+    request.queue_receipt(receipt_screen.titled_for_email(title), key=str(vote.tracking_code))
     if request.sender.session and not acting_for.is_entered:
         return cards.show_card(request, ballot)  # a page has the receipt under its options
     return receipt_screen
@@ -326,9 +327,10 @@ def _tell_taken_back(request: Request, ballot: Ballot, acting_for: ActingFor) ->
     text = Text.of(
         "ballot-vote-taken-back", question=views.short_question(ballot), name=acting_for.name
     )
+    title = Text.of("email-title-vote-taken-back", question=question.title(ballot))
     request.notify_all(
         request.store.copies.list_addressees(Audience([acting_for.organisation_id])),
-        screen(text, buttons=[views.card_button(ballot)]),
+        screen(text, buttons=[views.card_button(ballot)]).titled_for_email(title),
         kind=VOTE_ENTERED,
         key=request.app.new_ref(),
         about=ballot,
@@ -352,9 +354,10 @@ def _tell_colleague(request: Request, ballot: Ballot, previous: Vote, vote: Vote
     able = votes.list_able_to_replace(request, ballot, vote.organisation_id)
     if any(listing.person_id == previous.person_id for listing in able):
         lines.append(Text.of("ballot-vote-now", choice=views.choice_text(ballot, vote.choice)))
+    title = Text.of("email-title-vote-replaced", question=question.title(ballot))
     request.notify_all(
         recipients,
-        screen(views.lines(*lines), buttons=[views.card_button(ballot)]),
+        screen(views.lines(*lines), buttons=[views.card_button(ballot)]).titled_for_email(title),
         kind=VOTE_REPLACED,
         key=request.app.new_ref(),
         about=ballot,

@@ -54,11 +54,12 @@ def delete(context: Context, body: Body) -> None:
     """
     context.store.bodies.delete(body.id)
     _log(context, Act.BODY_DELETED, body)
-    _notify_members(
-        context,
-        body.member_ids,
-        lambda name: screen(Text.of("body-deleted-notice", organisation=name)),
-    )
+
+    def notice(name: str) -> Screen:
+        text = Text.of("body-deleted-notice", organisation=name)
+        return screen(text).titled_for_email(Text("email-title-body-deleted"))
+
+    _notify_members(context, body.member_ids, notice)
 
 
 def dissolve(context: Context, body: Body, reason: str) -> None:
@@ -69,6 +70,7 @@ def dissolve(context: Context, body: Body, reason: str) -> None:
     context.store.bodies.update(replace(body, cancel_reason=reason))
     _log(context, Act.BODY_DISSOLVED, body)
     notice = screen(Text.of("body-dissolved-notice", name=body.name, reason=reason))
+    notice = notice.titled_for_email(Text.of("email-title-body-dissolved", name=body.name))
     _notify_members(context, body.member_ids, lambda _name: notice, about=body)
 
 
@@ -88,7 +90,8 @@ def change_members(context: Context, body: Body, ids: Collection[int], joining: 
 
     def announce(organisation_ids: set[int], act: Act, key: str) -> None:
         def notice(name: str) -> Screen:
-            return screen(Text.of(key, organisation=name, name=body.name), buttons=[show])
+            message = screen(Text.of(key, organisation=name, name=body.name), buttons=[show])
+            return message.titled_for_email(Text.of("email-title-body-members", name=body.name))
 
         if organisation_ids:
             _log(context, act, body, organisation_ids)

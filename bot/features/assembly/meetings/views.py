@@ -174,11 +174,11 @@ def for_guest(meeting: Meeting, message: Screen) -> Screen:
 
 def reminder(context: Context, meeting: Meeting) -> Screen:
     title = Text.of("reminder-title", title=meeting.title)
-    return screen(
-        _message_heading(context, meeting, title),
-        Text("meeting-reminder"),
-        buttons=[open_button(meeting)],
-    )
+    heading = _message_heading(context, meeting, title)
+    message = screen(heading, Text("meeting-reminder"), buttons=[open_button(meeting)])
+    kind = joined(Text("email-kind-reminder"), heading.eyebrow)
+    email_heading = replace(heading, text=meeting.title, eyebrow=kind)
+    return replace(message, email_subject=title, email_heading=email_heading)
 
 
 def cancellation_notice(meeting: Meeting) -> Screen:

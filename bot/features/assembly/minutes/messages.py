@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
+from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.minutes import wording
 from bot.features.assembly.minutes.models import Content, Edition
 from bot.features.assembly.minutes.summary import show_reference, summarise
@@ -28,11 +31,35 @@ def notice(edition: Edition, content: Content) -> Screen:
         typo_line(edition),
         *summarise(content, content.dissents),
     )
+    minutes = title(edition, content.day)
+    opening = Text.of("email-minutes-opening", title=show_question(content.title))
+    message = replace(
+        message,
+        email_subject=_email_subject(minutes, content),
+        email_heading=Heading(minutes, eyebrow=content.body, summary=opening),
+    )
     if edition.is_signed:
         return message.append(signed_callout(edition))
     if edition.needs_signature and (content.results or content.resolutions):
         return message.append(Text("minutes-final-when-signed"))
     return message
+
+
+def reminder(edition: Edition, content: Content) -> Screen:
+    """Return the minutes again, for the person who has yet to sign them."""
+    message = notice(edition, content).prepend(Text("minutes-reminder"))
+    subject = Text.of("email-subject-minutes-reminder", title=show_question(content.title))
+    heading = Heading(
+        title(edition, content.day),
+        eyebrow=Text("email-kind-reminder"),
+        summary=subject_line(content),
+    )
+    return replace(message, email_subject=subject, email_heading=heading)
+
+
+def _email_subject(minutes: Text, content: Content) -> Text:
+    """Name the meeting too: each body numbers its own minutes."""
+    return Text.of("email-subject-minutes", minutes=minutes, title=show_question(content.title))
 
 
 def notice_buttons(

@@ -22,7 +22,6 @@ from bot.framework.messages import MessageKind
 from bot.framework.records.models import Audience, Subject
 from bot.framework.records.responses import reminder_times
 from bot.framework.request import Context, JobContext, Request
-from bot.framework.screen import Text
 from bot.lib.refusal import Refusal
 
 
@@ -186,7 +185,7 @@ def remind_signer(job: JobContext) -> None:
         return
     if not is_asked_to_sign(job, state, edition.asked_id):
         return
-    reminder = messages.notice(edition, content).prepend(Text("minutes-reminder"))
+    reminder = messages.reminder(edition, content)
     reminder = reminder.append(*list_assignments(content))
     for person in job.store.copies.list_addressees(Audience(person_ids=[edition.asked_id])):
         buttons = messages.notice_buttons(

@@ -10,7 +10,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.polls import rules
 from bot.features.assembly.polls.models import Poll, PollAnswer
 from bot.features.assembly.polls.wording import answer_labels, day_of, hours_of, marks_text
-from bot.framework.dates import until_time
+from bot.framework.dates import local_day, short_day, until_time
 from bot.framework.records.models import Response
 from bot.framework.request import Context
 from bot.framework.screen import (
@@ -41,7 +41,7 @@ def heading(context: Context, poll: Poll) -> Heading:
     if not poll.is_open(context.now):
         return replace(head, status=Status(Text("poll-state-closed")))
     meta = [
-        Meta(Icon.CLOCK, Capitalised(until_time(context, poll.closes_at))),
+        Meta(Icon.CLOCK, Capitalised(until_time(context, poll.closes_at)), Text("email-deadline")),
         Meta(Icon.EYE, Text("poll-is-by-name")),
     ]
     return replace(head, status=Status(Text("poll-state-open"), "active"), meta=meta)
@@ -103,10 +103,16 @@ def notice(context: Context, poll: Poll) -> Screen:
 
     Once somebody answers, its copies in the chats turn into the card with the results.
     """
-    message = screen(heading(context, poll), live=callbacks.ShowPoll(poll.id))
-    if poll.is_open(context.now):
-        return message.append(options(poll))
-    return message.append_buttons(_open_button(poll))
+    head = heading(context, poll)
+    message = screen(head, live=callbacks.ShowPoll(poll.id))
+    if not poll.is_open(context.now):
+        return message.append_buttons(_open_button(poll))
+    day = short_day(context, local_day(context, poll.closes_at))
+    return replace(
+        message.append(options(poll)),
+        email_subject=Text.of("email-subject-poll", day=day, question=poll.question),
+        email_heading=replace(head, summary=Text("email-poll-opening"), status=None),
+    )
 
 
 def entry_button(poll: Poll, response: Response) -> Button:

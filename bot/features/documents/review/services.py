@@ -87,9 +87,10 @@ def notify_organisation(
     context: Context, review: Review, organisation_id: int, text: Text, *, key: str, at: datetime
 ) -> None:
     """Send an organisation's people, except the user, one line about a review."""
+    notice = screen(text, buttons=[Button(Text("record-open"), callbacks.ShowReview(review.id))])
     context.notify_all(
         context.store.copies.list_addressees(Audience([organisation_id])),
-        screen(text, buttons=[Button(Text("record-open"), callbacks.ShowReview(review.id))]),
+        notice.titled_for_email(Text.of("email-title-review", title=version_title(review))),
         kind=NEWS,
         key=key,
         about=review,

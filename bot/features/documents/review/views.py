@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from functools import partial
 
 from bot.features.documents import callbacks
@@ -99,15 +100,17 @@ def progress(answered_count: int, silent_count: int) -> Figures:
 def notice(_context: Context, review: Review) -> Screen:
     deadline = Meta(Icon.CLOCK, Text.of("review-due", due=review.due))
     meta = [deadline, *sender_meta(review)]
-    blocks: list[Block] = [Heading(title(review), summary=review.note or None, meta=meta)]
+    heading = Heading(title(review), summary=review.note or None, meta=meta)
+    blocks: list[Block] = [heading]
     if review.is_open:
         blocks.append(question([write_button(review), no_comments_button(review)]))
+        heading = replace(heading, summary=review.note or Text("email-review-opening"))
 
     buttons = []
     if review.has_earlier:
         buttons.append(Button(Text("version-changes"), callbacks.ShowVersion(review.version_id)))
     buttons.append(Button(Text("record-open"), callbacks.ShowReview(review.id)))
-    return screen(*blocks, buttons=buttons)
+    return replace(screen(*blocks, buttons=buttons), email_heading=heading)
 
 
 def write_button(review: Review) -> Button:

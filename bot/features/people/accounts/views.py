@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 
 from bot.features.home.views import menu_button
 from bot.features.people import callbacks
@@ -15,6 +16,7 @@ from bot.framework.screen import (
     Avatar,
     Block,
     Button,
+    Callout,
     Heading,
     Icon,
     Linkified,
@@ -181,13 +183,15 @@ def new_code_button() -> Button:
 
 
 def code_email(cluster_name: str, code: str, purpose: Text) -> Screen:
-    """Give a code. The heading is long enough to be the whole subject, which others may see."""
-    return screen(
-        Heading(Text.of("code-email-subject", cluster=cluster_name)),
-        Text.of("code-email-code", code=code),
+    """Give a code. It stays out of the subject, which others may see."""
+    message = screen(
+        Heading(Text("email-title-code")),
+        Text("email-code-opening"),
+        Callout("neutral", None, text=Text.of("code-email-code", code=code)),
         purpose,
         Text.of("code-email-warning", minutes=rules.CODE_MINUTES),
     )
+    return replace(message, email_subject=Text.of("code-email-subject", cluster=cluster_name))
 
 
 def website_link_screen(url: str) -> Screen:

@@ -213,7 +213,8 @@ def _welcome_screen(
             task_by_callback[task.button.callback] = task
     blocks: list[Block] = [
         Heading(Text.of("welcome-title", cluster=app.cluster_name)),
-        Text.of("lines", lines=tuple(places)),
+        Text("email-welcome-opening"),
+        Callout("neutral", None, text=Text.of("lines", lines=tuple(places))),
     ]
 
     first = listings[0]

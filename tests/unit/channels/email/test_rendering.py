@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 
 from bot.channels.email.rendering import render_email
 from bot.features.home.callbacks import ShowMenu
+from bot.framework.i18n import Language
 from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedRow, RenderedScreen
-from bot.framework.screen import ButtonKind
+from bot.framework.screen import ButtonKind, Look
 from tests.support.email_frames import FRAME
 from tests.support.labels import en
 
@@ -52,3 +54,32 @@ def test_text_has_every_block_and_action_but_no_chat_navigation() -> None:
 
 def test_only_the_primary_link_is_highlighted() -> None:
     assert re.findall(r'class="button"[^>]+><a [^>]+>(\w+)', EMAIL.html) == ["Join"]
+
+
+def test_only_a_russian_email_greets_by_name() -> None:
+    frame = replace(FRAME, reader_name="Орлов Глеб Фомич")
+    assert frame.greeting == "Hello,"
+    assert replace(frame, language=Language.RU).greeting == "Уважаемый Глеб Фомич!"
+
+
+def test_names_and_typed_text_cannot_add_markup() -> None:
+    attack = "<img src=x>"
+    frame = replace(FRAME, letterhead=attack, sender_name=attack, footer=(attack,))
+    button = RenderedButton(attack, "", f'https://x.example/">{attack}')
+    message = RenderedScreen("", blocks=(RenderedBlock("text", attack),), actions=(button,))
+    assert "<img" not in render_email(message, frame).html
+
+
+def test_sign_button_stands_under_the_resolutions() -> None:
+    clauses = RenderedBlock("table", rows=(RenderedRow(("Adopt it.",)),), look=Look.CLAUSES)
+    sign = RenderedButton("Sign", "", "https://x.example", ButtonKind.PRIMARY)
+    message = RenderedScreen("", blocks=(RenderedBlock("text", "Read."), clauses), actions=(sign,))
+    text = render_email(message, FRAME).text
+    assert text.index("Adopt it.") < text.index("Sign")
+
+
+def test_bold_opening_of_a_message_without_a_heading_is_its_title() -> None:
+    block = RenderedBlock("text", "<b>The vote has been cancelled.</b> Vote again.")
+    email = render_email(RenderedScreen("", blocks=(block,)), FRAME)
+    assert email.subject == "The vote has been cancelled"
+    assert "The vote has been cancelled\n\nHello,\n\nVote again." in email.text
