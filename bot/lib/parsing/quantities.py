@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 from decimal import Decimal
+from functools import lru_cache
 
 from bot.lib.parsing.text import normalise_text
 from bot.lib.parsing.text_folding import fold_case
@@ -97,6 +98,7 @@ def _check_unit(number: Decimal, typed: _Unit, wanted: _Unit, unit: str | None) 
     raise Refusal("quantity-other-unit", unit=unit)
 
 
+@lru_cache(maxsize=256)  # an import reads thousands of cells in a few units
 def _parse_unit(text: str) -> _Unit:
     multiplier = 1
     words = []
@@ -125,6 +127,17 @@ def _usual_spelling(word: str) -> str:
 def is_same_unit(first: str | None, second: str | None) -> bool:
     """Return whether two units differ only in their spelling."""
     return _parse_unit(first or "") == _parse_unit(second or "")
+
+
+def find_conversion_factor(source: str | None, target: str | None) -> Decimal | None:
+    """Return 0.001 from thousand roubles to million roubles; None if they count other things."""
+    if not (source and target):
+        return None
+    source_unit = _parse_unit(source)
+    target_unit = _parse_unit(target)
+    if source_unit.words and source_unit.words != target_unit.words:
+        return None
+    return Decimal(source_unit.multiplier) / target_unit.multiplier
 
 
 def to_plain_digits(number: Decimal) -> str:

@@ -18,6 +18,10 @@ from bot.lib.vocabulary.spreadsheets import FORMULA_ERRORS, PLACEHOLDERS, PLACES
 
 _SCIENTIFIC_NOTATION = re.compile(r"[0-9][.,][0-9]+E\+?[0-9]+", re.IGNORECASE)
 _FORMULA_ERROR = re.compile(FORMULA_ERRORS)
+_FORMULA_ESCAPE = re.compile("^'(?=[=+@-])")
+"""The apostrophe that stops a CSV cell from being treated as a formula."""
+_WRAPPED_NUMBER = re.compile(r'^="([^"]*)"$|^(\d{8,})[.,]0+$')
+"""How exports write identifiers and phones: `="0549900018"` or `5499000018.0`."""
 _VALUE_SEPARATOR = re.compile(r"[,;/\n]|\s{2,}")
 _NUMBER_BOUNDARY = re.compile(r"(?<=\d) *[\r\n]+(?= *[\d+(])|(?<=\d-\d\d-\d\d) +(?=[\d+(])")
 _WHOLE_NAME = re.compile(rf"\s*(?:[A-Z{CYRILLIC_UPPER}][\w.-]*+,?\s*){{1,3}}")
@@ -36,6 +40,11 @@ _MAX_NAME_WORDS = 4
 _FOREIGN_LEGAL_FORM = re.compile(rf"\b(?:{FOREIGN_LEGAL_FORMS})\b", re.IGNORECASE)
 _FORM_AFTER_COMMA = re.compile(rf", ?(?:{FORMS_AFTER_COMMA})\.?$")
 _PERSON_SEPARATOR = re.compile(rf"[,;/\n()]| (?:{AND}) ")
+
+
+def unwrap_cell(cell: str) -> str:
+    """Remove what programs put around a text so that Excel does not run or reformat it."""
+    return _FORMULA_ESCAPE.sub("", _WRAPPED_NUMBER.sub(r"\1\2", cell))
 
 
 def is_placeholder(cell: str) -> bool:

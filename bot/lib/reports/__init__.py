@@ -5,6 +5,6 @@ A feature describes a document (`docx_model`, `layout`) or a chart (`bot.lib.cha
 `chart_writer` makes the file. That work would otherwise hold the GIL and delay every reply.
 `chart_cache` keeps the recent pictures.
 
-`spreadsheet_reader` reads uploaded files, and `spreadsheet_writer`, `ical`, `html_page` and `qr`
-write the other formats in the calling process.
+`spreadsheet_reader` reads uploaded files, with `spreadsheet_percents` for their formats.
+`spreadsheet_writer`, `ical`, `html_page` and `qr` write the other formats in the calling process.
 """

@@ -7,15 +7,20 @@ from __future__ import annotations
 
 import csv
 import io
+import math
 import re
 import zipfile
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, datetime
+from decimal import Decimal
 from enum import StrEnum
 
 import python_calamine as calamine
 
+from bot.lib.parsing.quantities import MAX_DIGITS, to_plain_digits
+from bot.lib.parsing.spreadsheet_cells import unwrap_cell
+from bot.lib.reports.spreadsheet_percents import Places, find_percent_cells
 from bot.lib.vocabulary.alphabet import CYRILLIC_BASIC_LETTERS
 
 MAX_UNPACKED_BYTES = 256 * 1024 * 1024
@@ -27,14 +32,6 @@ _ENCODING_BY_BOM = {b"\xef\xbb\xbf": "utf-8-sig", b"\xff\xfe": "utf-16", b"\xfe\
 _SEPARATORS = ";\t,|"
 _SAMPLE_CHARS = 100_000
 _SEPARATOR_SAMPLE_LINES = 100
-_FORMULA_ESCAPE = re.compile("^'(?=[=+@-])")
-"""The apostrophe that stops a CSV cell from being treated as a formula."""
-
-_WRAPPED_NUMBER = re.compile(r'^="([^"]*)"$|^(\d{8,})[.,]0+$')
-"""How exports write identifiers and phones: `="0549900018"` or `5499000018.0`."""
-
-_EXACT_INTEGER_LIMIT = 10**15
-"""The bound below which Excel stores an integer without losing digits."""
 
 _MAX_CELL_CHARS = 32_767
 """Excel's limit."""
@@ -43,6 +40,21 @@ _RUSSIAN_LETTERS = re.compile(f"[{CYRILLIC_BASIC_LETTERS}]{{3}}")
 
 Row = tuple[int, tuple[str, ...]]
 """The 1-based row number and the row's cells."""
+
+
+class NumberCell(str):
+    """The text of a cell that holds a real number: "1.125", or "15%" in a percent format.
+
+    Unlike a typed "1.125", it can be read in only one way.
+    """
+
+    __slots__ = ()
+
+
+class NumberCellWithoutFormat(NumberCell):
+    """A number from a file whose formats cannot be read, so that "0.15" may be shown as 15%."""
+
+    __slots__ = ()
 
 
 class UnreadableReason(StrEnum):
@@ -78,11 +90,17 @@ def _read_workbook(content: bytes) -> Iterator[tuple[str, list[Row]]]:
     _check_unpacked_size(content)
     try:
         book = calamine.CalamineWorkbook.from_filelike(io.BytesIO(content))
+        percent_cells = find_percent_cells(content)
         for sheet in book.sheets_metadata:
             if sheet.visible is calamine.SheetVisibleEnum.Visible:
                 cells = book.get_sheet_by_name(sheet.name)
                 rows = cells.iter_rows() if cells.height else ()
-                yield sheet.name, list(_non_empty_rows(rows))
+                percents = None
+                if percent_cells is not None and cells.start:
+                    first_column = cells.start[1]  # the rows lack the empty columns before it
+                    places = percent_cells.get(sheet.name, ())
+                    percents = {(row, column - first_column) for row, column in places}
+                yield sheet.name, list(_non_empty_rows(rows, percents))
     except calamine.PasswordError:
         raise UnreadableSpreadsheetError(UnreadableReason.PROTECTED) from None
     except calamine.CalamineError:
@@ -103,24 +121,44 @@ def _check_unpacked_size(content: bytes) -> None:
         raise UnreadableSpreadsheetError(UnreadableReason.TOO_LARGE)
 
 
-def _non_empty_rows(rows: Iterable[Sequence[object]]) -> Iterator[Row]:
+def _non_empty_rows(
+    rows: Iterable[Sequence[object]], percents: Places | None = None
+) -> Iterator[Row]:
+    """Yield rows of text. `percents` are the cells in a percent format; None if that is unknown."""
     for number, row in enumerate(rows, start=1):
         if row.count("") == len(row):  # one stray cell can bring a million such rows
             continue
-        cells = tuple(map(_cell_text, row))
+        cells = []
+        for column, cell in enumerate(row):
+            if isinstance(cell, bool) or not isinstance(cell, int | float):
+                cells.append(_cell_text(cell))
+            elif not math.isfinite(cell):
+                cells.append(str(cell))
+            elif percents is None:
+                cells.append(NumberCellWithoutFormat(_number_text(cell)))
+            elif (number - 1, column) in percents:
+                cells.append(NumberCell(f"{_number_text(cell, factor=100)}%"))
+            else:
+                cells.append(NumberCell(_number_text(cell)))
         if any(map(str.strip, cells)):
-            yield number, cells
+            yield number, tuple(cells)
+
+
+def _number_text(number: float, factor: int = 1) -> str:
+    """Return the digits that Excel keeps, without the noise of 0.30000000000000004."""
+    exact = Decimal(f"{number:.{MAX_DIGITS}g}") * factor
+    if abs(exact) < 1:
+        exact = round(exact, MAX_DIGITS)
+    return to_plain_digits(exact + 0)  # adding turns -0 into 0
 
 
 def _cell_text(cell: object) -> str:
-    """Format a cell as Excel displays it; calamine returns every number as a float."""
-    if isinstance(cell, float) and cell.is_integer() and abs(cell) < _EXACT_INTEGER_LIMIT:
-        return str(int(cell))
+    """Format a cell that is no number as Excel displays it."""
     if isinstance(cell, datetime) and (cell.hour or cell.minute):
         return f"{cell:%d.%m.%Y %H:%M}"
     if isinstance(cell, date):
         return f"{cell:%d.%m.%Y}"
-    return _FORMULA_ESCAPE.sub("", _WRAPPED_NUMBER.sub(r"\1\2", str(cell)[:_MAX_CELL_CHARS]))
+    return unwrap_cell(str(cell)[:_MAX_CELL_CHARS])
 
 
 def _read_csv(content: bytes) -> Iterator[list[str]]:

@@ -6,13 +6,16 @@ import csv
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime
+from decimal import Decimal
 from io import BytesIO, StringIO
 from math import ceil
 from typing import Any
 
 from xlsxwriter import Workbook
 
-Cell = str | date | datetime | None
+from bot.lib.parsing.quantities import to_typed
+
+Cell = str | Decimal | date | datetime | None
 MIN_COLUMN_CHARS = 10
 MAX_COLUMN_CHARS = 60
 DATETIME_FORMAT = "dd.mm.yyyy hh:mm"
@@ -51,6 +54,8 @@ class Table:
     """The name of the extra sheet that holds `choices`."""
     is_grid: bool = False
     """Whether it is a matrix: a column of names, then narrow columns with rotated headings."""
+    number_columns: frozenset[int] = frozenset()
+    """The indexes of the columns in which what people type becomes a number, and not a text."""
 
 
 def render_xlsx(table: Table) -> bytes:
@@ -62,7 +67,8 @@ def render_xlsx(table: Table) -> bytes:
         sheet = book.add_worksheet(table.title[:MAX_SHEET_NAME_CHARS])
         sheet.ignore_errors({"number_stored_as_text": "A1:XFD1048576"})
         for column, width in enumerate(widths):
-            sheet.set_column(column, column, width, book.add_format({"num_format": "@"}))
+            number_format = "General" if column in table.number_columns else "@"
+            sheet.set_column(column, column, width, book.add_format({"num_format": number_format}))
         if table.is_grid:
             _write_grid(book, sheet, table)
         else:
@@ -83,6 +89,8 @@ def _write_list(book: Any, sheet: Any, table: Table, widths: list[int]) -> None:
     datetime_format = book.add_format({"num_format": DATETIME_FORMAT, **top_left})
     date_format = book.add_format({"num_format": DATE_FORMAT, **top_left})
     text_format = book.add_format({"num_format": "@", "text_wrap": True, "valign": "top"})
+    whole_format = book.add_format({"num_format": "#,##0", "valign": "top"})
+    fraction_format = book.add_format({"valign": "top"})
     for number, row in enumerate(table.rows, start=1):
         lines = max(map(_estimate_line_count, row, widths))
         if lines > 1:
@@ -92,8 +100,19 @@ def _write_list(book: Any, sheet: Any, table: Table, widths: list[int]) -> None:
                 sheet.write_datetime(number, column, _naive(cell), datetime_format)
             elif isinstance(cell, date):
                 sheet.write_datetime(number, column, cell, date_format)
+            elif isinstance(cell, Decimal) and cell == cell.to_integral_value():
+                sheet.write_number(number, column, float(cell), whole_format)
+            elif isinstance(cell, Decimal):
+                sheet.write_number(number, column, float(cell), fraction_format)
             elif cell:
-                sheet.write_string(number, column, cell, text_format)
+                sheet.write_string(number, column, _not_markup(cell), text_format)
+
+
+def _not_markup(text: str) -> str:
+    """Add a space to a text that XlsxWriter would otherwise copy into the file as XML."""
+    if text.startswith("<r>") and text.endswith("</r>"):
+        return f"{text} "
+    return text
 
 
 def _write_grid(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - xlsxwriter has no types
@@ -159,6 +178,8 @@ def _csv_cell(cell: Cell) -> str:
         return f"{cell:%d.%m.%Y %H:%M}"
     if isinstance(cell, date):
         return f"{cell:%d.%m.%Y}"
+    if isinstance(cell, Decimal):
+        return to_typed(cell, ",")
     text = cell or ""
     if text.startswith(_FORMULA_PREFIXES):
         return f"'{text}"
@@ -176,15 +197,22 @@ def _column_width(table: Table, column: int) -> int:
         return GRID_COLUMN_CHARS
     longest = 0
     for row in (table.header, *table.rows):
-        cell = row[column]
-        text = DATETIME_FORMAT if isinstance(cell, date) else cell or ""
-        for line in text.split("\n"):
+        for line in _measured_text(row[column]).split("\n"):
             longest = max(longest, len(line))
     return min(max(longest + 2, MIN_COLUMN_CHARS), MAX_COLUMN_CHARS)
 
 
+def _measured_text(cell: Cell) -> str:
+    """Return a text that is as wide as the cell."""
+    if isinstance(cell, date):
+        return DATETIME_FORMAT
+    if isinstance(cell, Decimal):
+        return f"{cell:,f}"
+    return cell or ""
+
+
 def _estimate_line_count(cell: Cell, width: int) -> int:
     """Estimate the wrapped lines of a cell: only Excel itself fits row heights on opening."""
-    if isinstance(cell, date):
+    if isinstance(cell, date | Decimal):
         return 1
     return sum(max(1, ceil(len(line) / width)) for line in (cell or "").split("\n"))

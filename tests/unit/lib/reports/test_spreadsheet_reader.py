@@ -12,6 +12,7 @@ from xlsxwriter import Workbook
 
 from bot.lib.reports.spreadsheet_reader import (
     MAX_UNPACKED_BYTES,
+    NumberCell,
     Row,
     UnreadableReason,
     UnreadableSpreadsheetError,
@@ -153,3 +154,19 @@ def test_stray_quotes_are_kept():
 def test_export_of_an_accounting_program_is_read(encoding: str, inn: str):
     content = f"ООО Ромашка;{inn};1.0".encode(encoding)
     assert read_sheets(content) == {"": [(1, ("ООО Ромашка", "5499000018", "1.0"))]}
+
+
+def test_real_numbers_are_exact_and_told_from_typed_ones():
+    [(_, cells)] = read_first_sheet(make_xlsx((1.125, "1.125", 0.1 + 0.2, 1e-7, 0.1 + 0.2 - 0.3)))
+    assert cells == ("1.125", "1.125", "0.3", "0.0000001", "0")
+    assert [isinstance(cell, NumberCell) for cell in cells] == [True, False, True, True, True]
+
+
+def test_a_percent_format_is_read_as_it_is_shown():
+    buffer = BytesIO()
+    with Workbook(buffer, {"in_memory": True}) as xlsx:
+        xlsx.add_worksheet("Пустой")
+        sheet = xlsx.add_worksheet()
+        for column, number_format in enumerate((9, "0.0%", '0.00"%"', "0.00"), start=26):
+            sheet.write_number(2, column, 0.07, xlsx.add_format({"num_format": number_format}))
+    assert read_first_sheet(buffer.getvalue()) == [(3, ("7%", "7%", "0.07", "0.07"))]
