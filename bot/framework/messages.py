@@ -28,6 +28,8 @@ class MessageKind:
     taken from the outbox, perhaps hours after it was queued, and must not write. A Refusal drops
     the message too. Messages of such a kind must be about a record.
     """
+    before_email: Callable[[Context, int, Subject], bool | Screen] | None = None
+    """Takes the place of `before_send` if the message goes by email, which may have to say less."""
     is_bulk: bool = False
     """Whether such messages let all others go first."""
     keeps_old_values: bool = False

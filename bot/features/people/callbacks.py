@@ -260,6 +260,15 @@ class AnswerAboutOrganisation(Callback, tag="impsame"):
     enabled: int
 
 
+class AnswerAboutColumn(Callback, tag="impcol"):
+    """Say what becomes of one of a list's other columns, or how its ambiguous numbers are read."""
+
+    import_id: int
+    digest: int
+    number: int
+    """The answer: a member of `spreadsheets.own_columns.models.Answer`, or a year."""
+
+
 class AddLeftOutRow(Callback, tag="impadd"):
     """Begin to add the organisation of a row that an import left out."""
 

@@ -135,8 +135,50 @@ DEPARTMENTS = (
 
 FORMULA_ERRORS = r"#[A-ZА-Я/0]{3,}[!?]?|(?:Err|Ошибка):[0-9]{3}"
 """A pattern for a failed formula, in its own case: "#REF!", «#Н/Д» (N/A), «Ошибка:502» (error)."""
-TOTAL_LABELS = r"(итого|всего)\b|total[\d ]*$"
+TOTAL_LABELS = (
+    # "In total", "in all"; alone in its cell, "(grand) total", "sum" or "average".
+    r"(итого|всего)\b|((общий )?итог|сумма|среднее|sum|average)$|(grand |sub ?)?total[\d ]*$"
+)
 """A pattern for the start of a row of totals."""
+
+# Headings of the columns that staff keep as their own. These are alternatives for regular
+# expressions, to be put into a group.
+
+OWN_COLUMN_MARKS = "свой столбец|own column"
+"""The message `sheet-own-column` in every language."""
+ROW_NUMBER_HEADINGS = "|(?:(?:n|no|nr|номер) )?(?:п ?п|по порядку)|n|no|nr|row(?: no| number)?"
+"""Whole headings, without punctuation, of the rows' numbers: «№ п/п». Of «№», nothing is left."""
+WORDS_BEFORE_YEAR = "за|в|на|по итогам|for|in|fy"
+"""For, in, as of, "by the results of"; financial year."""
+WORDS_AFTER_YEAR = "год[ау]?|г"
+"""The word "year" and its abbreviation."""
+WORDS_BEFORE_OTHER_YEAR = "с|до|к|после|since|until|by|before|after"
+"""Since, until, by, after: the values under such a heading are not those of that year."""
+WORDS_BEFORE_UNIT = "в|in"
+NOT_A_UNIT = "к "
+"""The preposition "to", which is spelled like the slang for a thousand."""
+ABBREVIATED_UNITS = "чел|шт|ед"
+"""People, pieces, units."""
+MEASURES = (
+    # Square, cubic; metres, kilometres, hectares, kilograms, tonnes, litres; kW, MW.
+    r"кв|куб|м[23²³]?|км|га|кг|т|тонн\w*|л|квт|мвт|sq|m[23²³]?|km|ha|kg|t|tonnes?|tons?|kwh?|mwh?"
+    # Hours, days, months, years, places, points; yuan, tenge.
+    r"|ч|час(?:ов|ы)?|дн(?:ей|и)?|мес(?:яцев)?|лет|мест|балл(?:ов|ы)|hours|days|months|years|points"
+    r"|юан\w+|тенге|cny|yuan|kzt|byn|chf|fte"
+)
+"""The units that a heading may name, besides those of `vocabulary.quantities`."""
+IDENTIFIER_WORDS = (
+    # Statistical, tax and bank codes; postcode, code, number, account (and two abbreviations).
+    r"ок(?:вэд|по|тмо|ато|опф|фс|огу|пд)\d?|инн|кпп|огрн(?:ип)?|бик|снилс|индекс$|почтовый|код\w?"
+    r"|номер|счет|р с|к с|телефон\w?|тел|факс|дата|паспорт"
+    r"|ok(?:ved|po|tmo)|inn|bic|iban|post ?code|zip|code|id|no|number$|account|(?:tele)?phone|fax"
+    r"|date"
+)
+"""Words, without punctuation, that make the digits under a heading a text."""
+AMOUNT_WORDS = "сумм|количеств|кол во|число|расход|остат|amount|number of|no of|cost|balance"
+"""The starts of sum, quantity, number, expenses and balance, which overrule IDENTIFIER_WORDS."""
+YEAR_HEADING_WORDS = "год|с|основан\\w*|year|since|founded"
+"""Year, since, founded. Years under such a heading are not added up."""
 
 # Lines of a pasted list. These are alternatives for regular expressions, to be put into a group.
 

@@ -183,6 +183,7 @@ class OutboxWorker(SleepingWorker):
             for delivery, result in finished:
                 self._record_result(store, delivery, result, now)
             self._recover_interrupted(store, now)
+            is_email = self._channel.name == EMAIL
             claimed = store.outbox.claim(
                 now,
                 lease=LEASE_DURATION,
@@ -190,7 +191,7 @@ class OutboxWorker(SleepingWorker):
                 limit=limit,
                 is_idle=not sending_count,
                 routing=ChannelRouting(self._channel.name, self._app.channels, down_channels),
-                prepare=partial(prepare_message, Context(now, store, self._app)),
+                prepare=partial(prepare_message, Context(now, store, self._app), is_email=is_email),
             )
             self._has_more_due = len(claimed) == limit or store.outbox.is_any_due(now)
             return claimed, store.outbox.find_next_work_time(self._channel.name)
@@ -404,7 +405,9 @@ def _update_group_state(context: Context, delivery: Delivery, result: AttemptRes
         groups.set_problem(context, group_id, None)
 
 
-def prepare_message(context: Context, message: QueuedMessage) -> str | None:
+def prepare_message(
+    context: Context, message: QueuedMessage, *, is_email: bool = False
+) -> str | None:
     """Apply the kind's `before_send` to a due message; return the body to send, or None to drop it.
 
     If the check fails, the message is sent as queued, so that one bad row cannot block the outbox.
@@ -412,9 +415,12 @@ def prepare_message(context: Context, message: QueuedMessage) -> str | None:
     kind = MessageKind.DECLARED.get(message.kind)
     if kind is None or kind.before_send is None:
         return message.body
+    check = kind.before_send
+    if is_email and kind.before_email:
+        check = kind.before_email
     try:
         with context.store.savepoint():
-            decision = kind.before_send(context, message.person_id, Subject.from_key(message.key))
+            decision = check(context, message.person_id, Subject.from_key(message.key))
             if isinstance(decision, Screen):
                 sender_id = RenderedScreen.from_json(message.body).sender_id
                 rendered = context.app.renderer.render_message(

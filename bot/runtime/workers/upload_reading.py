@@ -46,7 +46,10 @@ class UploadKind(Generic[Upload, Result]):
 async def _read_spreadsheet(database: Database, read_file: ReadFile, queued: Import) -> ParsedList:
     content = await read_file(queued.file)
     settings = await database.read(lambda store: store.cluster_settings.get())
-    return await parse_in_subprocess(content, queued.layout, phone_region=settings.country)
+    columns = await database.read(lambda store: store.register_columns.list_all())
+    return await parse_in_subprocess(
+        content, queued.layout, phone_region=settings.country, own_columns=columns
+    )
 
 
 _KINDS: tuple[UploadKind[Any, Any], ...] = (

@@ -22,6 +22,7 @@ sheet-status-observes = observer
 sheet-role-main = main representative
 sheet-role-representative = representative
 sheet-role-contact = contact person
+sheet-own-column = own column
 sheet-values = Possible values
 
 import-start = Import a list
@@ -182,6 +183,81 @@ import-leave-out = Leave it out
 question-import_excluded = <b>Which rows should be left out?</b> Their numbers, for example: 3, 7–9.
 label-import_excluded = Rows to leave out
 import-row-numbers = Row numbers separated by commas are needed, for example: 3, 7–9.
+
+# The columns of a list that staff keep as their own.
+
+import-replaced = Values to be replaced
+import-replaced-value = { $label }: { $old } becomes { $new }
+import-not-read = Values that could not be read
+import-count-columns = New columns
+import-count-values = Values to add
+import-count-replaced = Values to replace
+import-count-saved-values = Values saved
+import-new-columns = { $count ->
+        [1] The register gets a column of your own
+       *[other] The register gets columns of your own
+    }: { $names }
+import-new-columns-body = Only organisers see the values in such columns.
+import-confirm-without-columns = Import without new columns
+import-column-questions = Answer { $count } { $count ->
+        [one] question
+       *[other] questions
+    } about columns below. Without an answer a column is left out.
+import-other-columns = The other columns
+import-column-label = “{ $label }”
+import-column-years = { $label } for the { $count ->
+        [1] year
+       *[other] years
+    } { $years }
+import-column-new-number = It becomes the column of numbers { $label }.
+import-column-new-yes-no = It becomes the yes-or-no column { $label }.
+import-column-new-text = It becomes the text column { $label }.
+import-column-filled = It fills your column { $label }.
+import-column-converted = It is converted, and fills your column { $label }.
+import-column-left-out = This column is left out.
+import-column-other-unit = You already have the column “{ $label }”, but this one has another unit, “{ $unit }”. What should be done with it?
+import-column-which-year = Your column “{ $name }” is by year. Which year are these values for? For an earlier one, add it to the heading and send the list again.
+import-column-no-changes = It has no new values.
+import-column-added = { $count } { $count ->
+        [one] value is
+       *[other] values are
+    } added.
+import-column-replaced = { $count } { $count ->
+        [one] value is
+       *[other] values are
+    } replaced.
+import-column-added-and-replaced = { $count } { $count ->
+        [one] value is
+       *[other] values are
+    } added, and { $replaced } replaced.
+import-column-leave-out = Leave out
+import-column-keep = Keep
+import-column-separate = New column
+import-column-as-text = As text
+import-column-as-it-was = Not as text
+import-column-fill = Fill in
+import-column-fill-named = Put into “{ $name }”
+import-column-convert = Convert
+import-column-for-year = For { $year }
+import-readings = Which number is this?
+import-reading-row = “{ $cell }” in the column “{ $title }”
+import-reading-unanswered = It can be read in two ways. Your answer serves for all such numbers in the column; without one they are left out.
+import-reading-answered = Taken as { $number }. The other such numbers in the column are read in the same way.
+import-note-value = “{ $cell }” in the column “{ $title }” { $outcome }: { $problem ->
+        [ambiguous] this number can be read in two ways
+        [digits] the number has too many digits
+        [rounded] Excel has rounded the number. Format the column as text and enter the number again
+        [no_unit] the column has no unit, so only a number is needed
+        [unit] the unit here is “{ $unit }”
+        [yes_no] “yes” or “no” is needed
+        [length] the text is too long
+        [formula] it is a formula error
+        [shifted] the row has more cells than there are headings
+        [differs] the rows of one organisation have different values
+       *[number] one number in digits is needed
+    }
+import-note-other-column = The column “{ $cell }” { $outcome }: it has another unit, or names no year. Send the list again and answer the question about it.
+import-own-column = A column of your own
 
 # Spreadsheet exports.
 

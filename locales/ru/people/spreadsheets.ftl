@@ -22,6 +22,7 @@ sheet-status-observes = наблюдатель
 sheet-role-main = основной представитель
 sheet-role-representative = представитель
 sheet-role-contact = контактное лицо
+sheet-own-column = свой столбец
 sheet-values = Возможные значения
 
 import-start = Загрузить список
@@ -186,6 +187,88 @@ import-leave-out = Не загружать его
 question-import_excluded = <b>Какие строки пропустить?</b> Номера через запятую, например: 3, 7–9.
 label-import_excluded = Пропустить строки
 import-row-numbers = Нужны номера строк через запятую, например: 3, 7–9.
+
+# The columns of a list that staff keep as their own.
+
+import-replaced = Заменятся значения
+import-replaced-value = { $label }: было { $old }, станет { $new }
+import-not-read = Значения, которые не удалось прочитать
+import-count-columns = Новых столбцов
+import-count-values = Добавится значений
+import-count-replaced = Заменится значений
+import-count-saved-values = Сохранено значений
+import-new-columns = { $count ->
+        [1] В реестре появится ваш столбец
+       *[other] В реестре появятся ваши столбцы
+    }: { $names }
+import-new-columns-body = Значения в таких столбцах видят только организаторы.
+import-confirm-without-columns = Загрузить без новых столбцов
+import-column-questions = Ниже { $count } { $count ->
+        [one] вопрос
+        [few] вопроса
+       *[many] вопросов
+    } о столбцах. Без ответа столбец не загрузится.
+import-other-columns = Остальные столбцы
+import-column-label = «{ $label }»
+import-column-years = { $label } за { $years } { $count ->
+        [1] год
+       *[other] годы
+    }
+import-column-new-number = Станет числовым столбцом { $label }.
+import-column-new-yes-no = Станет столбцом { $label } с ответами «да» и «нет».
+import-column-new-text = Станет текстовым столбцом { $label }.
+import-column-filled = Заполнит ваш столбец { $label }.
+import-column-converted = После пересчёта заполнит ваш столбец { $label }.
+import-column-left-out = Этот столбец не загрузится.
+import-column-other-unit = У вас уже есть столбец «{ $label }», а здесь другая единица измерения — «{ $unit }». Как поступить?
+import-column-which-year = Ваш столбец «{ $name }» ведётся по годам. За какой год эти значения? Если за более ранний, допишите его в заголовок и пришлите список ещё раз.
+import-column-no-changes = Новых значений нет.
+import-column-added = { $count ->
+        [one] Добавится { $count } значение
+        [few] Добавятся { $count } значения
+       *[many] Добавятся { $count } значений
+    }.
+import-column-replaced = { $count ->
+        [one] Заменится { $count } значение
+        [few] Заменятся { $count } значения
+       *[many] Заменятся { $count } значений
+    }.
+import-column-added-and-replaced = { $count ->
+        [one] Добавится { $count } значение
+        [few] Добавятся { $count } значения
+       *[many] Добавятся { $count } значений
+    }, ещё { $replaced } { $replaced ->
+        [one] заменится
+       *[other] заменятся
+    }.
+import-column-leave-out = Пропустить
+import-column-keep = Оставить
+import-column-separate = Новый столбец
+import-column-as-text = Как текст
+import-column-as-it-was = Не как текст
+import-column-fill = Заполнить
+import-column-fill-named = В столбец «{ $name }»
+import-column-convert = Пересчитать
+import-column-for-year = За { $year } год
+import-readings = Какое это число?
+import-reading-row = «{ $cell }» в столбце «{ $title }»
+import-reading-unanswered = Его можно прочитать двояко. Ответ подойдёт для всех таких чисел в столбце, а без ответа они не загрузятся.
+import-reading-answered = Считаем, что это { $number }. Так же читаем остальные такие числа в столбце.
+import-note-value = «{ $cell }» в столбце «{ $title }» { $outcome }: { $problem ->
+        [ambiguous] это число можно прочитать двояко
+        [digits] в числе слишком много цифр
+        [rounded] Excel округлил номер. Задайте столбцу формат «Текстовый» и введите номер заново
+        [no_unit] у столбца нет единицы измерения, нужно только число
+        [unit] единица измерения здесь — «{ $unit }»
+        [yes_no] нужно «да» или «нет»
+        [length] текст слишком длинный
+        [formula] вместо значения ошибка формулы
+        [shifted] в строке больше ячеек, чем заголовков
+        [differs] в строках одной организации разные значения
+       *[number] нужно одно число цифрами
+    }
+import-note-other-column = Столбец «{ $cell }» { $outcome }: в нём другая единица измерения или не указан год. Пришлите список ещё раз и ответьте на вопрос об этом столбце.
+import-own-column = Свой столбец
 
 # Spreadsheet exports.
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from contextlib import suppress
+from dataclasses import replace
 from datetime import UTC, datetime
 from zoneinfo import ZoneInfo
 
@@ -11,6 +12,7 @@ from hypothesis import strategies as st
 
 from bot.features.people.callbacks import (
     AnswerAboutAddress,
+    AnswerAboutColumn,
     AnswerAboutOrganisation,
     ChangeImportLayout,
     ConfirmImport,
@@ -19,6 +21,8 @@ from bot.features.people.callbacks import (
 )
 from bot.features.people.spreadsheets.cells import RowParser, list_choice_spellings
 from bot.features.people.spreadsheets.models import COLUMNS, Import, Layout, ParsedList
+from bot.features.people.spreadsheets.own_columns.offers import list_offers
+from bot.features.people.spreadsheets.own_columns.planning import plan_values
 from bot.features.people.spreadsheets.parser import parse_pasted, parse_sheets
 from bot.features.people.spreadsheets.rules import Register, plan_import
 from bot.features.people.spreadsheets.views import preview_screen
@@ -39,6 +43,7 @@ RENDERER = Renderer(
             DiscardImport,
             ChangeImportLayout,
             AnswerAboutAddress,
+            AnswerAboutColumn,
             AnswerAboutOrganisation,
             ShowMoreButtons,
             ShowPage,
@@ -50,9 +55,11 @@ NOW = datetime(2026, 3, 2, tzinfo=UTC)
 WORKBOOK = participants_xlsx(2, 3)
 VALUES = ("", "-", "1", "ООО «Лад»", "5499000018", "549900018", "1165499000017", "#Н/Д", "Итого")
 PEOPLE = ("Ким Ян", "Ли А.П.", "a@example.org", "89130000001", "директор")
+FIGURES = ("Выручка, млн руб., 2025", "Выручка 2024", "1,250", "1 250,5", "12 млн", "15%", "да")
 CELLS = st.one_of(
     st.sampled_from([words[0] for words in HEADING_SYNONYMS.values()]),
     st.sampled_from(VALUES + PEOPLE),
+    st.sampled_from(FIGURES),
     st.text(max_size=20),
 )
 ROWS = st.lists(CELLS, min_size=1, max_size=6).filter(lambda cells: any(map(str.strip, cells)))
@@ -90,6 +97,8 @@ def test_any_pasted_text_can_be_stored_and_described(table: list[list[str]], sep
 def check_preview(parsed: ParsedList) -> None:
     assert ParsedList.from_json(parsed.to_json()).entries == list(parsed.entries)
     plan = plan_import(parsed.entries, Register(), {})
+    offers = list_offers(parsed, (), {}, NOW.year)
+    plan = replace(plan, columns=plan_values(offers, plan.organisations, (), {}, {}))
     assert all(each.organisation.name for each in plan.new)
     preview = preview_screen(
         Import(1, 1, NOW, "document:1", [], Layout(), parsed, {}, 1), parsed, plan

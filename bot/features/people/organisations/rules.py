@@ -178,12 +178,16 @@ def find_same(
 ) -> Organisation | None:
     """Return the organisation for which `is_same` holds.
 
-    Of several, one with the same INN comes first, then present participants, then the oldest.
+    Of several, one with the same INN comes first, then present participants, then one with
+    exactly this name and INN, then the oldest.
     """
 
-    def preference(organisation: Organisation) -> tuple[bool, bool, int]:
+    def preference(organisation: Organisation) -> tuple[bool, bool, bool, int]:
         has_same_inn = bool(details.inn) and organisation.details.inn == details.inn
-        return not has_same_inn, not organisation.is_participant, organisation.id
+        is_exact = (
+            organisation.name == details.short_name and organisation.details.inn == details.inn
+        )
+        return not has_same_inn, not organisation.is_participant, not is_exact, organisation.id
 
     same = [other for other in organisations if is_same(details, other.details)]
     return min(same, key=preference, default=None)

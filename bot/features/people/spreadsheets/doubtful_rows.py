@@ -27,11 +27,13 @@ def find_doubtful_names(entries: Sequence[Entry]) -> set[str]:
 
     A bare name has no list number, nothing beside it and no sign of an organisation. Such names
     are not doubtful if they outnumber the others. A row with people or numbers counts twice, since
-    it shows more clearly what the list's rows look like.
+    it shows more clearly what the list's rows look like. A cell in another column, such as a fee,
+    speaks for its own row and against no other.
     """
     names = set()
     detailed = set()
     numbered = set()
+    with_other_cells = set()
     for entry in entries:
         name = entry.values["short_name"]
         names.add(name)
@@ -39,6 +41,8 @@ def find_doubtful_names(entries: Sequence[Entry]) -> set[str]:
             detailed.add(name)
         if entry.is_numbered:
             numbered.add(name)
+        if entry.other_cells:
+            with_other_cells.add(name)
 
     doubtful = set()
     bare = set()
@@ -53,7 +57,7 @@ def find_doubtful_names(entries: Sequence[Entry]) -> set[str]:
             bare.add(name)
     if len(bare) > len(names - bare - doubtful) + len(detailed):
         return doubtful
-    return doubtful | bare
+    return doubtful | (bare - with_other_cells)
 
 
 def _has_legal_form(name: str) -> bool:

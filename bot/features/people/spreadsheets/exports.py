@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections import defaultdict
+from collections.abc import Callable, Mapping, Sequence
+from decimal import Decimal
 from functools import partial
 
 from bot.features.home.views import menu_button
 from bot.features.people import callbacks
+from bot.features.people.columns.labels import value_text
+from bot.features.people.columns.models import NO_YEAR, Cell, CellKey, ColumnKind, RegisterColumn
 from bot.features.people.models import Listing, Organisation
 from bot.features.people.spreadsheets import views
 from bot.features.people.spreadsheets.cells import CHOICES
 from bot.features.people.spreadsheets.models import COLUMNS, IDENTITY_COLUMNS
+from bot.features.people.spreadsheets.own_columns.headings import ColumnFinder
 from bot.framework.feature import Feature
 from bot.framework.i18n import Language
 from bot.framework.permissions import Permission
@@ -61,26 +66,75 @@ def export_file_screen(table: Sheet) -> Screen:
 def participants_table(context: Context, language: Language) -> Sheet:
     """Return a row per participant with its first person. Importing it again changes nothing.
 
-    Each further person has a row that repeats what identifies the organisation.
+    Each further person has a row that repeats what identifies the organisation. Staff's own columns
+    come last, so only staff may get this table.
     """
     translate = _translator(context, language)
+    columns = context.store.register_columns.list_all()
+    cells = context.store.register_columns.load_cells_of_columns([each.id for each in columns])
+    own_columns = _list_columns_with_years(columns, cells, context.local_now.year)
     rows = []
     for organisation, people in _list_participants(context):
         values = {**vars(organisation.details), "status": organisation.status}
         if people:
             values.update(vars(people[0]))
-        rows.append(_to_cells(COLUMNS, values, translate))
+        own_cells = []
+        for column, year in own_columns:
+            cell = cells.get(CellKey(column.id, organisation.id, year))
+            own_cells.append(_to_own_cell(cell, translate))
+        rows.append((*_to_cells(COLUMNS, values, translate), *own_cells))
         identity = {key: values[key] for key in IDENTITY_COLUMNS}
         for listing in people[1:]:
-            rows.append(_to_cells(COLUMNS, identity | vars(listing), translate))
+            person_cells = _to_cells(COLUMNS, identity | vars(listing), translate)
+            rows.append((*person_cells, *[None] * len(own_columns)))
 
     choices = {}
-    for column, labels in CHOICES.items():
-        choices[COLUMNS.index(column)] = tuple(translate(Text(label)) for label in labels.values())
+    for key, labels in CHOICES.items():
+        choices[COLUMNS.index(key)] = tuple(translate(Text(label)) for label in labels.values())
     title = translate(Text("table-participants"))
     choices_title = translate(Text("sheet-values"))
     header = _to_headings(COLUMNS, translate)
-    return Sheet(title, header, tuple(rows), context.local_now, choices, choices_title)
+    finder = ColumnFinder(columns)
+    mark = translate(Text("sheet-own-column"))
+    number_columns = set()
+    for column, year in own_columns:
+        if column.kind is ColumnKind.NUMBER:
+            number_columns.add(len(header))
+        header += (finder.to_heading(column, year, mark),)
+    return Sheet(
+        title,
+        header,
+        tuple(rows),
+        context.local_now,
+        choices,
+        choices_title,
+        number_columns=frozenset(number_columns),
+    )
+
+
+def _list_columns_with_years(
+    columns: Sequence[RegisterColumn], cells: Mapping[CellKey, Cell], this_year: int
+) -> list[tuple[RegisterColumn, int]]:
+    """Return each column with every year that has a value. An empty one has this year."""
+    years = defaultdict(set)
+    for key, cell in cells.items():
+        if cell.value is not None:
+            years[key.column_id].add(key.year)
+    listed = []
+    for column in columns:
+        if column.is_yearly:
+            listed += [(column, year) for year in sorted(years[column.id] or {this_year})]
+        else:
+            listed.append((column, NO_YEAR))
+    return listed
+
+
+def _to_own_cell(cell: Cell | None, translate: Translate) -> str | Decimal | None:
+    if cell is None:
+        return None
+    if isinstance(cell.value, bool):
+        return translate(value_text(cell.value))
+    return cell.value
 
 
 def organisation_tasks_table(context: Context, language: Language) -> Sheet:

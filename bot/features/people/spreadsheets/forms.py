@@ -10,6 +10,7 @@ from dataclasses import replace
 from bot.features.people.spreadsheets.models import (
     COLUMNS,
     HEADING_TEXT_KEYS,
+    OWN_COLUMN,
     Import,
     Layout,
     ParsedList,
@@ -32,7 +33,7 @@ _COLUMN = "import_column"
 _MEANING = "import_meaning"
 _EXCLUDED = "import_excluded"
 
-_MEANINGS = ("", *COLUMNS)
+_MEANINGS = ("", *COLUMNS, OWN_COLUMN)
 """The column keys by their number in the picker; "" leaves the column out."""
 _ROW_RANGE = re.compile(r"([0-9]{1,7})(?: ?[-–—] ?([0-9]{1,7}))?")
 
@@ -96,7 +97,10 @@ def _list_columns(parsed: ParsedList, _translate: Callable[[str], str]) -> dict[
 
 @_options
 def _list_meanings(_parsed: ParsedList, translate: Callable[[str], str]) -> dict[int, str]:
-    options = {0: translate("import-leave-out")}
+    options = {
+        0: translate("import-leave-out"),
+        _MEANINGS.index(OWN_COLUMN): translate("import-own-column"),
+    }
     for number, column in enumerate(COLUMNS, start=1):
         options[number] = translate(HEADING_TEXT_KEYS[column])
     return options
@@ -146,4 +150,4 @@ def apply_layout_answers(pending: Import, parsed: ParsedList, answers: Answers) 
     if answers.get(_COLUMN):
         columns.append((int(answers[_COLUMN]), _MEANINGS[int(answers[_MEANING])]))
     excluded = [int(number) for number in re.findall("[0-9]+", answers[_EXCLUDED])]
-    return Layout(sheet, int(answers[_HEADER]), columns, excluded)
+    return Layout(sheet, int(answers[_HEADER]), columns, excluded, pending.layout.column_answers)

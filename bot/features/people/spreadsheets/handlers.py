@@ -129,10 +129,29 @@ def answer_about_organisation(
     return replace(services.show(request, pending), edit_in_place=True)
 
 
+@routes.button(callbacks.AnswerAboutColumn, refresh=show_import)
+def answer_about_column(request: Request, import_id: int, digest: int, number: int) -> Screen:
+    pending = _load(request, import_id)
+    answers = dict(pending.layout.column_answers)
+    plan = services.make_plan(request, pending).columns
+    digests = {offer.digest for offer in plan.offers}
+    digests |= {question.digest for question in plan.questions}
+    if digest in digests:
+        answers[str(digest)] = number
+    pending = replace(pending, layout=replace(pending.layout, column_answers=answers))
+    request.store.imports.save(pending)
+    return replace(services.show(request, pending), edit_in_place=True)
+
+
 @routes.button(callbacks.ConfirmImport, refresh=show_import)
 def confirm_import(request: Request, import_id: int, fingerprint: int) -> Screen:
-    """Import what the preview showed; if that is no longer what would happen, show it again."""
+    """Import what the preview showed; if that is no longer what would happen, show it again.
+
+    The preview offers the plan with and without its new columns, and the fingerprint says which.
+    """
     plan = services.make_plan(request, _load(request, import_id))
+    if plan.fingerprint != fingerprint:
+        plan = plan.without_new_columns()
     if plan.fingerprint != fingerprint:
         raise Refusal("import-changed")
     task_count = services.apply_plan(request, plan)

@@ -37,6 +37,7 @@ from bot.lib.vocabulary.spreadsheets import (
     OTHER_THINGS_IN_HEADINGS,
     PARTICIPANT_IN_HEADINGS,
     RUSSIAN_NO,
+    WORDS_AFTER_YEAR,
     YES_OR_NO,
 )
 
@@ -60,6 +61,7 @@ _LINK = re.compile(
 )
 _YES_OR_NO = re.compile(YES_OR_NO, re.IGNORECASE)
 _DATE = re.compile(r"\d\d?[./]\d\d?[./]\d{2,4}|\d{4}-\d\d-\d\d")
+_YEAR = re.compile(rf"(?:19|20)\d\d(?: ?(?:{WORDS_AFTER_YEAR})\.?)?")
 _SHAPES = {
     "inn": re.compile(r"(?<!\d)\d{9,12}(?!\d)|\dE\+"),
     "ogrn": re.compile(r"\d{12}|\dE\+"),
@@ -132,10 +134,12 @@ def has_known_headings(row: Sequence[str]) -> bool:
     if any(_EMAIL.search(cell[:_SAMPLE_CHARS]) or is_valid_inn(cell) for cell in row):
         return False
     cells = [cell for cell in row if not normalise_heading(cell).endswith(JOB_TITLE_HEADINGS)]
-    for cell in cells:
-        if any(not match.is_inexact for match in _list_matches(cell)):
-            return True
-    return _count_known(cells) > 1
+    return any(map(is_built_in_heading, cells)) or _count_known(cells) > 1
+
+
+def is_built_in_heading(cell: str) -> bool:
+    """Return whether a heading is exactly one of the known ones, in any language."""
+    return any(not match.is_inexact for match in _list_matches(cell))
 
 
 def is_column_of_people(heading: str, cells: Sequence[str]) -> bool:
@@ -155,7 +159,8 @@ def _header_at(rows: Sequence[Row], number: int) -> Header:
     is_subdivided = any(below and not above for above, below in pairs)
     has_name_below = any(below and _best_key(above) in NAME_COLUMNS for above, below in pairs)
     is_data = any(map(_looks_like_data, lower)) or (has_name_below and _count_known(lower) <= 1)
-    if is_data or not is_subdivided or not has_known_headings(lower):
+    has_only_years = all(_YEAR.fullmatch(cell.strip()) for cell in lower if cell)
+    if is_data or not is_subdivided or not (has_only_years or has_known_headings(lower)):
         return Header((number,), upper, upper)
 
     titles = []

@@ -31,6 +31,9 @@ PERSON_COLUMNS = ("name", "position", "phone", "email", "role")
 COLUMNS = (*ORGANISATION_COLUMNS, "status", *PERSON_COLUMNS)
 """The keys of all supported columns, in the order of the export."""
 
+OWN_COLUMN = "own"
+"""In a `Layout`, in place of a key: the column is none of COLUMNS, but one of staff's own."""
+
 HEADING_TEXT_KEYS = {
     "short_name": "sheet-heading-short_name",
     "full_name": "sheet-heading-full_name",
@@ -85,11 +88,15 @@ class NoteKind(StrEnum):
     """A further address or telephone in a cell. A listing has one of each."""
     SEVERAL_PEOPLE = "several-people"
     """A cell names several people, so nobody can say whose the row's contact details are."""
+    VALUE = "value"
+    """A cell of one of staff's own columns."""
 
     # A whole part of the file is left out. Such a note has no row.
     OTHER_SHEET = "other-sheet"
     OTHER_PEOPLE = "other-people"
     """A second column of people, such as the directors beside the contact persons."""
+    OTHER_COLUMN = "other-column"
+    """A column in another unit or without a year, about which staff gave no answer."""
 
     POSSIBLE_DUPLICATE = "possible-duplicate"
     """Only in a task: nobody said whether the row is the organisation that it resembles."""
@@ -143,6 +150,37 @@ class Note:
         return cls(NoteKind(fields["key"]), fields["column"], fields["values"])
 
 
+class CellType(StrEnum):
+    TEXT = "text"
+    NUMBER = "number"
+    """A real number of a workbook, written with a full stop and perhaps a percent sign."""
+    NUMBER_WITHOUT_FORMAT = "number_without_format"
+    """The same from an XLS file, where 0.15 may be shown as 15%."""
+    SHIFTED = "shifted"
+    """Its row has more cells than the header, as when a decimal comma has split a number."""
+
+
+@dataclass(frozen=True)
+class OtherCell:
+    """A filled cell of an `OtherColumn`."""
+
+    column: int
+    """The number of that column."""
+    text: str
+    type: CellType = CellType.TEXT
+
+
+@dataclass(frozen=True)
+class OtherColumn:
+    """A column of the list that is none of COLUMNS, and may be kept as one of staff's own."""
+
+    number: int
+    """Its position, counted from 1."""
+    title: str
+    has_people: bool = False
+    """Whether it is a second column of people's names."""
+
+
 @dataclass(frozen=True)
 class Entry:
     """One row of a list: an organisation and at most one person."""
@@ -159,12 +197,16 @@ class Entry:
     """Whether the row names only a person, and has its organisation from the row above."""
     is_numbered: bool = False
     """Whether the row has its own number in the list, which a subheading seldom has."""
+    other_cells: Sequence[OtherCell] = field(default_factory=list)
 
     @classmethod
     def from_fields(cls, fields: dict[str, Any]) -> Entry:
         """Restore an entry from its fields, decoded from JSON."""
         notes = [Note.from_fields(note) for note in fields["notes"]]
-        return cls(**fields | {"notes": notes})
+        other_cells = []
+        for cell in fields.get("other_cells", ()):
+            other_cells.append(OtherCell(cell["column"], cell["text"], CellType(cell["type"])))
+        return cls(**fields | {"notes": notes, "other_cells": other_cells})
 
 
 @dataclass(frozen=True)
@@ -176,8 +218,10 @@ class Layout:
     header_row: int | None = None
     """The number of the row with the headings; 0 if there are none."""
     columns: Sequence[tuple[int, str]] = ()
-    """The user's corrections, oldest first: (column number, key or "" to leave it out)."""
+    """The user's corrections, oldest first: (column number, key, OWN_COLUMN or "" for none)."""
     excluded_rows: Sequence[int] = ()
+    column_answers: Mapping[str, int] = field(default_factory=dict)
+    """The answers about the other columns, by the digest of the offer or the question."""
 
     def override(self, guessed: Mapping[int, str]) -> dict[int, str]:
         """Apply the corrections to keys by column number. A key leaves its former columns."""
@@ -185,7 +229,7 @@ class Layout:
         for number, key in self.columns:
             keys.pop(number, None)
             keys = {other: old_key for other, old_key in keys.items() if old_key != key}
-            if key:
+            if key in COLUMNS:
                 keys[number] = key
         return keys
 
@@ -220,6 +264,7 @@ class ParsedList:
     """The number and start of each row that is no organisation, such as a title or a total."""
     left_out: Sequence[Note] = ()
     """The other sheets with participants, and the other columns with people."""
+    other_columns: Sequence[OtherColumn] = ()
 
     def to_json(self) -> str:
         return json.dumps(asdict(self), ensure_ascii=False)
@@ -230,6 +275,8 @@ class ParsedList:
         fields["columns"] = [Column(**column) for column in fields["columns"]]
         fields["entries"] = [Entry.from_fields(entry) for entry in fields["entries"]]
         fields["left_out"] = [Note.from_fields(note) for note in fields.get("left_out", ())]
+        other_columns = fields.get("other_columns", ())
+        fields["other_columns"] = [OtherColumn(**column) for column in other_columns]
         return cls(**fields)
 
 
@@ -273,7 +320,8 @@ class ImportTask:
     def identity(self) -> tuple[object, ...]:
         """What stays the same when the list is imported again, perhaps in another order."""
         cell = self.note.values.get("cell")
-        return self.organisation_id, self.person_id, self.other_id, self.note.column, cell
+        column = self.note.column or self.note.values.get("title")
+        return self.organisation_id, self.person_id, self.other_id, column, cell
 
 
 @dataclass(frozen=True)

@@ -7,7 +7,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import islice, zip_longest
 
-from bot.features.people.spreadsheets import pasted
+from bot.features.people.columns.models import RegisterColumn
+from bot.features.people.spreadsheets import other_columns, pasted
 from bot.features.people.spreadsheets.cells import MAX_UNREAD_CHARS, RowParser, excerpt
 from bot.features.people.spreadsheets.headers import (
     MAX_COLUMNS,
@@ -28,6 +29,7 @@ from bot.features.people.spreadsheets.models import (
     NoteKind,
     ParsedList,
 )
+from bot.features.people.spreadsheets.own_columns.headings import ColumnFinder
 from bot.lib.parsing.spreadsheet_cells import (
     is_placeholder,
     looks_like_organisation,
@@ -52,11 +54,14 @@ def parse_sheets(
     layout: Layout,
     parser: RowParser,
     known_keys: Mapping[int, str] | None = None,
+    *,
+    own_columns: Sequence[RegisterColumn] = (),
 ) -> ParsedList:
     """Parse one of `sheets` (rows by sheet name), guessing whatever `layout` leaves open.
 
     The default sheet is the first with headings for names and INNs, or else for names.
-    `known_keys` are the column keys, by number, of rows that have no header.
+    `known_keys` are the column keys, by number, of rows that have no header. `own_columns` are
+    those that staff have added to the register.
     """
     tables = dict(enumerate(sheets.values(), start=1))
     sheet = layout.sheet or max(
@@ -68,21 +73,23 @@ def parse_sheets(
     header_row = layout.header_row
     if header_row is None and known_keys:
         header_row = 0
-    header = find_header(rows, header_row)
-    keys = layout.override(known_keys or match_columns(rows, header, parser))
+    finder = ColumnFinder(own_columns)
+    if header_row is None:
+        header = other_columns.find_header_with_own(rows, finder)
+    else:
+        header = find_header(rows, header_row)
+    own_numbers = other_columns.find_own_numbers(header, layout, finder)
+    other_rows, other_header = other_columns.hide_columns(rows, header, own_numbers)
+    keys = layout.override(known_keys or match_columns(other_rows, other_header, parser))
 
-    body: list[Row] = []
-    skipped: list[Row] = []
-    for number, cells in rows:
-        is_wanted = number > max(header.rows, default=0) and number not in layout.excluded_rows
-        if is_wanted and _is_organisation_row(cells, keys, header):
-            body.append((number, cells))
-        elif number not in header.rows:
-            skipped.append((number, cells))
+    body, skipped = _split_rows(rows, header, keys, layout)
+    others = other_columns.list_other_columns(header, body, keys, layout, own_numbers)
+    # Values for participants that the register has need only their numbers.
+    is_keyed_by_number = bool(others) and not {"inn", "ogrn"}.isdisjoint(keys.values())
 
     fault = ""
     entries = []
-    if NAME_COLUMNS.isdisjoint(keys.values()):
+    if NAME_COLUMNS.isdisjoint(keys.values()) and not is_keyed_by_number:
         fault = Fault.NO_NAMES
     elif len(rows) > MAX_ROWS:
         fault = UnreadableReason.TOO_LARGE
@@ -90,7 +97,9 @@ def parse_sheets(
     elif not body:
         fault = Fault.EMPTY
     else:
-        entries = list(_parse_rows(keys, body, parser))
+        for entry, (_, cells) in zip(_parse_rows(keys, body, parser), body, strict=True):
+            other_cells = other_columns.list_other_cells(cells, others, header)
+            entries.append(replace(entry, other_cells=other_cells))
         if known_keys and pasted.REST_COLUMN not in dict(layout.columns):
             entries = list(map(_with_unrecognised_text, entries, body))
     return ParsedList(
@@ -104,9 +113,25 @@ def parse_sheets(
         skipped=_summarise(skipped),
         left_out=[
             *_note_other_sheets(sheets, sheet, parser),
-            *_note_other_people(header, {*keys, *dict(layout.columns)}, body),
+            *_note_other_people(header, {*keys, *dict(layout.columns), *own_numbers}, body),
         ],
+        other_columns=others,
     )
+
+
+def _split_rows(
+    rows: Sequence[Row], header: Header, keys: Mapping[int, str], layout: Layout
+) -> tuple[list[Row], list[Row]]:
+    """Return the rows of organisations, and the others apart from the header."""
+    body: list[Row] = []
+    skipped: list[Row] = []
+    for number, cells in rows:
+        is_wanted = number > max(header.rows, default=0) and number not in layout.excluded_rows
+        if is_wanted and _is_organisation_row(cells, keys, header):
+            body.append((number, cells))
+        elif number not in header.rows:
+            skipped.append((number, cells))
+    return body, skipped
 
 
 def _note_other_sheets(
@@ -134,11 +159,16 @@ def _note_other_people(header: Header, settled: set[int], body: Sequence[Row]) -
             yield Note(NoteKind.OTHER_PEOPLE, values={"cell": excerpt(header.titles[index])})
 
 
-def parse_pasted(messages: Sequence[str], layout: Layout, parser: RowParser) -> ParsedList:
+def parse_pasted(
+    messages: Sequence[str],
+    layout: Layout,
+    parser: RowParser,
+    own_columns: Sequence[RegisterColumn] = (),
+) -> ParsedList:
     """Parse a list that was pasted in one or more messages: copied cells, or plain lines."""
     text = pasted.join_messages(messages)
     if rows := pasted.split_table(text):
-        return parse_sheets({"": rows}, layout, parser)
+        return parse_sheets({"": rows}, layout, parser, own_columns=own_columns)
     rows = pasted.split_lines(text)
     sheets = {"": rows} if rows else {}
     parsed = parse_sheets(sheets, layout, parser, pasted.LINE_KEYS)
@@ -180,7 +210,8 @@ def _is_organisation_row(cells: Sequence[str], keys: Mapping[int, str], header: 
     if all(re.fullmatch(r"\d{1,2}", cell) for cell in filled) or cells == header.titles:
         return False
     values = _extract_values(keys, cells)
-    if _TOTAL_LABEL.match(normalise_heading(filled[0])):
+    labels = (filled[0], values.get("short_name") or values.get("full_name", ""))
+    if any(_TOTAL_LABEL.match(normalise_heading(label)) for label in labels):
         return is_valid_inn(values.get("inn", ""))
     return bool(values or not keys)
 

@@ -1,7 +1,7 @@
 """Compares a parsed list with the participants, and plans what importing it adds.
 
-An import only adds and completes. It never overwrites a value, and never brings back a former
-participant or somebody whose listing was ended.
+An import only adds and completes cards. It never overwrites a value on one, and never brings back a
+former participant or somebody whose listing was ended. For staff's own columns, see `own_columns`.
 """
 
 from __future__ import annotations
@@ -36,6 +36,7 @@ from bot.features.people.spreadsheets.models import (
     Note,
     NoteKind,
 )
+from bot.features.people.spreadsheets.own_columns.models import ColumnsPlan
 from bot.lib.parsing.text_folding import fold_words
 
 _LISTED_FIELDS = ("name", "position", "phone", "email")
@@ -144,7 +145,7 @@ class AddressQuestion:
     @property
     def digest(self) -> int:
         """A short number that stands for the address in a button."""
-        return _digest(self.address)
+        return to_digest(self.address)
 
 
 @dataclass(frozen=True)
@@ -203,6 +204,7 @@ class Plan:
     doubtful_rows: Sequence[DoubtfulRow] = ()
     left_out: Sequence[Note] = ()
     """The sheets and columns that are not read, although they have participants or people."""
+    columns: ColumnsPlan = field(default_factory=ColumnsPlan)
 
     @property
     def unread_rows(self) -> list[tuple[int, Note]]:
@@ -212,7 +214,17 @@ class Plan:
     def unread_count(self) -> int:
         """How many values, and whole rows, columns and sheets, could not be read."""
         value_count = sum(len(plan.unread) for plan in self.organisations)
+        value_count += len(self.columns.unread)
         return value_count + len(self.unread_rows) + len(self.left_out)
+
+    @property
+    def has_effect(self) -> bool:
+        """Whether importing the list would store anything, if only a task."""
+        has_values = bool(self.columns.changes or self.columns.new_columns)
+        return bool(self.new or self.completed or self.unread_count or has_values)
+
+    def without_new_columns(self) -> Plan:
+        return replace(self, columns=self.columns.without_new_columns())
 
     @property
     def new(self) -> list[OrganisationPlan]:
@@ -227,6 +239,12 @@ class Plan:
         return [plan for plan in self.organisations if plan.stored and not plan.is_completed]
 
     @property
+    def unchanged_count(self) -> int:
+        """How many of the `unchanged` cards get no value in staff's own columns either."""
+        changed_ids = {change.key.organisation_id for change in self.columns.changes}
+        return sum(plan.organisation.id not in changed_ids for plan in self.unchanged)
+
+    @property
     def new_people_count(self) -> int:
         count = 0
         for plan in self.organisations:
@@ -236,18 +254,40 @@ class Plan:
     @property
     def fingerprint(self) -> int:
         """A number by which the button that imports the list detects an outdated preview."""
-        changes = []
+        changes: list[object] = []
         for plan in (*self.new, *self.completed):
             stored_id = plan.stored.id if plan.stored else None
             people = [
                 (person.details, person.role, person.is_shared_mailbox) for person in plan.people
             ]
             changes.append((stored_id, plan.organisation.details, plan.organisation.status, people))
-        return _digest(repr(changes))
+        for column in self.columns.new_columns:
+            changes.append((column.name, column.kind, column.unit, column.is_yearly))
+        for change in self.columns.changes:
+            changes.append((*change.key, change.old, change.new))
+        return to_digest(repr(changes))
 
 
-def _digest(text: str) -> int:
+def to_digest(text: str) -> int:
+    """Return a number that stands for a text, and is short enough for a button."""
     return int.from_bytes(blake2b(text.encode(), digest_size=5).digest())
+
+
+def name_by_numbers(entries: Sequence[Entry], known: Sequence[Organisation]) -> list[Entry]:
+    """Give each row that has an INN or OGRN but no name that of the organisation with it."""
+    by_number = {}
+    for organisation in sorted(known, key=lambda organisation: organisation.is_participant):
+        for number in (organisation.details.inn, organisation.details.ogrn):
+            if number:
+                by_number[number] = organisation
+    named = []
+    for entry in entries:
+        owner = by_number.get(entry.values.get("inn") or entry.values.get("ogrn", ""))
+        if owner and "short_name" not in entry.values:
+            named.append(replace(entry, values={**entry.values, "short_name": owner.name}))
+        else:
+            named.append(entry)
+    return named
 
 
 def plan_import(
@@ -341,7 +381,7 @@ class _Grouping:
 
     def _ask_if_participant(self, row: int, name: str) -> bool:
         """Add the question about a doubtful row, and return the answer in force."""
-        digest = _digest(f"participant {name}")
+        digest = to_digest(f"participant {name}")
         is_participant = self._answers.get(str(digest), False)
         self.doubtful_rows.append(DoubtfulRow(row, name, digest, is_participant))
         return is_participant
@@ -404,7 +444,7 @@ class _Grouping:
                     match = other
                     is_apart = False
                     break
-        digest = _digest(f"{key} {match.organisation.name}")
+        digest = to_digest(f"{key} {match.organisation.name}")
         answer = self._answers.get(str(digest))
         question = SamenessQuestion(entry.row, details.short_name, match, digest, answer, is_apart)
         self.questions.setdefault(key, question)

@@ -10,7 +10,7 @@ from bot.features.people.listings.rules import is_same_name
 from bot.features.people.models import Listing
 from bot.features.people.organisations import services as organisations
 from bot.features.people.spreadsheets import rules, tasks, views
-from bot.features.people.spreadsheets.cells import RowParser, list_choice_spellings
+from bot.features.people.spreadsheets.cells import RowParser, excerpt, list_choice_spellings
 from bot.features.people.spreadsheets.models import (
     PERSON_COLUMNS,
     Entry,
@@ -21,6 +21,7 @@ from bot.features.people.spreadsheets.models import (
     NoteKind,
     ParsedList,
 )
+from bot.features.people.spreadsheets.own_columns import services as own_columns
 from bot.features.people.spreadsheets.parser import parse_pasted
 from bot.features.people.spreadsheets.rules import Holder, OrganisationPlan, PersonPlan, Plan
 from bot.framework.messages import MessageKind
@@ -38,7 +39,15 @@ def _current_preview(context: Context, _person_id: int, subject: Subject) -> boo
     return show(context, pending)
 
 
-LIST_READ = MessageKind("list read", before_send=_current_preview)
+def _emailed_preview(context: Context, person_id: int, subject: Subject) -> bool | Screen:
+    """Only point to a preview that has staff's own columns: no email contains their values."""
+    pending = context.store.imports.get(subject.id)
+    if pending.parsed and any(entry.other_cells for entry in pending.parsed.entries):
+        return views.read_screen(pending)
+    return _current_preview(context, person_id, subject)
+
+
+LIST_READ = MessageKind("list read", before_send=_current_preview, before_email=_emailed_preview)
 
 
 def read_again(request: Request, pending: Import) -> Screen:
@@ -47,7 +56,8 @@ def read_again(request: Request, pending: Import) -> Screen:
     if not pending.file:
         region = request.store.cluster_settings.get().country
         parser = RowParser(list_choice_spellings(request.app.renderer.translator), region)
-        parsed = parse_pasted(pending.messages, pending.layout, parser)
+        columns = request.store.register_columns.list_all()
+        parsed = parse_pasted(pending.messages, pending.layout, parser, columns)
     pending = replace(pending, parsed=parsed, revision=pending.revision + 1)
     request.store.imports.save(pending)
     return show(request, pending)
@@ -86,6 +96,8 @@ def make_plan(context: Context, pending: Import) -> Plan:
         _find_holders(context, entries),
         store.organisations.list_former_names(),
     )
+    if pending.parsed and pending.parsed.other_columns:
+        entries = rules.name_by_numbers(entries, register.organisations)
     plan = rules.plan_import(
         entries, register, pending.shared_mailboxes, pending.same_organisations
     )
@@ -94,7 +106,11 @@ def make_plan(context: Context, pending: Import) -> Plan:
     notes = pending.parsed.left_out if pending.parsed else ()
     # A sheet whose last participant is known has been imported already.
     left_out = [note for note in notes if note.values.get("short_name") not in names]
-    return replace(plan, left_out=left_out)
+    columns = own_columns.make_plan(context, pending, plan.organisations, register.organisations)
+    for title in columns.imported_titles:
+        kept_people = Note(NoteKind.OTHER_PEOPLE, values={"cell": excerpt(title)})
+        left_out = [note for note in left_out if note != kept_people]
+    return replace(plan, left_out=left_out, columns=columns)
 
 
 def _spell_mailboxes_alike(context: Context, entries: Sequence[Entry]) -> list[Entry]:
@@ -138,7 +154,7 @@ def _find_holders(context: Context, entries: Sequence[Entry]) -> dict[str, Holde
 
 
 def apply_plan(request: Request, plan: Plan) -> int:
-    """Add and complete organisations and people, and return how many tasks staff are left with.
+    """Store organisations, people and values, and return how many tasks staff are left with.
 
     Only somebody who loses an address is told.
     """
@@ -165,6 +181,7 @@ def apply_plan(request: Request, plan: Plan) -> int:
     listed = request.store.listings.list_by_organisation()
     for planned in plan.organisations:
         left_to_do += _list_tasks(planned, real_ids, listed)
+    left_to_do += own_columns.apply_plan(request, plan.columns, real_ids)
     return tasks.add_tasks(request, left_to_do)
 
 

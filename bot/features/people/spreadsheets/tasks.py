@@ -9,6 +9,7 @@ from bot.features.people.listings.rules import find_listing
 from bot.features.people.models import Listing, Organisation
 from bot.features.people.spreadsheets import rules, views
 from bot.features.people.spreadsheets.models import ImportTask
+from bot.features.people.spreadsheets.own_columns.services import drop_mended_tasks
 from bot.framework.feature import Task
 from bot.framework.request import Context, Request
 from bot.framework.screen import Button, Icon, Text
@@ -21,7 +22,7 @@ def list_open(context: Context) -> list[ImportTask]:
         return []
     organisations = {each.id: each for each in context.store.organisations.list_all()}
     listings = context.store.listings.list_by_organisation()
-    return rules.filter_open_tasks(stored, organisations, listings)
+    return drop_mended_tasks(context, rules.filter_open_tasks(stored, organisations, listings))
 
 
 def add_tasks(context: Context, tasks: Sequence[ImportTask]) -> int:
@@ -48,7 +49,9 @@ def list_tasks(request: Request) -> list[Task]:
         return []
     organisations = {each.id: each for each in request.store.organisations.list_all()}
     listings = request.store.listings.list_by_organisation()
-    open_tasks = rules.filter_open_tasks(stored, organisations, listings)
+    open_tasks = drop_mended_tasks(
+        request, rules.filter_open_tasks(stored, organisations, listings)
+    )
     return [_to_task(task, organisations, listings) for task in open_tasks]
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import partial
 from typing import TypeVar
 
@@ -18,6 +18,8 @@ from bot.features.people.spreadsheets.models import (
     NoteKind,
     ParsedList,
 )
+from bot.features.people.spreadsheets.own_columns import views as column_views
+from bot.features.people.spreadsheets.own_columns.models import UnreadValue
 from bot.features.people.spreadsheets.rules import (
     AddressQuestion,
     DoubtfulRow,
@@ -72,6 +74,8 @@ _NOTE_TEXT_KEYS = {
     NoteKind.NOT_UNDERSTOOD: "import-note-not-understood",
     NoteKind.SURPLUS: "import-note-surplus",
     NoteKind.SEVERAL_PEOPLE: "import-note-several-people",
+    NoteKind.VALUE: "import-note-value",
+    NoteKind.OTHER_COLUMN: "import-note-other-column",
     NoteKind.OTHER_SHEET: "import-note-other-sheet",
     NoteKind.OTHER_PEOPLE: "import-note-other-people",
     NoteKind.DOUBTFUL: "import-note-doubtful",
@@ -115,6 +119,15 @@ def reading_screen(pending: Import) -> Screen:
     )
 
 
+def read_screen(pending: Import) -> Screen:
+    """Say that the list has been read, without quoting it."""
+    return screen(
+        Heading(Text("import-preview"), summary=Text("import-what-follows")),
+        buttons=[Button(Text("import-show"), callbacks.ShowImport(pending.id)).as_primary()],
+        source=callbacks.ShowImport(pending.id),
+    )
+
+
 def unreadable_screen(pending: Import, parsed: ParsedList) -> Screen:
     buttons = [import_button().as_primary()]
     if parsed.sheet:
@@ -141,26 +154,34 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
     unchanged_with_notes = [planned for planned in plan.unchanged if planned.notes]
     new_with_notes_first = sorted(plan.new, key=lambda planned: not planned.notes)
 
-    buttons = []
+    names = {planned.organisation.id: planned.organisation.name for planned in plan.organisations}
+
+    buttons: list[Button | None] = []
     summary = Text("import-nothing-new")
-    if plan.new or plan.completed or plan.unread_count:
+    if plan.has_effect or plan.columns.unanswered:
         summary = Text("import-what-follows")
+    if plan.has_effect:
         confirm = callbacks.ConfirmImport(pending.id, plan.fingerprint)
         buttons.append(Button(Text("import-confirm"), confirm).as_primary())
-    buttons += [_layout_button(pending), _discard_button(pending)]
+    import_without = _import_without_columns_button(pending, plan)
+    buttons += [_layout_button(pending), import_without, _discard_button(pending)]
 
     figures = [
         _new_organisations_figure(plan),
         Figure(Text("import-count-people"), plan.new_people_count),
         Figure(Text("import-count-to-complete"), len(plan.completed)),
-        Figure(Text("import-count-unchanged"), len(plan.unchanged)),
+        *column_views.list_figures(plan.columns),
+        Figure(Text("import-count-unchanged"), plan.unchanged_count),
         Figure(Text("import-count-skipped"), len(skipped)),
     ]
     blocks: list[Block] = [Heading(Text("import-preview"), summary=summary), _drop_zeros(figures)]
     if warnings := _list_warnings(plan):
         blocks.append(Callout("warning", Text("import-warnings"), text=lines(*warnings)))
+    if callout := column_views.new_columns_callout(plan.columns, import_without):
+        blocks.append(callout)
     if pending.file or parsed.header_row:
-        blocks.append(Aside(Heading(Text("import-layout")), _describe_layout(parsed)))
+        layout = _describe_layout(parsed, plan.columns.offered_numbers)
+        blocks.append(Aside(Heading(Text("import-layout")), layout))
     blocks += [
         _questions_table(
             plan.doubtful_rows, partial(_doubtful_row, pending), Text("import-doubtful")
@@ -169,6 +190,8 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
             plan.sameness_questions, partial(_sameness_row, pending), Text("import-likely")
         ),
         Table(plan.questions, partial(_question_row, pending), caption=Text("import-shared")),
+        *column_views.list_tables(pending.id, plan.columns, names),
+        Table(plan.columns.unread, partial(_unread_row, names), caption=Text("import-not-read")),
         Table(skipped_unasked, lambda pair: Row(note_text(*pair)), caption=Text("import-skipped")),
         Table(unchanged_with_notes, _organisation_row, caption=Text("import-unchanged")),
         Table(plan.completed, _organisation_row, caption=Text("import-completed")),
@@ -182,6 +205,18 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
     )
 
 
+def _import_without_columns_button(pending: Import, plan: Plan) -> Button | None:
+    shorter_plan = plan.without_new_columns()
+    if not (plan.columns.new_columns and shorter_plan.has_effect):
+        return None
+    confirm = callbacks.ConfirmImport(pending.id, shorter_plan.fingerprint)
+    return Button(Text("import-confirm-without-columns"), confirm)
+
+
+def _unread_row(names: Mapping[int, str], unread: UnreadValue) -> Row:
+    return Row(names[unread.key.organisation_id], [note_text(unread.row, unread.note)])
+
+
 def result_screen(plan: Plan, unwelcomed_count: int, task_count: int) -> Screen:
     not_joined = Button(Text("not-joined"), callbacks.ShowNotJoined())
     if unwelcomed_count:
@@ -193,6 +228,8 @@ def result_screen(plan: Plan, unwelcomed_count: int, task_count: int) -> Screen:
         _new_organisations_figure(plan),
         Figure(Text("import-count-people"), plan.new_people_count),
         Figure(Text("import-count-completed"), len(plan.completed)),
+        Figure(Text("import-count-columns"), len(plan.columns.new_columns)),
+        Figure(Text("import-count-saved-values"), len(plan.columns.changes)),
     ]
     blocks: list[Block] = [Heading(Text("import-done")), _drop_zeros(figures)]
     if task_count:
@@ -217,6 +254,8 @@ def _list_warnings(plan: Plan) -> list[Text]:
     if plan.unread_count:
         warnings.append(Text.of("import-unread", count=plan.unread_count))
     warnings += [note_text(0, note) for note in plan.left_out[:_MAX_LISTED]]
+    if plan.columns.unanswered:
+        warnings.append(Text.of("import-column-questions", count=len(plan.columns.unanswered)))
     if plan.sameness_questions:
         warnings.append(Text.of("import-likely-count", count=len(plan.sameness_questions)))
     if doubtful_count := sum(not row.is_participant for row in plan.doubtful_rows):
@@ -224,13 +263,17 @@ def _list_warnings(plan: Plan) -> list[Text]:
     return warnings
 
 
-def _describe_layout(parsed: ParsedList) -> Facts:
+def _describe_layout(parsed: ParsedList, offered_numbers: Collection[int] = ()) -> Facts:
+    """List the built-in columns, and the others unless they are among `offered_numbers`."""
     used = tuple(
         Text.of("import-column", title=column.title, meaning=heading(column.key))
         for column in parsed.columns
         if column.key
     )
-    unused = [column.title for column in parsed.columns if not column.key]
+    unused = []
+    for column in parsed.columns:
+        if not column.key and column.number not in offered_numbers:
+            unused.append(column.title)
     facts: dict[str, Value] = {}
     if parsed.sheet and len(parsed.sheet_names) > 1:
         facts["import-sheet"] = parsed.sheet_names[parsed.sheet - 1]

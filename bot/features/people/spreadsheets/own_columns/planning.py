@@ -1,0 +1,167 @@
+"""Compares the cells of a sheet's other columns with the values that the register has."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from decimal import Decimal
+
+from bot.features.people.columns.models import Cell, CellKey, CellValue, RegisterColumn
+from bot.features.people.models import Organisation
+from bot.features.people.spreadsheets.cells import MAX_UNREAD_CHARS, excerpt
+from bot.features.people.spreadsheets.models import Note, NoteKind, OtherCell
+from bot.features.people.spreadsheets.own_columns import cells
+from bot.features.people.spreadsheets.own_columns.cells import UnreadableCellError
+from bot.features.people.spreadsheets.own_columns.models import (
+    Answer,
+    ColumnsPlan,
+    Offer,
+    ReadingQuestion,
+    Source,
+    UnreadValue,
+    ValueChange,
+)
+from bot.features.people.spreadsheets.rules import OrganisationPlan, to_digest
+from bot.lib.parsing.quantities import find_conversion_factor
+
+_POSITION_OF_READING: dict[int | None, int] = {Answer.FIRST_READING: 0, Answer.SECOND_READING: 1}
+
+
+@dataclass(frozen=True)
+class _Found:
+    """A cell of the sheet, with where it stands and what it is read for."""
+
+    row: int
+    cell: OtherCell
+    source: Source
+    offer: Offer
+    column: RegisterColumn
+
+
+def plan_values(
+    offers: Sequence[Offer],
+    organisations: Sequence[OrganisationPlan],
+    participants: Sequence[Organisation],
+    stored: Mapping[CellKey, Cell],
+    answers: Mapping[str, int],
+) -> ColumnsPlan:
+    """Return the values that an import would add or replace, and the cells that it leaves out.
+
+    Args:
+        organisations: Those of the list, with their rows.
+        participants: Those of the register.
+        stored: The cells of the register's columns that the offers fill.
+        answers: Staff's answers by the digest of a question.
+    """
+    listed_ids = {plan.organisation.id for plan in organisations}
+    unlisted_ids_by_name = defaultdict(list)
+    for participant in participants:
+        if participant.id not in listed_ids:
+            unlisted_ids_by_name[participant.name].append(participant.id)
+
+    planner = _Planner(stored, answers)
+    for plan in organisations:
+        namesake_ids = []
+        if len(plan.rows) > 1:
+            namesake_ids = unlisted_ids_by_name[plan.organisation.name]
+        for key, found in _collect_cells(plan, offers).items():
+            planner.add(key, found, namesake_ids)
+    return ColumnsPlan(offers, list(planner.questions.values()), planner.changes, planner.unread)
+
+
+def _collect_cells(plan: OrganisationPlan, offers: Sequence[Offer]) -> dict[CellKey, list[_Found]]:
+    """Return an organisation's cells by their place in the register. It may have several rows."""
+    found = defaultdict(list)
+    for entry in plan.rows:
+        by_number = {cell.column: cell for cell in entry.other_cells}
+        for offer in offers:
+            for source in offer.sources:
+                if offer.column and source.number in by_number:
+                    key = CellKey(offer.column.id, plan.organisation.id, source.year)
+                    cell = by_number[source.number]
+                    found[key].append(_Found(entry.row, cell, source, offer, offer.column))
+    return found
+
+
+class _Planner:
+    def __init__(self, stored: Mapping[CellKey, Cell], answers: Mapping[str, int]) -> None:
+        self.changes: list[ValueChange] = []
+        self.unread: list[UnreadValue] = []
+        self.questions: dict[int, ReadingQuestion] = {}
+        self._values = {key: cell.value for key, cell in stored.items()}
+        self._answers = answers
+
+    def add(self, key: CellKey, found: Sequence[_Found], namesake_ids: Sequence[int]) -> None:
+        """Plan one value from the cells that an organisation's rows have for it.
+
+        Args:
+            namesake_ids: Other participants of the same name whose rows may be among these, since
+                nothing tells them apart. Their values are not taken for this organisation's.
+        """
+        old = self._values.get(key)
+        others = [self._values.get(key._replace(organisation_id=each)) for each in namesake_ids]
+        read: dict[CellValue, _Found] = {}
+        unread_texts = set()
+        for each in found:
+            try:
+                value = self._read(each, [old, *others])
+            except UnreadableCellError as error:
+                if each.cell.text not in unread_texts:
+                    self._leave_out(key, each, each.cell.text, error.problem)
+                unread_texts.add(each.cell.text)
+                continue
+            if value is not None and value not in others:
+                read.setdefault(value, each)
+
+        if len(read) > 1:
+            differing = list(read.values())
+            texts = "; ".join(each.cell.text for each in differing)
+            self._leave_out(key, differing[-1], texts, "differs")
+            return
+        for value, each in read.items():
+            if value != old:
+                self.changes.append(ValueChange(key, old, value, each.offer.digest))
+
+    def _read(self, found: _Found, stored: Sequence[CellValue | None]) -> CellValue | None:
+        for value in stored:
+            if cells.is_stored_text(found.cell, value):
+                return value
+        column = found.column
+        factor = None
+        if found.offer.answer == Answer.CONVERT:
+            factor = find_conversion_factor(found.offer.unit, column.unit)
+            column = replace(column, unit=found.offer.unit)
+        try:
+            value = cells.read_cell(found.cell, column)
+        except UnreadableCellError as error:
+            value = self._ask(found, error)
+        if factor and isinstance(value, Decimal):
+            return cells.convert(value, factor)
+        return value
+
+    def _ask(self, found: _Found, error: UnreadableCellError) -> Decimal:
+        """Add the question about an ambiguous number, and return the reading that staff chose."""
+        if not error.readings:
+            raise error
+        digest = to_digest(f"{found.source.number} {found.source.title} {error.spelling}")
+        answer = self._answers.get(str(digest))
+        title = found.source.title
+        question = ReadingQuestion(digest, title, found.cell.text, error.readings, answer)
+        self.questions.setdefault(digest, question)
+        if answer not in _POSITION_OF_READING:
+            raise error
+        return error.readings[_POSITION_OF_READING[answer]]
+
+    def _leave_out(self, key: CellKey, found: _Found, text: str, problem: str) -> None:
+        unit = found.column.unit
+        if found.offer.answer == Answer.CONVERT:
+            unit = found.offer.unit
+        values = {
+            "title": found.source.title,
+            "cell": excerpt(text, MAX_UNREAD_CHARS),
+            "problem": problem,
+            "unit": unit or "",
+        }
+        note = Note(NoteKind.VALUE, values=values)
+        self.unread.append(UnreadValue(key, found.row, note, found.offer.digest))
