@@ -10,6 +10,7 @@ form-shown-count = Showing
 form-untick = Remove
 form-editable-later = You can change it later
 form-editable-later-hint = If you make a mistake or something changes, open the record and press “Edit”.
+form-questions-changed = The questions changed while this page was open. Check the answers and send them again.
 form-fields-filled = Some fields were filled in from your answers. Check them, then send the form.
 form-field-required = Please answer this question.
 form-unchanged = You have not changed anything.

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
@@ -28,7 +28,8 @@ from bot.channels.web.sessions import (
     read_form_field,
 )
 from bot.framework.forms.callbacks import ResumeForm
-from bot.framework.forms.engine import Draft, Widget
+from bot.framework.forms.engine import Draft, Question, Widget
+from bot.framework.forms.services import load_route
 from bot.framework.permissions import is_outsider
 from bot.framework.policies import authorise_form
 from bot.framework.request import Request
@@ -82,7 +83,7 @@ class FormPages:
     async def submit(self, request: HttpRequest, visitor: Visitor) -> Response:
         """Store the uploads and dispatch all fields as one event."""
         address = _form_address(request)
-        texts = await self._read_texts(request)
+        texts = await _read_texts(request, await self._list_questions(request, visitor))
         draft = await self.actions.find_draft(visitor, address)
         try:
             files = await self._store_uploads(request, visitor, draft) if draft else {}
@@ -130,48 +131,25 @@ class FormPages:
         draft = await self.actions.find_draft(visitor, _form_address(request))
         if draft is None:
             return await self.actions.redirect_to_reply(request, visitor, reply)
-        texts = await self._read_texts(request)
+        questions = await self._list_questions(request, visitor)
+        texts = await _read_texts(request, questions)
         is_saved = draft != before
         if is_saved:
-            texts = self._select_unsaved_texts(draft, texts)
+            texts = _select_unsaved_texts(questions, draft, texts)
         response = await self.actions.redirect_to_form(visitor, reply, draft, entered=texts)
         if not is_saved:
             response.headers["location"] += "?edit"
         return response
 
-    def _select_unsaved_texts(self, draft: Draft, texts: Mapping[str, str]) -> dict[str, str]:
-        """Return the typed texts for which the draft has no answer, by question.
-
-        The value of a suggestion's button was not typed, so it is left out.
-        """
-        unsaved = {}
-        for question in self.pages.app_context.forms[draft.form].form.questions:
-            text = texts.get(question.key)
-            if not text or question.key in draft.answers:
-                continue
-            suggested_values = [value for _, value in question.suggest(draft.answers).answers]
-            if text not in suggested_values:
-                unsaved[question.key] = text
-        return unsaved
-
-    async def _read_texts(self, request: HttpRequest) -> dict[str, str]:
-        """Take each question's first non-empty value, or all the ticked options of a picker."""
-        data = await read_form(request)
-        route = self.pages.app_context.forms.get(request.path_params["name"])
+    async def _list_questions(self, request: HttpRequest, visitor: Visitor) -> Sequence[Question]:
+        """Return the questions of the form that was posted."""
+        address = _form_address(request)
+        route = self.pages.app_context.forms.get(address.form_name)
         if route is None:
-            return {}
-        texts = {}
-        for question in route.form.questions:
-            if question.key not in data:
-                continue
-            values = [normalise_field(value) for value in data.getlist(question.key)]
-            values = [value for value in values if value]
-            if question.widget is not Widget.CHECKBOXES:
-                values = values[:1]
-            texts[question.key] = " ".join(values)
-        if sum(map(len, texts.values())) > MAX_FORM_BYTES:
-            raise HTTPException(413)
-        return texts
+            return ()
+        if route.form.build_for is None:
+            return route.form.questions
+        return await self.pages.read_as(visitor, partial(_build_questions, address=address))
 
     async def _store_uploads(
         self, request: HttpRequest, visitor: Visitor, draft: Draft
@@ -209,6 +187,50 @@ class FormPages:
         except FileNotSavedError:
             return replace(file, rejection_key="file-no-space")
         return replace(file, reference=reference)
+
+
+def _build_questions(request: Request, address: ResumeForm) -> Sequence[Question]:
+    """Return the questions of a form that is made from data; () if the user may not fill it in."""
+    try:
+        authorise_form(request, address.form_name, address.form_subject)
+        return load_route(request, Draft(address.form_name, address.form_subject)).form.questions
+    except Refusal:
+        return ()
+
+
+async def _read_texts(request: HttpRequest, questions: Sequence[Question]) -> dict[str, str]:
+    """Take each question's first non-empty value, or all the ticked options of a picker."""
+    data = await read_form(request)
+    texts = {}
+    for question in questions:
+        if question.key not in data:
+            continue
+        values = [normalise_field(value) for value in data.getlist(question.key)]
+        values = [value for value in values if value]
+        if question.widget is not Widget.CHECKBOXES:
+            values = values[:1]
+        texts[question.key] = " ".join(values)
+    if sum(map(len, texts.values())) > MAX_FORM_BYTES:
+        raise HTTPException(413)
+    return texts
+
+
+def _select_unsaved_texts(
+    questions: Sequence[Question], draft: Draft, texts: Mapping[str, str]
+) -> dict[str, str]:
+    """Return the typed texts for which the draft has no answer, by question.
+
+    The value of a suggestion's button was not typed, so it is left out.
+    """
+    unsaved = {}
+    for question in questions:
+        text = texts.get(question.key)
+        if not text or question.key in draft.answers:
+            continue
+        suggested_values = [value for _, value in question.suggest(draft.answers).answers]
+        if text not in suggested_values:
+            unsaved[question.key] = text
+    return unsaved
 
 
 def _load_uploader(request: Request) -> tuple[int, int, bool]:

@@ -66,7 +66,7 @@ class FormView:
 
 def load_form_view(request: Request, draft: Draft, entered: Mapping[str, str]) -> FormView:
     """Describe the page of an authorised draft. `entered` is input that has not been saved."""
-    route = request.app.forms[draft.form]
+    route = services.load_route(request, draft)
     subject = None
     with suppress(Refusal), suppress_write_attempt(request.store):
         subject = request.render(route.refresh(request, draft.subject), request.language)
@@ -86,7 +86,7 @@ def load_form_view(request: Request, draft: Draft, entered: Mapping[str, str]) -
     return FormView(
         route.form,
         draft,
-        [_load_field(request, draft, question, entered) for question in questions],
+        [_load_field(request, route.form, draft, question, entered) for question in questions],
         submit_label,
         cancel_label=views.leave_button(route.form, draft).label,
         cancel_data=request.app.renderer.codec.encode(LeaveForm(draft.version)),
@@ -112,9 +112,8 @@ def _list_background(subject: RenderedScreen) -> list[RenderedBlock]:
 
 
 def _load_field(
-    request: Request, draft: Draft, question: Question, entered: Mapping[str, str]
+    request: Request, form: Form, draft: Draft, question: Question, entered: Mapping[str, str]
 ) -> Field:
-    form = request.app.forms[draft.form].form
     label_key = request.app.renderer.translator.choose_key(
         text_keys.field_key(form, question, draft.answers),
         text_keys.prompt_key(form, question, draft.answers),
@@ -143,7 +142,7 @@ def _load_field(
                 excluded.add(option)
     return Field(
         question,
-        Text(label_key),
+        question.prompt or Text(label_key),
         entered.get(question.key, value),
         options,
         {str(id_): note for id_, note in question.describe_options(request, labels).items()},
@@ -175,7 +174,7 @@ def _find_allowing_answers(
 
 
 def _render_last_step(request: Request, draft: Draft) -> RenderedScreen | None:
-    route = request.app.forms[draft.form]
+    route = services.load_route(request, draft)
     question = engine.current_question(route.form, draft)
     is_ready = draft.has_changes or not route.form.needs_changes
     if question is None and route.needs_confirmation and is_ready:

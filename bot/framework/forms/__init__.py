@@ -18,4 +18,8 @@ A question that has a default is not asked: it appears only in the review, where
 Answers are checked again at submission, since a date may have passed or an option have gone
 meanwhile. A submit handler that finds it needs another answer raises `QuestionNeededError`, which
 rolls back its work and asks that question.
+
+Most forms have fixed questions. One with `Form.build_for` makes them from data, such as one for
+each column of a request for figures, so code that needs a draft's questions calls
+`services.load_route`.
 """

@@ -13,7 +13,7 @@ from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.lib.refusal import Refusal
 
 if TYPE_CHECKING:
-    from bot.framework.request import Context
+    from bot.framework.request import Context, Request
 
 HIDDEN_KEY = "hidden"
 """The entry of `Draft.answers` that lists, separated by spaces, questions that are not asked."""
@@ -200,6 +200,10 @@ class Question:
     They stand among the answers but are not submitted, and are renewed whenever a draft is loaded.
     """
     tell: Tell = Tell.ON_REQUEST
+    label: Text | None = None
+    """Replaces the message `label-<key>`, in a question that is made from data."""
+    prompt: Text | None = None
+    """Replaces the message `question-<key>` in the same way."""
 
     def applies(self, answers: Answers) -> bool:
         """Return whether it is asked: its condition holds, and it is not hidden."""
@@ -250,6 +254,12 @@ class Form:
 
     They are not offered. If a later answer rules out an earlier one, that is asked again.
     """
+    build_for: Callable[[Request, int], Form] | None = None
+    """Returns this form with the questions for one subject, if those are made from data.
+
+    `services.load_route` calls it whenever a draft is used, so the draft follows the data as it
+    follows an upgrade. A question whose meaning has changed must therefore get another key.
+    """
 
     @property
     def title(self) -> Text:
@@ -271,7 +281,8 @@ class Form:
 
     @property
     def has_single_question(self) -> bool:
-        return len(self.questions) == 1
+        """Whether it always has just one. A form that is made from data keeps its review."""
+        return len(self.questions) == 1 and self.build_for is None
 
     @property
     def has_single_step(self) -> bool:

@@ -36,7 +36,7 @@ def _get_draft(request: Request, callback: callbacks.StepCallback) -> Draft:
 def choose_answer(request: Request, callback: callbacks.ChooseAnswer) -> Screen:
     """Answer the current question with the choice or suggestion on the pressed button."""
     draft = _get_draft(request, callback)
-    question = engine.current_question(request.app.forms[draft.form].form, draft)
+    question = engine.current_question(services.load_route(request, draft).form, draft)
     if question is None or question.accepts_files:
         raise Refusal("form-out-of-date")
     suggestions = question.suggest(draft.answers).answers
@@ -48,7 +48,7 @@ def choose_answer(request: Request, callback: callbacks.ChooseAnswer) -> Screen:
 
 def _get_picker(request: Request, callback: callbacks.StepCallback) -> tuple[Draft, Question]:
     draft = _get_draft(request, callback)
-    question = engine.current_question(request.app.forms[draft.form].form, draft)
+    question = engine.current_question(services.load_route(request, draft).form, draft)
     if question is None or not (question.is_picker or question.is_file_list):
         raise Refusal("form-out-of-date")
     return draft, question
@@ -102,7 +102,7 @@ def leave_form(request: Request, callback: callbacks.LeaveForm) -> Screen:
 def edit_answer(request: Request, callback: callbacks.EditAnswer) -> Screen:
     """Reopen the selected question, so that the user can answer it again; flip a switch."""
     draft = _get_draft(request, callback)
-    form = request.app.forms[draft.form].form
+    form = services.load_route(request, draft).form
     draft = engine.jump_to_question(form, draft, callback.question_key)
     question = engine.current_question(form, draft)
     if question and question.widget is Widget.SWITCH:
@@ -139,7 +139,7 @@ def _finish_form(
 ) -> Screen:
     """Call `finish`, or ask again for an answer that is no longer valid, such as a past time."""
     draft = _get_draft(request, callback)
-    route = request.app.forms[draft.form]
+    route = services.load_route(request, draft)
     revalidated = engine.revalidate(route.form, draft, now=request.local_now)
     if revalidated.step != engine.REVIEW_STEP:
         refusal = engine.find_validation_error(route.form, draft, now=request.local_now)

@@ -25,6 +25,17 @@ _TRANSITIONS = {
 """The moves between steps, by the locale key of the button, whose label can also be typed."""
 
 
+def load_route(request: Request, draft: Draft) -> FormRoute:
+    """Return the route of an authorised draft, whose form has the questions for its subject."""
+    return _with_questions(request, request.app.forms[draft.form], draft.subject)
+
+
+def _with_questions(request: Request, route: FormRoute, subject: int) -> FormRoute:
+    if route.form.build_for is None:
+        return route
+    return replace(route, form=route.form.build_for(request, subject))
+
+
 def open_form_with_defaults(
     request: Request,
     form: Form,
@@ -42,6 +53,9 @@ def open_form_with_defaults(
         Refusal: If the user may not fill in the form, or a required picker has no options.
     """
     route = authorise_form(request, form.name, subject)
+    if form.build_for:
+        route = _with_questions(request, route, subject)
+        form = route.form
     initial = _initial_answers(request, route, subject)
     given = dict(answers or {})
     if engine.HIDDEN_KEY in given:
@@ -90,7 +104,7 @@ def fit_to_form(request: Request, draft: Draft) -> Draft:
     gets the answer with which it would open, or else is asked. Call this on every draft that is
     loaded to be shown or answered, once its form is authorised.
     """
-    route = request.app.forms[draft.form]
+    route = load_route(request, draft)
     if facts := _look_up_facts(request, route.form):
         draft = replace(
             draft,
@@ -163,7 +177,7 @@ def save_and_show_step(request: Request, draft: Draft, *, refusal: Refusal | Non
     if unusable := _find_unusable_answer(request, draft):
         key, refusal = unusable
         draft = replace(draft, answers=engine.merge(draft.answers, {key: None}))
-        draft = engine.jump_to_question(request.app.forms[draft.form].form, draft, key)
+        draft = engine.jump_to_question(load_route(request, draft).form, draft, key)
     interrupted_another = save_draft(request, draft)
     response = show_step(request, draft, refusal=refusal)
     if interrupted_another:
@@ -173,7 +187,7 @@ def save_and_show_step(request: Request, draft: Draft, *, refusal: Refusal | Non
 
 def _find_unusable_answer(request: Request, draft: Draft) -> tuple[str, Refusal] | None:
     """Return the key of the first answer that `Form.find_unusable_choices` rules out, and why."""
-    form = request.app.forms[draft.form].form
+    form = load_route(request, draft).form
     submitted = engine.answers_to_submit(form, draft.answers)
     for (key, choice), refusal in form.find_unusable_choices(request, draft).items():
         if submitted.get(key) == choice:
@@ -193,7 +207,7 @@ def show_step(
 
     `page` and `only_ids` select the options of a picker; see `pickers.picker_screen`.
     """
-    route = request.app.forms[draft.form]
+    route = load_route(request, draft)
     question = engine.current_question(route.form, draft)
     if question is None:
         step = views.review_screen(route.form, draft, show_confirmation(request, draft))
@@ -208,6 +222,8 @@ def show_step(
         step = views.question_screen(route.form, draft, question, refusal=refusal)
         step = step.append(*_attached_files(request, route.form, draft, question))
     step = step.prepend(*views.step_position(route.form, draft))
+    if route.form.build_for and route.form.summary:  # it says whose questions these are
+        step = step.prepend(route.form.summary)
     step = replace(step, source=ResumeForm(draft.subject, draft.form))
     if refusal:
         return replace(step.prepend(refusal_text(refusal)), is_refusal=True)
@@ -216,7 +232,7 @@ def show_step(
 
 def show_confirmation(request: Request, draft: Draft) -> Screen:
     """Return the answers of a complete draft in words, with the button that submits them."""
-    route = request.app.forms[draft.form]
+    route = load_route(request, draft)
     warning = route.warning(request, draft) if route.warning else None
     in_words = pickers.answers_in_words(request, route.form, draft.answers, draft.subject)
     confirmation = views.confirmation_screen(route.form, draft, in_words, warning)
@@ -266,7 +282,7 @@ def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
 
     An invalid answer repeats the question with the reason.
     """
-    route = request.app.forms[draft.form]
+    route = load_route(request, draft)
     question = engine.current_question(route.form, draft)
     if question and question.is_picker:
         return _pick_by_name(request, draft, question, text)
@@ -307,7 +323,7 @@ def pick_options(
         return show_step(request, draft)
     if question.widget is not Widget.CHECKBOXES:
         draft = replace(draft, answers={**draft.answers, question.key: str(ids[0])})
-        draft = engine.advance(request.app.forms[draft.form].form, draft)
+        draft = engine.advance(load_route(request, draft).form, draft)
         return _run_checks(request, draft, [question.key]) or continue_form(request, draft)
     draft = pickers.with_ticks(question, draft, ids, is_ticked=is_ticked)
     save_draft(request, draft)
@@ -327,7 +343,7 @@ def _run_checks(request: Request, draft: Draft, keys: Collection[str]) -> Screen
 
 def handle_typed_navigation(request: Request, draft: Draft, text: str) -> Screen | None:
     """Act on a typed button label such as "Back", "Skip" or "Cancel"; None for any other text."""
-    form = request.app.forms[draft.form].form
+    form = load_route(request, draft).form
     keys = (*_TRANSITIONS, "form-cancel")
     translate = request.app.renderer.translator.for_language(request.language)
     key = match_label(text, {key: translate(key) for key in keys})
@@ -353,13 +369,13 @@ def apply_transition(
     request: Request, draft: Draft, transition: Callable[[Form, Draft], Draft]
 ) -> Screen:
     """Apply an engine function such as `step_back` to the draft, then `continue_form`."""
-    form = request.app.forms[draft.form].form
+    form = load_route(request, draft).form
     return continue_form(request, transition(form, draft))
 
 
 def continue_form(request: Request, draft: Draft) -> Screen:
     """Save the draft and show its step, or submit it if it is complete and needs no review."""
-    route = request.app.forms[draft.form]
+    route = load_route(request, draft)
     if draft.step == engine.REVIEW_STEP and not route.form.needs_review:
         return _submit_without_review(request, route, draft)
     return save_and_show_step(request, draft)
@@ -486,7 +502,7 @@ def leave_draft(request: Request, draft: Draft) -> Screen:
     A single-question draft is deleted and its subject is shown. For other forms the home screen is
     shown, and the draft is saved for later if it has changes.
     """
-    route = request.app.forms[draft.form]
+    route = load_route(request, draft)
     if route.form.has_single_question or (route.form.has_defaults and not draft.has_changes):
         request.store.drafts.delete(request.actor.id, draft)
         return _show_subject(request, draft)

@@ -7,6 +7,15 @@ functions to find the messages that are missing or left over.
 from __future__ import annotations
 
 from bot.framework.forms.engine import Answers, Form, Question
+from bot.framework.screen import Text
+
+
+def label_of(question: Question) -> Text:
+    return question.label or Text(label_key(question.key))
+
+
+def prompt_of(form: Form, question: Question, answers: Answers) -> Text:
+    return question.prompt or Text(prompt_key(form, question, answers))
 
 
 def label_key(question_key: str) -> str:

@@ -34,7 +34,7 @@ def question_screen(
     form: Form, draft: Draft, question: Question, *, refusal: Refusal | None = None
 ) -> Screen:
     """Show a question with its current answer and buttons, including what `refusal` suggests."""
-    paragraphs = [Text(text_keys.prompt_key(form, question, draft.answers))]
+    paragraphs = [text_keys.prompt_of(form, question, draft.answers)]
     if draft.answers.get(question.key):
         paragraphs.append(current_answer_text(question, draft.answers[question.key]))
         paragraphs += question.notes(draft.answers)
@@ -75,15 +75,15 @@ def leave_button(form: Form, draft: Draft) -> Button:
 
 def answer_facts(questions: Sequence[Question], answers: Mapping[str, str]) -> Facts:
     """Return the labelled answers to these questions; a missing one reads "not provided"."""
-    values = {}
+    pairs = []
     for question in questions:
         answer = answers.get(question.key)
         if answer:
             displayed = question.display(answer)
         else:
             displayed = Text("form-no-answer")
-        values[text_keys.label_key(question.key)] = Text.of("as-is", text=displayed)
-    return Facts(values)
+        pairs.append((text_keys.label_of(question), Text.of("as-is", text=displayed)))
+    return Facts(pairs)
 
 
 def saved_draft_screen(form: Form, draft: Draft) -> Screen:
@@ -108,7 +108,7 @@ def resume_draft_button(draft: Draft) -> Button:
 
 def answer_line(question: Question, value: str) -> Text:
     """Return "label: value" for an answer, or "label: not given" if it is empty."""
-    label = Text(text_keys.label_key(question.key))
+    label = text_keys.label_of(question)
     if not value:
         return Text.of("form-line-empty", label=label)
     return Text.of("form-line", label=label, value=question.display(value))
@@ -246,4 +246,4 @@ def _is_rarely_changed(question: Question) -> bool:
 def _field_button(question: Question, draft: Draft) -> Button:
     is_on = question.widget is Widget.SWITCH and draft.answers[question.key] == YES
     edit = callbacks.EditAnswer(draft.version, question.key)
-    return Button(Text(text_keys.label_key(question.key)), edit).as_option(is_chosen=is_on)
+    return Button(text_keys.label_of(question), edit).as_option(is_chosen=is_on)

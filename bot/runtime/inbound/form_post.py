@@ -30,6 +30,7 @@ def handle_form_post(request: Request, post: FormPost, *, is_new: bool) -> Scree
         draft = services.get_resumable_draft(request, post.form_name, post.subject)
     except Refusal as refusal:
         return _refusal_with_typed_text(request, post, refusal)
+    route = services.load_route(request, draft)
     return _Submission(request, route, post, original=draft, draft=draft).handle()
 
 
@@ -237,6 +238,9 @@ class _Submission:
         """Return the reason to show the fields again even if all of them are valid."""
         if self.post.version != self.original.version:
             return Text("form-changed-elsewhere")
+        keys = {question.key for question in self._questions()}
+        if self.route.form.build_for and not keys <= self.post.texts.keys():
+            return Text("form-questions-changed")
         if self.filled_keys:
             return Text("form-fields-filled")
         is_unchanged = not (self.errors or self.draft.has_changes)

@@ -178,4 +178,6 @@ def _is_staff_answer(request: Request, event: InboundEvent, draft: Draft | None)
     if draft is None:
         return event.replied_to is not None
     route = request.app.forms.get(draft.form)
-    return route is not None and route.form.questions[0].key == ANSWER_TEXT
+    if route is None:
+        return False
+    return any(question.key == ANSWER_TEXT for question in route.form.questions)

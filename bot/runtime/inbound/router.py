@@ -12,7 +12,7 @@ from bot.framework.app_context import AppContext
 from bot.framework.callbacks import Callback, is_marked_protected
 from bot.framework.feature import Command, FreeMessage, Handler, Route
 from bot.framework.forms.engine import Draft, Form, InputKind
-from bot.framework.forms.services import fit_to_form, save_and_show_step, show_step
+from bot.framework.forms.services import fit_to_form, load_route, save_and_show_step, show_step
 from bot.framework.i18n import refusal_text
 from bot.framework.permissions import is_allowed
 from bot.framework.policies import authorise_form, decode_and_authorise
@@ -217,7 +217,7 @@ class Router:
         if draft is None or (message and message.quote):
             return self._handle_free_message(request, event, message, is_new=is_new)
         try:
-            route = authorise_form(request, draft.form, draft.subject)
+            authorise_form(request, draft.form, draft.subject)
         except Refusal as refusal:
             if is_new:
                 request.store.drafts.delete(request.actor.id, draft)
@@ -228,10 +228,11 @@ class Router:
             return show_step(request, draft)
         if draft.step != stored_step:  # the message does not answer what is asked now
             return save_and_show_step(request, draft)
+        form = load_route(request, draft).form
         try:
             with request.savepoint():
-                answer = _with_author_of_forward(request, event, route.form)
-                return form_input.apply_form_input(request, answer, route.form, draft)
+                answer = _with_author_of_forward(request, event, form)
+                return form_input.apply_form_input(request, answer, form, draft)
         except Refusal as refusal:
             return _refuse_form_input(request, event, message, draft, refusal)
 
