@@ -36,6 +36,7 @@ from storage.outbox import AttemptRepository, OutboxRepository
 from storage.people.account_messages import AccountMessageRepository
 from storage.people.accounts import AccountRepository
 from storage.people.applications import ApplicationRepository
+from storage.people.figure_requests import FigureRequestRepository
 from storage.people.listings import ActivityRepository, InvitationRepository, ListingRepository
 from storage.people.organisations import OrganisationRepository
 from storage.people.people import PersonRepository
@@ -89,6 +90,7 @@ class Store:
     drafts = _repository(DraftRepository)
     email_stops = _repository(EmailStopRepository)
     emails = _repository(EmailRepository)
+    figure_requests = _repository(FigureRequestRepository)
     files = _repository(FileRepository)
     group_chats = _repository(GroupChatRepository)
     handled_updates = _repository(HandledUpdateRepository)

@@ -11,14 +11,15 @@ import pytest
 
 from bot.features.assembly.models import FOR
 from bot.framework.forms.callbacks import ChooseAnswer, ResumeForm, SubmitForm
-from bot.framework.forms.engine import new_draft
+from bot.framework.forms.engine import Draft, new_draft
+from bot.framework.forms.subjects import pack_ids
 from tests.support import users
 from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.roles import Role
 from tests.support.crawl.web import serve_from_copy
 from tests.support.labels import ru
-from tests.support.steps import assembly
+from tests.support.steps import assembly, figures
 from tests.support.steps.accounts import open_world_with_mail
 from tests.support.steps.people import admit_organisation, list_by_email, register_organisers
 from tests.support.web_client import WebClient, telegram_user_browser
@@ -143,10 +144,15 @@ async def test_every_form_has_labelled_inputs_and_a_submit_button(world: World) 
         await assembly.enter_hands(world, ballot, {1: FOR, 2: FOR})
         await assembly.finalise(world, await assembly.close_ballot(world, ballot))
     page = await telegram_user_browser(world, users.ORGANISER)
+    await figures.add_yearly_columns(world)
+    await figures.ask_for_figures(world)
     for name, route in world.app.context.forms.items():
         needs_subject = any(question.subject_options for question in route.form.questions)
         needs_subject |= name in {"ballot", "ballot_edit"}  # its body decides what it offers
-        draft = new_draft(route.form, subject_id=int(needs_subject))
+        if route.form.build_for:  # its subject is a request and an organisation
+            draft = Draft(name, pack_ids(1, 1))
+        else:
+            draft = new_draft(route.form, subject_id=int(needs_subject))
         with patch("bot.channels.web.actions.get_resumable_draft", return_value=draft):
             await page.opens(f"/forms/{name}")
         labels = re.findall("<legend.*?</legend>", page.html, re.DOTALL)

@@ -375,3 +375,25 @@ class ShowEverybody(Callback, tag="everybody"):
 
 class ErasePerson(Callback, tag="erase"):
     person_id: int
+
+
+# Requests for figures
+
+
+class ShowFigureRequests(Callback, tag="figs"):
+    pass
+
+
+class ShowFigureRequest(Callback, tag="fig"):
+    figure_request_id: int
+
+
+class AskForFigures(Callback, tag="fign"):
+    pass
+
+
+class GiveFigures(Callback, tag="figa"):
+    """Open the form in which an organisation answers, or staff enter its answer."""
+
+    figure_request_id: int
+    acting_for: int

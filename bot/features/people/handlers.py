@@ -5,6 +5,7 @@ from __future__ import annotations
 from bot.features.people import activity
 from bot.features.people.accounts import handlers as accounts
 from bot.features.people.applications import handlers as applications
+from bot.features.people.figures import handlers as figures
 from bot.features.people.listings import closed_addresses, invitations, welcome
 from bot.features.people.listings import handlers as listings
 from bot.features.people.organisations import directory
@@ -22,6 +23,7 @@ FEATURE = merge_features(
         accounts.FEATURE,
         directory.FEATURE,
         organisations.FEATURE,
+        figures.FEATURE,
         listings.FEATURE,
         invitations.FEATURE,
         welcome.FEATURE,

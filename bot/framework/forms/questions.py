@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, time
 from functools import partial
 from zoneinfo import ZoneInfo
 
@@ -33,6 +34,9 @@ _SWITCH_LABELS = {YES: Text("switch-yes"), NO: Text("switch-no")}
 
 NOW = "now"
 """The answer of `now_or_later` that is not a time."""
+
+END_OF_WORKING_DAY = time(18)
+"""The time of a deadline for which only a day is given."""
 
 MAX_FILES = 10
 """The most files in one answer: as many as fit in a Telegram album."""
@@ -287,6 +291,15 @@ def future_date_question(key: str) -> Question:
 def parse_future_date_answer(text: str, context: ParseContext) -> str:
     """Parse text such as "tomorrow" to an ISO date; raise Refusal unless it is today or later."""
     return parse_future_date(text, context.now, _zone(context)).isoformat()
+
+
+def parse_deadline(text: str, context: ParseContext) -> str:
+    """Parse a future time to UTC in ISO format. A day alone means the end of its working hours."""
+    zone = _zone(context)
+    with suppress(Refusal):
+        day = parse_future_date(text, context.now, zone)
+        text = f"{day:%d.%m.%Y} {END_OF_WORKING_DAY:%H:%M}"
+    return parse_future_datetime(text, context.now, zone).astimezone(UTC).isoformat()
 
 
 def _zone(context: ParseContext) -> ZoneInfo:

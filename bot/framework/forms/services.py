@@ -245,7 +245,7 @@ def show_confirmation(request: Request, draft: Draft) -> Screen:
 
 
 def submit_button(request: Request, draft: Draft) -> Button:
-    route = request.app.forms[draft.form]
+    route = load_route(request, draft)
     label = route.form.submit_label or Text(text_keys.submit_key(route.form))
     if route.submit_label:
         label = route.submit_label(request, draft.answers)
@@ -416,7 +416,7 @@ def check_complete_draft(request: Request, route: FormRoute, draft: Draft) -> Sc
 def ask_needed_question(
     request: Request, draft: Draft, needed: engine.QuestionNeededError
 ) -> Screen:
-    form = request.app.forms[draft.form].form
+    form = load_route(request, draft).form
     draft = replace(draft, answers=engine.merge(draft.answers, needed.updates))
     return save_and_show_step(request, engine.advance(form, draft), refusal=needed.reason)
 

@@ -33,6 +33,7 @@ from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.cooperation import seed_links, seed_projects
 from bot.sandbox.demo.documents import seed_strategy
 from bot.sandbox.demo.driver import ChatDriver, button_label
+from bot.sandbox.demo.figures import seed_figure_request
 from bot.sandbox.telegram.fake import FakeTelegram
 from storage.store import Store
 
@@ -199,6 +200,7 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
     members = {member.id: (member.person, member.short_name) for member in in_telegram}
     await seed_links(driver, members)
     await seed_projects(driver, ORGANISERS[0], members, year=now.year)
+    await seed_figure_request(driver, ORGANISERS[0], members, due=dates.second_assembly)
     await _seed_activities(driver, in_telegram, clock, dates)
     await assembly.call_second_assembly()
     await assembly.open_legal_form_ballot()

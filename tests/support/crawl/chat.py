@@ -22,7 +22,13 @@ from bot.framework.confirmation import Confirm
 from bot.framework.email_preview import PreviewEmail
 from bot.framework.feature import Command, Route
 from bot.framework.forms import callbacks as forms
-from bot.framework.forms.engine import Draft, Widget, applicable_questions, current_question
+from bot.framework.forms.engine import (
+    REVIEW_STEP,
+    Draft,
+    Widget,
+    applicable_questions,
+    current_question,
+)
 from bot.runtime.inbound.events import FileMessage
 from storage.database import load_queries
 from storage.sql import Sql
@@ -311,8 +317,9 @@ class ChatCrawler:
     def _next_input(self, draft: Draft, previous: Visit) -> Action:
         form = self._app.forms[draft.form].form
         question, button_types = current_question(form, draft), _FORWARD_BUTTONS
-        if question and question.key in NEEDED_ANSWERS:
-            return NEEDED_ANSWERS[question.key]
+        needed_key = form.name if form.build_for else draft.step
+        if draft.step != REVIEW_STEP and needed_key in NEEDED_ANSWERS:
+            return NEEDED_ANSWERS[needed_key]
         if question and question.is_picker:
             is_picked = draft.answers.get(question.key)
             button_types = (

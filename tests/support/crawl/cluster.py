@@ -26,6 +26,10 @@ from bot.features.cooperation.handlers import LINK
 from bot.features.documents import callbacks as documents
 from bot.features.inbox import callbacks as inbox
 from bot.features.people import callbacks as people
+from bot.features.people.columns.models import CellKey, ColumnKind
+from bot.features.people.columns.services import set_values
+from bot.features.people.figures import forms as figure_forms
+from bot.features.people.figures.handlers import FIGURE_REQUEST
 from bot.features.people.listings import services as listings
 from bot.features.people.models import (
     ListingDetails,
@@ -80,6 +84,7 @@ from tests.support.records.clients import ChatClient
 from tests.support.records.samples import Sample
 from tests.support.records.setup import link_groups
 from tests.support.samples import word
+from tests.support.steps import figures
 from tests.support.steps.emails import link_email
 from tests.support.steps.invitations import extract_invitation_code
 from tests.support.steps.people import as_organiser, organisation_details
@@ -412,6 +417,27 @@ async def _add_documents(cluster: Cluster) -> None:
     await cluster.settle()
 
 
+async def _add_figures(cluster: Cluster) -> None:
+    """OWN and NEIGHBOUR were asked for a text, and OWN has answered. THIRD was not asked."""
+    await figures.add_yearly_columns(cluster)
+    column_id = await figures.add_column(cluster, "Планы", kind=ColumnKind.TEXT)
+    values = {
+        CellKey(column_id, NEIGHBOUR): "NeighbourFigure",
+        CellKey(column_id, THIRD): "UnaskedFigure",
+    }
+    await as_organiser(cluster, lambda request: set_values(request, values))
+    entered = {
+        figure_forms.COLUMNS: str(column_id),
+        figure_forms.AUDIENCE: figure_forms.TICKED,
+        figure_forms.ORGANISATIONS: f"{OWN} {NEIGHBOUR}",
+        figure_forms.TEXT: "FiguresPurpose",
+    }
+    staff = ChatClient(cluster, Role.ORGANISER.value)
+    request_id = await staff.create(FIGURE_REQUEST, given=_to_samples(entered))
+    await cluster.act(Role.MAIN, people.GiveFigures(request_id, 0), "OwnFigure", SubmitForm)
+    await cluster.settle()
+
+
 async def _add_sample_records(cluster: Cluster) -> None:
     """Create one record of each declared type, so that a new type is crawled without an edit."""
     client = ChatClient(cluster, Role.ORGANISER.value)
@@ -467,6 +493,7 @@ _STEPS = (
     _add_announcements,
     _add_cooperation,
     _add_documents,
+    _add_figures,
     _add_sample_records,
     _add_applications,
     _add_pending_requests,

@@ -32,7 +32,7 @@ from tests.support.web_client import PUBLIC_URL, FakeMailer, WebSite
 from tests.support.world import World, make_settings
 
 OPEN_TO_LINKS = {
-    *("ShowLink", "ShowProject"),
+    *("ShowLink", "ShowProject", "ShowFigureRequest"),
     *("ShowAnnouncement", "Acknowledge", "GetStoredFile", "GetGeneratedFile"),
     *("ShowMeeting", "ShowAgenda", "RecordRsvp", "RecordGuestRsvp", "ShowActionItem"),
     *("ShowMinutes", "ShowMinutesFiles", "GetMinutesFile", "GetMinutesScan"),

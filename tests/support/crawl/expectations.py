@@ -86,6 +86,11 @@ _SECRETS = {
     "LeavingReason": STAFF | {Role.DEPARTED},
     "UploadedRow": {Role.ORGANISER},  # a list is its sender's until it is imported
     "ForeignRow": {Role.SECOND_ORGANISER},
+    # Figures: a value is for staff and, if it was asked for, for its own representatives.
+    "OwnFigure": STAFF | COLLEAGUES,
+    "NeighbourFigure": STAFF | {Role.EMAIL_MEMBER},
+    "UnaskedFigure": STAFF,
+    "FiguresPurpose": STAFF | _LINK_SIDES,
     # Links
     "AgreedLink": INSIDERS,
     "DeclaredShare": STAFF | OWN_PEOPLE,
@@ -117,6 +122,7 @@ _PUBLICATIONS = {
     for routes, secrets, roles in (
         (["ConfirmLink"], "ProposedLink", INSIDERS),
         (["form announcement_edit"], "SentNews SentEnclosure", {Role.OBSERVER}),  # newly ticked
+        (["form figure_request_edit"], "FiguresPurpose", INSIDERS),
         (["SendNow"], "PendingQuestion PendingEnclosure", INSIDERS),
         (["form minutes_issue"], "SharedNote DraftTask", INSIDERS | GUESTS),
         (_SENDING_A_VERSION, "PrivateDocument PrivateWording", INSIDERS),
@@ -253,6 +259,7 @@ _ROUTE_GRANTS = {
     # Without one organisation's report, an item for everybody is open again.
     ("RemoveRecord", "action_items"): [Grant(MEMBERS, "common_item", "id")],
     ("RecordGuestRsvp", "meeting_guests"): [Grant(GUESTS, "person")],
+    ("form figure_answer", "register_cells"): [_STAFF, _MEMBERS],
     ("AnswerPoll", "jobs"): [Grant(INFORMED)],  # even the same answer refreshes the notices
     # The first pressed vote fixes a ballot's words. Whose a secret vote is shows in `votes`.
     ("CastVote", "ballots"): [Grant(VOTERS)],

@@ -128,8 +128,12 @@ NEEDED_ANSWERS = {
     "inbox_text": "Вопрос",
     "comment_text": "Замечание",
     "link_customer": users.participant(THIRD + 1).short_name,
+    "figure_answer": "7",
 }
-"""Question -> the answer, where the form would refuse "Skip" or the first option."""
+"""Question -> the answer, where the form would refuse "Skip" or the first option.
+
+A form whose questions are made from data has one entry, under its name.
+"""
 
 
 class CallbackGenerator:

@@ -29,6 +29,7 @@ _FORMATS = (
     "https://example.org/room{}",
     "{}",
     "Иван Петров{}",
+    "202{}",
 )
 """Typed answers for parsers that take neither free text nor a date. "{}" is 1, 2 or 3."""
 _NUMBERS = [

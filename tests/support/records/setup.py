@@ -5,6 +5,7 @@ from __future__ import annotations
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps.assembly import add_body
+from tests.support.steps.figures import add_yearly_columns
 from tests.support.steps.groups import connect_group
 from tests.support.steps.roadmap import STAFF, add_item
 from tests.support.steps.voters import VOTER_BASE, add_voters
@@ -17,8 +18,9 @@ MEMBERS = tuple(VOTER_BASE + number for number in _ORGANISATIONS)
 
 @cached_step
 async def set_up_cluster(world: World) -> None:
-    """Register two organisers, three organisations, two group chats, bodies and milestones."""
+    """Register two organisers, three organisations, columns, groups, bodies and milestones."""
     await add_voters(world, *_ORGANISATIONS)
+    await add_yearly_columns(world)
     await link_groups(world, "Правление", "Технологи")
     for name in ("Совет", "Рабочая группа"):
         await add_body(world, name, range(1, len(_ORGANISATIONS) + 1))

@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import datetime
 from typing import cast
 from zoneinfo import ZoneInfo
 
@@ -148,14 +148,9 @@ def _display_options(answer: str) -> object:
 
 
 def _parse_deadline(text: str, context: ParseContext) -> str:
-    """Read a deadline. A date without a time means the end of that working day."""
     if text == USUAL:
         return text
-    zone = cast("ZoneInfo", context.now.tzinfo)
-    with suppress(Refusal):
-        day = parse_future_date(text, context.now, zone)
-        text = f"{day:%d.%m.%Y} {rules.END_OF_DAY:%H:%M}"
-    return parse_future_datetime(text, context.now, zone).astimezone(UTC).isoformat()
+    return questions.parse_deadline(text, context)
 
 
 def _display_deadline(answer: str) -> Text | datetime:

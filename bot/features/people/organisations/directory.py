@@ -8,6 +8,7 @@ from dataclasses import replace
 from bot.features.home.views import menu_button
 from bot.features.people import callbacks
 from bot.features.people.callbacks import Selection
+from bot.features.people.figures.views import list_register_buttons
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
 from bot.features.people.listings.rules import has_anybody_joined
 from bot.features.people.models import Listing, Organisation, OrganisationStatus
@@ -86,6 +87,7 @@ def filter_directory(request: Request, selection: Selection) -> Screen:
     buttons = list_tabs(request, callbacks.ShowDirectory())
     if is_staff:
         buttons += _staff_buttons(participants, people)
+        buttons += list_register_buttons(request, has_participants=bool(participants))
     buttons.append(Button(Text("activity-log"), callbacks.ShowActivity()).as_rare())
     buttons.append(menu_button())
     return screen(*blocks, buttons=buttons, source=callbacks.FilterDirectory(selection))

@@ -1,0 +1,169 @@
+"""The heading, notice and preview of a request for figures. None of them shows a value."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from functools import reduce
+
+from bot.features.people import callbacks
+from bot.features.people.columns.labels import column_label
+from bot.features.people.figures.forms import COLUMNS
+from bot.features.people.figures.models import AskedColumn, FigureRequest
+from bot.features.people.figures.policies import list_asked_ids
+from bot.features.people.figures.wording import PROMISES, title
+from bot.features.people.reachability import list_unable_to_vote, unreachable_names_lines
+from bot.framework.dates import local_day, short_day, until_time
+from bot.framework.records.models import Change, Response
+from bot.framework.request import Context
+from bot.framework.screen import (
+    Button,
+    Capitalised,
+    Heading,
+    Icon,
+    Linkified,
+    Meta,
+    Row,
+    Screen,
+    Status,
+    Table,
+    Text,
+    lines,
+    screen,
+)
+
+
+def status(context: Context, figure_request: FigureRequest) -> Status:
+    if figure_request.cancel_reason:
+        return Status(Text("figures-state-cancelled"))
+    if figure_request.is_running(context.now):
+        return Status(Text("figures-state-running"), "active")
+    return Status(Text("figures-state-past"))
+
+
+def heading(context: Context, figure_request: FigureRequest) -> Heading:
+    head = Heading(title(figure_request), eyebrow=Text("record-name-figure_request"))
+    if not figure_request.takes_answers:
+        return head
+    deadline = Capitalised(until_time(context, figure_request.due_at))
+    return replace(head, meta=[Meta(Icon.CLOCK, deadline, Text("email-deadline"))])
+
+
+def covering_text(figure_request: FigureRequest) -> Text | None:
+    if not figure_request.text:
+        return None
+    return Text.of("as-is", text=Linkified(figure_request.text))
+
+
+def asked_table(figure_request: FigureRequest) -> Table[AskedColumn]:
+    """List what is asked for, and how each answer will be printed."""
+
+    def to_row(asked: AskedColumn) -> Row:
+        return Row(column_label(asked.column, asked.year), [PROMISES[asked.printing]])
+
+    return Table(figure_request.asked_columns, to_row, caption=Text("figures-asked"))
+
+
+def notice(context: Context, figure_request: FigureRequest) -> Screen:
+    head = heading(context, figure_request)
+    if not figure_request.takes_answers:
+        return screen(head, Text("figures-no-columns-left"))
+    message = screen(
+        head,
+        covering_text(figure_request) or Text("figures-default-text"),
+        asked_table(figure_request),
+        Text("figures-confidential"),
+        buttons=[
+            answer_button(figure_request),
+            Button(Text("record-open"), callbacks.ShowFigureRequest(figure_request.id)),
+        ],
+    )
+    day = short_day(context, local_day(context, figure_request.due_at))
+    subject = Text.of("figures-email-subject", title=title(figure_request), day=day)
+    return replace(message, email_subject=subject)
+
+
+def answer_button(figure_request: FigureRequest) -> Button:
+    """Return "Answer" for any recipient: the organisation is found at the press."""
+    return Button(Text("figures-answer"), callbacks.GiveFigures(figure_request.id, 0)).as_primary()
+
+
+def amend_correction(
+    _context: Context, figure_request: FigureRequest, changes: Sequence[Change], message: Screen
+) -> Screen:
+    """After a change of the columns, repeat what is asked for now and how it will be printed."""
+    if not figure_request.takes_answers or all(change.field != COLUMNS for change in changes):
+        return message
+    message = message.append(asked_table(figure_request))
+    return message.prepend_buttons(answer_button(figure_request))
+
+
+def entry_button(figure_request: FigureRequest, response: Response) -> Button | None:
+    if not figure_request.takes_answers:
+        return None
+    label = Text("figures-correct-entry") if response.answered_at else Text("figures-enter")
+    return Button(label, callbacks.GiveFigures(figure_request.id, response.organisation_id))
+
+
+def preview(context: Context, figure_request: FigureRequest, asked_ids: Collection[int]) -> Text:
+    """Say who will be asked, what they will see and what they will be promised."""
+    promises = []
+    for asked in figure_request.asked_columns:
+        promise = PROMISES[asked.printing]
+        promises.append(Text.of("figures-preview-promise", name=asked.column.name, promise=promise))
+    paragraphs = [
+        Text.of("figures-preview", count=len(asked_ids)),
+        Text.of("figures-warning", count=_count_values(context, figure_request, asked_ids)),
+        lines(*promises),
+    ]
+    for other in context.store.figure_requests.list_running(context.now):
+        if _overlaps(context, figure_request, asked_ids, other):
+            paragraphs.append(Text.of("figures-already-asked", title=title(other)))
+    paragraphs += unreachable_names_lines(list_unable_to_vote(context, asked_ids))
+    return reduce(_with_next_paragraph, paragraphs)
+
+
+def _with_next_paragraph(first: Text, second: Text) -> Text:
+    return Text.of("figures-paragraphs", first=first, second=second)
+
+
+def _count_values(
+    context: Context, figure_request: FigureRequest, asked_ids: Collection[int]
+) -> int:
+    """Return how many of the asked cells are filled in already."""
+    cells = context.store.register_columns.load_cells_of_columns(figure_request.column_ids)
+    count = 0
+    for asked in figure_request.asked_columns:
+        for organisation_id in asked_ids:
+            cell = cells.get(asked.cell_of(organisation_id))
+            if cell is not None and cell.value is not None:
+                count += 1
+    return count
+
+
+def _overlaps(
+    context: Context,
+    figure_request: FigureRequest,
+    asked_ids: Collection[int],
+    other: FigureRequest,
+) -> bool:
+    """Return whether another request asks one of these organisations for one of the same cells."""
+    places = {(asked.column.id, asked.year) for asked in figure_request.asked_columns}
+    if not any((asked.column.id, asked.year) in places for asked in other.asked_columns):
+        return False
+    return not set(asked_ids).isdisjoint(list_asked_ids(context, other))
+
+
+def list_register_buttons(context: Context, *, has_participants: bool) -> list[Button]:
+    """Return the register's ways to a new request and to those that were sent.
+
+    Without columns, "Ask for figures" leads to the page that offers to add one.
+    """
+    buttons = []
+    if has_participants:
+        has_columns = bool(context.store.register_columns.list_all())
+        target = callbacks.AskForFigures() if has_columns else callbacks.ShowFigureRequests()
+        buttons.append(Button(Text("figures-ask"), target))
+    if context.store.figure_requests.list_all():
+        buttons.append(Button(Text("figures-list"), callbacks.ShowFigureRequests()).as_rare())
+    return buttons

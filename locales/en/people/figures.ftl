@@ -1,0 +1,114 @@
+# Requests for figures. No text here may get a value of a cell as its variable.
+
+record-name-figure_request = Request for figures
+figures-title = Figures: { $names }
+figures-title-for-year = Figures for { $year }: { $names }
+figures-names = { $names }{ $more ->
+        [0] {""}
+       *[other] {" "}and { $more } more
+    }
+figures-promise-none = Not printed in any paper.
+figures-promise-total = Printed only as part of a total.
+figures-promise-by-organisation = Printed with the organisation’s name.
+
+## Asking
+
+figures-ask = Ask for figures
+form-name-figure_request = request for figures
+form-send-figure_request = Send the request
+label-figure_columns = Columns
+question-figure_columns = <b>Which columns should they fill in?</b> Representatives will see their organisation’s values in them, including those that you entered.
+label-figure_year = Year
+question-figure_year = <b>For which year?</b> It applies to the columns that are kept by year.
+figures-year-invalid = Write one year in four digits, for example: { $example }.
+label-figure_audience = Whom to ask
+question-figure_audience = <b>Whom do you ask?</b> Observers can be picked by name.
+figure-audience-everybody = All who have a vote
+figure-audience-ticked = Chosen organisations
+label-figure_organisations = Organisations
+question-figure_organisations = <b>Which organisations do you ask?</b> Each will see only its own values. Those that have answered stay in the request.
+label-figure_until = Deadline
+question-figure_until = <b>By when should they answer?</b> For example, “on Friday” or “20 March 12:00”. Later answers are taken too.
+field-figure_until = <b>By when should they answer?</b> Later answers are taken too.
+label-figure_text = Covering text
+question-figure_text = <b>What are the figures for?</b> The message will begin with this text.
+figures-preview = <b>Check the request.</b> { $count ->
+        [0] There is nobody to send it to: pick organisations by name.
+        [one] It goes to { $count } organisation.
+       *[other] It goes to { $count } organisations.
+    }
+figures-warning = Representatives will see their organisation’s values in these columns, including those that you entered{ $count ->
+        [0] .
+        [one] : there is { $count } value now.
+       *[other] : there are { $count } values now.
+    }
+figures-paragraphs = { $first }
+
+    { $second }
+figures-preview-promise = <b>{ $name }.</b> { $promise }
+figures-already-asked = Another request is already collecting these figures: “{ $title }”.
+figures-nobody-to-ask = There is nobody to send the request to: no participant has a vote. Pick organisations by name.
+figures-needs-column = Add a column first
+figures-needs-column-hint = Answers go into your own columns of the register, such as “Revenue” or “Employees”. Add a column, and then ask for figures.
+
+## The notice and the card
+
+figures-email-subject = { $title } — please answer by { $day }
+figures-default-text = Please give us these figures about your organisation for the cluster’s register. You can leave out what you do not know.
+figures-asked = What we ask for
+figures-confidential = In the register, only the organisers and your organisation’s representatives see the answer. You can correct it later.
+figures-promised = What they were promised
+figures-who-sees = Who sees the answer
+figures-state-running = Under way
+figures-state-past = Finished
+figures-state-cancelled = Withdrawn
+figures-why-cancelled = Why the request was withdrawn
+figures-no-columns-left = These figures are no longer needed: the columns were deleted from the register.
+figures-not-asked = This request for figures was withdrawn, or does not concern your organisation.
+figures-for-representatives = Your organisation’s representatives answer this request
+figures-needs-code = Sign in to answer or to see the answer
+figures-needs-code-hint = The figures are confidential, so we will email you a code.
+figures-awaited = Your organisation’s answer is awaited
+figures-awaited-hint = You can leave out what you do not know.
+figures-received = Your answer has been received
+figures-entered-for-you = The organisers entered your answer
+figures-answer = Answer
+figures-correct = Correct the answer
+figures-button-for = { $action }: { $name }
+figures-answers = Answers
+figures-entered = entered by the organisers
+figures-no-answers = No answers yet
+figures-no-answers-hint = They will appear here and in the register. Reminders go out by themselves.
+
+## Answering
+
+form-name-figure_answer = answer to a request for figures
+form-send-figure_answer = Send
+figures-form-own = You are answering for { $name }.
+figures-form-entered = You are entering an answer for { $name }. It will be told, without the figures themselves.
+figures-question = <b>{ $label }</b>
+    { $kind ->
+        [number] Write a number.{" "}
+        [text] Answer in one line.{" "}
+       *[yes_no] {""}
+    }{ $promise }
+figures-thanks = Thank you, the figures have been saved.
+figures-enter = Enter an answer
+figures-correct-entry = Correct the answer
+figures-entry-saved = The answer has been entered: { $name }.
+figures-entry-undone = The entered answer has been taken back: { $name }.
+figures-own-answer-stands = The organisation has answered itself, and its answer stands. You can correct a value on its card.
+
+## Lists
+
+figures-list = Requests for figures
+figures-turnout = { $count ->
+        [0] no answers
+        [one] { $count } of { $total } has answered
+       *[other] { $count } of { $total } have answered
+    }
+figures-none = No requests yet
+figures-none-hint = The requests in which organisations fill in columns of the register themselves will be listed here.
+figures-on-card = Figures for the register
+figures-on-card-hint = Only the organisers and your organisation’s representatives see them.
+figures-change = Change the figures

@@ -1,0 +1,116 @@
+# Requests for figures. No text here may get a value of a cell as its variable.
+
+record-name-figure_request = Запрос сведений
+figures-title = Сведения: { $names }
+figures-title-for-year = Сведения за { $year } год: { $names }
+figures-names = { $names }{ $more ->
+        [0] {""}
+       *[other] {" "}и ещё { $more }
+    }
+figures-promise-none = В документах не печатается.
+figures-promise-total = В документах — только в общем итоге.
+figures-promise-by-organisation = В документах — с названием организации.
+
+## Asking
+
+figures-ask = Запросить сведения
+form-name-figure_request = запрос сведений
+form-send-figure_request = Отправить запрос
+label-figure_columns = Столбцы
+question-figure_columns = <b>Какие столбцы заполнить?</b> Представители увидят в них значения своей организации, в том числе внесённые вами.
+label-figure_year = Год
+question-figure_year = <b>За какой год?</b> Для столбцов, которые ведутся по годам.
+figures-year-invalid = Напишите один год четырьмя цифрами, например: { $example }.
+label-figure_audience = Кого спросить
+question-figure_audience = <b>Кого спросить?</b> Наблюдателей можно выбрать по названию.
+figure-audience-everybody = Всех с правом голоса
+figure-audience-ticked = Выбранные организации
+label-figure_organisations = Организации
+question-figure_organisations = <b>Какие организации спросить?</b> Каждая увидит только свои значения. Кто уже ответил, останется в запросе.
+label-figure_until = Срок
+question-figure_until = <b>До какого срока ждать ответов?</b> Например, «в пятницу» или «20 марта 12:00». Ответить можно будет и позже.
+field-figure_until = <b>До какого срока ждать ответов?</b> Ответить можно будет и позже.
+label-figure_text = Сопроводительный текст
+question-figure_text = <b>Зачем нужны сведения?</b> С этого текста начнётся сообщение.
+figures-preview = <b>Проверьте запрос.</b> { $count ->
+        [0] Его некому отправить: выберите организации по названию.
+        [one] Его получит { $count } организация.
+        [few] Его получат { $count } организации.
+       *[many] Его получат { $count } организаций.
+    }
+figures-warning = Представители увидят значения своей организации в этих столбцах, в том числе внесённые вами{ $count ->
+        [0] .
+        [one] : сейчас там { $count } значение.
+        [few] : сейчас там { $count } значения.
+       *[many] : сейчас там { $count } значений.
+    }
+figures-paragraphs = { $first }
+
+    { $second }
+figures-preview-promise = <b>{ $name }.</b> { $promise }
+figures-already-asked = Эти сведения уже собирает другой запрос — «{ $title }».
+figures-nobody-to-ask = Запрос некому отправить: нет участников с правом голоса. Выберите организации по названию.
+figures-needs-column = Сначала добавьте столбец
+figures-needs-column-hint = Ответы попадают в ваши столбцы реестра, например «Выручка» или «Сотрудников». Добавьте столбец, а затем запросите сведения.
+
+## The notice and the card
+
+figures-email-subject = { $title } — просим ответить до { $day }
+figures-default-text = Просим сообщить сведения о вашей организации для реестра кластера. То, чего вы не знаете, можно пропустить.
+figures-asked = Что нужно сообщить
+figures-confidential = В реестре ответ видят только организаторы и представители вашей организации. Его можно исправить.
+figures-promised = Что обещано участникам
+figures-who-sees = Кто увидит ответ
+figures-state-running = Идёт сбор
+figures-state-past = Завершён
+figures-state-cancelled = Отозван
+figures-why-cancelled = Почему запрос отозван
+figures-no-columns-left = Эти сведения больше не нужны: столбцы удалены из реестра.
+figures-not-asked = Этот запрос сведений отозван или не относится к вашей организации.
+figures-for-representatives = На запрос отвечают представители вашей организации
+figures-needs-code = Ответить и увидеть ответ можно после входа
+figures-needs-code-hint = Сведения конфиденциальны, поэтому мы пришлём вам код на почту.
+figures-awaited = Ждём ответа вашей организации
+figures-awaited-hint = То, чего вы не знаете, можно пропустить.
+figures-received = Ответ получен
+figures-entered-for-you = Ответ внесли организаторы
+figures-answer = Ответить
+figures-correct = Исправить ответ
+figures-button-for = { $action }: { $name }
+figures-answers = Ответы
+figures-entered = внесено организаторами
+figures-no-answers = Ответов пока нет
+figures-no-answers-hint = Они появятся здесь и в реестре. Напоминания уйдут сами.
+
+## Answering
+
+form-name-figure_answer = ответ на запрос сведений
+form-send-figure_answer = Отправить
+figures-form-own = Вы отвечаете за организацию: { $name }.
+figures-form-entered = Вы вносите ответ за организацию: { $name }. Ей придёт уведомление, без самих сведений.
+figures-question = <b>{ $label }</b>
+    { $kind ->
+        [number] Напишите число.{" "}
+        [text] Ответьте одной строкой.{" "}
+       *[yes_no] {""}
+    }{ $promise }
+figures-thanks = Спасибо, сведения сохранены.
+figures-enter = Внести ответ
+figures-correct-entry = Исправить ответ
+figures-entry-saved = Ответ внесён: { $name }.
+figures-entry-undone = Внесённый ответ отменён: { $name }.
+figures-own-answer-stands = Организация уже ответила сама, и её ответ остаётся в силе. Исправить значение можно в её карточке.
+
+## Lists
+
+figures-list = Запросы сведений
+figures-turnout = { $count ->
+        [0] ответов нет
+        [one] ответила { $count } из { $total }
+       *[other] ответили { $count } из { $total }
+    }
+figures-none = Запросов пока не было
+figures-none-hint = Здесь будут запросы, по которым организации сами заполняют столбцы реестра.
+figures-on-card = Сведения для реестра
+figures-on-card-hint = Их видят только организаторы и представители вашей организации.
+figures-change = Изменить сведения

@@ -1,0 +1,195 @@
+"""A representative answers a request for figures, or staff enter the answer."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+
+from bot.features.people.callbacks import GiveFigures, ShowOrganisation
+from bot.features.people.columns.models import CellKey, ColumnKind
+from bot.features.people.columns.services import set_values
+from bot.framework.records.callbacks import ShowCallList
+from tests.support.labels import ru
+from tests.support.steps.callbacks import press
+from tests.support.steps.figures import (
+    EMPLOYEES,
+    FIRST,
+    PARTICIPANTS,
+    REVENUE,
+    add_column,
+    ask_for_figures,
+    give_figures,
+    read_cells,
+)
+from tests.support.steps.people import add_colleague, as_organiser
+from tests.support.steps.voters import add_representative
+from tests.support.users import COLLEAGUE, ORGANISER
+from tests.support.web_client import WebClient, telegram_user_browser
+from tests.support.world import World
+
+SEND = ru("form-send-figure_answer")
+
+
+async def read_values(world: World, organisation_id: int = 1) -> dict[str, object]:
+    return {name: value for name, (value, _) in (await read_cells(world, organisation_id)).items()}
+
+
+async def open_form_page(world: World) -> WebClient:
+    page = await telegram_user_browser(world, FIRST)
+    await page.opens("/figures/1")
+    await page.presses(ru("figures-answer"))
+    return page
+
+
+def list_fields(page: WebClient) -> list[str]:
+    return [name for name in page.input_form.inputs if name.startswith("figure_")]
+
+
+async def test_four_actions_answer_with_two_figures_even_across_a_restart(cluster: World):
+    await ask_for_figures(cluster)
+    assert ru("figures-answer") in cluster.labels(FIRST)
+    await cluster.presses(FIRST, ru("figures-answer"))
+    await cluster.says(FIRST, "1 250,5")
+    cluster = await cluster.restart()
+    await cluster.says(FIRST, "0")
+    assert SEND in cluster.labels(FIRST)
+
+    assert ru("figures-thanks") in await cluster.presses(FIRST, SEND)
+    assert await read_cells(cluster, 1) == {
+        REVENUE: ("1250.5", "total_only"),
+        EMPLOYEES: ("0", "not_printed"),
+    }
+    assert "Сведения" not in await cluster.says(FIRST, "/desk")
+
+
+async def test_a_doubtful_number_is_asked_about_and_an_unknown_one_is_left_out(cluster: World):
+    await ask_for_figures(cluster)
+    await cluster.presses(FIRST, ru("figures-answer"))
+    assert "1250" in await cluster.says(FIRST, "1,250")
+    await cluster.says(FIRST, "1,5 млрд")
+    await cluster.presses(FIRST, "Да, 1500", ru("form-skip"), SEND)
+    assert await read_values(cluster) == {REVENUE: "1500", EMPLOYEES: None}
+
+
+async def test_a_value_that_staff_typed_is_shown_and_confirmed_with_the_promise(cluster: World):
+    values = {CellKey(1, 1, 2025): Decimal("1.125")}
+    await as_organiser(cluster, lambda request: set_values(request, values))
+    await ask_for_figures(cluster, REVENUE)
+
+    assert "1,125 млн руб." in await cluster.presses(FIRST, ru("figures-answer"))
+    await cluster.presses(FIRST, SEND)
+    assert await read_cells(cluster, 1) == {REVENUE: ("1.125", "total_only")}
+
+
+async def test_an_answer_is_corrected_from_the_request_and_from_the_own_card(cluster: World):
+    await ask_for_figures(cluster)
+    await give_figures(cluster, FIRST, "5", "6")
+    await cluster.presses(FIRST, ru("figures-correct"), REVENUE)
+    await cluster.says(FIRST, "55")
+    await cluster.presses(FIRST, SEND)
+
+    assert "Выручка, 2025: 55 млн руб." in await press(cluster, FIRST, ShowOrganisation(1))
+    await cluster.presses(FIRST, ru("figures-change"), EMPLOYEES, ru("form-remove"), SEND)
+    assert await read_values(cluster) == {REVENUE: "55", EMPLOYEES: None}
+
+
+async def test_one_page_takes_every_kind_of_column_and_keeps_a_refused_number(cluster: World):
+    await add_column(cluster, "Экспорт", kind=ColumnKind.YES_NO)
+    await add_column(cluster, "Планы", kind=ColumnKind.TEXT)
+    await ask_for_figures(cluster, REVENUE, "Экспорт", "Планы")
+    page = await open_form_page(cluster)
+    revenue, export, plans = list_fields(page)
+
+    await page.fills(**{revenue: "300 тыс. руб.", export: "no", plans: "Новый цех"})
+    assert list(page.errors) == [revenue]
+    assert page.input_form.fields[revenue] == "300 тыс. руб."
+    assert "Да, 0,3" in page.text
+    assert ru("figures-thanks") in await page.fills(**{revenue: "0,3"})
+    assert await read_values(cluster) == {REVENUE: "0.3", "Экспорт": "no", "Планы": "Новый цех"}
+
+
+async def test_a_number_is_asked_again_if_its_unit_changes_meanwhile(cluster: World):
+    await ask_for_figures(cluster)
+    page = await open_form_page(cluster)
+    revenue, employees = list_fields(page)
+    await cluster.execute("UPDATE register_columns SET unit = 'тыс. чел.' WHERE id = 2")
+    shown = await page.fills(**{revenue: "5", employees: "600"})
+    assert ru("form-questions-changed") in shown
+    assert await read_values(cluster) == {}
+
+    await press(cluster, FIRST, GiveFigures(1, 0))
+    await cluster.presses(FIRST, ru("form-resume"), ru("form-keep"))
+    await cluster.execute("UPDATE register_columns SET unit = 'тыс. руб.' WHERE id = 1")
+    assert "Выручка, тыс. руб., 2025" in await cluster.presses(FIRST, SEND)
+    assert await read_values(cluster) == {}
+
+
+async def test_an_open_form_does_not_undo_what_a_colleague_has_answered(cluster: World):
+    await add_colleague(cluster, PARTICIPANTS[0])
+    await ask_for_figures(cluster)
+    await press(cluster, COLLEAGUE, GiveFigures(1, 0))
+    await cluster.says(COLLEAGUE, "-", "66")
+    await give_figures(cluster, FIRST, "5", "6")
+    await cluster.presses(COLLEAGUE, SEND)
+    assert await read_values(cluster) == {REVENUE: "5", EMPLOYEES: "66"}
+
+
+async def test_somebody_with_two_organisations_answers_for_each(cluster: World):
+    await add_representative(cluster, PARTICIPANTS[1].number, FIRST)
+    await ask_for_figures(cluster)
+    name = PARTICIPANTS[1].short_name
+    assert name in await cluster.presses(FIRST, ru("figures-answer"), name)
+    await cluster.says(FIRST, "5", "6")
+
+    card = await cluster.presses(FIRST, SEND)
+    assert f"{ru('figures-awaited')}\n{PARTICIPANTS[0].short_name}" in card
+    assert await read_values(cluster, 1) == {}
+    assert await read_values(cluster, 2) == {REVENUE: "5", EMPLOYEES: "6"}
+
+
+async def test_staff_enter_a_phoned_answer_and_take_it_back(cluster: World):
+    await ask_for_figures(cluster, REVENUE, organisations=PARTICIPANTS[0].short_name)
+    await press(cluster, ORGANISER, ShowCallList(1, "figure_request"))
+    await cluster.presses(ORGANISER, ru("figures-enter"))
+    await cluster.says(ORGANISER, "777")
+
+    assert ru("call-list-entered") in await cluster.presses(ORGANISER, ru("figures-enter"))
+    assert "Организаторы внесли ответ" in cluster.screen(FIRST)
+    assert "777" not in cluster.screen(FIRST)
+    assert await read_cells(cluster, 1) == {REVENUE: ("777", "total_only")}
+
+    labels = (ru("figures-correct-entry"), REVENUE, ru("form-remove"), ru("figures-enter"))
+    assert ru("call-list-silent") in await cluster.presses(ORGANISER, *labels)
+    assert "Организаторы отменили ответ" in cluster.screen(FIRST)
+
+
+async def test_staff_never_replace_an_answer_that_came_while_they_typed(cluster: World):
+    await ask_for_figures(cluster)
+    await press(cluster, ORGANISER, GiveFigures(1, 1))
+    await cluster.says(ORGANISER, "1", "2")
+    await give_figures(cluster, FIRST, "5", "6")
+
+    await cluster.presses(ORGANISER, ru("figures-enter"))
+    assert cluster.alert(ORGANISER) == ru("figures-own-answer-stands")
+    assert await read_values(cluster) == {REVENUE: "5", EMPLOYEES: "6"}
+
+
+async def test_only_the_organisation_makes_its_earlier_answer_more_open(cluster: World):
+    await ask_for_figures(cluster, REVENUE)
+    await give_figures(cluster, FIRST, "5")
+    await cluster.execute("UPDATE register_columns SET printing = 'by_organisation'")
+    await ask_for_figures(cluster, REVENUE)
+
+    await press(cluster, ORGANISER, GiveFigures(2, 1))
+    await cluster.presses(ORGANISER, ru("figures-enter"))
+    assert await read_cells(cluster, 1) == {REVENUE: ("5", "total_only")}
+    await give_figures(cluster, FIRST, request_id=2)
+    assert await read_cells(cluster, 1) == {REVENUE: ("5", "by_organisation")}
+
+
+async def test_a_reply_to_the_notice_goes_to_the_inbox_with_its_subject(cluster: World):
+    await ask_for_figures(cluster)
+    notice_id = cluster.messages(FIRST)[-1]["message_id"]
+    cluster.telegram.say(FIRST, "Бухгалтер в отпуске", reply_to=notice_id)
+    await cluster.settle()
+    items = await cluster.rows("SELECT subject_type, subject_id, html FROM inbox_items")
+    assert items == [("figure_request", 1, "Бухгалтер в отпуске")]
