@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import UTC, datetime
 
 from bot.features.people.columns.models import ColumnKind, RegisterColumn
-from bot.features.people.figures.models import FigureRequest
+from bot.features.people.figures.models import COLUMNS_KEY, FigureRequest
 from bot.features.people.figures.policies import list_asked_ids
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Tell, Widget
@@ -15,7 +15,7 @@ from bot.framework.forms.questions import END_OF_WORKING_DAY, picked_ids, to_pic
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
 
-COLUMNS = "figure_columns"
+COLUMNS = COLUMNS_KEY
 YEAR = "figure_year"
 AUDIENCE = "figure_audience"
 ORGANISATIONS = "figure_organisations"

@@ -8,6 +8,9 @@ from datetime import datetime
 
 from bot.features.people.columns.models import NO_YEAR, CellKey, Printing, RegisterColumn
 
+COLUMNS_KEY = "figure_columns"
+"""The key of the form's question about the columns, which is also their field in the history."""
+
 
 @dataclass(frozen=True)
 class AskedColumn:

@@ -8,8 +8,7 @@ from functools import reduce
 
 from bot.features.people import callbacks
 from bot.features.people.columns.labels import column_label
-from bot.features.people.figures.forms import COLUMNS
-from bot.features.people.figures.models import AskedColumn, FigureRequest
+from bot.features.people.figures.models import COLUMNS_KEY, AskedColumn, FigureRequest
 from bot.features.people.figures.policies import list_asked_ids
 from bot.features.people.figures.wording import PROMISES, title
 from bot.features.people.reachability import list_unable_to_vote, unreachable_names_lines
@@ -92,7 +91,7 @@ def amend_correction(
     _context: Context, figure_request: FigureRequest, changes: Sequence[Change], message: Screen
 ) -> Screen:
     """After a change of the columns, repeat what is asked for now and how it will be printed."""
-    if not figure_request.takes_answers or all(change.field != COLUMNS for change in changes):
+    if not figure_request.takes_answers or all(change.field != COLUMNS_KEY for change in changes):
         return message
     message = message.append(asked_table(figure_request))
     return message.prepend_buttons(answer_button(figure_request))
