@@ -51,7 +51,15 @@ FOR_EVERYBODY = {
     "document_version": {"version_send": answer(YES)},
 }
 """The answers without which these records would not go to many."""
-KNOWN_TO_GO_TO_MANY = {"announcement", "meeting", "absentee_vote", "poll", "review", *FOR_EVERYBODY}
+KNOWN_TO_GO_TO_MANY = {
+    "announcement",
+    "meeting",
+    "absentee_vote",
+    "poll",
+    "review",
+    "figure_request",
+    *FOR_EVERYBODY,
+}
 """Any other type is found by the messages that it queues."""
 
 
