@@ -148,7 +148,7 @@ def create_accounts(driver: ChatDriver) -> None:
     for participant in load_participants(driver.language):
         names[participant.person] = participant.name
     for user_id, name in names.items():
-        first, last = name.split()
+        first, last = name.rsplit(maxsplit=1)
         language = Language.EN if user_id == ENGLISH_NEWCOMER else driver.language
         driver.telegram.add_person(first, last_name=last, language_code=language, person_id=user_id)
     everybody = list(driver.telegram.data.people)
