@@ -24,21 +24,23 @@ class FigureRequestRepository(Repository):
         self._sql.change("delete_figure_request", id=request_id)
 
     def find(self, request_id: int) -> FigureRequest | None:
-        found = self._list("find_figure_request", id=request_id)
+        found = self._to_requests(self._sql.all("find_figure_request", id=request_id))
         return found[0] if found else None
 
     def list_all(self) -> list[FigureRequest]:
         """Return all requests, the latest deadline first."""
-        return self._list("list_figure_requests")
+        return self._to_requests(self._sql.all("list_figure_requests"))
 
     def list_running(self, now: datetime) -> list[FigureRequest]:
         """Return those that take answers and whose deadline is ahead, the most urgent first."""
-        found = self._list("list_running_figure_requests", now=now)
+        found = self._to_requests(self._sql.all("list_running_figure_requests", now=now))
         return [figure_request for figure_request in found if figure_request.takes_answers]
 
     def list_asked_of(self, organisation_ids: Collection[int]) -> list[FigureRequest]:
         """Return those that take an answer from any of these organisations, latest first."""
-        found = self._list("list_figure_requests_asked_of", ids=json.dumps(list(organisation_ids)))
+        found = self._to_requests(
+            self._sql.all("list_figure_requests_asked_of", ids=json.dumps(list(organisation_ids)))
+        )
         return [figure_request for figure_request in found if figure_request.takes_answers]
 
     def is_answered(self, request_id: int) -> bool:
@@ -55,8 +57,7 @@ class FigureRequestRepository(Repository):
         rows = self._sql.all("list_figure_answerers", id=request_id)
         return {row["organisation_id"]: row["name"] for row in rows}
 
-    def _list(self, query: str, **params: object) -> list[FigureRequest]:
-        rows = self._sql.all(query, **params)
+    def _to_requests(self, rows: Sequence[Any]) -> list[FigureRequest]:
         if not rows:
             return []
         all_columns = RegisterColumnRepository(self._sql).list_all()
