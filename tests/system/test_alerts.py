@@ -23,6 +23,7 @@ from tests.support.bot_process import (
     wait_until,
 )
 from tests.support.smtp_server import SENDER, serve_smtp
+from tests.support.steps.emails import email_text
 from tests.support.steps.people import register_organisers
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.world import TOKEN, World
@@ -76,7 +77,7 @@ class Server:
 
     def emails(self) -> list[str]:
         emails = [each for mail in self._mailboxes for each in mail.emails_to(OPERATOR_EMAIL)]
-        return [f"{each['Subject']}\n{each.get_content()}" for each in emails]
+        return [f"{each['Subject']}\n{email_text(each)}" for each in emails]
 
     async def get(self, path: str) -> httpx.Response:
         async with httpx.AsyncClient(trust_env=False, timeout=HANG_TIMEOUT_SECONDS) as client:
