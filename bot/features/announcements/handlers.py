@@ -210,6 +210,8 @@ def offer_to_write(request: Request, organisation_id: int) -> Screen:
     if not request.actor.is_organiser or not request.store.listings.list_for(organisation_id):
         return screen()
     write = Button(Text("announcement-write-to"), callbacks.NewAnnouncement(organisation_id))
+    if not request.sender.session:  # in a chat it would push a daily action under "More"
+        return screen(buttons=[write.as_rare()])
     return screen(buttons=[write.as_primary()])
 
 

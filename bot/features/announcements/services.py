@@ -113,11 +113,13 @@ def audience(_context: Context, announcement: Announcement) -> Audience:
 def amend_correction(
     _context: Context, announcement: Announcement, changes: Sequence[Change], message: Screen
 ) -> Screen:
-    """Name the announcement by its number, and add its text unless the correction quotes it."""
+    """Name the announcement by its number, and add its deadline and any text not yet quoted."""
     message = message.amend_heading(eyebrow=views.number(announcement))
-    if any(change.field == forms.TEXT for change in changes):
-        return message
-    return message.append(Text.of("as-is", text=Markup(announcement.html)))
+    if not any(change.field == forms.TEXT for change in changes):
+        message = message.append(Text.of("as-is", text=Markup(announcement.html)))
+    if announcement.acknowledge_by:
+        message = message.append(Text.of("announcement-confirm-by", at=announcement.acknowledge_by))
+    return message
 
 
 def list_asked_ids(_context: Context, announcement: Announcement) -> tuple[int, ...]:

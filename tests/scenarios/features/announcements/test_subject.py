@@ -113,7 +113,7 @@ async def test_staff_write_to_one_organisation_from_its_card(cluster: EmailWorld
     assert not cluster.mail.emails_to(ANNA_EMAIL)
 
     await open_organisation(cluster, "СтериУпак", person=BORIS)
-    assert ru("announcement-write-to") not in cluster.labels(BORIS)
+    assert ru("announcement-write-to") not in await cluster.all_labels(BORIS)
 
 
 async def test_button_of_version_1_0_still_opens_the_form(cluster: EmailWorld) -> None:

@@ -540,7 +540,8 @@ async def test_deleting_the_only_question_recalls_the_notice(cluster: World):
 
     await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
 
-    assert not texts(cluster, ANNA, QUESTION)
+    [recall] = texts(cluster, ANNA, QUESTION)
+    assert recall.startswith("Отозвано: ")
     assert await cluster.rows("SELECT id FROM meetings") == []
     await press(cluster, ANNA, callbacks.CastVote(vote.ballots[0].id, 0, 0, "for"))
     assert "удалена" in cluster.alert(ANNA) + cluster.screen(ANNA)

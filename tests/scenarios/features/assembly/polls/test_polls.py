@@ -337,7 +337,8 @@ async def test_answered_poll_is_withdrawn_with_a_reason(cluster: World):
     await cluster.presses(ORGANISER, ru("record-cancel-yes"))
     await advance_time(cluster, days=9)
     assert "Место уже выбрано" in cluster.screen(SECOND)
-    assert "Где встретимся?" not in str(cluster.messages(SECOND))
+    assert str(cluster.messages(SECOND)).count("Где встретимся?") == 1
+    assert "Отозвано: Где встретимся?" in str(cluster.messages(SECOND))
 
 
 async def test_poll_is_created_on_the_page_and_answered_from_an_email(tmp_path: Path):
