@@ -338,7 +338,9 @@ async def test_answered_poll_is_withdrawn_with_a_reason(cluster: World):
     await advance_time(cluster, days=9)
     assert "Место уже выбрано" in cluster.screen(SECOND)
     assert str(cluster.messages(SECOND)).count("Где встретимся?") == 1
-    assert "Отозвано: Где встретимся?" in str(cluster.messages(SECOND))
+    title = cluster.screen(SECOND).splitlines()[0]
+    assert title.startswith("Отозвано: ")
+    assert title.endswith("Где встретимся?")
 
 
 async def test_poll_is_created_on_the_page_and_answered_from_an_email(tmp_path: Path):
