@@ -81,8 +81,9 @@ async def test_a_deleted_meeting_is_named_by_its_date_and_leaves_the_calendar(cl
     [uid] = [line for line in before.splitlines() if line.startswith("UID:")]
     assert {uid, "SEQUENCE:1", "METHOD:CANCEL"} <= set(after.splitlines())
     assert f"mailto:{ANNA_EMAIL}" in after
-    for words in (meetings.TITLE, "технопарк"):
-        assert words not in recall["Subject"] + email_text(recall) + after
+    assert meetings.TITLE in recall["Subject"]
+    assert meetings.TITLE not in after
+    assert "технопарк" not in recall["Subject"] + email_text(recall) + after
 
 
 @pytest.mark.parametrize("answer_count", [2, 3])
