@@ -81,6 +81,13 @@ async def test_email_is_shown_as_its_html_with_links_that_stay_in_the_sandbox(an
     assert "allow-scripts" not in response.headers["content-security-policy"]
 
 
+async def test_mailbox_shows_the_sender_and_the_date(anna, mailboxes) -> None:
+    mailboxes.sender = "Кластер <c@example.org>"
+    html = (await anna.get("/mailbox")).text
+    assert "Кластер &lt;c@example.org&gt;" in html
+    assert re.search(r"\d{4} г\., \d\d:\d\d", html)
+
+
 async def test_attachment_can_be_downloaded(anna) -> None:
     [link] = re.findall(r'href="([^"]+)" download>Собрание.ics', (await anna.get("/mailbox")).text)
     assert (await anna.get(link)).content == b"BEGIN:VCALENDAR"
