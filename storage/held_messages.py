@@ -27,6 +27,10 @@ class HeldMessageRepository(Repository):
         """Return when the backup was restored, or None if no decision is pending."""
         return from_optional_micros(self._sql.value("find_pending_restore_time"))
 
+    def find_last_restore_time(self) -> datetime | None:
+        """Return when a backup was last restored, or None if none ever was."""
+        return from_optional_micros(self._sql.value("find_last_restore_time"))
+
     def get_backup_time(self) -> datetime:
         """Return when the most recently restored backup was made."""
         return from_micros(self._sql.value("get_restored_backup_time"))

@@ -29,6 +29,10 @@ class JobRepository(Repository):
         """Schedule a job. One with the same kind and key is rescheduled, even if it has run."""
         self._sql.change("upsert_job", kind=kind, key=key, due_at=due_at)
 
+    def schedule_no_later(self, kind: str, key: str, due_at: datetime) -> None:
+        """Do what `schedule` does, but never postpone a job that is waiting."""
+        self._sql.change("upsert_job_no_later", kind=kind, key=key, due_at=due_at)
+
     def cancel(self, kind: str, key: str, now: datetime) -> bool:
         """Cancel a waiting job; return False if none with this kind and key is waiting."""
         return self._sql.change("cancel_job", kind=kind, key=key, at=now) > 0

@@ -363,6 +363,10 @@ class OutboxRepository(Repository):
         row = self._sql.one("count_given_up_messages", since=since)
         return row["total"], from_optional_micros(row["first_at"])
 
+    def erase_finished_bodies(self, kind: str) -> None:
+        """Erase the texts of all messages of a kind that are no longer queued."""
+        self._sql.change("erase_finished_bodies_of_kind", kind=kind)
+
     def purge(self, now: datetime) -> None:
         """Erase message bodies after BODY_RETENTION and attempts after ATTEMPT_RETENTION."""
         self._sql.change("erase_old_delivery_bodies", before=now - BODY_RETENTION)

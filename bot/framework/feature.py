@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from enum import StrEnum
 from itertools import chain
 from typing import TYPE_CHECKING, Any
@@ -256,9 +256,13 @@ class DashboardSection:
     """Sort order. See also URGENT."""
 
 
+NEAR_FUTURE = timedelta(days=14)
+"""How far the weekly note looks ahead: staff then hear of an event at least a week before it."""
+
+
 @dataclass(frozen=True)
 class Overview:
-    """What one feature adds to the start page of one user."""
+    """What one feature adds to the start page of one user, and so to an organiser's weekly note."""
 
     summary: Value = None
     """A sentence or two under the greeting."""
@@ -271,13 +275,17 @@ class Overview:
     running: Sequence[Figure] = ()
     """How far each thing that is going on has got."""
     coming: Sequence[tuple[date, Row]] = ()
-    """The next events, each with its day."""
+    """The next events, each with its day. For staff, at least all those of the NEAR_FUTURE."""
+    closing: Sequence[tuple[date, Row]] = ()
+    """The ends of what is running. They stand among the events, but cause no weekly note."""
     aside: Sequence[Block] = ()
 
 
 PRIORITY_AT_RISK = 1
 """The priority of a task about something that fails unless somebody acts."""
-PRIORITY_NORMAL = 2
+PRIORITY_APPLICANT_WAITS = 2
+"""That of an application, whose sender can do nothing in the cluster until it is decided."""
+PRIORITY_NORMAL = 3
 
 
 @dataclass(frozen=True)
@@ -297,6 +305,10 @@ class Task:
     icon: Icon = Icon.INFO
     is_late: bool = False
     """Whether it is about somebody else's deadline that has passed."""
+    is_optional: bool = False
+    """Whether nobody else waits for it, as for a draft. Such a task causes no weekly note."""
+    has_confidential_detail: bool = False
+    """Whether `detail` may quote what must not be emailed. The weekly note then leaves it out."""
 
     @property
     def buttons(self) -> tuple[Button, ...]:
@@ -346,7 +358,7 @@ class Feature:
     """Handlers of scheduled jobs, by job kind. A handler must cope with being run late."""
 
     tasks: tuple[TaskProvider, ...] = ()
-    """List the current user's open tasks, for "My tasks"."""
+    """List the current user's open tasks, for "My tasks" and the organisers' weekly note."""
 
     confidential_message_handlers: tuple[MessageHandler, ...] = ()
     """Answer a message that must not be stored, before any form or other handler."""

@@ -208,6 +208,7 @@ class RenderedScreen:
     """The rows on all pages together."""
     email_subject: str = ""
     """The HTML of `Screen.email_subject`."""
+    is_email_signed: bool = True
     language: str = ""
     """That of a queued message; "" in a direct reply, and if version 1.0 queued it."""
     sender_id: int = 0

@@ -103,6 +103,7 @@ class Renderer:
             blocks=for_email.blocks,
             actions=for_email.actions,
             email_subject=subject,
+            is_email_signed=screen.is_email_signed,
             language=language.value,
             sender_id=sender_id,
         )

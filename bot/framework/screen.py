@@ -623,6 +623,8 @@ class Screen:
     """The subject of its email, if the eyebrow and the title do not make a good one."""
     email_heading: Heading | None = None
     """Replaces the first heading in an email, or heads the email of a message that has none."""
+    is_email_signed: bool = True
+    """False if its email must have no signature, because the reader is the secretariat."""
     task_count: int | None = None
     """How many tasks the user has, if the screen lists them: the site's menu takes this count."""
 

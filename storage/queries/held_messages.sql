@@ -14,6 +14,10 @@ ON CONFLICT (name) DO UPDATE SET at = excluded.at;
 -- Return when the backup was restored; no row once an organiser has decided on the held messages.
 SELECT at FROM restore_times WHERE name = 'pending restore';
 
+-- name: find_last_restore_time$
+-- Return when a backup was last restored; no row if none ever was.
+SELECT at FROM restore_times WHERE name = 'restore';
+
 -- name: get_restored_backup_time$
 -- Return when the most recently restored backup was made.
 SELECT at FROM restore_times WHERE name = 'backup';

@@ -5,6 +5,14 @@ VALUES (:kind, :key, :due_at, :due_at, 'waiting')
 ON CONFLICT (kind, key) DO UPDATE
 SET due_at = excluded.due_at, not_before = excluded.not_before, state = 'waiting', failed_attempts = 0, finished_at = NULL;
 
+-- name: upsert_job_no_later!
+-- Schedule a job, unless the one with the same kind and key is waiting and is due no later.
+INSERT INTO jobs (kind, key, due_at, not_before, state)
+VALUES (:kind, :key, :due_at, :due_at, 'waiting')
+ON CONFLICT (kind, key) DO UPDATE
+SET due_at = excluded.due_at, not_before = excluded.not_before, state = 'waiting', failed_attempts = 0, finished_at = NULL
+WHERE jobs.state <> 'waiting' OR jobs.due_at > excluded.due_at;
+
 -- name: cancel_job!
 -- Cancel a job. No row is affected unless it is waiting.
 UPDATE jobs SET state = 'cancelled', finished_at = :at

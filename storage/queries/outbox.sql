@@ -182,6 +182,10 @@ WHERE (state = 'quarantined' OR reason = 'payload') AND finished_at > :since;
 -- Erase the bodies of old messages, keeping their rows.
 UPDATE outbox SET body = '', emailed_title = NULL WHERE finished_at <= :before AND body <> '';
 
+-- name: erase_finished_bodies_of_kind!
+-- Erase the bodies of the messages of one kind that were sent or given up, keeping their rows.
+UPDATE outbox SET body = '' WHERE kind = :kind AND state NOT IN ('ready', 'sending') AND body <> '';
+
 -- name: delete_old_attempts!
 -- Delete attempts that are past their retention period.
 DELETE FROM outbox_attempts WHERE ended_at <= :before;

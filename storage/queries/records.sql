@@ -234,6 +234,20 @@ FROM responses s JOIN organisations o ON o.id = s.organisation_id AND o.status I
 WHERE s.answered_at IS NULL AND s.due_at BETWEEN :since AND :now
 GROUP BY s.subject_type, s.subject_id ORDER BY min(s.due_at), s.subject_type, s.subject_id;
 
+-- name: list_response_turnouts
+-- Count the given and all responses of each record that still awaits one and is due after :now, the nearest first.
+-- Full scan: only of the few open requests found.
+SELECT awaited.subject_type, awaited.subject_id, awaited.due_at, count(s.answered_at) AS answered, count(*) AS total
+FROM (
+    SELECT DISTINCT subject_type, subject_id, due_at FROM responses WHERE answered_at IS NULL AND due_at > :now
+) AS awaited
+CROSS JOIN responses s
+CROSS JOIN organisations o
+WHERE s.subject_type = awaited.subject_type AND s.subject_id = awaited.subject_id
+    AND o.id = s.organisation_id AND o.status IN ('votes', 'observes')
+GROUP BY awaited.subject_type, awaited.subject_id, awaited.due_at
+ORDER BY awaited.due_at, awaited.subject_type, awaited.subject_id;
+
 -- name: mark_response_given!
 -- Record a response. No row is affected if there is one already, unless staff entered it and the new one is the
 -- organisation's own.

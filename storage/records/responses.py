@@ -6,7 +6,7 @@ import json
 from collections.abc import Collection
 from datetime import datetime
 
-from bot.framework.records.models import Contact, Response, Subject
+from bot.framework.records.models import Contact, Response, Subject, Turnout
 from storage.sql import EPOCH, Repository
 
 
@@ -65,6 +65,10 @@ class ResponseRepository(Repository):
         """Return how many responses are missing, for each record that was due in this period."""
         rows = self._sql.all("count_overdue_responses", since=since, now=now)
         return {Subject(row["subject_type"], row["subject_id"]): row["missing"] for row in rows}
+
+    def list_turnouts(self, now: datetime) -> list[Turnout]:
+        """Count the answers to each request that awaits some and is not overdue, by deadline."""
+        return self._sql.list_of("list_response_turnouts", Turnout, now=now)
 
     def mark_answered(
         self,

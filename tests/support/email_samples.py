@@ -30,7 +30,7 @@ from bot.features.cooperation import services as cooperation
 from bot.features.documents import handlers as documents
 from bot.features.groups import services as groups
 from bot.features.groups.models import ChatProblem
-from bot.features.home import after_restore, status
+from bot.features.home import after_restore, status, weekly_note, weekly_note_view
 from bot.features.inbox import services as inbox
 from bot.features.inbox import views as inbox_views
 from bot.features.people.accounts import views as account_views
@@ -350,6 +350,11 @@ def _appoint_and_dismiss(request: Request) -> None:
     staff.dismiss(request, person)
 
 
+def _write_weekly_note(request: Request) -> None:
+    note = weekly_note_view.build_note(request)
+    _queue(request, note, weekly_note.WEEKLY_NOTE, weekly_note.SUBJECT)
+
+
 def _report_problem(request: Request) -> None:
     _queue(request, status.problem_notice("telegram", request.now), ERROR_NOTICE, None)
 
@@ -398,6 +403,7 @@ STEPS: tuple[Callable[[Request], None], ...] = (
     _delete_action_item,
     _read_list,
     _appoint_and_dismiss,
+    _write_weekly_note,
     _report_problem,
     _report_error,
     _report_files,

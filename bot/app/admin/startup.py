@@ -10,6 +10,7 @@ from datetime import datetime
 from bot.app.admin.database_errors import describe_database_error, unwritable_database_message
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
+from bot.features.home import weekly_note
 from bot.features.people.staff import links
 from bot.features.people.staff.services import apply_setting
 from bot.framework.app_context import AppContext
@@ -53,12 +54,15 @@ async def is_sqlite_data_left_behind(database: Database, settings: Settings) -> 
 def ensure_organisers(context: Context, addresses: Sequence[Address]) -> str:
     """Load the cluster's description, store any initial values of it, and apply ORGANISERS.
 
+    Also sees to it that the organisers' weekly note is scheduled.
+
     Returns the code of a link for the first organiser if there is no organiser, otherwise "".
     """
     cluster = context.app.cluster
     cluster.load(context.store)
     context.store.cluster_settings.save(cluster.get())
     apply_setting(context, addresses)
+    weekly_note.ensure_scheduled(context)
     # Made in any case, so that the key's file belongs to the bot and not to a console command.
     code = links.make_code(context, links.FIRST_START)
     if context.store.organisers.list_all():

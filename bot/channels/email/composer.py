@@ -71,7 +71,7 @@ class EmailComposer:
     def _build_frame(
         self, store: Store, rendered: RenderedScreen, links: LinkBuilder, language: Language
     ) -> Frame:
-        frame = Frame.of_cluster(self.app, language)
+        frame = replace(Frame.of_cluster(self.app, language), is_signed=rendered.is_email_signed)
         footer = []
         if self.accepts_replies:
             footer.append(Text("email-footer-reply"))

@@ -84,7 +84,8 @@ def build_overview(request: Request) -> Overview:
         question=question,
         question_page=question_page,
         running=running,
-        coming=_list_events(request, meetings, votes, polls),
+        coming=_list_meetings(request, meetings),
+        closing=_list_deadlines(request, votes, polls),
         aside=aside,
     )
 
@@ -213,15 +214,19 @@ def _poll_figure(request: Request, poll: Poll) -> Figure:
 # The aside
 
 
-def _list_events(
-    request: Request, meetings: Sequence[Meeting], votes: Sequence[Meeting], polls: Sequence[Poll]
-) -> list[tuple[date, Row]]:
-    """Return the meetings that have yet to begin and the deadlines, in the order of time."""
+def _list_meetings(request: Request, meetings: Sequence[Meeting]) -> list[tuple[date, Row]]:
     events: list[tuple[datetime, Row]] = []
     for meeting in meetings:
         venue = (meeting.place or "").partition(",")[0]  # without its address
         row = Row(meeting.title, [venue], link=callbacks.ShowMeeting(meeting.id))
         events.append((meeting.starts_at, row))
+    return _date_future_events(request, events)
+
+
+def _list_deadlines(
+    request: Request, votes: Sequence[Meeting], polls: Sequence[Poll]
+) -> list[tuple[date, Row]]:
+    events: list[tuple[datetime, Row]] = []
     for vote in votes:
         row = Row(Text("overview-vote-closes"), link=callbacks.ShowAbsenteeVote(vote.id))
         if len(votes) > 1:
@@ -232,7 +237,13 @@ def _list_events(
         if len(polls) > 1:
             row = replace(row, details=[shorten(poll.question)])
         events.append((poll.closes_at, row))
+    return _date_future_events(request, events)
 
+
+def _date_future_events(
+    request: Request, events: Sequence[tuple[datetime, Row]]
+) -> list[tuple[date, Row]]:
+    """Return the events that are still to come, in the order of time and each with its day."""
     dated_rows = []
     for at, row in sorted(events, key=lambda event: event[0]):
         if at > request.now:

@@ -99,7 +99,7 @@ LINK = RecordType[Link](
         notice=views.link_notice,
         cancellation_notice=views.link_ended_notice,
     ),
-    responding=Responding(entry_button=_entry_button),
+    responding=Responding(entry_button=_entry_button, has_turnout=False),
 )
 
 

@@ -9,6 +9,8 @@ of tasks show what they declare in their `Feature`.
 * `front_page`: what the website shows to a visitor who is not signed in.
 * `commands`: the chat commands of each role. A new command must be listed there.
 * `my_tasks`: the page "My tasks".
+* `running`: the counts of answers to open requests.
+* `weekly_note` and `weekly_note_view`: when organisers get their weekly note, and what it says.
 * `cluster_settings`, with `places` and `time_zone`: the cluster's description.
 * `status`: the problems of the running bot, for staff.
 * `after_restore`: the choice between sending and discarding messages after a backup is restored.

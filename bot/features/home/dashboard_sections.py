@@ -33,4 +33,5 @@ def list_urgent_tasks(request: Request) -> list[Task]:
     section = find_urgent(request)
     if section is None or section.primary_button is None:
         return []
-    return [Task(None, Text("task-next-step"), section.primary_button, icon=Icon.HOME)]
+    text = Text("task-next-step")
+    return [Task(None, text, section.primary_button, icon=Icon.HOME, is_optional=True)]

@@ -14,6 +14,7 @@ from bot.features.home import (
     start_page,
     status,
     views,
+    weekly_note,
 )
 from bot.features.home.commands import list_commands_for_roles
 from bot.framework.feature import (
@@ -124,5 +125,11 @@ def switch_language(request: Request, language: Language) -> Screen:
 
 _HOOKS = Feature(tasks=(dashboard_sections.list_urgent_tasks, my_tasks.list_draft_tasks))
 FEATURE = merge_features(
-    [routes.feature(hooks=_HOOKS), cluster_settings.FEATURE, after_restore.FEATURE, status.FEATURE]
+    [
+        routes.feature(hooks=_HOOKS),
+        cluster_settings.FEATURE,
+        after_restore.FEATURE,
+        status.FEATURE,
+        weekly_note.FEATURE,
+    ]
 )

@@ -82,7 +82,8 @@ def draft_task(form: Form, draft: Draft) -> Task:
     """Return the task of resuming or deleting an unfinished form."""
     resume = resume_draft_button(draft)
     delete = replace(delete_draft_button(draft), label=Text("task-delete"))
-    return Task(None, Text("task-draft"), resume, delete, detail=form.title, icon=Icon.FILE)
+    text = Text("task-draft")
+    return Task(None, text, resume, delete, detail=form.title, icon=Icon.FILE, is_optional=True)
 
 
 def no_tasks_callout() -> Callout:

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import date
 from operator import itemgetter
 
-from bot.features.home import callbacks, dashboard_sections, my_tasks, standing
+from bot.features.home import callbacks, dashboard_sections, my_tasks, running, standing
 from bot.framework.dates import weekday_and_day
 from bot.framework.feature import URGENT, Overview, Task
 from bot.framework.permissions import Permission
@@ -70,7 +70,7 @@ def start_screen(request: Request) -> Screen:
     blocks += [overview.question for overview in overviews if overview.question]
     if not blocks:
         blocks.append(my_tasks.no_tasks_callout())
-    blocks += _running_blocks(overviews)
+    blocks += _running_blocks(running.list_figures(request, overviews))
 
     heading = Heading(
         _greet(request),
@@ -113,10 +113,7 @@ def _task_blocks(request: Request, tasks: Sequence[Task]) -> list[Block]:
     return [Heading(Text("task-heading"), link=link), Table(listed, to_row)]
 
 
-def _running_blocks(overviews: Sequence[Overview]) -> list[Block]:
-    figures: list[Figure] = []
-    for overview in overviews:
-        figures += overview.running
+def _running_blocks(figures: Sequence[Figure]) -> list[Block]:
     if not figures:
         return []
     blocks: list[Block] = [Heading(Text("home-running"))]
@@ -129,6 +126,7 @@ def _aside(request: Request, overviews: Sequence[Overview]) -> Aside:
     events: list[tuple[date, Row]] = []
     for overview in overviews:
         events += overview.coming
+        events += overview.closing
     events.sort(key=itemgetter(0))
     rows = [replace(row, lead=day) for day, row in events[:MAX_COMING_EVENTS]]
 

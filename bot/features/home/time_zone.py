@@ -14,7 +14,7 @@ from functools import cache
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from bot.features.home import places
+from bot.features.home import places, weekly_note
 from bot.framework.confirmation import Confirmation
 from bot.framework.forms.engine import QuestionNeededError, Widget
 from bot.framework.forms.text_keys import label_key
@@ -80,6 +80,7 @@ def change(request: Request, zone: ZoneInfo) -> None:
     settings = replace(request.store.cluster_settings.get(), time_zone=zone.key)
     request.app.cluster.save(request.store, settings)
     request.audit("time zone changed", old=old_zone.key, new=zone.key)
+    weekly_note.ensure_scheduled(request)
     for move in moves:
         if not _try_to_move(request, move):
             copies.update_copies(request, move.record)

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from bot.features.roadmap import callbacks
-from bot.framework.feature import Overview
+from bot.framework.feature import NEAR_FUTURE, Overview
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.screen import Row, Text
 
 MAX_MILESTONES = 2
+"""Staff get more, if more are near."""
 
 
 def build_overview(request: Request) -> Overview:
@@ -20,4 +21,8 @@ def build_overview(request: Request) -> Overview:
         if item.is_milestone and item.due >= request.today:
             link = callbacks.ShowActionItem(item.id)
             coming.append((item.due, Row(item.text, [Text("home-milestone")], link=link)))
-    return Overview(coming=coming[:MAX_MILESTONES])
+    count = MAX_MILESTONES
+    if request.actor.is_organiser:
+        near_count = sum(day <= request.today + NEAR_FUTURE for day, _row in coming)
+        count = max(count, near_count)
+    return Overview(coming=coming[:count])

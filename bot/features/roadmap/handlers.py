@@ -121,6 +121,7 @@ ACTION_ITEM = RecordType[ActionItem](
         entry_button=views.entry_button,
         has_own_reminders=lambda item: item.is_milestone,
         filing=Filing(services.list_filing_options, services.file_reply),
+        has_turnout=False,
     ),
 )
 REPORT = RecordType[Report](

@@ -144,6 +144,8 @@ class Responding(Generic[R]):
     """Returns the blocks and buttons that a reminder has besides those of the notice."""
     has_own_reminders: Callable[[R], bool] = lambda _record: False
     """Whether its feature sends the automatic reminders itself, to join them with other news."""
+    has_turnout: bool = True
+    """Whether staff's start page and weekly note say how many have responded so far."""
 
 
 @dataclass(frozen=True, kw_only=True)

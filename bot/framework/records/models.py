@@ -206,6 +206,22 @@ class Delivered:
 
 
 @dataclass(frozen=True)
+class Turnout:
+    """How many organisations have answered a request that is still open."""
+
+    subject_type: str
+    subject_id: int
+    due_at: datetime
+    answered: int
+    total: int
+    """How many were asked."""
+
+    @property
+    def subject(self) -> Subject:
+        return Subject(self.subject_type, self.subject_id)
+
+
+@dataclass(frozen=True)
 class Response:
     """An organisation's response to a request, given or still missing."""
 

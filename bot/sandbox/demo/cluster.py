@@ -12,6 +12,7 @@ from typing import Literal
 
 from bot.features.assembly.models import ASSEMBLY_ID
 from bot.features.groups.services import make_code
+from bot.features.home import weekly_note
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
 from bot.features.people.listings.services import add_listing, list_person
 from bot.features.people.models import (
@@ -23,6 +24,7 @@ from bot.features.people.models import (
 )
 from bot.features.people.organisations.services import add_organisation
 from bot.framework.i18n import LANGUAGE_LABELS, Language
+from bot.framework.request import Context
 from bot.lib.address import email_address, telegram_address
 from bot.lib.parsing.phone_and_email import parse_phone
 from bot.sandbox.clock import SandboxClock
@@ -177,6 +179,7 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
     listing_day = dates.first_assembly - BEFORE_FIRST_ASSEMBLY
     clock.offset -= now - datetime.combine(listing_day, time(10), now.tzinfo)
     driver.app.context.availability.up_since = clock.now()  # or the past would count as an outage
+    await driver.app.database.transaction(partial(_start_weekly_notes, driver))
     member_user_ids = [member.person for member in in_telegram] + [CONTACT]
     for user_id in (*ORGANISERS, *member_user_ids):
         await start_and_consent(driver, user_id)
@@ -230,6 +233,11 @@ async def _seed_last_day(
         await apply_for(driver, applicant, user_id=user_id, submit=applicant.status == "applied")
         driver.telegram.mark_read(user_id)
         clock.advance(timedelta(hours=5))
+
+
+def _start_weekly_notes(driver: ChatDriver, store: Store) -> None:
+    """Let the organisers get their notes in the simulated past too."""
+    weekly_note.ensure_scheduled(Context(driver.telegram.now(), store, driver.app.context))
 
 
 def _fill_front_page(driver: ChatDriver, store: Store) -> None:

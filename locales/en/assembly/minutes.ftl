@@ -187,6 +187,8 @@ minutes-not-signer = The chair of a meeting may sign, or a representative of an 
 minutes-have-new-dissent = There is more than was shown with that button. Read the resolutions and dissents, and press “Sign” again.
 minutes-lack-item = The minutes do not have this item: it was added after their issue.
 
+minutes-coming = The minutes await a signature
+minutes-coming-signer = to be signed by { $name }
 task-minutes-issue = It is time to issue the minutes
 task-minutes-issue-button = Issue the minutes
 task-minutes-reissue = The results have changed, so the minutes must be reissued

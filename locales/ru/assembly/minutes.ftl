@@ -191,6 +191,8 @@ minutes-not-signer = Подписать может председатель со
 minutes-have-new-dissent = В протоколе есть то, чего не было рядом с этой кнопкой. Прочитайте решения и особые мнения и нажмите «Подписать» ещё раз.
 minutes-lack-item = Этого вопроса нет в протоколе: его добавили после оформления.
 
+minutes-coming = Протокол ждёт подписи
+minutes-coming-signer = подписывает { $name }
 task-minutes-issue = Пора оформить протокол
 task-minutes-issue-button = Оформить протокол
 task-minutes-reissue = Итоги изменились, и нужно переиздать протокол

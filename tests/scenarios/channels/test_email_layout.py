@@ -11,6 +11,7 @@ import pytest
 
 from bot.channels.email.body import html_to_text
 from bot.channels.email.reply_text import remove_quotation
+from bot.features.home.weekly_note import WEEKLY_NOTE
 from bot.framework.i18n import Language
 from tests.support import users
 from tests.support.demo import open_demo
@@ -46,7 +47,8 @@ def check_layout(sample: Sample, *, cluster: str, translate) -> None:
     assert letterhead == cluster
     assert len(titles.splitlines()) == 2, "it needs a kind and a title"
     assert greeting == translate("email-greeting") or greeting.startswith("Уважаем")
-    assert translate("email-signed").splitlines()[-1] in email.text
+    is_signed = translate("email-signed").splitlines()[-1] in email.text
+    assert is_signed == (sample.kind != WEEKLY_NOTE.name), "all but the weekly note are signed"
     assert email.html.count('class="button"') <= 1
     assert email.subject
     for fault, pattern in FAULTS.items():

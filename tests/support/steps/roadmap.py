@@ -99,11 +99,15 @@ async def complete_milestone(world: World, person: int, number: int) -> str:
 
 
 async def list_messages_of_days(world: World, days: int, *people: int) -> list[list[str]]:
-    """Let days pass, and return the texts that each of these people got meanwhile."""
+    """Let days pass, and return the texts that each of these people got meanwhile.
+
+    The organisers' weekly notes, which have tests of their own, are left out.
+    """
     counts = [len(world.messages(person)) for person in people]
     for _ in range(days):
         await wait(world, days=1)
-    return [
-        [message["text"] for message in world.messages(person)[count:]]
-        for person, count in zip(people, counts, strict=True)
-    ]
+    texts_by_person = []
+    for person, count in zip(people, counts, strict=True):
+        texts = [message["text"] for message in world.messages(person)[count:]]
+        texts_by_person.append([text for text in texts if ru("note-title") not in text])
+    return texts_by_person

@@ -23,5 +23,6 @@ a charter nothing is final at once, so staff always issue its minutes.
 * `summary`: the list of resolutions that members are sent, and that stands above Sign.
 * `services`, `signing`: issuing and signing. `messages`, `notices`: what is said of both, to whom.
 * `page`: the screen of one meeting's minutes. `views`: their list, files and shared parts.
+* `coming`: the signatures that staff are waiting for, on their start page.
 * `forms`, `handlers`: questions and routes.
 """

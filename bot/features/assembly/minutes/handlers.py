@@ -13,6 +13,7 @@ from bot.features.assembly.ballots.views import mark_if_procedural, short_questi
 from bot.features.assembly.decisions.typed import has_stray_resolution
 from bot.features.assembly.minutes import (
     chairs,
+    coming,
     files,
     forms,
     officers,
@@ -557,5 +558,6 @@ FEATURE = routes.feature(
             signing.SCAN_JOB: signing.take_awaited_scan,
         },
         tasks=(list_tasks,),
+        overviews=(coming.build_overview,),
     )
 )

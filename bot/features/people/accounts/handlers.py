@@ -62,7 +62,8 @@ def list_name_task(request: Request) -> list[Task]:
         return []
     button = Button(Text("account-give-name"), callbacks.EditOwnName())
     detail = Text("task-own-name-why")
-    return [Task(None, Text("task-own-name"), button, detail=detail, icon=Icon.PERSON)]
+    text = Text("task-own-name")
+    return [Task(None, text, button, detail=detail, icon=Icon.PERSON, is_optional=True)]
 
 
 def _require_email(request: Request) -> Answers:

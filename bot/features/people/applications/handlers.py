@@ -17,7 +17,7 @@ from bot.features.people.callbacks import Admission
 from bot.features.people.models import OrganisationStatus
 from bot.features.people.organisations.services import add_organisation
 from bot.framework.dates import local_day, short_day
-from bot.framework.feature import Feature, FreeMessage, MenuSection, Task
+from bot.framework.feature import PRIORITY_APPLICANT_WAITS, Feature, FreeMessage, MenuSection, Task
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import YES, list_participants
 from bot.framework.forms.services import find_open_draft, handle_answer, open_form_with_defaults
@@ -256,7 +256,8 @@ def list_tasks(request: Request) -> list[Task]:
         button = Button(Text("task-application-button"), callbacks.ShowApplication(application.id))
         sent_on = short_day(request, local_day(request, application.sent_at))
         detail = Text.of("task-application-sent", day=sent_on)
-        tasks.append(Task(None, text, button, detail=detail, icon=Icon.PEOPLE))
+        priority = PRIORITY_APPLICANT_WAITS
+        tasks.append(Task(None, text, button, priority=priority, detail=detail, icon=Icon.PEOPLE))
     return tasks
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bot.features.home.weekly_note import WEEKLY_NOTE
 from bot.features.people import activity, callbacks
 from bot.features.people.listings.losses import tell_of_erasure
 from bot.features.people.listings.rules import is_same_name
@@ -33,6 +34,7 @@ def erase_person(context: Context, person: Person) -> None:
             activity.record(context, Act.ORGANISER_REMOVED, person_id=account.id)
         privacy.erase(account.id, context.now, scans=scans)
         context.audit("person erased", person=account.ref)
+    store.outbox.erase_finished_bodies(WEEKLY_NOTE.name)  # any of them may quote the person
 
 
 def _list_records_before_invitation(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 from bot.features.people import callbacks
 from bot.features.people.listings.rules import find_listing
@@ -52,7 +53,8 @@ def list_tasks(request: Request) -> list[Task]:
     open_tasks = drop_mended_tasks(
         request, rules.filter_open_tasks(stored, organisations, listings)
     )
-    return [_to_task(task, organisations, listings) for task in open_tasks]
+    tasks = [_to_task(task, organisations, listings) for task in open_tasks]
+    return [replace(task, has_confidential_detail=True) for task in tasks]  # they quote cells
 
 
 def _to_task(

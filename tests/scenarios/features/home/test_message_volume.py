@@ -45,11 +45,15 @@ class Chat:
         self._world, self._account = world, account
         self._seen = {message["message_id"] for message in world.messages(account)}
         self._unasked: list[str] = []
+        self.note_count = 0
+        """How many weekly notes came. They are not among the texts of `take_unasked`."""
 
     def _take_new(self) -> list[str]:
         new = [m for m in self._world.messages(self._account) if m["message_id"] not in self._seen]
         self._seen.update(message["message_id"] for message in new)
-        return [message["text"] for message in new]
+        texts = [message["text"] for message in new if ru("note-title") not in message["text"]]
+        self.note_count += len(new) - len(texts)
+        return texts
 
     @contextmanager
     def acting(self) -> Iterator[None]:
@@ -167,6 +171,8 @@ async def test_a_director_gets_few_messages_and_the_secretary_no_echo(world: Wor
         "Протокол № 1 от 23 марта 2026 г. подписан",
         f"Итог голосования: {absentee.QUESTION}",
     ]
+    assert director.note_count == 0
+    assert 0 < secretary.note_count <= 12
 
     director = Chat(world, DIRECTOR)
     await live_until(world, LAST_DEADLINE + timedelta(days=1))  # it is told as overdue

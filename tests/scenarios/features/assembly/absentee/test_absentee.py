@@ -752,6 +752,8 @@ async def test_ballot_of_any_kind_is_prepared_under_an_item_of_a_meeting(cluster
 async def test_run_off_is_a_task_until_its_prefilled_round_is_sent(cluster: World):
     first = await send_vote(cluster, "Где провести форум?", CHOICE)
     await vote_in_notice(cluster, "Томск", "Томск", "Барнаул", "Барнаул")
+    cluster.clock.current_time = first.ends_at - timedelta(minutes=1)
+    await cluster.settle()  # or that morning's weekly note would come after the result
     await reach_deadline(cluster, first)
     assert ru("absentee-next-round", number=1, count=1) not in cluster.labels(ANNA)
     assert "Нужен следующий тур" in await cluster.says(SECOND_ORGANISER, "/desk")
