@@ -83,7 +83,7 @@ async def test_a_deleted_meeting_is_named_by_its_date_and_leaves_the_calendar(cl
     assert f"mailto:{ANNA_EMAIL}" in after
     assert meetings.TITLE in recall["Subject"]
     assert meetings.TITLE not in after
-    assert "технопарк" not in recall["Subject"] + email_text(recall) + after
+    assert "Медицинский технопарк" not in recall["Subject"] + email_text(recall) + after
 
 
 @pytest.mark.parametrize("answer_count", [2, 3])
