@@ -152,7 +152,7 @@ class BlockRenderer:
 
     def _facts(self, facts: Facts) -> RenderedBlock:
         rows = [self._cells(label, value) for label, value in facts.pairs if value is not None]
-        return RenderedBlock("facts", rows=tuple(rows))
+        return RenderedBlock("facts", rows=tuple(rows), is_numbered=facts.is_numbered)
 
     def table(self, table: Table[Any], positions: Iterable[int]) -> RenderedBlock:
         """Translate a table with only the items at these positions, counted from 0."""
@@ -170,6 +170,7 @@ class BlockRenderer:
             look=table.look.value,
             buttons=self._block_buttons(table),
             search=self.plain_text(table.search),
+            text=self.html(table.note),
         )
         if table.totals:
             block = replace(block, totals=self.row(table.totals))
@@ -178,8 +179,15 @@ class BlockRenderer:
         return block
 
     def _column_style(self, column: Column) -> ColumnStyle:
-        lead = self._lead(column.lead)
-        return ColumnStyle(lead, column.is_main, column.is_numeric, column.is_highlighted)
+        return ColumnStyle(
+            lead=self._lead(column.lead),
+            is_main=column.is_main,
+            is_numeric=column.is_numeric,
+            is_highlighted=column.is_highlighted,
+            is_locked=column.is_locked,
+            order=column.order,
+            options=self.buttons(column.options),
+        )
 
     def row(self, row: Row) -> RenderedRow:
         values = (row.title, *row.details)
@@ -197,6 +205,7 @@ class BlockRenderer:
             tone=row.tone,
             group=self.html(row.group),
             span=tuple(day.isoformat() for day in row.span or ()),
+            chat_link=self._link(row.chat_link),
         )
 
     def _cells(self, *values: Value) -> RenderedRow:
@@ -210,7 +219,13 @@ class BlockRenderer:
         if value.date_button:
             options = self.buttons([value.date_button])
             return style._replace(options=options, field_date=str(value.day))
-        return style._replace(options=self.buttons(value.options))
+        if value.field:
+            style = style._replace(
+                field_target=self.encode(value.field.target),
+                field_label=self.plain_text(value.field.label),
+                field_text=value.field.text,
+            )
+        return style._replace(options=self.buttons(value.options), anchor=value.anchor)
 
     def _lead(self, lead: Lead) -> RenderedLead | None:
         match lead:

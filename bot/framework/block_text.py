@@ -30,7 +30,7 @@ def list_lines(block: RenderedBlock, *, has_bars: bool = True) -> list[str]:
         case "figures":
             lines = [_figure_text(block, figure, has_bars=has_bars) for figure in block.figures]
         case "facts":
-            lines = [f"<b>{row.cells[0]}:</b> {row.cells[1]}" for row in block.rows]
+            lines = _list_fact_lines(block)
         case "email" if len(block.html) <= MAX_QUOTED_EMAIL_CHARS:
             lines = [_quotation(block.html)]
         case "bars":  # queued by version 1.0, whose chat messages are laid out already
@@ -46,6 +46,13 @@ def _list_heading_lines(heading: RenderedBlock) -> list[str]:
     if heading.eyebrow and heading.status:
         return [bold(heading.html), f"{heading.eyebrow} · {heading.status}", heading.text, *meta]
     return [bold(heading.html), heading.eyebrow, heading.text, heading.status, *meta]
+
+
+def _list_fact_lines(facts: RenderedBlock) -> list[str]:
+    lines = [f"<b>{row.cells[0]}:</b> {row.cells[1]}" for row in facts.rows]
+    if facts.is_numbered:
+        return [f"{number}. {line}" for number, line in enumerate(lines, 1)]
+    return lines
 
 
 def bold(html: str) -> str:
@@ -106,9 +113,24 @@ def row_text(table: RenderedBlock, row: RenderedRow, *, has_all_columns: bool = 
     if table.look == Look.GRID:
         details = _list_grid_cells(table, row)
     elif not has_all_columns:
-        columns = zip(details, table.column_styles[1:], strict=False)
-        details = [cell for cell, column in columns if column.is_main]
-    return " · ".join(cell.replace("\n", " · ") for cell in [title, *details] if cell)
+        details = _list_main_cells(table, row)
+    line = " · ".join(cell.replace("\n", " · ") for cell in [title, *details] if cell)
+    return "\n".join([line, *_list_locked_cells(table, row)])
+
+
+def _list_main_cells(table: RenderedBlock, row: RenderedRow) -> list[str]:
+    cells = zip(row.cells[1:], table.column_styles[1:], strict=False)
+    return [cell for cell, column in cells if column.is_main and not column.is_locked]
+
+
+def _list_locked_cells(table: RenderedBlock, row: RenderedRow) -> list[str]:
+    """Return a named line for each highlighted one: a bare "50" or "yes" would say nothing."""
+    lines = []
+    for index, (cell, column) in enumerate(zip(row.cells, table.column_styles, strict=False)):
+        if cell and column.is_locked and column.is_highlighted:
+            name = escape_user_text(table.columns[index])
+            lines.append(f"{name}: {cell}".replace("\n", ", "))
+    return lines
 
 
 def _list_grid_cells(table: RenderedBlock, row: RenderedRow) -> list[str]:
@@ -146,6 +168,12 @@ def list_table_lines(table: RenderedBlock, items: Sequence[str]) -> list[str]:
             lines.append(f"\n{item}")
         else:
             lines.append(item)
-    if table.totals:
+    if table.totals and _has_figures_to_show(table, table.totals):
         lines.append(bold(row_text(table, table.totals)))
     return [line for line in lines if line]
+
+
+def _has_figures_to_show(table: RenderedBlock, totals: RenderedRow) -> bool:
+    """Return False for the totals of locked columns, none of which is shown."""
+    has_locked = any(column.is_locked for column in table.column_styles)
+    return not has_locked or bool(_list_locked_cells(table, totals))

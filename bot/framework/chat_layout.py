@@ -39,6 +39,7 @@ _LATER = RenderedButton("→", "")
 _GROUP_BY_KIND: dict[str, int] = {
     ButtonKind.LEADING: 0,
     ButtonKind.OPTION: 1,
+    ButtonKind.FACT: 1,
     ButtonKind.PRIMARY: 2,
     ButtonKind.SECONDARY: 3,
     ButtonKind.SECTION: 3,
@@ -127,7 +128,7 @@ def _list_buttons_by_row(table: RenderedBlock) -> list[Sequence[RenderedButton]]
 
 def _number_grid(rows: Sequence[RenderedRow]) -> list[ButtonRow]:
     """Return the rows' links as buttons that carry only their numbers, five in a row."""
-    links = [RenderedButton(str(row.number), row.link) for row in rows if row.link]
+    links = [RenderedButton(str(row.number), row.chat_link or row.link) for row in rows if row.link]
     starts = range(0, len(links), _NUMBERS_PER_ROW)
     return [tuple(links[start : start + _NUMBERS_PER_ROW]) for start in starts]
 
@@ -142,7 +143,7 @@ def _row_buttons(
         title = html_to_plain_text(row.cells[1]) or title
     title = " ".join(title.split())
     if row.link:
-        return [RenderedButton(title, row.link)]
+        return [RenderedButton(title, row.chat_link or row.link)]
     if row.buttons and add_title:
         first, *others = row.buttons
         prefix = f"{first.label}: "
@@ -338,11 +339,14 @@ def _of_kind(buttons: Sequence[RenderedButton], *kinds: ButtonKind) -> list[Rend
 def wrap_buttons(buttons: Sequence[RenderedButton]) -> Iterator[ButtonRow]:
     """Shorten long labels, and put two buttons in a row wherever a phone shows both in full.
 
-    A ballot's options go three in a row if they can, which leaves more room for its question.
+    A ballot's options go three in a row if they can, which leaves more room for its question. The
+    numbers of facts go five in a row.
     """
     remaining = _shorten_labels(buttons)
     while remaining:
         max_count = 3 if remaining[0].is_ballot_option else 2
+        if remaining[0].kind == ButtonKind.FACT:
+            max_count = _NUMBERS_PER_ROW
         fitting_counts = [
             count for count in range(1, max_count + 1) if _fits_in_row(remaining[:count])
         ]

@@ -31,7 +31,7 @@ ObjectIds = Mapping[str, int]
 _FIELDS_WITHOUT_POLICY = frozenset(
     {
         # Positions and values.
-        *("page", "count", "index", "option", "enabled", "is_ticked"),
+        *("page", "count", "index", "option", "enabled", "is_ticked", "year"),
         # Only compared with the current state, to detect an outdated screen.
         *("version", "number", "fingerprint", "attendance_checksum", "restore_timestamp"),
         *("digest", "match_id"),
@@ -47,6 +47,8 @@ _FIELDS_WITHOUT_POLICY = frozenset(
         "recipient",
         # Looked up only among the user's comments under the ballot of the same callback.
         "own_comment",
+        # Looked up only among the register's own columns, on a page that is only for staff.
+        *("filtered_by", "sorted_by"),
     }
 )
 

@@ -58,6 +58,12 @@ class Style(NamedTuple):
     """Those of a `Choice`."""
     field_date: str = ""
     """The value of a `Choice`'s date field, which its only option submits."""
+    field_target: str = ""
+    """The encoded `ChoiceField.target`; "" if there is no such field."""
+    field_label: str = ""
+    field_text: str = ""
+    anchor: str = ""
+    """See `Choice.anchor`."""
 
 
 class RenderedLead(NamedTuple):
@@ -80,6 +86,9 @@ class ColumnStyle(NamedTuple):
     is_main: bool = True
     is_numeric: bool = False
     is_highlighted: bool = False
+    is_locked: bool = False
+    order: str = ""
+    options: tuple[RenderedButton, ...] = ()
 
 
 class RenderedFigure(NamedTuple):
@@ -119,6 +128,8 @@ class RenderedRow:
     """HTML."""
     span: tuple[str, ...] = ()
     """The first and the last day in ISO format, or none."""
+    chat_link: str = ""
+    """Encoded callback data, or ""."""
 
 
 BlockKind = Literal[
@@ -154,7 +165,7 @@ class RenderedBlock:
     style: Style | None = None
     """That of a heading's status, or of a callout."""
     text: str = ""
-    """The heading's summary, the note of options, or the callout's text."""
+    """The heading's summary, the note of options or of a table, or the callout's text."""
     eyebrow: str = ""
     status: str = ""
     """The heading's status, or the receipt of options."""
@@ -162,7 +173,7 @@ class RenderedBlock:
     """The callout's quotation, or the whole HTML document of an email, whose words are `html`."""
     lead: RenderedLead | None = None
     buttons: tuple[RenderedButton, ...] = ()
-    """The options, the callout's buttons, the heading's link, the filters or the section's one."""
+    """The block's own; see `list_block_buttons`."""
     figures: tuple[RenderedFigure, ...] = ()
     look: str = Look.PLAIN
     """A table's `Look`, "bars" for figures as bars, or "multiple" for options of that kind."""
@@ -359,7 +370,8 @@ def _load_lead(values: list[Any] | None) -> RenderedLead | None:
 
 def _load_column_style(values: list[Any]) -> ColumnStyle:
     lead, *flags = values
-    return ColumnStyle(_load_lead(lead), *flags)
+    style = ColumnStyle(_load_lead(lead), *flags)
+    return style._replace(options=_load_buttons(style.options))
 
 
 def _load_style(values: list[Any]) -> Style:

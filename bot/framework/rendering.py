@@ -370,7 +370,9 @@ def _name_current_tab(rendered: RenderedScreen) -> list[RenderedBlock]:
     heading = rendered.heading
     for action in rendered.actions:
         is_current_tab = action.kind == ButtonKind.TAB and action.is_chosen
-        if heading and is_current_tab and not action.is_in_block and action.label != heading.html:
+        if not heading or not is_current_tab or action.is_in_block:
+            continue
+        if not html_to_plain_text(heading.html).startswith(action.label.removesuffix("…")):
             title = f"{heading.html} · {escape(action.label, quote=False)}"
             blocks[len(rendered.status)] = replace(heading, html=title)
     return blocks
@@ -380,7 +382,7 @@ def _list_chat_actions(actions: Sequence[RenderedButton]) -> list[RenderedButton
     """Leave out the current tab and filter, and add each count to its label."""
     chat_actions = []
     for action in actions:
-        if action.kind == ButtonKind.TAB and action.is_chosen:
+        if action.kind in {ButtonKind.TAB, ButtonKind.RARE} and action.is_chosen:
             continue
         if action.item_count:
             chat_actions.append(action._replace(label=f"{action.label} · {action.item_count}"))

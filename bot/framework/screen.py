@@ -20,6 +20,10 @@ from bot.lib.refusal import Refusal
 
 T = TypeVar("T")
 
+_MAX_NAMED_FACT_BUTTONS = 2
+_MAX_FACT_BUTTONS = 10
+"""Two rows of numbers. The buttons of further facts go under "More", with their names."""
+
 
 @dataclass(frozen=True)
 class Text:
@@ -106,6 +110,17 @@ class Status:
 
 
 @dataclass(frozen=True)
+class ChoiceField:
+    """The field of a `Choice` for a number or a line of text. Submitted empty, it clears it."""
+
+    target: Callback
+    """Selects a handler in `Feature.text_handlers`, and is authorised like a button."""
+    label: Value
+    text: str = ""
+    """What the field opens with."""
+
+
+@dataclass(frozen=True)
 class Choice:
     """A cell that the web lets the user change in its row. Elsewhere it is only its text."""
 
@@ -118,6 +133,10 @@ class Choice:
     """
     day: date | None = None
     """The date with which the field of `date_button` opens."""
+    field: ChoiceField | None = None
+    """Stands above the options, and needs `anchor`. A refused text stays in it, with the reason."""
+    anchor: str = ""
+    """An HTML id that is unique on the page. After a change, the page returns to that place."""
 
 
 Value = (
@@ -187,6 +206,8 @@ class ButtonKind(StrEnum):
     `Options` gives its buttons this kind. Outside that block it is for what only a chat shows: a
     step of a form, or a new keyboard under an old text.
     """
+    FACT = "fact"
+    """Changes one of `Facts`, which gives its buttons this kind. It never goes under "More"."""
     PRIMARY = "primary"
     """The most likely next step; at most one per screen."""
     SECONDARY = "secondary"
@@ -361,6 +382,26 @@ class Facts:
 
     values: Mapping[str, Value] | Sequence[tuple[Value, Value]]
     """{locale key of the label: value}, or (label, value) pairs if the labels are data."""
+    edit_buttons: Sequence[Button] = ()
+    """One for each value, with which a chat changes it. A page uses a `Choice` instead."""
+
+    @property
+    def is_numbered(self) -> bool:
+        """Whether a chat numbers the facts, because their names would not fit in one row."""
+        return len(self.edit_buttons) > _MAX_NAMED_FACT_BUTTONS
+
+    @property
+    def actions(self) -> list[Button]:
+        actions = []
+        for number, button in enumerate(self.edit_buttons, 1):
+            if number > _MAX_FACT_BUTTONS:
+                actions.append(button.as_rare())
+            elif self.is_numbered:
+                label = Text.of("fact-edit-number", number=number)
+                actions.append(replace(button, label=label, kind=ButtonKind.FACT))
+            else:
+                actions.append(replace(button, kind=ButtonKind.FACT))
+        return actions
 
     @property
     def pairs(self) -> Sequence[tuple[Value, Value]]:
@@ -392,6 +433,11 @@ class Row:
     """The subheading that neighbouring list items share."""
     span: tuple[date, date] | None = None
     """The first and the last day of its bar on a timeline."""
+    chat_link: Callback | None = None
+    """Replaces `link` in a chat, where it does what a `Choice` of the row does on a page."""
+
+
+SortOrder = Literal["", "ascending", "descending"]
 
 
 @dataclass(frozen=True)
@@ -404,7 +450,16 @@ class Column:
     """Whether a chat and a phone show the column."""
     is_numeric: bool = False
     is_highlighted: bool = False
-    """Whether it stands out in a grid, as the best date of a poll does."""
+    """Whether it stands out, as the best date of a poll does in a grid."""
+    is_locked: bool = False
+    """Whether members do not see it. A page marks it with a lock.
+
+    There may be many such columns, so a chat shows only those that are highlighted, by name.
+    """
+    order: SortOrder = ""
+    """How the rows are sorted by it; "" if they are not."""
+    options: Sequence[Button] = ()
+    """A menu in its head on a wide page, such as ways to sort. Offer them elsewhere too."""
 
 
 class Look(StrEnum):
@@ -446,7 +501,14 @@ class Table(Generic[T]):
     look: Look = Look.PLAIN
     totals: Row | None = None
     filters: Sequence[Button] = ()
-    """They show other selections of the items. The current one has `is_chosen`."""
+    """They show other selections of the items. The current one has `is_chosen`.
+
+    A chat keeps those that are marked as rare under "More".
+    """
+    links: Sequence[Button] = ()
+    """Small actions on the table itself, which a page puts beside the search and the filters."""
+    note: Value = None
+    """Explains the table on a page, in small type below it."""
     search: Text | None = None
     """Names a field on the page that narrows the list to the rows with the typed words."""
     today: date | None = None
@@ -744,7 +806,7 @@ class Screen:
         return None
 
 
-def list_block_buttons(block: Block) -> Sequence[Button]:
+def list_block_buttons(block: Block) -> Sequence[Button]:  # noqa: PLR0911 - one case per block
     """Return a block's own buttons, each with the kind that the block gives it."""
     match block:
         case Heading(link=Button() as link):
@@ -755,9 +817,17 @@ def list_block_buttons(block: Block) -> Sequence[Button]:
             return block.buttons
         case Section():
             return [block.button]
+        case Facts():
+            return block.actions
         case Table():
-            return [button.as_tab(is_chosen=button.is_chosen) for button in block.filters]
+            return [*map(_as_filter, block.filters), *block.links]
     return []
+
+
+def _as_filter(button: Button) -> Button:
+    if button.kind is ButtonKind.RARE:
+        return button
+    return button.as_tab(is_chosen=button.is_chosen)
 
 
 def _keep_buttons(blocks: Sequence[Block], is_kept: Callable[[Button], bool]) -> Iterator[Block]:
@@ -772,7 +842,11 @@ def _keep_buttons(blocks: Sequence[Block], is_kept: Callable[[Button], bool]) ->
         elif isinstance(block, Heading):
             yield replace(block, link=None)
         elif isinstance(block, Table):
-            yield replace(block, filters=kept)
+            links = [button for button in kept if button in block.links]
+            filters = [button for button in kept if button not in block.links]
+            yield replace(block, filters=filters, links=links)
+        elif isinstance(block, Facts):
+            yield replace(block, edit_buttons=())
         elif isinstance(block, Callout) or (isinstance(block, Options) and kept):
             yield replace(block, buttons=kept)
 

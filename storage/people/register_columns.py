@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import asdict
 from typing import Any
 
 from bot.features.people.columns import rules
 from bot.features.people.columns.models import Cell, CellKey, ColumnKind, Printing, RegisterColumn
-from storage.sql import Repository
+from bot.framework.records.models import Change
+from storage.sql import Repository, from_row
 
 
 class RegisterColumnRepository(Repository):
@@ -45,6 +46,32 @@ class RegisterColumnRepository(Repository):
         ids = json.dumps(list(organisation_ids))
         cells = self._sql.list_of("list_cells_of_organisations", _cell_from_row, ids=ids)
         return {cell.key: cell for cell in cells}
+
+    def load_cells_of_years(self, years: Mapping[int, int]) -> dict[CellKey, Cell]:
+        """Return the cells of one year of each column, given as {column id: year}."""
+        wanted = [{"column_id": column_id, "year": year} for column_id, year in years.items()]
+        cells = self._sql.list_of("list_cells_of_years", _cell_from_row, years=json.dumps(wanted))
+        return {cell.key: cell for cell in cells}
+
+    def load_latest_years(self) -> dict[int, int]:
+        """Map the id of each column that has values to the latest year that has one."""
+        rows = self._sql.all("list_latest_years")
+        return {row["id"]: row["year"] for row in rows if row["year"] is not None}
+
+    def count_values(self, column_id: int) -> int:
+        return int(self._sql.value("count_values_of_column", id=column_id))
+
+    def delete_cells_of_organisation(self, organisation_id: int) -> None:
+        self._sql.change("delete_cells_of_organisation", id=organisation_id)
+
+    def list_changes_of_organisation(self, organisation_id: int) -> list[tuple[int, Change]]:
+        """Return (column id, change) for the changes of an organisation's cells, newest first."""
+        rows = self._sql.all("list_cell_changes", pattern=rules.history_pattern(organisation_id))
+        return [(row["subject_id"], from_row(Change, row)) for row in rows]
+
+    def erase_changes_of_organisation(self, organisation_id: int) -> None:
+        """Erase the values in those changes. Who made them, and when, remains."""
+        self._sql.change("erase_cell_changes", pattern=rules.history_pattern(organisation_id))
 
     def save_cells(self, cells: Iterable[Cell]) -> None:
         """Insert or overwrite cells, each at most once. This writes no history."""

@@ -45,3 +45,38 @@ SELECT CAST(value ->> 'column_id' AS BIGINT), CAST(value ->> 'organisation_id' A
     value ->> 'value', value ->> 'printing_limit'
 FROM json_each(:cells) WHERE true
 ON CONFLICT (column_id, year, organisation_id) DO UPDATE SET value = excluded.value, printing_limit = excluded.printing_limit;
+
+-- name: list_latest_years
+-- List, for each column that has a value, the latest year that has one. It is 0 if the column is not by year.
+-- Full scan: of the columns only, of which there are a few dozen at most.
+SELECT c.id, (
+    SELECT v.year FROM register_cells v WHERE v.column_id = c.id AND v.value IS NOT NULL ORDER BY v.year DESC LIMIT 1
+) AS year
+FROM register_columns c;
+
+-- name: list_cells_of_years
+-- List the cells of one year of each column. :years is a JSON array of objects with a column_id and a year.
+SELECT v.*, c.kind
+FROM (
+    SELECT CAST(value ->> 'column_id' AS BIGINT) AS column_id, CAST(value ->> 'year' AS BIGINT) AS year FROM json_each(:years)
+) wanted
+CROSS JOIN register_cells v CROSS JOIN register_columns c
+WHERE v.column_id = wanted.column_id AND v.year = wanted.year AND c.id = v.column_id;
+
+-- name: count_values_of_column$
+-- Count the values of a column, of all years.
+SELECT COUNT(*) FROM register_cells WHERE column_id = :id AND value IS NOT NULL;
+
+-- name: delete_cells_of_organisation!
+-- Delete all cells of an organisation.
+DELETE FROM register_cells WHERE organisation_id = :id;
+
+-- name: list_cell_changes
+-- List the changes of cells whose field in a column's history is like :pattern, newest first.
+SELECT c.*, p.name AS author_name FROM changes c LEFT JOIN people p ON p.id = c.author_id
+WHERE c.subject_type = 'register_column' AND c.field LIKE :pattern ORDER BY c.id DESC;
+
+-- name: erase_cell_changes!
+-- Erase the old and new values of those changes.
+UPDATE changes SET old_value = NULL, new_value = NULL, is_erased = 1
+WHERE subject_type = 'register_column' AND field LIKE :pattern;

@@ -86,6 +86,7 @@ class WebActions:
         """Run the posted callback or command and redirect to the resulting screen.
 
         Text in the screen's own field is handled first. If it is not accepted, nothing is pressed.
+        The field of a `Choice` is handled even if it is empty, which clears the value.
         """
         if command := await read_form_field(request, "command"):
             name, _, code = command.partition(" ")
@@ -93,7 +94,8 @@ class WebActions:
         csrf_token = await read_form_field(request, "page")
         data = await read_form_field(request, "data") + await read_form_field(request, "date")
         target = await read_form_field(request, "target")
-        if target and (text := await read_form_field(request, "typed")):
+        text = await read_form_field(request, "typed")
+        if target and (text or await read_form_field(request, "may_be_empty")):
             markup = html.escape(text, quote=False)
             message = TextMessage(text, self.sessions.now(), markup, target=target)
             reply = await self.handle(request, visitor, message)

@@ -5,6 +5,9 @@ from __future__ import annotations
 from bot.features.people import activity
 from bot.features.people.accounts import handlers as accounts
 from bot.features.people.applications import handlers as applications
+from bot.features.people.columns import cells
+from bot.features.people.columns import handlers as columns
+from bot.features.people.columns import history as value_history
 from bot.features.people.figures import handlers as figures
 from bot.features.people.listings import closed_addresses, invitations, welcome
 from bot.features.people.listings import handlers as listings
@@ -24,6 +27,9 @@ FEATURE = merge_features(
         directory.FEATURE,
         organisations.FEATURE,
         figures.FEATURE,
+        columns.FEATURE,
+        cells.FEATURE,
+        value_history.FEATURE,
         listings.FEATURE,
         invitations.FEATURE,
         welcome.FEATURE,

@@ -61,6 +61,12 @@ class Editing(Generic[R]):
 
     If the edit ends the record and opens another, it returns the new one's id.
     """
+    describe_effect: Callable[[Context, R, R], Text | None] = lambda _context, _old, _new: None
+    """Returns what the editor should know of a saved edit, given the record before and after."""
+    describe_parts: Callable[[Context, R], Callable[[Change], Text | None]] = (
+        lambda _context, _record: lambda _change: None
+    )
+    """Returns what words an entry of its history that is about no question, such as a cell."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -71,6 +77,8 @@ class Removal(Generic[R]):
     """Who may remove it, if that differs from who may edit it."""
     delete: Callable[[Request, R], None]
     """Deletes its rows. The framework deletes its files and recalls its messages."""
+    describe_loss: Callable[[Context, R], Text | None] = lambda _context, _record: None
+    """Returns a warning of what else is deleted with it."""
     is_relied_on: Callable[[Context, R], bool] = lambda _context, _record: False
     """Whether somebody has answered, voted or the like, so that it can only be cancelled."""
     cancel: Callable[[Request, R, str], Button | None] | None = None

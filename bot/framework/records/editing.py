@@ -198,8 +198,15 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
         response = history.history_screen(request, subject)  # it shows the recall
     else:
         response = access.show_card(request, saved)
+    if effect := record_type.editing.describe_effect(request, record, saved):
+        response = response.prepend(effect)
     if not keys_to_tell:
         return response.prepend(Text("record-saved"))
+    return _with_whom_to_call(request, saved, response)
+
+
+def _with_whom_to_call(request: Request, saved: Record, response: Screen) -> Screen:
+    """Say that the recipients will be told of an edit, and list those whom that will not reach."""
     calls = responses.whom_to_call(request, saved)
     if calls:
         response = replace(response.prepend(*calls), live=None)  # a refresh would drop them
@@ -366,8 +373,9 @@ def warn_of_deletion(request: Request, callback: callbacks.RemoveRecord) -> Conf
     if record_type.removal.is_relied_on(request, record):
         return None
     heading = Heading(Text.of("record-delete-sure", title=record_type.title(record)))
+    own_loss = record_type.removal.describe_loss(request, record)
     lines = (*_describe_loss(request, record), *responses.whom_to_call(request, record))
-    return Confirmation([heading, *lines], Text("record-delete-yes"))
+    return Confirmation([heading, own_loss, *lines], Text("record-delete-yes"))
 
 
 def _describe_loss(request: Request, record: Record) -> list[Text]:

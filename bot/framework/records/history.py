@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import Any
 
 from bot.framework.confirmation import Confirmation
 from bot.framework.forms import pickers, text_keys
 from bot.framework.forms.engine import InputKind, Question
 from bot.framework.phones import phone_text
 from bot.framework.records import access, callbacks, copies, responses
-from bot.framework.records.declaration import CancelText, type_of
+from bot.framework.records.declaration import CancelText, RecordType, type_of
 from bot.framework.records.models import Action, Change, Holder, Record, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
@@ -51,20 +52,6 @@ def history_screen(request: Request, subject: Subject) -> Screen:
     record_type = type_of(request, subject)
     changes = request.store.changes.list_for(subject)
     record = record_type.load(request, subject.id)
-    questions = {question.key: question for question in record_type.editing.form.questions}
-
-    def to_row(change: Change) -> Row:
-        details = []
-        if change.action is Action.CANCELLED:
-            title_key = record_type.removal.cancel_text_key(CancelText.HISTORY_ENTRY)
-            details.append(Text.of("record-reason", reason=change.new_value))
-        else:
-            title_key = _ACTION_TEXT_KEYS[change.action]
-            if change.field is not None and change.field in questions:
-                details.append(_describe_edit(questions[change.field], change))
-        time = ShortTime(change.at, request.now)
-        entry = Text.of(title_key, at=time, name=change.author_name)
-        return Row(entry, details, lead=Avatar(change.author_name or ""))
 
     title: str | Text
     if record is None:
@@ -81,7 +68,7 @@ def history_screen(request: Request, subject: Subject) -> Screen:
     holders = request.store.copies.list_holders(subject)
     if holders:
         blocks += _describe_recall(request, holders)
-    blocks.append(Table(changes, to_row))
+    blocks.append(_changes_table(request, record_type, record, changes))
     if not changes:
         blocks.append(Callout("neutral", Text("history-none"), text=Text("history-none-hint")))
 
@@ -95,6 +82,39 @@ def history_screen(request: Request, subject: Subject) -> Screen:
     is_recalling = any(holder.is_waiting for holder in holders)
     live = source if is_recalling else None
     return screen(*blocks, buttons=buttons, source=source, live=live)
+
+
+def _changes_table(
+    request: Request, record_type: RecordType[Any], record: Record | None, changes: Sequence[Change]
+) -> Table[Change]:
+    questions = {question.key: question for question in record_type.editing.form.questions}
+    describe_part = None
+    if record is not None:
+        describe_part = record_type.editing.describe_parts(request, record)
+
+    def to_row(change: Change) -> Row:
+        details: list[Text | None] = []
+        if change.action is Action.CANCELLED:
+            title_key = record_type.removal.cancel_text_key(CancelText.HISTORY_ENTRY)
+            details.append(Text.of("record-reason", reason=change.new_value))
+        else:
+            title_key = _ACTION_TEXT_KEYS[change.action]
+            if change.field is not None and change.field in questions:
+                details.append(_describe_edit(questions[change.field], change))
+            elif change.field is not None and describe_part:
+                details.append(describe_part(change))
+        return entry_row(request, change, title_key, details)
+
+    return Table(changes, to_row)
+
+
+def entry_row(
+    context: Context, change: Change, title_key: str, details: Sequence[Text | None]
+) -> Row:
+    """Return a row that says who acted and when, above the details."""
+    time = ShortTime(change.at, context.now)
+    entry = Text.of(title_key, at=time, name=change.author_name)
+    return Row(entry, details, lead=Avatar(change.author_name or ""))
 
 
 def _has_old_values(changes: Sequence[Change]) -> bool:

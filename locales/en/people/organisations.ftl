@@ -205,6 +205,7 @@ directory-organisation = Organisation
 directory-joined = Joined
 directory-joined-yes = Yes
 directory-joined-no = Not yet
+directory-not-joined-note = not joined yet
 directory-none = There are no participants yet
 directory-none-body = Import a list from Excel or Word, or add organisations one by one. Adding them sends them nothing.
 directory-missing = There is no such participant. Look for it in the register.

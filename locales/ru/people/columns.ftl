@@ -29,12 +29,109 @@ column-total-texts = Заполнено у { $known } из { $count } { $count -
 
 ## A column
 
-column-kind-number = Число
-column-kind-yes-no = Да или нет
-column-kind-text = Текст
-column-printing-none = Не печатать
-column-printing-total = Только итог
-column-printing-by-organisation = По организациям
 column-name-invalid = Назовите столбец словами, например: Взнос.
 column-name-taken = Столбец с таким названием уже есть: { $name }. Выберите другое название.
 column-unit-invalid = Здесь нужна только единица измерения, без числа, например: млн руб. Сами числа вы внесёте в реестре.
+
+## Adding, editing and deleting a column
+
+record-name-register_column = Столбец реестра
+column-new = Добавить столбец
+column-added = Столбец добавлен. Внесите значения здесь, в реестре или в карточках организаций.
+form-name-register_column = новый столбец
+form-send-register_column = Добавить
+column-form-summary = Взносы, численность, заметки — всё, что вы ведёте по каждой организации. Участники чужих значений не увидят.
+label-column_name = Название
+question-column_name = <b>Как назвать столбец?</b> Единицу измерения напишите после запятой, например: Выручка, млн руб.
+field-column_name = <b>Название</b> Например: Взнос, Сотрудников, Соглашение подписано.
+label-column_content = Что в столбце
+question-column_content = <b>Что будет в столбце?</b> «По годам» — своё значение на каждый год. Выбор можно изменить, пока столбец пуст.
+column-content-number = Число
+column-content-number-by-year = Число по годам
+column-content-yes-no = Да/нет
+column-content-yes-no-by-year = Да/нет по годам
+column-content-text = Текст
+column-content-text-by-year = Текст по годам
+label-column_unit = Единица измерения
+question-column_unit = <b>Единица измерения</b> Например: руб., млн руб., чел. Если её сменить, уже внесённые числа не пересчитываются.
+label-column_printing = В документах
+question-column_printing = <b>Как печатать столбец в документах?</b> Ответ организации не печатается подробнее, чем было сказано в запросе.
+column-printing-not_printed = Не печатать
+column-printing-total_only = Только итог
+column-printing-by_organisation = По организациям
+column-printing-total-hint = Без названий, если есть хотя бы три значения.
+column-printing-by-organisation-hint = Значение каждой организации рядом с её названием.
+column-is-not-printed = В документах не печатается
+column-is-printed-as-total = В документах печатается только итог
+column-is-printed-by-organisation = В документах печатается по организациям
+column-not-converted = Единица измерения изменилась, но числа остались прежними: они не пересчитываются.
+column-loss-is-asked = Сейчас этот столбец запрошен у организаций. Из запроса он тоже исчезнет.
+column-loss = { $count ->
+        [0] Значений в столбце нет. Прежние значения будут стёрты из истории.
+        [one] Вместе со столбцом удалится { $count } значение, а прежние будут стёрты из истории.
+        [few] Вместе со столбцом удалятся { $count } значения, а прежние будут стёрты из истории.
+       *[other] Вместе со столбцом удалятся { $count } значений, а прежние будут стёрты из истории.
+    }
+
+## The register and a column's card
+
+column-list = Ваши столбцы
+column-open = Открыть столбец
+column-value = Значение
+column-search = Название или значение
+column-year = { $year } год
+column-table-note = Столбцы с замком видят организаторы; организация видит только то, что у неё запросили. Чтобы изменить значение, нажмите на него. «—» означает, что оно неизвестно.
+column-totals-title = Итого по { $count } { $count ->
+        [one] организации
+       *[other] организациям
+    }
+column-covers = у { $known } из { $count }
+column-yes-count = «Да» — { $yes }
+column-filter-unknown = Не заполнено
+column-filter-known = Заполнено
+column-filter-empty = Таких организаций нет.
+column-chip-unknown = { $name }: не заполнено
+column-chip-known = { $name }: заполнено
+column-chip-yes = { $name }: да
+column-chip-no = { $name }: нет
+column-order-largest = По убыванию
+column-order-smallest = По возрастанию
+column-order-yes = Сначала «да»
+column-order-no = Сначала «нет»
+column-order-alphabetical = От А до Я
+column-order-reverse = От Я до А
+column-order-name = По названию
+
+## Changing a value
+
+column-for-staff = Для организаторов
+cell-edit = ✎ { $name }
+cell-field = { $column }: { $organisation }
+cell-now = Сейчас
+cell-ask-number = Напишите новое число.
+cell-ask-yes-no = Выберите ответ.
+cell-ask-text = Напишите новый текст.
+cell-answer-yes = Да
+cell-answer-no = Нет
+cell-clear = Очистить
+cell-accept = Записать { $value }
+cell-saved = Сохранено: { $organisation } · { $column } — { $value }
+cell-cleared = Значение очищено: { $organisation } · { $column }
+
+## The history of values, merging and deleting
+
+value-history = История значений
+value-history-years = По годам
+value-history-changes = Изменения
+cell-in-year = { $year } — { $value }
+cell-of-duplicate = из объединённой записи: { $name }
+cell-of-deleted-organisation = Удалённая организация
+column-merge-conflicts = В ваших столбцах значения расходятся. Отброшенные сохранятся в истории значений.
+    { $lines }
+column-merge-conflict = • { $column }: останется { $kept }, а не { $dropped }
+column-merge-kept = Значения исчезнувшей записи, которые расходились с этими, сохранены в истории значений.
+column-loss-with-organisation = { $count ->
+        [one] Из ваших столбцов удалится { $count } значение этой организации.
+        [few] Из ваших столбцов удалятся { $count } значения этой организации.
+       *[other] Из ваших столбцов удалятся { $count } значений этой организации.
+    }

@@ -209,6 +209,7 @@ directory-organisation = Организация
 directory-joined = Подключились
 directory-joined-yes = Да
 directory-joined-no = Ещё нет
+directory-not-joined-note = ещё не подключились
 directory-none = Участников пока нет
 directory-none-body = Загрузите готовый список из Excel или Word либо добавьте организации по одной. При этом им ничего не отправляется.
 directory-missing = Такого участника нет. Поищите его в реестре.

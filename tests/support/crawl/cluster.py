@@ -11,6 +11,7 @@ from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import asynccontextmanager, closing, contextmanager
 from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 from functools import partial
 from itertools import count
 from pathlib import Path
@@ -26,7 +27,8 @@ from bot.features.cooperation.handlers import LINK
 from bot.features.documents import callbacks as documents
 from bot.features.inbox import callbacks as inbox
 from bot.features.people import callbacks as people
-from bot.features.people.columns.models import CellKey, ColumnKind
+from bot.features.people.columns import services as columns
+from bot.features.people.columns.models import CellKey, ColumnKind, RegisterColumn
 from bot.features.people.columns.services import set_values
 from bot.features.people.figures import forms as figure_forms
 from bot.features.people.figures.handlers import FIGURE_REQUEST
@@ -300,6 +302,37 @@ async def _list_people(cluster: Cluster) -> None:
         await link_email(cluster, role.value, role.email, is_only_channel=False)
 
 
+async def _add_columns(cluster: Cluster) -> None:
+    """Column 3 has texts, 4 numbers by year, 5 yes or no; 6 has been deleted.
+
+    Nobody is asked for them: a sample request for figures takes the first two columns.
+    """
+    await figures.add_yearly_columns(cluster)
+
+    def add(request: Request) -> None:
+        for column in (
+            RegisterColumn(name="StaffColumn", kind=ColumnKind.TEXT),
+            RegisterColumn(name="Долг", kind=ColumnKind.NUMBER, unit="StaffUnit", is_yearly=True),
+            RegisterColumn(name="Соглашение", kind=ColumnKind.YES_NO),
+            RegisterColumn(name="DeletedColumn", kind=ColumnKind.TEXT),
+        ):
+            columns.add_column(request, column)
+        set_values(request, {CellKey(3, OWN): "EarlierCell"})
+        values = {CellKey(3, id_): "StaffCell" for id_ in (OWN, NEIGHBOUR, THIRD, OBSERVING)}
+        values |= {
+            CellKey(3, MERGED): "MergedCell",
+            CellKey(3, LEFT): "FormerCell",
+            CellKey(3, DELETED): "DeletedCell",
+            CellKey(4, OWN, 2025): Decimal(7391846),
+            CellKey(5, OWN): False,
+            CellKey(6, OWN): "DeletedCell",
+        }
+        set_values(request, values)
+
+    await as_organiser(cluster, add)
+    await cluster.act(Role.ORGANISER, RemoveRecord(6, "register_column"), Confirm)
+
+
 async def _change_participants(cluster: Cluster) -> None:
     def change(request: Request) -> None:
         get = request.store.organisations.get
@@ -419,7 +452,6 @@ async def _add_documents(cluster: Cluster) -> None:
 
 async def _add_figures(cluster: Cluster) -> None:
     """OWN and NEIGHBOUR were asked for a text, and OWN has answered. THIRD was not asked."""
-    await figures.add_yearly_columns(cluster)
     column_id = await figures.add_column(cluster, "Планы", kind=ColumnKind.TEXT)
     values = {
         CellKey(column_id, NEIGHBOUR): "NeighbourFigure",
@@ -487,6 +519,7 @@ async def _add_messages(cluster: Cluster) -> None:
 
 _STEPS = (
     _list_people,
+    _add_columns,
     _change_participants,
     add_assembly,
     _add_roadmap,

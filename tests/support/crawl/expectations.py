@@ -91,6 +91,9 @@ _SECRETS = {
     "NeighbourFigure": STAFF | {Role.EMAIL_MEMBER},
     "UnaskedFigure": STAFF,
     "FiguresPurpose": STAFF | _LINK_SIDES,
+    # The register's own columns, with values that were not asked of anybody
+    "StaffColumn StaffUnit StaffCell EarlierCell MergedCell FormerCell 7391846": STAFF,
+    "DeletedColumn DeletedCell": set(),
     # Links
     "AgreedLink": INSIDERS,
     "DeclaredShare": STAFF | OWN_PEOPLE,
@@ -102,6 +105,8 @@ POSTED = {"SharedMeeting", "SharedPlace", "SharedAgenda", "PollQuestion", SAMPLE
 """What the cards in the assembly's group show. Otherwise a group is read by strangers."""
 _DECLARED_SHARE = re.compile(r"%(?:[:\s]|<[^>]+>)+73\b|\b73 ?% (?:продукции|of its)")
 """The field takes only a number, so this stands for the secret "DeclaredShare"."""
+_SECRET_FIGURE = re.compile(r"7[\s,]391[\s,]846")
+"""The secret value of a column of numbers, as it is written for people."""
 
 ONLY_FOR = {
     # Staff and the secretary issue minutes. The chair or a representative signs, never the issuer.
@@ -200,6 +205,7 @@ _TABLES = {
     "inbox_items applications": [_STAFF, _SELF],
     # Organisations
     "organisers cluster_settings import_tasks": [_STAFF],
+    "register_cells": [_STAFF],
     "imports": [Grant(STAFF, "person", "sent_by")],
     "organisations": [_STAFF, Grant(MEMBERS, "organisation", "id")],
     "listings": [_STAFF, _MAIN],
@@ -421,6 +427,7 @@ class Checker:
     def _find_secrets(self, text: str) -> set[str]:
         names = [name for reference, name in self._file_names.items() if reference in text]
         text = _DECLARED_SHARE.sub("DeclaredShare", text)
+        text = _SECRET_FIGURE.sub("7391846", text)
         folded = f"{text} {names}".replace("\N{WORD JOINER}", "").lower()
         return {secret for secret in READERS if secret.lower() in folded}
 

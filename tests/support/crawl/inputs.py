@@ -94,6 +94,7 @@ VALUES = {
     "page": (0, MISSING),
     "recipient": (0, OWN, LEFT, MISSING),
     "start": ("", "2026-03-20T12:00+07:00", "2020-03-20T12:00+07:00", "unknown"),
+    "year": (0, 2025, MISSING),
     "voter": (NEIGHBOUR, OWN, UNREPRESENTED, OBSERVING, MISSING),
 }
 """Field name -> values, the most plausible first, where the type alone does not suggest them."""

@@ -32,7 +32,7 @@ _DOCUMENTS = {
 class Size:
     primary_buttons: int = 0
     other_buttons: int = 0
-    """Visible ones, with "More" and "Back" but without options, list rows and page turning.
+    """Visible ones, with "More" and "Back" but without options, facts, rows and page turning.
 
     The menu's are not counted.
     """
@@ -68,7 +68,7 @@ def measure(shown: RenderedScreen, *, is_receipt: bool) -> Size:
         primary_buttons=kinds.count("primary"),
         other_buttons=0
         if is_menu
-        else has_more + sum(k not in {"primary", "option"} for k in kinds),
+        else has_more + sum(k not in {"primary", "option", "fact"} for k in kinds),
         all_buttons=len(visible),
         rows=sum(not all(each.is_ballot_option for each in row) for row in shown.buttons),
         label_width=max(widths, default=0),

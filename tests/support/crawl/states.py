@@ -12,6 +12,8 @@ from bot.features.documents.models import Conclusion
 from bot.features.home import callbacks as home
 from bot.features.home.places import option_id
 from bot.features.people import callbacks as people
+from bot.features.people.columns import callbacks as columns
+from bot.features.people.columns.models import CellFilter, Order
 from bot.features.search.callbacks import CommentWithMessage
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
@@ -32,7 +34,7 @@ from tests.support.crawl.assembly import (
     first_item,
 )
 from tests.support.crawl.cluster import SENT_NEWS, Action
-from tests.support.crawl.roles import ABSENT_LISTING, DELETED, LEFT, NEIGHBOUR, Role
+from tests.support.crawl.roles import ABSENT_LISTING, DELETED, LEFT, NEIGHBOUR, OWN, Role
 from tests.support.labels import ru
 
 
@@ -100,6 +102,16 @@ STATES = (
             VALUES (1, 2, '{"key": "doubtful", "column": "", "values": {"cell": "Роснано"}}', 0)""",
     ),
     State([home.ShowChecklist()], sql="UPDATE listings SET ended_at = 1"),
+    State(
+        [
+            columns.ArrangeRegister(
+                people.Selection.ALL, 4, CellFilter.KNOWN, 3, Order.DESCENDING, 2025
+            ),
+            columns.EditCell(4, OWN, 2025, columns.Origin.COLUMN),
+            columns.EditCell(4, OWN, 2025, columns.Origin.ORGANISATION, value="-"),
+            columns.EditCell(5, OWN, 0, columns.Origin.PAGE, value="yes"),
+        ]
+    ),
     # Meetings, ballots and minutes
     *(
         State([assembly.UndoNote], [assembly.ShowAgendaItem(first_item(id_)), "Запись"])

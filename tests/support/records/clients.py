@@ -198,7 +198,10 @@ class ChatClient(Client):
                 return
             form = self.world.app.context.forms[draft.form].form
             question = current_question(form, draft)
-            if form.is_sent_at_once and len(pending) > 1:
+            if form.is_sent_at_once and not form.questions[-1].accepts_files:
+                # Without a review, a chat can change a default only by editing afterwards.
+                pending = {key: each for key, each in pending.items() if key not in form.defaults}
+            if form.is_sent_at_once and form.questions[-1].accepts_files and len(pending) > 1:
                 await self._send_file_with_caption(*(pending.pop(q.key) for q in form.questions))
             elif question and question.key in pending:
                 await self._answer(question, draft, pending.pop(question.key))

@@ -112,9 +112,12 @@ document.addEventListener("load", fitEmails, true);
 addEventListener("resize", fitEmails);
 
 function replacePage(page) {
+  const shownTitle = document.title;
   document.title = page.title;
   document.documentElement.lang = page.documentElement.lang;
+  const { scrollLeft, scrollTop } = (page.title === shownTitle && document.querySelector(".wide")) || {};
   document.body.replaceWith(page.body);
+  document.querySelector(".wide")?.scrollTo(scrollLeft, scrollTop);
   updateForm({ restore: true });
   addOwnTimes();
 }
@@ -138,11 +141,12 @@ function showRefusal(alertBox) {
 }
 
 // After a button in a row, the list stays where it is and the focus returns to that row.
-// So does an option that is still there afterwards, as when marking a ballot.
+// So does an option that is still there afterwards, as when marking a ballot, and a cell that was changed.
 async function navigate(url, options, button) {
   const rowIndex = listRows().indexOf(button?.closest("tr, li"));
   const optionsBefore = optionButtons(button?.closest(".options")), top = button?.getBoundingClientRect().top;
   const segmentIndex = [...button?.closest(".segments")?.children ?? []].indexOf(button);
+  const cellId = button?.closest(".editable[id]")?.id, cellTop = button?.closest(".editable[id]")?.getBoundingClientRect().top;
   const navigationNumber = ++navigationCount;
   document.body.setAttribute("aria-busy", "true");
   try {
@@ -160,11 +164,15 @@ async function navigate(url, options, button) {
     const staysOnOptions = /\/now\//.test(finalUrl) || (isSameSubject && !document.querySelector("#status"));
     const optionsAfter = optionButtons(staysOnOptions ? document.querySelector(".options") : null);
     const option = optionsAfter.length === optionsBefore.length ? optionsAfter[optionsBefore.indexOf(button)] : null;
-    history[isNewUrl && !(option && /\/now\//.test(shownPath)) ? "pushState" : "replaceState"](null, "", finalUrl + new URL(url).hash);
+    history[isNewUrl && !(option && /\/now\//.test(shownPath)) ? "pushState" : "replaceState"](null, "", finalUrl + (cellId ? "" : new URL(url).hash));
     shownPath = currentPath();
     const row = isNewUrl || document.querySelector("#status[role=alert]") ? null : listRows()[rowIndex];
     const segment = row?.querySelector(".segments")?.children[segmentIndex];
-    if (segment) {
+    const cell = cellId && document.getElementById(cellId);
+    if (cell) {
+      cell.querySelector("[aria-invalid], :not([open]) > summary").focus({ preventScroll: true });
+      scrollBy(0, cell.getBoundingClientRect().top - cellTop);
+    } else if (segment) {
       segment.focus({ preventScroll: true });
       scrollBy(0, segment.getBoundingClientRect().top - top);
     } else if (row) row.querySelector("button, a")?.focus();
@@ -223,6 +231,7 @@ document.addEventListener("input", ({ target }) => {
     const text = fold(row.innerText);
     row.hidden = !words.every((word) => text.includes(word));
   }
+  section.querySelector("tfoot")?.toggleAttribute("hidden", Boolean(target.value.trim())); // it counts the hidden rows too
   for (const group of section.querySelectorAll(".group")) group.hidden = !group.nextElementSibling.querySelector("li:not([hidden])");
 });
 
@@ -237,6 +246,17 @@ document.addEventListener("click", (event) => {
 // In a textarea, Ctrl+Enter submits the form.
 document.addEventListener("keydown", (event) => {
   if (event.key === "Enter" && (event.ctrlKey || event.metaKey) && event.target.matches("textarea")) event.target.form.requestSubmit();
+});
+
+// A cell that is opened is ready for typing, and Escape returns to it.
+document.addEventListener("toggle", ({ target }) => {
+  const field = target.matches(".editable[open]") && target.querySelector("[name=typed]");
+  if (!field || field === document.activeElement) return;
+  field.focus();
+  field.select();
+}, true);
+document.addEventListener("keydown", ({ key, target }) => {
+  if (key === "Escape") target.closest(".menu[open]")?.querySelector("summary").focus();
 });
 
 // A menu closes on Escape or a click elsewhere.

@@ -10,4 +10,9 @@ open, and not to the organisation. The journal gets no values at all.
 * `models`, `rules`: columns and cells; reading typed values, totals, and what may be printed.
 * `labels`: a column, a value and a total in words.
 * `services`: storing values with their history. Every change of a cell goes through it.
+* `handlers`, `forms`, `callbacks`: a column as a record, and its card with all its values.
+* `cells`, `views`: changing one value; how a page and a chat offer that.
+* `register`: the columns' part of the register, with its figures, filters, sorting and totals.
+* `card`: their part of an organisation's card, and of the warnings about merging and deleting it.
+* `history`: the changes of values, by column and by organisation.
 """

@@ -8,23 +8,10 @@ from bot.features.people.columns.models import (
     NO_YEAR,
     CellValue,
     ColumnKind,
-    Printing,
     RegisterColumn,
     Total,
 )
 from bot.framework.screen import Text
-
-KIND_LABELS: dict[ColumnKind, Text] = {
-    ColumnKind.NUMBER: Text("column-kind-number"),
-    ColumnKind.YES_NO: Text("column-kind-yes-no"),
-    ColumnKind.TEXT: Text("column-kind-text"),
-}
-
-PRINTING_LABELS: dict[Printing, Text] = {
-    Printing.NOT_PRINTED: Text("column-printing-none"),
-    Printing.TOTAL_ONLY: Text("column-printing-total"),
-    Printing.BY_ORGANISATION: Text("column-printing-by-organisation"),
-}
 
 
 def column_label(column: RegisterColumn, year: int = NO_YEAR) -> Text:

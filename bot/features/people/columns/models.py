@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from decimal import Decimal
 from enum import StrEnum
@@ -26,6 +27,24 @@ class Printing(StrEnum):
     NOT_PRINTED = "not_printed"
     TOTAL_ONLY = "total_only"
     BY_ORGANISATION = "by_organisation"
+
+
+class Order(StrEnum):
+    """How organisations are sorted by a column. The values are short, since buttons carry them."""
+
+    BY_NAME = "n"
+    ASCENDING = "a"
+    DESCENDING = "d"
+
+
+class CellFilter(StrEnum):
+    """Which organisations are shown, by what they have in a column."""
+
+    ANY = "a"
+    UNKNOWN = "u"
+    KNOWN = "k"
+    YES = "y"
+    NO = "n"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -70,3 +89,27 @@ class Total:
     """The sum of the numbers, or how many said "yes". None for texts, and if nothing is known."""
     known_count: int
     """How many organisations have a value."""
+
+
+@dataclass(frozen=True)
+class ColumnValues:
+    """One year of a column."""
+
+    column: RegisterColumn
+    year: int
+    """NO_YEAR if the column is not by year."""
+    values: Mapping[int, CellValue]
+    """The known values, by organisation id."""
+
+    def key(self, organisation_id: int) -> CellKey:
+        return CellKey(self.column.id, organisation_id, self.year)
+
+
+@dataclass(frozen=True)
+class MergedCells:
+    """What merging two organisations does to their values."""
+
+    survivor_cells: list[Cell]
+    """The cells that the survivor gains, or whose printing limit becomes stricter."""
+    conflicts: list[tuple[Cell, Cell]]
+    """(the survivor's cell, which stays, the duplicate's cell) where both have other values."""

@@ -2,14 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+import re
+from collections.abc import Iterable, Mapping, Sequence
 from decimal import Decimal, localcontext
 
 from bot.features.people.columns.models import (
+    NO_YEAR,
     Cell,
+    CellFilter,
     CellKey,
     CellValue,
     ColumnKind,
+    MergedCells,
+    Order,
     Printing,
     RegisterColumn,
     Total,
@@ -23,6 +28,9 @@ from bot.lib.vocabulary.quantities import NO_WORDS, UNKNOWN_WORDS, YES_WORDS
 MAX_NAME_CHARS = 80
 MAX_UNIT_CHARS = 30
 MAX_TEXT_CHARS = 500
+FIRST_YEAR = 1990
+MAX_YEARS_AHEAD = 10
+"""A column may hold plans."""
 MIN_VALUES_IN_PRINTED_TOTAL = 3
 """From a total of two, either organisation could work out the figure of the other."""
 
@@ -53,6 +61,15 @@ def parse_unit(text: str) -> str | None:
     if unit[0].isdigit():
         raise Refusal("column-unit-invalid")
     return unit
+
+
+def split_unit(name: str) -> tuple[str, str | None]:
+    """Divide "Revenue, million roubles" into a name and a unit; the unit is None if it has none."""
+    head, _comma, tail = name.rpartition(", ")
+    try:
+        return parse_name(head), parse_unit(tail)
+    except Refusal:
+        return name, None
 
 
 def find_by_name(columns: Iterable[RegisterColumn], name: str) -> RegisterColumn | None:
@@ -125,12 +142,97 @@ def to_history_field(key: CellKey) -> str:
     return f"{_HISTORY_FIELD_PREFIX}:{key.organisation_id}:{key.year}"
 
 
+def history_pattern(organisation_id: int) -> str:
+    """Return the SQL pattern that matches the fields of all of an organisation's cells."""
+    return f"{_HISTORY_FIELD_PREFIX}:{organisation_id}:%"
+
+
 def from_history_field(column_id: int, field: str | None) -> CellKey | None:
     """Undo `to_history_field`; return None for a change of the column itself."""
     if field is None or not field.startswith(f"{_HISTORY_FIELD_PREFIX}:"):
         return None
     _prefix, organisation_id, year = field.split(":")
     return CellKey(column_id, int(organisation_id), int(year))
+
+
+def from_history_value(stored: str | None, kind: ColumnKind) -> CellValue | None:
+    """Undo `to_stored` for an old value, which may date from when the column had another kind."""
+    if kind is ColumnKind.NUMBER and stored and re.fullmatch(r"-?[0-9]+(\.[0-9]+)?", stored):
+        return from_stored(stored, kind)
+    if kind is ColumnKind.YES_NO and stored in {_STORED_YES, _STORED_NO}:
+        return from_stored(stored, kind)
+    return stored
+
+
+def is_possible_year(year: int, this_year: int) -> bool:
+    return FIRST_YEAR <= year <= this_year + MAX_YEARS_AHEAD
+
+
+def is_year_of(column: RegisterColumn, year: int, this_year: int) -> bool:
+    """Return whether the column can have a cell for this year, which may be NO_YEAR."""
+    if column.is_yearly:
+        return is_possible_year(year, this_year)
+    return year == NO_YEAR
+
+
+def list_other_years(year: int, this_year: int) -> list[int]:
+    """Return the years to which one can switch from this one: its neighbours, and the present."""
+    years = sorted({year - 1, year + 1, this_year} - {year})
+    return [other for other in years if is_possible_year(other, this_year)]
+
+
+def passes(value: CellValue | None, cell_filter: CellFilter) -> bool:
+    """Return whether a filter shows a value. An unknown one is neither "yes" nor "no"."""
+    match cell_filter:
+        case CellFilter.UNKNOWN:
+            return value is None
+        case CellFilter.KNOWN:
+            return value is not None
+        case CellFilter.YES:
+            return value is True
+        case CellFilter.NO:
+            return value is False
+    return True
+
+
+def sort_by_value(ids: Sequence[int], values: Mapping[int, CellValue], order: Order) -> list[int]:
+    """Sort organisations by their values. Unknown ones come last, and equal ones stay in order."""
+    if order is Order.BY_NAME:
+        return list(ids)
+
+    def sort_key(organisation_id: int) -> tuple[Decimal, str]:
+        value = values[organisation_id]
+        if isinstance(value, str):
+            return Decimal(0), fold_case(value)
+        return Decimal(value), ""
+
+    known = [each for each in ids if each in values]
+    unknown = [each for each in ids if each not in values]
+    return sorted(known, key=sort_key, reverse=order is Order.DESCENDING) + unknown
+
+
+def merge_cells(cells: Mapping[CellKey, Cell], duplicate_id: int, survivor_id: int) -> MergedCells:
+    """Fill the survivor's gaps with the duplicate's values. The survivor's own values win.
+
+    A value that the duplicate gave in an answer keeps that answer's printing limit.
+    """
+    survivor_cells = []
+    conflicts = []
+    for key, theirs in cells.items():
+        if key.organisation_id != duplicate_id or theirs.value is None:
+            continue
+        survivor_key = key._replace(organisation_id=survivor_id)
+        own = cells.get(survivor_key, Cell(survivor_key, None))
+        if own.value is not None and own.value != theirs.value:
+            conflicts.append((own, theirs))
+            continue
+        limit = own.printing_limit or theirs.printing_limit
+        if own.printing_limit and theirs.printing_limit:
+            limit = least_open(own.printing_limit, theirs.printing_limit)
+        merged = Cell(survivor_key, theirs.value, limit)
+        if merged != own:
+            survivor_cells.append(merged)
+    return MergedCells(survivor_cells, conflicts)
 
 
 def add_up(values: Iterable[CellValue | None]) -> Total:

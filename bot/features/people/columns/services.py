@@ -1,13 +1,22 @@
-"""Storing the values of the register's own columns, with their history."""
+"""Loading and storing the values of the register's own columns, with their history."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from bot.features.people.columns import rules
-from bot.features.people.columns.models import Cell, CellKey, CellValue, Printing, RegisterColumn
+from bot.features.people.columns.models import (
+    NO_YEAR,
+    Cell,
+    CellKey,
+    CellValue,
+    ColumnValues,
+    MergedCells,
+    Printing,
+    RegisterColumn,
+)
 from bot.framework.records.models import Action, Edit, Subject, type_name
-from bot.framework.request import Request
+from bot.framework.request import Context, Request
 
 
 def add_column(request: Request, column: RegisterColumn) -> int:
@@ -17,6 +26,40 @@ def add_column(request: Request, column: RegisterColumn) -> int:
     request.store.changes.add(subject, Action.CREATED, request.actor.id, request.now)
     request.audit("register_column created", register_column=column_id)
     return column_id
+
+
+def choose_years(
+    context: Context, columns: Sequence[RegisterColumn], wanted_year: int = NO_YEAR
+) -> dict[int, int]:
+    """Return {column id: the year to show}.
+
+    Unless a year is wanted, that is the column's latest year with a value, or else the present one.
+    """
+    this_year = context.today.year
+    latest_years = context.store.register_columns.load_latest_years()
+    years = {}
+    for column in columns:
+        if not column.is_yearly:
+            years[column.id] = NO_YEAR
+        elif rules.is_possible_year(wanted_year, this_year):
+            years[column.id] = wanted_year
+        else:
+            years[column.id] = latest_years.get(column.id, this_year)
+    return years
+
+
+def load_values(
+    context: Context, columns: Sequence[RegisterColumn], wanted_year: int = NO_YEAR
+) -> list[ColumnValues]:
+    """Return one year of each column; see `choose_years`. The caller checks the actor's rights."""
+    if not columns:
+        return []
+    years = choose_years(context, columns, wanted_year)
+    values: dict[int, dict[int, CellValue]] = {column.id: {} for column in columns}
+    for key, cell in context.store.register_columns.load_cells_of_years(years).items():
+        if cell.value is not None:
+            values[key.column_id][key.organisation_id] = cell.value
+    return [ColumnValues(column, years[column.id], values[column.id]) for column in columns]
 
 
 def set_values(
@@ -54,6 +97,39 @@ def set_values(
         column_ids = sorted({edit.subject.id for edit in edits})
         request.audit("cells edited", columns=" ".join(map(str, column_ids)), count=len(edits))
     return len(edits)
+
+
+def plan_merge(context: Context, duplicate_id: int, survivor_id: int) -> MergedCells:
+    cells = context.store.register_columns.load_cells_of_organisations([duplicate_id, survivor_id])
+    return rules.merge_cells(cells, duplicate_id, survivor_id)
+
+
+def merge_values(request: Request, duplicate_id: int, survivor_id: int) -> None:
+    """Give the survivor the values that it lacks. The duplicate's others stay in the history."""
+    merged = plan_merge(request, duplicate_id, survivor_id)
+    values = {cell.key: cell.value for cell in merged.survivor_cells}
+    for _own, dropped in merged.conflicts:
+        values[dropped.key] = None
+    if values:
+        set_values(request, values)
+        request.store.register_columns.save_cells(merged.survivor_cells)  # with their limits
+    request.store.register_columns.delete_cells_of_organisation(duplicate_id)
+
+
+def list_with_duplicates(context: Context, organisation_id: int) -> list[int]:
+    """Return an organisation's id, and those of all that were merged into it or into them."""
+    merged = context.store.imports.list_merged_organisations()
+    ids = [organisation_id]
+    for survivor_id in ids:  # the list grows while it is read
+        ids += [each.id for each in merged if each.merged_into_id == survivor_id]
+    return ids
+
+
+def delete_values(context: Context, organisation_id: int) -> None:
+    """Delete the values of an organisation that is being deleted, and erase the earlier ones."""
+    context.store.register_columns.delete_cells_of_organisation(organisation_id)
+    for each_id in list_with_duplicates(context, organisation_id):
+        context.store.register_columns.erase_changes_of_organisation(each_id)
 
 
 def _describe_edit(old: Cell, new: Cell) -> Edit:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bot.features.people import callbacks
+from bot.features.people.columns.callbacks import NewColumn
 from bot.features.people.figures import answer_form, cards, forms, services, views, wording
 from bot.features.people.figures.models import FigureRequest
 from bot.features.people.figures.policies import POLICY, list_asked_ids
@@ -71,7 +72,7 @@ routes = Routes(Permission.READ, section=callbacks.ShowDirectory)
 
 @routes.page(callbacks.ShowFigureRequests, path="/figures")
 def show_requests(request: Request) -> Screen:
-    return cards.list_screen(request, Button(Text("directory-register"), callbacks.ShowDirectory()))
+    return cards.list_screen(request, Button(Text("column-new"), NewColumn()))
 
 
 @routes.page(callbacks.ShowFigureRequest, path="/figures/{}", allows_email_link=True)

@@ -8,6 +8,9 @@ from dataclasses import replace
 from bot.features.home.views import menu_button
 from bot.features.people import callbacks
 from bot.features.people.callbacks import Selection
+from bot.features.people.columns import register
+from bot.features.people.columns.callbacks import ArrangeRegister, NewColumn
+from bot.features.people.columns.register import OwnColumns
 from bot.features.people.figures.views import list_register_buttons
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
 from bot.features.people.listings.rules import has_anybody_joined
@@ -41,6 +44,8 @@ _FILTER_LABELS = {
     Selection.NOT_JOINED: Text("directory-filter-not-joined"),
     Selection.FORMER: Text("directory-filter-former"),
 }
+_MAX_FIGURES = 4
+_NEW_COLUMN = Button(Text("column-new"), NewColumn())
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory)
 routes.tab(
@@ -65,32 +70,49 @@ def show_directory(request: Request) -> Screen:
 @routes.page(callbacks.FilterDirectory, permission=Permission.READ)
 def filter_directory(request: Request, selection: Selection) -> Screen:
     """List a part of the register, or all of it if the user has nobody in that part."""
+    return _register_screen(request, ArrangeRegister(selection))
+
+
+@routes.page(ArrangeRegister)
+def arrange_register(request: Request, callback: ArrangeRegister) -> Screen:
+    """Show staff the register filtered or sorted by their own columns, or for another year."""
+    return _register_screen(request, callback)
+
+
+def _register_screen(request: Request, arrangement: ArrangeRegister) -> Screen:
     is_staff = request.actor.is_organiser
     people = request.store.listings.list_by_organisation()
     everybody = request.store.organisations.list_all()
     participants = [organisation for organisation in everybody if organisation.is_participant]
     selections = _select(everybody, people, is_staff=is_staff)
-    if not selections[selection]:
-        selection = Selection.ALL
+    if not selections[arrangement.selection]:
+        arrangement = replace(arrangement, selection=Selection.ALL)
+    own_columns = register.load_own_columns(request, arrangement, participants)
 
     blocks: list[Block] = [Heading(Text("menu-participants"))]
     if participants:
         figures = directory_views.list_public_figures(participants)
         if is_staff:
             figures += directory_views.list_staff_figures(participants, people)
-        blocks.append(Figures(figures))
+        figures[1:1] = own_columns.list_figures()  # after the size of the register
+        blocks.append(Figures(figures[:_MAX_FIGURES]))
     if selections[Selection.ALL]:
-        blocks.append(_table(selections, selection, people, is_staff=is_staff))
+        table = _table(selections, own_columns, people, is_staff=is_staff)
+        blocks.append(table)
+        if not table.items:
+            blocks.append(Text("column-filter-empty"))
     else:
         blocks.append(Callout("neutral", Text("directory-none"), text=Text("directory-none-body")))
 
     buttons = list_tabs(request, callbacks.ShowDirectory())
     if is_staff:
+        buttons.append(_NEW_COLUMN.as_rare())
         buttons += _staff_buttons(participants, people)
         buttons += list_register_buttons(request, has_participants=bool(participants))
     buttons.append(Button(Text("activity-log"), callbacks.ShowActivity()).as_rare())
+    buttons += [button.as_rare() for button in own_columns.list_links()]
     buttons.append(menu_button())
-    return screen(*blocks, buttons=buttons, source=callbacks.FilterDirectory(selection))
+    return screen(*blocks, buttons=buttons, source=own_columns.address())
 
 
 def _select(
@@ -114,7 +136,7 @@ def _select(
 
 def _table(
     selections: Mapping[Selection, Sequence[Organisation]],
-    chosen: Selection,
+    own_columns: OwnColumns,
     people: Mapping[int, Sequence[Listing]],
     *,
     is_staff: bool,
@@ -122,20 +144,43 @@ def _table(
     filters = []
     for selection, label in _FILTER_LABELS.items():
         if count := len(selections[selection]):
-            callback = callbacks.FilterDirectory(selection)
-            filters.append(Button(label, callback, is_chosen=selection is chosen, count=count))
+            callback = own_columns.address_of_selection(selection)
+            is_chosen = callback == own_columns.address()
+            button = Button(label, callback, is_chosen=is_chosen, count=count)
+            if selection is Selection.NOT_JOINED:  # a chat offers "Invite the rest" first
+                button = button.as_rare()
+            filters.append(button)
+    filters += own_columns.list_filters()
     if len(filters) == 1:
         filters = []
 
     def to_row(organisation: Organisation) -> Row:
         listings = people.get(organisation.id, ())
+        if own_columns.shown:
+            cells = own_columns.list_cells(organisation)
+            return directory_views.row_with_cells(organisation, listings, cells)
         if is_staff:
             return directory_views.staff_row(organisation, listings)
         return directory_views.member_row(organisation, listings)
 
-    columns = directory_views.STAFF_COLUMNS if is_staff else directory_views.MEMBER_COLUMNS
-    return Table(
-        selections[chosen], to_row, columns, filters=filters, search=Text("directory-search")
+    organisations = own_columns.arrange(selections[own_columns.arrangement.selection])
+    table = Table(
+        organisations,
+        to_row,
+        directory_views.MEMBER_COLUMNS,
+        filters=filters,
+        search=Text("directory-search"),
+    )
+    if not is_staff:
+        return table
+    if not own_columns.shown:
+        return replace(table, columns=directory_views.STAFF_COLUMNS, links=[_NEW_COLUMN])
+    return replace(
+        table,
+        columns=directory_views.columns_with(own_columns.list_heads()),
+        totals=directory_views.totals_row(organisations, own_columns.list_totals(organisations)),
+        links=[*own_columns.list_links(), _NEW_COLUMN],
+        note=Text("column-table-note"),
     )
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 from bot.features.people import callbacks
 from bot.features.people.labels import CLUSTER_ROLE_LABELS, STATUS_LABELS
@@ -118,6 +119,33 @@ def staff_row(organisation: Organisation, people: Sequence[Listing]) -> Row:
         callbacks.ShowOrganisation(organisation.id),
         lead=views.avatar(organisation),
     )
+
+
+def columns_with(own_columns: Sequence[Column]) -> list[Column]:
+    """Return the heads for `row_with_cells`."""
+    name, representative, role, status, _joined = STAFF_COLUMNS
+    return [name, representative, *own_columns, role, status]
+
+
+def row_with_cells(
+    organisation: Organisation, people: Sequence[Listing], cells: Sequence[Value]
+) -> Row:
+    """Return a row for staff with their own columns. To make room, "Joined" becomes a note."""
+    row = staff_row(organisation, people)
+    representative, role, status, _joined = row.details
+    not_joined = None
+    if organisation.is_participant and not has_anybody_joined(people):
+        not_joined = Text("directory-not-joined-note")
+    title = lines(organisation.name, joined(views.inn_text(organisation), not_joined))
+    return replace(row, title=title, details=[representative, *cells, role, status])
+
+
+def totals_row(organisations: Sequence[Organisation], totals: Sequence[Value]) -> Row | None:
+    """Return the totals below `row_with_cells`; None if only former participants are listed."""
+    count = sum(organisation.is_participant for organisation in organisations)
+    if not count:
+        return None
+    return Row(Text.of("column-totals-title", count=count), [None, *totals])
 
 
 def _describe_joining(organisation: Organisation, people: Sequence[Listing]) -> Value:

@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bot.features.people import callbacks
+from bot.features.people.columns import card as column_parts
 from bot.features.people.labels import STATUS_LABELS
 from bot.features.people.listings import views as listing_views
 from bot.features.people.listings.rules import find_listing
@@ -77,6 +78,7 @@ ORGANISATION = RecordType[Organisation](
     removal=Removal(
         permission=Permission.MANAGE,
         delete=services.delete,
+        describe_loss=column_parts.describe_loss,
         is_relied_on=_is_relied_on,
     ),
     messages=Messages(audience=lambda _context, organisation: Audience([organisation.id])),
@@ -108,6 +110,8 @@ def show_organisation(request: Request, organisation: Organisation) -> Screen:
         buttons += [change_status, merge_button.as_rare()]
 
     aside: list[Block] = []
+    if is_staff:
+        aside += column_parts.staff_blocks(request, organisation)
     if is_insider:
         blocks = listing_views.people_blocks(people, request.today, add, is_staff=is_staff)
         participation = request.store.organisations.count_participation(
@@ -201,13 +205,18 @@ def warn_of_merge(
         survivor=views.describe(survivor),
         status=STATUS_LABELS[survivor.status],
     )
-    return Confirmation([Heading(Text("merge-sure")), body], Text("merge-yes"))
+    conflicts = column_parts.describe_conflicts(request, organisation, survivor)
+    return Confirmation([Heading(Text("merge-sure")), body, conflicts], Text("merge-yes"))
 
 
 @routes.button(callbacks.MergeOrganisations, refresh=show_organisation, confirm=warn_of_merge)
 def merge(request: Request, organisation: Organisation, survivor: Organisation) -> Screen:
+    conflicts = column_parts.describe_conflicts(request, organisation, survivor)
     services.merge(request, organisation, survivor)
-    return show_by_id(request, survivor.id).prepend(Text("merge-done"))
+    response = show_by_id(request, survivor.id)
+    if conflicts:
+        response = response.prepend(Text("column-merge-kept"))
+    return response.prepend(Text("merge-done"))
 
 
 def add_from_answers(request: Request, answers: Answers) -> Screen:

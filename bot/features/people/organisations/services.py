@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import asdict, replace
 
 from bot.features.people import activity, callbacks
+from bot.features.people.columns import services as columns
 from bot.features.people.listings import services as listings
 from bot.features.people.listings.rules import find_main
 from bot.features.people.members import members_have_changed
@@ -113,6 +114,7 @@ def delete(request: Request, organisation: Organisation) -> None:
     for listing in request.store.listings.list_for(organisation.id):
         listings.end_listing(request, listing)
         request.store.files.delete_unused(listing.scans)
+    columns.delete_values(request, organisation.id)
     request.store.organisations.delete(organisation.id, request.now)
     activity.record(request, Act.ORGANISATION_DELETED, organisation_id=organisation.id)
     members_have_changed(request)
@@ -128,7 +130,7 @@ def check_can_merge(context: Context, duplicate: Organisation, survivor: Organis
 
 
 def merge(request: Request, duplicate: Organisation, survivor: Organisation) -> None:
-    """Move the duplicate's people, links, projects and open tasks, and fill in missing details.
+    """Move the duplicate's people, links, projects and open tasks; fill in details and values.
 
     The survivor keeps its status and its main representative.
     """
@@ -138,6 +140,7 @@ def merge(request: Request, duplicate: Organisation, survivor: Organisation) -> 
     for listing in store.listings.list_for(duplicate.id):
         role = ListingRole.REPRESENTATIVE if listing.is_main and has_main else listing.role
         listings.move_listing(request, replace(listing, role=role), survivor.id, listing.person_id)
+    columns.merge_values(request, duplicate.id, survivor.id)
     store.organisations.merge(duplicate.id, survivor.id, request.now)
     for hook in request.app.features.on_merged:
         hook(request, survivor.id)

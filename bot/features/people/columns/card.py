@@ -1,0 +1,59 @@
+"""What the columns add, for staff, to an organisation's card and to its merging and deletion."""
+
+from __future__ import annotations
+
+from bot.features.people.columns import labels, services, views
+from bot.features.people.columns.callbacks import EditCell, Origin, ShowValueHistory
+from bot.features.people.models import Organisation
+from bot.framework.request import Context, Request
+from bot.framework.screen import Block, Button, Facts, Heading, Text, Value
+
+_MAX_NAMED_CONFLICTS = 3
+
+
+def staff_blocks(request: Request, organisation: Organisation) -> list[Block]:
+    """Return an organisation's values, each for the year that the register shows at first."""
+    columns = request.store.register_columns.list_all()
+    if not columns:
+        return []
+    pairs: list[tuple[Value, Value]] = []
+    edit_buttons = []
+    for shown in services.load_values(request, columns):
+        label = views.name_with_year(shown.column, shown.year)
+        choice = views.cell_choice(shown, organisation, request.language, with_unit=True)
+        pairs.append((label, choice))
+        edit = EditCell(*shown.key(organisation.id), Origin.ORGANISATION)
+        edit_buttons.append(Button(Text.of("cell-edit", name=shown.column.name), edit))
+    history = Button(Text("value-history"), ShowValueHistory(organisation.id)).as_rare()
+    return [Heading(Text("column-for-staff"), link=history), Facts(pairs, edit_buttons)]
+
+
+def describe_loss(context: Context, organisation: Organisation) -> Text | None:
+    """Say how many values would be deleted with an organisation; None if it has none."""
+    cells = context.store.register_columns.load_cells_of_organisations([organisation.id])
+    count = sum(cell.value is not None for cell in cells.values())
+    if not count:
+        return None
+    return Text.of("column-loss-with-organisation", count=count)
+
+
+def describe_conflicts(
+    context: Context, duplicate: Organisation, survivor: Organisation
+) -> Text | None:
+    """Say which values a merge would not take over; None if the two agree."""
+    conflicts = services.plan_merge(context, duplicate.id, survivor.id).conflicts
+    if not conflicts:
+        return None
+    columns = {column.id: column for column in context.store.register_columns.list_all()}
+    lines = []
+    for kept, dropped in conflicts[:_MAX_NAMED_CONFLICTS]:
+        line = Text.of(
+            "column-merge-conflict",
+            column=labels.column_label(columns[kept.key.column_id], kept.key.year),
+            kept=labels.value_text(kept.value),
+            dropped=labels.value_text(dropped.value),
+        )
+        lines.append(line)
+    if len(conflicts) > len(lines):
+        lines.append(Text.of("pending-more", count=len(conflicts) - len(lines)))
+    return Text.of("column-merge-conflicts", lines=tuple(lines))
