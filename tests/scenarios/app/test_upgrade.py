@@ -89,6 +89,7 @@ async def test_open_work_is_finished_and_everything_verifies(upgraded: World):
         assert (await load_ballot(world, ballot.id)).verdict
     still_waiting = await world.rows("SELECT id, due_at FROM jobs WHERE state = 'waiting'")
     assert set(waiting_jobs).isdisjoint(still_waiting)
+    assert await world.rows("SELECT id FROM outbox WHERE kind = 'weekly note' AND state = 'sent'")
     await assert_intact(world)
     await assert_nothing_failed(world)
 

@@ -91,7 +91,8 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
     assert overdue == [overdue_title]
     [poll] = [text for text in texts if load_content(Language.RU).date_poll in text]
     assert "Для кворума этого достаточно" in poll
-    expected = dict.fromkeys(demo.ORGANISERS, len(pending) + 1)  # each gets one this morning
+    # This morning, a Monday, each organiser also gets the road map's news and the weekly note.
+    expected = dict.fromkeys(demo.ORGANISERS, len(pending) + 2)
     assert {person: count for person, count in unread.items() if count > 1} == expected
     assert world.clock.now() == START_TIME
     for organiser in demo.ORGANISERS:
