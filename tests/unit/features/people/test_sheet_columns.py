@@ -208,3 +208,8 @@ def test_words_above_figures_are_headings_even_if_none_is_known():
     parsed = parse_rows(("Долги",), ("Фирма", "Долг"), ("ООО «Лад»", "1 250,5"))
     assert [entry.values for entry in parsed.entries] == [{"short_name": "ООО «Лад»"}]
     assert [column.name for column in make_plan(parsed).new_columns] == ["Долг"]
+
+
+def test_a_year_that_no_column_can_have_stays_in_the_name():
+    [column] = plan_column("Выручка 2050, млн руб.", "1").new_columns
+    assert (column.name, column.is_yearly) == ("Выручка 2050", False)

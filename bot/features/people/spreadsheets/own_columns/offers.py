@@ -46,7 +46,7 @@ def list_offers(
     """
     taken = list(columns)
     offers = []
-    for group in _group_columns(parsed, ColumnFinder(columns)):
+    for group in _group_columns(parsed, ColumnFinder(columns), this_year):
         digest = to_digest(repr([(source.number, source.title) for source in group.sources]))
         new_column = _describe_new_column(group, taken)
         taken.append(new_column)  # even if it is left out: an answer renames no other column
@@ -83,7 +83,7 @@ def list_offers(
     return offers
 
 
-def _group_columns(parsed: ParsedList, finder: ColumnFinder) -> list[_Group]:
+def _group_columns(parsed: ParsedList, finder: ColumnFinder, this_year: int) -> list[_Group]:
     cells_by_number = defaultdict(list)
     for entry in parsed.entries:
         for cell in entry.other_cells:
@@ -93,6 +93,9 @@ def _group_columns(parsed: ParsedList, finder: ColumnFinder) -> list[_Group]:
     for column in parsed.other_columns:
         own_cells = cells_by_number[column.number]
         match = finder.match(column.title)
+        heading = match.heading
+        if heading.year != NO_YEAR and not rules.is_possible_year(heading.year, this_year):
+            match = Match(_with_year_in_name(heading), Fit.NEW)
         if not own_cells or (match.fit is not Fit.SAME and all(map(cells.is_empty, own_cells))):
             continue
         _add_to_group(groups, column, match, own_cells)
@@ -126,11 +129,15 @@ def _are_years_of_one_column(one: Match, other: Match) -> bool:
     return None in units or is_same_unit(*units)
 
 
+def _with_year_in_name(heading: ColumnHeading) -> ColumnHeading:
+    return ColumnHeading(f"{heading.name} {heading.year}", heading.unit)
+
+
 def _describe_new_column(group: _Group, taken: Sequence[RegisterColumn]) -> RegisterColumn:
     """Return the column that a group would be if it is kept apart from the register's."""
     heading = group.match.heading
     if group.match.fit is Fit.HAS_YEAR:
-        heading = ColumnHeading(f"{heading.name} {heading.year}", heading.unit)
+        heading = _with_year_in_name(heading)
     kind = cells.judge_kind(heading, group.cells)
     name = heading.name
     unit = None
