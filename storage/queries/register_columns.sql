@@ -48,7 +48,6 @@ ON CONFLICT (column_id, year, organisation_id) DO UPDATE SET value = excluded.va
 
 -- name: list_latest_years
 -- List, for each column that has a value, the latest year that has one. It is 0 if the column is not by year.
--- Full scan: of the columns only, of which there are a few dozen at most.
 SELECT c.id, (
     SELECT v.year FROM register_cells v WHERE v.column_id = c.id AND v.value IS NOT NULL ORDER BY v.year DESC LIMIT 1
 ) AS year
