@@ -64,15 +64,18 @@ def find_quote(
     inbox. A reply about the subject of the open form answers the form.
     """
     subject = request.store.copies.find_subject(request.actor.id, replied_to.message_id)
+    text = replied_to.text
     if subject is None:
         subject = _find_card_subject(request, buttons)
+        if subject and not (replied_to.is_excerpt or subject.type.startswith("inbox_")):
+            text = text.partition("\n")[0]  # a card may show what no email to staff may contain
     if subject is None:
         return None
     if draft and _is_about(request, draft, subject):
         return None
     if not subject.type:  # a notice that is about no record
-        return Quote(replied_to.text, None, replied_to.is_excerpt)
-    return Quote(replied_to.text, subject, replied_to.is_excerpt)
+        return Quote(text, None, replied_to.is_excerpt)
+    return Quote(text, subject, replied_to.is_excerpt)
 
 
 def _find_card_subject(request: Request, buttons: Iterable[Callback]) -> Subject | None:

@@ -25,7 +25,7 @@ from bot.framework.records.declaration import (
 from bot.framework.records.editing import created
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Screen, Text
+from bot.framework.screen import Button, Screen, Text, screen
 from bot.lib.refusal import Refusal
 
 
@@ -63,7 +63,10 @@ FIGURE_REQUEST = RecordType[FigureRequest](
         needed_by=lambda figure_request: figure_request.due_at,
         amend_correction=views.amend_correction,
     ),
-    responding=Responding(entry_button=views.entry_button),
+    responding=Responding(
+        entry_button=views.entry_button,
+        reminder_part=lambda _context, figure_request: screen(views.asked_table(figure_request)),
+    ),
     rescheduling=Rescheduling(list_scheduled_ids=_list_running_ids),
 )
 

@@ -109,6 +109,7 @@ async def test_the_silent_are_reminded_twice_then_called_and_may_still_answer(cl
         await cluster.settle()
 
     assert count_messages(cluster, SECOND, "Напоминание") == 2
+    assert ru("figures-promise-total") in cluster.screen(SECOND)
     assert count_messages(cluster, FIRST, "Напоминание") == 0
     assert "Не ответили 2 организации" in await cluster.says(ORGANISER, "/desk")
     await give_figures(cluster, SECOND, "0,25", "не знаю")

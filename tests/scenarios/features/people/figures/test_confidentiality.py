@@ -139,8 +139,14 @@ async def test_deleting_the_request_hides_the_values_again(cluster: World):
     await plant_values(cluster)
     await ask_for_figures(cluster)
     assert find_planted(await press(cluster, FIRST, ShowOrganisation(1))) == {TYPED_BY_STAFF}
+    assert find_planted(await press(cluster, FIRST, ShowFigureRequest(1))) == {TYPED_BY_STAFF}
+    card_id = cluster.messages(FIRST)[-1]["message_id"]
 
     staff = ChatClient(cluster, ORGANISER)
     await staff.send(RemoveRecord(1, "figure_request"))
     await staff.press(Confirm)
     assert not find_planted(await read_member_pages(cluster, FIRST))
+    cluster.telegram.say(FIRST, "Куда делся запрос?", reply_to=card_id)
+    await cluster.settle()
+    [(quoted,)] = await cluster.rows("SELECT quoted FROM inbox_items")
+    assert not find_planted(quoted)
