@@ -53,7 +53,7 @@ figures-needs-column-hint = Answers go into your own columns of the register, su
 
 ## The notice and the card
 
-figures-email-subject = { $title } — please answer by { $day }
+figures-email-subject = { $title } (by { $day })
 figures-default-text = Please give us these figures about your organisation for the cluster’s register. You can leave out what you do not know.
 figures-asked = What we ask for
 figures-confidential = In the register, only the organisers and your organisation’s representatives see the answer. You can correct it later.

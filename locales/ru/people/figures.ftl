@@ -55,7 +55,7 @@ figures-needs-column-hint = Ответы попадают в ваши столб
 
 ## The notice and the card
 
-figures-email-subject = { $title } — просим ответить до { $day }
+figures-email-subject = { $title } (до { $day })
 figures-default-text = Просим сообщить сведения о вашей организации для реестра кластера. То, чего вы не знаете, можно пропустить.
 figures-asked = Что нужно сообщить
 figures-confidential = В реестре ответ видят только организаторы и представители вашей организации. Его можно исправить.

@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from bot.features.people import callbacks
+from bot.features.people.columns.callbacks import NewColumn
 from bot.features.people.columns.labels import column_label, coverage_text, total_text, value_text
 from bot.features.people.columns.models import Cell, CellKey, ColumnKind
 from bot.features.people.columns.rules import add_up
@@ -226,7 +227,7 @@ def _describe_response(request: Request, response: Response, name: str | None) -
 # Lists and other pages
 
 
-def list_screen(request: Request, add_column: Button) -> Screen:
+def list_screen(request: Request) -> Screen:
     """List all requests for staff, and for others those that their organisations were sent."""
     repository = request.store.figure_requests
     is_staff = request.actor.is_organiser
@@ -258,7 +259,7 @@ def list_screen(request: Request, add_column: Button) -> Screen:
     buttons = []
     if is_staff and not request.store.register_columns.list_all():
         hint = Text("figures-needs-column-hint")
-        add = add_column.as_primary()
+        add = Button(Text("column-new"), NewColumn()).as_primary()
         blocks.append(Callout("neutral", Text("figures-needs-column"), text=hint, buttons=[add]))
     else:
         if is_staff:
@@ -298,6 +299,7 @@ def organisation_part(request: Request, organisation_id: int) -> Screen:
         Heading(Text("figures-on-card"), link=link),
         _value_facts(latest, organisation_id, cells),
         Text("figures-on-card-hint"),
+        buttons=[link.as_rare()],  # in a chat it takes no place from the card's own buttons
     )
 
 

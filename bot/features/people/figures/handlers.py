@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from bot.features.people import callbacks
-from bot.features.people.columns.callbacks import NewColumn
 from bot.features.people.figures import answer_form, cards, forms, services, views, wording
 from bot.features.people.figures.models import FigureRequest
 from bot.features.people.figures.policies import POLICY, list_asked_ids
@@ -25,7 +24,7 @@ from bot.framework.records.declaration import (
 from bot.framework.records.editing import created
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Screen, Text, screen
+from bot.framework.screen import Screen, Text, screen
 from bot.lib.refusal import Refusal
 
 
@@ -75,7 +74,7 @@ routes = Routes(Permission.READ, section=callbacks.ShowDirectory)
 
 @routes.page(callbacks.ShowFigureRequests, path="/figures")
 def show_requests(request: Request) -> Screen:
-    return cards.list_screen(request, Button(Text("column-new"), NewColumn()))
+    return cards.list_screen(request)
 
 
 @routes.page(callbacks.ShowFigureRequest, path="/figures/{}", allows_email_link=True)

@@ -96,8 +96,12 @@ def _register_screen(request: Request, arrangement: ArrangeRegister) -> Screen:
             figures += directory_views.list_staff_figures(participants, people)
         figures[1:1] = own_columns.list_figures()  # after the size of the register
         blocks.append(Figures(figures[:_MAX_FIGURES]))
+    invite = _find_invite_button(participants, people) if is_staff else None
     if selections[Selection.ALL]:
         table = _table(selections, own_columns, people, is_staff=is_staff)
+        if invite and own_columns.shown:  # "Ask for figures" takes its place beside the title
+            table = replace(table, links=[invite, *table.links])
+            invite = invite.as_rare()
         blocks.append(table)
         if not table.items:
             blocks.append(Text("column-filter-empty"))
@@ -107,7 +111,7 @@ def _register_screen(request: Request, arrangement: ArrangeRegister) -> Screen:
     buttons = list_tabs(request, callbacks.ShowDirectory())
     if is_staff:
         buttons.append(_NEW_COLUMN.as_rare())
-        buttons += _staff_buttons(participants, people)
+        buttons += _staff_buttons(participants, invite)
         buttons += list_register_buttons(request, has_participants=bool(participants))
     buttons.append(Button(Text("activity-log"), callbacks.ShowActivity()).as_rare())
     buttons += [button.as_rare() for button in own_columns.list_links()]
@@ -184,9 +188,17 @@ def _table(
     )
 
 
-def _staff_buttons(
+def _find_invite_button(
     participants: Sequence[Organisation], people: Mapping[int, Sequence[Listing]]
-) -> list[Button]:
+) -> Button | None:
+    """Return "Invite the rest" if somebody who is listed has not signed in."""
+    for organisation in participants:
+        if not all(listing.has_signed_in for listing in people.get(organisation.id, ())):
+            return Button(Text("directory-invite"), callbacks.ShowNotJoined())
+    return None
+
+
+def _staff_buttons(participants: Sequence[Organisation], invite: Button | None) -> list[Button]:
     import_list = Button(Text("directory-import"), callbacks.ImportList())
     add = Button(Text("organisation-new"), callbacks.NewOrganisation())
     export = Button(Text("directory-export"), callbacks.ExportParticipants()).as_rare()
@@ -194,10 +206,8 @@ def _staff_buttons(
         return [import_list.as_primary(), add, export]
 
     buttons = [add.as_primary()]
-    for organisation in participants:
-        if not all(listing.has_signed_in for listing in people.get(organisation.id, ())):
-            buttons.append(Button(Text("directory-invite"), callbacks.ShowNotJoined()))
-            break
+    if invite:
+        buttons.append(invite)
     return [*buttons, import_list.as_rare(), export]
 
 

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from decimal import Decimal
 
-from bot.features.people.callbacks import AskForFigures, ShowFigureRequest
+from bot.features.people.callbacks import AskForFigures, GiveFigures, ShowFigureRequest
+from bot.features.people.columns.handlers import REGISTER_COLUMN
 from bot.features.people.columns.models import CellKey
 from bot.features.people.columns.services import set_values
 from bot.features.people.models import OrganisationStatus
@@ -12,6 +13,7 @@ from bot.features.people.organisations.services import merge
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.framework.request import Request
 from tests.support.labels import ru
+from tests.support.records.clients import ChatClient
 from tests.support.steps.callbacks import press
 from tests.support.steps.figures import (
     EMPLOYEES,
@@ -84,6 +86,7 @@ async def test_without_columns_she_is_led_to_add_one(world: World):
     await add_voters(world, 2)
     await world.says(ORGANISER, "/participants")
     assert ru("figures-needs-column-hint") in await world.presses(ORGANISER, ru("figures-ask"))
+    assert ru("column-new") in world.labels(ORGANISER)
 
 
 async def test_an_observer_is_asked_by_name_and_the_others_cannot_open_the_request(cluster: World):
@@ -160,3 +163,33 @@ async def test_an_answered_request_keeps_its_year_and_can_only_be_cancelled(clus
     await press(cluster, ORGANISER, EditRecord(1, "figure_request"))
     assert ru("label-figure_year") not in await cluster.all_labels(ORGANISER)
     assert "Почему отзываете" in await press(cluster, ORGANISER, RemoveRecord(1, "figure_request"))
+
+
+async def test_a_request_follows_its_columns_until_the_last_is_deleted(cluster: World):
+    await ask_for_figures(cluster)
+    await press(cluster, FIRST, GiveFigures(1, 0))
+    await press(cluster, SECOND, GiveFigures(1, 0))
+    await cluster.says(FIRST, "5")
+    staff = ChatClient(cluster, ORGANISER)
+    await staff.delete(REGISTER_COLUMN, 2)
+
+    assert EMPLOYEES not in cluster.screen(THIRD)
+    assert EMPLOYEES not in await cluster.says(FIRST, "6")
+    await cluster.presses(FIRST, ru("form-send-figure_answer"))
+    assert await read_cells(cluster, 1) == {REVENUE: ("5", "total_only")}
+
+    await staff.delete(REGISTER_COLUMN, 1)
+    assert ru("record-no-longer-yours") in cluster.screen(THIRD)
+    assert ru("figures-not-asked") in await cluster.says(SECOND, "7")
+    assert ru("figures-no-columns-left") in await press(cluster, FIRST, CARD)
+    assert ru("record-name-figure_request") not in await cluster.says(THIRD, "/desk")
+
+
+async def test_a_new_column_is_told_with_its_promise(cluster: World):
+    await ask_for_figures(cluster, EMPLOYEES)
+    await give_figures(cluster, FIRST, "5")
+    await toggle_columns(cluster, REVENUE)
+    cluster.clock.tick(minutes=11)
+    await cluster.settle()
+    assert ru("figures-promise-total") in cluster.screen(FIRST)
+    assert ru("figures-answer") in cluster.labels(FIRST)
