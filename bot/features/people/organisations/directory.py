@@ -112,8 +112,9 @@ def _register_screen(request: Request, arrangement: ArrangeRegister) -> Screen:
     if is_staff:
         buttons.append(_NEW_COLUMN.as_rare())
         buttons += _staff_buttons(participants, invite)
-        buttons += list_register_buttons(request, has_participants=bool(participants))
     buttons.append(Button(Text("activity-log"), callbacks.ShowActivity()).as_rare())
+    if is_staff:
+        buttons += list_register_buttons(request, has_participants=bool(participants))
     buttons += [button.as_rare() for button in own_columns.list_links()]
     buttons.append(menu_button())
     return screen(*blocks, buttons=buttons, source=own_columns.address())
