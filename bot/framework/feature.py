@@ -306,7 +306,7 @@ class Task:
     is_late: bool = False
     """Whether it is about somebody else's deadline that has passed."""
     is_optional: bool = False
-    """Whether nobody else waits for it, as for a draft. Such a task causes no weekly note."""
+    """Whether nobody else waits for it, as for a draft. The weekly note leaves it out."""
     has_confidential_detail: bool = False
     """Whether `detail` may quote what must not be emailed. The weekly note then leaves it out."""
 

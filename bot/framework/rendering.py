@@ -128,6 +128,8 @@ class _Rendering:
     viewport: Viewport
 
     def render(self, screen: Screen) -> RenderedScreen:
+        if self.viewport.rows_per_page is None:
+            screen = replace(screen, blocks=tuple(map(_for_chat, screen.blocks)))
         rendered = self.render_blocks(screen)
         if rendered.source and self.viewport.more_count:
             more_screen = self._more_screen(rendered)
@@ -139,8 +141,6 @@ class _Rendering:
         """Render everything but the chat's text and keyboard."""
         if self.viewport.query:
             screen = replace(screen, blocks=tuple(map(self._narrow_to_query, screen.blocks)))
-        if self.viewport.rows_per_page is None:
-            screen = replace(screen, blocks=tuple(map(_in_chat_order, screen.blocks)))
         tables = self._list_paged_tables(screen)
         actions = self._actions(screen)
         pages = self._split_into_pages(tables, actions, has_source=screen.source is not None)
@@ -338,13 +338,10 @@ def _is_thread(rendered: RenderedScreen) -> bool:
     return any(block.look == Look.THREAD for block in rendered.blocks)
 
 
-def _in_chat_order(block: Block) -> Block:
-    if not isinstance(block, Table) or block.chat_items is None:
-        return block
-    to_row = block.to_row
-    return replace(
-        block, items=block.chat_items, to_row=lambda item: replace(to_row(item), group=None)
-    )
+def _for_chat(block: Block) -> Block:
+    if isinstance(block, Table) and block.in_chat is not None:
+        return block.in_chat
+    return block
 
 
 def _walk_blocks(screen: Screen) -> Iterator[tuple[Block, bool]]:

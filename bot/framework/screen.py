@@ -513,11 +513,8 @@ class Table(Generic[T]):
     """Names a field on the page that narrows the list to the rows with the typed words."""
     today: date | None = None
     """The day that a timeline marks."""
-    chat_items: Sequence[T] | None = None
-    """The same items in the order for a chat, whose pages are short: the most urgent first.
-
-    That order breaks up the groups, so the rows then have none.
-    """
+    in_chat: Table[T] | None = None
+    """What a chat shows instead, since it has little room: the most urgent first, or fewer rows."""
 
 
 @dataclass(frozen=True)

@@ -83,7 +83,6 @@ action-is-cancelled = This is cancelled and needs no report.
 action-not-theirs = Another organisation is responsible for this, so the message cannot be filed as a report.
 task-reported = The report has come: read it and mark the item as done
 task-reported-button = Read the report
-task-unattended = The date has passed. Mark it as done, or set a new one
 task-owner-left = Somebody else must take it over
 
 ## Its form

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Hashable, Sequence
 from dataclasses import replace
 from datetime import date
 from operator import itemgetter
+from typing import TypeVar
 
 from bot.features.home import callbacks, my_tasks, running
 from bot.framework.callbacks import Callback
@@ -28,10 +29,18 @@ from bot.framework.screen import (
     screen,
 )
 
-MAX_OTHER_TASKS = 5
-MAX_EVENTS = 3
-MAX_COUNTS = 5
-"""Together, the three lists fill at most three rows of numbered buttons in the chat."""
+T = TypeVar("T")
+Event = tuple[date, Row]
+"""A meeting, a milestone or an expected signature, with its day."""
+
+EMAIL_LIST_LENGTH = 10
+"""How many tasks an email lists, and how many events and counts of answers."""
+CHAT_TASKS = 4
+CHAT_EVENTS = 2
+CHAT_ROWS = 5
+"""A chat has counts of answers only as far as tasks and events leave it shorter than this."""
+MAX_KINDS = 9
+"""A list grows beyond its length to show one thing of each kind, but no further than this."""
 
 
 def placeholder() -> Screen:
@@ -44,22 +53,15 @@ def placeholder() -> Screen:
 def build_note(request: Request) -> Screen | None:
     """Return the user's note, or None if no task is pressing and no event is near."""
     overviews = [build(request) for build in request.app.features.overviews]
-    pressing = []
-    others = []
-    for task in my_tasks.sort_tasks(my_tasks.list_tasks(request)):
-        is_far_off = task.deadline is not None and task.deadline > request.now + NEAR_FUTURE
-        if task.is_optional or is_far_off:
-            others.append(task)
-        else:
-            pressing.append(task)
-    events = _list_events(request, overviews, pressing)
+    tasks = _list_pressing_tasks(request)
+    events = _list_events(request, overviews, tasks)
 
-    if pressing:
-        title = Text.of("note-task-count", count=len(pressing) + len(others))
+    if tasks:
+        title = Text.of("note-task-count", count=len(tasks))
         opening = Text("note-start-with-task")
-        first = _task_row(request, pressing[0])
-        main_button = pressing[0].button
-        others = pressing[1:] + others
+        task = tasks.pop(0)
+        first = _task_row(request, task)
+        main_button = task.button
     elif events:
         title = Text.of("note-event-count", count=len(events))
         opening = Text("note-start-with-event")
@@ -69,17 +71,13 @@ def build_note(request: Request) -> Screen | None:
     else:
         return None
 
-    # One table, so that the chat's numbered buttons count through all three groups.
-    rows = _list_task_rows(request, others)
-    rows += _list_event_rows(events)
-    rows += _list_count_rows(request, overviews)
     eyebrow = Text.of("note-eyebrow", day=weekday_and_day(request, request.today))
     subject = Text.of("note-subject", summary=title)
     note = screen(
         Heading(Capitalised(title), eyebrow=eyebrow),
         opening,
         Callout("neutral", first.title, text=lines(*first.details)),
-        Table(rows, lambda row: row),
+        _build_table(request, tasks, events, _list_count_rows(request, overviews)),
         Aside(Text("note-why")),
         buttons=[main_button.as_leading(), _all_tasks_button()],
     )
@@ -90,9 +88,34 @@ def _all_tasks_button() -> Button:
     return Button(Text("menu-tasks"), callbacks.ShowTasks())
 
 
+def _build_table(
+    request: Request, tasks: Sequence[Task], events: Sequence[Event], counts: Sequence[Row]
+) -> Table[Row]:
+    """Return one table, so that the chat's numbered buttons count through all three groups."""
+    chat_rows = _list_task_rows(request, tasks, CHAT_TASKS)
+    chat_rows += _list_event_rows(events, CHAT_EVENTS)
+    free_row_count = max(CHAT_ROWS - len(chat_rows), 0)
+    chat_rows += counts[:free_row_count]
+
+    rows = _list_task_rows(request, tasks, EMAIL_LIST_LENGTH)
+    rows += _list_event_rows(events, EMAIL_LIST_LENGTH)
+    rows += counts[:EMAIL_LIST_LENGTH]
+    return Table(rows, lambda row: row, in_chat=Table(chat_rows, lambda row: row))
+
+
+def _list_pressing_tasks(request: Request) -> list[Task]:
+    """Return the user's tasks, most urgent first, without drafts and distant deadlines."""
+    pressing = []
+    for task in my_tasks.sort_tasks(my_tasks.list_tasks(request)):
+        is_far_off = task.deadline is not None and task.deadline > request.now + NEAR_FUTURE
+        if not task.is_optional and not is_far_off:
+            pressing.append(task)
+    return pressing
+
+
 def _list_events(
     request: Request, overviews: Sequence[Overview], tasks: Sequence[Task]
-) -> list[tuple[date, Row]]:
+) -> list[Event]:
     """Return the near events by day, except those to which one of these tasks leads."""
     task_targets = [task.button.callback for task in tasks]
     events = []
@@ -120,36 +143,41 @@ def _link_of(request: Request, task: Task) -> Callback:
     return callbacks.ShowTasks()
 
 
-def _choose_tasks(tasks: Sequence[Task]) -> list[Task]:
-    """Return the tasks to list, in their order.
+def _choose(items: Sequence[T], find_kind: Callable[[T], Hashable], length: int) -> list[T]:
+    """Return the items to list, in their order: the first of each kind, and more up to `length`.
 
-    Each kind gets a place before any gets a second one, or a hundred applications would hide the
-    minutes. Tasks are of one kind if they have the same locale key and icon.
+    Otherwise a hundred applications would hide the minutes, and three milestones a meeting.
     """
-    seen_kinds = set()
-    first_of_kind = []
-    repeated = []
-    for position, task in enumerate(tasks):
-        kind = (task.text.key, task.icon)
-        if kind in seen_kinds or task.is_optional:
-            repeated.append(position)
-        else:
-            first_of_kind.append(position)
-        seen_kinds.add(kind)
-    chosen = (first_of_kind + repeated)[:MAX_OTHER_TASKS]
-    return [tasks[position] for position in sorted(chosen)]
+    first_of_kind: dict[Hashable, int] = {}
+    for position, item in enumerate(items):
+        first_of_kind.setdefault(find_kind(item), position)
+    chosen = set(list(first_of_kind.values())[:MAX_KINDS])
+    for position in range(len(items)):
+        if len(chosen) >= length:
+            break
+        chosen.add(position)
+    return [items[position] for position in sorted(chosen)]
 
 
-def _list_task_rows(request: Request, tasks: Sequence[Task]) -> list[Row]:
-    rows = [_task_row(request, task) for task in _choose_tasks(tasks)]
+def _kind_of_task(task: Task) -> Hashable:
+    return task.text.key, task.icon, task.is_late
+
+
+def _kind_of_event(event: Event) -> Hashable:
+    _day, row = event
+    return type(row.link)
+
+
+def _list_task_rows(request: Request, tasks: Sequence[Task], length: int) -> list[Row]:
+    rows = [_task_row(request, task) for task in _choose(tasks, _kind_of_task, length)]
     if len(tasks) > len(rows):
         more = Text.of("note-more-tasks", count=len(tasks) - len(rows))
         rows.append(Row(more, link=callbacks.ShowTasks()))
     return [replace(row, group=Text("note-other-tasks")) for row in rows]
 
 
-def _list_event_rows(events: Sequence[tuple[date, Row]]) -> list[Row]:
-    rows = [replace(row, lead=day) for day, row in events[:MAX_EVENTS]]
+def _list_event_rows(events: Sequence[Event], length: int) -> list[Row]:
+    rows = [replace(row, lead=day) for day, row in _choose(events, _kind_of_event, length)]
     if len(events) > len(rows):
         rows.append(Row(Text.of("note-more-events", count=len(events) - len(rows))))
     return [replace(row, group=Text("home-coming")) for row in rows]
@@ -163,12 +191,9 @@ def _list_count_rows(request: Request, overviews: Sequence[Overview]) -> list[Ro
         day = short_day(request, local_day(request, turnout.due_at))
         deadlines[page] = Text.of("note-until", day=day)
 
-    figures = running.list_figures(request, overviews)
     rows = []
-    for figure in figures[:MAX_COUNTS]:
+    for figure in running.list_figures(request, overviews):
         count = Text.of("note-count", number=figure.number, unit=figure.unit)
         detail = joined(count, deadlines.get(figure.link), figure.note)
-        rows.append(Row(figure.label, [detail], link=figure.link))
-    if len(figures) > len(rows):
-        rows.append(Row(Text("note-more-counts")))
-    return [replace(row, group=Text("note-answers")) for row in rows]
+        rows.append(Row(figure.label, [detail], link=figure.link, group=Text("note-answers")))
+    return rows

@@ -8,7 +8,7 @@ reported; a milestone stays open until staff or a decision close it.
 * `callbacks`, `policies`, `forms`: buttons, access and questions.
 * `lateness`: who may see that an item is late.
 * `labels`, `views`, `overview`: texts, lists and cards, and the road map's figures and timeline.
-* `coming`: the next milestones on the start page.
+* `coming`, `staff_tasks`: the next milestones on the start page, and the items in "My tasks".
 * `news`, `notices`: the job that tells people what has changed, and its messages.
 * `lifecycle`: publishing, closing and reopening, which minutes and decisions also do.
 * `template`, `past_events`: the template's milestones, tied to the real meetings and ballots.

@@ -18,16 +18,17 @@ from bot.features.roadmap import (
     policies,
     rules,
     services,
+    staff_tasks,
     template,
     views,
 )
 from bot.features.roadmap.callbacks import Place
 from bot.features.roadmap.coming import build_overview
 from bot.features.roadmap.labels import STAGE_LABELS
-from bot.features.roadmap.models import ActionItem, Report, Stage, State
+from bot.features.roadmap.models import ActionItem, Report, State
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.dates import local_day, short_day
-from bot.framework.feature import Feature, MenuSection, Task
+from bot.framework.feature import Feature, MenuSection
 from bot.framework.forms.engine import HIDDEN_KEY, Answers, ParseContext
 from bot.framework.forms.fields import as_typed
 from bot.framework.forms.questions import list_participants
@@ -44,7 +45,6 @@ from bot.framework.records.declaration import (
 )
 from bot.framework.records.filing import Filing, Reply
 from bot.framework.records.models import Audience, Change
-from bot.framework.records.responses import OVERDUE_TASK_TTL
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
@@ -438,42 +438,6 @@ def show_report(request: Request, report: Report) -> Screen:
     return card(request, report, text, heading=Heading(views.report_title(report), meta=meta))
 
 
-def list_tasks(request: Request) -> list[Task]:
-    """Return the staff's own items, and those that only they can close or give to another."""
-    if not request.actor.is_organiser:
-        return []
-    tasks = []
-    for item in request.store.action_items.list_open():
-        if task := _find_task(request, item):
-            tasks.append(task)
-    return tasks
-
-
-def _find_task(request: Request, item: ActionItem) -> Task | None:
-    deadline = lifecycle.deadline(request, item)
-    is_forgotten = deadline < request.now - OVERDUE_TASK_TTL
-    title = Text.of("as-is", text=item.text)
-    button = Button(Text("record-open"), callbacks.ShowActionItem(item.id))
-    task = Task(None, title, button, icon=Icon.MILESTONE)
-    if item.is_reported:
-        read = replace(button, label=Text("task-reported-button"))
-        return replace(task, detail=Text("task-reported"), button=read)
-    if item.has_owner_left:
-        return replace(task, detail=Text("task-owner-left"))
-    if item.is_backdated or is_forgotten:
-        return replace(task, detail=Text("task-unattended"), is_late=True)
-    if _is_for_this_organiser(request, item):
-        return replace(task, deadline=deadline)
-    return None
-
-
-def _is_for_this_organiser(request: Request, item: ActionItem) -> bool:
-    """Return whether it is the user's or all the staff's, or a colleague's and overdue."""
-    if not item.is_for_staff:
-        return False
-    return item.person_id in {None, request.actor.id} or item.stage(request.today) is Stage.OVERDUE
-
-
 def export_roadmap(context: Context, language: Language) -> spreadsheet_writer.Table:
     """Return the spreadsheet of the milestones."""
     translate = partial(context.app.renderer.translator.to_plain_text, language=language)
@@ -494,7 +458,7 @@ FEATURE = routes.feature(
     hooks=Feature(
         jobs={lifecycle.UPDATE_OWNERS_JOB: lifecycle.update_owners},
         on_members_changed=(lifecycle.schedule_owner_update,),
-        tasks=(list_tasks,),
+        tasks=(staff_tasks.list_tasks,),
         overviews=(build_overview,),
         exports={"roadmap": export_roadmap},
     ),

@@ -114,14 +114,15 @@ def timeline(request: Request, items: Sequence[ActionItem]) -> Table[ActionItem]
 
     other_items = [item for item in items if not item.is_milestone]
     all_milestones = [item for item in items if item.is_milestone]
-    return Table(
-        rules.in_timeline_order(items, today),
-        to_row,
-        _COLUMNS,
-        look=Look.TIMELINE,
-        today=today,
-        chat_items=rules.by_urgency(all_milestones) + rules.by_urgency(other_items),
+    ordered = rules.in_timeline_order(items, today)
+    table = Table(ordered, to_row, _COLUMNS, look=Look.TIMELINE, today=today)
+    # A chat's pages are short, so the most urgent come first. That order breaks up the phases.
+    in_chat = replace(
+        table,
+        items=rules.by_urgency(all_milestones) + rules.by_urgency(other_items),
+        to_row=lambda item: replace(to_row(item), group=None),
     )
+    return replace(table, in_chat=in_chat)
 
 
 def _group_label(item: ActionItem, today: date) -> Text:

@@ -151,7 +151,10 @@ class Responding(Generic[R]):
     reminder_part: Callable[[Context, R], Screen] = lambda _context, _record: Screen(())
     """Returns the blocks and buttons that a reminder has besides those of the notice."""
     has_own_reminders: Callable[[R], bool] = lambda _record: False
-    """Whether its feature sends the automatic reminders itself, to join them with other news."""
+    """Whether its feature sends the automatic reminders itself, to join them with other news.
+
+    It then also lists the staff's task once the deadline has passed.
+    """
     has_turnout: bool = True
     """Whether staff's start page and weekly note say how many have responded so far."""
 

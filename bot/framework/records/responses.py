@@ -437,15 +437,19 @@ def list_tasks(request: Request) -> list[Task]:
         return tasks
     overdue = request.store.responses.count_overdue(request.now - OVERDUE_TASK_TTL, request.now)
     for subject, count in overdue.items():
-        title = _title(request, subject)
+        record_type = type_of(request, subject)
+        record = access.load(request, subject)
+        if record_type.responding.has_own_reminders(record):
+            continue
+        title = record_type.title(record)
         text = Text.of("call-list-task", type=subject.type, count=count)
         detail = joined(title, Text("call-list-task-late"))
-        button = _call_button(subject)
+        button = call_button(subject)
         tasks.append(Task(None, text, button, detail=detail, icon=Icon.PHONE, is_late=True))
     return tasks
 
 
-def _call_button(record: Record) -> Button:
+def call_button(record: Record) -> Button:
     return Button(Text("call-list-button"), callbacks.ShowCallList.of(record))
 
 
@@ -493,7 +497,7 @@ def with_progress(request: Request, record: Record, card: Screen) -> Screen:
     caption = Heading(Text("record-delivery") if has_notice else Text("record-responses"))
     has_entries = any(response.is_entered for response in responses)
     if arrived_count < len(deliveries) or missing_count or has_entries:
-        call = _call_button(record)
+        call = call_button(record)
         caption = replace(caption, link=call)
         card = card.prepend_buttons(call)  # a chat has it among the first
     posts = _describe_posts(request, record)

@@ -61,8 +61,16 @@ class Quarter:
         self._code_positions: set[int] = set()
         """The positions, in the other director's mailbox, of the codes that he asked for."""
 
+    def _list_chat(self) -> dict[int, str]:
+        """Return the bot's messages by id, oldest first. One that it deleted was still received."""
+        texts = {}
+        for message in reversed(list(self.world.telegram.newest_first(IN_CHAT))):
+            if message["from"]["is_bot"]:
+                texts[message["message_id"]] = message["text"]
+        return texts
+
     def _list_chat_ids(self) -> set[int]:
-        return {message["message_id"] for message in self.world.messages(IN_CHAT)}
+        return set(self._list_chat())
 
     async def _in_chat(self, action: Awaitable[object]) -> None:
         """Let the director act. What the outbox sends meanwhile is still unasked."""
@@ -93,8 +101,7 @@ class Quarter:
         self._replies = self._list_chat_ids()
 
     def list_unasked_in_chat(self) -> list[str]:
-        messages = self.world.messages(IN_CHAT)
-        return [each["text"] for each in messages if each["message_id"] not in self._replies]
+        return [text for id_, text in self._list_chat().items() if id_ not in self._replies]
 
     def list_unasked_emails(self) -> list[str]:
         """Return the subjects, except those of his codes and of the receipts for his votes."""
@@ -223,9 +230,13 @@ async def test_a_director_gets_at_most_28_unasked_messages(tmp_path: Path) -> No
         assert await world.rows("SELECT count(*) FROM responses WHERE answered_at IS NULL") == [
             (0,)
         ]
-        for unasked in (quarter.list_unasked_in_chat(), quarter.list_unasked_emails()):
+        in_chat = quarter.list_unasked_in_chat()
+        by_email = quarter.list_unasked_emails()
+        assert len(in_chat) == len(by_email), "neither count passes over a message"
+        for unasked in (in_chat, by_email):
             listing = describe(unasked)
             assert len(unasked) <= MAX_UNASKED_MESSAGES, listing
             for text in MILESTONES:
                 assert sum(text in line for line in listing.splitlines()) >= 2, listing
+            assert listing.count("Утвердить смету") == 2 * len(BALLOT_DAYS), listing
             assert listing.count("Протокол") >= len(MEETING_DAYS), listing

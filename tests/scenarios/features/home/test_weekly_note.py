@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import AsyncIterator
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta
@@ -216,9 +217,50 @@ async def test_three_hundred_tasks_make_a_short_note_that_hides_no_kind(
     [note] = list_notes(waiting)
     assert note.startswith("Вас ждут 300 дел")
     assert ru("task-minutes-issue") in note
-    assert "И ещё 294 дела" in note
+    assert "И ещё 295 дел" in note
     assert ru("task-draft") not in note
     assert len(note.split()) <= 120
+
+
+async def test_late_milestone_leads_and_far_ones_are_left_out(
+    cluster: World,
+) -> None:
+    await add_milestone(cluster, "Снять зал", roadmap.STAFF, "13.03.2026")
+    await add_milestone(cluster, "Подать заявку", roadmap.STAFF, "20.06.2026")
+    await add_waiting_thing(cluster, "late milestone")
+    await go_to(cluster, TUESDAY)
+
+    [note] = list_notes(cluster)
+    assert note.startswith("Вас ждут 2 дела")
+    assert f"Собрать сведения\nООО «{roadmap.OWNER_NAME}» · срок прошёл 5 марта" in note
+    assert note.index("Собрать сведения") < note.index("Снять зал")
+    assert "Подать заявку" not in note
+    await cluster.presses(ORGANISER, ru("menu-tasks"))
+    assert roadmap.OWNER_NAME in await cluster.presses(ORGANISER, ru("call-list-button"))
+
+
+async def test_a_busy_week_fits_a_phone_and_only_the_email_has_the_counts(tmp_path: Path) -> None:
+    async with open_email_world(tmp_path) as world:
+        await add_voters(world, 2, 3)
+        for title in ("Каталог", "Сайт", "Выставка"):
+            await add_milestone(world, title, roadmap.OWNER_NAME, "12.03.2026")
+        for thing in WORDS_BY_THING:
+            await add_waiting_thing(world, thing)
+        await wait(world, minutes=5)
+        await link_email(world, SECOND_ORGANISER, STAFF_EMAIL)
+        await go_to(world, TUESDAY)
+
+        [note] = list_notes(world)
+        for thing, words in WORDS_BY_THING.items():
+            assert words in note or thing == "coming milestone", "three others come before it"
+        assert "Каталог" in note
+        assert ru("note-answers") not in note
+        assert len(re.findall(r"[^\W\d]\S*", note)) <= 120
+
+        emails = world.mail.emails_to(STAFF_EMAIL)
+        [email] = [email for email in emails if ru("note-title") in email["Subject"]]
+        assert WORDS_BY_THING["coming milestone"] in email_text(email)
+        assert ru("note-answers") in email_text(email)
 
 
 async def test_every_emailed_link_leads_through_sign_in_to_its_page(tmp_path: Path) -> None:

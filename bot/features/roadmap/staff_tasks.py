@@ -1,0 +1,55 @@
+"""The milestones and action items among the tasks of staff."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.features.roadmap import callbacks, lifecycle, views
+from bot.features.roadmap.models import ActionItem, Stage
+from bot.framework.feature import Task
+from bot.framework.records import responses
+from bot.framework.request import Request
+from bot.framework.screen import Button, Icon, Text
+
+
+def list_tasks(request: Request) -> list[Task]:
+    """Return the staff's own items, late ones, and those that they must close or reassign."""
+    if not request.actor.is_organiser:
+        return []
+    tasks = []
+    for item in request.store.action_items.list_open():
+        if task := _find_task(request, item):
+            tasks.append(task)
+    return tasks
+
+
+def _find_task(request: Request, item: ActionItem) -> Task | None:
+    title = Text.of("as-is", text=item.text)
+    button = Button(Text("record-open"), callbacks.ShowActionItem(item.id))
+    task = Task(None, title, button, icon=Icon.MILESTONE)
+    if item.is_reported:
+        read = replace(button, label=Text("task-reported-button"))
+        return replace(task, detail=Text("task-reported"), button=read)
+    if item.has_owner_left:
+        return replace(task, detail=Text("task-owner-left"))
+
+    task = replace(task, deadline=lifecycle.deadline(request, item))
+    if item.stage(request.today) is Stage.OVERDUE:
+        return _as_late(request, item, task)
+    if item.is_for_staff and item.person_id in {None, request.actor.id}:
+        return task
+    return None
+
+
+def _as_late(request: Request, item: ActionItem, task: Task) -> Task | None:
+    """Name the owner, and offer the call list while a report is awaited."""
+    task = replace(task, is_late=True)
+    if item.is_for_staff:
+        return task
+    task = replace(task, detail=views.assignee_text(item))
+    is_forgotten = lifecycle.deadline(request, item) < request.now - responses.OVERDUE_TASK_TTL
+    if item.is_backdated or is_forgotten:
+        return task
+    if item.is_milestone:
+        return replace(task, secondary_button=responses.call_button(item))
+    return None  # `responses.list_tasks` says how many have not reported
