@@ -132,6 +132,8 @@ reports = Reports
 reports-none = There is no report yet. If it came by telephone or on paper, enter it yourself.
 report-title = Report from { $name }
 report-hint = When you have finished, say in a few words what was done. You can attach files.
+report-hint-public = When you have finished, say in a few words what was done. All participants can read the report and its files, and the news of the milestone quotes its start.
+report-will-be-quoted = The message will quote the start of the owner’s report. Until then, the report can be corrected.
 report-new = Report as done
 report-enter = Enter their report
 report-file-as = Report of completion
@@ -190,7 +192,7 @@ news-says-moved = { $count ->
         [1] Please note the new date.
        *[other] Please note the new dates.
     }
-news-says-overdue = The work is not marked as done yet. Please report what is ready, or agree on a new date. We do not tell other members of this.
+news-says-overdue = The work is not marked as done yet. It needs a report or a new date, which the organisers set. We do not tell other members of this.
 news-says-soon = { $count ->
         [1] This step of the cluster’s road map is coming up.
        *[other] These steps of the cluster’s road map are coming up.
@@ -264,6 +266,7 @@ form-send-roadmap_template = Create the road map
 label-template_date = Assembly date
 question-template_date = <b>The date of the general assembly,</b> from which the due dates are counted. If it is past, give the year too: 5 July 2016.
 field-template_date = <b>The date of the general assembly</b> The due dates are counted from it. It may be in the past.
+template-meeting-day = The meeting of { $day }
 label-template_host = Anchor organisation
 question-template_host = <b>Who is responsible for the assembly, choosing projects and the founding?</b> Usually the anchor organisation. If you choose nobody, the organisers are.
 label-template_centre = Development centre

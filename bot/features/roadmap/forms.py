@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import date
 from enum import StrEnum
 
+from bot.features.roadmap import past_events
 from bot.features.roadmap.labels import PHASE_LABELS
 from bot.features.roadmap.models import ActionItem, Phase, Report
 from bot.features.roadmap.rules import TemplateRole
@@ -17,6 +18,7 @@ from bot.framework.forms.engine import (
     Form,
     ParseContext,
     Question,
+    Suggestions,
     Tell,
     Widget,
 )
@@ -30,6 +32,7 @@ from bot.lib.refusal import Refusal
 MAX_TEXT_CHARS = 500
 MAX_RESULT_CHARS = 1000
 MAX_REPORT_CHARS = 3000
+MAX_SUGGESTED_DAYS = 3
 
 TEXT = "action_text"
 DUE = "action_due"
@@ -49,6 +52,9 @@ TEMPLATE_OWNERS = {
     TemplateRole.AUTHORITY: "template_authority",
 }
 """The keys of the questions that ask which organisation has each role."""
+
+_MEETING_DAYS = "general_meeting_days"
+"""An entry of the template's draft, not a question: the days of the first general meetings."""
 
 _PHASES = (None, *Phase)
 """The options of the picker of phases, whose answer is an index into this tuple."""
@@ -103,6 +109,19 @@ def _any_date_question(key: str) -> Question:
     return replace(questions.future_date_question(key), parse=_parse_any_date)
 
 
+def _look_up_meeting_days(context: Context) -> Answers:
+    days = past_events.list_general_meeting_days(context)[:MAX_SUGGESTED_DAYS]
+    return {_MEETING_DAYS: " ".join(day.isoformat() for day in days)}
+
+
+def _suggest_meeting_days(answers: Answers) -> Suggestions:
+    suggested = []
+    for day in answers.get(_MEETING_DAYS, "").split():
+        label = Text.of("template-meeting-day", day=date.fromisoformat(day))
+        suggested.append((label, day))
+    return Suggestions(tuple(suggested))
+
+
 def _is_for_organisation(answers: Answers) -> bool:
     return answers.get(ASSIGNEE) == AssigneeKind.ORGANISATION
 
@@ -148,7 +167,11 @@ REPORT_FORM = Form(
 TEMPLATE_FORM = Form(
     "roadmap_template",
     (
-        _any_date_question(ASSEMBLY_DATE),
+        replace(
+            _any_date_question(ASSEMBLY_DATE),
+            look_up=_look_up_meeting_days,
+            suggest=_suggest_meeting_days,
+        ),
         *(
             replace(questions.pick_organisation(key, optional=True), default=None)
             for key in TEMPLATE_OWNERS.values()

@@ -14,6 +14,7 @@ from bot.features.roadmap import (
     forms,
     lifecycle,
     news,
+    notices,
     overview,
     policies,
     rules,
@@ -377,7 +378,8 @@ def _report_callout(request: Request, item: ActionItem) -> Callout:
     # Another feature may have a button that does the very thing which the item asks for.
     if action := request.app.features.action_item_buttons.get(item.code or ""):
         buttons = [action, report]
-    return Callout("neutral", Text("action-is-yours"), text=Text("report-hint"), buttons=buttons)
+    hint = Text("report-hint-public") if item.has_public_reports else Text("report-hint")
+    return Callout("neutral", Text("action-is-yours"), text=hint, buttons=buttons)
 
 
 def show_place(request: Request, action_item: ActionItem, place: Place) -> Screen:
@@ -398,6 +400,8 @@ def set_done(request: Request, action_item: ActionItem, enabled: int, place: Pla
     item = ACTION_ITEM.get(request, action_item.id)
     if item.state is State.DONE and item.is_milestone and not rules.is_history(item):
         receipt = [Text("action-will-be-announced")]
+        if notices.quote_report(request, item):
+            receipt.append(Text("report-will-be-quoted"))
     else:
         receipt = [Text("record-saved")]
     if item.done_on is not None and item.due < item.done_on:

@@ -103,6 +103,11 @@ class ActionItem:
         return not (self.organisation_id or self.is_for_everybody)
 
     @property
+    def has_public_reports(self) -> bool:
+        """Whether all members read its reports, as they do those of a milestone's single owner."""
+        return self.is_milestone and not self.is_for_everybody
+
+    @property
     def is_backdated(self) -> bool:
         """Whether it was entered after its date, as history of which nobody is asked or told.
 

@@ -139,7 +139,7 @@ def _describe_one(context: Context, event: Event, item: ActionItem) -> list[Bloc
     facts: dict[str, Value] = {}
     if event is Event.DONE:
         facts["news-fact-result"] = describe_result(context, item)
-        facts["news-fact-report"] = _quote_report(context, item)
+        facts["news-fact-report"] = quote_report(context, item)
         facts["label-action_done_on"] = item.done_on
     elif event is Event.MOVED:
         facts["news-fact-new-due"] = item.due
@@ -175,7 +175,7 @@ def _to_row(context: Context, event: Event, item: ActionItem) -> Row:
     if item.project_id:
         details.append(phase_text(item))
     if event is Event.DONE:
-        result = describe_result(context, item) or _quote_report(context, item)
+        result = describe_result(context, item) or quote_report(context, item)
         if result:
             details.append(Text.of("news-result", result=result))
     if not _is_reopened_in_public(event, item):
@@ -204,9 +204,9 @@ def describe_result(context: Context, item: ActionItem) -> Text | None:
     return None
 
 
-def _quote_report(context: Context, item: ActionItem) -> str | None:
+def quote_report(context: Context, item: ActionItem) -> str | None:
     """Return the start of the latest report on a milestone, if all members may read it."""
-    if not item.is_milestone or item.is_for_everybody or item.decision_id:
+    if not item.has_public_reports or item.decision_id:
         return None
     for report in context.store.action_items.list_reports(item.id):
         if report.organisation_id == item.organisation_id:

@@ -32,6 +32,15 @@ def is_general_meeting(context: Context, meeting: Meeting) -> bool:
     return context.store.bodies.get(meeting.body_id).is_assembly
 
 
+def list_general_meeting_days(context: Context) -> list[date]:
+    """Return the days of the general meetings, held or called, earliest first."""
+    days = set()
+    for meeting in context.store.meetings.list_all(is_remote=False):
+        if is_general_meeting(context, meeting):
+            days.add(meeting_day(context, meeting))
+    return sorted(days)
+
+
 def find_general_meeting(context: Context, day: date) -> Meeting | None:
     """Return the general meeting nearest to a day, held or called; None if none is near."""
 

@@ -40,8 +40,8 @@ def may_read_report(request: Request, item: ActionItem, report: Report, own_ids:
     Args:
         own_ids: The ids of the user's organisations.
     """
-    is_public = item.is_milestone and not item.is_for_everybody
-    return request.actor.is_organiser or is_public or report.organisation_id in own_ids
+    is_own = report.organisation_id in own_ids
+    return request.actor.is_organiser or item.has_public_reports or is_own
 
 
 def _may_open_report(request: Request, report: Report) -> bool:

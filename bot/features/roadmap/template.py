@@ -20,7 +20,7 @@ from bot.framework.request import Context, Request
 from bot.framework.screen import Text
 
 if TYPE_CHECKING:
-    from bot.features.assembly.models import Meeting
+    from bot.features.assembly.models import Ballot, Meeting
 
 _TEXT_KEYS = {
     "founding_decision": ("template-founding_decision", "template-result-founding_decision"),
@@ -138,12 +138,38 @@ def _find_open_step(context: Context, meeting: Meeting) -> ActionItem | None:
     return context.store.action_items.get(item_id)
 
 
+def _list_steps_decided_at(context: Context, meeting: Meeting) -> list[tuple[ActionItem, Ballot]]:
+    """Return the template's open steps on which a meeting or vote has yet to bring a decision."""
+    steps = []
+    for ballot in context.store.ballots.list_for_meeting(meeting.id):
+        if ballot.milestone_id is None or ballot.final_at or ballot.cancel_reason:
+            continue
+        item = context.store.action_items.find(ballot.milestone_id)
+        if item and item.is_open and rules.is_from_template(item):
+            steps.append((item, ballot))
+    return steps
+
+
 def follow_moved_meeting(context: Context, old: Meeting, meeting: Meeting) -> None:
-    """Move the assembly's milestone together with the general meeting of its day."""
-    item = _find_open_step(context, meeting)
+    """Move the steps that are due on the day of their meeting or vote together with it."""
+    old_day = past_events.meeting_day(context, old)
     day = past_events.meeting_day(context, meeting)
-    if item and item.due == past_events.meeting_day(context, old) and item.due != day:
-        lifecycle.save(context, replace(item, due=day))
+    if day == old_day:
+        return
+    items = [item for item, _ballot in _list_steps_decided_at(context, meeting)]
+    if assembly := _find_open_step(context, meeting):
+        items.append(assembly)
+    for item in items:
+        if item.due == old_day:
+            lifecycle.save(context, replace(item, due=day))
+
+
+def allow_time_to_sign(context: Context, meeting: Meeting) -> None:
+    """Give a week to the steps that were voted on in time, and now await the signed minutes."""
+    day = past_events.meeting_day(context, meeting)
+    for item, ballot in _list_steps_decided_at(context, meeting):
+        if ballot.verdict and day <= item.due < day + SOON:
+            lifecycle.save(context, replace(item, due=day + SOON))
 
 
 def follow_held_meeting(context: Context, meeting: Meeting) -> None:

@@ -20,6 +20,7 @@ from bot.features.assembly.models import (
 )
 from bot.features.assembly.operations import absentee, ballots, meetings
 from bot.features.assembly.operations.roll import build_roll
+from bot.features.roadmap.template import follow_moved_meeting
 from bot.framework.forms.engine import Answers, QuestionNeededError
 from bot.framework.forms.questions import NOW
 from bot.framework.messages import MessageKind
@@ -174,6 +175,7 @@ def save_edit(request: Request, old: AbsenteeVote, answers: Answers) -> None:
         reason = Refusal("absentee-only-later", at=old.ends_at)
         raise QuestionNeededError(reason, {forms.DEADLINE: None})
     request.store.meetings.update(vote)
+    follow_moved_meeting(request, old, vote)
     if len(old.ballots) == 1:
         record.save_answers(request, old.ballots[0], answers)
     absentee.sync_with_ballots(request, vote)
@@ -316,6 +318,7 @@ def watch(job: JobContext) -> None:
 def _extend(context: Context, vote: AbsenteeVote) -> None:
     """Give a vote one more working day because of an outage, and tell everybody."""
     deadline = rules.extended_deadline(context.app.calendar, vote.ends_at, context.now)
+    follow_moved_meeting(context, vote, replace(vote, ends_at=deadline))
     vote = replace(vote, ends_at=deadline, is_extended=True)
     context.store.meetings.update(vote)
     context.store.absentee_votes.save_progress(vote)

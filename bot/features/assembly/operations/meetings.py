@@ -11,7 +11,7 @@ from bot.features.assembly.models import Meeting, Member, Seat
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.past_members import list_members_at
 from bot.features.assembly.operations.roll import list_seats, to_seats
-from bot.features.roadmap.template import follow_held_meeting
+from bot.features.roadmap.template import allow_time_to_sign, follow_held_meeting
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
 
@@ -32,6 +32,7 @@ def close_meeting(context: Context, meeting: MeetingT) -> MeetingT:
     for ballot in store.ballots.list_for_meeting(meeting.id):
         if ballot.is_open and not ballot.is_on_paper:
             ballots.close_ballot(context, ballot)
+    allow_time_to_sign(context, meeting)
     # One that closed by itself, with no sign that it took place, may yet be postponed.
     if context.actor_id or meeting.began_at or any(seat.is_present for seat in seats):
         follow_held_meeting(context, meeting)

@@ -7,6 +7,7 @@ from bot.features.roadmap.callbacks import ApplyTemplate
 from tests.support.labels import ru
 from tests.support.steps import absentee, assembly, documents, meetings, minutes
 from tests.support.steps.callbacks import press
+from tests.support.steps.cooperation import edit_fields
 from tests.support.steps.records import wait
 from tests.support.steps.roadmap import OTHER, OWNER, list_messages_of_days, open_milestone
 from tests.support.users import ORGANISER
@@ -66,6 +67,37 @@ async def test_open_ballot_is_not_late_and_its_result_is_told(cluster: World) ->
     assert "legal_form" in await list_done(cluster)
     [news] = [each["text"] for each in cluster.messages(OTHER) if "выполнено" in each["text"]]
     assert "автономной некоммерческой" in news
+
+
+async def test_form_offers_the_day_of_the_general_meeting(cluster: World) -> None:
+    await meetings.call_meeting(cluster, when="10.12.2025 10:00")
+    await press(cluster, ORGANISER, ApplyTemplate())
+    await cluster.presses(ORGANISER, "Собрание 10 декабря 2025", *[ru("pick-none")] * 3)
+    await cluster.presses(ORGANISER, ru("form-send-roadmap_template"))
+    assert (await list_done(cluster))["assembly"] == "2025-12-10"
+
+
+async def test_step_is_not_late_while_its_ballot_runs_longer_or_awaits_a_signature(
+    cluster: World,
+) -> None:
+    await cluster.execute("UPDATE bodies SET legal_force = 'statutory'")
+    await press(cluster, ORGANISER, NewLegalFormBallot())
+    await cluster.presses(ORGANISER, ru("form-send-proposal"))
+    await wait(cluster)
+    await start_template(cluster, "20.02.2026")
+    vote = await absentee.latest_vote(cluster)
+    await absentee.open_vote_card(cluster, vote)
+    await edit_fields(cluster, ORGANISER, {ru("label-absentee_open_until"): "17.03.2026 18:00"})
+    assert "17 марта" in await open_milestone(cluster, OTHER, 5)
+
+    for person in (OWNER, OTHER):
+        await cluster.presses(person, ru("guide-option-ano"))
+    [for_staff, for_member] = await list_messages_of_days(cluster, 20, ORGANISER, OTHER)
+
+    assert await cluster.rows("SELECT count(*) FROM ballots WHERE final_at IS NULL") == [(1,)]
+    assert "legal_form" not in await list_done(cluster)
+    assert not [text for text in for_staff if "Срок мероприятия прошёл" in text]
+    assert not [text for text in for_member if "Мероприятие выполнено" in text]
 
 
 async def test_adopted_programme_has_had_its_draft(cluster: World) -> None:

@@ -285,9 +285,10 @@ async def test_downtime_that_ends_at_night_sends_nothing_that_is_undone_by_morni
 
 async def test_reached_milestone_quotes_the_owners_report(cluster: World) -> None:
     await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", PHASE)
-    await open_item(cluster, OWNER, "Каталог")
+    assert ru("report-hint-public") in await open_item(cluster, OWNER, "Каталог")
     await send_report(cluster, OWNER, "Издан тиражом 500 штук")
+    assert "Издан тиражом 500 штук" in await open_item(cluster, OTHER, "Каталог")
     await open_item(cluster, ORGANISER, "Каталог")
-    await cluster.presses(ORGANISER, ru("action-done"))
+    assert ru("report-will-be-quoted") in await cluster.presses(ORGANISER, ru("action-done"))
     [[news]] = await list_messages_of_days(cluster, 2, OTHER)
     assert "Издан тиражом 500 штук" in news
