@@ -27,6 +27,7 @@ inbox-sent = <b>Sent to the organisers.</b>
 inbox-added = Added to your message to the organisers.
 inbox-not-a-vote = <b>This is not a vote:</b> words cannot cast one. Open the ballot and choose an option.
 inbox-to-ballot = Open the ballot
+inbox-not-figures = <b>Figures in a message do not reach the register by themselves.</b> To give them, press “Answer”.
 inbox-text-only = We take files, photos and voice messages only from participants, so they were not sent. Write to the organisers in text.
 inbox-enough = The message was not sent: too many have come from you within a day. Write again tomorrow.
 inbox-unverified-own = The email has your address, but its sender is not verified. If you did not write it, tell the organisers.
@@ -49,6 +50,7 @@ inbox-task = { $count ->
     } waiting for an answer
 inbox-task-button = Open the inbox
 inbox-task-quote = { $name }: “{ $text }”
+inbox-words-withheld = The message may have the organisation’s figures. They are confidential, so we do not email it: sign in to read it.
 inbox-none = No new messages
 inbox-none-hint = Whatever people write to the organisers comes here: from the chat, the website and email.
 inbox-group-open = Waiting for an answer

@@ -16,7 +16,9 @@ sender can send it, and it is deleted after a week. Two cases follow how people 
 * An organiser answers an item, and then types one more sentence. That is held for the same
   recipient, not for the organisers.
 
-Staff can file an item as its sender's answer to a request, such as an RSVP. The inbox knows no
-other feature: `choices` finds the possible answers through `Responding.filing` of each record type.
+Staff can file an item as its sender's answer to a request, such as an RSVP. It imports no feature
+for that: `choices` finds the possible answers through `Responding.filing` of each record type.
 `filing` applies one, and stores with the item what is needed to undo it.
+
+People also answer a request for figures in a message. `figures` keeps such words out of emails.
 """

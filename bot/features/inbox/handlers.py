@@ -6,7 +6,7 @@ from dataclasses import replace
 from functools import cache, partial
 
 from bot.features.home.views import menu_button
-from bot.features.inbox import callbacks, filing, forms, services, views
+from bot.features.inbox import callbacks, figures, filing, forms, services, views
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.choices import list_choices
 from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
@@ -155,7 +155,7 @@ def show_item(request: Request, inbox_item: InboxItem) -> Screen:
 
     heading = replace(views.item_heading(item, link), status=views.status(item))
     item_card = card(request, item, *blocks, heading=heading)
-    return item_card.prepend_buttons(*views.action_buttons(item))
+    return item_card.prepend_buttons(*views.action_buttons(request, item))
 
 
 def _show_changed(request: Request, item: InboxItem) -> Screen:
@@ -201,7 +201,8 @@ def list_tasks(request: Request) -> list[Task]:
     button = Button(Text("inbox-task-button"), callbacks.ShowInbox())
     detail = Text.of("inbox-task-quote", name=oldest.name, text=views.title(oldest))
     text = Text.of("inbox-task", count=request.store.inbox.count_open())
-    return [Task(None, text, button, detail=detail, icon=Icon.MAIL)]
+    task = Task(None, text, button, detail=detail, icon=Icon.MAIL)
+    return [replace(task, has_confidential_detail=figures.may_have_figures(request, oldest))]
 
 
 # For senders

@@ -1,23 +1,29 @@
 """Who may read the inbox.
 
 Staff see an item once it is sent. Until then only its author can reach it, in order to send it.
+An emailed link, which may have been forwarded, opens no item that may have figures.
 An answer is read by staff and by its recipient.
 """
 
 from __future__ import annotations
 
+from bot.features.inbox.figures import may_have_figures
 from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.framework.permissions import Permission
 from bot.framework.policies import Condition, Policy
 from bot.framework.request import Request
 
 
-def _is_sent(_request: Request, item: InboxItem) -> bool:
-    return item.state is not ItemState.HELD
+def _needs_session(request: Request, item: InboxItem) -> bool:
+    return request.actor.link_subject is not None and may_have_figures(request, item)
 
 
-def _is_own(request: Request, item: InboxItem) -> bool:
-    return item.person_id == request.actor.id
+def _is_open_to_staff(request: Request, item: InboxItem) -> bool:
+    return item.state is not ItemState.HELD and not _needs_session(request, item)
+
+
+def _is_open_to_sender(request: Request, item: InboxItem) -> bool:
+    return item.person_id == request.actor.id and not _needs_session(request, item)
 
 
 def _is_staff_or_recipient(request: Request, answer: InboxAnswer) -> bool:
@@ -25,7 +31,10 @@ def _is_staff_or_recipient(request: Request, answer: InboxAnswer) -> bool:
 
 
 ITEM_POLICY = Policy(
-    only_if={Permission.MANAGE: Condition(_is_sent), Permission.USE_OWN_DATA: Condition(_is_own)}
+    only_if={
+        Permission.MANAGE: Condition(_is_open_to_staff),
+        Permission.USE_OWN_DATA: Condition(_is_open_to_sender),
+    }
 )
 ANSWER_POLICY = Policy(
     any_object={Permission.MANAGE},

@@ -11,7 +11,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from html import escape
 
-from bot.features.inbox import filing, views
+from bot.features.inbox import figures, filing, views
 from bot.features.inbox.callbacks import SendToOrganisers
 from bot.features.inbox.choices import list_choices
 from bot.features.inbox.models import JOIN_WINDOW, MAX_TEXT_CHARS, InboxAnswer, InboxItem, ItemState
@@ -52,7 +52,15 @@ def _current_notice(context: Context, _person_id: int, subject: Subject) -> Scre
     return views.staff_notice(context, item, list_choices(context, item))
 
 
-NEW_ITEM = MessageKind("inbox item", before_send=_current_notice)
+def _emailed_notice(context: Context, person_id: int, subject: Subject) -> Screen | bool:
+    """Only point to an item that may have figures: no email contains those."""
+    item: InboxItem = access.load(context, subject)
+    if item.state is ItemState.OPEN and figures.may_have_figures(context, item):
+        return views.notice_without_words(context, item)
+    return _current_notice(context, person_id, subject)
+
+
+NEW_ITEM = MessageKind("inbox item", before_send=_current_notice, before_email=_emailed_notice)
 EMAIL_RECEIPT = MessageKind("inbox receipt")
 
 

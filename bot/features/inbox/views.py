@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from bot.features.inbox import callbacks
+from bot.features.inbox import callbacks, figures
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.choices import VOTING_TYPES, FilingChoice
 from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.framework.callbacks import Callback
 from bot.framework.chat_layout import wrap_buttons
+from bot.framework.records import access, copies, responses
 from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Subject
 from bot.framework.rendered import RenderedButton
@@ -192,7 +193,7 @@ def thread(
     return Table(messages, to_row, look=Look.THREAD)
 
 
-def action_buttons(item: InboxItem) -> list[Button]:
+def action_buttons(context: Context, item: InboxItem) -> list[Button]:
     is_open = item.state is ItemState.OPEN
     if is_open:
         label = Text("inbox-close")
@@ -200,10 +201,11 @@ def action_buttons(item: InboxItem) -> list[Button]:
         label = Text("inbox-unfile")
     else:
         label = Text("inbox-reopen")
-    return [
-        Button(Text("inbox-answer"), callbacks.AnswerItem(item.id)).as_primary(),
-        Button(label, callbacks.SetItemClosed(item.id, int(is_open))),
-    ]
+    buttons = [Button(Text("inbox-answer"), callbacks.AnswerItem(item.id)).as_primary()]
+    if entry_button := figures.find_entry_button(context, item):
+        buttons.append(entry_button)
+    buttons.append(Button(label, callbacks.SetItemClosed(item.id, int(is_open))))
+    return buttons
 
 
 def describe_choice(context: Context, choice: FilingChoice) -> Text:
@@ -276,9 +278,17 @@ def staff_notice(context: Context, item: InboxItem, choices: Sequence[FilingChoi
         *with_context(item, [text]),
         *filing.blocks,
         Attachments(item.files),
-        buttons=[*action_buttons(item), Button(Text("record-open"), show)],
+        buttons=[*action_buttons(context, item), Button(Text("record-open"), show)],
         live=live,
     )
+
+
+def notice_without_words(context: Context, item: InboxItem) -> Screen:
+    """Return the email to staff about an item that may have figures."""
+    link = find_subject_link(context, item.subject)
+    show = Button(Text("record-open"), callbacks.ShowInboxItem(item.id)).as_primary()
+    heading = item_heading(replace(item, email_subject=""), link)
+    return screen(heading, Text("inbox-words-withheld"), buttons=[show])
 
 
 def offer(held: InboxItem, answered: InboxItem | None, *, is_staff: bool) -> Screen:
@@ -308,7 +318,7 @@ def offer(held: InboxItem, answered: InboxItem | None, *, is_staff: bool) -> Scr
 
 
 def receipt(context: Context, item: InboxItem, *, is_addition: bool = False) -> Screen:
-    """Tell the sender that the message has arrived, and that words cast no vote if it is on one.
+    """Tell the sender that the message has arrived, and that it casts no vote or gives no figures.
 
     The receipt repeats nothing of the message, which may be a forged email.
     """
@@ -320,9 +330,22 @@ def receipt(context: Context, item: InboxItem, *, is_addition: bool = False) -> 
         if link is not None:
             blocks.append(Text("inbox-not-a-vote"))
             buttons.append(Button(Text("inbox-to-ballot"), link.show).as_primary())
+    if figure_buttons := _list_figure_buttons(context, item):
+        blocks.append(Text("inbox-not-figures"))
+        buttons += figure_buttons
     if item.is_unverified:
         blocks.append(Text("inbox-unverified-own"))
     return screen(*blocks, buttons=buttons).titled_for_email(Text("email-title-inbox-receipt"))
+
+
+def _list_figure_buttons(context: Context, item: InboxItem) -> Sequence[Button]:
+    """Return "Answer" if an item replies to a request for figures that its sender can answer."""
+    figure_request = figures.find_request(context, item)
+    if figure_request is None or access.is_cancelled(context, figure_request):
+        return ()
+    question = responses.repeat_question(context, figure_request)
+    fit_to_reader = copies.fit_to_readers(context, figure_request, question)
+    return fit_to_reader(item.person_id).buttons
 
 
 def answer_notice(context: Context, item: InboxItem, answer: InboxAnswer) -> Screen:
@@ -335,6 +358,6 @@ def answer_notice(context: Context, item: InboxItem, answer: InboxAnswer) -> Scr
     if link is not None:
         blocks.append(Text.of("inbox-about", title=link.title))
     words = strip_html(item.html)
-    if words and not item.is_unverified:
+    if words and not item.is_unverified and not figures.may_have_figures(context, item):
         blocks.append(Text.of("inbox-you-wrote", text=shorten(words, MAX_QUOTE_CHARS)))
     return screen(*blocks, buttons=[write_button()])

@@ -9,13 +9,15 @@ from pathlib import Path
 
 import pytest
 
+from bot.features.home.weekly_note import ensure_scheduled
+from bot.features.inbox.callbacks import AnswerItem
 from bot.features.people.callbacks import GiveFigures, ShowFigureRequest, ShowOrganisation
 from bot.features.people.columns.models import CellKey
 from bot.features.people.columns.services import set_values
 from bot.features.people.listings.services import end_listing
 from bot.features.people.models import ListingRole
 from bot.framework.confirmation import Confirm
-from bot.framework.records.callbacks import RemindByHand, RemoveRecord
+from bot.framework.records.callbacks import GetStoredFile, RemindByHand, RemoveRecord
 from tests.support.labels import ru
 from tests.support.records.clients import ChatClient
 from tests.support.steps.callbacks import press
@@ -109,6 +111,49 @@ async def test_no_email_emailed_page_or_other_member_has_a_value(
         assert not find_planted(str(await world.rows("SELECT body FROM outbox")))
         assert not find_planted(str(await world.rows("SELECT * FROM journal")))
         assert not find_planted(caplog.text)
+
+
+@pytest.mark.parametrize("is_reply", [True, False])
+async def test_figures_in_a_message_to_staff_reach_no_email(tmp_path: Path, *, is_reply: bool):
+    async with open_email_world(tmp_path) as world:
+        await add_voters(world, *(participant.number for participant in PARTICIPANTS))
+        await add_yearly_columns(world)
+        await ask_for_figures(world)
+        await link_email(world, SECOND_ORGANISER, "staff@example.org")
+        notice_id = world.messages(FIRST)[-1]["message_id"]
+        await world.sends_file(FIRST, "report.pdf", ANSWERED.encode(), mime="application/pdf")
+        world.telegram.say(FIRST, f"У нас {ANSWERED}", reply_to=notice_id if is_reply else None)
+        await world.settle()
+        if not is_reply:
+            await world.presses(FIRST, "Отправить организаторам")
+        world.clock.tick(minutes=3)
+        await world.settle()
+        assert find_planted(world.screen(ORGANISER) + str(world.messages(ORGANISER)[-2:]))
+
+        notice = world.mail.emails_to("staff@example.org")[-1]
+        assert ru("inbox-words-withheld") in email_text(notice)
+        link = re.search(r"/e/[^/]+", email_text(notice))[0]
+        [(item_id,)] = await world.rows("SELECT id FROM inbox_items")
+        [(file_id,)] = await world.rows("SELECT id FROM files")
+        download = world.app.context.renderer.codec.encode(
+            GetStoredFile(item_id, file_id, "inbox_item")
+        )
+        for path in (f"/inbox/{item_id}", f"/p/{download}", f"/inbox/{item_id}?file={file_id}"):
+            response = await WebSite(world).new_client().client.get(link + path)
+            assert not find_planted(response.text), path
+
+        await as_organiser(world, ensure_scheduled)
+        world.clock.tick(days=8)  # the next Monday is a holiday
+        await world.settle()
+        assert "ждёт ответа" in email_text(world.mail.emails_to("staff@example.org")[-1])
+        await link_email(world, FIRST, "director@example.org")
+        await press(world, ORGANISER, AnswerItem(item_id))
+        await world.says(ORGANISER, "Спасибо, внесём")
+        await world.presses(ORGANISER, ru("form-send-inbox_answer"))
+        assert "Спасибо, внесём" in email_text(world.mail.emails_to("director@example.org")[-1])
+        for address in ("staff@example.org", "director@example.org"):
+            for email in world.mail.emails_to(address):
+                assert not find_planted(email["Subject"] + email_text(email))
 
 
 async def test_a_contact_gets_the_notice_but_cannot_answer(cluster: World):
