@@ -387,8 +387,8 @@ def label_width(label: str) -> int:
 def shorten_label(title: str) -> str:
     """Cut a title to MAX_LABEL_WIDTH, ellipsis included, so that it fits on a button.
 
-    The cut is between words, unless that loses over half of the room. A short suffix in
-    brackets, such as «(повторное)» (repeated), is preserved.
+    The cut is between words, unless that loses over half of the room or all of an organisation's
+    name. A short suffix in brackets, such as «(повторное)» (repeated), is preserved.
     """
     if label_width(title) <= MAX_LABEL_WIDTH:
         return title
@@ -398,9 +398,15 @@ def shorten_label(title: str) -> str:
         ending += bracket + tail
     length = _count_fitting(title, MAX_LABEL_WIDTH - label_width(ending))
     last_space = title.rfind(" ", length // 2, length + 1)
-    if last_space > 0:
+    if last_space > 0 and not _is_before_name(title, last_space):
         length = last_space
     return title[:length].rstrip(" ,:;—") + ending
+
+
+def _is_before_name(title: str, space_index: int) -> bool:
+    """Return whether a space stands between a legal form, such as "LLC", and a quoted name."""
+    previous_word = title[:space_index].rpartition(" ")[2]
+    return previous_word.isupper() and title[space_index + 1 :].startswith(("«", "“", '"'))
 
 
 def _cut_middle(title: str) -> str:

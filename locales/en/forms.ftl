@@ -76,6 +76,7 @@ pick-fitting = { $count ->
         [one] One option fits. Press it
        *[other] { $count } options fit. Press one
     }, or type more of the name.
+pick-several-hint = You can type several names at once, separated by commas.
 pick-no-match = Nothing matches. Here is the whole list.
 pick-not-found = “{ $words }” is not in the list. Type part of the name, or press a button.
 pick-gone = One of the chosen options is no longer available. Please check your choice.

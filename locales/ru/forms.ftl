@@ -29,7 +29,7 @@ form-left-out = <b>Не вошло:</b>
     { $lines }
 form-line = <b>{ $label }:</b> { $value }
 form-line-empty = <b>{ $label }:</b> нет
-form-no-answer = нет
+form-no-answer = не указано
 form-file-attached = файл приложен
 
 form-left-empty = Закрыто: ответов ещё не было, сохранять нечего.
@@ -81,6 +81,7 @@ pick-fitting = { $count ->
         [few] Подходят { $count } варианта
        *[many] Подходят { $count } вариантов
     }. Выберите кнопкой или напишите точнее.
+pick-several-hint = Можно написать сразу несколько названий через запятую.
 pick-no-match = Ничего не нашлось. Вот весь список.
 pick-not-found = «{ $words }» нет в списке. Напишите часть названия или выберите кнопкой.
 pick-gone = Одного из выбранных вариантов больше нет. Проверьте выбор.

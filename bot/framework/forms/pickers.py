@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from math import ceil
 
+from bot.framework.chat_layout import wrap_buttons
 from bot.framework.forms import callbacks, text_keys
 from bot.framework.forms.engine import (
     Answers,
@@ -19,12 +19,13 @@ from bot.framework.forms.engine import (
     applicable_questions,
 )
 from bot.framework.forms.questions import picked_ids, to_picked
+from bot.framework.rendered import RenderedButton
 from bot.framework.request import Context
 from bot.framework.screen import Button, Screen, Text, screen
 from bot.lib.parsing.text_folding import contains_words, fold_case
 from bot.lib.refusal import Refusal
 
-OPTIONS_PER_PAGE = 4
+OPTION_ROWS_PER_PAGE = 4
 MAX_NAMES_SHOWN = 30
 
 
@@ -210,13 +211,10 @@ def picker_screen(
     options = list_offered(context, question, draft)
     answer = draft.answers.get(question.key, "")
     ticked_ids = picked_ids(answer)
-    page_count = max(ceil(len(options) / OPTIONS_PER_PAGE), 1)
+    pages = _split_into_pages(options)
+    page_count = len(pages)
     page %= page_count
-    if only_ids:
-        shown_ids = only_ids[:OPTIONS_PER_PAGE]
-    else:
-        start = page * OPTIONS_PER_PAGE
-        shown_ids = list(options)[start : start + OPTIONS_PER_PAGE]
+    shown_ids = only_ids[:OPTION_ROWS_PER_PAGE] or pages[page]
 
     buttons = []
     for option_id in shown_ids:
@@ -240,7 +238,23 @@ def picker_screen(
         paragraphs.append(Text.of("pick-fitting", count=len(only_ids)))
     elif page_count > 1:
         paragraphs.append(Text.of("pick-hint", count=len(options)))
+        if question.widget is Widget.CHECKBOXES:
+            paragraphs.append(Text("pick-several-hint"))
     return screen(*paragraphs, buttons=buttons)
+
+
+def _split_into_pages(options: Mapping[int, str]) -> list[list[int]]:
+    """Return the ids on each page, of which there is at least one. Short labels share a row.
+
+    Every label is measured with its tick, so that ticking moves no option to another page.
+    """
+    buttons = [RenderedButton(f"✓ {label}", str(option_id)) for option_id, label in options.items()]
+    pages: list[list[int]] = []
+    for position, row in enumerate(wrap_buttons(buttons)):
+        if position % OPTION_ROWS_PER_PAGE == 0:
+            pages.append([])
+        pages[-1] += [int(button.data) for button in row]
+    return pages or [[]]
 
 
 def _navigation_buttons(
@@ -261,10 +275,10 @@ def _navigation_buttons(
 
 def find_page(context: Context, question: Question, draft: Draft, option_id: int) -> int:
     """Return the page of a picker that has this option; the first page if none has."""
-    ids = list(list_offered(context, question, draft))
-    if option_id not in ids:
-        return 0
-    return ids.index(option_id) // OPTIONS_PER_PAGE
+    for page, ids in enumerate(_split_into_pages(list_offered(context, question, draft))):
+        if option_id in ids:
+            return page
+    return 0
 
 
 def file_list_screen(context: Context, draft: Draft, question: Question) -> Screen:

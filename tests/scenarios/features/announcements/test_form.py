@@ -269,7 +269,7 @@ async def test_typing_ticks_clear_names_and_filters_by_the_others(cluster: World
     assert "«гамма» нет в списке" in await cluster.says(ORGANISER, "имплант, гамма")
 
     picker = await cluster.says(ORGANISER, "имплант, стериупак\nбета")
-    assert f"Выбрано: {ANNAS_ORGANISATION}, {BORISS_ORGANISATION}, Бета\n" in picker
+    assert picker.endswith(f"Выбрано: {ANNAS_ORGANISATION}, {BORISS_ORGANISATION}, Бета")
     assert "Подходят 2 варианта" in await cluster.says(ORGANISER, "завод")
     assert cluster.labels(ORGANISER)[:2] == ["Завод Альфа", "Завод Бета"]
     assert "для 4 организаций" in await cluster.presses(
