@@ -60,6 +60,7 @@ figures-confidential = In the register, only the organisers and your organisatio
 figures-promised = What they were promised
 figures-who-sees = Who sees the answer
 figures-state-running = Under way
+figures-state-after-deadline = Deadline passed, still open
 figures-state-past = Finished
 figures-state-cancelled = Withdrawn
 figures-why-cancelled = Why the request was withdrawn
@@ -67,9 +68,10 @@ figures-no-columns-left = These figures are no longer needed: the columns were d
 figures-not-asked = This request for figures was withdrawn, or does not concern your organisation.
 figures-for-representatives = Your organisation’s representatives answer this request
 figures-needs-code = Sign in to answer or to see the answer
-figures-needs-code-hint = The figures are confidential, so we will email you a code.
+figures-needs-code-hint = The figures are confidential: a forwarded email does not show them.
 figures-awaited = Your organisation’s answer is awaited
 figures-awaited-hint = You can leave out what you do not know.
+figures-check-hint = Below is what the register has now. Confirm it or correct it.
 figures-received = Your answer has been received
 figures-entered-for-you = The organisers entered your answer
 figures-answer = Answer
@@ -79,6 +81,8 @@ figures-answers = Answers
 figures-entered = entered by the organisers
 figures-no-answers = No answers yet
 figures-no-answers-hint = They will appear here and in the register. Reminders go out by themselves.
+figures-asked-again = Everybody has been asked again
+figures-asked-again-hint = A column was added to the request. The earlier answers are still in the register.
 
 ## Answering
 
@@ -92,12 +96,14 @@ figures-question = <b>{ $label }</b>
         [text] Answer in one line.{" "}
        *[yes_no] {""}
     }{ $promise }
+figures-one-at-a-time = Write only this one number for now. We will ask for the rest next.
+figures-zero-or-unknown = If there is none, write 0. If you do not know, write a dash.
 figures-thanks = Thank you, the figures have been saved.
 figures-enter = Enter an answer
 figures-correct-entry = Correct the answer
 figures-entry-saved = The answer has been entered: { $name }.
 figures-entry-undone = The entered answer has been taken back: { $name }.
-figures-own-answer-stands = The organisation has answered itself, and its answer stands. You can correct a value on its card.
+figures-own-answer-stands = The organisation has answered itself meanwhile, so nothing was entered. To correct its answer, cancel this form and start it again.
 
 ## Lists
 

@@ -62,6 +62,7 @@ figures-confidential = В реестре ответ видят только ор
 figures-promised = Что обещано участникам
 figures-who-sees = Кто увидит ответ
 figures-state-running = Идёт сбор
+figures-state-after-deadline = Срок прошёл, ответы принимаются
 figures-state-past = Завершён
 figures-state-cancelled = Отозван
 figures-why-cancelled = Почему запрос отозван
@@ -69,9 +70,10 @@ figures-no-columns-left = Эти сведения больше не нужны: 
 figures-not-asked = Этот запрос сведений отозван или не относится к вашей организации.
 figures-for-representatives = На запрос отвечают представители вашей организации
 figures-needs-code = Ответить и увидеть ответ можно после входа
-figures-needs-code-hint = Сведения конфиденциальны, поэтому мы пришлём вам код на почту.
+figures-needs-code-hint = Сведения конфиденциальны: по пересланному письму их не видно.
 figures-awaited = Ждём ответа вашей организации
 figures-awaited-hint = То, чего вы не знаете, можно пропустить.
+figures-check-hint = Ниже — то, что сейчас записано в реестре. Подтвердите или исправьте.
 figures-received = Ответ получен
 figures-entered-for-you = Ответ внесли организаторы
 figures-answer = Ответить
@@ -81,6 +83,8 @@ figures-answers = Ответы
 figures-entered = внесено организаторами
 figures-no-answers = Ответов пока нет
 figures-no-answers-hint = Они появятся здесь и в реестре. Напоминания уйдут сами.
+figures-asked-again = Всех спросили заново
+figures-asked-again-hint = В запрос добавлен столбец. Прежние ответы остались в реестре.
 
 ## Answering
 
@@ -94,12 +98,14 @@ figures-question = <b>{ $label }</b>
         [text] Ответьте одной строкой.{" "}
        *[yes_no] {""}
     }{ $promise }
+figures-one-at-a-time = Напишите пока только одно это число. Об остальном спросим следом.
+figures-zero-or-unknown = Если этого нет, напишите 0. Если не знаете, поставьте прочерк.
 figures-thanks = Спасибо, сведения сохранены.
 figures-enter = Внести ответ
 figures-correct-entry = Исправить ответ
 figures-entry-saved = Ответ внесён: { $name }.
 figures-entry-undone = Внесённый ответ отменён: { $name }.
-figures-own-answer-stands = Организация уже ответила сама, и её ответ остаётся в силе. Исправить значение можно в её карточке.
+figures-own-answer-stands = Организация тем временем ответила сама, поэтому ничего не внесено. Чтобы исправить её ответ, закройте эту форму и начните заново.
 
 ## Lists
 

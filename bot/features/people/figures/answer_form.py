@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import replace
 from decimal import Decimal
@@ -17,12 +18,16 @@ from bot.framework.forms.questions import NO, YES
 from bot.framework.forms.subjects import unpack_ids
 from bot.framework.i18n import Language
 from bot.framework.records import access
-from bot.framework.records.models import Subject, type_name
-from bot.framework.request import Request
+from bot.framework.records.models import Response, Subject, type_name
+from bot.framework.request import Context, Request
 from bot.framework.screen import Text
 from bot.lib.parsing import quantities
+from bot.lib.parsing.text_folding import fold_case
+from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.quantities import NO_WORDS
 
 _DECIMAL_MARKS = {Language.RU: ",", Language.EN: "."}
+_TWO_NUMBERS = re.compile(r"\d\D*\s\D*\d")
 
 
 def question_key(asked: AskedColumn) -> str:
@@ -41,11 +46,26 @@ def _to_answer(value: CellValue | None, language: Language) -> str:
     return rules.to_stored(value) or ""
 
 
-def _build_question(asked: AskedColumn, language: Language) -> Question:
+def _explain(refusal: Refusal, text: str, *, has_later_questions: bool) -> Refusal:
+    """Say more exactly what to do if a number was asked for, and a text is "no" or two numbers."""
+    if refusal.key != "quantity-invalid":
+        return refusal
+    if fold_case(text).strip(" .") in NO_WORDS:
+        return Refusal("figures-zero-or-unknown")
+    if has_later_questions and _TWO_NUMBERS.search(text):
+        return Refusal("figures-one-at-a-time")
+    return refusal
+
+
+def _build_question(asked: AskedColumn, language: Language, *, is_last: bool) -> Question:
     column = asked.column
 
-    def parse(text: str, _context: ParseContext) -> str:
-        return _to_answer(rules.parse_value(text, column), language)
+    def parse(text: str, context: ParseContext) -> str:
+        try:
+            return _to_answer(rules.parse_value(text, column), language)
+        except Refusal as refusal:
+            is_in_chat = not context.is_whole_answer
+            raise _explain(refusal, text, has_later_questions=is_in_chat and not is_last) from None
 
     prompt = Text.of(
         "figures-question",
@@ -70,7 +90,11 @@ def _build_form(request: Request, subject: int) -> Form:
     """Return the form for the button `GiveFigures` that is packed in `subject`."""
     request_id, organisation_id = unpack_ids(subject)
     figure_request = access.load(request, Subject(type_name(FigureRequest), request_id))
-    questions = [_build_question(asked, request.language) for asked in figure_request.asked_columns]
+    asked_columns = figure_request.asked_columns
+    questions = []
+    for asked in asked_columns:
+        is_last = asked == asked_columns[-1]
+        questions.append(_build_question(asked, request.language, is_last=is_last))
     name = request.store.organisations.get(organisation_id).name
     form = replace(
         ANSWER_FORM,
@@ -87,11 +111,18 @@ def _build_form(request: Request, subject: int) -> Form:
 ANSWER_FORM = Form("figure_answer", (), build_for=_build_form)
 
 
-def has_answered(request: Request, figure_request: FigureRequest, organisation_id: int) -> bool:
-    for response in request.store.responses.list_for(Subject.of(figure_request)):
+def find_response(
+    context: Context, figure_request: FigureRequest, organisation_id: int
+) -> Response | None:
+    for response in context.store.responses.list_for(Subject.of(figure_request)):
         if response.organisation_id == organisation_id:
-            return response.answered_at is not None
-    return False
+            return response
+    return None
+
+
+def has_answered(request: Request, figure_request: FigureRequest, organisation_id: int) -> bool:
+    response = find_response(request, figure_request, organisation_id)
+    return response is not None and response.answered_at is not None
 
 
 def initial_answers(
@@ -108,16 +139,14 @@ def initial_answers(
     return answers
 
 
-def read_changes(
-    figure_request: FigureRequest, organisation_id: int, answers: Answers, initial: Answers
+def read_values(
+    figure_request: FigureRequest, organisation_id: int, answers: Answers
 ) -> dict[CellKey, CellValue | None]:
-    """Return the values that the user has changed since the form opened with `initial`."""
+    """Return what the form's answers put into each asked cell."""
     values = {}
     for asked in figure_request.asked_columns:
-        key = question_key(asked)
-        answer = answers.get(key, "")
-        if answer != initial.get(key, ""):
-            values[asked.cell_of(organisation_id)] = rules.parse_value(answer, asked.column)
+        answer = answers.get(question_key(asked), "")
+        values[asked.cell_of(organisation_id)] = rules.parse_value(answer, asked.column)
     return values
 
 

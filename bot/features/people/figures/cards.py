@@ -45,7 +45,7 @@ from bot.framework.screen import (
 )
 
 MAX_MAIN_COLUMNS = 3
-"""How many values a chat and a phone show in a row of answers. The organisation's card has all."""
+"""How many values a chat and a phone show in a row of answers. The row opens them all."""
 MAX_VALUES_ON_ORGANISATION_CARD = 12
 
 Cells = Mapping[CellKey, Cell]
@@ -114,25 +114,28 @@ def _own_blocks(
         [organisation.id for organisation in organisations]
     )
     responses_by_id = {response.organisation_id: response for response in all_responses}
+    asked_columns = figure_request.asked_columns
     blocks: list[Block] = []
     for organisation in organisations:
         response = responses_by_id[organisation.id]
-        callout = _answer_callout(figure_request, response)
+        values = [find_value(cells, asked.cell_of(organisation.id)) for asked in asked_columns]
+        has_values = any(value is not None for value in values)
+        callout = _answer_callout(figure_request, response, has_values=has_values)
         if len(organisations) > 1 or request.actor.is_organiser:
             callout = _naming(callout, organisation)
         blocks.append(callout)
-        asked_columns = figure_request.asked_columns
-        values = [find_value(cells, asked.cell_of(organisation.id)) for asked in asked_columns]
-        if response.answered_at or any(value is not None for value in values):
+        if response.answered_at or has_values:
             blocks.append(_value_facts(asked_columns, organisation.id, cells))
     return blocks
 
 
-def _answer_callout(figure_request: FigureRequest, response: Response) -> Callout:
+def _answer_callout(
+    figure_request: FigureRequest, response: Response, *, has_values: bool
+) -> Callout:
     give = callbacks.GiveFigures(figure_request.id, response.organisation_id)
     if response.answered_at is None:
         answer = Button(Text("figures-answer"), give).as_primary()
-        hint = Text("figures-awaited-hint")
+        hint = Text("figures-check-hint") if has_values else Text("figures-awaited-hint")
         return Callout("active", Text("figures-awaited"), text=hint, buttons=[answer])
     state = Text("figures-entered-for-you") if response.is_entered else Text("figures-received")
     return Callout("good", state, buttons=[Button(Text("figures-correct"), give)])
@@ -161,6 +164,9 @@ def _staff_blocks(
 ) -> list[Block]:
     """Return the totals of the answers, and who answered what."""
     given = {each.organisation_id: each for each in all_responses if each.answered_at}
+    if not given and figure_request.has_earlier_answers:
+        hint = Text("figures-asked-again-hint")
+        return [Callout("neutral", Text("figures-asked-again"), text=hint)]
     if not given:
         return [
             Callout("neutral", Text("figures-no-answers"), text=Text("figures-no-answers-hint"))
@@ -209,7 +215,7 @@ def _answers_table(
         return Row(
             lines(organisation.name, note),
             [value_text(value) for value in values],
-            callbacks.ShowOrganisation(organisation.id),
+            callbacks.GiveFigures(figure_request.id, organisation.id),
         )
 
     return Table(organisations, to_row, columns, caption=Text("figures-answers"))

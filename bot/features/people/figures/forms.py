@@ -35,7 +35,7 @@ _YEAR = re.compile(r"\D{0,10}([0-9]{4})\D{0,10}")
 
 
 def _list_options(context: Context) -> dict[int, str]:
-    """Offer first what is asked for most often, since a chat shows only four at a time."""
+    """Offer first what is asked for most often, since a chat shows only a few at a time."""
 
     def rank(column: RegisterColumn) -> tuple[bool, bool]:
         return not column.is_yearly, column.kind is not ColumnKind.NUMBER

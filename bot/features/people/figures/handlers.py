@@ -119,7 +119,6 @@ def _list_answering_ids(request: Request, figure_request: FigureRequest) -> list
 def _present_values(
     request: Request, figure_request: FigureRequest, acting_for: ActingFor
 ) -> Answers:
-    services.check_may_answer(request, figure_request, acting_for)
     return answer_form.initial_answers(request, figure_request, acting_for.organisation_id)
 
 
@@ -138,7 +137,11 @@ def submit_answer(
     subject = pack_ids(figure_request.id, organisation_id)
     draft = request.store.drafts.find(request.actor.id, answer_form.ANSWER_FORM.name, subject)
     initial = draft.initial_answers if draft else {}
-    changes = answer_form.read_changes(figure_request, organisation_id, answers, initial)
+    seen = answer_form.read_values(figure_request, organisation_id, initial)
+    services.check_not_overtaken(request, figure_request, acting_for, seen)
+
+    given = answer_form.read_values(figure_request, organisation_id, answers)
+    changes = {key: value for key, value in given.items() if value != seen[key]}
     is_answered = services.answer(request, figure_request, acting_for, changes)
 
     if not acting_for.is_entered:

@@ -11,6 +11,7 @@ from dataclasses import replace
 from bot.features.people.columns.models import Cell, CellKey, CellValue, Printing
 from bot.features.people.columns.rules import least_open
 from bot.features.people.columns.services import set_values
+from bot.features.people.figures.answer_form import find_response, find_value
 from bot.features.people.figures.forms import list_voter_ids
 from bot.features.people.figures.models import FigureRequest
 from bot.features.people.figures.policies import list_asked_ids
@@ -118,21 +119,27 @@ def follow_column(context: Context, column_id: int) -> None:
 # Answering
 
 
-def find_response(
-    context: Context, figure_request: FigureRequest, organisation_id: int
-) -> Response | None:
-    for response in responses.list_for(context, figure_request):
-        if response.organisation_id == organisation_id:
-            return response
-    return None
+def _is_own_answer(response: Response | None) -> bool:
+    return response is not None and response.answered_at is not None and not response.is_entered
 
 
-def check_may_answer(
-    context: Context, figure_request: FigureRequest, acting_for: ActingFor
+def check_not_overtaken(
+    context: Context,
+    figure_request: FigureRequest,
+    acting_for: ActingFor,
+    seen: Mapping[CellKey, CellValue | None],
 ) -> None:
-    """Raise Refusal if staff would replace an answer that the organisation gave itself."""
-    response = find_response(context, figure_request, acting_for.organisation_id)
-    if acting_for.is_entered and response and response.answered_at and not response.is_entered:
+    """Raise Refusal if staff would replace an organisation's own answer that they have not seen.
+
+    Args:
+        seen: The values with which their form opened.
+    """
+    organisation_id = acting_for.organisation_id
+    response = find_response(context, figure_request, organisation_id)
+    if not (acting_for.is_entered and _is_own_answer(response)):
+        return
+    cells = context.store.register_columns.load_cells_of_organisations([organisation_id])
+    if any(find_value(cells, key) != value for key, value in seen.items()):
         raise Refusal("figures-own-answer-stands")
 
 
@@ -145,13 +152,12 @@ def answer(
     """Store an organisation's answer; return False if it takes back one that staff had entered.
 
     Staff do that by clearing all its values. Cells that are not in `changes` keep their values,
-    which a colleague may have given meanwhile, and become part of the answer.
-
-    Raises:
-        Refusal: As `check_may_answer`.
+    which a colleague may have given meanwhile, and become part of the answer. An answer that staff
+    correct, even the organisation's own, counts as entered from then on, and is told to it.
     """
-    check_may_answer(request, figure_request, acting_for)
     organisation_id = acting_for.organisation_id
+    response = find_response(request, figure_request, organisation_id)
+    is_correction = _is_own_answer(response)
     cells = request.store.register_columns.load_cells_of_organisations([organisation_id])
     values_by_limit: dict[Printing, dict[CellKey, CellValue | None]] = {}
     has_values = False
@@ -159,9 +165,10 @@ def answer(
         key = asked.cell_of(organisation_id)
         old = cells.get(key, Cell(key, None))
         value = changes.get(key, old.value)
+        # A value becomes more open only when the organisation itself gives it to this request.
+        is_given_now = not acting_for.is_entered and (key in changes or not is_correction)
         limit = asked.printing
-        if acting_for.is_entered and old.printing_limit and value == old.value:
-            # Only the organisation itself can make its earlier answer more open.
+        if old.printing_limit and not is_given_now:
             limit = least_open(limit, old.printing_limit)
         values_by_limit.setdefault(limit, {})[key] = value
         has_values = has_values or value is not None
@@ -171,10 +178,10 @@ def answer(
         changed_count += set_values(request, values, printing_limit=limit)
 
     if acting_for.is_entered and changed_count:
-        if not has_values:
+        if not (has_values or is_correction):
             responses.undo_entry(request, figure_request, organisation_id)
             return False
-        # A corrected entry is told like a new one.
-        request.store.responses.clear_entered(Subject.of(figure_request), organisation_id)
+        # A correction is told like a new entry.
+        request.store.responses.clear(Subject.of(figure_request), [organisation_id])
     responses.mark_answered(request, figure_request, acting_for)
     return True

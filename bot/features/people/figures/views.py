@@ -37,6 +37,8 @@ def status(context: Context, figure_request: FigureRequest) -> Status:
         return Status(Text("figures-state-cancelled"))
     if figure_request.is_running(context.now):
         return Status(Text("figures-state-running"), "active")
+    if figure_request.takes_answers:
+        return Status(Text("figures-state-after-deadline"))
     return Status(Text("figures-state-past"))
 
 
@@ -93,8 +95,7 @@ def amend_correction(
     """After a change of the columns, repeat what is asked for now and how it will be printed."""
     if not figure_request.takes_answers or all(change.field != COLUMNS_KEY for change in changes):
         return message
-    message = message.append(asked_table(figure_request))
-    return message.prepend_buttons(answer_button(figure_request))
+    return message.append(asked_table(figure_request))
 
 
 def entry_button(figure_request: FigureRequest, response: Response) -> Button | None:

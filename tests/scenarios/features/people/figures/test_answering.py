@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from decimal import Decimal
 
-from bot.features.people.callbacks import GiveFigures, ShowOrganisation
+from bot.features.people.callbacks import GiveFigures, ShowFigureRequest, ShowOrganisation
 from bot.features.people.columns.models import CellKey, ColumnKind
 from bot.features.people.columns.services import set_values
 from bot.framework.records.callbacks import ShowCallList
@@ -173,6 +173,42 @@ async def test_staff_never_replace_an_answer_that_came_while_they_typed(cluster:
     assert await read_values(cluster) == {REVENUE: "5", EMPLOYEES: "6"}
 
 
+async def test_staff_correct_an_own_answer_by_telephone_and_that_is_told(cluster: World):
+    await ask_for_figures(cluster)
+    await give_figures(cluster, FIRST, "5", "6")
+    await press(cluster, ORGANISER, ShowFigureRequest(1))
+    await cluster.presses(ORGANISER, PARTICIPANTS[0].short_name, REVENUE)
+    await cluster.says(ORGANISER, "55")
+    await cluster.presses(ORGANISER, ru("figures-enter"))
+
+    assert await read_values(cluster) == {REVENUE: "55", EMPLOYEES: "6"}
+    assert "Организаторы внесли ответ" in cluster.screen(FIRST)
+    assert ru("figures-entered") in await press(cluster, ORGANISER, ShowFigureRequest(1))
+
+
+async def test_the_form_says_what_to_do_about_two_numbers_or_a_no(cluster: World):
+    await ask_for_figures(cluster)
+    await cluster.presses(FIRST, ru("figures-answer"))
+    assert ru("figures-one-at-a-time") in await cluster.says(FIRST, "1250,5 и 120")
+    assert ru("figures-zero-or-unknown") in await cluster.says(FIRST, "Нет")
+    assert "Выручка, 2025: не указано" in await cluster.says(FIRST, "не знаю", "120")
+
+
+async def test_correcting_an_older_answer_opens_no_value_of_a_later_one(cluster: World):
+    await ask_for_figures(cluster)
+    await give_figures(cluster, FIRST, "5", "6")
+    await cluster.execute("UPDATE register_columns SET printing = 'not_printed'")
+    await ask_for_figures(cluster, REVENUE)
+    await give_figures(cluster, FIRST, request_id=2)
+
+    await press(cluster, FIRST, GiveFigures(1, 0))
+    await cluster.presses(FIRST, EMPLOYEES)
+    await cluster.says(FIRST, "7")
+    await cluster.presses(FIRST, SEND)
+    cells = await read_cells(cluster, 1)
+    assert cells == {REVENUE: ("5", "not_printed"), EMPLOYEES: ("7", "not_printed")}
+
+
 async def test_only_the_organisation_makes_its_earlier_answer_more_open(cluster: World):
     await ask_for_figures(cluster, REVENUE)
     await give_figures(cluster, FIRST, "5")
@@ -182,6 +218,12 @@ async def test_only_the_organisation_makes_its_earlier_answer_more_open(cluster:
     await press(cluster, ORGANISER, GiveFigures(2, 1))
     await cluster.presses(ORGANISER, ru("figures-enter"))
     assert await read_cells(cluster, 1) == {REVENUE: ("5", "total_only")}
+    for retyped in ("6", "5"):
+        await press(cluster, ORGANISER, GiveFigures(2, 1))
+        await cluster.presses(ORGANISER, REVENUE)
+        await cluster.says(ORGANISER, retyped)
+        await cluster.presses(ORGANISER, ru("figures-enter"))
+        assert await read_cells(cluster, 1) == {REVENUE: (retyped, "total_only")}
     await give_figures(cluster, FIRST, request_id=2)
     assert await read_cells(cluster, 1) == {REVENUE: ("5", "by_organisation")}
 
@@ -193,3 +235,9 @@ async def test_a_reply_to_the_notice_goes_to_the_inbox_with_its_subject(cluster:
     await cluster.settle()
     items = await cluster.rows("SELECT subject_type, subject_id, html FROM inbox_items")
     assert items == [("figure_request", 1, "Бухгалтер в отпуске")]
+    assert ru("inbox-not-figures") in cluster.screen(FIRST)
+    assert cluster.labels(FIRST) == [ru("figures-answer")]
+
+    cluster.clock.tick(minutes=3)
+    await cluster.settle()
+    assert PARTICIPANTS[0].short_name in await cluster.presses(ORGANISER, ru("figures-enter"))

@@ -43,6 +43,19 @@ def count_messages(world: World, account: int, text: str = TITLE) -> int:
     return sum(text in message["text"] for message in world.messages(account))
 
 
+async def test_a_dozen_columns_take_no_more_actions(cluster: World):
+    for number in range(10):
+        await add_column(cluster, f"Взнос {number}")
+    picker = await press(cluster, ORGANISER, AskForFigures())
+    assert ru("pick-several-hint") in picker
+    assert "Взнос 5" in cluster.labels(ORGANISER), "short names share a row"
+    assert len(cluster.messages(ORGANISER)[-1]["buttons"]) <= 6
+
+    await cluster.says(ORGANISER, "выручка, взнос 9")
+    await cluster.presses_keys(ORGANISER, "form-complete", "form-send-figure_request")
+    assert "Выручка, Взнос 9" in cluster.screen(FIRST)
+
+
 async def test_six_presses_in_the_chat_ask_all_voters_for_two_figures(cluster: World):
     for name in ("Взнос", "Доля", "Долг"):
         await add_column(cluster, name)
@@ -192,4 +205,5 @@ async def test_a_new_column_is_told_with_its_promise(cluster: World):
     cluster.clock.tick(minutes=11)
     await cluster.settle()
     assert ru("figures-promise-total") in cluster.screen(FIRST)
-    assert ru("figures-answer") in cluster.labels(FIRST)
+    assert cluster.labels(FIRST) == [ru("figures-answer"), ru("record-open")]
+    assert ru("figures-asked-again") in cluster.screen(ORGANISER)
