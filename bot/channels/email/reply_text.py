@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
+from itertools import dropwhile
 from urllib.parse import unquote
 
 from bot.lib.vocabulary.email import FROM_HEADER, ORIGINAL_MESSAGE, OTHER_HEADER
@@ -12,6 +13,8 @@ _URL = re.compile(r"https?://[^\s<>()\[\]]+")
 _QUERY_VALUE = re.compile(r"=([^&]+)")
 _FORMATTING = re.compile(r"[\s<>()\[\]*/_:|·•\ufeff]")
 _MARGIN = "> \n\xa0\ufeff"
+_EMPTY_CELLS = _MARGIN + "|"
+"""What a mail client leaves of the tables that lay out our email."""
 _MAX_ATTRIBUTION_CHARS = 1000
 
 _ATTRIBUTION = r"""(?imx)^[>\ ]*(?:
@@ -48,6 +51,12 @@ def remove_quotation(text: str, original: str, sender_names: Iterable[str]) -> s
     def normalise(line: str) -> str:
         return _FORMATTING.sub("", _URL.sub(drop_our_url, line))
 
+    def is_remainder(line: str) -> bool:
+        """Return whether a line has only empty table cells, or our last link, wrapped."""
+        if _URL.search(line):
+            return not normalise(line)
+        return not line.strip(_EMPTY_CELLS)
+
     lines = text.split("\n")
     expected = normalise(original)
     first_quoted_line = 0
@@ -60,9 +69,10 @@ def remove_quotation(text: str, original: str, sender_names: Iterable[str]) -> s
         if expected.startswith(line, matched_chars):
             matched_chars += len(line)
         if expected and matched_chars == len(expected):
-            before = "\n".join(lines[:first_quoted_line]).rstrip(_MARGIN)
+            before = "\n".join(lines[:first_quoted_line]).rstrip(_EMPTY_CELLS)
             before = _remove_attribution(before, sender_names)
-            return "\n".join([before, *lines[number + 1 :]]).strip(_MARGIN)
+            after = dropwhile(is_remainder, lines[number + 1 :])
+            return "\n".join([before, *after]).strip(_MARGIN)
     return text
 
 

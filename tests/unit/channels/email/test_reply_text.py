@@ -46,6 +46,8 @@ QUOTATIONS = (
     OURS.text,
     QUOTED,
     indent(fill(OURS.text, 35), "> "),
+    f" | \n{OURS.text}\n | \n  |",
+    f"{QUOTED}\n> <https://cluster.example/meetings/1>",
     html_to_text(f"<blockquote>{OURS.html}</blockquote>"),
     html_to_text(OURS.html.replace(OUR_LINK, SAFE_LINK.format(quote(OUR_LINK, safe="")))),
 )
