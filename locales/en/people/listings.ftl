@@ -120,7 +120,8 @@ welcome-waiting = { $count } { $count ->
         [one] person has
        *[other] people have
     } not had the welcome yet
-welcome-ticked = Choose whom to welcome
+welcome-preview = See the email
+welcome-ticked = Choose people
 form-name-welcome = the welcome
 form-send-welcome = Send the welcome
 question-welcome_recipients = <b>Who gets the welcome?</b>

@@ -122,7 +122,8 @@ welcome-waiting = { $count } { $count ->
         [few] человека ещё не получили
        *[many] человек ещё не получили
     } приветствие
-welcome-ticked = Выбрать, кому отправить
+welcome-preview = Показать письмо
+welcome-ticked = Выбрать людей
 form-name-welcome = приветствие
 form-send-welcome = Отправить приветствие
 question-welcome_recipients = <b>Кому отправить приветствие?</b>

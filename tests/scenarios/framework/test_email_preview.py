@@ -263,6 +263,13 @@ async def test_the_welcome_is_previewed_and_sent_from_there(cluster, secretary, 
     assert "Пётр Иванович" in email.text
 
 
+async def test_the_chat_offers_the_preview_of_the_welcome_without_more(cluster):
+    await list_newcomer(cluster)
+    await InChat(cluster, ORGANISER).send(people.ShowNotJoined())
+    assert ru("welcome-ticked") in cluster.labels(ORGANISER)
+    assert "new@example.org" in await cluster.presses(ORGANISER, ru("welcome-preview"))
+
+
 async def test_an_import_offers_the_preview_of_the_welcome(cluster):
     secretary = InChat(cluster, ORGANISER)
     await secretary.send(people.ShowDirectory())

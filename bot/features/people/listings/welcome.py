@@ -114,9 +114,12 @@ def show_not_joined(request: Request) -> Screen:
 
     buttons = []
     summary = None
+    preview = preview_button(request.app.renderer.codec, callbacks.WelcomeEverybody())
     if unwelcomed_ids:
         label = Text.of("welcome-everybody", count=len(unwelcomed_ids))
         buttons.append(Button(label, callbacks.WelcomeEverybody()).as_primary())
+        # A page shows it in the callout below. In a chat, the short label lets it share a row.
+        buttons.append(Button(Text("welcome-preview"), preview.callback))
     reachable = _list_reachable(request)
     if reachable:
         summary = Text("not-joined-hint")
@@ -127,11 +130,8 @@ def show_not_joined(request: Request) -> Screen:
     if any(listing.name for listing in listings):
         buttons.append(invite)
     if unwelcomed_ids:
-        # A page shows it in this callout. A chat has it last, where it displaces no other button.
-        preview = preview_button(request.app.renderer.codec, callbacks.WelcomeEverybody())
         title = Text.of("welcome-waiting", count=len(unwelcomed_ids))
         blocks.append(Callout("neutral", title, buttons=[preview]))
-        buttons.append(preview)
     unreachable_ids = {listing.person_id for listing in listings if listing.name}
     unreachable_ids -= {listing.person_id for listing in reachable}
     if unreachable_ids:
