@@ -128,7 +128,7 @@ ORDER BY 1;
 
 -- name: list_meeting_guests
 -- List a meeting's guests in the order in which they became known to the cluster.
-SELECT g.person_id, COALESCE(p.name, '') AS name, g.is_present, g.rsvp, g.is_rsvp_entered,
+SELECT g.person_id, COALESCE(p.name, '') AS name, g.is_present, g.rsvp, g.rsvp_at, g.is_rsvp_entered,
     (SELECT i.address FROM identities i WHERE i.person_id = p.id AND i.channel = 'email') AS email
 FROM meeting_guests g JOIN people p ON p.id = g.person_id WHERE g.meeting_id = :meeting_id ORDER BY g.person_id;
 

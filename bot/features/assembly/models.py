@@ -281,6 +281,7 @@ class Guest:
     is_present: bool
     rsvp: Rsvp | None = None
     """Their own answer, which counts towards no quorum."""
+    rsvp_at: datetime | None = None
     is_rsvp_entered: bool = False
     """Whether staff entered the answer."""
 

@@ -12,7 +12,7 @@ from bot.framework.records import responses
 from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Subject
 from bot.framework.request import Context
-from bot.framework.screen import Text
+from bot.framework.screen import Options, Text
 
 VOTING_TYPES = frozenset({"ballot", "absentee_vote"})
 """The types of record to which a reply is never filed, because typed words never cast a vote."""
@@ -52,6 +52,20 @@ def list_choices(context: Context, item: InboxItem) -> list[FilingChoice]:
     for subject in _list_sender_requests(context, item, organisations):
         choices += _choices_for(context, item, subject, organisations)
     return choices
+
+
+def find_guest_options(context: Context, item: InboxItem) -> Options | None:
+    """Return the buttons that enter the sender's answer as a guest of the item's subject."""
+    if item.subject is None or not item.message_count:
+        return None
+    record_type = context.app.features.record_types.get(item.subject.type)
+    if record_type is None or record_type.responding.filing is None:
+        return None
+    record = record_type.load(context, item.subject.id)
+    if record is None:
+        return None
+    filing = record_type.responding.filing
+    return filing.guest_options(context, record, item.person_id, item.written_at)
 
 
 def _list_sender_requests(

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 
 from bot.features.inbox import callbacks, figures
 from bot.features.inbox.callbacks import Topic
-from bot.features.inbox.choices import VOTING_TYPES, FilingChoice
+from bot.features.inbox.choices import VOTING_TYPES, FilingChoice, find_guest_options
 from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.framework.callbacks import Callback
 from bot.framework.chat_layout import wrap_buttons
@@ -224,11 +224,13 @@ def filing_part(context: Context, item: InboxItem, choices: Sequence[FilingChoic
     """Return the part of a card or a notice with which staff file an item.
 
     The choices are buttons if they are for one organisation, and either answer one request or are
-    few. Otherwise they are a list.
+    few. Otherwise they are a list. A guest's reply to an invitation gets a guest's answers.
     """
+    subjects = list(dict.fromkeys(Subject.of(choice.record) for choice in choices))
+    if item.subject not in subjects and (guest_options := find_guest_options(context, item)):
+        return screen(guest_options)
     if not choices:
         return screen()
-    subjects = list(dict.fromkeys(Subject.of(choice.record) for choice in choices))
     has_one_organisation = len({choice.organisation for choice in choices}) == 1
     if has_one_organisation and (len(subjects) == 1 or _fit_as_buttons(context, choices)):
         return _filing_buttons(context, item, choices, subjects)

@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from bot.framework.records.models import Record, Response, Subject
-from bot.framework.screen import Text
+from bot.framework.screen import Options, Text
 
 if TYPE_CHECKING:
     from bot.framework.acting import ActingFor
@@ -46,3 +46,9 @@ class Filing(Generic[R]):
     """Puts back the options of an earlier response. Set if a new answer replaces the old one."""
     find_request: Callable[[Context, Any], Record | None] = lambda _context, record: record
     """Returns the record that holds the responses, such as the review of a document."""
+    guest_options: Callable[[Context, R, int, datetime], Options | None] = lambda *_: None
+    """Returns the buttons that enter the answer of the person with this id, if they are a guest.
+
+    It also gets the time of their reply. A guest answers for no organisation, so that reply cannot
+    be filed like the others.
+    """

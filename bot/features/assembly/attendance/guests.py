@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import datetime
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.attendance import rules
@@ -82,6 +83,21 @@ def _entry_buttons(meeting: Meeting, guest: Guest) -> list[Button]:
         record = callbacks.RecordGuestRsvp(meeting.id, answer, guest.person_id, rsvp_version(guest))
         buttons.append(Button(GUEST_STATUS_LABELS[answer], record, is_chosen=answer is guest.rsvp))
     return buttons
+
+
+def entry_options(
+    context: Context, meeting: Meeting, person_id: int, written_at: datetime
+) -> Options | None:
+    """Return the buttons with which staff enter the answer that a guest has written to them.
+
+    There are none if the guest has answered by themselves since.
+    """
+    guest = find_guest(context, meeting, person_id)
+    if guest is None or meeting.cancel_reason or meeting.stage(context.now) is not Stage.BEFORE:
+        return None
+    if guest.rsvp_at and guest.rsvp_at > written_at and not guest.is_rsvp_entered:
+        return None
+    return Options(Text.of("inbox-file-as-one", name=guest.name), _entry_buttons(meeting, guest))
 
 
 def _status(guest: Guest, stage: Stage) -> Status | None:

@@ -95,5 +95,7 @@ def _restore(
     request.store.seats.save(meeting.id, [replace(seat, rsvp=answer, rsvp_by=earlier.answered_by)])
 
 
-FILING = Filing(_list_options, _file_rsvp, _list_chosen, _restore)
+FILING = Filing(
+    _list_options, _file_rsvp, _list_chosen, _restore, guest_options=guests.entry_options
+)
 """How staff file a message from the inbox as an RSVP, and undo that."""

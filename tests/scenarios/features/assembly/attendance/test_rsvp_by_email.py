@@ -31,6 +31,7 @@ from tests.support.steps.incoming_email import deliver
 from tests.support.steps.people import as_organiser, list_by_email
 from tests.support.steps.records import wait
 from tests.support.steps.voters import add_voters
+from tests.support.users import ORGANISER
 from tests.support.web_client import WebClient, WebSite
 
 MEMBER, MEMBER_EMAIL = 502, "boris@example.org"
@@ -198,3 +199,41 @@ async def test_a_guests_calendar_reply_is_their_own_answer(
     await deliver(cluster, inbox, reply)
     assert await cluster.rows("SELECT rsvp FROM meeting_guests") == [("not_coming",)]
     assert await list_rsvps(cluster) == []
+
+
+GUEST_EMAIL = "guest@example.org"
+
+
+async def invite_guest(world: EmailWorld) -> EmailMessage:
+    [(title,)] = await world.rows("SELECT title FROM meetings")
+    guest = f"Олег Ким, {GUEST_EMAIL}"
+    await meetings.edit_meeting(world, ru("label-meeting_guests"), guest, title=str(title))
+    await wait(world)
+    return world.mail.emails_to(GUEST_EMAIL)[-1]
+
+
+async def test_a_guests_calendar_reply_is_their_rsvp(cluster: EmailWorld, inbox: ImapInbox) -> None:
+    await invite_guest(cluster)
+    await deliver(cluster, inbox, calendar_reply(cluster, "ACCEPTED", sender=GUEST_EMAIL))
+    assert await cluster.rows("SELECT rsvp FROM meeting_guests") == [("coming",)]
+
+
+@pytest.mark.parametrize("has_answered_since", [False, True])
+async def test_a_guests_reply_is_entered_from_the_inbox_but_never_over_a_later_answer(
+    cluster: EmailWorld, inbox: ImapInbox, *, has_answered_since: bool
+) -> None:
+    invitation = await invite_guest(cluster)
+    reply = make_email("Не смогу", sender=GUEST_EMAIL)
+    reply["In-Reply-To"] = invitation["Message-ID"]
+    await deliver(cluster, inbox, reply)
+    cluster.clock.tick(minutes=1)
+    if has_answered_since:
+        await deliver(cluster, inbox, calendar_reply(cluster, "ACCEPTED", sender=GUEST_EMAIL))
+    await let_staff_hear(cluster)
+
+    label = ru("rsvp-guest-is-not_coming")
+    if has_answered_since:
+        assert label not in cluster.labels(ORGANISER)
+    else:
+        await cluster.presses(ORGANISER, label)
+        assert await cluster.rows("SELECT rsvp FROM meeting_guests") == [("not_coming",)]
