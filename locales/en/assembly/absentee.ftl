@@ -88,6 +88,17 @@ absentee-send-now = Send now
 absentee-is-sent = This vote has already been sent or cancelled. For another question, start a new ballot.
 absentee-not-opened-title = The ballot was not sent: “{ $title }”
 absentee-not-opened = Open it, correct it and send it.
+absentee-withdrawal-title = Question withdrawn from the vote that ends on { $day }
+absentee-question-deleted = One of the questions was in our notice by mistake, and has been deleted. There is no need to vote on it.
+absentee-question-cancelled =
+    The ballot on this question was cancelled: “{ $question }”. Votes cast on it do not count.
+    Reason: { $reason }
+absentee-questions-left = { $count ->
+        [1] This question remains:
+       *[other] These questions remain:
+    }
+absentee-other-votes-stand = If your organisation has voted already, it need not vote again.
+absentee-withdrawal-is-told = Those who got the notice of the vote will be told.
 absentee-cancelled-title = The ballot was cancelled: “{ $title }”
 absentee-was-announced = This absentee vote was announced on { $at }. There is no need to vote any more.
 absentee-votes-stand = If your organisation has voted already, its vote stands.

@@ -1,6 +1,7 @@
 """One ballot, whether it is held in a hall or remotely: its form, its screens and voting.
 
 * `forms` and `record`: preparing, editing, deleting and cancelling it.
+* `withdrawal`: tells the roll that one of several remote questions was deleted or cancelled.
 * `resolutions`: reads the resolution of a choice. `legal_form`: the ready-made ballot.
 * `cards`: its one page, with `voting_page` while it is open and `result_page` once it is counted.
 * `details` and `downloads`: its details page and its file.

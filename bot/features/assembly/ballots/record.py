@@ -8,7 +8,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import (
     show_question,
 )
-from bot.features.assembly.ballots import downloads, forms
+from bot.features.assembly.ballots import downloads, forms, withdrawal
 from bot.features.assembly.ballots.hall import correct_sent_ballot
 from bot.features.assembly.ballots.new_body import add_new_body
 from bot.features.assembly.models import Ballot, Meeting
@@ -69,7 +69,7 @@ def _delete(request: Request, ballot: Ballot) -> None:
     else:
         request.store.ballots.delete(ballot.id)
         request.store.agenda.delete(ballot.agenda_item_id)
-        _update_or_cancel(request, meeting, None)
+        _update_or_cancel(request, meeting, ballot, None)
 
 
 def _cancel(request: Request, ballot: Ballot, reason: str) -> Button | None:
@@ -77,11 +77,11 @@ def _cancel(request: Request, ballot: Ballot, reason: str) -> Button | None:
     meeting = request.store.meetings.get(ballot.meeting_id)
     if not meeting.is_remote:
         return None
-    _update_or_cancel(request, meeting, reason)
+    _update_or_cancel(request, meeting, ballot, reason)
     return corrected_button(ballot)
 
 
-def _update_or_cancel(request: Request, meeting: Meeting, reason: str | None) -> None:
+def _update_or_cancel(request: Request, meeting: Meeting, lost: Ballot, reason: str | None) -> None:
     """Update an absentee vote that has lost a question, or cancel it if none is left.
 
     A vote that has been counted is never cancelled here, so that it keeps its minutes.
@@ -91,6 +91,13 @@ def _update_or_cancel(request: Request, meeting: Meeting, reason: str | None) ->
         editing.cancel_record(request, meeting, reason or str(questions[-1].cancel_reason))
     else:
         _update_absentee_vote(request, meeting)
+        withdrawal.tell(request, meeting, lost, reason)
+
+
+def _describe_loss(context: Context, ballot: Ballot) -> Text | None:
+    if withdrawal.list_told_ids(context, context.store.meetings.get(ballot.meeting_id)):
+        return Text("absentee-withdrawal-is-told")
+    return None
 
 
 def _list_remote_voter_ids(context: Context, ballot: Ballot) -> list[int]:
@@ -121,6 +128,7 @@ BALLOT = RecordType[Ballot](
     ),
     removal=Removal(
         delete=_delete,
+        describe_loss=_describe_loss,
         is_relied_on=ballots.is_relied_on,
         cancel=_cancel,
         cancel_wording="ballot",

@@ -525,7 +525,7 @@ async def test_one_question_is_withdrawn_and_the_last_takes_the_vote_with_it(clu
         await cluster.presses(ORGANISER, ru("ballot-cancel-yes"))
 
     await cancel(vote.ballots[0], "Лишний ноль")
-    assert "1. Голосование по вопросу отменено. Причина: Лишний ноль" in cluster.screen(VERA)
+    assert texts(cluster, VERA, "1. Голосование по вопросу отменено. Причина: Лишний ноль")
     assert "Ответили: 1 из 4" in await open_vote_card(cluster, vote)
 
     await cancel(vote.ballots[1], "Устав не готов")
