@@ -220,6 +220,8 @@ class RenderedScreen:
     email_subject: str = ""
     """The HTML of `Screen.email_subject`."""
     is_email_signed: bool = True
+    is_resent: bool = False
+    """See `Screen.is_resent`."""
     language: str = ""
     """That of a queued message; "" in a direct reply, and if version 1.0 queued it."""
     sender_id: int = 0

@@ -104,6 +104,7 @@ class Renderer:
             actions=for_email.actions,
             email_subject=subject,
             is_email_signed=screen.is_email_signed,
+            is_resent=screen.is_resent,
             language=language.value,
             sender_id=sender_id,
         )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING, Protocol
 
@@ -232,6 +232,22 @@ class JobContext(Context):
     """What the job is about, as given when it was scheduled."""
     due_at: datetime
     """When the job should have run; it may be long before `now`."""
+    author_id: int = 0
+    """The organiser whose message the job sends; see `on_behalf_of`."""
+
+    @property
+    def sender_id(self) -> int:
+        return self.author_id
+
+    def on_behalf_of(self, person_id: int | None) -> JobContext:
+        """Return a context whose emails this person signs, if they are still an organiser.
+
+        That is for what somebody wrote and the job only sends later, unlike a reminder.
+        """
+        for organiser in self.store.organisers.list_all():
+            if organiser.person_id == person_id:
+                return replace(self, author_id=organiser.person_id)
+        return self
 
 
 @dataclass(frozen=True)

@@ -684,6 +684,8 @@ class Screen:
     """Replaces the first heading in an email, or heads the email of a message that has none."""
     is_email_signed: bool = True
     """False if its email must have no signature, because the reader is the secretariat."""
+    is_resent: bool = False
+    """Whether it replaces a message that went out. Its email says so: the old one stays."""
     task_count: int | None = None
     """How many tasks the user has, if the screen lists them: the site's menu takes this count."""
 

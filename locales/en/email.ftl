@@ -90,6 +90,8 @@ email-closed-open = Correct the address
 
 ## Seeing an email before it is sent
 
+email-resent = This is a corrected email. It replaces the one that we sent you earlier.
+
 email-preview-button = Preview the email
 email-preview-title = This is how the email will look
 email-preview-unsent = Nothing has been sent yet. Links do not work in the preview.

@@ -91,6 +91,8 @@ email-closed-open = Исправить адрес
 
 ## Seeing an email before it is sent
 
+email-resent = Это исправленное письмо. Оно заменяет то, которое мы отправили вам раньше.
+
 email-preview-button = Посмотреть письмо
 email-preview-title = Так будет выглядеть письмо
 email-preview-unsent = Пока ничего не отправлено. Ссылки при просмотре не работают.

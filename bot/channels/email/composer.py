@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from html import escape
 
-from bot.channels.email.content import Link
+from bot.channels.email.content import Link, with_heading
 from bot.channels.email.frame import Frame
 from bot.channels.email.links import LinkBuilder
 from bot.channels.email.rendering import OutgoingEmail, render_email
@@ -66,6 +66,8 @@ class EmailComposer:
             rendered = _with_voting_organisations(store, frame, rendered, about, person_id)
         if self.accepts_replies and any(map(_is_answer, rendered.actions)):
             rendered = _with_note(rendered, frame, Text("email-if-links-fail"))
+        if rendered.is_resent:
+            rendered = _with_opening(rendered, frame, Text("email-resent"))
         return render_email(rendered, frame, to_url=links.to_url)
 
     def _build_frame(
@@ -93,6 +95,13 @@ class EmailComposer:
 def _with_note(rendered: RenderedScreen, frame: Frame, text: Text) -> RenderedScreen:
     note = RenderedBlock("text", escape(frame.translate(text), quote=False), is_aside=True)
     return replace(rendered, blocks=(*rendered.blocks, note))
+
+
+def _with_opening(rendered: RenderedScreen, frame: Frame, text: Text) -> RenderedScreen:
+    """Put a paragraph right under the greeting."""
+    opening = RenderedBlock("text", escape(frame.translate(text), quote=False))
+    rendered = with_heading(rendered)
+    return replace(rendered, blocks=(opening, *rendered.blocks))
 
 
 def _is_answer(action: RenderedButton) -> bool:

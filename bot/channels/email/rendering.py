@@ -17,6 +17,7 @@ from bot.channels.email.frame import Frame
 from bot.channels.web.markup import link_urls, name_sections
 from bot.framework.i18n import restore_links
 from bot.framework.rendered import RenderedScreen
+from bot.framework.screen import Text
 from bot.lib.parsing.rich_text import html_to_text_with_urls, sanitise_html, strip_html
 
 MAX_SUBJECT_CHARS = 120
@@ -74,6 +75,8 @@ def render_email(
     content = ContentBuilder(frame.translate, cache(to_url)).build(rendered)
     clean = partial(_clean, frame)
     subject = _subject(rendered, content, clean)
+    if rendered.is_resent:
+        subject = restore_links(frame.translate(Text.of("record-changed", title=subject)))
     html = _load_template().render(
         subject=subject, frame=frame, content=content, link_style=_LINK_STYLE
     )

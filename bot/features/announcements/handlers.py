@@ -217,7 +217,7 @@ def offer_to_write(request: Request, organisation_id: int) -> Screen:
 
 @routes.job(services.SEND_JOB)
 def send_scheduled(job: JobContext) -> None:
-    """Send an announcement whose time has come. Its author gets no copy."""
+    """Send an announcement whose time has come. Its author signs it, and gets no copy."""
     announcement = services.find(job, int(job.key))
     if announcement is None or announcement.is_sent:
         return
@@ -225,6 +225,7 @@ def send_scheduled(job: JobContext) -> None:
     author_ids = []
     if creation and creation.author_id:
         author_ids.append(creation.author_id)
+        job = job.on_behalf_of(creation.author_id)
     announcement = services.save(job, announcement)
     copies.send_notice(job, announcement, except_ids=author_ids)
 

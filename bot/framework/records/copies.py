@@ -413,9 +413,10 @@ def _plan_update(
     can_edit = cache(_can_edit)
 
     @cache
-    def render(identity: int, language: str, sender_id: int) -> str:
+    def render(identity: int, language: str, sender_id: int, *, is_resent: bool) -> str:
+        message = replace(by_identity[identity], is_resent=is_resent)
         rendered = context.app.renderer.render_message(
-            by_identity[identity], Language(language), sender_id=sender_id
+            message, Language(language), sender_id=sender_id
         )
         return rendered.to_json()
 
@@ -423,7 +424,9 @@ def _plan_update(
     for copy in copies:
         body = ""
         if copy.id in screens:
-            body = render(id(screens[copy.id]), copy.language, parse(copy.body).sender_id)
+            old = parse(copy.body)
+            identity = id(screens[copy.id])
+            body = render(identity, copy.language, old.sender_id, is_resent=old.is_resent)
         if body and parse(body) == parse(copy.body):  # an older version's JSON has fewer fields
             continue
         if copy.is_being_sent:
@@ -476,8 +479,12 @@ def _queue_again(
     parse = cache(_parse)
     removed_files = {}
     new_messages = []
+    resent = {}  # copies that shared a screen still do, so that it is rendered once
     for copy in copies:
-        new_screen = screens[copy.id]
+        identity = id(screens[copy.id])
+        if identity not in resent:
+            resent[identity] = replace(screens[copy.id], is_resent=True)
+        new_screen = resent[identity]
         old_files = set(parse(copy.body).files)
         new_files = _list_files(new_screen)
         # A strict subset: a file that was replaced with another needs no warning.

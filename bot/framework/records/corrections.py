@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Change, Record
@@ -46,16 +47,14 @@ def build_correction(
     title = Text.of("record-changed", title=record_type.title(record))
     heading = Heading(title, eyebrow=record_type.label)
     if notice.heading:
-        heading = Heading(
-            title,
-            eyebrow=record_type.label,
-            summary=notice.heading.summary,
-            meta=notice.heading.meta,
-        )
+        heading = replace(heading, summary=notice.heading.summary, meta=notice.heading.meta)
     facts = [block for block in notice.blocks if isinstance(block, Facts | Callout | Options)]
     buttons = [button for button in notice.buttons if button.kind is ButtonKind.PRIMARY]
     buttons.append(Button(Text("record-open"), record_type.show(record.id)))
     message = screen(
         heading, opening, Text.of("lines", lines=tuple(lines)), *facts, buttons=buttons
     )
+    if notice.email_subject:
+        subject = Text.of("record-changed", title=notice.email_subject)
+        message = replace(message, email_subject=subject)
     return record_type.messages.amend_correction(context, record, changes, message)

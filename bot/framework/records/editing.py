@@ -323,7 +323,7 @@ def tell_changes(job: JobContext) -> None:
                 addressee, correction, copies.CHANGED, key, not_before=send_at, about=record
             )
         )
-    job.notify_each(notifications)
+    job.on_behalf_of(changes[-1].author_id).notify_each(notifications)
 
 
 def _list_already_informed(

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import cache
 
@@ -74,6 +74,11 @@ def keep_emailed_titles(context: Context, old: Sequence[Copy], edited: Sequence[
         context.store.copies.save_emailed_title(ids, title)
 
 
+def _titled(heading: Heading, text: Text) -> Screen:
+    """Return a message whose subject is its title alone, which repeats the recalled subject."""
+    return replace(screen(heading, text), email_subject=heading.text)
+
+
 def build_recalls(context: Context, record: Record, copies: Sequence[Copy]) -> dict[int, Screen]:
     """Return the message for the holder of each of these notices, by the copy's id.
 
@@ -100,7 +105,7 @@ def build_recalls(context: Context, record: Record, copies: Sequence[Copy]) -> d
         if sent.title:
             title = Text.of("record-recalled-title", title=Markup(sent.title))
             heading = Heading(title, eyebrow=record_type.label)
-        message = screen(heading, Text.of("record-was-sent", at=sent.at, explanation=explanation))
+        message = _titled(heading, Text.of("record-was-sent", at=sent.at, explanation=explanation))
         if cancellation:
             message = message.append(Text.of("record-reason", reason=cancellation.new_value))
         if is_loaded:
@@ -131,7 +136,7 @@ def build_file_recalls(
         if sent.title:
             title = Text.of("record-file-recalled-title", title=Markup(sent.title))
             heading = Heading(title, eyebrow=kind)
-        warning = screen(heading, Text.of("record-file-recalled", at=sent.at))
+        warning = _titled(heading, Text.of("record-file-recalled", at=sent.at))
         files = context.store.files.list_by_reference(named_files)
         if not files:
             return warning

@@ -257,7 +257,7 @@ def open_on_schedule(job: JobContext) -> None:
         return
     try:
         with job.store.savepoint():
-            copies.send_notice(job, open_vote(job, vote))
+            copies.send_notice(job.on_behalf_of(vote.secretary_id), open_vote(job, vote))
     except Refusal as refusal:
         job.notify_all(
             job.store.organisers.list_all(),
