@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from playwright.async_api import Browser, expect
+from playwright.async_api import Browser, Page, expect
 
 from bot.sandbox.demo.cluster import ORGANISERS
 from tests.support.demo import open_demo
@@ -50,3 +50,16 @@ async def test_cell_is_changed_by_keyboard_and_stays_in_view(
         await fee.get_by_role("button", name=ru("cell-accept", value="")).press("Enter")
         await expect(fee.locator("summary")).to_have_text("50\xa0000")
         await expect(fee).to_be_in_viewport()
+        if has_script:
+            await check_filling_down(page)
+
+
+async def check_filling_down(page: Page) -> None:
+    """Type a column as in a spreadsheet, without waiting for the server."""
+    fees = page.locator("tbody tr > :nth-child(3) summary")
+    await fees.first.press("ArrowDown")
+    await page.keyboard.type("11\n22,5\n33\n")
+    for position, text in enumerate(["11", "22,5", "33"], 1):
+        await expect(fees.nth(position)).to_have_text(text, timeout=20_000)
+    await expect(fees.nth(4)).to_be_focused()
+    await expect(fees.nth(4)).to_be_in_viewport()

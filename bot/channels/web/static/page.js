@@ -9,6 +9,7 @@ const optionButtons = (group) => [...group?.querySelectorAll(".option") ?? []];
 const searchUrl = (form) => Object.assign(new URL(form.action), { search: new URLSearchParams(new FormData(form)) }).href;
 let shownPath = currentPath();
 let navigationCount = 0;
+let typedAhead = null; // the keys pressed while a cell is being saved; null at other times
 
 // The answer is a page, a file, or a page that asks the browser to save a file as well.
 async function fetchPage(url, options) {
@@ -140,13 +141,59 @@ function showRefusal(alertBox) {
   scrollTo(0, 0);
 }
 
+// Return the cell of the same column in the nearest shown row, by "nextElementSibling" or "previousElementSibling".
+function findNeighbour(cell, direction) {
+  let row = cell.closest("tr")?.[direction];
+  while (row?.hidden) row = row[direction];
+  return row?.cells[cell.closest("td, th").cellIndex].querySelector(".editable[id]");
+}
+
+function focusCell(cell) {
+  const target = cell.querySelector("[aria-invalid], :not([open]) > summary");
+  target.focus({ preventScroll: true });
+  target.scrollIntoView({ block: "nearest", inline: "nearest" });
+}
+
+// Note where a cell that is being saved stands. The returned function shows the same place on the new page,
+// and moves on to the cell below, unless the value was refused.
+function rememberPlace(cell) {
+  const cells = [findNeighbour(cell, "nextElementSibling"), cell].filter(Boolean);
+  const topsById = new Map(cells.map((each) => [each.id, each.getBoundingClientRect().top]));
+  const searchText = document.querySelector("[data-has-all-rows] [type=search]")?.value;
+  return () => {
+    const search = document.querySelector("[data-has-all-rows] [type=search]");
+    if (search && searchText) Object.assign(search, { value: searchText }).dispatchEvent(new Event("input", { bubbles: true }));
+    const isRefused = document.querySelector("#status[role=alert]");
+    const target = (isRefused ? [cell] : cells).map(({ id }) => document.getElementById(id)).find(Boolean);
+    if (!target || (isRefused && !target.open)) return focusContent();
+    scrollBy(0, target.getBoundingClientRect().top - topsById.get(target.id));
+    focusCell(target);
+    if (!isRefused && target.id !== cell.id) return target;
+  };
+}
+
+// Type into a cell, in place of its value. A line break saves it, and the rest goes into the cells below.
+function typeInCell(cell, text) {
+  const field = cell.querySelector("[name=typed]");
+  if (!field) return;
+  const [line, ...laterLines] = text.split("\n");
+  cell.open = true;
+  field.focus();
+  if (line) field.value = line;
+  if (!laterLines.length) return;
+  field.form.requestSubmit(field.form.querySelector("button"));
+  typedAhead = laterLines.join("\n");
+}
+
 // After a button in a row, the list stays where it is and the focus returns to that row.
-// So does an option that is still there afterwards, as when marking a ballot, and a cell that was changed.
+// So does an option that is still there afterwards, as when marking a ballot.
 async function navigate(url, options, button) {
   const rowIndex = listRows().indexOf(button?.closest("tr, li"));
   const optionsBefore = optionButtons(button?.closest(".options")), top = button?.getBoundingClientRect().top;
   const segmentIndex = [...button?.closest(".segments")?.children ?? []].indexOf(button);
-  const cellId = button?.closest(".editable[id]")?.id, cellTop = button?.closest(".editable[id]")?.getBoundingClientRect().top;
+  const cell = button?.closest(".editable[id]"), returnToPlace = cell && rememberPlace(cell);
+  let nextCell = null;
+  typedAhead = cell ? "" : null;
   const navigationNumber = ++navigationCount;
   document.body.setAttribute("aria-busy", "true");
   try {
@@ -164,15 +211,12 @@ async function navigate(url, options, button) {
     const staysOnOptions = /\/now\//.test(finalUrl) || (isSameSubject && !document.querySelector("#status"));
     const optionsAfter = optionButtons(staysOnOptions ? document.querySelector(".options") : null);
     const option = optionsAfter.length === optionsBefore.length ? optionsAfter[optionsBefore.indexOf(button)] : null;
-    history[isNewUrl && !(option && /\/now\//.test(shownPath)) ? "pushState" : "replaceState"](null, "", finalUrl + (cellId ? "" : new URL(url).hash));
+    history[isNewUrl && !(option && /\/now\//.test(shownPath)) ? "pushState" : "replaceState"](null, "", finalUrl + (cell ? "" : new URL(url).hash));
     shownPath = currentPath();
     const row = isNewUrl || document.querySelector("#status[role=alert]") ? null : listRows()[rowIndex];
     const segment = row?.querySelector(".segments")?.children[segmentIndex];
-    const cell = cellId && document.getElementById(cellId);
-    if (cell) {
-      cell.querySelector("[aria-invalid], :not([open]) > summary").focus({ preventScroll: true });
-      scrollBy(0, cell.getBoundingClientRect().top - cellTop);
-    } else if (segment) {
+    if (cell && !isNewUrl) nextCell = returnToPlace();
+    else if (segment) {
       segment.focus({ preventScroll: true });
       scrollBy(0, segment.getBoundingClientRect().top - top);
     } else if (row) row.querySelector("button, a")?.focus();
@@ -183,6 +227,10 @@ async function navigate(url, options, button) {
     if (downloadUrl && isNewUrl) location.assign(downloadUrl);
   } catch {
     location.assign(options ? location.href : url);
+  } finally {
+    const text = typedAhead;
+    typedAhead = null;
+    if (nextCell && text) typeInCell(nextCell, text);
   }
 }
 
@@ -259,6 +307,34 @@ document.addEventListener("keydown", ({ key, target }) => {
   if (key === "Escape") target.closest(".menu[open]")?.querySelector("summary").focus();
 });
 
+// As in a spreadsheet, typing on a cell replaces its value, and the arrows move up and down the column.
+document.addEventListener("keydown", (event) => {
+  const { key, target } = event;
+  if (event.ctrlKey || event.metaKey || event.altKey) return;
+  const cell = target.matches(".editable[id]:not([open]) > summary") && target.parentNode;
+  const direction = { ArrowDown: "nextElementSibling", ArrowUp: "previousElementSibling" }[key];
+  if (typedAhead !== null) {
+    if (key === "Backspace") typedAhead = typedAhead.replace(/.$/u, "");
+    else if (key === "ArrowDown" || (key === "Enter" && /.$/.test(typedAhead))) typedAhead += "\n";
+    else if (key.length === 1) typedAhead += key;
+    else return;
+  } else if (cell && direction && findNeighbour(cell, direction)) focusCell(findNeighbour(cell, direction));
+  else if (cell && /^\S$/.test(key)) typeInCell(cell, key);
+  else return;
+  event.preventDefault();
+});
+
+document.addEventListener("pointerdown", () => { typedAhead = null; }); // later keys are not for the cell below
+
+// A pasted column of numbers fills the cells below. A browser would join 100 and 200 into "100 200".
+document.addEventListener("paste", (event) => {
+  const cell = document.activeElement.closest(".numeric > .editable[id]");
+  const text = event.clipboardData.getData("text").replaceAll("\r", "").trimEnd();
+  if (!cell || isBusy() || !text.includes("\n")) return;
+  event.preventDefault();
+  typeInCell(cell, `${text}\n`);
+});
+
 // A menu closes on Escape or a click elsewhere.
 for (const type of ["click", "keydown"]) {
   document.addEventListener(type, ({ key, target }) => {
@@ -280,7 +356,9 @@ setInterval(async () => {
   if (pageText(page) === pageText(document)) return;
   const focusKey = document.activeElement.getAttribute("value") ?? document.activeElement.getAttribute("href") ?? "";
   const wasOpen = [...document.querySelectorAll("details")].map((element) => element.open);
+  const focusedCellId = document.activeElement.closest(".editable[id]")?.id;
   replacePage(page);
+  document.getElementById(focusedCellId)?.querySelector("summary").focus({ preventScroll: true });
   document.querySelectorAll("details").forEach((element, index) => { element.open = wasOpen[index] ?? element.open; });
   if (focusKey) document.querySelector(`[value="${CSS.escape(focusKey)}"], [href="${CSS.escape(focusKey)}"]`)?.focus({ preventScroll: true });
 }, 10000);
