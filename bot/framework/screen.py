@@ -426,7 +426,7 @@ class Row:
     """Actions on the item. A chat and a phone show them only if there is no `link`."""
     lead: Lead = None
     status: Value = None
-    """What follows the title of a list item: a `Status`, a `Choice`, or a word such as a time."""
+    """A `Status`, a `Choice` or a word such as a time: after the title, in a table below it."""
     tone: StatusTone = "neutral"
     """The colour of the item's icon, number or timeline bar."""
     group: Value = None

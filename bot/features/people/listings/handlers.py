@@ -258,7 +258,9 @@ def show_place(request: Request, listing: Listing, place: Place) -> Screen:
 def make_main(request: Request, listing: Listing, place: Place) -> Screen:
     services.change_role(request, listing, ListingRole.MAIN)
     done = Text.of("listing-is-main", name=views.title(listing))
-    return show_place(request, listing, place).prepend(done)
+    if place is Place.TABLE:  # only a receipt, so that the page keeps its filter and order
+        return screen(done)
+    return show_by_id(request, listing.organisation_id).prepend(done)
 
 
 @routes.page(callbacks.ChooseSamePerson, permission=Permission.MANAGE, path="/people/{}/merge")

@@ -247,7 +247,7 @@ def set_status(request: Request, organisation: Organisation, status: Organisatio
     if status is not organisation.status:
         services.set_status(request, organisation, status)
     done = Text.of("status-changed", name=organisation.name, status=str(status))
-    return show_directory(request).prepend(done)
+    return screen(done)  # only a receipt, so that the page keeps its filter and order
 
 
 @routes.button(callbacks.SetClusterRole, refresh=show_directory)
@@ -260,7 +260,7 @@ def set_cluster_role(
     services.update_details(request, organisation, details)
     label = CLUSTER_ROLE_LABELS[cluster_role]
     done = Text.of("directory-role-changed", name=organisation.name, value=label)
-    return show_directory(request).prepend(done)
+    return screen(done)
 
 
 routes.menu_entry(

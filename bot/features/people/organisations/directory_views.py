@@ -123,21 +123,26 @@ def staff_row(organisation: Organisation, people: Sequence[Listing]) -> Row:
 
 def columns_with(own_columns: Sequence[Column]) -> list[Column]:
     """Return the heads for `row_with_cells`."""
-    name, representative, role, status, _joined = STAFF_COLUMNS
-    return [name, representative, *own_columns, role, status]
+    name, representative, _role, status, _joined = STAFF_COLUMNS
+    return [name, representative, *own_columns, replace(status, is_main=False)]
 
 
 def row_with_cells(
     organisation: Organisation, people: Sequence[Listing], cells: Sequence[Value]
 ) -> Row:
-    """Return a row for staff with their own columns. To make room, "Joined" becomes a note."""
-    row = staff_row(organisation, people)
-    representative, role, status, _joined = row.details
-    not_joined = None
+    """Return a row for staff with their own columns, which move the role to below the name."""
+    notes = [views.inn_text(organisation)]
+    if not organisation.votes:  # a chat and a phone have no column for the status
+        notes.append(STATUS_LABELS[organisation.status])
     if organisation.is_participant and not has_anybody_joined(people):
-        not_joined = Text("directory-not-joined-note")
-    title = lines(organisation.name, joined(views.inn_text(organisation), not_joined))
-    return replace(row, title=title, details=[representative, *cells, role, status])
+        notes.append(Text("directory-not-joined-note"))
+    return Row(
+        lines(organisation.name, joined(*notes)),
+        [_main_choice(organisation, people), *cells, _status_choice(organisation)],
+        callbacks.ShowOrganisation(organisation.id),
+        lead=views.avatar(organisation),
+        status=_role_choice(organisation),
+    )
 
 
 def totals_row(organisations: Sequence[Organisation], totals: Sequence[Value]) -> Row | None:
@@ -162,7 +167,8 @@ def _role_choice(organisation: Organisation) -> Choice:
         if role != organisation.details.cluster_role:
             callback = callbacks.SetClusterRole(organisation.id, role)
             options.append(Button(CLUSTER_ROLE_LABELS[role], callback))
-    return Choice(views.role_text(organisation) or Text("directory-no-role"), options)
+    label = views.role_text(organisation) or Text("directory-no-role")
+    return Choice(label, options, anchor=f"role{organisation.id}")
 
 
 def _status_choice(organisation: Organisation) -> Choice:
@@ -172,10 +178,10 @@ def _status_choice(organisation: Organisation) -> Choice:
         if status is not organisation.status:
             callback = callbacks.SetStatus(organisation.id, status)
             options.append(Button(STATUS_LABELS[status], callback))
-    label = STATUS_LABELS[organisation.status]
-    if organisation.votes:
-        return Choice(label, options)
-    return Choice(Status(label), options)
+    label: Value = STATUS_LABELS[organisation.status]
+    if not organisation.votes:
+        label = Status(label)
+    return Choice(label, options, anchor=f"status{organisation.id}")
 
 
 def _main_choice(organisation: Organisation, people: Sequence[Listing]) -> Choice:

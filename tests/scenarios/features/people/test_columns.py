@@ -7,7 +7,13 @@ from decimal import Decimal
 
 import pytest
 
-from bot.features.people.callbacks import MergeOrganisations, Selection, ShowOrganisation
+from bot.features.people.callbacks import (
+    MergeOrganisations,
+    Selection,
+    SetClusterRole,
+    SetStatus,
+    ShowOrganisation,
+)
 from bot.features.people.columns import services
 from bot.features.people.columns.callbacks import (
     ArrangeRegister,
@@ -179,6 +185,11 @@ async def test_page_keeps_its_place_order_and_year_through_a_change(cluster: Wor
     assert await stored(cluster, FEE, IMPLANT) is None
     await page.presses(ru("cell-answer-yes"))
     assert page.url == address
+    for change in (SetClusterRole(LAD, "finance"), SetStatus(LAD, OrganisationStatus.OBSERVES)):
+        data = cluster.app.context.renderer.codec.encode(change)
+        [option] = [form for form in page.forms if form.fields.get("data") == data]
+        await page.submits(option)
+        assert page.url == address
 
 
 async def test_refused_value_stays_in_its_field_with_both_readings(cluster: World) -> None:
