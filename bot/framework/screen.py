@@ -20,7 +20,6 @@ from bot.lib.refusal import Refusal
 
 T = TypeVar("T")
 
-_MAX_NAMED_FACT_BUTTONS = 2
 _MAX_FACT_BUTTONS = 10
 """Two rows of numbers. The buttons of further facts go under "More", with their names."""
 
@@ -384,11 +383,8 @@ class Facts:
     """{locale key of the label: value}, or (label, value) pairs if the labels are data."""
     edit_buttons: Sequence[Button] = ()
     """One for each value, with which a chat changes it. A page uses a `Choice` instead."""
-
-    @property
-    def is_numbered(self) -> bool:
-        """Whether a chat numbers the facts, because their names would not fit in one row."""
-        return len(self.edit_buttons) > _MAX_NAMED_FACT_BUTTONS
+    is_numbered: bool = False
+    """Whether a chat numbers the facts, and labels their buttons with the numbers."""
 
     @property
     def actions(self) -> list[Button]:
@@ -845,7 +841,7 @@ def _keep_buttons(blocks: Sequence[Block], is_kept: Callable[[Button], bool]) ->
             filters = [button for button in kept if button not in block.links]
             yield replace(block, filters=filters, links=links)
         elif isinstance(block, Facts):
-            yield replace(block, edit_buttons=())
+            yield replace(block, edit_buttons=(), is_numbered=False)
         elif isinstance(block, Callout) or (isinstance(block, Options) and kept):
             yield replace(block, buttons=kept)
 

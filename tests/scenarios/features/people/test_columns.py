@@ -133,13 +133,21 @@ async def test_cell_is_changed_in_two_actions_from_the_card_in_the_chat(
     cluster: World, typed: str, value: str | None
 ) -> None:
     await press(cluster, ORGANISER, ShowOrganisation(IMPLANT))
-    assert ru("fact-edit-number", number=FEE) in cluster.labels(ORGANISER)
-    await cluster.presses(ORGANISER, ru("fact-edit-number", number=FEE))
+    assert ru("cell-edit", name="Взнос") in cluster.labels(ORGANISER)
+    await cluster.presses(ORGANISER, ru("cell-edit", name="Взнос"))
     assert ru("column-for-staff") in await cluster.says(ORGANISER, typed)
     assert await stored(cluster, FEE, IMPLANT) == value
 
     await cluster.says(ORGANISER, "777")  # the question is over
     assert await stored(cluster, FEE, IMPLANT) == value
+
+
+async def test_chat_numbers_values_whose_cut_names_would_be_alike(cluster: World) -> None:
+    await add_column(cluster, "Соглашение о ЭДО")
+    assert "5. Соглашение о ЭДО" in await press(cluster, ORGANISER, ShowOrganisation(IMPLANT))
+    await cluster.presses(ORGANISER, ru("fact-edit-number", number=5))
+    await cluster.says(ORGANISER, "7")
+    assert await stored(cluster, 5, IMPLANT) == "7"
 
 
 async def test_chat_offers_the_conversion_and_another_year(cluster: World) -> None:
