@@ -86,7 +86,10 @@ class Total:
     """The sum of a column, with how much of the register it covers."""
 
     amount: Decimal | None
-    """The sum of the numbers, or how many said "yes". None for texts, and if nothing is known."""
+    """The sum of the numbers, or how many said "yes".
+
+    It is None for texts and percentages, and if nothing is known.
+    """
     known_count: int
     """How many organisations have a value."""
 

@@ -235,10 +235,13 @@ def merge_cells(cells: Mapping[CellKey, Cell], duplicate_id: int, survivor_id: i
     return MergedCells(survivor_cells, conflicts)
 
 
-def add_up(values: Iterable[CellValue | None]) -> Total:
-    """Return the exact total of one column's values. Unknown ones are left out, not zeros."""
+def add_up(values: Iterable[CellValue | None], unit: str | None = None) -> Total:
+    """Return the exact total of one column's values. Unknown ones are left out, not zeros.
+
+    Percentages are only counted, like texts: each is a share of another whole.
+    """
     known = [value for value in values if value is not None]
-    if not known or isinstance(known[0], str):
+    if not known or isinstance(known[0], str) or quantities.is_same_unit(unit, "%"):
         return Total(None, len(known))
     with localcontext(prec=_SUM_PRECISION_DIGITS):
         amount = sum(map(Decimal, known), Decimal(0))
@@ -276,7 +279,7 @@ def printable_total(column: RegisterColumn, cells: Sequence[Cell]) -> Total | No
     values = named
     if len(unnamed) >= MIN_VALUES_IN_PRINTED_TOTAL:
         values = named + unnamed
-    total = add_up(values)
+    total = add_up(values, column.unit)
     if total.amount is None or total.known_count < MIN_VALUES_IN_PRINTED_TOTAL:
         return None
     return total

@@ -88,11 +88,12 @@ def sort(
 
 
 def add_up(participants: Sequence[Organisation], shown: ColumnValues) -> Total:
-    return rules.add_up(shown.values.get(participant.id) for participant in participants)
+    values = [shown.values.get(participant.id) for participant in participants]
+    return rules.add_up(values, shown.column.unit)
 
 
 def total_figure(participants: Sequence[Organisation], shown: ColumnValues) -> Figure | None:
-    """Return a column's sum, or how many said "yes"; None for texts, and if nothing is known."""
+    """Return a column's sum, or how many said "yes"; None if it has no such total."""
     total = add_up(participants, shown)
     if total.amount is None:
         return None

@@ -181,6 +181,15 @@ async def test_register_sorts_filters_and_adds_up_without_unknown_or_former(clus
     assert f" 0 {ru('column-covers', known=1, count=1)} — " in totals_of(page)
 
 
+async def test_percentages_are_counted_but_not_added_up(cluster: World) -> None:
+    await add_column(cluster, "Доля экспорта", unit="%")
+    for organisation_id in (IMPLANT, LAD):
+        await press(cluster, ORGANISER, EditCell(5, organisation_id, 0, Origin.COLUMN, value="60"))
+    shown = await press(cluster, ORGANISER, ShowColumn(5))
+    assert ru("column-total-texts", known=2, count=3) in shown
+    assert "120" not in totals_of(await open_page(cluster))
+
+
 async def test_page_keeps_its_place_order_and_year_through_a_change(cluster: World) -> None:
     page = await open_page(cluster)
     await page.presses(ru("column-order-largest"), ru("column-year", year="2025"))
