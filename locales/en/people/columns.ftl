@@ -123,7 +123,7 @@ value-history = Value history
 value-history-years = By year
 value-history-changes = Changes
 cell-in-year = { $year } — { $value }
-cell-of-duplicate = from a merged record: { $name }
+cell-of-duplicate = in the record that was merged away: { $name }
 cell-of-deleted-organisation = A deleted organisation
 column-merge-conflicts = The two differ in your columns. The values that are dropped stay in the value history.
     { $lines }

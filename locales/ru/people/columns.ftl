@@ -124,7 +124,7 @@ value-history = История значений
 value-history-years = По годам
 value-history-changes = Изменения
 cell-in-year = { $year } — { $value }
-cell-of-duplicate = из объединённой записи: { $name }
+cell-of-duplicate = в записи, которая исчезла при объединении: { $name }
 cell-of-deleted-organisation = Удалённая организация
 column-merge-conflicts = В ваших столбцах значения расходятся. Отброшенные сохранятся в истории значений.
     { $lines }
