@@ -242,6 +242,11 @@ import-column-for-year = For { $year }
 import-readings = Which number is this?
 import-reading-row = “{ $cell }” in the column “{ $title }”
 import-reading-unanswered = It can be read in two ways. Your answer serves for all such numbers in the column; without one they are left out.
+import-reading-other-unit = Its unit is not that of the column. If the number on the button is right, press it, and all such numbers are read in that way. Without an answer they are left out.
+import-values-kept = { $count ->
+        [one] { $count } value stays in the register, although its cell in the list is empty.
+       *[other] { $count } values stay in the register, although their cells in the list are empty.
+    } You can clear a value in the register itself.
 import-reading-answered = Taken as { $number }. The other such numbers in the column are read in the same way.
 import-note-value = “{ $cell }” in the column “{ $title }” { $outcome }: { $problem ->
         [ambiguous] this number can be read in two ways

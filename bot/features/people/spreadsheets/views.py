@@ -256,6 +256,8 @@ def _list_warnings(plan: Plan) -> list[Text]:
     warnings += [note_text(0, note) for note in plan.left_out[:_MAX_LISTED]]
     if plan.columns.unanswered:
         warnings.append(Text.of("import-column-questions", count=len(plan.columns.unanswered)))
+    if plan.columns.kept_count:
+        warnings.append(Text.of("import-values-kept", count=plan.columns.kept_count))
     if plan.sameness_questions:
         warnings.append(Text.of("import-likely-count", count=len(plan.sameness_questions)))
     if doubtful_count := sum(not row.is_participant for row in plan.doubtful_rows):

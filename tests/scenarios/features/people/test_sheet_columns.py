@@ -164,6 +164,18 @@ async def test_one_answer_reads_all_ambiguous_numbers_of_a_column(cluster: World
     assert await list_values(cluster) == ["1250", "12500", "7.5"]
 
 
+async def test_cells_in_another_unit_are_converted_once_staff_agree(cluster: World) -> None:
+    await paste_list(cluster, "Название;Долг, руб.\nЛад;50 тыс\nЛуч;7,5 тыс.\nОбь;2 млн")
+    await cluster.presses(ORGANISER, "50\xa0000 руб.", ru("import-confirm"))
+    assert await list_values(cluster) == ["50000", "7500"]
+
+
+async def test_preview_says_that_an_empty_cell_clears_nothing(cluster: World) -> None:
+    await import_list(cluster, FIRST_LIST)
+    preview = await paste_list(cluster, f"Название;{REVENUE}\nЛад;10\nЛуч;")
+    assert ru("import-values-kept", count=1) in preview
+
+
 @pytest.mark.parametrize("rows", ["Лад;1,250", "Лад;12 тыс.", "Лад;много", "Лад;7\nЛад;8"])
 async def test_an_unread_cell_is_a_task_until_it_is_filled(cluster: World, rows: str) -> None:
     await import_list(cluster, FIRST_LIST)

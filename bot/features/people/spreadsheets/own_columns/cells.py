@@ -51,7 +51,8 @@ class UnreadableCellError(Exception):
 
     Attributes:
         problem: Why, as the message `import-note-value` names it.
-        readings: The two numbers that it may mean, if that is the only problem.
+        readings: What staff can take it for: either of two numbers if it is ambiguous, or one
+            that is converted into the column's unit.
         spelling: What such cells have in common, so that one answer serves for all of them.
     """
 
@@ -169,6 +170,10 @@ def _read_text(text: str, column: RegisterColumn) -> CellValue | None:
         return rules.parse_value(text, column)
     except Refusal as refusal:
         problem = _PROBLEM_BY_REFUSAL.get(refusal.key, "number")
+        converted = refusal.suggestion
+    if converted and column.kind is ColumnKind.NUMBER:
+        unit_words = re.sub(r"[-−–\d .,'’]", "", fold_case(text))
+        raise UnreadableCellError(problem, [_read_converted(converted)], spelling=unit_words)
     digits = _TWO_READINGS.search(text)
     if problem != "ambiguous" or digits is None:
         raise UnreadableCellError(problem)
@@ -185,7 +190,11 @@ def _read_text(text: str, column: RegisterColumn) -> CellValue | None:
 
 def convert(number: Decimal, factor: Decimal) -> Decimal:
     """Multiply a number; raise UnreadableCellError if a column cannot hold the result."""
+    return _read_converted(quantities.to_typed(number * factor, "."))
+
+
+def _read_converted(text: str) -> Decimal:
     try:
-        return quantities.parse_quantity(quantities.to_typed(number * factor, "."), None)
+        return quantities.parse_quantity(text, None)
     except Refusal:
         raise UnreadableCellError("digits") from None

@@ -25,6 +25,9 @@ class Answer(IntEnum):
     SECOND_READING = 6
 
 
+READING_ANSWERS = (Answer.FIRST_READING, Answer.SECOND_READING)
+
+
 class Fit(Enum):
     """How a heading fits the columns that the register has."""
 
@@ -74,15 +77,18 @@ class Offer:
 
 @dataclass(frozen=True)
 class ReadingQuestion:
-    """How to read the numbers of a column that are written like "1,250", given by the first."""
+    """How to read the numbers of a column that are written alike, as "1,250" or "50 k"."""
 
     digest: int
     title: str
     """The heading of the column."""
     cell: str
+    """The first such cell."""
     readings: Sequence[Decimal]
-    """The two numbers that the cell may mean."""
+    """The two numbers that the cell may mean, or the one that it is in the column's unit."""
     answer: int | None
+    unit: str | None
+    """That of the readings."""
 
 
 @dataclass(frozen=True)
@@ -110,6 +116,8 @@ class ColumnsPlan:
     questions: Sequence[ReadingQuestion] = ()
     changes: Sequence[ValueChange] = ()
     unread: Sequence[UnreadValue] = ()
+    kept_count: int = 0
+    """How many stored values stay although the sheet's cells for them are empty."""
 
     @property
     def new_columns(self) -> list[RegisterColumn]:

@@ -14,6 +14,7 @@ from bot.features.people.spreadsheets.models import Note, NoteKind, OtherCell
 from bot.features.people.spreadsheets.own_columns import cells
 from bot.features.people.spreadsheets.own_columns.cells import UnreadableCellError
 from bot.features.people.spreadsheets.own_columns.models import (
+    READING_ANSWERS,
     Answer,
     ColumnsPlan,
     Offer,
@@ -24,8 +25,6 @@ from bot.features.people.spreadsheets.own_columns.models import (
 )
 from bot.features.people.spreadsheets.rules import OrganisationPlan, to_digest
 from bot.lib.parsing.quantities import find_conversion_factor
-
-_POSITION_OF_READING: dict[int | None, int] = {Answer.FIRST_READING: 0, Answer.SECOND_READING: 1}
 
 
 @dataclass(frozen=True)
@@ -67,19 +66,25 @@ def plan_values(
             namesake_ids = unlisted_ids_by_name[plan.organisation.name]
         for key, found in _collect_cells(plan, offers).items():
             planner.add(key, found, namesake_ids)
-    return ColumnsPlan(offers, list(planner.questions.values()), planner.changes, planner.unread)
+    questions = list(planner.questions.values())
+    return ColumnsPlan(offers, questions, planner.changes, planner.unread, planner.kept_count)
 
 
 def _collect_cells(plan: OrganisationPlan, offers: Sequence[Offer]) -> dict[CellKey, list[_Found]]:
-    """Return an organisation's cells by their place in the register. It may have several rows."""
-    found = defaultdict(list)
+    """Return an organisation's cells by their place in the register.
+
+    It may have several rows. A place whose cells are all blank has an empty list.
+    """
+    found: dict[CellKey, list[_Found]] = {}
     for entry in plan.rows:
         by_number = {cell.column: cell for cell in entry.other_cells}
         for offer in offers:
             for source in offer.sources:
-                if offer.column and source.number in by_number:
-                    key = CellKey(offer.column.id, plan.organisation.id, source.year)
-                    cell = by_number[source.number]
+                if offer.column is None:
+                    continue
+                key = CellKey(offer.column.id, plan.organisation.id, source.year)
+                found.setdefault(key, [])
+                if cell := by_number.get(source.number):
                     found[key].append(_Found(entry.row, cell, source, offer, offer.column))
     return found
 
@@ -89,6 +94,7 @@ class _Planner:
         self.changes: list[ValueChange] = []
         self.unread: list[UnreadValue] = []
         self.questions: dict[int, ReadingQuestion] = {}
+        self.kept_count = 0
         self._values = {key: cell.value for key, cell in stored.items()}
         self._answers = answers
 
@@ -114,6 +120,8 @@ class _Planner:
             if value is not None and value not in others:
                 read.setdefault(value, each)
 
+        if old is not None and not (read or unread_texts or namesake_ids):
+            self.kept_count += 1
         if len(read) > 1:
             differing = list(read.values())
             texts = "; ".join(each.cell.text for each in differing)
@@ -135,23 +143,24 @@ class _Planner:
         try:
             value = cells.read_cell(found.cell, column)
         except UnreadableCellError as error:
-            value = self._ask(found, error)
+            value = self._ask(found, error, column.unit)
         if factor and isinstance(value, Decimal):
             return cells.convert(value, factor)
         return value
 
-    def _ask(self, found: _Found, error: UnreadableCellError) -> Decimal:
-        """Add the question about an ambiguous number, and return the reading that staff chose."""
+    def _ask(self, found: _Found, error: UnreadableCellError, unit: str | None) -> Decimal:
+        """Add the question about a doubtful number, and return the reading that staff chose."""
         if not error.readings:
             raise error
         digest = to_digest(f"{found.source.number} {found.source.title} {error.spelling}")
         answer = self._answers.get(str(digest))
         title = found.source.title
-        question = ReadingQuestion(digest, title, found.cell.text, error.readings, answer)
+        question = ReadingQuestion(digest, title, found.cell.text, error.readings, answer, unit)
         self.questions.setdefault(digest, question)
-        if answer not in _POSITION_OF_READING:
-            raise error
-        return error.readings[_POSITION_OF_READING[answer]]
+        for option, reading in zip(READING_ANSWERS, error.readings, strict=False):
+            if option == answer:
+                return reading
+        raise error
 
     def _leave_out(self, key: CellKey, found: _Found, text: str, problem: str) -> None:
         unit = found.column.unit

@@ -11,6 +11,7 @@ from bot.features.people.columns.labels import column_label, value_text
 from bot.features.people.columns.models import NO_YEAR, ColumnKind, RegisterColumn
 from bot.features.people.spreadsheets.cells import excerpt
 from bot.features.people.spreadsheets.own_columns.models import (
+    READING_ANSWERS,
     Answer,
     ColumnsPlan,
     Fit,
@@ -95,16 +96,23 @@ def list_tables(import_id: int, plan: ColumnsPlan, names: Mapping[int, str]) -> 
 
 
 def _reading_row(import_id: int, question: ReadingQuestion) -> Row:
-    state = Text("import-reading-unanswered")
+    labels: dict[int, Text] = {}
+    if len(question.readings) == 1:
+        state = Text("import-reading-other-unit")
+        labels[Answer.FIRST_READING] = value_text(question.readings[0], question.unit)
+    else:
+        state = Text("import-reading-unanswered")
+        for option, number in zip(READING_ANSWERS, question.readings, strict=True):
+            labels[option] = _reading_label(number)
+    if question.answer in labels:
+        state = Text.of("import-reading-answered", number=labels.pop(question.answer))
+    if not labels:  # the only reading has been accepted, and that can be taken back
+        labels[Answer.LEAVE_OUT] = _ANSWER_LABELS[Answer.LEAVE_OUT]
+
     buttons = []
-    answers = (Answer.FIRST_READING, Answer.SECOND_READING)
-    for answer, number in zip(answers, question.readings, strict=True):
-        label = _reading_label(number)
-        if answer == question.answer:
-            state = Text.of("import-reading-answered", number=label)
-        else:
-            callback = callbacks.AnswerAboutColumn(import_id, question.digest, int(answer))
-            buttons.append(Button(label, callback))
+    for answer, label in labels.items():
+        callback = callbacks.AnswerAboutColumn(import_id, question.digest, int(answer))
+        buttons.append(Button(label, callback))
     title = Text.of("import-reading-row", title=question.title, cell=question.cell)
     return Row(title, [state], buttons=buttons)
 
