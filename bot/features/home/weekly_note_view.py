@@ -165,7 +165,7 @@ def _kind_of_task(task: Task) -> Hashable:
 
 def _kind_of_event(event: Event) -> Hashable:
     _day, row = event
-    return type(row.link)
+    return type(row.link).__name__
 
 
 def _list_task_rows(request: Request, tasks: Sequence[Task], length: int) -> list[Row]:

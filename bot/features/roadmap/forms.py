@@ -110,8 +110,9 @@ def _any_date_question(key: str) -> Question:
 
 
 def _look_up_meeting_days(context: Context) -> Answers:
-    days = past_events.list_general_meeting_days(context)[:MAX_SUGGESTED_DAYS]
-    return {_MEETING_DAYS: " ".join(day.isoformat() for day in days)}
+    meetings = past_events.list_general_meetings(context)
+    days = {past_events.meeting_day(context, meeting).isoformat() for meeting in meetings}
+    return {_MEETING_DAYS: " ".join(sorted(days)[:MAX_SUGGESTED_DAYS])}
 
 
 def _suggest_meeting_days(answers: Answers) -> Suggestions:

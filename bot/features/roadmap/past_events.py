@@ -32,13 +32,14 @@ def is_general_meeting(context: Context, meeting: Meeting) -> bool:
     return context.store.bodies.get(meeting.body_id).is_assembly
 
 
-def list_general_meeting_days(context: Context) -> list[date]:
-    """Return the days of the general meetings, held or called, earliest first."""
-    days = set()
+def list_general_meetings(context: Context) -> list[Meeting]:
+    """Return the general meetings, held or called, that are not cancelled."""
+    assembly_ids = {body.id for body in context.store.bodies.list_all() if body.is_assembly}
+    meetings = []
     for meeting in context.store.meetings.list_all(is_remote=False):
-        if is_general_meeting(context, meeting):
-            days.add(meeting_day(context, meeting))
-    return sorted(days)
+        if meeting.body_id in assembly_ids and not meeting.cancel_reason:
+            meetings.append(meeting)
+    return meetings
 
 
 def find_general_meeting(context: Context, day: date) -> Meeting | None:
@@ -47,10 +48,10 @@ def find_general_meeting(context: Context, day: date) -> Meeting | None:
     def distance(meeting: Meeting) -> timedelta:
         return abs(meeting_day(context, meeting) - day)
 
-    for meeting in sorted(context.store.meetings.list_all(is_remote=False), key=distance):
-        if distance(meeting) <= MAX_ASSEMBLY_SHIFT and is_general_meeting(context, meeting):
-            return meeting
-    return None
+    nearest = min(list_general_meetings(context), key=distance, default=None)
+    if nearest is None or distance(nearest) > MAX_ASSEMBLY_SHIFT:
+        return None
+    return nearest
 
 
 def count_attendance(context: Context, day: date) -> int:

@@ -19,6 +19,5 @@ note-more-events = And { $count } more
 note-answers = Answers so far
 note-count = { $number } { $unit }
 note-until = Due by { $day }
-note-more-counts = There are more requests
 note-subject = The week in the cluster: { $summary }
 note-why = This note comes weekly while something waits.

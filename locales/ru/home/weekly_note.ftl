@@ -29,6 +29,5 @@ note-more-events = И ещё { $count ->
 note-answers = Как идут ответы
 note-count = { $number } { $unit }
 note-until = До { $day }
-note-more-counts = Есть и другие запросы
 note-subject = Неделя в кластере: { $summary }
 note-why = Сводка приходит раз в неделю, пока есть дела.
