@@ -47,6 +47,7 @@ from bot.framework.screen import (
 )
 from bot.lib.chart import Chart
 from bot.lib.initials import organisation_initials, person_initials
+from bot.lib.vocabulary.dates import TABLE_DATE_PATTERNS
 
 _AVATAR_HUES = 4
 _SHORT_MONTH_CHARS = 3
@@ -91,7 +92,7 @@ class BlockRenderer:
                 continue
             row = self._cells(fact.text)
             if fact.label:
-                row = self._cells(fact.text, fact.label)
+                row = self._cells(fact.text, fact.label, fact.note)
             meta.append(replace(row, lead=self._lead(fact.icon)))
         return RenderedBlock(
             "heading",
@@ -206,7 +207,13 @@ class BlockRenderer:
             group=self.html(row.group),
             span=tuple(day.isoformat() for day in row.span or ()),
             chat_link=self._link(row.chat_link),
+            email_label=self._email_label(row),
         )
+
+    def _email_label(self, row: Row) -> str:
+        if self.translator.has_full_dates and isinstance(row.lead, date):
+            return format_date(row.lead, TABLE_DATE_PATTERNS[self.language], self.language)
+        return self.html(row.email_label)
 
     def _cells(self, *values: Value) -> RenderedRow:
         cells = tuple(map(self.html, values))

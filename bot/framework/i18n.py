@@ -21,6 +21,7 @@ from bot.framework.screen import (
     Capitalised,
     Choice,
     Deadline,
+    Hours,
     Linkified,
     Markup,
     ShortDate,
@@ -91,12 +92,12 @@ class Translator:
             language: _load_bundle(locales_dir or _default_locales_dir(), language)
             for language in Language
         }
-        self._has_full_dates = False
+        self.has_full_dates = False
 
     def with_full_dates(self) -> Translator:
         """Return a translator that writes every day with its year, and a time with its zone."""
         translator = copy.copy(self)
-        translator._has_full_dates = True  # noqa: SLF001 - of the same class
+        translator.has_full_dates = True
         return translator
 
     @property
@@ -188,9 +189,9 @@ class Translator:
                 return ""
             case Choice():
                 return self._format_value(value.text, language)
-            case ShortDate(pattern="d MMMM" | "d MMMM y") if self._has_full_dates:
+            case ShortDate(pattern="d MMMM" | "d MMMM y") if self.has_full_dates:
                 return format_long_date(value.day, language)
-            case ShortTime() if self._has_full_dates:
+            case ShortTime() if self.has_full_dates:
                 return self.format_datetime(value.at, language)
             case ShortDate():
                 return escape_user_text(format_date(value.day, value.pattern, language))
@@ -199,11 +200,17 @@ class Translator:
             case Deadline(time):
                 instant = time.at if isinstance(time, ShortTime) else time
                 text = self._format_value(value.words or time, language)
-                if value.words and self._has_full_dates:
+                if value.words and self.has_full_dates:
                     text = f"{text} ({self._zone_label(instant.astimezone(self._zone), language)})"
                 return f'<tg-time unix="{int(instant.timestamp())}">{text}</tg-time>'
             case tuple():
                 return "\n".join(self._format(line, language) for line in value)
+            case Hours():
+                hours = self.format_time_range(value.starts_at, value.ends_at, language)
+                return f"{self._format_day(value.starts_at, language)}, {hours}"
+            case datetime() if self.has_full_dates:  # a weekday would break an email's sentence
+                day = format_long_date(value.astimezone(self._zone).date(), language)
+                return f"{day}, {self.format_time_range(value, None, language)}"
             case datetime():
                 return self.format_datetime(value, language)
             case date():
@@ -220,14 +227,16 @@ class Translator:
 
     def format_datetime(self, instant: datetime, language: Language) -> str:
         """Return «5 июля 2016 г., вторник, 10:00 (НСК)» or "Tuesday 5 July 2016, 10:00 (UTC+6)"."""
+        time = self.format_time_range(instant, None, language)
+        return f"{self._format_day(instant, language)}, {time}"
+
+    def _format_day(self, instant: datetime, language: Language) -> str:
         local = instant.astimezone(self._zone)
         weekday = format_date(local, "EEEE", locale=language)
         day = format_long_date(local.date(), language)
         if language is Language.RU:
-            day = f"{day}, {weekday}"
-        else:
-            day = f"{weekday} {day}"
-        return f"{day}, {local:%H:%M} ({self._zone_label(local, language)})"
+            return f"{day}, {weekday}"
+        return f"{weekday} {day}"
 
     def format_time_range(
         self, starts_at: datetime, ends_at: datetime | None, language: Language

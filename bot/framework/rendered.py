@@ -111,7 +111,7 @@ class RenderedFigure(NamedTuple):
 @dataclass(frozen=True)
 class RenderedRow:
     cells: tuple[str, ...]
-    """HTML: the title and its details, a fact's label and value, or a `Meta`'s text and label."""
+    """HTML: the title and its details, a fact's label and value, or the texts of a `Meta`."""
     number: int = 0
     """The position in the whole table, counted from 1."""
     link: str = ""
@@ -130,6 +130,8 @@ class RenderedRow:
     """The first and the last day in ISO format, or none."""
     chat_link: str = ""
     """Encoded callback data, or ""."""
+    email_label: str = ""
+    """The HTML of `Row.email_label`, or the complete date that leads a row of an email."""
 
 
 BlockKind = Literal[

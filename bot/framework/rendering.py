@@ -23,7 +23,10 @@ from bot.framework.screen import (
     Block,
     Button,
     ButtonKind,
+    Capitalised,
     Look,
+    Meta,
+    Options,
     Row,
     Screen,
     Table,
@@ -94,7 +97,7 @@ class Renderer:
         for_chat = self.render(screen, language, is_available=is_available)
         parts = BlockRenderer(self.translator.with_full_dates(), self.codec, language, is_available)
         rendering = _Rendering(parts, self.page_url, FIRST_PAGE)
-        for_email = rendering.render_blocks(_with_email_heading(screen))
+        for_email = rendering.render_blocks(_as_email(screen))
         subject = ""
         if screen.email_subject:
             subject = self.translator.to_html(screen.email_subject, language)
@@ -110,14 +113,28 @@ class Renderer:
         )
 
 
-def _with_email_heading(screen: Screen) -> Screen:
-    if screen.email_heading is None:
+def _as_email(screen: Screen) -> Screen:
+    """Return the screen with the heading and the blocks of its email."""
+    heading = screen.email_heading or screen.heading
+    if heading is None:
         return screen
+    heading = replace(heading, meta=[_under_label(fact) for fact in heading.meta])
+    if screen.email_body is not None:
+        options = [block for block in screen.blocks if isinstance(block, Options)]
+        body = [block for block in screen.email_body if not isinstance(block, Options)]
+        return replace(screen, blocks=(heading, *body, *options))
     if screen.heading is None:
-        return screen.prepend(screen.email_heading)
+        return screen.prepend(heading)
     blocks = list(screen.blocks)
-    blocks[blocks.index(screen.heading)] = screen.email_heading
+    blocks[blocks.index(screen.heading)] = heading
     return replace(screen, blocks=tuple(blocks))
+
+
+def _under_label(fact: Meta) -> Meta:
+    """Take the capital from a fact that goes on from its label, as in "Deadline: until Friday"."""
+    if fact.label and isinstance(fact.text, Capitalised):
+        return replace(fact, text=fact.text.text)
+    return fact
 
 
 @dataclass(frozen=True)

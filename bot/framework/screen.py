@@ -81,6 +81,14 @@ class Deadline:
 
 
 @dataclass(frozen=True)
+class Hours:
+    """A part of one day, written in full: "Tuesday 5 July 2016, 10:00–11:30 (UTC+6)"."""
+
+    starts_at: datetime
+    ends_at: datetime
+
+
+@dataclass(frozen=True)
 class ShortDate:
     """A date with an abbreviated month, such as «4 дек.» or "4 Dec", for charts."""
 
@@ -144,6 +152,7 @@ Value = (
     | Markup
     | ShortTime
     | Deadline
+    | Hours
     | ShortDate
     | Capitalised
     | Status
@@ -275,6 +284,8 @@ class Meta:
     """None leaves the fact out."""
     label: Value = None
     """What an email, which has no icons, writes above it, such as "When"."""
+    note: Value = None
+    """What an email adds below it in small type. It needs a `label`."""
 
 
 @dataclass(frozen=True)
@@ -431,6 +442,8 @@ class Row:
     """The first and the last day of its bar on a timeline."""
     chat_link: Callback | None = None
     """Replaces `link` in a chat, where it does what a `Choice` of the row does on a page."""
+    email_label: Value = None
+    """A short count for the left column of an email's list, where a date or number would be."""
 
 
 SortOrder = Literal["", "ascending", "descending"]
@@ -678,6 +691,8 @@ class Screen:
     """The subject of its email, if the eyebrow and the title do not make a good one."""
     email_heading: Heading | None = None
     """Replaces the first heading in an email, or heads the email of a message that has none."""
+    email_body: tuple[Block, ...] | None = None
+    """Replaces all the other blocks in an email, except `Options`. It needs `email_heading`."""
     is_email_signed: bool = True
     """False if its email must have no signature, because the reader is the secretariat."""
     is_resent: bool = False
@@ -686,10 +701,18 @@ class Screen:
     """How many tasks the user has, if the screen lists them: the site's menu takes this count."""
 
     def prepend(self, *blocks: Block) -> Screen:
-        return replace(self, blocks=(*blocks, *self.blocks))
+        """Return a copy with these blocks first. A reworded email gets them too."""
+        extended = replace(self, blocks=(*blocks, *self.blocks))
+        if self.email_body is None:
+            return extended
+        return replace(extended, email_body=(*blocks, *self.email_body))
 
     def append(self, *blocks: Block) -> Screen:
-        return replace(self, blocks=(*self.blocks, *blocks))
+        """Return a copy with these blocks last. A reworded email gets them too."""
+        extended = replace(self, blocks=(*self.blocks, *blocks))
+        if self.email_body is None:
+            return extended
+        return replace(extended, email_body=(*self.email_body, *blocks))
 
     def amend_heading(self, **changes: Any) -> Screen:  # noqa: ANN401 - fields of `Heading`
         """Return a copy in which these fields of the first heading are replaced."""
@@ -711,9 +734,28 @@ class Screen:
                 blocks.append(block)
         return replace(self, blocks=tuple(blocks))
 
-    def titled_for_email(self, title: Value) -> Screen:
+    def titled_for_email(self, title: Value, *, kind: Value = None) -> Screen:
         """Return a copy with a title that only its email has. A chat's short message needs none."""
-        return replace(self, email_heading=Heading(title))
+        return replace(self, email_heading=Heading(title, eyebrow=kind))
+
+    def introduced_for_email(self, opening: Text | None = None, *, kind: Value = None) -> Screen:
+        """Return a copy whose email keeps the title, but has a first sentence or a kind of its own.
+
+        Such a kind stays out of the subject.
+        """
+        heading = self.heading or Heading(None)
+        heading = replace(heading, summary=lines(opening, heading.summary))
+        if kind is None:
+            return replace(self, email_heading=heading)
+        heading = replace(heading, eyebrow=kind)
+        return replace(self, email_heading=heading, email_subject=heading.text)
+
+    def reworded_for_email(
+        self, heading: Heading, *body: Block | None, subject: Value = None
+    ) -> Screen:
+        """Return a copy whose email has other blocks. The options and buttons stay."""
+        blocks = tuple(block for block in body if block)
+        return replace(self, email_heading=heading, email_body=blocks, email_subject=subject)
 
     def prepend_buttons(self, *buttons: Button) -> Screen:
         return replace(self, buttons=(*buttons, *self.buttons))

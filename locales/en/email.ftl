@@ -12,13 +12,72 @@ email-files-refused = Files over the limit or with suspicious contents: { $names
 
 ## The layout
 
-email-kind-notice = Notice
+# $type is the type of record that the email is about. An eyebrow takes precedence.
+email-kind = { $type ->
+        [absentee_vote] Absentee vote
+        [action_item] Road map
+        [application] Joining the cluster
+        [ballot] Ballot
+        [body] Bodies of the cluster
+        [document] Documents
+        [document_version] Documents
+        [group_chat] Telegram group
+        [import] Register of participants
+        [inbox_answer] Correspondence
+        [inbox_item] Correspondence
+        [link] Link between participants
+        [listing] Register of participants
+        [meeting] Meeting
+        [minutes] Minutes
+        [organisation] Register of participants
+        [person] Register of participants
+        [poll] Poll
+        [project] Joint project
+        [review] Review of a document
+       *[other] Service message
+    }
 email-kind-invitation = Invitation
 email-kind-reminder = Reminder
+email-kind-dissent = Dissent
+email-kind-draft = New draft
+email-kind-entry-undone = Entered answer withdrawn
+email-kind-response-entered = Your answer was entered
+email-kind-staff = Organisers of the cluster
+email-kind-vote-counted = Vote counted
+email-kind-vote-entered = Your vote was entered
+email-kind-vote-replaced = Your vote was replaced
+email-kind-vote-taken-back = Entered vote withdrawn
 email-deadline = Deadline
 email-on-behalf-of = On behalf of
 email-when = When
 email-where = Where
+email-about = About
+email-answer-by = You can answer
+email-application-sent = Sent
+email-application-trade = What it does
+email-customer = Customer
+email-drafter = Drafter
+email-organisation = Organisation
+email-procedure = Procedure
+email-reason = Reason
+email-signer = Signed by
+email-supplier = Supplier
+email-vote = Vote
+email-vote-code = Code of the vote
+email-was-announced = Announced on
+email-was-planned = It was planned for
+email-you-wrote = You wrote
+email-answer-can-change = You can change the answer until the poll closes
+email-one-vote = Each organisation has one vote
+email-vote-can-change = You can change the vote until voting closes
+email-vote-is-final = A secret vote cannot be changed
+email-until-inclusive = until the end of { $day }
+email-count = { $done } of { $total }
+email-agenda = Agenda
+email-agenda-speaker = Speaker: { $name }
+email-agenda-minutes = { $count } min
+email-agenda-late = added after the notice
+email-questions = Questions
 email-greeting = Hello,
 # Only Russian emails greet by name.
 email-greeting-named = { $gender ->
@@ -30,6 +89,28 @@ email-options = Options
 email-vote-button = { $type ->
         [poll] Answer
        *[other] Vote
+    }
+email-open = { $type ->
+        [absentee_vote] Open the vote
+        [action_item] Open in the road map
+        [agenda_item] Open the minutes
+        [announcement] Open the announcement
+        [ballot] Open the ballot
+        [body] See the members
+        [document] Open the document
+        [document_version] Open the document
+        [figure_request] Open the request
+        [inbox_item] Open the message
+        [link] See the link
+        [listing] Open the card
+        [meeting] About the meeting
+        [minutes] Open the minutes
+        [organisation] Open the card
+        [person] Open the card
+        [poll] Open the poll
+        [project] Open the project
+        [review] Open the review
+       *[other] Open on the website
     }
 email-if-links-fail = If the links do not open, write to us in a reply to this email.
 email-signed =
@@ -45,37 +126,85 @@ email-signed-by =
 email-subject-vote = Vote by { $day }: { $questions }
 email-subject-results = Results of the vote: { $questions }
 email-subject-poll = Poll until { $day }: { $question }
+email-title-questions = { $count } questions are put to the vote
 email-title-code = Confirmation code
-email-title-vote-receipt = Vote counted: { $question }
-email-title-vote-taken-back = Entered vote withdrawn: { $question }
-email-title-vote-replaced = Your vote was replaced: { $question }
-email-title-response-entered = Your answer was entered: { $title }
-email-title-entry-undone = Entered answer withdrawn: { $title }
 email-title-body-members = Change of members: { $name }
 email-title-body-dissolved = Body dissolved: { $name }
 email-title-body-deleted = A body of the cluster was deleted
 email-title-project-left = Change of a project’s participants: { $title }
-email-title-draft = New draft: { $title }
-email-title-review = Review of a document: { $title }
 email-title-inbox-receipt = The secretariat has received your email
 email-title-file-not-saved = File not saved: { $name }
 email-title-file-not-sent = A file could not be sent
 email-title-problem = A technical problem in the cluster
 email-subject-minutes = { $minutes }: { $title }
 email-subject-minutes-reminder = Reminder: the minutes await your signature — { $title }
-email-minutes-opening = Here are the minutes: { $title }.
-email-results-opening = Here are the results of the vote.
+email-minutes-opening = Here are the minutes of “{ $title }”.
+email-results-opening = Voting has closed. Here are the results.
 email-welcome-opening = Your address is now in the cluster’s register of participants.
 email-review-opening = We ask you to read the document and send your comments.
-email-link-opening = Here are the details of a link between your organisation and another participant.
 email-code-opening = Here is the code to confirm that this address is yours.
+email-application = An application to join the cluster has arrived. We ask you to consider it.
+email-application-refused = Thank you for your interest in the cluster. We regret that we cannot accept your application.
+email-appointed = You have been made an organiser of the cluster.
+email-body-dissolved = This body of the cluster, of which your organisation was a member, has ended its work.
+email-colleague-listed = Your organisation has another representative in the cluster.
+email-dismissed = Your term as an organiser of the cluster has ended.
+email-dissent = A dissent has been recorded on this question.
+email-document = We are sending you this document for your information.
+email-draft = The drafter has sent a new draft of the document. We ask you to read it.
+email-entry-undone = The organisers have withdrawn the answer that they had entered for your organisation. We ask you to answer yourself.
+email-file = Here is the file that you asked for.
+email-group-connected = A Telegram group has been connected to the cluster.
+email-group-failed = The cluster’s messages no longer reach this group.
+email-hall-ballot = Voting has opened at the meeting “{ $meeting }”. We ask your organisation to vote while it lasts.
+email-inbox-item = The organisers have received this message.
+email-inbox-receipt = Thank you for your email. It has been passed to the cluster’s organisers.
+email-link = { $state ->
+        [confirmed] A link between your organisation and another participant has been confirmed.
+        [disputed] One of the sides says that the details of this link are wrong.
+        [ended] A link between your organisation and another participant has been marked as ended.
+        [entered] The organisers have put a link between your organisation and another participant on the cluster’s map.
+       *[other] A link between your organisation and another participant has been stated for the cluster’s map. We ask you to check its details.
+    }
+email-listing-ended = The cluster’s register no longer lists you for this organisation. You will not get the emails that are meant for it.
+email-meeting-cancelled = The meeting to which we invited you will not take place.
+email-merged = Your organisation was in the cluster’s register twice, and we have merged the two records.
+email-minutes-scan = Here is the scan of the signed minutes.
+email-minutes-signed = The minutes have been signed.
+email-own-restored = The organisers have withdrawn the answer that they had entered for your organisation. Your earlier answer stands again.
+email-poll-closed = The poll has closed. We thank everybody who answered.
+email-power-ends = The power of attorney of a representative of your organisation is about to end.
+email-problem = The cluster has a technical problem.
+email-project = Your organisation has been named as a participant of a joint project.
+email-reminder = { $type ->
+        [absentee_vote] This is a reminder that your organisation has not voted yet.
+        [action_item] This is a reminder that your organisation has not reported on this yet.
+        [announcement] This is a reminder of our announcement. We ask you to confirm that you have read it.
+        [figure_request] This is a reminder that we await your organisation’s figures for the cluster’s register.
+        [link] This is a reminder that the details of this link await your confirmation.
+        [meeting] This is a reminder of our invitation. We ask you to tell us whether your organisation will take part.
+        [review] This is a reminder that we await your organisation’s comments on the document. If there are none, please tell us so.
+       *[other] This is a reminder that we await your organisation’s answer.
+    }
+email-response-entered = The organisers have entered an answer for your organisation. If it is wrong, please answer yourself or tell us.
+email-review-is-over = Here is the document that was under review. Comments are no longer taken.
+email-status-changed = Your organisation’s status in the cluster has changed.
+email-vote-cancelled = The absentee vote has been cancelled. There is no need to vote, and the votes already cast do not count.
+email-vote-counted = We confirm that the vote has been counted. Its code lets you find it in the results.
+email-vote-entered = The organisers have entered { $count ->
+        [1] a vote
+       *[other] votes
+    } for your organisation.
+email-vote-is-over = The questions below were put to an absentee vote. Votes are no longer taken.
+email-vote-replaced = Your vote on this question has been replaced by another representative, { $person }.
+email-vote-taken-back = The organisers have taken back the vote on this question that they had entered for your organisation. It no longer counts.
 email-poll-opening = We ask your organisation to answer this question.
 
 ## The footer, and stopping the mail
 
-email-listed-by = { $name } listed your address for { $organisation }.
-email-listed = Your address is on the cluster’s list for { $organisation }.
-email-stop-not-me = Not me / stop these emails
+email-listed-by = Your address is in the cluster’s register for { $organisation }. It was listed by { $name }.
+email-listed = Your address is in the cluster’s register for { $organisation }.
+email-stop-not-me = This is not my address, or I do not need these emails
 email-stop = Stop these emails
 email-stop-title = Stop these emails?
 email-stop-text = The cluster’s emails to { $address } will stop, including meeting notices and ballots. The organisers will see that this address is closed.

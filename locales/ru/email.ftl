@@ -12,13 +12,72 @@ email-files-refused = Не поместились или не прошли пр�
 
 ## The layout
 
-email-kind-notice = Уведомление
+# $type is the type of record that the email is about. An eyebrow takes precedence.
+email-kind = { $type ->
+        [absentee_vote] Заочное голосование
+        [action_item] Дорожная карта
+        [application] Вступление в кластер
+        [ballot] Голосование
+        [body] Органы кластера
+        [document] Документы
+        [document_version] Документы
+        [group_chat] Группа в Telegram
+        [import] Реестр участников
+        [inbox_answer] Переписка
+        [inbox_item] Переписка
+        [link] Связь участников
+        [listing] Реестр участников
+        [meeting] Собрание
+        [minutes] Протокол
+        [organisation] Реестр участников
+        [person] Реестр участников
+        [poll] Опрос
+        [project] Совместный проект
+        [review] Обсуждение документа
+       *[other] Служебное сообщение
+    }
 email-kind-invitation = Приглашение
 email-kind-reminder = Напоминание
+email-kind-dissent = Особое мнение
+email-kind-draft = Новый черновик
+email-kind-entry-undone = Внесённый ответ отменён
+email-kind-response-entered = Внесён ваш ответ
+email-kind-staff = Организаторы кластера
+email-kind-vote-counted = Голос учтён
+email-kind-vote-entered = Внесён ваш голос
+email-kind-vote-replaced = Ваш голос заменён
+email-kind-vote-taken-back = Внесённый голос отменён
 email-deadline = Срок
 email-on-behalf-of = От чьего имени
 email-when = Когда
 email-where = Где
+email-about = О чём речь
+email-answer-by = Просим ответить
+email-application-sent = Подана
+email-application-trade = Чем занимается
+email-customer = Получает
+email-drafter = Разработчик
+email-organisation = Организация
+email-procedure = Порядок
+email-reason = Причина
+email-signer = Подпись
+email-supplier = Поставляет
+email-vote = Голос
+email-vote-code = Код голоса
+email-was-announced = Было объявлено
+email-was-planned = Было назначено на
+email-you-wrote = Вы писали
+email-answer-can-change = До закрытия опроса ответ можно изменить
+email-one-vote = Один голос от организации
+email-vote-can-change = До закрытия голос можно изменить
+email-vote-is-final = Изменить тайный голос нельзя
+email-until-inclusive = по { $day } включительно
+email-count = { $done } из { $total }
+email-agenda = Повестка дня
+email-agenda-speaker = Докладчик: { $name }
+email-agenda-minutes = { $count } мин
+email-agenda-late = включено после извещения
+email-questions = Вопросы
 email-greeting = Здравствуйте!
 # $name is a given name with a patronymic.
 email-greeting-named = { $gender ->
@@ -31,6 +90,28 @@ email-options = Варианты
 email-vote-button = { $type ->
         [poll] Ответить
        *[other] Проголосовать
+    }
+email-open = { $type ->
+        [absentee_vote] Открыть голосование
+        [action_item] Открыть в дорожной карте
+        [agenda_item] Открыть протокол
+        [announcement] Открыть объявление
+        [ballot] Открыть голосование
+        [body] Посмотреть состав
+        [document] Открыть документ
+        [document_version] Открыть документ
+        [figure_request] Открыть запрос
+        [inbox_item] Открыть сообщение
+        [link] Посмотреть связь
+        [listing] Открыть карточку
+        [meeting] О собрании
+        [minutes] Открыть протокол
+        [organisation] Открыть карточку
+        [person] Открыть карточку
+        [poll] Открыть опрос
+        [project] Открыть проект
+        [review] Открыть обсуждение
+       *[other] Открыть на сайте
     }
 email-if-links-fail = Если ссылки не открываются, напишите нам в ответ на это письмо.
 email-signed =
@@ -46,38 +127,90 @@ email-signed-by =
 email-subject-vote = Голосование до { $day }: { $questions }
 email-subject-results = Итоги голосования: { $questions }
 email-subject-poll = Опрос до { $day }: { $question }
+email-title-questions = { $count ->
+        [one] На голосование вынесен { $count } вопрос
+        [few] На голосование вынесены { $count } вопроса
+       *[many] На голосование вынесены { $count } вопросов
+    }
 email-title-code = Код подтверждения
-email-title-vote-receipt = Голос учтён: { $question }
-email-title-vote-taken-back = Внесённый голос отменён: { $question }
-email-title-vote-replaced = Ваш голос заменён: { $question }
-email-title-response-entered = Внесён ваш ответ: { $title }
-email-title-entry-undone = Внесённый ответ отменён: { $title }
 email-title-body-members = Изменение состава: { $name }
 email-title-body-dissolved = Орган распущен: { $name }
 email-title-body-deleted = Орган кластера удалён организаторами
 email-title-project-left = Изменение состава проекта: { $title }
-email-title-draft = Новый черновик: { $title }
-email-title-review = Обсуждение документа: { $title }
 email-title-inbox-receipt = Ваше письмо получено секретариатом
 email-title-file-not-saved = Файл не сохранён: { $name }
 email-title-file-not-sent = Не удалось отправить файл
 email-title-problem = Техническая неполадка в кластере
 email-subject-minutes = { $minutes }: { $title }
 email-subject-minutes-reminder = Напоминание: протокол ждёт вашей подписи — { $title }
-email-minutes-opening = Направляем протокол: { $title }.
-email-results-opening = Сообщаем итоги голосования.
+email-minutes-opening = Направляем вам протокол: «{ $title }».
+email-results-opening = Голосование завершено. Сообщаем его итоги.
 email-welcome-opening = Ваш адрес внесён в реестр участников кластера.
 email-review-opening = Просим ознакомиться с документом и прислать замечания.
-email-link-opening = Направляем сведения о связи вашей организации с другим участником кластера.
 email-code-opening = Направляем код, чтобы подтвердить, что это ваш адрес.
+email-application = Поступила заявка на вступление в кластер. Просим рассмотреть её.
+email-application-refused = Благодарим за интерес к кластеру. К сожалению, мы не можем принять вашу заявку.
+email-appointed = Сообщаем, что вы назначены организатором кластера.
+email-body-dissolved = Сообщаем, что этот орган кластера, в который входила ваша организация, завершил работу.
+email-colleague-listed = Сообщаем, что у вашей организации в кластере появился ещё один представитель.
+email-dismissed = Сообщаем, что ваши полномочия организатора кластера прекращены.
+email-dissent = Сообщаем, что по этому вопросу заявлено особое мнение.
+email-document = Направляем вам документ для ознакомления.
+email-draft = Разработчик прислал новый черновик документа. Просим ознакомиться с ним.
+email-entry-undone = Организаторы отменили ответ, который раньше внесли за вашу организацию. Просим вас ответить самостоятельно.
+email-file = Направляем файл, который вы запросили.
+email-group-connected = Сообщаем, что к кластеру подключена группа в Telegram.
+email-group-failed = Сообщения кластера перестали приходить в эту группу.
+email-hall-ballot = На собрании «{ $meeting }» открыто голосование. Просим вашу организацию проголосовать, пока оно идёт.
+email-inbox-item = Организаторам пришло сообщение. Приводим его текст.
+email-inbox-receipt = Благодарим за письмо: оно передано организаторам кластера.
+email-link = { $state ->
+        [confirmed] Сообщаем, что связь вашей организации с другим участником кластера подтверждена.
+        [disputed] Сообщаем, что одна из сторон считает сведения об этой связи неверными.
+        [ended] Сообщаем, что связь вашей организации с другим участником кластера отмечена как прекращённая.
+        [entered] Организаторы внесли на карту кластера связь вашей организации с другим участником.
+       *[other] Для карты кластера указана связь вашей организации с другим участником. Просим проверить сведения о ней.
+    }
+email-listing-ended = Сообщаем, что в реестре кластера вы больше не указаны от этой организации. Адресованные ей письма приходить вам не будут.
+email-meeting-cancelled = Сообщаем, что собрание, на которое мы вас приглашали, не состоится.
+email-merged = Ваша организация значилась в реестре кластера дважды, и мы объединили эти записи.
+email-minutes-scan = Направляем вам скан подписанного протокола.
+email-minutes-signed = Сообщаем, что протокол подписан.
+email-own-restored = Организаторы отменили ответ, который раньше внесли за вашу организацию. Снова действует ваш прежний ответ.
+email-poll-closed = Опрос завершён. Благодарим всех, кто ответил.
+email-power-ends = Напоминаем, что срок доверенности представителя вашей организации подходит к концу.
+email-problem = Сообщаем о технической неполадке в работе кластера.
+email-project = Сообщаем, что ваша организация указана участником совместного проекта.
+email-reminder = { $type ->
+        [absentee_vote] Напоминаем, что ваша организация ещё не проголосовала.
+        [action_item] Напоминаем, что ваша организация ещё не сообщила о выполнении.
+        [announcement] Напоминаем о нашем объявлении и просим подтвердить, что вы его прочитали.
+        [figure_request] Напоминаем, что мы ждём от вашей организации сведения для реестра кластера.
+        [link] Напоминаем, что сведения об этой связи ждут вашего подтверждения.
+        [meeting] Напоминаем о приглашении и просим сообщить, примет ли ваша организация участие.
+        [review] Напоминаем, что мы ждём замечаний вашей организации к документу. Если их нет, просим сообщить и об этом.
+       *[other] Напоминаем, что мы ждём ответа вашей организации.
+    }
+email-response-entered = Организаторы внесли ответ за вашу организацию. Если он неверен, просим ответить самостоятельно или сообщить нам.
+email-review-is-over = Направляем вам документ, который выносился на обсуждение. Замечания больше не принимаются.
+email-status-changed = Сообщаем, что статус вашей организации в кластере изменён.
+email-vote-cancelled = Сообщаем, что заочное голосование отменено. Голосовать больше не нужно, а поданные голоса не учитываются.
+email-vote-counted = Подтверждаем, что голос учтён. По его коду вы найдёте его в итогах голосования.
+email-vote-entered = Сообщаем, что организаторы внесли { $count ->
+        [1] голос
+       *[other] голоса
+    } за вашу организацию.
+email-vote-is-over = На заочное голосование выносились вопросы, приведённые ниже. Голоса больше не принимаются.
+email-vote-replaced = Сообщаем, что ваш голос по этому вопросу заменил другой представитель организации, { $person }.
+email-vote-taken-back = Организаторы убрали голос по этому вопросу, который раньше внесли за вашу организацию. Он больше не учитывается.
 email-poll-opening = Просим вашу организацию ответить на вопрос.
 
 ## The footer, and stopping the mail
 
-email-listed-by = Ваш адрес указан для организации { $organisation }; автор записи — { $name }.
-email-listed = Ваш адрес указан в списке кластера для организации { $organisation }.
-email-stop-not-me = Это не я / не писать мне
-email-stop = Не писать мне
+email-listed-by = Ваш адрес указан в реестре кластера: { $organisation }. Автор записи — { $name }.
+email-listed = Ваш адрес указан в реестре кластера: { $organisation }.
+email-stop-not-me = Это не мой адрес или письма не нужны
+email-stop = Отказаться от писем
 email-stop-title = Больше не писать вам?
 email-stop-text = Письма кластера на { $address } прекратятся, в том числе приглашения на собрания и бюллетени. Организаторы узнают, что этот адрес закрыт.
 email-stop-confirm = Не писать мне

@@ -50,7 +50,7 @@ from bot.framework.records import access, editing, files, responses
 from bot.framework.records.models import Action, Record, Subject
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import JobContext, Request
-from bot.framework.screen import Attachments, Screen, Text, screen
+from bot.framework.screen import Attachments, Heading, Screen, Text, screen
 from bot.lib.address import email_address
 from bot.lib.parsing.rich_text import RichText
 from bot.lib.refusal import Refusal
@@ -371,7 +371,8 @@ def _report_files(request: Request) -> None:
     file_notices.report_waiting_for_space(_job(request), replace(file, sender_id=READER_ID))
     file_notices.report_not_sent(_job(request), None, reference)
     message = screen(Text.of("as-is", text=file.name), Attachments(reference))
-    _queue(request, message.titled_for_email(file.name), files.FILE, version)
+    message = message.reworded_for_email(Heading(file.name), Text("email-file"))
+    _queue(request, message, files.FILE, version)
 
 
 STEPS: tuple[Callable[[Request], None], ...] = (

@@ -20,6 +20,10 @@ from bot.runtime.link_tokens import LinkTokens
 from storage.emails import EmailRecipient
 from storage.store import Store
 
+_VOTED_TYPES = frozenset({"absentee_vote", "ballot"})
+_STATED_IN_FULL_TYPES = frozenset({"absentee_vote", "figure_request"})
+"""Their requests say all that their pages do, so the button that answers is enough."""
+
 
 @dataclass(frozen=True)
 class EmailComposer:
@@ -62,13 +66,14 @@ class EmailComposer:
             whole_list = RenderedButton(frame.translate(Text("page-read-more")), rendered.source)
             rendered = replace(rendered, actions=(whole_list, *rendered.actions))
         rendered = _with_vote_button(self.app, frame, rendered, about)
+        rendered = _name_open_button(frame, rendered, about)
         if person_id is not None:
             rendered = _with_voting_organisations(store, frame, rendered, about, person_id)
         if self.accepts_replies and any(map(_is_answer, rendered.actions)):
             rendered = _with_note(rendered, frame, Text("email-if-links-fail"))
         if rendered.is_resent:
             rendered = _with_opening(rendered, frame, Text("email-resent"))
-        return render_email(rendered, frame, to_url=links.to_url)
+        return render_email(rendered, frame, to_url=links.to_url, subject_type=about.type)
 
     def _build_frame(
         self, store: Store, rendered: RenderedScreen, links: LinkBuilder, language: Language
@@ -121,7 +126,36 @@ def _with_vote_button(
         return rendered
     label = frame.translate(Text.of("email-vote-button", type=about.type))
     button = RenderedButton(label, app.renderer.codec.encode(page), kind=ButtonKind.PRIMARY)
-    return replace(rendered, actions=(button, *rendered.without_actions([button.data]).actions))
+    rendered = replace(rendered, actions=(button, *rendered.without_actions([button.data]).actions))
+    if about.type in _VOTED_TYPES:
+        return _without_option_links(rendered)
+    return rendered
+
+
+def _without_option_links(rendered: RenderedScreen) -> RenderedScreen:
+    """Leave a ballot's options only to be read: a link would look like a vote, and casts none."""
+    actions = []
+    for action in rendered.actions:
+        if action.is_ballot_option:
+            actions.append(action._replace(data=""))
+        else:
+            actions.append(action)
+    blocks = tuple(block for block in rendered.blocks if block.kind != "options")
+    return replace(rendered, blocks=blocks, actions=tuple(actions))
+
+
+def _name_open_button(frame: Frame, rendered: RenderedScreen, about: Subject) -> RenderedScreen:
+    """Make the chat's bare "Open" say what it opens, or leave it out where it adds nothing."""
+    bare_label = frame.translate(Text("record-open"))
+    label = frame.translate(Text.of("email-open", type=about.type))
+    is_needless = about.type in _STATED_IN_FULL_TYPES and any(map(_is_answer, rendered.actions))
+    actions = []
+    for action in rendered.actions:
+        if action.label != bare_label:
+            actions.append(action)
+        elif not is_needless:
+            actions.append(action._replace(label=label))
+    return replace(rendered, actions=tuple(actions))
 
 
 def _with_voting_organisations(
@@ -136,7 +170,8 @@ def _with_voting_organisations(
     if not ids:
         return rendered
     names = "\n".join(each.name for each in store.organisations.get_many(ids).values())
-    fact = RenderedRow((escape_user_text(names), frame.translate(Text("email-on-behalf-of"))))
+    label = frame.translate(Text("email-on-behalf-of"))
+    fact = RenderedRow((escape_user_text(names), label, frame.translate(Text("email-one-vote"))))
     blocks = list(rendered.blocks)
     blocks[len(rendered.status)] = replace(heading, rows=(*heading.rows, fact))
     return replace(rendered, blocks=tuple(blocks))

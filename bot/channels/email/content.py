@@ -15,7 +15,13 @@ from typing import Literal
 
 from bot.features.home.callbacks import ShowMenu
 from bot.framework.block_text import bold, list_lines, row_text
-from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedRow, RenderedScreen
+from bot.framework.rendered import (
+    RenderedBlock,
+    RenderedButton,
+    RenderedFigure,
+    RenderedRow,
+    RenderedScreen,
+)
 from bot.framework.screen import ButtonKind, Icon, Look, Text
 from bot.lib.parsing.rich_text import strip_html
 
@@ -41,7 +47,7 @@ class Item:
 
     html: str
     label: str = ""
-    """What stands above a fact, or the number or day before an entry."""
+    """What stands above a fact, or the number, day or count before an entry."""
     note: str = ""
     """Small type below."""
 
@@ -68,6 +74,10 @@ class Content:
     title: str
     """Telegram HTML."""
     parts: tuple[Part, ...]
+    has_greeting: bool = False
+    """Whether the covering text begins with one of its own."""
+    signature: str = ""
+    """The Telegram HTML of the one that the author has typed, which replaces the usual one."""
 
 
 @dataclass(frozen=True)
@@ -79,8 +89,9 @@ class ContentBuilder:
     to_url: Callable[[str], str]
     """Turns callback data into a link. Where it gives "", the action is left out."""
 
-    def build(self, rendered: RenderedScreen) -> Content:
-        general_kind = escape(self.translate(Text("email-kind-notice")))
+    def build(self, rendered: RenderedScreen, subject_type: str) -> Content:
+        """Arrange a message. Without an eyebrow, its kind is that of the record it is about."""
+        general_kind = escape(self.translate(Text.of("email-kind", type=subject_type)))
         parts = tuple(self._list_parts(rendered))
         heading = rendered.heading
         if heading is None:
@@ -107,6 +118,8 @@ class ContentBuilder:
         for block in blocks:
             if block.kind == "heading":
                 parts.append(Part("caption", block.html))
+            elif block.kind == "figures" and block.look == "bars":
+                parts.append(Part("list", items=tuple(map(_share_item, block.figures))))
             elif block.kind in {"facts", "figures", "callout"}:
                 parts.append(Part("box", items=_list_facts(block)))
             elif block.kind == "table":
@@ -128,7 +141,9 @@ class ContentBuilder:
         return parts
 
     def _row_item(self, table: RenderedBlock, row: RenderedRow) -> Item:
-        label = ""
+        label = row.email_label
+        if label:  # it has taken the place of the day before the title
+            row = replace(row, lead=None)
         if table.is_numbered:
             label = f"{row.number}."
         if table.look in {Look.CLAUSES, Look.THREAD}:  # every line matters, so none is small
@@ -168,7 +183,7 @@ class ContentBuilder:
         if is_listed or not has_links:  # no option of a ballot may stand out as the main button
             if not _tidy(question):
                 question.append(Part("caption", escape(self.translate(Text("email-options")))))
-            options = Part("list", items=tuple(map(self._option_item, answers)))
+            options = Part("list", items=self._list_options(answers))
             return [*self._button_and_links(others), *question, options]
         has_main = bool(others) and others[0].kind in {ButtonKind.LEADING, ButtonKind.PRIMARY}
         if has_main and others[0].is_in_block:
@@ -188,10 +203,19 @@ class ContentBuilder:
             return [Part("links", links=links)]
         return [Part("button", links=links[:1]), Part("links", links=links[1:])]
 
-    def _option_item(self, option: RenderedButton) -> Item:
-        return Item(self._anchor(option), note=escape(option.hint, quote=False))
+    def _list_options(self, options: Sequence[RenderedButton]) -> tuple[Item, ...]:
+        """Return the options as links or, if they are only to be read, with numbers."""
+        items = []
+        for number, option in enumerate(options, 1):
+            item = Item(self._anchor(option), note=escape(option.hint, quote=False))
+            if not option.target:
+                item = replace(item, label=f"{number}.")
+            items.append(item)
+        return tuple(items)
 
     def _link(self, button: RenderedButton) -> Link:
+        if not button.target:
+            return Link(button.label, "")
         return Link(button.label, button.url or self.to_url(button.data))
 
     def _anchor(self, button: RenderedButton) -> str:
@@ -217,7 +241,10 @@ def with_heading(rendered: RenderedScreen) -> RenderedScreen:
 
 
 def _text_part(html: str) -> Part:
-    """Return a paragraph, or a list if every line is numbered, as in an agenda."""
+    """Return a paragraph, or a list if it is one numbered clause or every line is numbered."""
+    clause = _NUMBERED_CLAUSE.fullmatch(html)
+    if clause and not _NUMBERED_CLAUSE.search(clause["text"]) and "\n\n" not in html:
+        return Part("list", items=(Item(clause["text"], clause["number"]),))
     items = []
     for line in html.split("\n"):
         numbered = _NUMBERED_LINE.fullmatch(line)
@@ -242,10 +269,10 @@ def _starts_details(block: RenderedBlock) -> bool:
 def _list_heading_facts(heading: RenderedBlock) -> tuple[Item, ...]:
     facts = []
     for row in heading.rows:
-        text, *label = row.cells
+        text, *label_and_note = row.cells
         if row is heading.rows[0] and row.lead and row.lead.text == Icon.CLOCK:
             text = bold(text)
-        facts.append(Item(text, "".join(label)))
+        facts.append(Item(text, *label_and_note))
     if heading.status:
         facts.append(Item(heading.status))
     return tuple(facts)
@@ -254,8 +281,10 @@ def _list_heading_facts(heading: RenderedBlock) -> tuple[Item, ...]:
 def _list_facts(block: RenderedBlock) -> tuple[Item, ...]:
     """Return what a block of facts, figures or a callout puts in a box."""
     if block.kind == "callout":
-        lines = [bold(block.html), block.quote, block.text]
-        return tuple(Item(line) for line in lines if line)
+        words = "\n".join(filter(None, [bold(block.html), block.quote]))
+        if not words:
+            return (Item(block.text),)
+        return (Item(words, note=block.text),)
     facts = []
     for row in block.rows:
         label, value = row.cells
@@ -264,6 +293,11 @@ def _list_facts(block: RenderedBlock) -> tuple[Item, ...]:
         number = f"{bold(figure.number)} {figure.unit}".rstrip()
         facts.append(Item(number, figure.label, figure.note))
     return tuple(facts)
+
+
+def _share_item(figure: RenderedFigure) -> Item:
+    """Return what a page draws as a bar, with its number in the left column."""
+    return Item(figure.label, f"{figure.number} {figure.unit}".rstrip(), figure.note)
 
 
 def _list_actions(rendered: RenderedScreen) -> list[RenderedButton]:
@@ -276,12 +310,12 @@ def _list_actions(rendered: RenderedScreen) -> list[RenderedButton]:
 
 
 def _tidy(parts: Sequence[Part]) -> list[Part]:
-    """Leave out the empty parts, and join neighbouring boxes."""
+    """Leave out the empty parts, and join neighbouring boxes or lists."""
     kept: list[Part] = []
     for part in parts:
         if not (part.html or part.items or part.links):
             continue
-        if kept and part.kind == kept[-1].kind == "box":
+        if kept and part.items and part.kind == kept[-1].kind:
             kept[-1] = replace(part, items=kept[-1].items + part.items)
         else:
             kept.append(part)

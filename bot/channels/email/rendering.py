@@ -13,6 +13,7 @@ from jinja2.runtime import Context
 from markupsafe import Markup
 
 from bot.channels.email.content import Content, ContentBuilder, Item, Link, Part, with_heading
+from bot.channels.email.courtesies import find_courtesies
 from bot.channels.email.frame import Frame
 from bot.channels.web.markup import link_urls, name_sections
 from bot.framework.i18n import restore_links
@@ -64,16 +65,21 @@ class OutgoingEmail:
 
 
 def render_email(
-    rendered: RenderedScreen, frame: Frame, *, to_url: Callable[[str], str] = lambda _data: ""
+    rendered: RenderedScreen,
+    frame: Frame,
+    *,
+    to_url: Callable[[str], str] = lambda _data: "",
+    subject_type: str = "",
 ) -> OutgoingEmail:
     """Render a screen as subject, text and HTML; `to_url` turns callback data into a link.
 
     Both versions have the same words in the same order, so that a quotation of either is
-    recognised in a reply.
+    recognised in a reply. `subject_type` is that of the record which the email is about.
     """
     rendered = with_heading(rendered)
-    content = ContentBuilder(frame.translate, cache(to_url)).build(rendered)
+    content = ContentBuilder(frame.translate, cache(to_url)).build(rendered, subject_type)
     clean = partial(_clean, frame)
+    content = find_courtesies(content)
     subject = _subject(rendered, content, clean)
     if rendered.is_resent:
         subject = restore_links(frame.translate(Text.of("record-changed", title=subject)))
@@ -124,12 +130,15 @@ class _TextWriter:
         footer = list(frame.footer)
         if frame.stop:
             footer.append(_link_line(frame.stop))
+        greeting = frame.greeting
+        if content.has_greeting:
+            greeting = ""
         paragraphs = [
             frame.letterhead,
             self._lines(content.kind, content.title),
-            frame.greeting,
+            greeting,
             *map(self._part, content.parts),
-            "\n".join(frame.signature),
+            self._lines(content.signature) or "\n".join(frame.signature),
             "\n".join(footer),
         ]
         return re.sub(r"\n{3,}", "\n\n", "\n\n".join(paragraphs)).strip()
@@ -150,6 +159,8 @@ class _TextWriter:
 
     def _entry(self, item: Item) -> str:
         marker = item.label or "•"
+        if item.label and not item.label.endswith("."):  # a day or a count
+            marker += " |"
         return self._lines(f"{marker} {item.html}", item.note).replace("\n", "\n  ")
 
     def _lines(self, *htmls: str) -> str:
@@ -174,8 +185,8 @@ def _subject(rendered: RenderedScreen, content: Content, clean: Callable[[str], 
             separator = " · "
         lines = [heading.eyebrow + separator + heading.html]
     else:
-        lines = [block.html for block in rendered.body[:2] if block.kind == "text"]
-        lines.insert(0, rendered.title)
+        texts = [block for block in rendered.body[:2] if block.kind == "text"]
+        lines = [rendered.title, *(text.html for text in texts if not text.is_aside)]
     subject = derive_subject(clean("\n".join(lines))) or strip_html(content.title)
     return restore_links(subject)
 

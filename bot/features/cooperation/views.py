@@ -170,16 +170,34 @@ def link_notice(_context: Context, link: Link) -> Screen:
         link_question(link),
         buttons=[Button(Text("record-open"), callbacks.ShowLink(link.id))],
     )
-    return replace(notice, email_heading=replace(heading, summary=Text("email-link-opening")))
+    return replace(notice, email_heading=_link_email_heading(link), email_subject=heading.text)
+
+
+def _link_email_heading(link: Link) -> Heading:
+    state = str(link.state)
+    if link.asked_id is None and link.state is not LinkState.ENDED:
+        state = "entered"
+    meta = [
+        Meta(Icon.COOPERATION, link.supplier_name, Text("email-supplier")),
+        Meta(Icon.COOPERATION, link.customer_name, Text("email-customer")),
+    ]
+    if link.state is not LinkState.ENDED:
+        kind = joined(LINK_KIND_LABELS[link.kind], _active_or_planned(link))
+        confirmation = Capitalised(confirmation_text(link))
+        meta.append(Meta(Icon.CALENDAR, kind, Text("label-link_kind"), confirmation))
+    return Heading(Capitalised(link.subject), summary=Text.of("email-link", state=state), meta=meta)
 
 
 def link_ended_notice(link: Link) -> Screen:
-    return screen(
-        Heading(Text.of("link-notice-ended", subject=link.subject)),
+    title = Text.of("link-notice-ended", subject=link.subject)
+    notice = screen(
+        Heading(title),
         Text.of("link-sides", supplier=link.supplier_name, customer=link.customer_name),
         Text("link-notice-ended-advice"),
         buttons=[Button(Text("record-open"), callbacks.ShowLink(link.id))],
     )
+    heading = _link_email_heading(replace(link, state=LinkState.ENDED))
+    return notice.reworded_for_email(heading, Text("link-notice-ended-advice"), subject=title)
 
 
 def partner_table(
@@ -383,14 +401,22 @@ def _open_project(project: Project) -> Button:
 
 
 def project_notice(_context: Context, project: Project) -> Screen:
-    return screen(
+    title = Text.of("project-notice", title=project.title)
+    notice = screen(
         Heading(
-            Text.of("project-notice", title=project.title),
+            title,
             summary=project.goal,
             meta=[Meta(Icon.PEOPLE, Text.of("project-led-by", name=project.lead_name))],
         ),
         Text("project-notice-body"),
         buttons=[_open_project(project)],
+    )
+    return notice.reworded_for_email(
+        Heading(project.title),
+        Text("email-project"),
+        Facts({"label-project_goal": project.goal, "label-project_lead": project.lead_name}),
+        Text("project-notice-body"),
+        subject=title,
     )
 
 

@@ -53,6 +53,7 @@ from bot.framework.screen import (
     Block,
     Button,
     Callout,
+    Facts,
     Heading,
     Icon,
     Meta,
@@ -411,7 +412,11 @@ def upload_notice(version: DocumentVersion) -> Screen:
         Text.of("version-was-uploaded", name=version.drafter, title=title),
         buttons=[Button(Text("record-open"), callbacks.ShowVersion(version.id))],
     )
-    return notice.titled_for_email(Text.of("email-title-draft", title=title))
+    return notice.reworded_for_email(
+        Heading(title, eyebrow=Text("email-kind-draft")),
+        Text("email-draft"),
+        Facts({"email-drafter": version.drafter}),
+    )
 
 
 def confirm_publishing(request: Request, document_version: DocumentVersion) -> Confirmation | None:

@@ -19,6 +19,7 @@ from bot.framework.request import Context
 from bot.framework.screen import (
     Button,
     Callout,
+    Facts,
     Heading,
     Icon,
     Markup,
@@ -148,9 +149,14 @@ def sender_meta(record: DocumentVersion | Review) -> list[Meta]:
 
 
 def version_notice(_context: Context, version: DocumentVersion) -> Screen:
-    return screen(
-        Heading(version_title(version), summary=version.note or None, meta=sender_meta(version)),
+    title = version_title(version)
+    notice = screen(
+        Heading(title, summary=version.note or None, meta=sender_meta(version)),
         buttons=[Button(Text("record-open"), callbacks.ShowVersion(version.id))],
+    )
+    return notice.reworded_for_email(
+        Heading(title, summary=version.note or Text("email-document")),
+        Facts({"email-drafter": version.drafter}),
     )
 
 

@@ -133,13 +133,16 @@ def _tell_staff(
     context: Context, chat: GroupChat, kind: MessageKind, heading: Text, text: Text
 ) -> None:
     buttons = []
+    opening = Text("email-group-connected")
     if kind is FAILED:
+        opening = Text("email-group-failed")
         reconnect = callbacks.SetChatConnected(chat.id, enabled=1)
         buttons.append(Button(Text("group-chat-again"), reconnect))
     buttons.append(Button(Text("group-chats"), callbacks.ShowGroupChats()))
+    notice = screen(Heading(heading), text, buttons=buttons)
     context.notify_all(
         context.store.organisers.list_all(),
-        screen(Heading(heading), text, buttons=buttons),
+        notice.introduced_for_email(opening),
         kind=kind,
         key=context.app.new_ref(),
         about=chat,

@@ -85,7 +85,7 @@ def problem_notice(code: str, since: datetime) -> Screen:
         Text.of("status-since", since=since),
         Text.of("status-advice", code=code),
         buttons=[Button(Text("status"), callbacks.ShowStatus())],
-    )
+    ).introduced_for_email(Text("email-problem"))
 
 
 def recovery_notice(code: str, since: datetime) -> Screen:

@@ -13,12 +13,14 @@ from bot.framework.callbacks import Callback
 from bot.framework.dates import local_day, short_day, weekday_and_day
 from bot.framework.feature import NEAR_FUTURE, Overview, Task
 from bot.framework.records.declaration import type_of
+from bot.framework.records.models import Turnout
 from bot.framework.request import Request
 from bot.framework.screen import (
     Aside,
     Button,
     Callout,
     Capitalised,
+    Figure,
     Heading,
     Row,
     Screen,
@@ -77,7 +79,7 @@ def build_note(request: Request) -> Screen | None:
         Heading(Capitalised(title), eyebrow=eyebrow),
         opening,
         Callout("neutral", first.title, text=lines(*first.details)),
-        _build_table(request, tasks, events, _list_count_rows(request, overviews)),
+        _build_table(request, tasks, events, running.list_figures(request, overviews)),
         Aside(Text("note-why")),
         buttons=[main_button.as_leading(), _all_tasks_button()],
     )
@@ -89,17 +91,20 @@ def _all_tasks_button() -> Button:
 
 
 def _build_table(
-    request: Request, tasks: Sequence[Task], events: Sequence[Event], counts: Sequence[Row]
+    request: Request, tasks: Sequence[Task], events: Sequence[Event], figures: Sequence[Figure]
 ) -> Table[Row]:
     """Return one table, so that the chat's numbered buttons count through all three groups."""
+    turnouts = _load_turnouts(request)
     chat_rows = _list_task_rows(request, tasks, CHAT_TASKS)
     chat_rows += _list_event_rows(events, CHAT_EVENTS)
     free_row_count = max(CHAT_ROWS - len(chat_rows), 0)
-    chat_rows += counts[:free_row_count]
+    for figure in figures[:free_row_count]:
+        chat_rows.append(_count_row(request, figure, turnouts.get(figure.link)))
 
     rows = _list_task_rows(request, tasks, EMAIL_LIST_LENGTH)
     rows += _list_event_rows(events, EMAIL_LIST_LENGTH)
-    rows += counts[:EMAIL_LIST_LENGTH]
+    for figure in figures[:EMAIL_LIST_LENGTH]:
+        rows.append(_email_count_row(request, figure, turnouts.get(figure.link)))
     return Table(rows, lambda row: row, in_chat=Table(chat_rows, lambda row: row))
 
 
@@ -183,17 +188,34 @@ def _list_event_rows(events: Sequence[Event], length: int) -> list[Row]:
     return [replace(row, group=Text("home-coming")) for row in rows]
 
 
-def _list_count_rows(request: Request, overviews: Sequence[Overview]) -> list[Row]:
-    """Say how many have answered each open request, and by when the others should."""
-    deadlines: dict[Callback | None, Text] = {}
+def _load_turnouts(request: Request) -> dict[Callback | None, Turnout]:
+    """Return the turnout of each open request, by its page."""
+    turnouts: dict[Callback | None, Turnout] = {}
     for turnout in request.store.responses.list_turnouts(request.now):
         page = type_of(request, turnout.subject).show(turnout.subject_id)
-        day = short_day(request, local_day(request, turnout.due_at))
-        deadlines[page] = Text.of("note-until", day=day)
+        turnouts[page] = turnout
+    return turnouts
 
-    rows = []
-    for figure in running.list_figures(request, overviews):
-        count = Text.of("note-count", number=figure.number, unit=figure.unit)
-        detail = joined(count, deadlines.get(figure.link), figure.note)
-        rows.append(Row(figure.label, [detail], link=figure.link, group=Text("note-answers")))
-    return rows
+
+def _count_row(request: Request, figure: Figure, turnout: Turnout | None) -> Row:
+    """Say how many have answered an open request, and by when the others should."""
+    count = Text.of("note-count", number=figure.number, unit=figure.unit)
+    detail = joined(count, _describe_deadline(request, turnout), figure.note)
+    return Row(figure.label, [detail], link=figure.link, group=Text("note-answers"))
+
+
+def _email_count_row(request: Request, figure: Figure, turnout: Turnout | None) -> Row:
+    """Put the turnout in the left column. The figure stays only if it counts something else."""
+    row = _count_row(request, figure, turnout)
+    if turnout is None:
+        return row
+    if figure.number == turnout.answered:
+        row = replace(row, details=[joined(_describe_deadline(request, turnout), figure.note)])
+    label = Text.of("email-count", done=turnout.answered, total=turnout.total)
+    return replace(row, email_label=label)
+
+
+def _describe_deadline(request: Request, turnout: Turnout | None) -> Text | None:
+    if turnout is None:
+        return None
+    return Text.of("note-until", day=short_day(request, local_day(request, turnout.due_at)))

@@ -11,9 +11,10 @@ from bot.features.inbox.choices import VOTING_TYPES, FilingChoice, find_guest_op
 from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.framework.callbacks import Callback
 from bot.framework.chat_layout import wrap_buttons
-from bot.framework.records import access, copies, responses
+from bot.framework.records import access, copies
 from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Subject
+from bot.framework.records.reminder_text import repeat_question
 from bot.framework.rendered import RenderedButton
 from bot.framework.request import Context
 from bot.framework.screen import (
@@ -22,6 +23,7 @@ from bot.framework.screen import (
     Block,
     Button,
     Callout,
+    Facts,
     Heading,
     Icon,
     Look,
@@ -34,6 +36,7 @@ from bot.framework.screen import (
     Status,
     Table,
     Text,
+    Value,
     joined,
     lines,
     screen,
@@ -143,7 +146,7 @@ def item_heading(item: InboxItem, link: SubjectLink | None) -> Heading:
     """Name the sender, and below that what the item is about."""
     meta = []
     if link is not None:
-        meta.append(Meta(Icon.INFO, link.title))
+        meta.append(Meta(Icon.INFO, link.title, Text("email-about")))
     if item.email_subject:
         meta.append(Meta(Icon.MAIL, Text.of("inbox-email-subject", text=item.email_subject)))
     return Heading(
@@ -275,7 +278,7 @@ def staff_notice(context: Context, item: InboxItem, choices: Sequence[FilingChoi
     show = callbacks.ShowInboxItem(item.id)
     # A refresh cannot edit a notice that is cut short or has files.
     live = None if is_long or item.files else show
-    return screen(
+    notice = screen(
         item_heading(item, find_subject_link(context, item.subject)),
         *with_context(item, [text]),
         *filing.blocks,
@@ -283,6 +286,7 @@ def staff_notice(context: Context, item: InboxItem, choices: Sequence[FilingChoi
         buttons=[*action_buttons(context, item), Button(Text("record-open"), show)],
         live=live,
     )
+    return notice.introduced_for_email(Text("email-inbox-item"))
 
 
 def notice_without_words(context: Context, item: InboxItem) -> Screen:
@@ -337,7 +341,8 @@ def receipt(context: Context, item: InboxItem, *, is_addition: bool = False) -> 
         buttons += figure_buttons
     if item.is_unverified:
         blocks.append(Text("inbox-unverified-own"))
-    return screen(*blocks, buttons=buttons).titled_for_email(Text("email-title-inbox-receipt"))
+    heading = Heading(Text("email-title-inbox-receipt"), summary=Text("email-inbox-receipt"))
+    return screen(*blocks, buttons=buttons).reworded_for_email(heading, *blocks[1:])
 
 
 def _list_figure_buttons(context: Context, item: InboxItem) -> Sequence[Button]:
@@ -345,21 +350,24 @@ def _list_figure_buttons(context: Context, item: InboxItem) -> Sequence[Button]:
     figure_request = figures.find_request(context, item)
     if figure_request is None or access.is_cancelled(context, figure_request):
         return ()
-    question = responses.repeat_question(context, figure_request)
+    question = repeat_question(context, figure_request)
     fit_to_reader = copies.fit_to_readers(context, figure_request, question)
     return fit_to_reader(item.person_id).buttons
 
 
 def answer_notice(context: Context, item: InboxItem, answer: InboxAnswer) -> Screen:
     """Return an answer as its recipient gets it. Only an email names the organiser."""
-    blocks: list[Block | None] = [
-        Heading(Text.of("inbox-answer-heading", count=item.message_count)),
-        formatted(answer.html),
-    ]
+    heading = Heading(Text.of("inbox-answer-heading", count=item.message_count))
+    blocks: list[Block | None] = [heading, formatted(answer.html)]
+    facts: dict[str, Value] = {}
     link = find_subject_link(context, item.subject)
     if link is not None:
         blocks.append(Text.of("inbox-about", title=link.title))
+        facts["email-about"] = link.title
     words = strip_html(item.html)
     if words and not item.is_unverified and not figures.may_have_figures(context, item):
-        blocks.append(Text.of("inbox-you-wrote", text=shorten(words, MAX_QUOTE_CHARS)))
-    return screen(*blocks, buttons=[write_button()])
+        quotation = shorten(words, MAX_QUOTE_CHARS)
+        blocks.append(Text.of("inbox-you-wrote", text=quotation))
+        facts["email-you-wrote"] = quotation
+    notice = screen(*blocks, buttons=[write_button()])
+    return notice.reworded_for_email(heading, formatted(answer.html), Facts(facts))

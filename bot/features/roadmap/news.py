@@ -284,7 +284,7 @@ def tell_withdrawn(context: Context, item: ActionItem, *, is_deleted: bool) -> N
     assignees = Audience(person_ids=_list_assignee_ids(context, item))
     context.notify_all(
         context.store.copies.list_addressees(assignees),
-        screen(heading, text),
+        screen(heading, text).introduced_for_email(kind=heading.eyebrow or Text("menu-roadmap")),
         kind=WITHDRAWN,
         key=context.app.new_ref(),
         about=about,

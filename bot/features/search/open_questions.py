@@ -22,6 +22,7 @@ from bot.framework.callbacks import Callback
 from bot.framework.records import access, responses
 from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Subject
+from bot.framework.records.reminder_text import repeat_question
 from bot.framework.request import Request
 from bot.framework.screen import ButtonKind, Screen, Text, screen
 from bot.lib.parsing.matching import list_keywords
@@ -184,7 +185,7 @@ def _load_request(request: Request, subject: Subject, *, is_awaited: bool) -> Op
     record = access.load(request, subject)
     translator = request.app.renderer.translator
     title = Text.of("as-is", text=record_type.title(record))
-    prompt = responses.repeat_question(request, record)
+    prompt = repeat_question(request, record)
     labels = [translator.to_plain_text(button.label, request.language) for button in prompt.buttons]
     return OpenQuestion(
         subjects=[subject],

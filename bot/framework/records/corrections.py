@@ -54,7 +54,6 @@ def build_correction(
     message = screen(
         heading, opening, Text.of("lines", lines=tuple(lines)), *facts, buttons=buttons
     )
-    if notice.email_subject:
-        subject = Text.of("record-changed", title=notice.email_subject)
-        message = replace(message, email_subject=subject)
+    subject = Text.of("record-changed", title=notice.email_subject or record_type.title(record))
+    message = replace(message, email_subject=subject)
     return record_type.messages.amend_correction(context, record, changes, message)

@@ -15,6 +15,7 @@ from bot.framework.rendered import RenderedBlock, RenderedRow, RenderedScreen
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Attachments,
+    Heading,
     Icon,
     LazyFile,
     Row,
@@ -71,7 +72,7 @@ def send_stored_file(request: Request, callback: callbacks.GetStoredFile) -> Scr
     subject = callback.subject
     key = request.app.new_ref()
     message = screen(Text.of("as-is", text=file.name), Attachments(file.reference))
-    message = message.titled_for_email(file.name)
+    message = message.reworded_for_email(Heading(file.name), Text("email-file"))
     user = Addressee(request.actor.id, request.language)
     request.notify(user, message, kind=FILE, key=key, about=subject)
     request.store.emails.prefer_channel(user.person_id, TELEGRAM, FILE.name, f"{subject.key}:{key}")

@@ -10,7 +10,6 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from enum import Enum, auto
 
-from bot.framework import dates
 from bot.framework.acting import ActingFor
 from bot.framework.email_preview import preview_button
 from bot.framework.feature import Task
@@ -21,6 +20,7 @@ from bot.framework.phones import phone_text
 from bot.framework.records import access, callbacks, copies
 from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Audience, Contact, Delivered, Record, Response, Subject
+from bot.framework.records.reminder_text import build_reminder
 from bot.framework.request import Context, JobContext, Notification, Request
 from bot.framework.screen import (
     Aside,
@@ -29,7 +29,6 @@ from bot.framework.screen import (
     Button,
     ButtonKind,
     Callout,
-    Capitalised,
     Column,
     Facts,
     Figure,
@@ -37,15 +36,12 @@ from bot.framework.screen import (
     Heading,
     Icon,
     Linkified,
-    Options,
     Row,
     Screen,
     Status,
     Table,
     Text,
-    Value,
     joined,
-    lines,
     screen,
 )
 from bot.lib.parsing.rich_text import html_to_text_with_urls
@@ -150,8 +146,11 @@ def _audit_and_notify_of_entry(
         Text.of("response-entered", name=acting_for.name, title=record_type.title(record)),
         buttons=[Button(Text("record-open"), record_type.show(record.id))],
     )
-    title = Text.of("email-title-response-entered", title=record_type.title(record))
-    message = message.titled_for_email(title)
+    message = message.reworded_for_email(
+        Heading(record_type.title(record), eyebrow=Text("email-kind-response-entered")),
+        Text("email-response-entered"),
+        Facts({"email-organisation": acting_for.name}),
+    )
     if answer:
         message = message.append(Facts({"response-answer": answer}))
     request.notify_all(
@@ -206,14 +205,16 @@ def undo_entry(
     if is_awaited:
         kind = ENTRY_UNDONE
         text = Text.of("response-entry-undone", title=record_type.title(record))
+        email_text = Text("email-entry-undone")
     else:
         kind = OWN_RESTORED
         text = Text.of("response-own-restored", title=record_type.title(record))
+        email_text = Text("email-own-restored")
     message = screen(text, buttons=[Button(Text("record-open"), record_type.show(record.id))])
-    title = Text.of("email-title-entry-undone", title=record_type.title(record))
+    heading = Heading(record_type.title(record), eyebrow=Text("email-kind-entry-undone"))
     request.notify_all(
         recipients,
-        message.titled_for_email(title),
+        message.reworded_for_email(heading, email_text),
         kind=kind,
         key=entry_hash,
         about=record,
@@ -275,7 +276,7 @@ def _send_reminders(
     """Remind the people of the organisations whose responses to one record are missing."""
     subject = missing[0].subject
     record = access.load(context, subject)
-    reminder = _build_reminder(context, record, missing[0].due_at)
+    reminder = build_reminder(context, record, missing[0].due_at)
     guest_ids = copies.list_guest_ids(context, record)
     guest_reminder = copies.for_guest(context, reminder)
     send_at = context.app.calendar.next_sending_time(context.now)
@@ -298,65 +299,6 @@ def _send_reminders(
             )
         )
     context.notify_each(notifications)
-
-
-def _build_reminder(context: Context, record: Record, due_at: datetime) -> Screen:
-    record_type = type_of(context, record)
-    until = dates.until_time(context, due_at)
-    question = repeat_question(context, record, omitted_fact=Capitalised(until))
-    if due_at > context.now:
-        deadline = Text.of("reminder-until", until=until)
-    else:
-        day = dates.short_day(context, dates.local_day(context, due_at))
-        deadline = Text.of("reminder-late", day=day)
-    addition = record_type.responding.reminder_part(context, record)
-    answers = [button for button in question.buttons if button.kind is ButtonKind.OPTION]
-    buttons = [button for button in question.buttons if button not in answers]
-    buttons.append(Button(Text("record-open"), record_type.show(record.id)))
-    options = None
-    if answers:
-        options = Options(None, answers, is_ballot=answers[0].is_ballot_option)
-    title = Text.of("reminder-title", title=record_type.title(record))
-    reminder = screen(
-        Heading(title),
-        Text.of("reminder-due", type=record_type.name, deadline=deadline),
-        *map(_in_box, question.blocks),
-        *addition.blocks,
-        options,
-        buttons=[*buttons, *addition.buttons],
-    )
-    kind = joined(Text("email-kind-reminder"), record_type.label)
-    email_heading = Heading(record_type.title(record), eyebrow=kind)
-    return replace(reminder, email_subject=title, email_heading=email_heading)
-
-
-def _in_box(facts: Block) -> Block:
-    """Return lines of facts as a block that an email sets apart. A chat shows the same lines."""
-    if isinstance(facts, Text):
-        return Callout("neutral", None, text=facts)
-    return facts
-
-
-def repeat_question(context: Context, record: Record, omitted_fact: Value = None) -> Screen:
-    """Return the key facts of a record's notice and the buttons that answer it, if it has any.
-
-    The facts are those under its title or, if there are none, its first `Facts`.
-    `omitted_fact` is one that the caller states itself.
-    """
-    build_notice = type_of(context, record).messages.notice
-    if build_notice is None:
-        return screen()
-    notice = build_notice(context, record)
-    facts = [block for block in notice.blocks if isinstance(block, Facts)]
-    answer_kinds = {ButtonKind.PRIMARY, ButtonKind.OPTION, ButtonKind.FALLBACK}
-    buttons = [button for button in notice.actions if button.kind in answer_kinds]
-    heading = notice.heading
-    if heading is None or not heading.meta:
-        return screen(*facts[:1], buttons=buttons)
-    kept = [fact.text for fact in heading.meta if fact.text != omitted_fact]
-    if not kept:
-        return screen(buttons=buttons)
-    return screen(lines(*kept), buttons=buttons)
 
 
 def _may_remind_by_hand(request: Request, responses: Sequence[Response]) -> bool:

@@ -200,3 +200,5 @@ MINUTES = "мин(?:уты|ут)?"
 
 LONG_DATE_PATTERNS = {"ru": "d MMMM y 'г'.", "en": "d MMMM y"}
 """The CLDR pattern of a full date, by language. In Russian «г.», short for "year", ends it."""
+TABLE_DATE_PATTERNS = {"ru": "dd.MM.y", "en": "d MMM y"}
+"""The same for a narrow column."""

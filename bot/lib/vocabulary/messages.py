@@ -27,6 +27,13 @@ SALUTATION_PATTERN = (
 )
 """How a text addresses its readers before it says what it is about, without the punctuation."""
 
+CLOSING_PATTERN = (
+    # "Respectfully", "with best wishes", "yours sincerely".
+    r"с (?:глубоким )?уважением|с наилучшими пожеланиями|искренне ваш[аи]?"
+    r"|(?:with )?(?:kind |best |warm )?regards|best wishes|yours (?:sincerely|faithfully)|sincerely"
+)
+"""The words that begin a signature, without the punctuation."""
+
 OPENING_PARTICLES = _words("а и ну так вот пожалуйста плз плиз and so well please pls plz")
 """Words that may stand before a question without changing it: "and", "well", "so", "please"."""
 

@@ -89,7 +89,10 @@ ballot-cancel-sure = <b>Cancel the ballot “{ $title }”?</b>
 ballot-cancel-yes = Yes, cancel it
 ballot-cancelled = Cancelled.
 ballot-cancelled-by = Cancelled { $at }, { $name }
-absentee-and-more = (and { $count } more)
+absentee-and-more = (and { $count } more { $count ->
+        [one] question
+       *[other] questions
+    })
 
 roll-changed = Since the ballot of { $day }, { $changes }. The names are under “Details”.
 roll-first = The roll and the representatives are under “Details”.

@@ -89,7 +89,11 @@ ballot-cancel-sure = <b>Отменить голосование «{ $title }»?<
 ballot-cancel-yes = Да, отменить
 ballot-cancelled = Отменено.
 ballot-cancelled-by = Отменено { $at }, { $name }
-absentee-and-more = (и ещё { $count })
+absentee-and-more = (и ещё { $count } { $count ->
+        [one] вопрос
+        [few] вопроса
+       *[many] вопросов
+    })
 
 roll-changed = После голосования { $day } { $changes }. Имена — в разделе «Подробнее».
 roll-first = Список голосующих и их представители — в разделе «Подробнее».

@@ -70,7 +70,8 @@ async def test_meeting_invitation_links_materials_and_attaches_a_calendar_event(
     await cluster.presses(ORGANISER, ru("form-send-meeting"))
     invitation = cluster.mail.emails_to(ANNA_EMAIL)[-1]
     assert invitation["Subject"].startswith("Приглашение на 16 марта: Общее собрание")
-    assert "О создании кластера — докладчик: ЦКР" in email_text(invitation)
+    assert "О создании кластера\r\n  Докладчик: ЦКР" in email_text(invitation)
+    assert f"{ru('email-answer-by')}: до " in email_text(invitation)
     assert list(email_attachments(invitation)) == ["meeting.ics"]
     assert "Устав.pdf" in email_links(invitation)
     event = next(

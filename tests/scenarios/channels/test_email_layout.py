@@ -33,6 +33,10 @@ FAULTS = {
     "a chat command": r"(?<!\S)/[a-z]{3,}",
     "a day that is not named": r"(?i)\b(?:завтра|вчера|tomorrow|yesterday), \d",
     "a deadline without its year": r"(?i)\b(?:до \w+,|until \w+day) \d+ \w+, \d\d:\d\d",
+    "a link that does not say what it opens": r"(?m)^(?:Открыть|Open|Протокол|Minutes): http",
+    "a meeting's end after its zone": r"\), (?:до|until) \d\d:\d\d",
+    "a deadline that restarts after its label": r"(?:Срок: До|Deadline: Until) ",
+    "a row that is led by a day without its year": r"(?m)^• \d+ \w+ · ",
     "a chat's phrase": r"(?i)кнопк\w+ (?:ниже|выше)|button (?:below|above)",
 }
 
@@ -126,9 +130,19 @@ async def test_ballot_favours_no_option_and_says_until_when_and_for_whom(
     assert next(iter(email_links(email))) == ru("email-vote-button", type="absentee_vote")
     assert re.search(r"\d+ марта 2026 г\., \d\d:\d\d \(\w+", latest_text(cluster))
     assert f"{ru('email-on-behalf-of')}: " in latest_text(cluster)
+    assert f"\n1. {ru('ballot-choice-for')}\n" in latest_text(cluster), "an option is no link"
+    assert ru("email-vote-can-change") in latest_text(cluster)
 
 
 async def test_subject_names_every_question_of_a_vote(cluster: EmailWorld) -> None:
     await absentee.send_vote(cluster, "1. Утвердить смету\n2. Принять устав")
     subject = cluster.mail.emails_to(ANNA_EMAIL)[-1]["Subject"]
     assert subject.endswith(": Утвердить смету; Принять устав")
+
+
+async def test_reminder_of_several_questions_lists_them(cluster: EmailWorld) -> None:
+    vote = await absentee.send_vote(cluster, "1. Утвердить смету\n2. Принять устав")
+    cluster.clock.tick(seconds=(vote.ends_at - cluster.clock.now()).total_seconds() - 600)
+    await cluster.settle()
+    assert ru("email-reminder", type="absentee_vote") in latest_text(cluster)
+    assert "1. Утвердить смету\n2. Принять устав" in latest_text(cluster)

@@ -75,7 +75,7 @@ async def test_meeting_notice_is_answered_in_two_actions_with_no_second_email(
 
 async def test_forwarded_email_cannot_vote(cluster: EmailWorld, browser: WebClient) -> None:
     await absentee.send_vote(cluster)
-    await browser.opens(links(cluster)[ru("ballot-choice-for")])
+    await browser.opens(links(cluster)[ru("ballot-go-vote")])
     [(organisation_id,)] = await cluster.rows("SELECT max(id) FROM organisations")
     data = cluster.app.context.renderer.codec.encode(CastVote(1, organisation_id, 0, "for"))
     await browser.submits(browser.button(ru("ballot-choice-for")), data=data)
@@ -85,7 +85,7 @@ async def test_forwarded_email_cannot_vote(cluster: EmailWorld, browser: WebClie
 
 async def test_another_site_cannot_press_a_button(cluster: EmailWorld, browser: WebClient) -> None:
     await absentee.send_vote(cluster)
-    await browser.opens(links(cluster)[ru("ballot-choice-for")])
+    await browser.opens(links(cluster)[ru("ballot-go-vote")])
     browser.client.headers["sec-fetch-site"] = "cross-site"
     await browser.presses(ru("ballot-choice-for"))
     await cluster.settle()

@@ -78,7 +78,7 @@ async def test_ranking_has_one_button_that_leads_to_all_options(cluster: EmailWo
     }
     await absentee.send_vote(cluster, "Кого избрать?", ranking)
     paths = button_paths(latest(cluster))
-    assert list(paths) == [ru("ballot-go-vote"), ru("record-open"), ru("ballot-details")]
+    assert list(paths) == [ru("ballot-go-vote"), ru("ballot-details")]
     browser = await telegram_user_browser(cluster, MAKER)
     await browser.opens(paths[ru("ballot-go-vote")])
     await browser.presses("Вера", "Анна", ru("ballot-confirm"))

@@ -60,7 +60,7 @@ async def test_typed_rsvp_is_filed_by_staff_and_a_typed_vote_is_answered_with_a_
     await link_email(cluster, MAKER)
     await meetings.call_meeting(cluster)
     response = await reply_to_latest(cluster, inbox, "Буду очно\n\nС уважением,\nАнна")
-    assert "Отправлено организаторам" in response
+    assert ru("email-inbox-receipt") in response
     assert await cluster.rows("SELECT COUNT(answered_at) FROM responses") == [(0,)]
     assert meetings.TITLE in await let_staff_hear(cluster)
     await cluster.presses(users.ORGANISER, ru("rsvp-coming"))
@@ -70,7 +70,7 @@ async def test_typed_rsvp_is_filed_by_staff_and_a_typed_vote_is_answered_with_a_
     response = await reply_to_latest(cluster, inbox, "За.\n\nАнна Демидова")
     assert "Это не голос" in response
     assert "\nК голосованию: https://cluster.example/e/" in response
-    assert "Отправлено организаторам" in response
+    assert ru("email-inbox-receipt") in response
     assert absentee.QUESTION in await let_staff_hear(cluster)
     assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(0,)]
 
@@ -110,6 +110,6 @@ async def test_word_file_in_another_email_reaches_the_organisers_during_a_review
     reply.add_attachment(documents.strategy_file(), "application", "zip", filename="a.docx")
     await deliver(cluster, inbox, reply)
 
-    assert "Отправлено организаторам" in email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
+    assert ru("email-inbox-receipt") in email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
     await let_staff_hear(cluster)
     assert "Наши новые реквизиты" in await open_inbox(cluster)

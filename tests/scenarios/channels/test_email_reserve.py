@@ -78,9 +78,9 @@ async def test_after_a_day_without_telegram_everybody_has_each_notice_once_and_h
         assert list(email_attachments(notice)) == ["meeting.ics"]
         assert subjects.count(ANNOUNCEMENT_SUBJECT) == 1
         assert sum("протокол № 1" in subject.lower() for subject in subjects) == 1
-        [ballot] = [email for email in emails if ru("ballot-choice-for") in email_links(email)]
+        [ballot] = [email for email in emails if ru("ballot-go-vote") in email_links(email)]
         browser = WebSite(cluster).new_client()
-        await browser.opens(email_links(ballot)[ru("ballot-choice-for")])
+        await browser.opens(email_links(ballot)[ru("ballot-go-vote")])
         await browser.presses(ru("ballot-choice-for"))
         await browser.enters_code(address)
         if "Даю согласие" in browser.text:

@@ -86,7 +86,7 @@ async def test_reply_reaches_the_inbox_and_is_answered_in_the_same_thread(
     assert card.endswith("\n\nМожно ли прийти вдвоём?\n\nС уважением,\nАнна Демидова")
     assert received_files(cluster) == [PDF]
     receipt = cluster.mail.emails_to(ANNA_EMAIL)[-1]
-    assert "Отправлено организаторам" in email_text(receipt)
+    assert ru("email-inbox-receipt") in email_text(receipt)
     assert receipt["In-Reply-To"] == reply["Message-ID"]
 
     await answer_item(cluster, "Можно, места есть.")

@@ -84,8 +84,8 @@ async def erase_owner(world: EmailWorld) -> None:
 
 async def test_footer_names_who_listed_the_address_until_consent(cluster: EmailWorld) -> None:
     text = email_text(last_email(cluster))
-    assert f"автор записи — {users.NAMES[ORGANISER][0]}" in text
-    assert "для организации Лад" in text
+    assert f"Автор записи — {users.NAMES[ORGANISER][0]}" in text
+    assert "в реестре кластера: Лад" in text
     browser = await WebSite(cluster).new_client().logs_in(ANNA_EMAIL)
     await browser.presses(ru("consent-agree"))
     await send_announcement(cluster)
@@ -168,7 +168,7 @@ async def test_reply_reaches_the_organisers_and_is_answered_by_email(
     card = await let_staff_hear(cluster)
     assert "Лад" in card
     assert card.count("Смету утверждать нельзя.") == 1
-    assert "Отправлено организаторам" in email_text(last_email(cluster))
+    assert ru("email-inbox-receipt") in email_text(last_email(cluster))
     assert received_files(cluster) == [PDF]
 
     await answer_item(cluster, "Смету обсудим.")

@@ -61,6 +61,10 @@ def _list_editable(request: Request, vote: AbsenteeVote) -> Collection[str]:
     return keys
 
 
+def _reminder_part(context: Context, vote: AbsenteeVote) -> Screen:
+    return views.add_questions_to_email(vote, reminder_part(context, vote))
+
+
 def _entry_button(vote: AbsenteeVote, response: Response) -> Button | None:
     """Return the button for entering a phoned vote; None if every question is secret."""
     if all(ballot.is_secret for ballot in views.list_standing(vote)):
@@ -103,7 +107,7 @@ ABSENTEE_VOTE = RecordType[AbsenteeVote](
         amend_correction=views.amend_correction,
         cancellation_notice=views.cancellation_notice,
     ),
-    responding=Responding(entry_button=_entry_button, reminder_part=reminder_part),
+    responding=Responding(entry_button=_entry_button, reminder_part=_reminder_part),
     rescheduling=Rescheduling(
         list_scheduled_ids=_list_scheduled_ids,
         only_moves_later=lambda vote: bool(vote.called_at),

@@ -25,6 +25,7 @@ from bot.framework.screen import (
     Aside,
     Block,
     Button,
+    Facts,
     Heading,
     Meta,
     Screen,
@@ -163,7 +164,27 @@ def notice(context: Context, vote: AbsenteeVote) -> Screen:
     message = screen(title, opening, *part.blocks, roll_note, buttons=buttons)
     day = dates.short_day(context, dates.local_day(context, vote.ends_at))
     subject = Text.of("email-subject-vote", day=day, questions=_name_questions(vote))
-    return replace(message, email_subject=subject)
+    if vote.closed_at:
+        opening = Text("email-vote-is-over")
+    if len(vote.ballots) == 1:
+        return replace(message, email_subject=subject)
+    email_heading = replace(
+        title,
+        text=Text.of("email-title-questions", count=len(vote.ballots)),
+        eyebrow=joined(Text("record-name-absentee_vote"), body),
+    )
+    questions = [Heading(Text("email-questions")), *part.blocks]
+    return message.reworded_for_email(
+        email_heading, opening, *questions, roll_note, subject=subject
+    )
+
+
+def add_questions_to_email(vote: AbsenteeVote, part: Screen) -> Screen:
+    """Make a reminder's email list the questions, if its title cannot name them all."""
+    if len(vote.ballots) == 1:
+        return part
+    questions = [_numbered_question(*numbered) for numbered in enumerate(vote.ballots, 1)]
+    return replace(part, email_body=(Heading(Text("email-questions")), *questions, *part.blocks))
 
 
 def _name_questions(vote: AbsenteeVote) -> Text:
@@ -188,11 +209,14 @@ def amend_correction(
 
 def cancellation_notice(vote: AbsenteeVote) -> Screen:
     """Return the notice of a cancellation. It names the vote, so that voters know which it was."""
-    return screen(
-        Heading(Text.of("absentee-cancelled-title", title=show_question(vote.title))),
+    heading = Heading(Text.of("absentee-cancelled-title", title=show_question(vote.title)))
+    message = screen(
+        heading,
         Text.of("absentee-was-announced", at=vote.starts_at),
         Text.of("absentee-cancelled-notice", reason=vote.cancel_reason),
     )
+    facts = Facts({"email-was-announced": vote.starts_at, "email-reason": vote.cancel_reason})
+    return message.reworded_for_email(heading, Text("email-vote-cancelled"), facts)
 
 
 def extension_notice(context: Context, vote: AbsenteeVote) -> Screen:
@@ -284,11 +308,12 @@ def result_notice(context: Context, vote: AbsenteeVote, outcomes: Mapping[int, O
     buttons.append(open_button(vote))
     message = screen(head, *blocks, buttons=buttons)
     opening = lines(Text("email-results-opening"), summary)
-    message = replace(message, email_heading=replace(head, summary=opening))
-    if len(vote.ballots) == 1:
-        return message
+    email_heading = replace(head, summary=opening)
     subject = Text.of("email-subject-results", questions=_name_questions(vote))
-    return replace(message, email_subject=subject)
+    if len(vote.ballots) == 1:
+        kind = joined(Text("absentee-results-title"), body)
+        email_heading = Heading(question.title(vote.ballots[0]), eyebrow=kind, summary=opening)
+    return replace(message, email_subject=subject, email_heading=email_heading)
 
 
 def next_round_buttons(

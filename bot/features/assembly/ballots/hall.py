@@ -29,7 +29,8 @@ def voting_notice(context: Context, ballot: Ballot) -> Screen:
     if not views.takes_one_press(ballot):
         buttons = views.voting_buttons(ballot) + buttons
     roll_note = Aside(roll_change_line(context, ballot))
-    return screen(heading, *body.blocks, roll_note, buttons=buttons)
+    notice = screen(heading, *body.blocks, roll_note, buttons=buttons)
+    return notice.introduced_for_email(Text.of("email-hall-ballot", meeting=meeting.title))
 
 
 def _current_notice(context: Context, _person_id: int, subject: Subject) -> bool | Screen:

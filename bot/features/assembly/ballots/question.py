@@ -29,9 +29,13 @@ MAX_TITLE_CHARS = 250
 """A longer question is cut in the title, and quoted in full below it."""
 
 _PUBLICITY = {
-    Procedure.OPEN: Meta(Icon.EYE, Text("ballot-meta-open")),
-    Procedure.SECRET: Meta(Icon.LOCK, Text("ballot-meta-secret")),
-    Procedure.PAPER: Meta(Icon.LOCK, Text("ballot-meta-paper")),
+    Procedure.OPEN: Meta(
+        Icon.EYE, Text("ballot-meta-open"), Text("email-procedure"), Text("email-vote-can-change")
+    ),
+    Procedure.SECRET: Meta(
+        Icon.LOCK, Text("ballot-meta-secret"), Text("email-procedure"), Text("email-vote-is-final")
+    ),
+    Procedure.PAPER: Meta(Icon.LOCK, Text("ballot-meta-paper"), Text("email-procedure")),
 }
 
 

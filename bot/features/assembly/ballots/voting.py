@@ -9,7 +9,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import (
     show_question,
 )
-from bot.features.assembly.ballots import cards, question, views, voting_page
+from bot.features.assembly.ballots import cards, question, views, vote_emails, voting_page
 from bot.features.assembly.ballots.voters import (
     Voter,
     explain_refusal,
@@ -189,8 +189,8 @@ def cast_vote(
         key = f"{ballot.id}:{vote.organisation_id}"
         request.queue_receipt(_secret_reminder(ballot), key=key, is_chat_only=True)
         return replace(receipt_screen, has_secret=True)
-    title = Text.of("email-title-vote-receipt", question=question.title(ballot))
-    request.queue_receipt(receipt_screen.titled_for_email(title), key=str(vote.tracking_code))
+    copy = vote_emails.reword_receipt(receipt_screen, ballot, vote, acting_for.name)
+    request.queue_receipt(copy, key=str(vote.tracking_code))
     if request.sender.session and not acting_for.is_entered:
         return cards.show_card(request, ballot)  # a page has the receipt under its options
     return receipt_screen
@@ -300,6 +300,7 @@ def tell_entries(job: JobContext) -> None:
         Text("ballot-entered-if-wrong"),
         buttons=[button],
     )
+    notice = vote_emails.reword_entries(notice, meeting, entries, name)
     job.notify_all(
         store.copies.list_addressees(Audience([organisation_id])),
         notice,
@@ -327,10 +328,10 @@ def _tell_taken_back(request: Request, ballot: Ballot, acting_for: ActingFor) ->
     text = Text.of(
         "ballot-vote-taken-back", question=views.short_question(ballot), name=acting_for.name
     )
-    title = Text.of("email-title-vote-taken-back", question=question.title(ballot))
+    notice = screen(text, buttons=[views.card_button(ballot)])
     request.notify_all(
         request.store.copies.list_addressees(Audience([acting_for.organisation_id])),
-        screen(text, buttons=[views.card_button(ballot)]).titled_for_email(title),
+        vote_emails.reword_taken_back(notice, ballot, acting_for.name),
         kind=VOTE_ENTERED,
         key=request.app.new_ref(),
         about=ballot,
@@ -350,14 +351,14 @@ def _tell_colleague(request: Request, ballot: Ballot, previous: Vote, vote: Vote
         person=request.actor.name,
         question=views.short_question(ballot),
     )
-    lines = [replaced]
+    new_choice = None
     able = votes.list_able_to_replace(request, ballot, vote.organisation_id)
     if any(listing.person_id == previous.person_id for listing in able):
-        lines.append(Text.of("ballot-vote-now", choice=views.choice_text(ballot, vote.choice)))
-    title = Text.of("email-title-vote-replaced", question=question.title(ballot))
+        new_choice = Text.of("ballot-vote-now", choice=views.choice_text(ballot, vote.choice))
+    notice = screen(views.lines(replaced, new_choice), buttons=[views.card_button(ballot)])
     request.notify_all(
         recipients,
-        screen(views.lines(*lines), buttons=[views.card_button(ballot)]).titled_for_email(title),
+        vote_emails.reword_replaced(notice, ballot, request.actor.name, new_choice),
         kind=VOTE_REPLACED,
         key=request.app.new_ref(),
         about=ballot,

@@ -13,7 +13,7 @@ from bot.features.people.models import Act
 from bot.framework.messages import MessageKind
 from bot.framework.records.models import Audience, Subject
 from bot.framework.request import Context, Notification
-from bot.framework.screen import Button, Screen, Text, screen
+from bot.framework.screen import Button, Facts, Heading, Screen, Text, screen
 
 BODY_CHANGED = MessageKind("body changed", is_bulk=True)
 
@@ -70,7 +70,11 @@ def dissolve(context: Context, body: Body, reason: str) -> None:
     context.store.bodies.update(replace(body, cancel_reason=reason))
     _log(context, Act.BODY_DISSOLVED, body)
     notice = screen(Text.of("body-dissolved-notice", name=body.name, reason=reason))
-    notice = notice.titled_for_email(Text.of("email-title-body-dissolved", name=body.name))
+    notice = notice.reworded_for_email(
+        Heading(Text.of("email-title-body-dissolved", name=body.name)),
+        Text("email-body-dissolved"),
+        Facts({"email-reason": reason}),
+    )
     _notify_members(context, body.member_ids, lambda _name: notice, about=body)
 
 

@@ -132,6 +132,11 @@ def _announce(
         dissent_text(dissent),
         buttons=[Button(Text("record-open"), show)],
     )
+    notice = notice.reworded_for_email(
+        Heading(show_question(question), eyebrow=Text("email-kind-dissent")),
+        Text("email-dissent"),
+        Callout("neutral", None, text=dissent_text(dissent)),
+    )
     request.notify_all(
         store.copies.list_addressees(audience),
         notice,

@@ -13,7 +13,14 @@ from bot.features.assembly.meetings import rules
 from bot.features.assembly.meetings.agenda_question import describe_line
 from bot.features.assembly.models import AgendaItem, Meeting, Stage
 from bot.features.assembly.views import body_name, covering_text, meeting_status
-from bot.framework.dates import clock_time, local_day, short_day, weekday_and_day, weekday_and_time
+from bot.framework.dates import (
+    clock_time,
+    local_day,
+    short_day,
+    until_time,
+    weekday_and_day,
+    weekday_and_time,
+)
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
@@ -21,11 +28,15 @@ from bot.framework.screen import (
     Button,
     Capitalised,
     Deadline,
+    Facts,
     Heading,
+    Hours,
     Icon,
     Linkified,
     Meta,
+    Row,
     Screen,
+    Table,
     Text,
     TextFile,
     Value,
@@ -40,12 +51,11 @@ MAX_NOTICE_AGENDA_CHARS = 1500
 """How much of the titles and speakers a notice has. It only counts the items after that."""
 
 
-def period(context: Context, meeting: Meeting) -> Text:
+def period(context: Context, meeting: Meeting) -> Hours | Text:
     """Return the start and the end with the year and the zone, for a message that is kept."""
-    end: Value = meeting.ends_at
     if _is_of_one_day(context, meeting):
-        end = clock_time(context, meeting.ends_at)
-    return Text.of("meeting-period", start=meeting.starts_at, end=end)
+        return Hours(meeting.starts_at, meeting.ends_at)
+    return Text.of("meeting-period", start=meeting.starts_at, end=meeting.ends_at)
 
 
 def short_period(context: Context, meeting: Meeting) -> Deadline:
@@ -73,7 +83,8 @@ def _plan_meta(meeting: Meeting, when: Value) -> list[Meta]:
     if meeting.place:
         meta.append(Meta(Icon.PLACE, Linkified(meeting.place), Text("email-where")))
     if meeting.link:
-        meta.append(Meta(Icon.VIDEO, Text.of("meeting-join", link=Linkified(meeting.link))))
+        join = Text.of("meeting-join", link=Linkified(meeting.link))
+        meta.append(Meta(Icon.VIDEO, join, Text("meeting-format-online")))
     return meta
 
 
@@ -133,16 +144,43 @@ def notice(context: Context, meeting: Meeting) -> Screen:
     title = Text.of("meeting-notice-title", day=day, title=meeting.title)
     heading = _message_heading(context, meeting, title)
     kind = joined(Text("email-kind-invitation"), heading.eyebrow)
+    opening = covering_text(meeting) or Text("meeting-covering-text")
+    agenda = context.store.agenda.list_for(meeting.id)
     message = screen(
         heading,
-        covering_text(meeting) or Text("meeting-covering-text"),
+        opening,
         Heading(Text("label-meeting_agenda")),
-        _agenda_text(context.store.agenda.list_for(meeting.id)),
+        _agenda_text(agenda),
         rsvp_options(meeting),
         buttons=[calendar_button(meeting), open_button(meeting)],
     )
-    email_heading = replace(heading, text=meeting.title, eyebrow=kind)
-    return replace(message, email_subject=title, email_heading=email_heading)
+    meta = [*heading.meta, *_list_rsvp_deadline(context, meeting)]
+    return message.reworded_for_email(
+        Heading(meeting.title, eyebrow=kind, meta=meta),
+        opening,
+        Table(agenda, _agenda_row, caption=Text("email-agenda"), is_numbered=True),
+        subject=title,
+    )
+
+
+def _list_rsvp_deadline(context: Context, meeting: Meeting) -> list[Meta]:
+    """Say by when to answer, unless the meeting is called at such short notice as to have none."""
+    asked = context.store.responses.list_for(Subject.of(meeting))
+    due_at = min((response.due_at for response in asked), default=meeting.starts_at)
+    if due_at >= meeting.starts_at:
+        return []
+    return [Meta(Icon.CALENDAR, until_time(context, due_at), Text("email-answer-by"))]
+
+
+def _agenda_row(item: AgendaItem) -> Row:
+    details = []
+    if item.speaker:
+        details.append(Text.of("email-agenda-speaker", name=item.speaker))
+    if item.duration_minutes:
+        details.append(Text.of("email-agenda-minutes", count=item.duration_minutes))
+    if item.is_late:
+        details.append(Text("email-agenda-late"))
+    return Row(item.title, [joined(*details)])
 
 
 def _agenda_text(items: Sequence[AgendaItem]) -> Text:
@@ -182,12 +220,19 @@ def reminder(context: Context, meeting: Meeting) -> Screen:
 
 
 def cancellation_notice(meeting: Meeting) -> Screen:
-    return screen(
-        Heading(Text.of("meeting-cancelled-title", title=meeting.title)),
+    heading = Heading(Text.of("meeting-cancelled-title", title=meeting.title))
+    message = screen(
+        heading,
         Text.of("meeting-was-planned", at=meeting.starts_at),
         Text.of("record-reason", reason=meeting.cancel_reason),
         Text("meeting-cancelled-advice"),
         buttons=[calendar_button(meeting)],
+    )
+    return message.reworded_for_email(
+        heading,
+        Text("email-meeting-cancelled"),
+        Facts({"email-was-planned": meeting.starts_at, "email-reason": meeting.cancel_reason}),
+        Text("meeting-cancelled-advice"),
     )
 
 

@@ -21,7 +21,17 @@ from bot.features.assembly.minutes.views import (
     typo_line,
 )
 from bot.framework.i18n import Language
-from bot.framework.screen import Attachments, Button, Heading, Screen, Text, screen
+from bot.framework.screen import (
+    Attachments,
+    Button,
+    Facts,
+    Heading,
+    Screen,
+    Text,
+    Value,
+    joined,
+    screen,
+)
 
 
 def notice(edition: Edition, content: Content) -> Screen:
@@ -50,9 +60,8 @@ def reminder(edition: Edition, content: Content) -> Screen:
     message = notice(edition, content).prepend(Text("minutes-reminder"))
     subject = Text.of("email-subject-minutes-reminder", title=show_question(content.title))
     heading = Heading(
-        title(edition, content.day),
-        eyebrow=Text("email-kind-reminder"),
-        summary=subject_line(content),
+        _email_subject(title(edition, content.day), content),
+        eyebrow=joined(Text("email-kind-reminder"), content.body),
     )
     return replace(message, email_subject=subject, email_heading=heading)
 
@@ -106,18 +115,33 @@ def _signed_heading(edition: Edition, content: Content) -> Heading:
 
 
 def signed_notice(edition: Edition, content: Content) -> Screen:
-    return screen(
+    message = screen(
         _signed_heading(edition, content),
         signature_line(edition),
         buttons=[open_button(edition.meeting_id, "record-open")],
     )
+    return _reword_signed(message, edition, content, Text("email-minutes-signed"))
 
 
 def scan_notice(edition: Edition, content: Content) -> Screen:
     """Return the message with a signed paper. A chat gets its files, and an email a button."""
-    return screen(
+    message = screen(
         _signed_heading(edition, content),
         Text.of("minutes-scan-by", name=edition.scanner_name),
         Attachments(edition.scan),
         buttons=[scan_button(edition), open_button(edition.meeting_id, "record-open")],
+    )
+    return _reword_signed(message, edition, content, Text("email-minutes-scan"))
+
+
+def _reword_signed(message: Screen, edition: Edition, content: Content, opening: Text) -> Screen:
+    minutes = title(edition, content.day)
+    facts: dict[str, Value] = {}
+    if edition.signed_by:
+        facts = {"email-signer": edition.signer_name, "email-when": edition.signed_at}
+    return message.reworded_for_email(
+        Heading(_email_subject(minutes, content), eyebrow=content.body),
+        opening,
+        Facts(facts),
+        subject=_email_subject(Text.of("minutes-signed", title=minutes), content),
     )

@@ -42,7 +42,12 @@ def heading(context: Context, poll: Poll) -> Heading:
         return replace(head, status=Status(Text("poll-state-closed")))
     meta = [
         Meta(Icon.CLOCK, Capitalised(until_time(context, poll.closes_at)), Text("email-deadline")),
-        Meta(Icon.EYE, Text("poll-is-by-name")),
+        Meta(
+            Icon.EYE,
+            Text("poll-is-by-name"),
+            Text("email-procedure"),
+            Text("email-answer-can-change"),
+        ),
     ]
     return replace(head, status=Status(Text("poll-state-open"), "active"), meta=meta)
 
@@ -121,11 +126,11 @@ def entry_button(poll: Poll, response: Response) -> Button:
 
 
 def closing_notice(poll: Poll, answers: Sequence[PollAnswer]) -> Screen:
-    return screen(
-        Heading(Text.of("poll-closed-title", title=poll.question)),
-        outcome_text(poll, answers),
-        buttons=[_open_button(poll)],
-    )
+    outcome = outcome_text(poll, answers)
+    heading = Heading(Text.of("poll-closed-title", title=poll.question))
+    message = screen(heading, outcome, buttons=[_open_button(poll)])
+    email_heading = Heading(poll.question, eyebrow=Text("poll-state-closed"))
+    return message.reworded_for_email(email_heading, Text("email-poll-closed"), outcome)
 
 
 def closing_text(poll: Poll, answers: Sequence[PollAnswer], *, title: str) -> Text:

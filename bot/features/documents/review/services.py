@@ -90,7 +90,7 @@ def notify_organisation(
     notice = screen(text, buttons=[Button(Text("record-open"), callbacks.ShowReview(review.id))])
     context.notify_all(
         context.store.copies.list_addressees(Audience([organisation_id])),
-        notice.titled_for_email(Text.of("email-title-review", title=version_title(review))),
+        notice.titled_for_email(version_title(review), kind=Text("record-name-review")),
         kind=NEWS,
         key=key,
         about=review,

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from functools import partial
 
 from bot.features.documents import callbacks
@@ -98,19 +97,29 @@ def progress(answered_count: int, silent_count: int) -> Figures:
 
 
 def notice(_context: Context, review: Review) -> Screen:
-    deadline = Meta(Icon.CLOCK, Text.of("review-due", due=review.due))
+    deadline = Meta(Icon.CLOCK, Text.of("review-due", due=review.due), Text("email-deadline"))
     meta = [deadline, *sender_meta(review)]
     heading = Heading(title(review), summary=review.note or None, meta=meta)
     blocks: list[Block] = [heading]
     if review.is_open:
         blocks.append(question([write_button(review), no_comments_button(review)]))
-        heading = replace(heading, summary=review.note or Text("email-review-opening"))
 
     buttons = []
     if review.has_earlier:
         buttons.append(Button(Text("version-changes"), callbacks.ShowVersion(review.version_id)))
     buttons.append(Button(Text("record-open"), callbacks.ShowReview(review.id)))
-    return replace(screen(*blocks, buttons=buttons), email_heading=heading)
+    message = screen(*blocks, buttons=buttons)
+    return message.reworded_for_email(_email_heading(review), subject=title(review))
+
+
+def _email_heading(review: Review) -> Heading:
+    opening = Text("email-review-is-over")
+    meta = [Meta(Icon.PERSON, review.drafter, Text("email-drafter"))]
+    if review.is_open:
+        opening = Text("email-review-opening")
+        due = Text.of("email-until-inclusive", day=review.due)
+        meta.insert(0, Meta(Icon.CLOCK, due, Text("email-answer-by")))
+    return Heading(version_title(review), summary=review.note or opening, meta=meta)
 
 
 def write_button(review: Review) -> Button:

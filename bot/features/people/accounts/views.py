@@ -185,7 +185,7 @@ def new_code_button() -> Button:
 def code_email(cluster_name: str, code: str, purpose: Text) -> Screen:
     """Give a code. It stays out of the subject, which others may see."""
     message = screen(
-        Heading(Text("email-title-code")),
+        Heading(Text("email-title-code"), eyebrow=Text("menu-account")),
         Text("email-code-opening"),
         Callout("neutral", None, text=Text.of("code-email-code", code=code)),
         purpose,
@@ -215,9 +215,11 @@ def address_added_notice(email: Address, requester: Text) -> Screen:
 
 def address_removed_notice(address: Address) -> Screen:
     body = Text.of("notice-address-removed-body", address=address_text(address))
-    return screen(Heading(Text("notice-address-removed")), body)
+    notice = screen(Heading(Text("notice-address-removed")), body)
+    return notice.introduced_for_email(kind=Text("menu-account"))
 
 
 def _notice(title: Text, body: Text) -> Screen:
     account = Button(Text("menu-account"), callbacks.ShowAccount())
-    return screen(Heading(title), body, buttons=[account])
+    notice = screen(Heading(title), body, buttons=[account])
+    return notice.introduced_for_email(kind=Text("menu-account"))

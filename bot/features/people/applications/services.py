@@ -20,7 +20,7 @@ from bot.framework.forms.engine import Answers
 from bot.framework.messages import MessageKind
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
-from bot.framework.screen import Block, Screen, Text
+from bot.framework.screen import Block, Heading, Icon, Meta, Screen, Text
 from bot.lib.address import EMAIL
 from bot.lib.refusal import Refusal
 
@@ -77,7 +77,13 @@ def _staff_notice(context: Context, application: Application) -> Screen:
     title = Text.of("application-notice", name=application.organisation_name)
     heading = replace(views.card_heading(context, application), text=title)
     blocks = (heading, *card.blocks[1:])
-    return replace(card, blocks=blocks, source=None, live=card.source)
+    notice = replace(card, blocks=blocks, source=None, live=card.source)
+    sent = Meta(Icon.CALENDAR, application.sent_at, Text("email-application-sent"))
+    trade = Meta(Icon.INFO, heading.summary, Text("email-application-trade"))
+    email_heading = Heading(
+        title, eyebrow=heading.eyebrow, summary=Text("email-application"), meta=[sent, trade]
+    )
+    return replace(notice, email_heading=email_heading)
 
 
 def send(request: Request, answers: Answers) -> Application:

@@ -267,13 +267,14 @@ def colleague_notice(organisation: Organisation, name: str | None) -> Screen:
         Heading(Text.of("application-colleague-listed", organisation=organisation.name, name=name)),
         Text("application-colleague-listed-body"),
         buttons=[organisation_button(organisation.id), write_button()],
-    )
+    ).introduced_for_email(Text("email-colleague-listed"))
 
 
 def refusal_notice(application: Application, reason: str) -> Screen:
     edit = Button(Text("application-edit"), callbacks.StartApplication())
-    return screen(
+    notice = screen(
         Heading(Text("application-refused"), eyebrow=title(application)),
         Text.of("application-refused-body", reason=Linkified(reason)),
         buttons=[edit, ask_button(application)],
     )
+    return notice.introduced_for_email(Text("email-application-refused"))

@@ -360,7 +360,7 @@ def warn_of_power(job: JobContext) -> None:
         Heading(Text.of("power-ends", name=views.title(listing), day=last_day)),
         Text.of("power-ends-body", organisation=organisation.name),
         buttons=[Button(Text("record-open"), callbacks.ShowListing(listing.id))],
-    )
+    ).introduced_for_email(Text("email-power-ends"))
     job.notify_all(
         recipients,
         notice,

@@ -54,7 +54,8 @@ def tell_of_end(
     if listing.email is None and EMAIL in context.app.channels:
         blocks.append(Text("listing-ended-add-email"))
         buttons.append(Button(Text("listing-add-email"), callbacks.AddEmail()))
-    _send(context, listing, screen(*blocks, buttons=buttons))
+    notice = screen(*blocks, buttons=buttons)
+    _send(context, listing, notice.introduced_for_email(Text("email-listing-ended")))
 
 
 def tell_of_demotion(context: Context, main: Listing) -> None:
@@ -112,7 +113,7 @@ def tell_of_erasure(context: Context, listing: Listing) -> None:
         return
     notice = screen(
         _end_heading(context, listing), Text("listing-ended-erased"), _changed_by(context)
-    )
+    ).introduced_for_email(kind=Text.of("email-kind", type="person"))
     rendered = context.app.renderer.render_message(notice, Language(listing.language))
     body = rendered.as_permanent().to_json()
     expires_at = context.now + ERASURE_NOTICE_TTL

@@ -107,7 +107,8 @@ def set_status(
     ]
     if reason:
         blocks.append(Text.of("record-reason", reason=reason))
-    listings.tell_organisation(context, organisation.id, screen(*blocks))
+    notice = screen(*blocks).introduced_for_email(Text("email-status-changed"))
+    listings.tell_organisation(context, organisation.id, notice)
 
 
 def delete(request: Request, organisation: Organisation) -> None:
@@ -153,5 +154,5 @@ def merge(request: Request, duplicate: Organisation, survivor: Organisation) -> 
         Heading(Text.of("merge-notice", name=duplicate.name, survivor=survivor.name)),
         Text("merge-notice-body"),
         buttons=[Button(Text("record-open"), callbacks.ShowOrganisation(survivor.id))],
-    )
+    ).introduced_for_email(Text("email-merged"))
     listings.tell_organisation(request, survivor.id, notice)

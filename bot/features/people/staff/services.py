@@ -41,7 +41,7 @@ def appoint(context: Context, person: Person, *, code: str | None = None) -> Non
             Heading(Text.of("staff-you-are-in", cluster=app.cluster_name)),
             Text.of("staff-appointed-by", name=context.actor.name or Text("person-nameless")),
             buttons=[button],
-        )
+        ).introduced_for_email(Text("email-appointed"), kind=Text("email-kind-staff"))
         context.notify(person, notice, kind=APPOINTED, key=context.app.new_ref(), about=person)
 
 
@@ -54,7 +54,7 @@ def dismiss(context: Context, person: Person) -> None:
         notice = screen(
             Heading(Text("staff-you-are-not")),
             Text.of("staff-removed-by", name=context.actor.name or Text("person-nameless")),
-        )
+        ).introduced_for_email(Text("email-dismissed"), kind=Text("email-kind-staff"))
         context.notify(person, notice, kind=REMOVED, key=context.app.new_ref(), about=person)
 
 

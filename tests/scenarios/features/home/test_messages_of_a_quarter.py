@@ -17,7 +17,7 @@ from bot.channels.web.urls import to_path
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Meeting
 from bot.framework.callbacks import Callback
-from tests.support.labels import ru, ru_prefix
+from tests.support.labels import ru
 from tests.support.steps import absentee, meetings, minutes, polls, roadmap
 from tests.support.steps.accounts import open_world_with_mail
 from tests.support.steps.announcements import send_announcement
@@ -33,7 +33,7 @@ from tests.support.world import World
 MAX_UNASKED_MESSAGES = 28
 IN_CHAT = VOTER_BASE + 3
 BY_EMAIL = "director@example.org"
-RECEIPT = ru_prefix("email-title-vote-receipt", "question")
+RECEIPT = ru("email-kind-vote-counted")
 CHAIR = roadmap.OWNER
 """Owns the milestones, and signs the minutes."""
 MILESTONES = {

@@ -5,6 +5,9 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 
+import pytest
+
+from bot.channels.email.body import html_to_text
 from bot.channels.email.rendering import render_email
 from bot.features.home.callbacks import ShowMenu
 from bot.framework.i18n import Language
@@ -39,7 +42,7 @@ def test_heading_is_the_subject() -> None:
 def test_text_has_every_block_and_action_but_no_chat_navigation() -> None:
     assert EMAIL.text.split("\n\n") == [
         "Optics cluster",
-        "Notice\nR&D meeting",
+        "Service message\nR&D meeting",
         "Hello,",
         "Saved.",
         "Place: Hall",
@@ -83,3 +86,33 @@ def test_bold_opening_of_a_message_without_a_heading_is_its_title() -> None:
     email = render_email(RenderedScreen("", blocks=(block,)), FRAME)
     assert email.subject == "The vote has been cancelled"
     assert "The vote has been cancelled\n\nHello,\n\nVote again." in email.text
+
+
+def render_typed(html: str) -> list[str]:
+    """Return the plain text and the words of the HTML of an invitation with this covering text."""
+    blocks = (RenderedBlock("heading", "Meeting"), RenderedBlock("text", html), NOTICE.blocks[2])
+    email = render_email(RenderedScreen("", blocks=blocks), FRAME)
+    return [email.text, html_to_text(email.html)]
+
+
+@pytest.mark.parametrize(
+    "greeting", ["Уважаемые коллеги!", "<b>Добрый день,</b>", "Dear Ms Kim,", "Здравствуйте."]
+)
+def test_typed_greeting_is_not_doubled(greeting: str) -> None:
+    for text in render_typed(f"{greeting}\nPlease come."):
+        assert "Hello," not in text
+
+
+@pytest.mark.parametrize(
+    "ending", ["\n\nС уважением,\nOlga", " Best regards, Olga", "\n<i>Regards\nOlga</i>"]
+)
+def test_typed_signature_replaces_the_usual_one_at_the_end(ending: str) -> None:
+    for text in render_typed(f"Please come.{ending}"):
+        assert "Cluster secretariat" not in text
+        assert text.index("Please come.") < text.index("Hall") < text.index("Olga")
+
+
+def test_courtesies_within_a_sentence_are_only_words() -> None:
+    for text in render_typed("Коллеги из Томска приедут.\nС уважением относимся к их опыту."):
+        assert "Hello," in text
+        assert "Cluster secretariat" in text

@@ -124,7 +124,7 @@ async def test_typed_rsvp_goes_to_the_organisers_and_is_not_recorded(
     reply.replace_header("From", MEMBER_EMAIL)
     await deliver(cluster, inbox, reply)
     response = email_text(cluster.mail.emails_to(MEMBER_EMAIL)[-1])
-    assert "Отправлено организаторам" in response
+    assert ru("email-inbox-receipt") in response
     assert "Записать как ответ" in await let_staff_hear(cluster)
     assert await list_rsvps(cluster) == []
 

@@ -50,7 +50,7 @@ def links(world: EmailWorld) -> dict[str, str]:
 
 async def test_a_first_open_vote_takes_five_actions(cluster, browser):
     await absentee.send_vote(cluster)
-    assert absentee.QUESTION in await browser.opens(links(cluster)[ru("ballot-choice-for")])  # 1
+    assert absentee.QUESTION in await browser.opens(links(cluster)[ru("ballot-go-vote")])  # 1
     await browser.presses(ru("ballot-choice-for"))  # 2
     assert await cluster.rows("SELECT 1 FROM votes") == [], "whoever has the email got this far"
     await browser.enters_code(ANNA_EMAIL)  # 3 and 4
@@ -77,7 +77,7 @@ async def test_a_first_secret_vote_takes_seven_and_no_email_has_a_trace_of_it(cl
 
 async def test_a_link_shows_no_vote_and_offers_no_secret_choice(cluster, browser):
     vote = await absentee.send_vote(cluster)
-    link = links(cluster)[ru("ballot-choice-for")]
+    link = links(cluster)[ru("ballot-go-vote")]
     await assembly.enter_hands(cluster, vote.ballots[0], {2: "against"})
     page = await browser.opens(link)
     assert not TRACKING_CODE.search(page)
@@ -155,7 +155,7 @@ async def test_legal_forms_have_hints_and_can_be_compared_without_signing_in(clu
     await cluster.presses_keys(ORGANISER, "form-send-proposal")
 
     text = email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
-    assert re.search(rf"Фонд \(\S+\)\s+{ru('guide-hint-fund')}", text)
+    assert re.search(rf"5\. Фонд\s+{ru('guide-hint-fund')}", text)
     resolutions = await browser.opens(links(cluster)[ru("ballot-resolutions")])
     assert ru("guide-resolution-fund") in resolutions
     assert ru("guide-comparison") in await browser.opens(links(cluster)[ru("guide-compare")])

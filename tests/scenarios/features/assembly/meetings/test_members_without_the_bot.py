@@ -97,4 +97,4 @@ async def test_one_call_about_several_questions_makes_one_email(cluster, answer_
         await wait(cluster, minutes=10)
     _notice, email = cluster.mail.emails_to(ANNA_EMAIL)
     assert "Утвердить смету" in email["Subject"]
-    assert email_text(email).count("» — Против") == answer_count
+    assert email_text(email).count(": Против") == answer_count

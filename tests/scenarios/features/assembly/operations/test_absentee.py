@@ -56,7 +56,7 @@ async def test_the_title_and_the_agenda_have_the_corrected_question(world: World
 
 async def test_the_title_names_a_cancelled_question_only_if_none_is_left(world, vote):
     assert await cancel(world, vote, 1) == "Форма"
-    assert await cancel(world, vote, 2) == "Утвердить плна (и ещё 1)"
+    assert await cancel(world, vote, 2) == "Утвердить плна (и ещё 1 вопрос)"
 
 
 async def test_an_organisation_has_answered_while_it_has_a_vote_on_every_question(world, vote):

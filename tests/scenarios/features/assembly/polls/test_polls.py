@@ -354,7 +354,7 @@ async def test_poll_is_created_on_the_page_and_answered_from_an_email(tmp_path: 
         await staff.presses(ru("form-send-poll"))
         await world.settle()
         link = re.search(
-            rf"В парке: {PUBLIC_URL}(\S+)", email_text(world.mail.emails_to(ANNA_EMAIL)[-1])
+            rf"В парке \({PUBLIC_URL}(\S+)\)", email_text(world.mail.emails_to(ANNA_EMAIL)[-1])
         )
         page = WebSite(world).new_client()
         await page.opens(link[1])

@@ -106,6 +106,6 @@ async def test_recall_names_the_notice_by_its_title_and_only_to_its_readers(
         notice = notices[person_id]
         assert recall.title == f"Отозвано: {notice.email_subject or notice.title}"
         assert recall.heading.eyebrow == ru(f"record-name-{record_type.name}")
-        assert "Речь о сообщении, которое мы отправили вам " in recall.html
+        assert "Мы направили вам сообщение " in recall.html
         assert ru("record-recalled") in recall.html
         assert SAMPLE_WORD not in recall.html.replace(recall.title, "")
