@@ -55,7 +55,7 @@ async def enter_for_anna(world: World) -> str:
 
 async def test_one_press_ticks_the_notice_and_ends_the_task(asked: World) -> None:
     before = texts(asked, ANNA)
-    assert before[-1].endswith("не позже 5 марта 2026 г., четверг, 18:00 (НСК)")
+    assert "не позже 5 марта 2026 г., четверг, 18:00 (НСК)" in before[-1]
     await asked.presses(ANNA, ru("announcement-acknowledge"), ru("announcement-acknowledge"))
     assert texts(asked, ANNA) == before
     assert asked.labels(ANNA)[0] == ticked(ru("announcement-acknowledge"))

@@ -24,8 +24,8 @@ from tests.support.steps.meetings import call_meeting, cancel_meeting, edit_meet
 from tests.support.steps.polls import DATES, edit_poll, send_poll
 from tests.support.steps.records import (
     ANNAS_ORGANISATION,
+    ANNOUNCEMENT_TEXT,
     BORISS_ORGANISATION,
-    NOTICE,
     announce,
     edit,
     list_person,
@@ -202,7 +202,7 @@ async def test_an_announcement_is_posted_acknowledged_corrected_and_taken_out(
     await announce(cluster, ru("label-announcement_confirm"))
     assert list_posts(cluster, group) == []
     await edit(cluster, *IN_GROUP)
-    assert list_posts(cluster, group)[0].startswith(NOTICE)
+    assert list_posts(cluster, group)[0].startswith(ANNOUNCEMENT_TEXT)
     assert "Прочтение отмечено" in await press_in_group(
         cluster, group, ANNA, ru("announcement-acknowledge")
     )

@@ -253,7 +253,7 @@ async def test_guest_checks_in_by_the_qr_code(world: World, running: Meeting) ->
     await add_guest(world, running)
     assert "как гость" in await scan_qr_code(world, running, STRANGER)
     shown = await open_list(world, running)
-    assert "Степан Прохожий — На собрании\nГость" in shown
+    assert "Гости\n• Степан Прохожий — На собрании" in shown
     assert "Никто с правом голоса не отмечен" in shown
 
 
