@@ -26,6 +26,7 @@ MAX_SUBJECT_CHARS = 120
 MIN_SUBJECT_CHARS = 20
 _UNBREAKABLE_SPACE = re.compile(r"(?<=\s\d) (?=\w)|(?<=\s\d\d) (?=\w)|(?<=\d) (?=\w\.)| (?=—)")
 """A space after a day or a year, or before a dash, where a line should not end."""
+_TIME_WITH_ZONE = re.compile(r"\d\d:\d\d(?:–\d\d:\d\d)? \([^()<\s]{1,10}\)")
 _LINK_STYLE = "color:#14664f;text-decoration:underline"
 _QUOTATION_STYLE = "margin:8px 0;padding:0 0 0 12px;border-left:3px solid #dde3df"
 _QUOTATION = f'<blockquote class="rule" style="{_QUOTATION_STYLE}">'
@@ -79,7 +80,7 @@ def render_email(
     rendered = with_heading(rendered)
     content = ContentBuilder(frame.translate, cache(to_url)).build(rendered, subject_type)
     clean = partial(_clean, frame)
-    content = find_courtesies(content)
+    content = find_courtesies(content, position=int(rendered.is_resent))
     subject = _subject(rendered, content, clean)
     if rendered.is_resent:
         subject = restore_links(frame.translate(Text.of("record-changed", title=subject)))
@@ -115,6 +116,7 @@ def _load_template() -> Template:
 def _to_email_html(context: Context, html: str) -> Markup:
     html = link_urls(_clean(context["frame"], html))
     html = _UNBREAKABLE_SPACE.sub("\xa0", html)
+    html = _TIME_WITH_ZONE.sub(r'<span style="white-space:nowrap">\g<0></span>', html)
     for tag, styled_tag in _STYLED_TAGS.items():
         html = html.replace(tag, styled_tag)
     return Markup(html)  # noqa: S704 - sanitised above

@@ -411,10 +411,12 @@ def project_notice(_context: Context, project: Project) -> Screen:
         Text("project-notice-body"),
         buttons=[_open_project(project)],
     )
+    meta = [
+        Meta(Icon.INFO, project.goal, Text("label-project_goal")),
+        Meta(Icon.PEOPLE, project.lead_name, Text("label-project_lead")),
+    ]
     return notice.reworded_for_email(
-        Heading(project.title),
-        Text("email-project"),
-        Facts({"label-project_goal": project.goal, "label-project_lead": project.lead_name}),
+        Heading(project.title, summary=Text("email-project"), meta=meta),
         Text("project-notice-body"),
         subject=title,
     )

@@ -19,7 +19,6 @@ from bot.framework.request import Context
 from bot.framework.screen import (
     Button,
     Callout,
-    Facts,
     Heading,
     Icon,
     Markup,
@@ -154,10 +153,9 @@ def version_notice(_context: Context, version: DocumentVersion) -> Screen:
         Heading(title, summary=version.note or None, meta=sender_meta(version)),
         buttons=[Button(Text("record-open"), callbacks.ShowVersion(version.id))],
     )
-    return notice.reworded_for_email(
-        Heading(title, summary=version.note or Text("email-document")),
-        Facts({"email-drafter": version.drafter}),
-    )
+    drafter = Meta(Icon.PERSON, version.drafter, Text("email-drafter"))
+    opening = version.note or Text("email-document")
+    return notice.reworded_for_email(Heading(title, summary=opening, meta=[drafter]))
 
 
 def describe_changes(changes: VersionChanges) -> list[Text]:

@@ -56,4 +56,8 @@ def build_correction(
     )
     subject = Text.of("record-changed", title=notice.email_subject or record_type.title(record))
     message = replace(message, email_subject=subject)
-    return record_type.messages.amend_correction(context, record, changes, message)
+    message = record_type.messages.amend_correction(context, record, changes, message)
+    if notice.email_heading is None:
+        return message
+    email_heading = replace(message.heading or heading, meta=notice.email_heading.meta)
+    return replace(message, email_heading=email_heading)

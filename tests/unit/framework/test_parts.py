@@ -132,7 +132,7 @@ def test_email_has_the_lines_and_buttons_without_bars_or_filters() -> None:
     for line in ("Until Friday", "It is counted.", "Create a fund.", "Union (https://x/o:2)"):
         assert line in email.text
     assert "• Fund (https://x/o:1)\n  No members" in email.text
-    assert "\nFund: 3 of 4" in email.text
+    assert "\n3 of 4 | Fund" in email.text
     assert "o:5" not in email.text
 
 

@@ -164,10 +164,10 @@ def notice(context: Context, meeting: Meeting) -> Screen:
 
 
 def _list_rsvp_deadline(context: Context, meeting: Meeting) -> list[Meta]:
-    """Say by when to answer, unless the meeting is called at such short notice as to have none."""
+    """Say by when to answer, unless that time has passed or the meeting is at short notice."""
     asked = context.store.responses.list_for(Subject.of(meeting))
     due_at = min((response.due_at for response in asked), default=meeting.starts_at)
-    if due_at >= meeting.starts_at:
+    if not context.now < due_at < meeting.starts_at:
         return []
     return [Meta(Icon.CALENDAR, until_time(context, due_at), Text("email-answer-by"))]
 

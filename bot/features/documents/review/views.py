@@ -97,7 +97,7 @@ def progress(answered_count: int, silent_count: int) -> Figures:
 
 
 def notice(_context: Context, review: Review) -> Screen:
-    deadline = Meta(Icon.CLOCK, Text.of("review-due", due=review.due), Text("email-deadline"))
+    deadline = Meta(Icon.CLOCK, Text.of("review-due", due=review.due))
     meta = [deadline, *sender_meta(review)]
     heading = Heading(title(review), summary=review.note or None, meta=meta)
     blocks: list[Block] = [heading]

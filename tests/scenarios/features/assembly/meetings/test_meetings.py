@@ -184,7 +184,7 @@ async def test_a_council_meeting_like_the_last_one_takes_five_actions(cluster: W
     await cluster.presses(ORGANISER, ru("label-meeting_agenda"))
     await cluster.says(ORGANISER, "1. Об итогах\n2. О смете")
     await cluster.presses(ORGANISER, ru("form-send-meeting"))
-    for fact in ("Заседание", COUNCIL, PLACE, "15:00", "до 17:00", "2. О смете"):
+    for fact in ("Заседание", COUNCIL, PLACE, "15:00", "15:00–17:00", "2. О смете"):
         assert fact in cluster.screen(FIRST)
     assert not texts(cluster, THIRD, INVITATION)
 
