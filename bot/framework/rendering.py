@@ -397,7 +397,8 @@ def _list_chat_actions(actions: Sequence[RenderedButton]) -> list[RenderedButton
     """Leave out the current tab and filter, and add each count to its label."""
     chat_actions = []
     for action in actions:
-        if action.kind in {ButtonKind.TAB, ButtonKind.RARE} and action.is_chosen:
+        is_rare_filter = action.kind == ButtonKind.RARE and action.is_in_block
+        if action.is_chosen and (action.kind == ButtonKind.TAB or is_rare_filter):
             continue
         if action.item_count:
             chat_actions.append(action._replace(label=f"{action.label} · {action.item_count}"))

@@ -319,9 +319,7 @@ async def test_ballot_that_leaves_everybody_out_is_refused_and_the_form_stays(cl
     await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
 
     assert await cluster.rows("SELECT id FROM meetings") == []
-    await cluster.presses(ORGANISER, ru("form-correct"), ru("more-button"))
-    await cluster.presses(ORGANISER, ru("label-ballot_leaves_out"))
-    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
+    await cluster.presses(ORGANISER, ru("label-ballot_leaves_out"), ru("form-send-absentee_vote"))
     assert QUESTION in cluster.screen(ANNA)
 
 
