@@ -117,8 +117,10 @@ def _check_assignees(request: Request, _draft: Draft, answer: str) -> None:
 
 def _is_told_at_once(request: Request, draft: Draft) -> bool:
     """Return False until the minutes are issued: the items then go out with them."""
-    meeting_id = request.store.agenda.get(draft.subject).meeting_id
-    is_published = request.store.minutes.find_latest(meeting_id) is not None
+    agenda_item = request.store.agenda.find(draft.subject)
+    if agenda_item is None:  # it was deleted while the form was open
+        return False
+    is_published = request.store.minutes.find_latest(agenda_item.meeting_id) is not None
     return is_published and may_tell_assignees(request, draft)
 
 
