@@ -400,6 +400,8 @@ def set_done(request: Request, action_item: ActionItem, enabled: int, place: Pla
     item = ACTION_ITEM.get(request, action_item.id)
     if item.state is State.DONE and item.is_milestone and not rules.is_history(item):
         receipt = [Text("action-will-be-announced")]
+        if result := notices.describe_result(request, item):
+            receipt.append(Text.of("action-result-will-be-announced", result=result))
         if notices.quote_report(request, item):
             receipt.append(Text("report-will-be-quoted"))
     else:

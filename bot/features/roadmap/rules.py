@@ -129,6 +129,17 @@ def may_redate(items: Sequence[ActionItem]) -> bool:
     return True
 
 
+def has_estimated_day(item: ActionItem) -> bool:
+    """Return whether a late template took a step as done because a later one had happened.
+
+    Its day is then only the template's estimate, until somebody edits the step.
+    """
+    if not is_from_template(item) or item.code == ASSEMBLY_CODE:
+        return False
+    was_done_at_start = item.is_backdated and item.done_on == item.due
+    return was_done_at_start and not item.decision_id and not item.changed_by
+
+
 def is_from_template(item: ActionItem) -> bool:
     return any(entry.code == item.code for entry in TEMPLATE)
 

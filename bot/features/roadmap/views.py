@@ -85,6 +85,8 @@ def shown_stage(
 
 def date_text(context: Context, item: ActionItem) -> Text:
     """Return "Done on 12 January" or "By 19 March"."""
+    if item.done_on and rules.has_estimated_day(item):
+        return Text.of("action-done-about", day=short_day(context, item.done_on))
     if item.done_on:
         return Text.of("action-done-on", day=short_day(context, item.done_on))
     return Text.of("action-due-by", day=short_day(context, item.due))

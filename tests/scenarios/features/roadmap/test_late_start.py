@@ -53,6 +53,8 @@ async def test_what_has_happened_is_done_on_its_day_and_is_no_news(cluster: Worl
     assert done["assembly"] == "2026-02-10"
     assert done["legal_form"] == decided_on
     assert "прош" not in receipt
+    assert "Выполнено примерно" in await open_milestone(cluster, OTHER, 1)
+    assert "Выполнено 10 февраля" in await open_milestone(cluster, OTHER, 4)
     assert "автономной некоммерческой" in await open_milestone(cluster, OTHER, 5)
     assert await list_messages_of_days(cluster, 3, OTHER) == [[]]
 
@@ -67,6 +69,15 @@ async def test_open_ballot_is_not_late_and_its_result_is_told(cluster: World) ->
     assert "legal_form" in await list_done(cluster)
     [news] = [each["text"] for each in cluster.messages(OTHER) if "выполнено" in each["text"]]
     assert "автономной некоммерческой" in news
+
+
+async def test_staff_see_which_result_will_be_announced(cluster: World) -> None:
+    await start_template(cluster, "20.05.2026")
+    await open_milestone(cluster, ORGANISER, 3)
+
+    receipt = await cluster.presses(ORGANISER, ru("action-done"))
+
+    assert ru("action-result-will-be-announced", result=ru("template-result-register")) in receipt
 
 
 async def test_form_offers_the_day_of_the_general_meeting(cluster: World) -> None:
