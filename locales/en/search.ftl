@@ -19,6 +19,7 @@ search-needs = Needs:
 
 search-not-a-vote = <b>This is not a vote:</b> only a pressed button counts in a ballot.
 search-votes-take-buttons = Words cast no vote; only a button does.
+search-ballot-is-open-too = A ballot is open too. Only a button casts a vote; words do not.
 search-awaited = Your answer is awaited: <b>{ $title }</b>
 search-changeable = You can still change your answer: <b>{ $title }</b>
 search-under-way = Now under way: <b>{ $title }</b>

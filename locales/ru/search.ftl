@@ -19,6 +19,7 @@ search-needs = Ищет:
 
 search-not-a-vote = <b>Это не голос:</b> в голосовании учитываются только нажатые кнопки.
 search-votes-take-buttons = Словами голосовать нельзя, только кнопкой.
+search-ballot-is-open-too = Ещё идёт голосование. Голос подаётся только кнопкой, а не словами.
 search-awaited = Ждём вашего ответа: <b>{ $title }</b>
 search-changeable = Ответ ещё можно изменить: <b>{ $title }</b>
 search-under-way = Сейчас идёт: <b>{ $title }</b>

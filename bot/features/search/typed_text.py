@@ -128,8 +128,10 @@ def asked_part(request: Request, text: str, questions: Sequence[OpenQuestion]) -
         blocks.append(Text("search-not-a-vote"))
     blocks.append(_introduce(first))
     blocks += first.prompt.blocks
-    if not is_named and any(each.is_ballot for each in (first, *others)):
+    if not is_named and first.is_ballot:
         blocks.append(Text("search-votes-take-buttons"))
+    elif not is_named and any(other.is_ballot for other in others):
+        blocks.append(Text("search-ballot-is-open-too"))
 
     buttons = []
     for button in first.prompt.buttons:
