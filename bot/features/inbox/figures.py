@@ -5,6 +5,7 @@ Those are confidential, so no email or emailed link shows the words or files of 
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import timedelta
 
 from bot.features.inbox.models import InboxItem
@@ -22,19 +23,22 @@ LATE_ANSWER_PERIOD = timedelta(days=30)
 
 
 def may_have_figures(context: Context, item: InboxItem) -> bool:
-    """Return whether an item replies to a request for figures, or may be meant as such a reply.
+    """Return whether an item replies to a request for figures, or may be meant as such a reply."""
+    return item.subject_type == FIGURE_REQUEST or bool(_list_possible_requests(context, item))
+
+
+def _list_possible_requests(context: Context, item: InboxItem) -> Sequence[Record]:
+    """Return the requests that an item may answer, although it is no reply to one.
 
     It may if it has a digit or a file, is about nothing else, and its sender has been asked.
     """
-    if item.subject_type == FIGURE_REQUEST:
-        return True
     if item.subject_type not in {None, "organisation"}:  # an organisation's card shows its figures
-        return False
+        return []
     words = strip_html(item.html) + item.quoted + item.email_subject
     if not item.files and not any(character.isdigit() for character in words):
-        return False
+        return []
     figure_requests = context.store.figure_requests.list_asked_of(_list_sender_ids(context, item))
-    return any(item.written_at < each.due_at + LATE_ANSWER_PERIOD for each in figure_requests)
+    return [each for each in figure_requests if item.written_at < each.due_at + LATE_ANSWER_PERIOD]
 
 
 def find_request(context: Context, item: InboxItem) -> Record | None:
@@ -45,11 +49,16 @@ def find_request(context: Context, item: InboxItem) -> Record | None:
 
 
 def find_entry_button(context: Context, item: InboxItem) -> Button | None:
-    """Return the button with which staff enter the figures of a reply as its sender's answer.
+    """Return the button with which staff enter the figures in an item as its sender's answer.
 
-    There is none if the sender is listed for several of the asked organisations.
+    There is none if the sender is listed for several of the asked organisations, or if the item is
+    no reply and could be meant for several requests.
     """
     figure_request = find_request(context, item)
+    if item.subject_type != FIGURE_REQUEST:
+        candidates = _list_possible_requests(context, item)
+        if len(candidates) == 1:
+            figure_request = candidates[0]
     if figure_request is None:
         return None
     sender_ids = _list_sender_ids(context, item)

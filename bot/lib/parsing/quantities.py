@@ -140,6 +140,21 @@ def find_conversion_factor(source: str | None, target: str | None) -> Decimal | 
     return Decimal(source_unit.multiplier) / target_unit.multiplier
 
 
+def changes_meaning(old_unit: str | None, new_unit: str | None) -> bool:
+    """Return whether a number would mean something else in the new unit.
+
+    It would with another multiplier, or with another of the common units. Any other difference is
+    taken for a corrected typo.
+    """
+    old = _parse_unit(old_unit or "")
+    new = _parse_unit(new_unit or "")
+    if old.multiplier != new.multiplier:
+        return True
+    old_common = UNIT_PATTERNS.keys() & old.words
+    new_common = UNIT_PATTERNS.keys() & new.words
+    return bool(old_common and new_common) and old_common != new_common
+
+
 def to_plain_digits(number: Decimal) -> str:
     """Return a number without an exponent or needless zeros: "1250.5", "100"."""
     digits = f"{number:f}"

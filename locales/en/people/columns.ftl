@@ -65,6 +65,7 @@ column-is-not-printed = Not printed in papers
 column-is-printed-as-total = Papers print only the total
 column-is-printed-by-organisation = Papers print it by organisation
 column-not-converted = The unit has changed, but the numbers are as they were: they are not converted.
+column-unit-is-answered = Organisations have already given values in the old unit, and in the new one their answers would mean something else. Keep the old unit, or add a new column.
 column-loss-is-asked = Organisations are now being asked for this column. It will leave that request too.
 column-loss = { $count ->
         [0] The column has no values. Any earlier ones will be erased from its history.

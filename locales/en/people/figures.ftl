@@ -102,6 +102,7 @@ figures-thanks = Thank you, the figures have been saved.
 figures-enter = Enter an answer
 figures-correct-entry = Correct the answer
 figures-entry-saved = The answer has been entered: { $name }.
+figures-entry-empty = Enter at least one value: without it there is no answer.
 figures-entry-undone = The entered answer has been taken back: { $name }.
 figures-own-answer-stands = The organisation has answered itself meanwhile, so nothing was entered. To correct its answer, cancel this form and start it again.
 

@@ -41,7 +41,7 @@ from bot.framework.screen import (
     Text,
     lines,
 )
-from bot.lib.parsing.quantities import is_same_unit
+from bot.lib.parsing.quantities import changes_meaning, is_same_unit
 from bot.lib.refusal import Refusal
 
 _PRINTING_FACTS = {
@@ -73,8 +73,18 @@ def _check_name(context: Context, column: RegisterColumn) -> None:
 def _save(request: Request, old: RegisterColumn, answers: Answers) -> None:
     column = forms.apply_answers(old, answers)
     _check_name(request, column)
+    _check_unit(request, old, column)
     request.store.register_columns.update(column)
     follow_column(request, column.id)
+
+
+def _check_unit(context: Context, old: RegisterColumn, new: RegisterColumn) -> None:
+    """Refuse a unit that would change what organisations have answered."""
+    if not changes_meaning(old.unit, new.unit):
+        return
+    for cell in context.store.register_columns.load_cells_of_columns([old.id]).values():
+        if cell.printing_limit is not None and cell.value is not None:
+            raise Refusal("column-unit-is-answered")
 
 
 def _delete(request: Request, column: RegisterColumn) -> None:

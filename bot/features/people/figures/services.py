@@ -154,6 +154,9 @@ def answer(
     Staff do that by clearing all its values. Cells that are not in `changes` keep their values,
     which a colleague may have given meanwhile, and become part of the answer. An answer that staff
     correct, even the organisation's own, counts as entered from then on, and is told to it.
+
+    Raises:
+        Refusal: If staff enter an answer without any value.
     """
     organisation_id = acting_for.organisation_id
     response = find_response(request, figure_request, organisation_id)
@@ -177,6 +180,8 @@ def answer(
     for limit, values in values_by_limit.items():
         changed_count += set_values(request, values, printing_limit=limit)
 
+    if acting_for.is_entered and not has_values and not changed_count:
+        raise Refusal("figures-entry-empty")
     if acting_for.is_entered and changed_count:
         if not (has_values or is_correction):
             responses.undo_entry(request, figure_request, organisation_id)

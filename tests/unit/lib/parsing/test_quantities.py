@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.lib.parsing.quantities import is_same_unit, parse_quantity, to_typed
+from bot.lib.parsing.quantities import changes_meaning, is_same_unit, parse_quantity, to_typed
 from bot.lib.refusal import Refusal
 
 
@@ -92,3 +92,10 @@ def test_a_filled_in_number_is_read_back(number: Decimal, decimal_mark: str) -> 
 def test_units_are_compared_by_meaning() -> None:
     assert is_same_unit("тыс. руб.", "тысяч рублей")
     assert not is_same_unit("тыс. руб.", "млн руб.")
+
+
+def test_a_corrected_typo_in_a_unit_keeps_the_meaning() -> None:
+    assert not changes_meaning("млн рб.", "млн руб.")
+    assert not changes_meaning(None, "чел.")
+    assert changes_meaning("млн руб.", "тыс. руб.")
+    assert changes_meaning("руб.", "долл.")

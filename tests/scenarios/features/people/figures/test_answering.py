@@ -162,6 +162,42 @@ async def test_staff_enter_a_phoned_answer_and_take_it_back(cluster: World):
     assert "Организаторы отменили ответ" in cluster.screen(FIRST)
 
 
+async def test_staff_cannot_enter_an_answer_without_any_value(cluster: World):
+    await ask_for_figures(cluster)
+    page = await telegram_user_browser(cluster, ORGANISER)
+    await page.opens("/figures/1")
+    await page.presses(ru("call-list-button"))
+    await page.presses(ru("figures-enter"))
+
+    assert ru("figures-entry-empty") in await page.fills()
+    assert await cluster.rows("SELECT 1 FROM responses WHERE answered_at IS NOT NULL") == []
+
+
+async def test_staff_enter_figures_from_a_message_that_is_no_reply(cluster: World):
+    await ask_for_figures(cluster)
+    await cluster.says(FIRST, "Сотрудников 52, выручка 340 млн")
+    await cluster.presses(FIRST, "Отправить организаторам")
+    cluster.clock.tick(minutes=3)
+    await cluster.settle()
+
+    await cluster.presses(ORGANISER, ru("figures-enter"))
+    await cluster.says(ORGANISER, "340", "52")
+    await cluster.presses(ORGANISER, ru("figures-enter"))
+    assert await read_values(cluster) == {REVENUE: "340", EMPLOYEES: "52"}
+
+
+async def test_another_unit_cannot_change_what_an_organisation_answered(cluster: World):
+    await ask_for_figures(cluster)
+    await give_figures(cluster, FIRST, "5", "6")
+    page = await telegram_user_browser(cluster, ORGANISER)
+    await page.opens("/p/col:1:0:n:a")
+    await page.presses(ru("record-edit"))
+
+    for unit in ("тыс. руб.", "млн долл.", ""):
+        assert ru("column-unit-is-answered") in await page.fills(column_unit=unit)
+    assert "Выручка, миллионов рублей" in await page.fills(column_unit="миллионов рублей")
+
+
 async def test_staff_never_replace_an_answer_that_came_while_they_typed(cluster: World):
     await ask_for_figures(cluster)
     await press(cluster, ORGANISER, GiveFigures(1, 1))
