@@ -207,6 +207,7 @@ class BlockRenderer:
             group=self.html(row.group),
             span=tuple(day.isoformat() for day in row.span or ()),
             chat_link=self._link(row.chat_link),
+            detail_links=tuple(map(self._link, row.detail_links)),
             email_label=self._email_label(row),
         )
 

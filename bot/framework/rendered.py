@@ -130,6 +130,8 @@ class RenderedRow:
     """The first and the last day in ISO format, or none."""
     chat_link: str = ""
     """Encoded callback data, or ""."""
+    detail_links: tuple[str, ...] = ()
+    """Encoded callback data for each cell after the title, or none."""
     email_label: str = ""
     """The HTML of `Row.email_label`, or the complete date that leads a row of an email."""
 
@@ -363,6 +365,7 @@ def _load_row(fields: dict[str, Any]) -> RenderedRow:
         fields["status_style"] = _load_style(fields["status_style"])
     fields["lead"] = _load_lead(fields.get("lead"))
     fields["span"] = tuple(fields.get("span", ()))
+    fields["detail_links"] = tuple(fields.get("detail_links", ()))
     return RenderedRow(**fields)
 
 

@@ -305,7 +305,7 @@ class Heading:
     meta: Sequence[Meta] = ()
     lead: Lead = None
     link: Button | None = None
-    """A small action beside a caption, such as "Add"."""
+    """A small action beside a caption, such as "Add", or beside the `status` that it changes."""
     is_excerpt: bool = False
     """Whether the title only repeats the first words of the text.
 
@@ -442,6 +442,8 @@ class Row:
     """The first and the last day of its bar on a timeline."""
     chat_link: Callback | None = None
     """Replaces `link` in a chat, where it does what a `Choice` of the row does on a page."""
+    detail_links: Sequence[Callback] = ()
+    """One for each detail of a list item that stands for several records. Only a page has them."""
     email_label: Value = None
     """A short count for the left column of an email's list, where a date or number would be."""
 
@@ -515,7 +517,10 @@ class Table(Generic[T]):
     A chat keeps those that are marked as rare under "More".
     """
     links: Sequence[Button] = ()
-    """Small actions on the table itself, which a page puts beside the search and the filters."""
+    """Small actions on the table itself, which a page puts beside the search and the filters.
+
+    Those that are options, such as years, make one group that includes the chosen one.
+    """
     note: Value = None
     """Explains the table on a page, in small type below it."""
     search: Text | None = None

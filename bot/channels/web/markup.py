@@ -30,6 +30,7 @@ _LINKABLE = re.compile(
 URLs and commands in user input do not match unless it is `Linkified`; see `Text.values`.
 """
 
+_LINE_WITH_UNIT = re.compile(r"<b>[^<]*, [^<,]{1,20}\.</b>\n")
 _BOLD_START = re.compile(r"<b>(?P<label>.*?)</b>\s*(?P<rest>.*)", re.DOTALL)
 _SENTENCE_END = re.compile(r"(?<=[.?!])\s|\n")
 
@@ -134,13 +135,15 @@ def split_prompt(html: Markup) -> Prompt:
     """Divide the safe HTML of a question, which a chat shows as one paragraph.
 
     The label is the bold start. If the sentence goes on after that, or nothing is bold, it is the
-    first sentence.
+    first sentence. A label that ends with an abbreviated unit keeps its full stop.
     """
     text = str(html).strip()
     match = _BOLD_START.fullmatch(text)
     if match and (not match["rest"] or match["rest"][0].isupper()):
         label = match["label"]
         hint = match["rest"]
+        if _LINE_WITH_UNIT.match(text):
+            return Prompt(Markup(label), Markup(hint))  # noqa: S704 - parts of safe HTML
     else:
         if match:
             text = text.replace("<b>", "", 1).replace("</b>", "", 1)

@@ -202,17 +202,40 @@ def link_ended_notice(link: Link) -> Screen:
 
 def partner_table(
     organisation_id: int, links: Sequence[Link], projects: Sequence[Project]
-) -> Table[Link | Project]:
-    """List an organisation's suppliers, its customers and its joint projects."""
+) -> Table[list[Link] | Project]:
+    """List an organisation's suppliers, its customers and its joint projects.
 
-    def to_row(item: Link | Project) -> Row:
+    A page has one row for a partner. A chat has one for each link, since each needs a button.
+    """
+
+    def to_row(item: list[Link] | Project) -> Row:
         if isinstance(item, Project):
             return _partner_project_row(item, organisation_id)
-        return _partner_link_row(item, organisation_id)
+        return _partner_row(item, organisation_id)
 
     from_suppliers = [link for link in links if link.customer_id == organisation_id]
     to_customers = [link for link in links if link.supplier_id == organisation_id]
-    return Table([*from_suppliers, *to_customers, *projects], to_row)
+    by_sides: dict[tuple[int, int], list[Link]] = {}
+    single_links = []
+    for link in [*from_suppliers, *to_customers]:
+        by_sides.setdefault((link.supplier_id, link.customer_id), []).append(link)
+        single_links.append([link])
+    in_chat: Table[list[Link] | Project] = Table([*single_links, *projects], to_row)
+    return Table([*by_sides.values(), *projects], to_row, in_chat=in_chat)
+
+
+def _partner_row(links: Sequence[Link], organisation_id: int) -> Row:
+    """Name a partner once, with a line that opens each of the links to it."""
+    rows = [_partner_link_row(link, organisation_id) for link in links]
+    if len(rows) == 1:
+        return rows[0]
+    return replace(
+        rows[0],
+        details=[joined(*row.details, row.status) for row in rows],
+        detail_links=[callbacks.ShowLink(link.id) for link in links],
+        link=None,
+        status=None,
+    )
 
 
 def _partner_link_row(link: Link, organisation_id: int) -> Row:

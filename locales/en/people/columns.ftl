@@ -80,12 +80,12 @@ column-open = Open the column
 column-value = Value
 column-search = Name or value
 column-year = Year { $year }
-column-table-note = Columns with a lock are for organisers; an organisation sees only what it was asked for. To change a value, press it. “—” means that it is not known.
+column-table-note = Columns with a lock are for organisers; an organisation sees only what it was asked for. To change a value, press it; “—” means that it is not known. The role and the status are changed below an organisation’s name.
 column-totals-title = Total for { $count } { $count ->
         [one] organisation
        *[other] organisations
     }
-column-covers = for { $known } of { $count }
+column-covers = { $known } of { $count } known
 column-yes-count = “Yes”: { $yes }
 column-filter-unknown = Not filled in
 column-filter-known = Filled in

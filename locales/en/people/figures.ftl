@@ -7,9 +7,12 @@ figures-names = { $names }{ $more ->
         [0] {""}
        *[other] {" "}and { $more } more
     }
-figures-promise-none = Not printed in any paper.
-figures-promise-total = Printed only as part of a total.
-figures-promise-by-organisation = Printed with the organisation’s name.
+figures-promise-none = Not printed in the cluster’s reports.
+figures-promise-total = The cluster’s reports print it only as part of a total.
+figures-promise-by-organisation = The cluster’s reports print it with your organisation’s name.
+figures-promised-by-organisation = The cluster’s reports print it with the organisation’s name.
+figures-label-with-year = { $name } in { $year }
+figures-label-with-unit = { $label } ({ $unit })
 
 ## Asking
 
@@ -88,8 +91,10 @@ figures-asked-again-hint = A column was added to the request. The earlier answer
 
 form-name-figure_answer = answer to a request for figures
 form-send-figure_answer = Send
-figures-form-own = You are answering for { $name }.
+figures-form-own = You are answering on behalf of { $name }.
 figures-form-entered = You are entering an answer for { $name }. It will be told, without the figures themselves.
+figures-form-deadline = We are collecting answers { $until }.
+figures-form-late = The deadline has passed, but you can still answer.
 figures-question = <b>{ $label }</b>
     { $kind ->
         [number] Write a number.{" "}

@@ -53,7 +53,6 @@ organisation-no-profile-body = Press “Edit” and say what the organisation of
 organisation-participation = In the past year
 organisation-meetings = Meetings attended
 organisation-ballots = Absentee votes
-organisation-no-participation = It has had no meetings or absentee votes.
 organisation-requisites = Company details
 organisation-official-name = Full name
 organisation-contact-only = You are a contact: you get messages and can RSVP. Representatives vote and act for the organisation. Its main representative or an organiser can change your role.
@@ -92,9 +91,10 @@ question-organisation_status = <b>New status.</b> It applies at once; the rolls 
 label-organisation_status = Status
 question-organisation_reason = <b>Reason.</b> Only the organisers and the organisation itself see it.
 label-organisation_reason = Reason
-organisation-status-votes = Votes
+organisation-status-votes = Voting
 organisation-status-observes = Observer
 organisation-status-former = Former
+organisation-status-option = Status: { $status }
 status-changed = { $name } { $status ->
         [votes] now has a vote
         [observes] is now an observer

@@ -7,9 +7,12 @@ figures-names = { $names }{ $more ->
         [0] {""}
        *[other] {" "}и ещё { $more }
     }
-figures-promise-none = В документах не печатается.
-figures-promise-total = В документах — только в общем итоге.
-figures-promise-by-organisation = В документах — с названием организации.
+figures-promise-none = В отчётах кластера не печатается.
+figures-promise-total = В отчётах кластера — только в общем итоге.
+figures-promise-by-organisation = В отчётах кластера — с названием вашей организации.
+figures-promised-by-organisation = В отчётах кластера — с названием организации.
+figures-label-with-year = { $name } за { $year } год
+figures-label-with-unit = { $label }, { $unit }
 
 ## Asking
 
@@ -51,7 +54,7 @@ figures-preview-promise = <b>{ $name }.</b> { $promise }
 figures-already-asked = Эти сведения уже собирает другой запрос — «{ $title }».
 figures-nobody-to-ask = Запрос некому отправить: нет участников с правом голоса. Выберите организации по названию.
 figures-needs-column = Сначала добавьте столбец
-figures-needs-column-hint = Ответы попадают в ваши столбцы реестра, например «Выручка» или «Сотрудников». Добавьте столбец, а затем запросите сведения.
+figures-needs-column-hint = Ответы попадают в ваши столбцы реестра, например «Выручка» или «Численность». Добавьте столбец, а затем запросите сведения.
 
 ## The notice and the card
 
@@ -90,8 +93,10 @@ figures-asked-again-hint = В запрос добавлен столбец. Пр
 
 form-name-figure_answer = ответ на запрос сведений
 form-send-figure_answer = Отправить
-figures-form-own = Вы отвечаете за организацию: { $name }.
+figures-form-own = Ответ от имени организации: { $name }.
 figures-form-entered = Вы вносите ответ за организацию: { $name }. Ей придёт уведомление, без самих сведений.
+figures-form-deadline = Ответы собираем { $until }.
+figures-form-late = Срок прошёл, но ответить ещё можно.
 figures-question = <b>{ $label }</b>
     { $kind ->
         [number] Напишите число.{" "}

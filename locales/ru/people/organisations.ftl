@@ -53,7 +53,6 @@ organisation-no-profile-body = Нажмите «Изменить» и расск
 organisation-participation = Участие за год
 organisation-meetings = Собрания
 organisation-ballots = Заочные голосования
-organisation-no-participation = Собраний и заочных голосований у неё не было.
 organisation-requisites = Реквизиты
 organisation-official-name = Наименование
 organisation-contact-only = Вы контактное лицо: получаете сообщения и отвечаете на приглашения. Голосуют и действуют за организацию её представители. Роль меняет основной представитель или организатор.
@@ -95,6 +94,7 @@ label-organisation_reason = Причина
 organisation-status-votes = Голосует
 organisation-status-observes = Наблюдатель
 organisation-status-former = Выбыла
+organisation-status-option = Статус: { $status }
 status-changed = { $name } { $status ->
         [votes] получает право голоса
         [observes] теперь наблюдатель

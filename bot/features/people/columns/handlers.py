@@ -162,7 +162,9 @@ def show_column(request: Request, register_column: RegisterColumn, callback: Sho
         meta=[Meta(Icon.FILE, _PRINTING_FACTS[column.printing])],
     )
     # A chat offers the filters, years and orders before the other columns.
-    own_views = [button for button in [*table.filters, *table.links] if not button.is_chosen]
+    links = [Button(link.label, link.callback) for link in table.links if not link.is_chosen]
+    table = replace(table, in_chat=replace(table, links=links))
+    own_views = [button for button in [*table.filters, *links] if not button.is_chosen]
     response = card(
         request,
         column,
@@ -182,7 +184,7 @@ def _table(
         key = shown.key(organisation.id)
         return Row(
             organisation.name,
-            [views.cell_choice(shown, organisation, request.language, with_unit=True)],
+            [views.cell_choice(shown, organisation, request.language)],
             ShowOrganisation(organisation.id),
             chat_link=EditCell(*key, Origin.COLUMN, view.order, view.cell_filter),
             lead=avatar(organisation),
@@ -190,15 +192,17 @@ def _table(
 
     links = []
     if shown.column.is_yearly:
-        for year in rules.list_other_years(shown.year, request.today.year):
-            links.append(Button(views.year_label(year), replace(view, year=year)))
+        for year in rules.list_years(shown.year, request.today.year):
+            button = Button(views.year_label(year), replace(view, year=year))
+            links.append(button.as_option(is_chosen=year == shown.year))
     orders = views.ORDER_LABELS[shown.column.kind] | {Order.BY_NAME: Text("column-order-name")}
     for order, label in orders.items():
         if order is not view.order and shown.values:
             links.append(Button(label, replace(view, order=order)))
+    value_head = lines(Text("column-value"), shown.column.unit)
     columns = [
         Column(Text("directory-organisation")),
-        Column(Text("column-value"), is_numeric=shown.column.kind is ColumnKind.NUMBER),
+        Column(value_head, is_numeric=shown.column.kind is ColumnKind.NUMBER),
     ]
     return Table(organisations, to_row, columns, links=links, search=Text("column-search"))
 

@@ -16,8 +16,11 @@ from bot.framework.i18n import Language
 from bot.framework.request import Request
 from bot.framework.screen import Button, Column, Figure, SortOrder, Text, Value, lines
 
-_MAIN_COLUMN_COUNT = 3
-"""How many columns a phone shows. The others are on the cards."""
+_MAIN_COLUMN_COUNT = 6
+"""How many columns a phone shows, in two lines. The others are on the cards."""
+_MAIN_TEXT_COLUMN_COUNT = 3
+"""A text takes much room, so a phone shows it only if it is among so many first columns."""
+_MAX_FIGURES = 3
 _MAX_CHIPS = 3
 """Every other filter is in the head of its column, and on the column's card."""
 
@@ -84,7 +87,9 @@ class OwnColumns:
         return organisations
 
     def list_figures(self) -> list[Figure]:
-        figures = [views.total_figure(self.participants, shown) for shown in self.shown]
+        with_totals = [each for each in self.shown if views.total_figure(self.participants, each)]
+        featured = _choose_featured(with_totals, _MAX_FIGURES)
+        figures = [views.total_figure(self.participants, shown) for shown in featured]
         return [figure for figure in figures if figure]
 
     def list_links(self) -> list[Button]:
@@ -95,10 +100,12 @@ class OwnColumns:
 
     def list_filters(self) -> list[Button]:
         """Return a few filters that show what is missing, and the one in force."""
+        with_gaps = [shown for shown in self.shown if self._list_gaps(shown)]
+        featured = _choose_featured(with_gaps, _MAX_CHIPS)
         chips: list[Button] = []
         for shown in self.shown:
             cell_filters = []
-            if len(chips) < _MAX_CHIPS:
+            if shown in featured:
                 cell_filters = self._list_gaps(shown)[:1]
             if self._is_filtered_by(shown) and self.arrangement.cell_filter not in cell_filters:
                 cell_filters.append(self.arrangement.cell_filter)
@@ -139,7 +146,7 @@ class OwnColumns:
             is_in_use = is_sorted or self._is_filtered_by(shown)
             head = Column(
                 views.head_label(shown),
-                is_main=position < _MAIN_COLUMN_COUNT or is_in_use,
+                is_main=_is_on_phone(shown, position) or is_in_use,
                 is_highlighted=is_in_use,
                 is_numeric=shown.column.kind is ColumnKind.NUMBER,
                 is_locked=True,
@@ -165,8 +172,9 @@ class OwnColumns:
             if button.count:
                 options.append(button)
         if column.is_yearly:
-            for year in rules.list_other_years(shown.year, self.this_year):
-                options.append(Button(views.year_label(year), replace(self.arrangement, year=year)))
+            for year in rules.list_years(shown.year, self.this_year):
+                target = replace(self.arrangement, year=year)
+                options.append(Button(views.year_label(year), target, is_chosen=year == shown.year))
         options.append(Button(Text("column-open"), ShowColumn(column.id, self.arrangement.year)))
         return options
 
@@ -189,6 +197,21 @@ class OwnColumns:
             else:
                 cells.append(lines(total.amount, coverage))
         return cells
+
+
+def _choose_featured(columns: Sequence[ColumnValues], count: int) -> list[ColumnValues]:
+    """Return the first few columns. If none of them is yes/no, such a one takes the last place."""
+    featured = list(columns[:count])
+    yes_no_columns = [shown for shown in columns if shown.column.kind is ColumnKind.YES_NO]
+    if yes_no_columns and yes_no_columns[0] not in featured:
+        featured[-1] = yes_no_columns[0]
+    return featured
+
+
+def _is_on_phone(shown: ColumnValues, position: int) -> bool:
+    if shown.column.kind is ColumnKind.TEXT:
+        return position < _MAIN_TEXT_COLUMN_COUNT
+    return position < _MAIN_COLUMN_COUNT
 
 
 def _to_address(arrangement: ArrangeRegister) -> Callback:

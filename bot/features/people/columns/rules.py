@@ -181,6 +181,11 @@ def list_other_years(year: int, this_year: int) -> list[int]:
     return [other for other in years if is_possible_year(other, this_year)]
 
 
+def list_years(year: int, this_year: int) -> list[int]:
+    """Return this year among those to which one can switch from it."""
+    return sorted([year, *list_other_years(year, this_year)])
+
+
 def passes(value: CellValue | None, cell_filter: CellFilter) -> bool:
     """Return whether a filter shows a value. An unknown one is neither "yes" nor "no"."""
     match cell_filter:

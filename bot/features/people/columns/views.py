@@ -102,8 +102,8 @@ def total_figure(participants: Sequence[Organisation], shown: ColumnValues) -> F
     if shown.column.kind is ColumnKind.NUMBER:
         return Figure(label, total.amount, shown.column.unit, note)
     yes_count = int(total.amount)
-    unit = Text.of("of-total", total=total.known_count)
-    return Figure(label, yes_count, unit, note, done=yes_count, total=total.known_count)
+    unit = Text.of("of-total", total=len(participants))
+    return Figure(label, yes_count, unit, note, done=yes_count, total=len(participants))
 
 
 def head_label(shown: ColumnValues) -> Value:

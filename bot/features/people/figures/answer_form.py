@@ -9,10 +9,16 @@ from decimal import Decimal
 from zlib import crc32
 
 from bot.features.people.columns import rules
-from bot.features.people.columns.labels import column_label, value_text
+from bot.features.people.columns.labels import value_text
 from bot.features.people.columns.models import Cell, CellKey, CellValue, ColumnKind
 from bot.features.people.figures.models import AskedColumn, FigureRequest
-from bot.features.people.figures.wording import PROMISES, value_label
+from bot.features.people.figures.wording import (
+    PROMISES,
+    PROMISES_FOR_STAFF,
+    question_label,
+    value_label,
+)
+from bot.framework.dates import until_time
 from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Widget
 from bot.framework.forms.questions import NO, YES
 from bot.framework.forms.subjects import unpack_ids
@@ -20,7 +26,7 @@ from bot.framework.i18n import Language
 from bot.framework.records import access
 from bot.framework.records.models import Response, Subject, type_name
 from bot.framework.request import Context, Request
-from bot.framework.screen import Text
+from bot.framework.screen import Text, lines
 from bot.lib.parsing import quantities
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
@@ -57,7 +63,9 @@ def _explain(refusal: Refusal, text: str, *, has_later_questions: bool) -> Refus
     return refusal
 
 
-def _build_question(asked: AskedColumn, language: Language, *, is_last: bool) -> Question:
+def _build_question(
+    asked: AskedColumn, promise: Text, language: Language, *, is_last: bool
+) -> Question:
     column = asked.column
 
     def parse(text: str, context: ParseContext) -> str:
@@ -69,9 +77,9 @@ def _build_question(asked: AskedColumn, language: Language, *, is_last: bool) ->
 
     prompt = Text.of(
         "figures-question",
-        label=column_label(column, asked.year),
+        label=question_label(asked),
         kind=str(column.kind),
-        promise=PROMISES[asked.printing],
+        promise=promise,
     )
     question = Question(
         question_key(asked),
@@ -91,21 +99,34 @@ def _build_form(request: Request, subject: int) -> Form:
     request_id, organisation_id = unpack_ids(subject)
     figure_request = access.load(request, Subject(type_name(FigureRequest), request_id))
     asked_columns = figure_request.asked_columns
+    is_own = request.may_act_for(organisation_id)
+    promises = PROMISES if is_own else PROMISES_FOR_STAFF
     questions = []
     for asked in asked_columns:
         is_last = asked == asked_columns[-1]
-        questions.append(_build_question(asked, request.language, is_last=is_last))
+        promise = promises[asked.printing]
+        questions.append(_build_question(asked, promise, request.language, is_last=is_last))
     name = request.store.organisations.get(organisation_id).name
     form = replace(
         ANSWER_FORM,
         questions=tuple(questions),
         is_edit=has_answered(request, figure_request, organisation_id),
-        summary=Text.of("figures-form-own", name=name),
     )
-    if request.may_act_for(organisation_id):
-        return form
+    if is_own:
+        summary = lines(
+            Text.of("figures-form-own", name=name),
+            _describe_deadline(request, figure_request),
+            Text("figures-confidential"),
+        )
+        return replace(form, summary=summary)
     summary = Text.of("figures-form-entered", name=name)
     return replace(form, summary=summary, submit_label=Text("figures-enter"))
+
+
+def _describe_deadline(context: Context, figure_request: FigureRequest) -> Text:
+    if not figure_request.is_running(context.now):
+        return Text("figures-form-late")
+    return Text.of("figures-form-deadline", until=until_time(context, figure_request.due_at))
 
 
 ANSWER_FORM = Form("figure_answer", (), build_for=_build_form)

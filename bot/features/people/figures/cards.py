@@ -8,13 +8,13 @@ from dataclasses import replace
 from bot.features.people import callbacks
 from bot.features.people.columns.callbacks import NewColumn
 from bot.features.people.columns.labels import column_label, coverage_text, total_text, value_text
-from bot.features.people.columns.models import Cell, CellKey, ColumnKind
+from bot.features.people.columns.models import Cell, CellKey, ColumnKind, Printing
 from bot.features.people.columns.rules import add_up
 from bot.features.people.figures import views
 from bot.features.people.figures.answer_form import find_value
 from bot.features.people.figures.models import AskedColumn, FigureRequest, Turnout
 from bot.features.people.figures.policies import list_represented
-from bot.features.people.figures.wording import PROMISES, title, value_label
+from bot.features.people.figures.wording import PROMISES, PROMISES_FOR_STAFF, title, value_label
 from bot.features.people.models import Organisation
 from bot.framework import dates
 from bot.framework.feature import Overview
@@ -69,24 +69,25 @@ def request_card(request: Request, figure_request: FigureRequest) -> Screen:
     blocks = [views.covering_text(figure_request), *own_blocks]
     if request.actor.is_organiser:
         blocks += _staff_blocks(request, figure_request, all_responses)
-        blocks.append(Aside(Heading(Text("figures-promised")), _promises(figure_request)))
+        promised = _promises(figure_request, PROMISES_FOR_STAFF)
+        blocks.append(Aside(Heading(Text("figures-promised")), promised))
         return card(request, figure_request, *blocks, heading=heading)
 
     if not own_blocks:
         blocks.append(_without_values_callout(request, figure_request))
     promises = None
     if any(isinstance(block, Facts) for block in own_blocks):  # the values name the columns
-        promises = _promises(figure_request)
+        promises = _promises(figure_request, PROMISES)
     else:
         blocks.append(views.asked_table(figure_request))
     blocks.append(Aside(Heading(Text("figures-who-sees")), Text("figures-confidential"), promises))
     return card(request, figure_request, *blocks, heading=heading)
 
 
-def _promises(figure_request: FigureRequest) -> Facts:
+def _promises(figure_request: FigureRequest, wording: Mapping[Printing, Text]) -> Facts:
     pairs = []
     for asked in figure_request.asked_columns:
-        pairs.append((asked.column.name, PROMISES[asked.printing]))
+        pairs.append((asked.column.name, wording[asked.printing]))
     return Facts(pairs)
 
 

@@ -7,10 +7,9 @@ from dataclasses import replace
 from functools import reduce
 
 from bot.features.people import callbacks
-from bot.features.people.columns.labels import column_label
 from bot.features.people.figures.models import COLUMNS_KEY, AskedColumn, FigureRequest
 from bot.features.people.figures.policies import list_asked_ids
-from bot.features.people.figures.wording import PROMISES, title
+from bot.features.people.figures.wording import PROMISES, PROMISES_FOR_STAFF, question_label, title
 from bot.features.people.reachability import list_unable_to_vote, unreachable_names_lines
 from bot.framework.dates import local_day, short_day, until_time
 from bot.framework.records.models import Change, Response
@@ -60,7 +59,7 @@ def asked_table(figure_request: FigureRequest) -> Table[AskedColumn]:
     """List what is asked for, and how each answer will be printed."""
 
     def to_row(asked: AskedColumn) -> Row:
-        return Row(column_label(asked.column, asked.year), [PROMISES[asked.printing]])
+        return Row(question_label(asked), [PROMISES[asked.printing]])
 
     return Table(figure_request.asked_columns, to_row, caption=Text("figures-asked"))
 
@@ -109,7 +108,7 @@ def preview(context: Context, figure_request: FigureRequest, asked_ids: Collecti
     """Say who will be asked, what they will see and what they will be promised."""
     promises = []
     for asked in figure_request.asked_columns:
-        promise = PROMISES[asked.printing]
+        promise = PROMISES_FOR_STAFF[asked.printing]
         promises.append(Text.of("figures-preview-promise", name=asked.column.name, promise=promise))
     paragraphs = [
         Text.of("figures-preview", count=len(asked_ids)),

@@ -2,10 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
-from bot.features.people.columns.labels import column_label
-from bot.features.people.columns.models import Printing
+from bot.features.people.columns.models import NO_YEAR, Printing
 from bot.features.people.figures.models import AskedColumn, FigureRequest
 from bot.framework.screen import Text
 
@@ -16,6 +13,8 @@ PROMISES = {
     Printing.TOTAL_ONLY: Text("figures-promise-total"),
     Printing.BY_ORGANISATION: Text("figures-promise-by-organisation"),
 }
+PROMISES_FOR_STAFF = PROMISES | {Printing.BY_ORGANISATION: Text("figures-promised-by-organisation")}
+"""The same promises, which do not call the organisation "yours"."""
 
 
 def title(figure_request: FigureRequest) -> Text:
@@ -34,5 +33,14 @@ def title(figure_request: FigureRequest) -> Text:
 
 
 def value_label(asked: AskedColumn) -> Text:
-    """Return "Revenue, 2025", to stand before a value that has its unit."""
-    return column_label(replace(asked.column, unit=None), asked.year)
+    """Return "Revenue in 2025", to stand before a value that has its unit."""
+    if asked.year == NO_YEAR:
+        return Text.of("as-is", text=asked.column.name)
+    return Text.of("figures-label-with-year", name=asked.column.name, year=str(asked.year))
+
+
+def question_label(asked: AskedColumn) -> Text:
+    """Return "Revenue in 2025 (million roubles)", to ask for a value."""
+    if not asked.column.unit:
+        return value_label(asked)
+    return Text.of("figures-label-with-unit", label=value_label(asked), unit=asked.column.unit)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 
 from bot.features.people import callbacks
 from bot.features.people.labels import CLUSTER_ROLE_LABELS, STATUS_LABELS
@@ -26,14 +25,16 @@ from bot.framework.screen import (
     lines,
 )
 
+_NAME_COLUMN = Column(Text("directory-organisation"))
+_MAIN_PERSON_COLUMN = Column(Text("listing-role-main"), is_main=False)
 MEMBER_COLUMNS = (
-    Column(Text("directory-organisation")),
+    _NAME_COLUMN,
     Column(Text("directory-specialisation"), is_main=False),
     Column(Text("listing-role-representative"), is_main=False),
 )
 STAFF_COLUMNS = (
-    Column(Text("directory-organisation")),
-    Column(Text("listing-role-main"), is_main=False),
+    _NAME_COLUMN,
+    _MAIN_PERSON_COLUMN,
     Column(Text("label-organisation_cluster_role")),
     Column(Text("label-organisation_status")),
     Column(Text("directory-joined"), is_main=False),
@@ -123,25 +124,22 @@ def staff_row(organisation: Organisation, people: Sequence[Listing]) -> Row:
 
 def columns_with(own_columns: Sequence[Column]) -> list[Column]:
     """Return the heads for `row_with_cells`."""
-    name, representative, _role, status, _joined = STAFF_COLUMNS
-    return [name, representative, *own_columns, replace(status, is_main=False)]
+    return [_NAME_COLUMN, _MAIN_PERSON_COLUMN, *own_columns]
 
 
 def row_with_cells(
     organisation: Organisation, people: Sequence[Listing], cells: Sequence[Value]
 ) -> Row:
-    """Return a row for staff with their own columns, which move the role to below the name."""
+    """Return a row for staff with their own columns, which move role and status below the name."""
     notes = [views.inn_text(organisation)]
-    if not organisation.votes:  # a chat and a phone have no column for the status
-        notes.append(STATUS_LABELS[organisation.status])
     if organisation.is_participant and not has_anybody_joined(people):
         notes.append(Text("directory-not-joined-note"))
     return Row(
         lines(organisation.name, joined(*notes)),
-        [_main_choice(organisation, people), *cells, _status_choice(organisation)],
+        [_main_choice(organisation, people), *cells],
         callbacks.ShowOrganisation(organisation.id),
         lead=views.avatar(organisation),
-        status=_role_choice(organisation),
+        status=_role_and_status_choice(organisation),
     )
 
 
@@ -182,6 +180,19 @@ def _status_choice(organisation: Organisation) -> Choice:
     if not organisation.votes:
         label = Status(label)
     return Choice(label, options, anchor=f"status{organisation.id}")
+
+
+def _role_and_status_choice(organisation: Organisation) -> Choice:
+    """Return one menu for both. It names the status only of the few without a vote."""
+    role = _role_choice(organisation)
+    options = list(role.options)
+    for option in _status_choice(organisation).options:
+        label = Text.of("organisation-status-option", status=option.label)
+        options.append(Button(label, option.callback))
+    text = role.text
+    if not organisation.votes:
+        text = joined(role.text, STATUS_LABELS[organisation.status])
+    return Choice(text, options, anchor=role.anchor)
 
 
 def _main_choice(organisation: Organisation, people: Sequence[Listing]) -> Choice:

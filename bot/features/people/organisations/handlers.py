@@ -117,7 +117,7 @@ def show_organisation(request: Request, organisation: Organisation) -> Screen:
         participation = request.store.organisations.count_participation(
             organisation.id, since=request.now - _PARTICIPATION_PERIOD
         )
-        aside += views.participation_blocks(participation, change_status)
+        aside += views.participation_blocks(participation)
     else:
         blocks = listing_views.main_representative_blocks(people)
     may_edit = is_staff or (own_listing is not None and not own_listing.is_contact)
@@ -131,7 +131,7 @@ def show_organisation(request: Request, organisation: Organisation) -> Screen:
             addition = hook(request, organisation.id)
             blocks += addition.blocks
             buttons += addition.buttons
-    heading = views.card_heading(organisation, body_names, is_insider=is_insider)
+    heading = views.card_heading(organisation, body_names, change_status, is_insider=is_insider)
     return card(request, organisation, *blocks, heading=heading, buttons=buttons)
 
 

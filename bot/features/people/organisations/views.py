@@ -56,7 +56,11 @@ def describe_votes(voting_count: int, total: int) -> Text:
 
 
 def card_heading(
-    organisation: Organisation, body_names: Sequence[str], *, is_insider: bool
+    organisation: Organisation,
+    body_names: Sequence[str],
+    change_status: Button | None,
+    *,
+    is_insider: bool,
 ) -> Heading:
     """Return the head of a card. Only insiders see the reason for the status."""
     meta = [Meta(Icon.BODY, Text.of("organisation-in-body", name=name)) for name in body_names]
@@ -69,6 +73,7 @@ def card_heading(
         status=_CARD_BADGES[organisation.status],
         meta=meta,
         lead=avatar(organisation),
+        link=change_status,
     )
 
 
@@ -91,7 +96,7 @@ def profile_blocks(organisation: Organisation, *, is_insider: bool, may_edit: bo
     return []
 
 
-def participation_blocks(participation: Participation, change_status: Button | None) -> list[Block]:
+def participation_blocks(participation: Participation) -> list[Block]:
     """Return how many of the last year's meetings and remote ballots it took part in."""
     figures = []
     if participation.meeting_count:
@@ -100,12 +105,9 @@ def participation_blocks(participation: Participation, change_status: Button | N
     if participation.ballot_count:
         label = Text("organisation-ballots")
         figures.append(_share(label, participation.voted_count, participation.ballot_count))
-    caption = Heading(Text("organisation-participation"), link=change_status)
-    if figures:
-        return [caption, Figures(figures, as_bars=True)]
-    if change_status:
-        return [caption, Text("organisation-no-participation")]
-    return []
+    if not figures:
+        return []
+    return [Heading(Text("organisation-participation")), Figures(figures, as_bars=True)]
 
 
 def _share(label: Text, done: int, total: int) -> Figure:

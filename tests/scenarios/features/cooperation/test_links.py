@@ -90,6 +90,17 @@ async def test_link_is_stated_and_confirmed_on_the_page(cluster: World) -> None:
     assert f"{CUSTOMER_NAME} подтверждает" in await page.presses(ru("link-confirm"))
 
 
+async def test_page_names_a_partner_once_and_opens_each_of_its_links(cluster: World) -> None:
+    await add_link(cluster)
+    await state_link(cluster, SUPPLIER, SUPPLIER_NAME, CUSTOMER_NAME, "Газовая обработка")
+    page = await telegram_user_browser(cluster, CUSTOMER)
+    shown = await page.opens("/participants/1/links")
+    assert shown.count(SUPPLIER_NAME) == 1
+    assert ru("link-status-proposed").lower() in shown.lower()
+    assert 'href="/links/1"' in page.html
+    assert 'href="/links/2"' in page.html
+
+
 async def test_disputed_link_is_corrected_and_confirmed_by_the_other_side(cluster: World) -> None:
     await add_link(cluster)
     await cluster.presses(CUSTOMER, ru("link-dispute"))

@@ -181,6 +181,32 @@ async def test_register_sorts_filters_and_adds_up_without_unknown_or_former(clus
     assert f" 0 {ru('column-covers', known=1, count=1)} — " in totals_of(page)
 
 
+async def test_yes_no_column_has_a_figure_and_a_filter_after_three_numbers(world: World) -> None:
+    await register_organisers(world)
+    await admit_organisation(world, participant(2), person=MEMBER)
+    await list_by_email(world, "Ким Олег", None, organisation="ООО «Лад»")
+    for name in ("Взнос", "Выручка", "Экспорт"):
+        await add_column(world, name)
+    await add_column(world, "Соглашение", kind=ColumnKind.YES_NO)
+    values = {CellKey(column_id, IMPLANT): Decimal(1) for column_id in (1, 2, 3)}
+    values[CellKey(4, IMPLANT)] = False
+    await as_organiser(world, lambda request: services.set_values(request, values))
+
+    assert "Соглашение: 0 из 2" in await world.says(ORGANISER, "/participants")
+    page = await open_page(world)
+    await page.presses(f"{ru('column-chip-no', name='Соглашение')} · 1")
+    assert list_row_ids(page) == [IMPLANT]
+
+
+async def test_column_page_has_its_unit_in_the_head_and_its_year_among_others(
+    cluster: World,
+) -> None:
+    page = await open_page(cluster, f"/p/col:{REVENUE}:0:n:a")
+    assert f'aria-current="true">{ru("column-year", year="2024")}<' in page.html
+    assert "<small>млн руб.</small>" in page.html
+    assert "<summary>1\xa0250,5</summary>" in page.html
+
+
 async def test_percentages_are_counted_but_not_added_up(cluster: World) -> None:
     await add_column(cluster, "Доля экспорта", unit="%")
     for organisation_id in (IMPLANT, LAD):

@@ -61,6 +61,15 @@ async def test_four_actions_answer_with_two_figures_even_across_a_restart(cluste
     assert "Сведения" not in await cluster.says(FIRST, "/desk")
 
 
+async def test_the_form_names_the_deadline_the_readers_and_the_whole_unit(cluster: World):
+    await ask_for_figures(cluster)
+    page = await open_form_page(cluster)
+    assert "Выручка за 2025 год, млн руб." in page.html
+    for shown in (page.html, await cluster.presses(FIRST, ru("figures-answer"))):
+        assert ru("figures-form-deadline", until="").rstrip(" .") in shown
+        assert ru("figures-confidential") in shown
+
+
 async def test_a_doubtful_number_is_asked_about_and_an_unknown_one_is_left_out(cluster: World):
     await ask_for_figures(cluster)
     await cluster.presses(FIRST, ru("figures-answer"))
@@ -87,7 +96,7 @@ async def test_an_answer_is_corrected_from_the_request_and_from_the_own_card(clu
     await cluster.says(FIRST, "55")
     await cluster.presses(FIRST, SEND)
 
-    assert "Выручка, 2025: 55 млн руб." in await press(cluster, FIRST, ShowOrganisation(1))
+    assert "Выручка за 2025 год: 55 млн руб." in await press(cluster, FIRST, ShowOrganisation(1))
     await cluster.presses(FIRST, ru("figures-change"), EMPLOYEES, ru("form-remove"), SEND)
     assert await read_values(cluster) == {REVENUE: "55", EMPLOYEES: None}
 
@@ -119,7 +128,7 @@ async def test_a_number_is_asked_again_if_its_unit_changes_meanwhile(cluster: Wo
     await press(cluster, FIRST, GiveFigures(1, 0))
     await cluster.presses(FIRST, ru("form-resume"), ru("form-keep"))
     await cluster.execute("UPDATE register_columns SET unit = 'тыс. руб.' WHERE id = 1")
-    assert "Выручка, тыс. руб., 2025" in await cluster.presses(FIRST, SEND)
+    assert "Выручка за 2025 год, тыс. руб." in await cluster.presses(FIRST, SEND)
     assert await read_values(cluster) == {}
 
 
@@ -227,7 +236,7 @@ async def test_the_form_says_what_to_do_about_two_numbers_or_a_no(cluster: World
     await cluster.presses(FIRST, ru("figures-answer"))
     assert ru("figures-one-at-a-time") in await cluster.says(FIRST, "1250,5 и 120")
     assert ru("figures-zero-or-unknown") in await cluster.says(FIRST, "Нет")
-    assert "Выручка, 2025: не указано" in await cluster.says(FIRST, "не знаю", "120")
+    assert "Выручка за 2025 год: не указано" in await cluster.says(FIRST, "не знаю", "120")
 
 
 async def test_correcting_an_older_answer_opens_no_value_of_a_later_one(cluster: World):

@@ -73,8 +73,8 @@ async def test_six_presses_in_the_chat_ask_all_voters_for_two_figures(cluster: W
     assert press_count <= 6
     notice = cluster.screen(FIRST)
     assert TITLE in notice
-    assert f"Выручка, млн руб., 2025\n{ru('figures-promise-total')}" in notice
-    assert f"Численность, 2025\n{ru('figures-promise-none')}" in notice
+    assert f"Выручка за 2025 год, млн руб.\n{ru('figures-promise-total')}" in notice
+    assert f"Численность за 2025 год\n{ru('figures-promise-none')}" in notice
     assert TITLE in await cluster.says(SECOND, "/desk")
     assert count_messages(cluster, OBSERVER) == 0
 
