@@ -10,7 +10,7 @@ from __future__ import annotations
 from datetime import date, datetime
 
 from bot.framework.request import Context
-from bot.framework.screen import Capitalised, Deadline, ShortDate, Text
+from bot.framework.screen import Capitalised, Deadline, Icon, Meta, ShortDate, Text
 
 
 def short_day(context: Context, day: date) -> ShortDate:
@@ -50,6 +50,19 @@ def until_time(context: Context, instant: datetime) -> Deadline:
     """Return «до пятницы, 19 марта, 18:00» or "until Friday 19 March, 18:00"."""
     day = until_day(context, local_day(context, instant))
     return Deadline(instant, Text.of("day-and-time", day=day, time=clock_time(context, instant)))
+
+
+def due_time(context: Context, instant: datetime) -> Deadline:
+    """Return «до пятницы, 19 марта, 18:00» or "Friday 19 March, 18:00", to follow a label."""
+    day = local_day(context, instant)
+    words = Text.of("due-day", weekday=day.isoweekday(), day=short_day(context, day))
+    return Deadline(instant, Text.of("day-and-time", day=words, time=clock_time(context, instant)))
+
+
+def deadline_meta(context: Context, instant: datetime) -> Meta:
+    """Return a deadline as a fact under a title."""
+    until = Capitalised(until_time(context, instant))
+    return Meta(Icon.CLOCK, until, Text("email-deadline"), email_text=due_time(context, instant))
 
 
 def month_and_year(day: date) -> Capitalised:

@@ -309,6 +309,8 @@ class Task:
     """Whether nobody else waits for it, as for a draft. The weekly note leaves it out."""
     has_confidential_detail: bool = False
     """Whether `detail` may quote what must not be emailed. The weekly note then leaves it out."""
+    advice: Text | None = None
+    """What to do, if `text` does not say it. The weekly note adds it, since it has no buttons."""
 
     @property
     def buttons(self) -> tuple[Button, ...]:

@@ -23,6 +23,7 @@ from bot.framework.screen import (
     Deadline,
     Hours,
     Linkified,
+    LocalTime,
     Markup,
     ShortDate,
     ShortTime,
@@ -203,6 +204,11 @@ class Translator:
                 if value.words and self.has_full_dates:
                     text = f"{text} ({self._zone_label(instant.astimezone(self._zone), language)})"
                 return f'<tg-time unix="{int(instant.timestamp())}">{text}</tg-time>'
+            case LocalTime() if self.has_full_dates:
+                zone = self._zone_label(value.starts_at.replace(tzinfo=self._zone), language)
+                return f"{value.text} ({zone})"
+            case LocalTime():
+                return value.text
             case tuple():
                 return "\n".join(self._format(line, language) for line in value)
             case Hours():

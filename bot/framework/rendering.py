@@ -131,7 +131,9 @@ def _as_email(screen: Screen) -> Screen:
 
 
 def _under_label(fact: Meta) -> Meta:
-    """Take the capital from a fact that goes on from its label, as in "Deadline: until Friday"."""
+    """Word a fact so that it goes on from its label, without a capital of its own."""
+    if fact.email_text:
+        return replace(fact, text=fact.email_text)
     if fact.label and isinstance(fact.text, Capitalised):
         return replace(fact, text=fact.text.text)
     return fact

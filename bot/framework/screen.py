@@ -89,6 +89,16 @@ class Hours:
 
 
 @dataclass(frozen=True)
+class LocalTime:
+    """A time of day in the cluster's zone, which only an email names: "11:00 (UTC+6)"."""
+
+    text: str
+    """Such as "15:00" or "15:00–17:30"."""
+    starts_at: datetime
+    """Without a zone. It tells whether summer time applies."""
+
+
+@dataclass(frozen=True)
 class ShortDate:
     """A date with an abbreviated month, such as «4 дек.» or "4 Dec", for charts."""
 
@@ -153,6 +163,7 @@ Value = (
     | ShortTime
     | Deadline
     | Hours
+    | LocalTime
     | ShortDate
     | Capitalised
     | Status
@@ -286,6 +297,8 @@ class Meta:
     """What an email, which has no icons, writes above it, such as "When"."""
     note: Value = None
     """What an email adds below it in small type. It needs a `label`."""
+    email_text: Value = None
+    """Replaces `text` in an email, if that does not read well after the label."""
 
 
 @dataclass(frozen=True)
@@ -376,6 +389,8 @@ class Figure:
     tone: StatusTone = "good"
     link: Callback | None = None
     """The page that the label leads to. A chat has no button for it."""
+    without_total: Value = None
+    """The number in words that name no total, for the weekly email, which has its own beside it."""
 
 
 @dataclass(frozen=True)

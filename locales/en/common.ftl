@@ -70,6 +70,16 @@ until-day = until { $weekday ->
         [6] Saturday
        *[7] Sunday
     } { $day }
+# Under a label, such as “Deadline” or “Please reply by”.
+due-day = { $weekday ->
+        [1] Monday
+        [2] Tuesday
+        [3] Wednesday
+        [4] Thursday
+        [5] Friday
+        [6] Saturday
+       *[7] Sunday
+    } { $day }
 weekday-1 = Monday
 weekday-2 = Tuesday
 weekday-3 = Wednesday

@@ -34,6 +34,7 @@ email-kind = { $type ->
         [poll] Poll
         [project] Joint project
         [review] Review of a document
+        [roadmap] Road map
        *[other] Service message
     }
 email-kind-invitation = Invitation
@@ -52,7 +53,7 @@ email-on-behalf-of = On behalf of
 email-when = When
 email-where = Where
 email-about = About
-email-answer-by = You can answer
+email-answer-by = Please reply by
 email-application-sent = Sent
 email-application-trade = What it does
 email-customer = Customer
@@ -71,7 +72,7 @@ email-answer-can-change = You can change the answer until the poll closes
 email-one-vote = Each organisation has one vote
 email-vote-can-change = You can change the vote until voting closes
 email-vote-is-final = A secret vote cannot be changed
-email-until-inclusive = until the end of { $day }
+email-until-inclusive = the end of { $day }
 email-count = { $done } of { $total }
 email-agenda = Agenda
 email-agenda-speaker = Speaker: { $name }
@@ -85,6 +86,8 @@ email-greeting-named = { $gender ->
     }
 email-files = Files
 email-options = Options
+email-may-abstain = You can also abstain.
+email-may-reject-all = You can also abstain or vote against all.
 # $type is the type of record that the email is about.
 email-vote-button = { $type ->
         [poll] Answer
@@ -124,6 +127,7 @@ email-signed-by =
 ## Subjects and titles that only an email has
 
 email-subject-vote = Vote by { $day }: { $questions }
+email-subject-vote-is-over = Voting has closed: { $questions }
 email-subject-results = Results of the vote: { $questions }
 email-subject-poll = Poll until { $day }: { $question }
 email-title-questions = { $count } questions are put to the vote
@@ -148,11 +152,11 @@ email-application-refused = Thank you for your interest in the cluster. We regre
 email-appointed = You have been made an organiser of the cluster.
 email-body-dissolved = This body of the cluster, of which your organisation was a member, has ended its work.
 email-colleague-listed = Your organisation has another representative in the cluster.
-email-dismissed = Your term as an organiser of the cluster has ended.
+email-dismissed = You are no longer an organiser of the cluster.
 email-dissent = A dissent has been recorded on this question.
 email-document = We are sending you this document for your information.
 email-draft = The drafter has sent a new draft of the document. We ask you to read it.
-email-entry-undone = The organisers have withdrawn the answer that they had entered for your organisation. We ask you to answer yourself.
+email-entry-undone = The organisers have withdrawn the answer that they had entered for your organisation. Please send your own answer.
 email-file = Here is the file that you asked for.
 email-group-connected = A Telegram group has been connected to the cluster.
 email-group-failed = The cluster’s messages no longer reach this group.
@@ -186,7 +190,7 @@ email-reminder = { $type ->
         [review] This is a reminder that we await your organisation’s comments on the document. If there are none, please tell us so.
        *[other] This is a reminder that we await your organisation’s answer.
     }
-email-response-entered = The organisers have entered an answer for your organisation. If it is wrong, please answer yourself or tell us.
+email-response-entered = The organisers have entered an answer for your organisation. If it is wrong, please send your own answer or tell us.
 email-review-is-over = Here is the document that was under review. Comments are no longer taken.
 email-status-changed = Your organisation’s status in the cluster has changed.
 email-vote-cancelled = The absentee vote has been cancelled. There is no need to vote, and the votes already cast do not count.

@@ -25,6 +25,19 @@ question-record_tell = <b>Tell recipients of this change</b> Otherwise chat mess
 record-changed-meanwhile = <b>Somebody else has just changed “{ $label }”.</b> Keep the new value or answer again. Your version: { $yours }
 record-fixed-meanwhile = <b>“{ $label }” can no longer be changed,</b> so your version was not taken: { $yours }
 record-changed = Changed: { $title }
+# $field is the key of the only question whose answer has changed.
+record-changed-subject = { $field ->
+        [meeting_start] New time
+        [meeting_until] New end time
+        [meeting_place] New place
+        [meeting_link] New link
+        [absentee_open_until] New deadline
+        [poll_until] New deadline
+        [review_due] New deadline
+        [figure_until] New deadline
+        [project_lead] New lead
+       *[other] Changed
+    }: { $title }
 record-changed-opening = Please note these changes.
 record-notice-changed-opening = Please note these changes to our message of { $day }.
 

@@ -86,6 +86,7 @@ action-not-theirs = Another organisation is responsible for this, so the message
 task-reported = The report has come: read it and mark the item as done
 task-reported-button = Read the report
 task-owner-left = Somebody else must take it over
+task-late-advice = Mark it as done or move the date
 
 ## Its form
 
@@ -182,7 +183,7 @@ news-fact-old-due = Previous due date
 news-fact-project = Project
 news-fact-owner = Responsible
 news-says-several = Here is what has changed in the cluster’s plan, and which dates are ahead.
-news-says-assigned = Please do this in time, and tell us the result.
+news-says-assigned = Please complete the work by the due date, and tell us the result.
 news-says-done = { $count ->
         [1] We are glad to say that another step of the cluster’s road map is complete.
        *[other] We are glad to say that more steps of the cluster’s road map are complete.
@@ -259,7 +260,8 @@ news-action-moved = { $count ->
 news-reassigned-title = Somebody else is now responsible
 news-reassigned = No report is needed from you any more.
 news-deleted-title = Recalled: { $text }
-news-deleted = This action item or milestone, which was due on { $due }, has been deleted. Nothing needs to be done or reported.
+news-deleted = This action item, which was due on { $due }, has been deleted. Nothing needs to be done or reported.
+news-milestone-deleted = This milestone, which was due on { $due }, has been deleted. Nothing needs to be done or reported.
 
 ## The template
 

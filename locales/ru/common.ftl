@@ -70,6 +70,16 @@ until-day = до { $weekday ->
         [6] субботы
        *[7] воскресенья
     }, { $day }
+# Under a label, such as “Deadline” or “Please reply by”.
+due-day = до { $weekday ->
+        [1] понедельника
+        [2] вторника
+        [3] среды
+        [4] четверга
+        [5] пятницы
+        [6] субботы
+       *[7] воскресенья
+    }, { $day }
 weekday-1 = понедельник
 weekday-2 = вторник
 weekday-3 = среда

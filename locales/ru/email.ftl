@@ -34,6 +34,7 @@ email-kind = { $type ->
         [poll] Опрос
         [project] Совместный проект
         [review] Обсуждение документа
+        [roadmap] Дорожная карта
        *[other] Служебное сообщение
     }
 email-kind-invitation = Приглашение
@@ -86,6 +87,8 @@ email-greeting-named = { $gender ->
     } { $name }!
 email-files = Файлы
 email-options = Варианты
+email-may-abstain = Можно также воздержаться.
+email-may-reject-all = Можно также воздержаться или голосовать против всех.
 # $type is the type of record that the email is about.
 email-vote-button = { $type ->
         [poll] Ответить
@@ -125,6 +128,7 @@ email-signed-by =
 ## Subjects and titles that only an email has
 
 email-subject-vote = Голосование до { $day }: { $questions }
+email-subject-vote-is-over = Голосование завершено: { $questions }
 email-subject-results = Итоги голосования: { $questions }
 email-subject-poll = Опрос до { $day }: { $question }
 email-title-questions = { $count ->

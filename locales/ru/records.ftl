@@ -25,6 +25,19 @@ question-record_tell = <b>Сообщить получателям о правк�
 record-changed-meanwhile = <b>Поле «{ $label }» только что изменил кто-то другой.</b> Оставьте новое значение или ответьте ещё раз. Ваш вариант: { $yours }
 record-fixed-meanwhile = <b>Поле «{ $label }» уже нельзя изменить,</b> поэтому ваш вариант не учтён: { $yours }
 record-changed = Исправлено: { $title }
+# $field is the key of the only question whose answer has changed.
+record-changed-subject = { $field ->
+        [meeting_start] Новое время
+        [meeting_until] Новое время окончания
+        [meeting_place] Новое место
+        [meeting_link] Новая ссылка
+        [absentee_open_until] Новый срок
+        [poll_until] Новый срок
+        [review_due] Новый срок
+        [figure_until] Новый срок
+        [project_lead] Новый ответственный
+       *[other] Исправлено
+    }: { $title }
 record-changed-opening = Просим учесть изменения.
 record-notice-changed-opening = Просим учесть изменения в нашем сообщении от { $day }
 

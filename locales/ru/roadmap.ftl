@@ -87,6 +87,7 @@ action-not-theirs = За это отвечает другая организац
 task-reported = Пришёл отчёт: осталось отметить выполнение
 task-reported-button = Прочитать отчёт
 task-owner-left = Нужно назначить нового ответственного
+task-late-advice = Отметить выполнение или перенести срок
 
 ## Its form
 
@@ -166,7 +167,7 @@ news-details = { $event ->
        *[other] Срок — { $due }, исполнитель — { $who }
     }
 news-moved = Новый срок — { $due } вместо { $old }
-news-result = Результат — { $result }
+news-result = Результат: { $result }
 news-decided = { $words } Основание — { $citation }.
 news-assembly-held = Собрание состоялось. В нём { $count ->
         [one] участвовала { $count } организация
@@ -184,7 +185,7 @@ news-fact-old-due = Прежний срок
 news-fact-project = Проект
 news-fact-owner = Исполнитель
 news-says-several = Сообщаем, что изменилось в плане кластера и какие сроки впереди.
-news-says-assigned = Просим выполнить это в срок и сообщить о результате.
+news-says-assigned = Просим выполнить в указанный срок и сообщить о результате.
 news-says-done = { $count ->
         [1] Рады сообщить, что сделан ещё один шаг дорожной карты кластера.
        *[other] Рады сообщить, что сделаны новые шаги дорожной карты кластера.
@@ -261,7 +262,8 @@ news-action-moved = { $count ->
 news-reassigned-title = Ответственный сменился
 news-reassigned = Отчёт от вас больше не нужен.
 news-deleted-title = Отозвано: { $text }
-news-deleted = Это поручение или мероприятие со сроком { $due } удалено. Выполнять его и отчитываться не нужно.
+news-deleted = Поручение со сроком { $due } удалено. Выполнять его и отчитываться не нужно.
+news-milestone-deleted = Мероприятие со сроком { $due } удалено. Выполнять его и отчитываться не нужно.
 
 ## The template
 

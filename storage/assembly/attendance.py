@@ -18,6 +18,8 @@ class VoterCounts:
     eligible: int
     promised: int
     """Those whose RSVP says that somebody will attend."""
+    promised_online: int
+    """Those of them that will join online."""
     in_hall: int
     """Those that came and have not left."""
     present: int

@@ -82,6 +82,7 @@ ORDER BY name, organisation_id;
 -- Full scan: the general assembly's list is the register.
 SELECT count(*) AS eligible,
     count(*) FILTER (WHERE rsvp IN (SELECT value FROM json_each(:promises))) AS promised,
+    count(*) FILTER (WHERE rsvp = 'online') AS promised_online,
     count(*) FILTER (WHERE is_present = 1 AND has_left = 0) AS in_hall,
     count(*) FILTER (WHERE is_present = 1) AS present
 FROM (

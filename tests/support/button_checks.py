@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from bot.framework.chat_layout import MAX_ROWS, label_width, max_label_width
 from bot.framework.rendered import RenderedScreen
 from bot.framework.rendering import _Rendering
-from bot.framework.screen import Capitalised, Screen, Text
+from bot.framework.screen import Capitalised, LocalTime, Screen, Text
 
 problems: set[str] = set()
 """Problems found since the current test began."""
@@ -26,7 +26,7 @@ def _has_user_text(value: object) -> bool:
         return any(map(_has_user_text, value.values.values()))
     if isinstance(value, Capitalised):
         return _has_user_text(value.text)
-    return isinstance(value, str)
+    return isinstance(value, str | LocalTime)  # the hours that staff typed for a poll
 
 
 def _find_overlong_labels(rendering: _Rendering, screen: Screen) -> Iterator[str]:

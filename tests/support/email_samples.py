@@ -43,6 +43,9 @@ from bot.features.people.organisations import services as organisations
 from bot.features.people.spreadsheets import services as spreadsheets
 from bot.features.people.spreadsheets import views as spreadsheet_views
 from bot.features.people.staff import services as staff
+from bot.features.roadmap import news
+from bot.features.roadmap.models import ActionItem, Stage
+from bot.features.roadmap.rules import Event
 from bot.framework.acting import ActingFor
 from bot.framework.i18n import Language
 from bot.framework.messages import ERROR_NOTICE, MessageKind
@@ -264,7 +267,7 @@ def _close_vote(request: Request) -> None:
 
 def _fail_to_open_vote(request: Request) -> None:
     vote = _open_vote(request)
-    notice = absentee_views.not_opened_notice(vote, Refusal("button-expired"))
+    notice = absentee_views.not_opened_notice(vote, Refusal("ballot-has-no-voters"))
     _queue(request, notice, absentee.NOT_OPENED, vote)
 
 
@@ -278,7 +281,11 @@ def _restore_backup(request: Request) -> None:
 def _send_minutes_again(request: Request) -> None:
     edition, content = request.store.minutes.list_valid()[0]
     minutes_notices.send_scan(request, edition, content)
-    reminder = minutes_messages.reminder(edition, content)
+    unsigned = replace(edition, signed_by=None, signed_at=None, asked_id=READER_ID)
+    buttons = minutes_messages.notice_buttons(
+        unsigned, content, language=request.language, is_asked=True, may_dissent=False
+    )
+    reminder = minutes_messages.reminder(unsigned, content).append_buttons(*buttons)
     _queue(request, reminder, minutes.REMINDER, Subject("minutes", edition.meeting_id))
 
 
@@ -339,8 +346,58 @@ def _delete_action_item(request: Request) -> None:
     editing.delete_record(request, _latest(request, "action_item"))
 
 
+def _tell(request: Request, *events: tuple[Event, ActionItem]) -> None:
+    news._send(_job(request), {READER_ID: events})
+
+
+def _list_milestones(request: Request, stage: Stage) -> list[ActionItem]:
+    """Return the milestones of the cluster's own plan that are at this stage."""
+    milestones = request.store.action_items.list_milestones()
+    return [item for item in milestones if item.phase and item.stage(request.today) is stage]
+
+
+def _due_in_a_week(request: Request) -> ActionItem:
+    item = _list_milestones(request, Stage.PLANNED)[0]
+    return replace(item, due=request.today + timedelta(days=7))
+
+
+def _moved(request: Request) -> ActionItem:
+    item = _list_milestones(request, Stage.PLANNED)[-1]
+    return replace(item, notified_due=item.due, due=item.due + timedelta(days=14))
+
+
+def _announce_milestone(request: Request) -> None:
+    _tell(request, (Event.SOON, _due_in_a_week(request)))
+
+
+def _reach_milestone(request: Request) -> None:
+    _tell(request, (Event.DONE, _list_milestones(request, Stage.DONE)[-1]))
+
+
+def _miss_milestone(request: Request) -> None:
+    _tell(request, (Event.OVERDUE, _list_milestones(request, Stage.OVERDUE)[0]))
+
+
+def _move_milestone(request: Request) -> None:
+    _tell(request, (Event.MOVED, _moved(request)))
+
+
+def _tell_of_several_milestones(request: Request) -> None:
+    _tell(
+        request,
+        (Event.DONE, _list_milestones(request, Stage.DONE)[-1]),
+        (Event.SOON, _due_in_a_week(request)),
+        (Event.MOVED, _moved(request)),
+    )
+
+
+def _assign_action_item(request: Request) -> None:
+    _tell(request, (Event.ASSIGNED, replace(_due_in_a_week(request), phase=None)))
+
+
 def _read_list(request: Request) -> None:
-    notice = spreadsheet_views.reading_screen(SimpleNamespace(id=1))
+    """Queue what replaces the stored message, which says "Reading", when it is sent."""
+    notice = spreadsheet_views.read_screen(SimpleNamespace(id=1))
     _queue(request, notice, spreadsheets.LIST_READ, Subject("import", 1))
 
 
@@ -402,6 +459,12 @@ STEPS: tuple[Callable[[Request], None], ...] = (
     _welcome,
     _change_listing,
     _delete_action_item,
+    _announce_milestone,
+    _reach_milestone,
+    _miss_milestone,
+    _move_milestone,
+    _tell_of_several_milestones,
+    _assign_action_item,
     _read_list,
     _appoint_and_dismiss,
     _write_weekly_note,

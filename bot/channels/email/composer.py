@@ -128,8 +128,22 @@ def _with_vote_button(
     button = RenderedButton(label, app.renderer.codec.encode(page), kind=ButtonKind.PRIMARY)
     rendered = replace(rendered, actions=(button, *rendered.without_actions([button.data]).actions))
     if about.type in _VOTED_TYPES:
-        return _without_option_links(rendered)
+        return _without_option_links(_with_abstention_as_note(rendered, frame))
     return rendered
+
+
+def _with_abstention_as_note(rendered: RenderedScreen, frame: Frame) -> RenderedScreen:
+    """Move "Abstain" and "Against all" from a list of options to a note. A motion keeps its own."""
+    labels = [action.label for action in rendered.actions if action.is_ballot_option]
+    abstain = frame.translate(Text("ballot-choice-abstain"))
+    against_all = frame.translate(Text("ballot-choice-against_all"))
+    if frame.translate(Text("ballot-choice-for")) in labels or abstain not in labels:
+        return rendered
+    note = Text("email-may-abstain")
+    if against_all in labels:
+        note = Text("email-may-reject-all")
+    actions = [action for action in rendered.actions if action.label not in {abstain, against_all}]
+    return _with_note(replace(rendered, actions=tuple(actions)), frame, note)
 
 
 def _without_option_links(rendered: RenderedScreen) -> RenderedScreen:

@@ -1,7 +1,8 @@
 """Arranges the blocks and buttons of a screen as the content of an email.
 
 The order is: the covering text, a box of facts, one main button with the other actions as links,
-and then the lists and notes. "Building a screen" in CONTRIBUTING.md says what becomes what.
+and then the lists and notes. Without facts or answers, the lists come before the button.
+"Building a screen" in CONTRIBUTING.md says what becomes what.
 """
 
 from __future__ import annotations
@@ -109,6 +110,9 @@ class ContentBuilder:
         is_read_first = _must_be_read_first(rendered)
         while body and (is_read_first or not _starts_details(body[0]) or not _tidy(parts)):
             parts += self._convert([body.pop(0)])
+        if _has_only_text(rendered, parts):  # the lists are what the text and the button refer to
+            while body and not body[0].is_aside:
+                parts += self._convert([body.pop(0)])
         parts += self._list_action_parts(rendered)
         parts += self._convert(body)
         return _tidy(parts)
@@ -262,6 +266,13 @@ def _must_be_read_first(rendered: RenderedScreen) -> bool:
     return any(action.kind == ButtonKind.DESTRUCTIVE for action in loose_actions)
 
 
+def _has_only_text(rendered: RenderedScreen, parts: Sequence[Part]) -> bool:
+    """Return whether an email has no answers, and these first parts of it have no facts."""
+    if any(action.kind == ButtonKind.OPTION for action in rendered.actions):
+        return False
+    return all(part.kind == "paragraph" for part in _tidy(parts))
+
+
 def _starts_details(block: RenderedBlock) -> bool:
     return block.is_aside or block.kind in {"heading", "table"}
 
@@ -296,7 +307,13 @@ def _list_facts(block: RenderedBlock) -> tuple[Item, ...]:
 
 
 def _share_item(figure: RenderedFigure) -> Item:
-    """Return what a page draws as a bar, with its number in the left column."""
+    """Return what a page draws as a bar, with its number in the left column.
+
+    A percentage follows the label, since "12 · 92%" would read as a decimal.
+    """
+    if figure.unit.endswith("%"):
+        share = figure.unit.removeprefix("· ")
+        return Item(f"{figure.label} — {share}", figure.number, figure.note)
     return Item(figure.label, f"{figure.number} {figure.unit}".rstrip(), figure.note)
 
 

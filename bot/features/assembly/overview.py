@@ -183,6 +183,10 @@ def _meeting_figure(meeting: Meeting, quorum: Quorum) -> Figure:
     unit = Text("overview-promised") if quorum.stage is Stage.BEFORE else Text("overview-present")
     link = callbacks.ShowMeeting(meeting.id)
     figure = _turnout(meeting.title, unit, quorum.count, quorum.eligible, link)
+    if quorum.stage is Stage.BEFORE and quorum.count:
+        in_person = quorum.count - quorum.promised_online
+        ways = Text.of("overview-promised-ways", in_person=in_person, online=quorum.promised_online)
+        figure = replace(figure, without_total=ways)
     return _with_quorum(figure, quorum.needed)
 
 
@@ -207,7 +211,9 @@ def _poll_figure(request: Request, poll: Poll) -> Figure:
     rule = request.store.bodies.get(poll.body_id).terms.quorum
     figure = _with_quorum(figure, quorum_needed(rule, len(voter_ids)))
     return replace(
-        figure, note=Text.of("overview-best-day", day=short_day(request, dates[best_key]))
+        figure,
+        note=Text.of("overview-best-day", day=short_day(request, dates[best_key])),
+        without_total=Text.of("overview-can-come-count", count=counts[best_key]),
     )
 
 

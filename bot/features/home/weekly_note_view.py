@@ -135,6 +135,8 @@ def _task_row(request: Request, task: Task) -> Row:
     if task.has_confidential_detail:
         task = replace(task, detail=None)
     row = my_tasks.task_row(request, task)
+    if task.advice:
+        row = replace(row, details=[*row.details, task.advice])
     return replace(row, buttons=(), lead=None, link=_link_of(request, task))
 
 
@@ -205,14 +207,13 @@ def _count_row(request: Request, figure: Figure, turnout: Turnout | None) -> Row
 
 
 def _email_count_row(request: Request, figure: Figure, turnout: Turnout | None) -> Row:
-    """Put the turnout in the left column. The figure stays only if it counts something else."""
+    """Put the turnout in the left column. The figure's own total would contradict it."""
     row = _count_row(request, figure, turnout)
     if turnout is None:
         return row
-    if figure.number == turnout.answered:
-        row = replace(row, details=[joined(_describe_deadline(request, turnout), figure.note)])
+    detail = joined(figure.without_total, _describe_deadline(request, turnout), figure.note)
     label = Text.of("email-count", done=turnout.answered, total=turnout.total)
-    return replace(row, email_label=label)
+    return replace(row, details=[detail], email_label=label)
 
 
 def _describe_deadline(request: Request, turnout: Turnout | None) -> Text | None:

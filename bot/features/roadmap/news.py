@@ -277,6 +277,8 @@ def tell_withdrawn(context: Context, item: ActionItem, *, is_deleted: bool) -> N
     if is_deleted:
         heading = Heading(Text.of("news-deleted-title", text=item.text))
         text = Text.of("news-deleted", due=item.notified_due)
+        if item.is_milestone:
+            text = Text.of("news-milestone-deleted", due=item.notified_due)
     else:
         heading = Heading(Capitalised(item.text), eyebrow=Text("news-reassigned-title"))
         text = Text("news-reassigned")

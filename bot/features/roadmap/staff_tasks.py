@@ -43,7 +43,7 @@ def _find_task(request: Request, item: ActionItem) -> Task | None:
 
 def _as_late(request: Request, item: ActionItem, task: Task) -> Task | None:
     """Name the owner, and offer the call list while a report is awaited."""
-    task = replace(task, is_late=True)
+    task = replace(task, is_late=True, advice=Text("task-late-advice"))
     if item.is_for_staff:
         return task
     task = replace(task, detail=views.assignee_text(item))

@@ -54,10 +54,22 @@ def build_correction(
     message = screen(
         heading, opening, Text.of("lines", lines=tuple(lines)), *facts, buttons=buttons
     )
-    subject = Text.of("record-changed", title=notice.email_subject or record_type.title(record))
+    subject = Text.of(
+        "record-changed-subject",
+        field=_find_only_field(changes),
+        title=notice.email_subject or record_type.title(record),
+    )
     message = replace(message, email_subject=subject)
     message = record_type.messages.amend_correction(context, record, changes, message)
     if notice.email_heading is None:
         return message
     email_heading = replace(message.heading or heading, meta=notice.email_heading.meta)
     return replace(message, email_heading=email_heading)
+
+
+def _find_only_field(changes: Sequence[Change]) -> str:
+    """Return the key of the question that all these changes are about, or else "several"."""
+    fields = {change.field for change in changes if change.field}
+    if len(fields) == 1:
+        return fields.pop()
+    return "several"

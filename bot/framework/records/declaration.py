@@ -149,7 +149,10 @@ class Responding(Generic[R]):
     filing: Filing[R] | None = None
     """Lets staff file an item of the inbox as an answer to the record."""
     reminder_part: Callable[[Context, R], Screen] = lambda _context, _record: Screen(())
-    """Returns the blocks and buttons that a reminder has besides those of the notice."""
+    """Returns the blocks and buttons that a reminder has besides those of the notice.
+
+    The eyebrow of its `email_heading`, if it has one, replaces the type's label in the email.
+    """
     has_own_reminders: Callable[[R], bool] = lambda _record: False
     """Whether its feature sends the automatic reminders itself, to join them with other news.
 

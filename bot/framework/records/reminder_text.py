@@ -39,30 +39,45 @@ def build_reminder(context: Context, record: Record, due_at: datetime) -> Screen
         day = dates.short_day(context, dates.local_day(context, due_at))
         deadline = Text.of("reminder-late", day=day)
     addition = record_type.responding.reminder_part(context, record)
-    answers = [button for button in question.buttons if button.kind is ButtonKind.OPTION]
-    buttons = [button for button in question.buttons if button not in answers]
-    buttons.append(Button(Text("record-open"), record_type.show(record.id)))
-    options = None
-    if answers:
-        options = Options(None, answers, is_ballot=answers[0].is_ballot_option)
+    answers = _build_answers(context, record, question)
+    kind: Value = record_type.label
+    if addition.email_heading:
+        kind = addition.email_heading.eyebrow
     title = Text.of("reminder-title", title=record_type.title(record))
     reminder = screen(
         Heading(title),
         Text.of("reminder-due", type=record_type.name, deadline=deadline),
         *question.blocks,
         *addition.blocks,
-        options,
-        buttons=[*buttons, *addition.buttons],
+        *answers.blocks,
+        buttons=[*answers.buttons, *addition.buttons],
     )
     return reminder.reworded_for_email(
-        _email_heading(context, record, notice, due_at),
+        _email_heading(context, record, notice, due_at, kind),
         *[block for block in question.blocks if isinstance(block, Facts)],
         *(addition.email_body or addition.blocks),
         subject=title,
     )
 
 
-def _email_heading(context: Context, record: Record, notice: Screen, due_at: datetime) -> Heading:
+def offer_answers(context: Context, record: Record) -> Screen:
+    """Return the options and buttons that answer a record, and the button that opens it."""
+    return _build_answers(context, record, repeat_question(context, record))
+
+
+def _build_answers(context: Context, record: Record, question: Screen) -> Screen:
+    answers = [button for button in question.buttons if button.kind is ButtonKind.OPTION]
+    buttons = [button for button in question.buttons if button not in answers]
+    buttons.append(Button(Text("record-open"), type_of(context, record).show(record.id)))
+    options = None
+    if answers:
+        options = Options(None, answers, is_ballot=answers[0].is_ballot_option)
+    return screen(options, buttons=buttons)
+
+
+def _email_heading(
+    context: Context, record: Record, notice: Screen, due_at: datetime, kind: Value
+) -> Heading:
     """Repeat the title and the facts of the first email, and add the deadline if they lack it."""
     record_type = type_of(context, record)
     title: Value = record_type.title(record)
@@ -77,10 +92,10 @@ def _email_heading(context: Context, record: Record, notice: Screen, due_at: dat
     if due_at <= context.now:
         late = Text.of("reminder-late", day=dates.local_day(context, due_at))
     elif not any(fact.label in _DEADLINE_LABELS for fact in meta):
-        meta.append(Meta(Icon.CLOCK, dates.until_time(context, due_at), Text("email-answer-by")))
+        meta.append(Meta(Icon.CLOCK, dates.due_time(context, due_at), Text("email-answer-by")))
     return Heading(
         title,
-        eyebrow=joined(Text("email-kind-reminder"), record_type.label),
+        eyebrow=joined(Text("email-kind-reminder"), kind),
         summary=lines(Text.of("email-reminder", type=record_type.name), late),
         meta=meta,
     )

@@ -20,7 +20,7 @@ from bot.framework.phones import phone_text
 from bot.framework.records import access, callbacks, copies
 from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Audience, Contact, Delivered, Record, Response, Subject
-from bot.framework.records.reminder_text import build_reminder
+from bot.framework.records.reminder_text import build_reminder, offer_answers
 from bot.framework.request import Context, JobContext, Notification, Request
 from bot.framework.screen import (
     Aside,
@@ -206,20 +206,23 @@ def undo_entry(
         kind = ENTRY_UNDONE
         text = Text.of("response-entry-undone", title=record_type.title(record))
         email_text = Text("email-entry-undone")
+        message = offer_answers(request, record).prepend(text)
     else:
         kind = OWN_RESTORED
         text = Text.of("response-own-restored", title=record_type.title(record))
         email_text = Text("email-own-restored")
-    message = screen(text, buttons=[Button(Text("record-open"), record_type.show(record.id))])
+        message = screen(text, buttons=[Button(Text("record-open"), record_type.show(record.id))])
     heading = Heading(record_type.title(record), eyebrow=Text("email-kind-entry-undone"))
-    request.notify_all(
-        recipients,
-        message.reworded_for_email(heading, email_text),
-        kind=kind,
-        key=entry_hash,
-        about=record,
-        not_before=request.app.calendar.next_sending_time(request.now),
-    )
+    message = message.reworded_for_email(heading, email_text)
+    message_for = copies.fit_to_readers(request, record, message)
+    send_at = request.app.calendar.next_sending_time(request.now)
+    notifications = []
+    for recipient in recipients:
+        notice = message_for(recipient.person_id)
+        notifications.append(
+            Notification(recipient, notice, kind, entry_hash, not_before=send_at, about=record)
+        )
+    request.notify_each(notifications)
 
 
 # Reminders

@@ -74,7 +74,7 @@ ballot-remote = { $body }, absentee vote
 ballot-in-hall = { $body }, in the hall
 ballot-notice-in-hall = A ballot in the hall
 ballot-meta-open = Votes will be published by name
-ballot-meta-secret = Secret ballot: it shows who voted, but not how
+ballot-meta-secret = Secret ballot: it shows only who took part
 ballot-meta-paper = Secret ballot on paper
 ballot-meta-own-vote = Your vote was “{ $choice }”
 ballot-cancelled-title = This ballot was cancelled
@@ -82,7 +82,7 @@ ballot-reason = Reason: { $reason }
 ballot-altered-title = The result cannot be trusted
 ballot-altered = This ballot’s records differ from the journal: they are damaged, or were changed outside the bot. Please tell the organisers.
 ballot-publicity-open = Until the close a vote can be changed, and nobody sees the others’ votes. They are then published by name.
-ballot-publicity-secret = A secret ballot shows who voted, but not how. A vote cannot be changed.
+ballot-publicity-secret = A secret ballot shows only who took part. A vote cannot be changed.
 ballot-publicity-paper = Secret ballot on paper, in the hall.
 ballot-on-paper = Ballot papers are handed out in the hall
 ballot-awaits-votes = The representatives are voting
@@ -202,7 +202,15 @@ result-cancelled = The result was cancelled and has no effect.
 result-final-since = It took effect on { $day }.
 result-bars = How the votes fell
 result-share = · { $percent }%
-result-place = place { $place }
+result-place = { $place ->
+        [1] 1st
+        [2] 2nd
+        [3] 3rd
+        [21] 21st
+        [22] 22nd
+        [23] 23rd
+       *[other] { $place }th
+    } place
 result-mark-needed = { $needed } needed
 result-took-part = Took part
 result-count = The count
@@ -337,5 +345,5 @@ table-vote-result = Result
 
 # After a restore.
 
-ballot-restore-reason = The data were restored from a backup, and some votes may be lost. If a result was announced, keep its message and file; otherwise the ballot must be held again.
+ballot-restore-reason = The data were restored from a backup, and some votes may be lost. If a result was announced, keep the email or message with the results, and the minutes; otherwise the ballot must be held again.
 ballot-cancelled-by-restore = <b>The ballot “{ $title }” is cancelled.</b> { $reason }

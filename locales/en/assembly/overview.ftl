@@ -25,6 +25,8 @@ overview-promised = of { $total } { $count ->
        *[other] are coming
     }
 overview-present = of { $total } present
+overview-promised-ways = { $in_person } in person, { $online } online
+overview-can-come-count = { $count } can come on the best day
 overview-answered = of { $total } { $count ->
         [one] has answered
        *[other] have answered

@@ -127,11 +127,5 @@ poll-closed-title = Poll closed: { $title }
 poll-closed = The poll “{ $title }” is closed. { $outcome }
 poll-outcome = The outcome
 poll-nothing-chosen = No option was chosen.
-poll-leader = “{ $option }” leads: { $count ->
-        [one] { $count } organisation
-       *[other] { $count } organisations
-    } chose it.
-poll-leaders = “{ $options }” are level: { $count ->
-        [one] { $count } organisation
-       *[other] { $count } organisations
-    } chose each.
+poll-leader = The option with the most votes ({ $count }): { $option }.
+poll-leaders = The options with the most votes ({ $count } each): { $options }.

@@ -30,6 +30,12 @@ overview-promised = { $count ->
        *[other] из { $total } обещали быть
     }
 overview-present = из { $total } на собрании
+overview-promised-ways = Очно — { $in_person }, онлайн — { $online }
+overview-can-come-count = В самый удобный день { $count ->
+        [one] сможет прийти { $count }
+        [few] смогут прийти { $count }
+       *[other] смогут прийти { $count }
+    }
 overview-answered = { $count ->
         [one] из { $total } ответила
         [few] из { $total } ответили

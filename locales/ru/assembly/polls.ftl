@@ -132,13 +132,5 @@ poll-closed-title = Опрос закрыт: { $title }
 poll-closed = Опрос «{ $title }» закрыт. { $outcome }
 poll-outcome = Итог опроса
 poll-nothing-chosen = Ни один вариант не выбран.
-poll-leader = Впереди вариант «{ $option }»: его { $count ->
-        [one] выбрала { $count } организация
-        [few] выбрали { $count } организации
-       *[many] выбрали { $count } организаций
-    }.
-poll-leaders = Поровну набрали варианты «{ $options }»: каждый { $count ->
-        [one] выбрала { $count } организация
-        [few] выбрали { $count } организации
-       *[many] выбрали { $count } организаций
-    }.
+poll-leader = Больше всего голосов ({ $count }) — за вариант: { $option }.
+poll-leaders = Больше всего голосов (по { $count }) — за варианты: { $options }.

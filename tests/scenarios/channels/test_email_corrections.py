@@ -68,7 +68,7 @@ async def test_a_correction_has_the_subject_of_the_notice_and_its_authors_signat
     await wait(cluster, minutes=10)
 
     email = read_newest(cluster)
-    assert email.startswith("Исправлено: Приглашение на 17 марта")
+    assert email.startswith("Новое время: Приглашение на 17 марта")
     assert f"{await find_secretary_name(cluster)}," in email
 
 

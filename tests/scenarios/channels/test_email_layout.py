@@ -13,6 +13,7 @@ from bot.channels.email.body import html_to_text
 from bot.channels.email.reply_text import remove_quotation
 from bot.features.home.weekly_note import WEEKLY_NOTE
 from bot.framework.i18n import Language
+from bot.framework.records.responses import ENTRY_UNDONE
 from tests.support import users
 from tests.support.demo import open_demo
 from tests.support.email_samples import NEVER_EMAILED, PRODUCT_KINDS, Sample, collect_samples
@@ -35,7 +36,11 @@ FAULTS = {
     "a deadline without its year": r"(?i)\b(?:до \w+,|until \w+day) \d+ \w+, \d\d:\d\d",
     "a link that does not say what it opens": r"(?m)^(?:Открыть|Open|Протокол|Minutes): http",
     "a meeting's end after its zone": r"\), (?:до|until) \d\d:\d\d",
-    "a deadline that restarts after its label": r"(?:Срок: До|Deadline: Until) ",
+    "a deadline that restarts after its label": r"(?:Срок: До|(?:Deadline|by): [Uu]ntil) ",
+    "a count and a share that read as a decimal": r"\d · \d+\s?%",
+    "a time without its zone": r"(?m), \d\d:\d\d[.»”]?$",
+    "a count beside another total": r"(?m)^\d+ (?:из|of) \d+ \|.*\n  \d+ (?:из|of) ",
+    "a numbered vote against all": r"\d\. (?:Против всех|Against all)",
     "a row that is led by a day without its year": r"(?m)^• \d+ \w+ · ",
     "a chat's phrase": r"(?i)кнопк\w+ (?:ниже|выше)|button (?:below|above)",
 }
@@ -84,6 +89,10 @@ async def test_every_kind_has_the_layout_and_the_same_words_as_plain_text(
             problems.append(f"{sample.name}: {error}")
     assert problems == []
 
+    texts = {sample.kind: sample.email.text for sample in samples}
+    assert f"{translate('rsvp-coming')}: http" in texts[ENTRY_UNDONE.name], "it offers the answer"
+    assert translate("task-late-advice") in texts[WEEKLY_NOTE.name]
+
 
 @pytest.fixture
 async def cluster(tmp_path: Path) -> AsyncIterator[EmailWorld]:
@@ -129,6 +138,7 @@ async def test_ballot_favours_no_option_and_says_until_when_and_for_whom(
     assert re.match(r"Голосование до \d+ марта: \w", email["Subject"])
     assert next(iter(email_links(email))) == ru("email-vote-button", type="absentee_vote")
     assert re.search(r"\d+ марта 2026 г\., \d\d:\d\d \(\w+", latest_text(cluster))
+    assert f" · {ru('body-assembly')}\n" in latest_text(cluster)
     assert f"{ru('email-on-behalf-of')}: " in latest_text(cluster)
     assert f"\n1. {ru('ballot-choice-for')}\n" in latest_text(cluster), "an option is no link"
     assert ru("email-vote-can-change") in latest_text(cluster)

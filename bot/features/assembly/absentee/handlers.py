@@ -62,7 +62,8 @@ def _list_editable(request: Request, vote: AbsenteeVote) -> Collection[str]:
 
 
 def _reminder_part(context: Context, vote: AbsenteeVote) -> Screen:
-    return views.add_questions_to_email(vote, reminder_part(context, vote))
+    part = views.add_questions_to_email(vote, reminder_part(context, vote))
+    return part.titled_for_email(None, kind=views.email_kind(context, vote))
 
 
 def _entry_button(vote: AbsenteeVote, response: Response) -> Button | None:

@@ -16,7 +16,7 @@ from bot.features.assembly.ballots.roll_changes import roll_change_line
 from bot.features.assembly.ballots.views import lines
 from bot.features.assembly.counting.rules import list_evenly_split, may_have_next_round
 from bot.features.assembly.models import AbsenteeVote, Ballot, Meeting, Outcome, Stage, Verdict
-from bot.features.assembly.views import covering_text
+from bot.features.assembly.views import body_name, covering_text
 from bot.framework import dates
 from bot.framework.i18n import refusal_text
 from bot.framework.records.models import Change
@@ -136,6 +136,12 @@ def _find_body_name(context: Context, vote: Meeting) -> str | None:
     return context.store.bodies.get(vote.body_id).name
 
 
+def email_kind(context: Context, vote: Meeting, kind: Text | None = None) -> Text | None:
+    """Return the line above an email's title. Unlike a chat, it names the general assembly too."""
+    body = context.store.bodies.get(vote.body_id)
+    return joined(kind or Text("record-name-absentee_vote"), body_name(body))
+
+
 def notice(context: Context, vote: AbsenteeVote) -> Screen:
     """Return the one message that announces all questions. It loses its buttons at the close."""
     first = (list_standing(vote) or vote.ballots)[0]
@@ -164,15 +170,14 @@ def notice(context: Context, vote: AbsenteeVote) -> Screen:
     message = screen(title, opening, *part.blocks, roll_note, buttons=buttons)
     day = dates.short_day(context, dates.local_day(context, vote.ends_at))
     subject = Text.of("email-subject-vote", day=day, questions=_name_questions(vote))
-    if vote.closed_at:
+    if vote.closed_at:  # an email that was held up may go only now
+        subject = Text.of("email-subject-vote-is-over", questions=_name_questions(vote))
         opening = Text("email-vote-is-over")
+    email_heading = replace(title, eyebrow=email_kind(context, vote))
     if len(vote.ballots) == 1:
-        return replace(message, email_subject=subject)
-    email_heading = replace(
-        title,
-        text=Text.of("email-title-questions", count=len(vote.ballots)),
-        eyebrow=joined(Text("record-name-absentee_vote"), body),
-    )
+        return replace(message, email_subject=subject, email_heading=email_heading)
+    email_title = Text.of("email-title-questions", count=len(vote.ballots))
+    email_heading = replace(email_heading, text=email_title)
     questions = [Heading(Text("email-questions")), *part.blocks]
     return message.reworded_for_email(
         email_heading, opening, *questions, roll_note, subject=subject
@@ -265,6 +270,27 @@ def _describe_results(
     return blocks
 
 
+def _describe_results_for_email(
+    context: Context, vote: AbsenteeVote, outcomes: Mapping[int, Outcome]
+) -> list[Block | None]:
+    """Do what `_describe_results` does, with each question that is short enough as a heading."""
+    blocks: list[Block | None] = []
+    for number, ballot in enumerate(vote.ballots, 1):
+        words = _numbered_question(number, ballot)
+        if question.fits_title(ballot):
+            blocks.append(Heading(words))
+        else:
+            blocks.append(words)
+        if ballot.cancel_reason:
+            continue
+        blocks.append(ballot_views.round_note(context, ballot))
+        if len(vote.ballots) <= MAX_FULL_RESULTS:
+            blocks += results.result_blocks(ballot, outcomes[ballot.id])
+        else:
+            blocks.append(lines(*short_result(ballot, outcomes[ballot.id])))
+    return blocks
+
+
 def short_result(ballot: Ballot, outcome: Outcome) -> list[Text]:
     """Return the verdict, and a line with the numbers of a motion or of the leading options."""
     result = [Text.of("absentee-verdict", verdict=ballot_views.status(ballot).text)]
@@ -300,20 +326,23 @@ def result_notice(context: Context, vote: AbsenteeVote, outcomes: Mapping[int, O
         blocks = _describe_results(context, vote, outcomes)
     head = Heading(title, eyebrow=body, summary=summary)
     buttons = []
+    ending = None
     if any(ballot.awaits_signature for ballot in vote.ballots):
         if len(vote.ballots) > MAX_FULL_RESULTS:  # a full result says that itself
-            blocks.append(Text("absentee-awaits-signature"))
+            ending = Text("absentee-awaits-signature")
     elif context.store.minutes.find_latest(vote.id):
         buttons.append(Button(Text("ballot-to-minutes"), callbacks.ShowMinutes(vote.id)))
     buttons.append(open_button(vote))
-    message = screen(head, *blocks, buttons=buttons)
+    message = screen(head, *blocks, ending, buttons=buttons)
     opening = lines(Text("email-results-opening"), summary)
-    email_heading = replace(head, summary=opening)
     subject = Text.of("email-subject-results", questions=_name_questions(vote))
     if len(vote.ballots) == 1:
-        kind = joined(Text("absentee-results-title"), body)
+        kind = email_kind(context, vote, Text("absentee-results-title"))
         email_heading = Heading(question.title(vote.ballots[0]), eyebrow=kind, summary=opening)
-    return replace(message, email_subject=subject, email_heading=email_heading)
+        return replace(message, email_subject=subject, email_heading=email_heading)
+    email_heading = Heading(title, eyebrow=email_kind(context, vote), summary=opening)
+    email_blocks = _describe_results_for_email(context, vote, outcomes)
+    return message.reworded_for_email(email_heading, *email_blocks, ending, subject=subject)
 
 
 def next_round_buttons(

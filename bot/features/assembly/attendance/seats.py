@@ -23,6 +23,8 @@ class Quorum:
     eligible: int
     needed: int
     stage: Stage
+    promised_online: int = 0
+    """How many of those that promised will join online."""
 
     @property
     def missing(self) -> int:
@@ -30,6 +32,7 @@ class Quorum:
 
 
 def count_quorum(context: Context, meeting: Meeting) -> Quorum:
+    promised_online = 0
     if has_reached_end(context, meeting) and not meeting.closed_at:
         # The query counts the present members, who may no longer be the meeting's.
         seats = [seat for seat in list_seats(context, meeting) if seat.votes]
@@ -41,6 +44,7 @@ def count_quorum(context: Context, meeting: Meeting) -> Quorum:
     else:
         voters = context.store.attendance.count_voters(meeting, rules.PROMISES)
         eligible = voters.eligible
+        promised_online = voters.promised_online
         counts = {
             Stage.BEFORE: voters.promised,
             Stage.RUNNING: voters.in_hall,
@@ -49,7 +53,7 @@ def count_quorum(context: Context, meeting: Meeting) -> Quorum:
     rule = meeting.quorum or context.store.bodies.get(meeting.body_id).terms.quorum
     needed = max(quorum_needed(rule, eligible), 1)
     stage = meeting.stage(context.now)
-    return Quorum(counts[stage], eligible, needed, stage)
+    return Quorum(counts[stage], eligible, needed, stage, promised_online)
 
 
 def get_seat(context: Context, meeting: Meeting, organisation_id: int) -> Seat:

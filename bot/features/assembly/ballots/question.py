@@ -14,7 +14,6 @@ from bot.framework.screen import (
     Aside,
     Block,
     Callout,
-    Capitalised,
     Heading,
     Icon,
     Meta,
@@ -60,8 +59,7 @@ def summary(ballot: Ballot) -> Text | None:
 
 
 def deadline_meta(context: Context, vote: Meeting) -> Meta:
-    until = Capitalised(dates.until_time(context, vote.ends_at))
-    return Meta(Icon.CLOCK, until, Text("email-deadline"))
+    return dates.deadline_meta(context, vote.ends_at)
 
 
 def publicity_meta(ballot: Ballot) -> Meta:

@@ -15,9 +15,9 @@ from bot.features.assembly.models import AgendaItem, Meeting, Stage
 from bot.features.assembly.views import body_name, covering_text, meeting_status
 from bot.framework.dates import (
     clock_time,
+    due_time,
     local_day,
     short_day,
-    until_time,
     weekday_and_day,
     weekday_and_time,
 )
@@ -169,7 +169,7 @@ def _list_rsvp_deadline(context: Context, meeting: Meeting) -> list[Meta]:
     due_at = min((response.due_at for response in asked), default=meeting.starts_at)
     if not context.now < due_at < meeting.starts_at:
         return []
-    return [Meta(Icon.CALENDAR, until_time(context, due_at), Text("email-answer-by"))]
+    return [Meta(Icon.CALENDAR, due_time(context, due_at), Text("email-answer-by"))]
 
 
 def _agenda_row(item: AgendaItem) -> Row:

@@ -10,12 +10,11 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.polls import rules
 from bot.features.assembly.polls.models import Poll, PollAnswer
 from bot.features.assembly.polls.wording import answer_labels, day_of, hours_of, marks_text
-from bot.framework.dates import local_day, short_day, until_time
+from bot.framework.dates import deadline_meta, local_day, short_day
 from bot.framework.records.models import Response
 from bot.framework.request import Context
 from bot.framework.screen import (
     Button,
-    Capitalised,
     Deadline,
     Heading,
     Icon,
@@ -41,7 +40,7 @@ def heading(context: Context, poll: Poll) -> Heading:
     if not poll.is_open(context.now):
         return replace(head, status=Status(Text("poll-state-closed")))
     meta = [
-        Meta(Icon.CLOCK, Capitalised(until_time(context, poll.closes_at)), Text("email-deadline")),
+        deadline_meta(context, poll.closes_at),
         Meta(
             Icon.EYE,
             Text("poll-is-by-name"),

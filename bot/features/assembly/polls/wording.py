@@ -7,7 +7,7 @@ from datetime import date, datetime
 
 from bot.features.assembly.polls.models import NONE_SUITS, Poll
 from bot.features.assembly.polls.rules import option_dates, read_date_title, read_dates, read_end
-from bot.framework.screen import ShortDate, Text
+from bot.framework.screen import LocalTime, ShortDate, Text
 
 
 def option_labels(titles: Sequence[str]) -> list[Text]:
@@ -26,14 +26,14 @@ def day_of(day: date) -> ShortDate:
     return ShortDate(day, "d MMMM")
 
 
-def hours_of(title: str) -> str | None:
+def hours_of(title: str) -> LocalTime | None:
     """Return "15:00" or "15:00–17:30" from the title of a date; None if it names only a day."""
     start = read_date_title(title)
     if not isinstance(start, datetime):
         return None
     if end := read_end(title):
-        return f"{start:%H:%M}–{end}"
-    return f"{start:%H:%M}"
+        return LocalTime(f"{start:%H:%M}–{end}", start)
+    return LocalTime(f"{start:%H:%M}", start)
 
 
 def answer_labels(poll: Poll) -> dict[int, Text]:

@@ -11,16 +11,13 @@ from bot.features.people.figures.models import COLUMNS_KEY, AskedColumn, FigureR
 from bot.features.people.figures.policies import list_asked_ids
 from bot.features.people.figures.wording import PROMISES, PROMISES_FOR_STAFF, question_label, title
 from bot.features.people.reachability import list_unable_to_vote, unreachable_names_lines
-from bot.framework.dates import local_day, short_day, until_time
+from bot.framework.dates import deadline_meta, local_day, short_day
 from bot.framework.records.models import Change, Response
 from bot.framework.request import Context
 from bot.framework.screen import (
     Button,
-    Capitalised,
     Heading,
-    Icon,
     Linkified,
-    Meta,
     Row,
     Screen,
     Status,
@@ -45,8 +42,7 @@ def heading(context: Context, figure_request: FigureRequest) -> Heading:
     head = Heading(title(figure_request), eyebrow=Text("record-name-figure_request"))
     if not figure_request.takes_answers:
         return head
-    deadline = Capitalised(until_time(context, figure_request.due_at))
-    return replace(head, meta=[Meta(Icon.CLOCK, deadline, Text("email-deadline"))])
+    return replace(head, meta=[deadline_meta(context, figure_request.due_at)])
 
 
 def covering_text(figure_request: FigureRequest) -> Text | None:

@@ -97,4 +97,4 @@ async def test_result_of_a_show_of_hands_waits_for_the_signature(planned: World)
 
     await minutes.sign_minutes(planned, meeting, OWNER)
     assert await planned.rows(DONE) == [("charter",)]
-    assert "Результат — Утвердить устав." in str(await list_messages_of_days(planned, 1, OWNER))
+    assert "Результат: Утвердить устав." in str(await list_messages_of_days(planned, 1, OWNER))

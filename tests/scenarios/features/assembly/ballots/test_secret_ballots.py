@@ -206,7 +206,7 @@ async def test_an_error_is_logged_without_the_choice(
 
 
 async def test_the_limits_of_secrecy_are_one_press_from_the_card(cluster: World) -> None:
-    assert "видно, кто голосовал, но не как" in await open_card(cluster, VOTER_2, BALLOT)
+    assert "видно только, кто участвовал" in await open_card(cluster, VOTER_2, BALLOT)
     limits = await cluster.presses(VOTER_2, ru("ballot-details"))
     for limit in ("Telegram", "резервных копий", "доказать", "единогласный", "подмену"):
         assert limit in limits

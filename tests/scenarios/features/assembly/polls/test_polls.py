@@ -321,7 +321,7 @@ async def test_poll_closes_after_a_week_and_leaves_no_formal_trace(cluster: Worl
     world = await cluster.restart()
     await advance_time(world, days=7, hours=8, minutes=1)
     await advance_time(world, hours=15)  # that day is a holiday
-    assert "Впереди вариант «В зале»: его выбрала 1 организация." in world.screen(SECOND)
+    assert "Больше всего голосов (1) — за вариант: В зале." in world.screen(SECOND)
     assert not await is_awaited(world, SECOND)
     [(alert, _)] = await dispatch_callbacks(world, SECOND, ["pollans:1:2:1:1"])
     assert alert == "Опрос закрыт."
