@@ -105,7 +105,7 @@ async def send_notice(world: World) -> None:
     )
     received = world.screen(members()[0].person)
     assert TITLE in received
-    assert "5 июля 2016 г., вторник, 10:00 (НСК)" in received
+    assert "5 июля 2016 г., вторник, 10:00–12:30 (НСК)" in received
 
 
 async def submit_rsvps(world: World) -> None:

@@ -24,6 +24,7 @@ import bot
 from bot.app.registry import ALL_FEATURES
 from bot.channels.telegram.decode import decode_update, parse_update
 from bot.features.assembly.models import BallotKind
+from bot.features.people.columns.models import ColumnKind, RegisterColumn
 from bot.framework.callbacks import CallbackCodec, UnknownCallbackError
 from bot.framework.forms.engine import InputKind, ParseContext, Question, parse_answers
 from bot.lib.parsing.matching import Term
@@ -56,6 +57,9 @@ OTHER_ARGUMENTS = {
             replace(MOTION, kind=kind, options=options(*"АБВ"), max_marks=2)
             for kind in (BallotKind.CHOICE, BallotKind.RANKING)
         ),
+    ],
+    "RegisterColumn": [
+        RegisterColumn(name="Выручка", kind=kind, unit="млн руб.") for kind in ColumnKind
     ],
     "Sequence[int]": [(1, 2)],
     "Sequence[Term]": [[Term("отчет"), Term("1")]],

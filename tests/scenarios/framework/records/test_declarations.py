@@ -310,7 +310,7 @@ async def test_a_notice_waits_for_the_morning_and_is_recalled_by_that_time(clust
     await wait(cluster, hours=10)
     assert cluster.screen(ANNA) == "Визит: Экскурсия"
     await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
-    assert "отправили вам 3 марта 2026 г., вторник, 09:00" in cluster.screen(ANNA)
+    assert "направили вам сообщение 3 марта 2026 г., вторник, 09:00" in cluster.screen(ANNA)
 
 
 # Reminders
