@@ -2,7 +2,8 @@
 -- Store what the dossier says about the cluster itself.
 UPDATE cluster_settings
 SET cluster_type = :cluster_type, specialisation = :specialisation, specialised_organisation = :specialised_organisation,
-    registration_number = :registration_number
+    registration_number = :registration_number, addressee = :addressee, about = :about, proposals = :proposals,
+    signer_post = :signer_post, signer_name = :signer_name
 WHERE id = 1;
 
 -- name: list_status_changes

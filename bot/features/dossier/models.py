@@ -29,6 +29,15 @@ class ClusterProfile:
     """The name of the legal entity that runs the cluster."""
     registration_number: str | None = None
     """Its OGRN or foreign equivalent; None until it is registered."""
+    addressee: str | None = None
+    """The authority that the dossier's title page is addressed to."""
+    about: str | None = None
+    """The paragraph that opens the dossier's summary."""
+    proposals: str | None = None
+    """What the cluster asks of the addressee. It closes the summary."""
+    signer_post: str | None = None
+    """The post of the person who signs the dossier and the annual reports."""
+    signer_name: str | None = None
 
 
 @dataclass(frozen=True)
