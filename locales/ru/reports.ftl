@@ -14,3 +14,8 @@ doc-changes-removed = Удалено слов: { $count }
 doc-changes-none = Текст не изменился.
 doc-changes-omitted = Сравнение слишком длинное и приведено не полностью. Не показано изменённых абзацев: { $count }
 doc-changes-scope = Приведены только изменённые абзацы. Оформление, рисунки, колонтитулы, оглавление и автоматическая нумерация не сравнивались.
+
+## Papers on the cluster's letterhead
+
+paper-table = Таблица { $number } — { $title }
+paper-figure = Рисунок { $number } — { $title }

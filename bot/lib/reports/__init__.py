@@ -3,6 +3,7 @@
 A feature describes a document (`docx_model`, `layout`) or a chart (`bot.lib.chart`) as plain data.
 `render_process` hands that data to a child process, `render_worker`, in which `docx_writer` or
 `chart_writer` makes the file. That work would otherwise hold the GIL and delay every reply.
+`paper` has the parts of what goes on the cluster's letterhead.
 `chart_cache` keeps the recent pictures.
 
 `spreadsheet_reader` reads uploaded files, with `spreadsheet_percents` for their formats.

@@ -36,10 +36,46 @@ class Style(StrEnum):
     """A further paragraph of a RESOLUTION."""
     NOTE = "Note"
 
+    # The papers that go on the cluster's letterhead. Minutes are black only and use none of these.
+    LETTERHEAD = "Letterhead"
+    LETTERHEAD_DETAILS = "LetterheadLine"
+    ADDRESSEE = "Addressee"
+    COVER_TITLE = "CoverTitle"
+    COVER_LINE = "CoverLine"
+    COVER_FOOT = "CoverFoot"
+    """A line that stands at the bottom of its page."""
+    CONTENTS_ENTRY = "TOC1"
+    CHAPTER = "Chapter"
+    SUBHEADING = "Subhead"
+    PROSE = "Prose"
+    """Running text, with an indented first line."""
+    REMARK = "Remark"
+    """Small grey text, such as the explanation under a table."""
+    TABLE_CAPTION = "Caption"
+    FIGURE = "Figure"
+    FIGURE_CAPTION = "FigureCaption"
+    SIGNER = "Signer"
+    SIGNING_DATE = "SigningDate"
+    PREPARER = "Preparer"
+    RULED_CELL = "PaperCell"
+    RULED_CELL_NOTE = "PaperCellNote"
+    RULED_HEADER = "PaperCellHead"
+    RULED_GROUP = "PaperCellGroup"
+    KEY_FIGURE_LABEL = "KeyLabel"
+    KEY_FIGURE = "KeyFigure"
+    KEY_FIGURE_NOTE = "KeyNote"
+
 
 @dataclass(frozen=True)
 class Strong:
     """Bold text."""
+
+    text: str
+
+
+@dataclass(frozen=True)
+class Quiet:
+    """Grey text, for a detail beside the main words."""
 
     text: str
 
@@ -58,7 +94,7 @@ class Removed:
     text: str
 
 
-Span = str | Strong | Added | Removed
+Span = str | Strong | Quiet | Added | Removed
 
 
 @dataclass(frozen=True)
@@ -69,6 +105,21 @@ class Paragraph:
     """Whether it has the automatic number that a list or agenda item style gives it."""
     keep_with_next: bool = False
     """Whether it stays on the same page as the next block."""
+    starts_page: bool = False
+    bookmark: str = ""
+    """The name by which a `ContentsEntry` points to it: Latin letters and digits."""
+
+
+@dataclass(frozen=True)
+class ContentsEntry:
+    """A line of the table of contents.
+
+    Its page number is a field that the reader's program fills in. We store no number, because
+    pages break differently in each program: one that cannot compute it shows none.
+    """
+
+    text: str
+    bookmark: str
 
 
 @dataclass(frozen=True)
@@ -84,7 +135,7 @@ class Column:
 
 @dataclass(frozen=True)
 class Table:
-    """A table whose header row repeats on every page."""
+    """A black grid, as in minutes. Its header row repeats on every page."""
 
     columns: tuple[Column, ...]
     rows: tuple[tuple[str, ...], ...]
@@ -101,6 +152,73 @@ class Table:
             for index, column in enumerate(self.columns)
             if column.is_filled_by_hand or any(row[index] for row in self.rows)
         ]
+
+
+class Alignment(StrEnum):
+    LEFT = "left"
+    CENTRE = "center"
+    RIGHT = "right"
+
+
+@dataclass(frozen=True)
+class RuledColumn:
+    header: str = ""
+    width_mm: int | None = None
+    """None takes an equal share of what the other columns leave of the text's 165 mm."""
+    alignment: Alignment = Alignment.LEFT
+
+
+@dataclass(frozen=True)
+class Cell:
+    """The content of a cell that is more than one span."""
+
+    lines: tuple[tuple[Span, ...], ...]
+    notes: tuple[str, ...] = ()
+    """Further lines, in small grey type."""
+
+
+Row = tuple[Span | Cell, ...]
+
+
+@dataclass(frozen=True)
+class GroupRow:
+    """A heading across all columns, above the rows of its group."""
+
+    title: str
+    detail: str = ""
+    """Grey words after the title, with their separator, such as "— 6"."""
+
+
+@dataclass(frozen=True)
+class RuledTable:
+    """A table with horizontal lines only. It has a header row if any column has a header."""
+
+    columns: tuple[RuledColumn, ...]
+    rows: tuple[Row | GroupRow, ...]
+    total: Row | None = None
+    """The last row, which never stands alone on a page."""
+
+
+@dataclass(frozen=True)
+class KeyFigure:
+    label: str
+    value: str
+    note: str = ""
+
+
+@dataclass(frozen=True)
+class KeyFigures:
+    """Large numbers on tiles: up to four in one row, more in rows of three or two."""
+
+    figures: tuple[KeyFigure, ...]
+
+
+@dataclass(frozen=True)
+class Signature:
+    """A post, a line to sign on and a name. Each is a blank to fill in if it is not known."""
+
+    post: str | None
+    name: str | None
 
 
 @dataclass(frozen=True)
@@ -122,7 +240,9 @@ class TitlePage:
     subtitles: tuple[str, ...]
 
 
-Block = Paragraph | Table | Picture | TitlePage
+Block = (
+    Paragraph | ContentsEntry | Table | RuledTable | KeyFigures | Signature | Picture | TitlePage
+)
 
 
 @dataclass(frozen=True)
@@ -143,6 +263,11 @@ def paragraph(
 
 def table(columns: Sequence[Column], rows: Sequence[Sequence[str]]) -> Table:
     return Table(tuple(columns), tuple(map(tuple, rows)))
+
+
+def cell(*lines: Span, notes: Sequence[str | None] = ()) -> Cell:
+    """Return a cell with each span on a line of its own. Empty notes are left out."""
+    return Cell(tuple((line,) for line in lines), tuple(filter(None, notes)))
 
 
 def heading(text: str) -> Paragraph:

@@ -5,7 +5,6 @@ Fonts, styles, lists and page numbers come from `styles_template.docx`: change t
 
 from __future__ import annotations
 
-import re
 from copy import deepcopy
 from dataclasses import replace
 from datetime import UTC, datetime, time
@@ -17,8 +16,7 @@ import docx
 from docx.document import Document as DocxFile
 from docx.enum.section import WD_ORIENTATION
 from docx.enum.text import WD_ALIGN_PARAGRAPH
-from docx.oxml import parse_xml
-from docx.oxml.ns import nsdecls, qn
+from docx.oxml.ns import qn
 from docx.shared import Emu, Mm, Pt
 from docx.table import Table as DocxTable
 from docx.text.paragraph import Paragraph as DocxParagraph
@@ -26,28 +24,30 @@ from docx.text.run import Run
 from lxml.etree import Element, SubElement
 
 from bot.lib.reports.docx_model import (
-    Added,
+    Block,
+    ContentsEntry,
     Document,
+    KeyFigures,
     Paragraph,
     Picture,
-    Removed,
-    Span,
+    RuledTable,
+    Signature,
     Strong,
     Style,
     Table,
     TitlePage,
     paragraph,
 )
-from bot.lib.vocabulary.alphabet import CYRILLIC_UPPER
-from bot.lib.vocabulary.dates import YEAR_LETTER
+from bot.lib.reports.docx_ruled_tables import (
+    MAX_UNSPLIT_ROW_CHARS,
+    TEXT_WIDTH,
+    build_key_figures,
+    build_ruled_table,
+    build_signature,
+)
+from bot.lib.reports.docx_text import add_run, normalise_text, set_style
 
 TEMPLATE_PATH = Path(__file__).parent / "styles_template.docx"
-
-TEXT_WIDTH = Mm(165)
-"""The page width between the margins."""
-
-MAX_UNSPLIT_ROW_CHARS = 1_000
-"""The length above which a table row may break across pages."""
 
 MAX_PROPERTY_CHARS = 255
 """Word's limit for the title and author properties."""
@@ -58,27 +58,9 @@ PORTRAIT_PICTURE_SIZE = (TEXT_WIDTH, Mm(235))
 LANDSCAPE_PICTURE_SIZE = (Mm(252), Mm(155))
 """The greatest width and height."""
 
-_CHANGE_PROPERTIES = {
-    kind: parse_xml(f"<w:rPr {nsdecls('w')}>{properties}</w:rPr>")
-    for kind, properties in (
-        (Added, '<w:color w:val="005020"/><w:u w:val="single"/>'),
-        (Removed, '<w:strike/><w:color w:val="A00000"/>'),
-    )
-}
-"""The formatting of changed text, to copy into each run: `Run.font` is too slow for thousands."""
-
-_INVALID_XML_CHARS = re.compile("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
-_INITIAL = rf"[{CYRILLIC_UPPER}]\."
-_UNBREAKABLE_SPACES = re.compile(
-    r"(?<=№) (?=\d)"  # after the number sign
-    r"| (?=[—–] )"  # before a dash
-    r"|(?<=\d) (?=\w+ \d{4}\b)"  # between a day and its month
-    rf"|(?<=\d) (?={YEAR_LETTER}\.|%)"  # before the abbreviation of "year", or a per cent sign
-    r"|(?<=\d) (?=\d{3}\b)"  # between groups of digits
-    rf"| (?={_INITIAL}\s?{_INITIAL})"  # before initials
-    rf"|(?<=\b{_INITIAL}) (?={_INITIAL})"  # between initials
+_STYLES_WITH_SPACE_ABOVE = frozenset(
+    {Style.CHAPTER, Style.SUBHEADING, Style.TABLE_CAPTION, Style.REMARK}
 )
-"""The spaces at which a line must not break."""
 
 
 def build_docx(document: Document) -> bytes:
@@ -91,12 +73,17 @@ def build_docx(document: Document) -> bytes:
         if needs_landscape != is_landscape:
             is_landscape = needs_landscape
             _start_section(file, is_landscape=is_landscape)
-        precedes_signature = (
-            isinstance(next_block, Paragraph) and next_block.style is Style.SIGNATURE
-        )
+        precedes_signature = _is_signature(next_block)
         if isinstance(block, Paragraph):
             adjusted = replace(block, keep_with_next=block.keep_with_next or precedes_signature)
             _add_paragraph(file, adjusted)
+        elif isinstance(block, ContentsEntry):
+            _add_contents_entry(file, block)
+        elif isinstance(block, RuledTable | KeyFigures):
+            _add_ruled_table(file, block, next_block)
+        elif isinstance(block, Signature):
+            file.element.body.sectPr.addprevious(build_signature(block))
+            _add_paragraph(file, paragraph(style=Style.GAP, keep_with_next=True))
         elif isinstance(block, Picture):
             _add_picture(file, block)
         elif isinstance(block, TitlePage):
@@ -106,9 +93,18 @@ def build_docx(document: Document) -> bytes:
             _add_table(file, block, keep_with_next=keep_with_next)
             gap = paragraph(style=Style.GAP, keep_with_next=keep_with_next)
             _add_paragraph(file, gap)  # Word merges adjacent tables
+    if any(isinstance(block, ContentsEntry) for block in document.blocks):
+        _ask_to_update_fields(file)
     content = BytesIO()
     file.save(content)
     return _reset_zip_timestamps(content)
+
+
+def _is_signature(block: Block | None) -> bool:
+    """Return whether it is a place to sign, which must never stand alone on a page."""
+    if isinstance(block, Paragraph):
+        return block.style is Style.SIGNATURE
+    return isinstance(block, Signature)
 
 
 def _set_properties(file: DocxFile, document: Document) -> None:
@@ -123,34 +119,59 @@ def _set_properties(file: DocxFile, document: Document) -> None:
 
 def _add_paragraph(file: DocxFile, block: Paragraph) -> None:
     docx_paragraph = file.add_paragraph()
-    _set_style(docx_paragraph, block.style)
+    set_style(docx_paragraph, block.style)
     if block.keep_with_next:
         docx_paragraph.paragraph_format.keep_with_next = True
+    if block.starts_page:
+        docx_paragraph.paragraph_format.page_break_before = True
+        docx_paragraph.paragraph_format.space_before = Pt(0)
     if not block.is_numbered:
-        _unnumber_last_paragraph(file)
+        _unnumber(docx_paragraph)
+    if block.style is Style.COVER_FOOT:
+        _move_to_foot_of_page(docx_paragraph)
+    if block.bookmark:
+        _add_bookmark(docx_paragraph, block.bookmark)
     for span in block.spans:
-        _add_run(docx_paragraph, span)
+        add_run(docx_paragraph.paragraph_format.element, span)
 
 
-def _set_style(docx_paragraph: DocxParagraph, style: Style) -> None:
-    """Set a style by its id, because `Paragraph.style` slowly searches all styles each time."""
-    docx_paragraph.paragraph_format.element.style = style.value
+def _move_to_foot_of_page(docx_paragraph: DocxParagraph) -> None:
+    """Put a paragraph in a frame. LibreOffice would ignore a frame that its style defines."""
+    frame = Element(qn("w:framePr"))
+    position = {"w": str(TEXT_WIDTH.twips), "hAnchor": "margin", "vAnchor": "margin"}
+    for name, value in (position | {"yAlign": "bottom", "wrap": "around"}).items():
+        frame.set(qn(f"w:{name}"), value)
+    docx_paragraph.paragraph_format.element.pPr.append(frame)
 
 
-def _add_run(docx_paragraph: DocxParagraph, span: Span) -> None:
-    if isinstance(span, Strong):
-        docx_paragraph.add_run(normalise_text(span.text), style="Strong")
-    elif isinstance(span, Added | Removed):
-        run = docx_paragraph.add_run(normalise_text(span.text))
-        run.element.insert(0, deepcopy(_CHANGE_PROPERTIES[type(span)]))
-    else:
-        docx_paragraph.add_run(normalise_text(span))
+def _add_bookmark(docx_paragraph: DocxParagraph, name: str) -> None:
+    element = docx_paragraph.paragraph_format.element
+    identifier = str(len(element.xpath("../w:p/w:bookmarkStart")))
+    SubElement(element, qn("w:bookmarkStart"), {qn("w:id"): identifier, qn("w:name"): name})
+    SubElement(element, qn("w:bookmarkEnd"), {qn("w:id"): identifier})
+
+
+def _add_contents_entry(file: DocxFile, entry: ContentsEntry) -> None:
+    """Add a link to a bookmark, with a PAGEREF field whose result is blank."""
+    docx_paragraph = file.add_paragraph()
+    set_style(docx_paragraph, Style.CONTENTS_ENTRY)
+    element = docx_paragraph.paragraph_format.element
+    link = SubElement(element, qn("w:hyperlink"), {qn("w:anchor"): entry.bookmark})
+    add_run(link, f"{entry.text}\t")
+    field = SubElement(link, qn("w:fldSimple"), {qn("w:instr"): f"PAGEREF {entry.bookmark} \\h"})
+    add_run(field, " ")
+
+
+def _ask_to_update_fields(file: DocxFile) -> None:
+    """Make Word offer to fill in the page numbers when it opens the file."""
+    compatibility = file.settings.element.find(qn("w:compat"))  # the schema wants this order
+    compatibility.addprevious(Element(qn("w:updateFields"), {qn("w:val"): "true"}))
 
 
 def _start_section(file: DocxFile, *, is_landscape: bool) -> None:
     """Start a new page, which unlike the document's first one shows its number."""
     section = file.add_section()
-    _set_style(file.paragraphs[-1], Style.GAP)  # it holds the break, and must not overflow the page
+    set_style(file.paragraphs[-1], Style.GAP)  # it holds the break, and must not overflow the page
     section.different_first_page_header_footer = False
     if is_landscape:
         section.orientation = WD_ORIENTATION.LANDSCAPE
@@ -180,9 +201,26 @@ def _add_picture(file: DocxFile, block: Picture) -> None:
     if picture.height > max_height:
         picture.width = Emu(max_width * max_height // picture.height)
         picture.height = max_height
-    file.paragraphs[-1].alignment = WD_ALIGN_PARAGRAPH.CENTER
+    set_style(file.paragraphs[-1], Style.FIGURE)
     [properties] = file.element.xpath("w:body/w:p[last()]//wp:docPr")
     properties.set("descr", normalise_text(block.alt_text))
+
+
+def _add_ruled_table(
+    file: DocxFile, block: RuledTable | KeyFigures, next_block: Block | None
+) -> None:
+    """Add a table. Its last row stays on one page with a remark or signature that follows."""
+    next_style = None
+    if isinstance(next_block, Paragraph):
+        next_style = next_block.style
+    if isinstance(block, KeyFigures):
+        table = build_key_figures(block)
+    else:
+        keep_with_next = next_style is Style.REMARK or _is_signature(next_block)
+        table = build_ruled_table(block, keep_with_next=keep_with_next)
+    file.element.body.sectPr.addprevious(table)
+    if next_style not in _STYLES_WITH_SPACE_ABOVE:
+        _add_paragraph(file, paragraph(style=Style.GAP, keep_with_next=_is_signature(next_block)))
 
 
 def _add_table(file: DocxFile, block: Table, *, keep_with_next: bool) -> None:
@@ -194,7 +232,7 @@ def _add_table(file: DocxFile, block: Table, *, keep_with_next: bool) -> None:
     for index in visible:
         table.add_column(Mm(TEXT_WIDTH.mm * block.columns[index].relative_width / total_width))
     for cell, index in zip(table.rows[0].cells, visible, strict=True):
-        _set_style(cell.paragraphs[0], Style.CELL)
+        set_style(cell.paragraphs[0], Style.CELL)
         if block.columns[index].is_centred:
             cell.paragraphs[0].alignment = WD_ALIGN_PARAGRAPH.CENTER
         cell.paragraphs[0].add_run()
@@ -262,17 +300,10 @@ def _fill_last_table(file: DocxFile, rows: list[list[str]]) -> None:
     template.getparent().remove(template)
 
 
-def _unnumber_last_paragraph(file: DocxFile) -> None:
+def _unnumber(docx_paragraph: DocxParagraph) -> None:
     """Turn off the style's numbering in the XML; python-docx has no API for it."""
-    [properties] = file.element.xpath("w:body/w:p[last()]/w:pPr")
-    numbering = SubElement(properties, qn("w:numPr"))
+    numbering = docx_paragraph.paragraph_format.element.pPr.get_or_add_numPr()
     SubElement(numbering, qn("w:numId"), {qn("w:val"): "0"})
-
-
-def normalise_text(text: str) -> str:
-    """Unify line ends, drop characters that XML forbids and insert non-breaking spaces."""
-    lines = text.replace("\r\n", "\n").replace("\r", "\n")
-    return _UNBREAKABLE_SPACES.sub("\xa0", _INVALID_XML_CHARS.sub("", lines))
 
 
 def _reset_zip_timestamps(file: BytesIO) -> bytes:

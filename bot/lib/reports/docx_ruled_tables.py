@@ -1,0 +1,229 @@
+"""Builds the XML of ruled tables, key figures and signatures for `docx_writer`.
+
+The tables of python-docx cannot repeat a header or keep a row on one page, and filling hundreds of
+rows through them takes seconds. The order of elements is that of ECMA-376, part 1, section 17.4.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from docx.oxml import OxmlElement
+from docx.oxml.ns import qn
+from docx.shared import Mm
+from lxml.etree import SubElement, _Element
+
+from bot.lib.reports.docx_model import (
+    Alignment,
+    Cell,
+    GroupRow,
+    KeyFigure,
+    KeyFigures,
+    Quiet,
+    Row,
+    RuledColumn,
+    RuledTable,
+    Signature,
+    Span,
+    Style,
+)
+from bot.lib.reports.docx_text import add_run
+
+TEXT_WIDTH = Mm(165)
+"""The page width between the margins."""
+MIN_FLEXIBLE_WIDTH = Mm(30)
+
+MAX_UNSPLIT_ROW_CHARS = 1_000
+"""The length above which a table row may break across pages."""
+MAX_UNSPLIT_ROW_LINES = 15
+
+MAX_TILES_IN_ONE_ROW = 4
+TILES_PER_ROW = 3
+SHADE_COLOUR = "F1F5F3"
+
+SIGNATURE_WIDTHS = (Mm(66), Mm(44), Mm(55))
+"""Of the post, the line and the name."""
+BLANK = "_" * 19
+
+
+def build_ruled_table(block: RuledTable, *, keep_with_next: bool) -> _Element:
+    """Return a table; with `keep_with_next`, its last row is on the same page as what follows."""
+    widths = _column_widths(block.columns)
+    table = _start_table("PaperTable", widths)
+
+    if any(column.header for column in block.columns):
+        row = _add_row(table, is_header=True)
+        for column, width in zip(block.columns, widths, strict=True):
+            cell = _add_cell(row, width)
+            _shade(cell)
+            _add_line(cell, [column.header], Style.RULED_HEADER, column.alignment)
+
+    rows = list(block.rows)
+    kept_indexes = set()
+    if block.total:
+        kept_indexes.add(len(rows) - 1)
+        rows.append(block.total)
+    if keep_with_next:
+        kept_indexes.add(len(rows) - 1)
+
+    for index, content in enumerate(rows):
+        if isinstance(content, GroupRow):
+            _add_group_row(table, content, widths)
+        else:
+            _add_data_row(table, content, block.columns, widths, is_kept=index in kept_indexes)
+    return table
+
+
+def build_key_figures(block: KeyFigures) -> _Element:
+    """Return a table of tiles, in which a shorter last row is stretched to the full width."""
+    per_row = TILES_PER_ROW
+    if len(block.figures) <= MAX_TILES_IN_ONE_ROW:
+        per_row = len(block.figures)
+    grid_count = 12  # divisible by each possible number of tiles in a row
+    grid_width = TEXT_WIDTH.twips // grid_count
+    table = _start_table("KeyFigures", [grid_width] * grid_count)
+    for start in range(0, len(block.figures), per_row):
+        figures = block.figures[start : start + per_row]
+        span = grid_count // len(figures)
+        row = _add_row(table)
+        for figure in figures:
+            _fill_tile(_add_cell(row, grid_width * span, span=span), figure)
+    return table
+
+
+def build_signature(block: Signature) -> _Element:
+    """Return a row without borders, in which a long post or name wraps above the line."""
+    widths = [width.twips for width in SIGNATURE_WIDTHS]
+    table = _start_table("TableNormal", widths)
+    row = _add_row(table)
+    for text, width in zip((block.post, None, block.name), widths, strict=True):
+        cell = _add_cell(row, width)
+        _add_element(cell[0], "vAlign", val="bottom")
+        _add_line(cell, [text or BLANK], Style.SIGNER)
+    return table
+
+
+def _fill_tile(cell: _Element, figure: KeyFigure) -> None:
+    _shade(cell)
+    _add_line(cell, [figure.label], Style.KEY_FIGURE_LABEL)
+    _add_line(cell, [figure.value], Style.KEY_FIGURE)
+    _add_line(cell, [figure.note], Style.KEY_FIGURE_NOTE)
+
+
+def _column_widths(columns: Sequence[RuledColumn]) -> list[int]:
+    """Return the widths in twips, scaled so that together they are the text's width."""
+    fixed_width = sum(Mm(column.width_mm or 0).twips for column in columns)
+    flexible_count = sum(column.width_mm is None for column in columns)
+    share = (TEXT_WIDTH.twips - fixed_width) // max(flexible_count, 1)
+    widths = []
+    for column in columns:
+        if column.width_mm is None:
+            widths.append(max(share, MIN_FLEXIBLE_WIDTH.twips))
+        else:
+            widths.append(Mm(column.width_mm).twips)
+    return [width * TEXT_WIDTH.twips // sum(widths) for width in widths]
+
+
+def _start_table(style_id: str, widths: Sequence[int]) -> _Element:
+    table: _Element = OxmlElement("w:tbl")
+    properties = _add_element(table, "tblPr")
+    _add_element(properties, "tblStyle", val=style_id)
+    _add_element(properties, "tblW", w=sum(widths), type="dxa")
+    _add_element(properties, "tblLayout", type="fixed")
+    grid = _add_element(table, "tblGrid")
+    for width in widths:
+        _add_element(grid, "gridCol", w=width)
+    return table
+
+
+def _add_group_row(table: _Element, group: GroupRow, widths: Sequence[int]) -> None:
+    spans: list[Span] = [group.title]
+    if group.detail:
+        spans.append(Quiet(f" {group.detail}"))
+    cell = _add_cell(_add_row(table), sum(widths), span=len(widths))
+    _add_line(cell, spans, Style.RULED_GROUP)
+
+
+def _add_data_row(
+    table: _Element,
+    contents: Row,
+    columns: Sequence[RuledColumn],
+    widths: Sequence[int],
+    *,
+    is_kept: bool,
+) -> None:
+    cells = [_as_cell(content) for content in contents]
+    is_long = any(map(_is_long, cells))
+    row = _add_row(table, may_split=is_long)
+    is_kept = is_kept and not is_long
+    for content, column, width in zip(cells, columns, widths, strict=True):
+        cell = _add_cell(row, width)
+        for spans in content.lines or [()]:  # a cell needs a paragraph
+            _add_line(cell, spans, Style.RULED_CELL, column.alignment, is_kept=is_kept)
+        for note in content.notes:
+            _add_line(cell, [note], Style.RULED_CELL_NOTE, column.alignment, is_kept=is_kept)
+
+
+def _as_cell(content: Span | Cell) -> Cell:
+    if isinstance(content, Cell):
+        return content
+    return Cell(((content,),))
+
+
+def _is_long(cell: Cell) -> bool:
+    """Return whether a page might be left half empty, or overflow, if the cell were not split."""
+    length = sum(map(len, cell.notes))
+    for spans in cell.lines:
+        for span in spans:
+            length += len(span if isinstance(span, str) else span.text)
+    line_count = len(cell.lines) + len(cell.notes)
+    return length > MAX_UNSPLIT_ROW_CHARS or line_count > MAX_UNSPLIT_ROW_LINES
+
+
+def _add_row(table: _Element, *, is_header: bool = False, may_split: bool = False) -> _Element:
+    row = _add_element(table, "tr")
+    properties = _add_element(row, "trPr")
+    if not may_split:
+        _add_element(properties, "cantSplit")
+    if is_header:
+        _add_element(properties, "tblHeader")
+    return row
+
+
+def _add_cell(row: _Element, width: int, *, span: int = 1) -> _Element:
+    cell = _add_element(row, "tc")
+    properties = _add_element(cell, "tcPr")
+    _add_element(properties, "tcW", w=width, type="dxa")
+    if span > 1:
+        _add_element(properties, "gridSpan", val=span)
+    return cell
+
+
+def _shade(cell: _Element) -> None:
+    _add_element(cell[0], "shd", val="clear", color="auto", fill=SHADE_COLOUR)
+
+
+def _add_line(
+    cell: _Element,
+    spans: Sequence[Span],
+    style: Style,
+    alignment: Alignment = Alignment.LEFT,
+    *,
+    is_kept: bool = False,
+) -> None:
+    line = _add_element(cell, "p")
+    properties = _add_element(line, "pPr")
+    _add_element(properties, "pStyle", val=style)
+    if is_kept:
+        _add_element(properties, "keepNext")
+    if alignment is not Alignment.LEFT:
+        _add_element(properties, "jc", val=alignment)
+    for span in spans:
+        add_run(line, span)
+
+
+def _add_element(parent: _Element, tag: str, **attributes: object) -> _Element:
+    element = SubElement(parent, qn(f"w:{tag}"))
+    for name, value in attributes.items():
+        element.set(qn(f"w:{name}"), str(value))
+    return element

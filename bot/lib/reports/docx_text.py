@@ -1,0 +1,61 @@
+"""Writes spans of text as the runs of a Word file."""
+
+from __future__ import annotations
+
+import re
+from copy import deepcopy
+
+from docx.oxml import OxmlElement, parse_xml
+from docx.oxml.ns import nsdecls
+from docx.text.paragraph import Paragraph as DocxParagraph
+from lxml.etree import _Element
+
+from bot.lib.reports.docx_model import Added, Quiet, Removed, Span, Strong, Style
+from bot.lib.vocabulary.alphabet import CYRILLIC_UPPER
+from bot.lib.vocabulary.dates import YEAR_LETTER
+
+_RUN_PROPERTIES = {
+    kind: parse_xml(f"<w:rPr {nsdecls('w')}>{properties}</w:rPr>")
+    for kind, properties in (
+        (Strong, '<w:rStyle w:val="Strong"/>'),
+        (Quiet, '<w:rStyle w:val="Quiet"/>'),
+        (Added, '<w:color w:val="005020"/><w:u w:val="single"/>'),
+        (Removed, '<w:strike/><w:color w:val="A00000"/>'),
+    )
+}
+"""The formatting of each kind of span, to copy into a run: `Run.font` is too slow for thousands."""
+
+_INVALID_XML_CHARS = re.compile("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
+_INITIAL = rf"[{CYRILLIC_UPPER}]\."
+_UNBREAKABLE_SPACES = re.compile(
+    r"(?<=№) (?=\d)"  # after the number sign
+    r"| (?=[—–] )"  # before a dash
+    r"|(?<=\d) (?=\w+ \d{4}\b)"  # between a day and its month
+    rf"|(?<=\d) (?={YEAR_LETTER}\.|%)"  # before the abbreviation of "year", or a per cent sign
+    r"|(?<=\d) (?=\d{3}\b)"  # between groups of digits
+    rf"| (?={_INITIAL}\s?{_INITIAL})"  # before initials
+    rf"|(?<=\b{_INITIAL}) (?={_INITIAL})"  # between initials
+)
+"""The spaces at which a line must not break."""
+
+
+def set_style(docx_paragraph: DocxParagraph, style: Style) -> None:
+    """Set a style by its id, because `Paragraph.style` slowly searches all styles each time."""
+    docx_paragraph.paragraph_format.element.style = style.value
+
+
+def add_run(parent: _Element, span: Span) -> None:
+    """Append a span to the XML element of a paragraph, a link or a field."""
+    run = OxmlElement("w:r")
+    if isinstance(span, str):
+        run.text = normalise_text(span)
+    else:
+        run.text = normalise_text(span.text)
+        run.insert(0, deepcopy(_RUN_PROPERTIES[type(span)]))
+    parent.append(run)
+
+
+def normalise_text(text: str) -> str:
+    """Unify line ends, drop characters that XML forbids and insert non-breaking spaces."""
+    lines = text.replace("\r\n", "\n").replace("\r", "\n")
+    return _UNBREAKABLE_SPACES.sub("\xa0", _INVALID_XML_CHARS.sub("", lines))

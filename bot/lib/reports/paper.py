@@ -1,0 +1,96 @@
+"""The parts of a paper on the cluster's letterhead: the dossier, a report or a letter."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from bot.lib.reports.docx_model import (
+    Block,
+    ContentsEntry,
+    Paragraph,
+    Picture,
+    RuledTable,
+    Span,
+    Style,
+    paragraph,
+)
+from bot.lib.reports.models import Translate
+
+UNKNOWN = "—"
+"""What stands in a cell whose value is not known. Zero is printed as 0."""
+
+
+@dataclass(frozen=True)
+class Letterhead:
+    cluster: str
+    operator: str = ""
+    """The organisation that runs the secretariat."""
+    address: str = ""
+    email: str = ""
+
+    @property
+    def blocks(self) -> list[Block]:
+        contacts = " · ".join(filter(None, [self.address, self.email]))
+        details = "\n".join(filter(None, [self.operator, contacts]))
+        return [
+            paragraph(self.cluster, style=Style.LETTERHEAD),
+            paragraph(details, style=Style.LETTERHEAD_DETAILS),
+        ]
+
+
+def typed_prose(text: str | None) -> list[Block]:
+    """Return a text that somebody has typed, with a paragraph for each line that is not blank."""
+    blocks: list[Block] = []
+    for line in (text or "").splitlines():
+        if line.strip():
+            blocks.append(paragraph(line.strip(), style=Style.PROSE))
+    return blocks
+
+
+class Chapters:
+    """The body of a paper, which numbers its chapters, tables and figures as they are added.
+
+    A chapter without data is simply not started, so the numbers have no gaps.
+    """
+
+    def __init__(self, translate: Translate) -> None:
+        self.translate = translate
+        self.blocks: list[Block] = []
+        self.contents: list[ContentsEntry] = []
+        """An entry for each chapter."""
+        self._table_count = 0
+        self._figure_count = 0
+
+    def start(self, title: str) -> int:
+        """Add the heading of the next chapter, and return its number."""
+        number = len(self.contents) + 1
+        entry = ContentsEntry(f"{number}. {title}", f"chapter{number}")
+        self.contents.append(entry)
+        self.blocks.append(Paragraph((entry.text,), Style.CHAPTER, bookmark=entry.bookmark))
+        return number
+
+    def add_lead(self, *spans: Span) -> None:
+        """Add the sentences that open a chapter. They stay on one page with what follows."""
+        self.blocks.append(paragraph(*spans, style=Style.PROSE, keep_with_next=True))
+
+    def add_prose(self, *spans: Span) -> None:
+        self.blocks.append(paragraph(*spans, style=Style.PROSE))
+
+    def add_remark(self, text: str) -> None:
+        self.blocks.append(paragraph(text, style=Style.REMARK))
+
+    def add_table(self, title: str, table: RuledTable) -> int:
+        """Add a table under its caption, and return its number."""
+        self._table_count += 1
+        caption = self.translate("paper-table", number=str(self._table_count), title=title)
+        self.blocks.append(paragraph(caption, style=Style.TABLE_CAPTION))
+        self.blocks.append(table)
+        return self._table_count
+
+    def add_figure(self, title: str, picture: Picture) -> int:
+        """Add a picture above its caption, and return its number."""
+        self._figure_count += 1
+        caption = self.translate("paper-figure", number=str(self._figure_count), title=title)
+        self.blocks.append(picture)
+        self.blocks.append(paragraph(caption, style=Style.FIGURE_CAPTION))
+        return self._figure_count
