@@ -122,6 +122,13 @@ dossier-column-decision = Decision
 dossier-repealed = REPEALED ({ $source })
 
 dossier-annexes = Annexes
+dossier-contents = Contents
+dossier-summary = Summary
+dossier-cite-annexes = { $count ->
+    [1] annex { $first }
+    [2] annexes { $first } and { $last }
+   *[other] annexes { $first }–{ $last }
+}
 dossier-annex-minutes = Minutes No. { $number } of { $day } ({ $body })
 dossier-annex-passport = Passport of the project “{ $title }”
 dossier-scan = { $count ->

@@ -122,6 +122,13 @@ dossier-column-decision = Решение
 dossier-repealed = ОТМЕНЕНО ({ $source })
 
 dossier-annexes = Приложения
+dossier-contents = Содержание
+dossier-summary = Краткая справка
+dossier-cite-annexes = { $count ->
+    [1] приложение { $first }
+    [2] приложения { $first } и { $last }
+   *[other] приложения { $first }–{ $last }
+}
 dossier-annex-minutes = Протокол № { $number } от { $day } ({ $body })
 dossier-annex-passport = Паспорт проекта «{ $title }»
 dossier-scan = { $count ->

@@ -6,6 +6,6 @@ and the passports of projects. A report is the same dossier limited to a period.
 It is made in two steps, because rendering takes seconds and must not hold a transaction:
 
 1. `contents` reads all that is needed from the database, within the request.
-2. `archive` renders and packs the files afterwards. It uses `summary` for the layout of the
-   summary, and that uses `timeline` for the charts of the road map.
+2. `archive` renders and packs the files afterwards. It uses `document` for the Word file, which
+   is put together from `summary` and the modules of `chapters`.
 """

@@ -8,8 +8,8 @@ from io import BytesIO
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 from bot.features.dossier.contents import Annex, Contents
+from bot.features.dossier.document import render_document
 from bot.features.dossier.rules import file_name
-from bot.features.dossier.summary import Summary
 
 
 @dataclass(frozen=True)
@@ -40,8 +40,8 @@ def pack(contents: Contents) -> Archive:
                     _add_file(archive, f"{folder}/{name}", content, contents.today)
                 elif annex not in missing:
                     missing.append(annex)
-        summary = Summary(contents, missing).render()
-        _add_file(archive, file_name(contents.name, ".docx"), summary, contents.today)
+        document = render_document(contents, missing)
+        _add_file(archive, file_name(contents.name, ".docx"), document, contents.today)
         file_count = len(archive.namelist())
     return Archive(buffer.getvalue(), file_count, [annex.title for annex in missing])
 

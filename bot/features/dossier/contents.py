@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
+from enum import Enum, auto
 from functools import partial
 
 from bot.features.assembly.decisions.wording import decision_source
@@ -18,8 +19,11 @@ from bot.features.dossier.models import ALL_TIME, ClusterProfile, Period
 from bot.features.people.models import Organisation
 from bot.features.roadmap.models import ActionItem
 from bot.framework.i18n import Language
+from bot.framework.letterhead import cluster_letterhead
 from bot.framework.request import Context
+from bot.framework.screen import Value
 from bot.lib.reports.models import Translate
+from bot.lib.reports.paper import Letterhead
 from bot.lib.reports.spreadsheet_writer import render_xlsx
 
 
@@ -33,8 +37,19 @@ class AnnexFile:
     """Words added to its name, to tell it from the annex's other files."""
 
 
+class AnnexKind(Enum):
+    """The kinds of annexes, in the order in which they are numbered."""
+
+    MINUTES = auto()
+    DOCUMENT = auto()
+    REGISTER = auto()
+    MATRIX = auto()
+    PASSPORT = auto()
+
+
 @dataclass(frozen=True)
 class Annex:
+    kind: AnnexKind
     title: str
     files: Sequence[AnnexFile]
     remark: str = ""
@@ -45,7 +60,7 @@ class Annex:
 class Contents:
     """What the summary prints and the archive holds. Nothing in it uses the store."""
 
-    cluster: str
+    letterhead: Letterhead
     profile: ClusterProfile
     period: Period
     today: date
@@ -87,6 +102,23 @@ class Contents:
     def name(self) -> str:
         return " ".join(self.title)
 
+    def plain(self, *lines: Value) -> str:
+        """Translate the values that are not empty, one on each line."""
+        return "\n".join(self.translate("as-is", text=line) for line in lines if line)
+
+    def list_annex_numbers(self, kind: AnnexKind) -> list[int]:
+        """Return the numbers of the annexes of a kind, which follow one another."""
+        return [number for number, annex in enumerate(self.annexes, 1) if annex.kind is kind]
+
+    def cite_annexes(self, kind: AnnexKind) -> str:
+        """Return "annex 6" or "annexes 7–14", to stand in brackets; "" if there is none."""
+        numbers = self.list_annex_numbers(kind)
+        if not numbers:
+            return ""
+        return self.translate(
+            "dossier-cite-annexes", count=len(numbers), first=str(numbers[0]), last=str(numbers[-1])
+        )
+
 
 def load_contents(context: Context, period: Period, language: Language) -> Contents:
     """Read the database, but no file. Nobody's address or telephone number is included."""
@@ -109,16 +141,17 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
     annexes += _document_annexes(context, period, translate)
     if figures.links:
         matrix = exports.matrix_table(context, language)
-        annexes.append(Annex(matrix.title, [AnnexFile(".xlsx", partial(render_xlsx, matrix))]))
+        matrix_file = AnnexFile(".xlsx", partial(render_xlsx, matrix))
+        annexes.append(Annex(AnnexKind.MATRIX, matrix.title, [matrix_file]))
     passports = exports.passport_files(
         context, projects, language, lambda milestone: milestone.stage(context.today)
     )
     for project, file in zip(projects, passports, strict=True):
         title = translate("dossier-annex-passport", title=project.title)
-        annexes.append(Annex(title, [AnnexFile(file.name, file.render)]))
+        annexes.append(Annex(AnnexKind.PASSPORT, title, [AnnexFile(file.name, file.render)]))
 
     return Contents(
-        cluster=context.app.cluster_name,
+        letterhead=cluster_letterhead(context.app),
         profile=store.dossier.get_profile(),
         period=period,
         today=context.today,
@@ -222,7 +255,7 @@ def _minutes_annexes(
             note = translate("dossier-scan", number=number, count=len(references))
             files.append(replace(scans[reference], note=note))
         remark = translate("dossier-with-scan") if references else ""
-        annexes.append(Annex(title, files, remark))
+        annexes.append(Annex(AnnexKind.MINUTES, title, files, remark))
     return annexes
 
 
@@ -239,5 +272,5 @@ def _document_annexes(context: Context, period: Period, translate: Translate) ->
         key = "dossier-adopted" if document.is_in_force else "dossier-no-longer-in-force"
         decision = context.store.decisions.get(document.decision_id)
         remark = translate(key, source=decision_source(decision))
-        annexes.append(Annex(document.title, [files[document.file]], remark))
+        annexes.append(Annex(AnnexKind.DOCUMENT, document.title, [files[document.file]], remark))
     return annexes

@@ -5,8 +5,8 @@ from __future__ import annotations
 from bot.features.dossier import callbacks, forms, rules
 from bot.features.dossier.archive import pack
 from bot.features.dossier.contents import load_contents
+from bot.features.dossier.labels import profile_facts
 from bot.features.dossier.models import ALL_TIME, ClusterProfile, Period
-from bot.features.dossier.summary import profile_facts
 from bot.features.home.views import menu_button
 from bot.framework.feature import MenuSection
 from bot.framework.forms.engine import Answers, Draft
