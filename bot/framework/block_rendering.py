@@ -45,7 +45,7 @@ from bot.framework.screen import (
     Value,
     list_block_buttons,
 )
-from bot.lib.chart import Chart
+from bot.lib.charts.chart import Chart
 from bot.lib.initials import organisation_initials, person_initials
 from bot.lib.vocabulary.dates import TABLE_DATE_PATTERNS
 

@@ -15,7 +15,8 @@ from typing import Any, Literal, NamedTuple
 
 from bot.framework.callbacks import mark_permanent, mark_protected
 from bot.framework.screen import ButtonKind, Look
-from bot.lib.chart import Chart, load_chart
+from bot.lib.charts.chart import Chart
+from bot.lib.charts.stored import load_chart
 
 _dump_json = json.JSONEncoder(default=vars, ensure_ascii=False, check_circular=False).encode
 """Writes a dataclass as an object, and a named tuple as an array."""

@@ -15,7 +15,7 @@ from enum import StrEnum
 from typing import Any, Generic, Literal, TypeVar
 
 from bot.framework.callbacks import Callback
-from bot.lib.chart import Chart
+from bot.lib.charts.chart import Chart
 from bot.lib.refusal import Refusal
 
 T = TypeVar("T")

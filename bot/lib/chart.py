@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-import hashlib
 import textwrap
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from typing import Any, Generic, Literal, NamedTuple, TypeVar
+
+from bot.lib.charts import chart
+from bot.lib.charts.drawing import Drawing
 
 Label = TypeVar("Label")
 Tone = Literal["accent", "muted", "good", "warning", "bad"]
@@ -63,7 +65,7 @@ class Arc(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Chart(Generic[Label]):
+class Chart(chart.Chart[Label]):
     """Horizontal bars on one axis, such as votes or days, or else a map of nodes and arcs.
 
     Labels are str once translated. A chart that cannot be drawn is left out, so its screen must
@@ -71,7 +73,6 @@ class Chart(Generic[Label]):
     """
 
     title: Label
-    alt_text: Label
     bars: tuple[Bar[Label], ...] = ()
     marker: Line[Label] | None = None
     """What the bars are compared with: a threshold, or today."""
@@ -92,16 +93,15 @@ class Chart(Generic[Label]):
     def as_wide(self) -> Chart[Label]:
         return replace(self, is_wide=True)
 
-    @property
+    def lay_out(self) -> Drawing:
+        raise NotImplementedError  # `chart_writer` draws this kind
+
     def size(self) -> tuple[int, int]:
-        """The width and height of the picture in pixels."""
+        """Return the width and height of the picture in pixels."""
         height = HEADER_PIXELS + sum(map(self.row_height, self.bars)) + FOOTER_PIXELS
         height += NODE_PIXELS * len(self.nodes) + LINE_PIXELS * len(self.legend)
         width = 2 * WIDTH_PIXELS if self.is_wide else WIDTH_PIXELS
         return width, height
-
-    def content_hash(self) -> str:
-        return hashlib.sha256(repr(self).encode()).hexdigest()
 
     def translate(self, to_text: Callable[[Label], str]) -> Chart[str]:
         """Return the chart with each label turned into a string. The result is not wide."""
@@ -109,8 +109,8 @@ class Chart(Generic[Label]):
         if self.marker:
             marker = Line(self.marker.position, to_text(self.marker.label))
         return Chart(
-            to_text(self.title),
             to_text(self.alt_text),
+            to_text(self.title),
             tuple(
                 Bar(to_text(bar.label), bar.start, bar.end, to_text(bar.note), bar.tone)
                 for bar in self.bars
@@ -127,8 +127,8 @@ def load_chart(fields: dict[str, Any]) -> Chart[str]:
     """Restore a translated chart from its fields, decoded from JSON."""
     marker = Line(*fields["marker"]) if fields["marker"] else None
     return Chart(
-        fields["title"],
         fields["alt_text"],
+        fields["title"],
         tuple(Bar(*bar) for bar in fields["bars"]),
         marker,
         tuple(Line(*line) for line in fields["grid"]),

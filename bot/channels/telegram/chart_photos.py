@@ -9,7 +9,7 @@ from contextlib import nullcontext
 import structlog
 from telegram import Message
 
-from bot.lib.chart import Chart
+from bot.lib.charts.chart import Chart
 from bot.lib.reports import chart_cache
 from bot.runtime.delivery.channel import DeliveryError, SendOutcome
 from bot.runtime.delivery.rate_limit import RateLimiter

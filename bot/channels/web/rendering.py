@@ -36,7 +36,7 @@ from bot.framework.i18n import (
 )
 from bot.framework.request import Request
 from bot.framework.screen import ButtonKind
-from bot.lib.chart import Chart
+from bot.lib.charts.chart import Chart
 from bot.lib.reports import chart_cache
 from bot.runtime.inbound.dispatch import Dispatcher
 from bot.runtime.inbound.throttling import Throttle

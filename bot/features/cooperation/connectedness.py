@@ -149,8 +149,8 @@ def _draw(title: Text, nodes: Mapping[int, Node[Value]], links: Sequence[Link]) 
     if any(node.tone == "bad" for node in nodes.values()):
         legend.append(Text("connectedness-legend-unlinked"))
     return Chart(
-        title,
         Text("connectedness-map-alt"),
+        title,
         nodes=tuple(nodes.values()),
         arcs=tuple(sorted(arcs)),
         legend=tuple(legend),

@@ -66,4 +66,4 @@ def _draw(
     grid: list[Line[Value]] = []
     for month in rules.month_starts(first_day, last_day, limit=MAX_GRID_LINES):
         grid.append(Line(month.toordinal(), ShortDate(month, "LLL y")))
-    return Chart(title, Text("dossier-gantt-alt"), tuple(bars), today_line, tuple(grid))
+    return Chart(Text("dossier-gantt-alt"), title, tuple(bars), today_line, tuple(grid))

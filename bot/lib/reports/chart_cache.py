@@ -11,7 +11,7 @@ from threading import Lock
 
 import structlog
 
-from bot.lib.chart import Chart
+from bot.lib.charts.chart import Chart
 from bot.lib.limited_process import HANG_TIMEOUT_SECONDS
 from bot.lib.reports import render_process
 

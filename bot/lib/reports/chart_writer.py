@@ -48,7 +48,7 @@ _COLOURS = {
 
 def build_png(chart: Chart[str]) -> bytes:
     """Return a picture of `chart.size`. Long labels are cut, and missing glyphs left out."""
-    width, height = chart.size
+    width, height = chart.size()
     figure = Figure((width / _DPI, height / _DPI), _DPI)
     content = BytesIO()
     canvas = FigureCanvasAgg(figure)
@@ -65,7 +65,7 @@ def build_png(chart: Chart[str]) -> bytes:
 
 def _draw_map(axes: Axes, chart: Chart[str]) -> None:
     """Write one node on each line, with the arcs on their right and the legend below."""
-    width, height = chart.size
+    width, height = chart.size()
     lines_y = [HEADER_PIXELS + NODE_PIXELS * index for index in range(len(chart.nodes))]
     _add_text(axes, chart.title, (_LEFT, 44), size=24, weight="bold")
     labels = []
@@ -88,7 +88,7 @@ def _draw_map(axes: Axes, chart: Chart[str]) -> None:
 
 def _draw_arcs(axes: Axes, chart: Chart[str], lines_y: list[int], *, arcs_x: float) -> None:
     """Join the nodes with half-ellipses that widen with their length."""
-    width, _height = chart.size
+    width, _height = chart.size()
     longest = max((abs(arc.end - arc.start) for arc in chart.arcs), default=1)
     room = width - _LEFT - arcs_x - _MIN_ARC_REACH - _ARROW_LENGTH
     reach_per_line = min(room / longest, NODE_PIXELS / 2)
@@ -117,7 +117,7 @@ def _draw_bars(axes: Axes, chart: Chart[str], *, bottom: int) -> None:
     axis_left = _LEFT
     if chart.is_wide:
         axis_left += max(map(_width, labels), default=0) + _LEFT
-    axis_right = chart.size[0] - _LEFT
+    axis_right = chart.size()[0] - _LEFT
 
     def to_x(value: int) -> float:
         return axis_left + (axis_right - axis_left - _END_ROOM) * (value - low) / (high - low or 1)

@@ -16,7 +16,7 @@ from threading import Thread, Timer
 
 import structlog
 
-from bot.lib.chart import Chart
+from bot.lib.charts.chart import Chart
 from bot.lib.limited_process import HANG_TIMEOUT_SECONDS, MAX_CPU_SECONDS, child_environment
 from bot.lib.reports.docx_model import Document
 

@@ -8,7 +8,9 @@ from contextlib import suppress
 from multiprocessing.connection import Connection
 from tempfile import TemporaryDirectory
 
-from bot.lib.chart import Chart
+from bot.lib.chart import Chart as BarChart
+from bot.lib.charts import png
+from bot.lib.charts.chart import Chart
 from bot.lib.limited_process import apply_resource_limits
 from bot.lib.reports.docx_writer import build_docx
 
@@ -17,6 +19,8 @@ IDLE_TIMEOUT_SECONDS = 60
 
 def _draw(chart: Chart[str]) -> bytes:
     """Import matplotlib on first use: it takes a second and needs a writable folder."""
+    if not isinstance(chart, BarChart):
+        return png.build_png(chart.lay_out())
     with TemporaryDirectory() as folder:
         # Each OpenBLAS thread reserves address space, which is limited here.
         os.environ.update(

@@ -17,7 +17,7 @@ from zipfile import ZipFile
 from bot.framework.forms.engine import Draft
 from bot.framework.rendered import RenderedScreen
 from bot.framework.screen import LazyFile, TextFile
-from bot.lib.chart import Chart
+from bot.lib.charts.chart import Chart
 from bot.runtime.inbound.reply import Reply
 from tests.support.crawl.roles import Role
 
@@ -123,8 +123,15 @@ def reply_text(reply: Reply) -> str:
 
 
 def chart_text(chart: Chart[str]) -> str:
-    parts = (chart.bars, chart.marker or "", chart.grid, chart.nodes, chart.legend)
-    return " ".join(map(str, (chart.title, chart.alt_text, *parts)))
+    """Return all the labels of a chart, before any is shortened."""
+    labels = []
+
+    def collect(label: str) -> str:
+        labels.append(label)
+        return label
+
+    chart.translate(collect)
+    return " ".join(labels)
 
 
 def _file_text(file: TextFile | LazyFile | None) -> str:

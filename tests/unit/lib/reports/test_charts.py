@@ -54,14 +54,14 @@ def test_roadmap_of_any_size_is_drawn_with_statuses_in_words(count: int):
     )
     assert chart.bars[0].note == "4 июл., срок прошёл"
     for variant in (chart, chart.as_wide()):
-        assert image_size(render_process.render(variant)) == variant.size
+        assert image_size(render_process.render(variant)) == variant.size()
 
 
 @pytest.mark.parametrize("arcs", [(), (Arc(0, 29, is_dashed=False), Arc(2, 1, is_dashed=True))])
 def test_map_is_drawn_with_long_names_and_with_or_without_arcs(arcs: tuple[Arc, ...]):
     nodes = (Node(AWKWARD_TITLE, "accent"), *[Node("ООО «А»", "bad")] * 29)
     chart = Chart("Связи", "", nodes=nodes, arcs=arcs, legend=("Стрелка — к получателю",))
-    assert image_size(render_process.render(chart)) == chart.size
+    assert image_size(render_process.render(chart)) == chart.size()
 
 
 def test_english_dates_name_the_month_and_a_long_title_is_wrapped():
