@@ -1,8 +1,10 @@
 -- name: insert_link$
 -- Insert a link and return its id.
-INSERT INTO links (supplier_id, customer_id, kind, subject, is_active, contract, state, asked_id, is_entered)
+INSERT INTO links (
+    supplier_id, customer_id, kind, subject, is_active, contract, contract_disclosure, state, asked_id, is_entered
+)
 VALUES (
-    :supplier_id, :customer_id, :kind, :subject, CAST(:is_active AS INTEGER), :contract,
+    :supplier_id, :customer_id, :kind, :subject, CAST(:is_active AS INTEGER), :contract, :contract_disclosure,
     :state, :asked_id, CAST(:is_entered AS INTEGER)
 )
 RETURNING id;
@@ -11,7 +13,7 @@ RETURNING id;
 -- Overwrite every column of a link.
 UPDATE links
 SET supplier_id = :supplier_id, customer_id = :customer_id, kind = :kind, subject = :subject,
-    is_active = CAST(:is_active AS INTEGER), contract = :contract,
+    is_active = CAST(:is_active AS INTEGER), contract = :contract, contract_disclosure = :contract_disclosure,
     state = :state, asked_id = :asked_id, is_entered = CAST(:is_entered AS INTEGER)
 WHERE id = :id;
 

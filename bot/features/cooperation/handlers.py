@@ -17,6 +17,7 @@ from bot.features.cooperation import (
 from bot.features.cooperation.models import Link, LinkState, Need, Project
 from bot.features.cooperation.policies import LINK_POLICY, PROJECT_POLICY, is_insider
 from bot.features.home.views import menu_button
+from bot.features.people import disclosure
 from bot.features.people.callbacks import ShowOrganisation
 from bot.features.people.models import Organisation
 from bot.features.people.organisations.partners import find_suppliers
@@ -307,6 +308,8 @@ def show_link(request: Request, link: Link) -> Screen:
 @routes.form(callbacks.NewLink, forms.LINK_FORM, refresh=show_cooperation)
 def submit_link(request: Request, answers: Answers) -> Screen:
     link = forms.link_from_answers(answers)
+    if link.contract:
+        link = replace(link, contract_disclosure=disclosure.of_first_entry(answers))
     services.answer_survey(request, link)
     duplicate = rules.find_duplicate(link, request.store.links.list_current())
     if duplicate and is_insider(request, duplicate):

@@ -99,6 +99,23 @@ class Connectedness:
     """Industrial participants that have declared no share."""
 
     @property
+    def planned_count(self) -> int:
+        return len(self.links) - self.active_count
+
+    @property
+    def contracted_links(self) -> list[Link]:
+        """The active links for which a contract is stated, whether or not it may be printed."""
+        return [link for link in self.links if link.is_active and link.contract]
+
+    @property
+    def industrial_with_contract(self) -> list[Organisation]:
+        """The industrial participants that are a side of one of `contracted_links`."""
+        side_ids: set[int] = set()
+        for link in self.contracted_links:
+            side_ids.update(link.side_ids)
+        return [participant for participant in self.industrial if participant.id in side_ids]
+
+    @property
     def density_percent(self) -> float:
         """Linked pairs as a share of all pairs of eligible participants, to one decimal."""
         possible_pairs = self.eligible_count * (self.eligible_count - 1) // 2

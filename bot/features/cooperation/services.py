@@ -7,6 +7,7 @@ from datetime import datetime, time
 
 from bot.features.cooperation import forms, rules, views
 from bot.features.cooperation.models import Link, LinkState, Need, Project
+from bot.features.people import disclosure
 from bot.features.people.models import Organisation
 from bot.features.people.organisations.rules import split_needs
 from bot.features.roadmap import lifecycle
@@ -66,6 +67,11 @@ def save_link(request: Request, old: Link, answers: Answers) -> None:
     new = forms.link_from_answers(answers, old.id)
     own_ids = request.list_acting_ids()
     new = rules.edit_link(old, new, own_ids, is_staff=request.actor.is_organiser)
+    promise = old.contract_disclosure
+    if new.contract and new.contract != old.contract:
+        is_own = not set(own_ids).isdisjoint(old.side_ids)
+        promise = disclosure.after_entry(promise, answers, is_own=is_own)
+    new = replace(new, contract_disclosure=promise)
     request.store.links.update(new)
     if (new.state, new.asked_id) != (old.state, old.asked_id):
         request.store.responses.delete_all(Subject.of(old))

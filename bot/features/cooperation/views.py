@@ -126,7 +126,11 @@ def _stated_as(link: Link) -> Text:
 
 
 def link_facts(link: Link, *, with_contract: bool) -> Facts:
-    contract = link.contract if with_contract else None
+    contract: Value = None
+    if with_contract and link.contract:
+        contract = link.printed_contract or Text.of(
+            "link-contract-confidential", contract=link.contract
+        )
     return Facts(
         {
             "label-link_supplier": link.supplier_name,

@@ -48,6 +48,15 @@ class OrganisationStatus(StrEnum):
     FORMER = "former"
 
 
+class Disclosure(StrEnum):
+    """What was promised about a contract or a share of output. For the rules, see `disclosure`."""
+
+    CONFIDENTIAL = "confidential"
+    """Only staff and those concerned see it."""
+    PRINTED = "printed"
+    """The dossier prints it too."""
+
+
 @dataclass(frozen=True, kw_only=True)
 class OrganisationDetails:
     """An organisation's registration details and profile. Only the names are always known.
@@ -73,7 +82,7 @@ class OrganisationDetails:
     partner_contact: str | None = None
     """Whom other participants should call or write to. Every member sees it."""
     cluster_share: str | None = None
-    """The whole per cent of its output that participants use. Only for itself and staff."""
+    """The whole per cent of its output that participants use. Other members never see it."""
     address: str | None = None
 
 
@@ -88,6 +97,22 @@ class Organisation:
     """Why it has its status. Only staff and the organisation itself see this."""
     merged_into_id: int | None = None
     deleted_at: datetime | None = None
+    share_disclosure: Disclosure | None = None
+    """What was promised about its share of output; None if it never had one."""
+
+    @property
+    def printed_share(self) -> int | None:
+        """Its share of output in per cent, if the dossier may print that beside its name."""
+        if self.details.cluster_share and self.share_disclosure is Disclosure.PRINTED:
+            return int(self.details.cluster_share)
+        return None
+
+    @property
+    def confidential_share(self) -> int | None:
+        """Its share of output in per cent, if the dossier may only count that in an average."""
+        if self.details.cluster_share and self.share_disclosure is not Disclosure.PRINTED:
+            return int(self.details.cluster_share)
+        return None
 
     @property
     def name(self) -> str:

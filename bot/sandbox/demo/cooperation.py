@@ -13,6 +13,7 @@ from pydantic import BaseModel
 from bot.features.cooperation import services
 from bot.features.cooperation.handlers import LINK, PROJECT
 from bot.features.cooperation.models import Link, LinkKind, LinkState, Project, Stage
+from bot.features.people.models import Disclosure
 from bot.features.people.organisations.services import update_details
 from bot.features.roadmap.models import ActionItem
 from bot.features.roadmap.services import create as create_item
@@ -31,6 +32,13 @@ Members = Mapping[str, tuple[int, str]]
 """The (representative's Telegram id, short name) of demo_link participant, by its id."""
 
 
+class DemoContract(BaseModel):
+    number: dict[Language, str]
+    age_days: int
+    """How long before today it was signed."""
+    disclosure: Disclosure = Disclosure.PRINTED
+
+
 class DemoLink(BaseModel):
     """An entry of links.json. Its supplier and customer are ids from participants.json."""
 
@@ -39,10 +47,13 @@ class DemoLink(BaseModel):
     kind: LinkKind
     is_active: bool
     subject: dict[Language, str]
+    contract: DemoContract | None = None
 
 
 class DemoLinks(BaseModel):
     links: list[DemoLink]
+    contract_text: dict[Language, str]
+    """How a contract is typed: a format with its `number` and its `day`."""
     shares: dict[str, int]
     """The `cluster_share` that participants declare, in per cent, by participant id."""
 
@@ -75,6 +86,12 @@ async def seed_links(driver: ChatDriver, members: Members) -> None:
                 subject=demo_link.subject[driver.language],
                 is_active=demo_link.is_active,
             )
+            if contract := demo_link.contract:
+                text = data.contract_text[driver.language].format(
+                    number=contract.number[driver.language],
+                    day=supplier.today - timedelta(days=contract.age_days),
+                )
+                stated = replace(stated, contract=text, contract_disclosure=contract.disclosure)
             link = LINK.get(supplier, services.add_link(supplier, stated))
             created(supplier, LINK, link.id)
             acting_for = ActingFor(customer_id, link.customer_name, is_entered=False)
@@ -87,6 +104,7 @@ async def seed_links(driver: ChatDriver, members: Members) -> None:
             contact = ", ".join(part for part in contact_parts if part)
             details = replace(old.details, cluster_share=str(share), partner_contact=contact)
             update_details(request, old, details)
+            store.organisations.update_share_disclosure(organisation_id, Disclosure.PRINTED)
 
     await driver.app.database.transaction(seed)
     await driver.settle()

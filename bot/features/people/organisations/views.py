@@ -86,7 +86,10 @@ def profile_blocks(organisation: Organisation, *, is_insider: bool, may_edit: bo
         "label-organisation_partner_contact": details.partner_contact,
     }
     if is_insider and details.cluster_share:
-        facts["organisation-share"] = Text.of("organisation-share-is", share=details.cluster_share)
+        key = "organisation-share-is"
+        if organisation.printed_share is None:
+            key = "organisation-share-confidential"
+        facts["organisation-share"] = Text.of(key, share=details.cluster_share)
     caption = Heading(Text("organisation-profile"))
     if any(facts.values()):
         return [caption, Facts(facts)]
