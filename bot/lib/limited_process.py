@@ -1,7 +1,8 @@
-"""Runs a parser of untrusted input in a child process with limited resources.
+"""Runs functions in child processes with limited resources, a low priority and no secrets.
 
-Malicious input can crash only that process. This module is also its entry point: it reads the
-pickled call from stdin, and writes the outcome to stdout as JSON, which is safe for us to read.
+`run_limited` gives each untrusted input a child of its own, so malicious input can harm no other.
+`reports.render_process` keeps one child for all the files that we write. This module is also the
+child's entry point. Calls go to it pickled, but only plain bytes come back: we unpickle nothing.
 """
 
 from __future__ import annotations
@@ -10,19 +11,20 @@ import asyncio
 import json
 import math
 import os
-import pickle
 import resource
 import signal
-import socket
 import subprocess
 import sys
 import time
-from collections.abc import AsyncIterator, Callable
-from contextlib import AsyncExitStack, asynccontextmanager, suppress
+import traceback
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from functools import partial
+from multiprocessing.connection import Connection, Pipe
 from pathlib import Path
+from threading import Thread, Timer
 from typing import Any
-
-from bot.lib.threads import run_in_thread
 
 MAX_MEMORY_BYTES = 1024**3
 MAX_OUTPUT_BYTES = 64 * 1024**2
@@ -30,6 +32,7 @@ MAX_CPU_SECONDS = 30
 """The default limit. It counts processor time, so a busy machine only delays a result."""
 HANG_TIMEOUT_SECONDS = 600
 """The limit of wall time, which only ends a child that hangs without using the processor."""
+IDLE_TIMEOUT_SECONDS = 60
 
 _LIMIT_EXIT_CODES = {-signal.SIGABRT, -signal.SIGKILL, -signal.SIGXCPU, -signal.SIGSEGV}
 _INHERITED_VARIABLES = ("LD_LIBRARY_PATH", "PATH", "LANG", "LC_ALL", "TMPDIR")
@@ -49,6 +52,58 @@ class LimitExceededError(ProcessFailedError):
     """The child needed too much memory or time, or its result is too long."""
 
 
+class ChildProcess:
+    """A child that runs one call at a time. It exits when it is idle, or when the bot has ended."""
+
+    def __init__(self, *, prints_errors: bool = False) -> None:
+        """Start it. `prints_errors` shows its tracebacks, which may quote the input."""
+        self._connection, child_end = Pipe()
+        with child_end:
+            self.process = subprocess.Popen(  # noqa: S603 - our own module
+                (sys.executable, "-m", __name__),
+                stdin=child_end.fileno(),
+                stdout=subprocess.DEVNULL,
+                stderr=None if prints_errors else subprocess.DEVNULL,
+                env=_child_environment(),
+                process_group=0,  # Ctrl-C must reach only the bot
+            )
+        Thread(target=self.process.wait, daemon=True).start()  # reap the child when it exits
+
+    def call(self, function: Callable[[], bytes], cpu_seconds: int) -> bytes:
+        """Return what `function` returns in the child. Blocks: call it from a thread.
+
+        Raises:
+            LimitExceededError: If the child exceeds a limit. It has ended then.
+            ProcessFailedError: If `function` raises or the child dies. It has ended then too.
+        """
+        kill_timer = Timer(HANG_TIMEOUT_SECONDS, self.process.kill)
+        kill_timer.start()
+        error_name = ""
+        try:
+            with suppress(OSError, EOFError):  # the child has died, or its answer is too long
+                self._connection.send((function, cpu_seconds))
+                error_name = self._connection.recv_bytes(MAX_OUTPUT_BYTES).decode(errors="replace")
+                if not error_name:
+                    return self._connection.recv_bytes(MAX_OUTPUT_BYTES)
+        finally:
+            kill_timer.cancel()
+
+        self.process.kill()
+        exit_code = self.process.wait()
+        if error_name == "MemoryError":
+            raise LimitExceededError(error_name)
+        if error_name:
+            raise ProcessFailedError(error_name)
+        if exit_code in _LIMIT_EXIT_CODES:
+            raise LimitExceededError(signal.Signals(-exit_code).name)
+        raise ProcessFailedError(exit_code)
+
+    def close(self) -> None:
+        """End the child. Not during a call: to interrupt one, kill `process`."""
+        self.process.kill()
+        self._connection.close()
+
+
 async def run_limited(
     function: Callable[..., object], *arguments: object, cpu_seconds: int = MAX_CPU_SECONDS
 ) -> Any:  # noqa: ANN401 - decoded JSON
@@ -64,67 +119,34 @@ async def run_limited(
         LimitExceededError: If the child exceeds a limit.
         ProcessFailedError: If `function` raises or the child dies.
     """
-    request = pickle.dumps((function, arguments, cpu_seconds))
+    call = partial(_call_for_json, function, *arguments)
+    child = ChildProcess()
+    thread = ThreadPoolExecutor(1, "parser")  # slow inputs must not use up the loop's few threads
     try:
-        async with (
-            _start_child(request) as (process, output),
-            asyncio.timeout(HANG_TIMEOUT_SECONDS),
-        ):
-            return await _read_result(process, output)
-    except (TimeoutError, ValueError) as error:  # ValueError: a line over the limit, or cut short
-        raise LimitExceededError(type(error).__name__) from None
+        output = await asyncio.wrap_future(thread.submit(child.call, call, cpu_seconds))
+    finally:
+        child.process.kill()  # ends the call, if we were cancelled
+        thread.submit(child.close)
+        thread.shutdown(wait=False)
+    try:
+        return json.loads(output)
+    except ValueError as error:
+        raise ProcessFailedError(type(error).__name__) from None
 
 
-@asynccontextmanager
-async def _start_child(
-    request: bytes,
-) -> AsyncIterator[tuple[subprocess.Popen[bytes], asyncio.StreamReader]]:
-    """Yield a child that is being sent `request`, with its output; kill it on exit."""
-    async with AsyncExitStack() as cleanup:
-        our_end, child_end = socket.socketpair()
-        cleanup.enter_context(our_end)
-        with child_end:
-            process = subprocess.Popen(  # noqa: ASYNC220, S603 - our own module
-                (sys.executable, "-m", __name__),
-                stdin=child_end.fileno(),
-                stdout=child_end.fileno(),
-                stderr=subprocess.DEVNULL,
-                env=child_environment(),
-                process_group=0,  # Ctrl-C must reach only the bot
-            )
-        cleanup.push_async_callback(run_in_thread, process.wait)
-        cleanup.callback(process.kill)
-        output, writer = await asyncio.open_connection(sock=our_end, limit=MAX_OUTPUT_BYTES)
-        cleanup.callback(writer.transport.abort)
-        with suppress(OSError, RuntimeError):  # the child has died already
-            writer.write(request)
-            writer.write_eof()
-        yield process, output
+def _call_for_json(function: Callable[..., object], *arguments: object) -> bytes:
+    text = json.dumps(function(*arguments), default=vars, ensure_ascii=False)
+    return text.encode(errors="replace")
 
 
-async def _read_result(process: subprocess.Popen[bytes], output: asyncio.StreamReader) -> object:
-    with suppress(ConnectionError):  # the child died without reading all its input
-        match json.loads(await output.readline() or "null"):
-            case {"result": result}:
-                return result
-            case {"error": "MemoryError" as name}:
-                raise LimitExceededError(name)
-            case {"error": name}:
-                raise ProcessFailedError(name)
-    exit_code = await run_in_thread(process.wait)
-    if exit_code in _LIMIT_EXIT_CODES:
-        raise LimitExceededError(exit_code)
-    raise ProcessFailedError(exit_code)
-
-
-def child_environment() -> dict[str, str]:
+def _child_environment() -> dict[str, str]:
     """Return a minimal environment for a child process, without any secrets."""
     inherited = {name: os.environ[name] for name in _INHERITED_VARIABLES if name in os.environ}
     root = str(Path(__file__).parents[2])
     return inherited | {"PYTHONPATH": root, "PYTHONDONTWRITEBYTECODE": "1"}
 
 
-def apply_resource_limits(cpu_seconds: int) -> None:
+def _apply_resource_limits(cpu_seconds: int) -> None:
     """Limit this process to 1 GiB of memory and `cpu_seconds` more; call before each task.
 
     Also disables core dumps and lowers the priority.
@@ -137,20 +159,23 @@ def apply_resource_limits(cpu_seconds: int) -> None:
     os.setpriority(os.PRIO_PROCESS, 0, max(os.getpriority(os.PRIO_PROCESS, 0), _NICENESS))
 
 
-def _send(**outcome: object) -> None:
-    line = json.dumps(outcome, default=vars, ensure_ascii=False)
-    sys.stdout.buffer.write(line.encode(errors="replace") + b"\n")
-    sys.stdout.buffer.flush()
-
-
 def _main() -> None:
-    apply_resource_limits(MAX_CPU_SECONDS)
-    function, arguments, cpu_seconds = pickle.load(sys.stdin.buffer)  # noqa: S301 - from our parent
-    apply_resource_limits(cpu_seconds)
-    try:
-        _send(result=function(*arguments))
-    except Exception as error:  # noqa: BLE001 - raised again in the parent
-        _send(error=type(error).__name__)
+    """Answer each call with the name of its exception, or with an empty name and its result."""
+    # Stdin itself stays open until we have exited, so the parent then learns the true exit code.
+    connection = Connection(os.dup(sys.stdin.fileno()))
+    with suppress(EOFError, ConnectionError):  # the bot has ended
+        while connection.poll(IDLE_TIMEOUT_SECONDS):
+            _apply_resource_limits(MAX_CPU_SECONDS)
+            function, cpu_seconds = connection.recv()  # imports the function's module
+            _apply_resource_limits(cpu_seconds)
+            try:
+                result = function()
+            except Exception as error:  # noqa: BLE001 - raised again in the parent
+                traceback.print_exc()
+                connection.send_bytes(type(error).__name__.encode())
+            else:
+                connection.send_bytes(b"")
+                connection.send_bytes(result)
 
 
 if __name__ == "__main__":

@@ -6,13 +6,20 @@ import asyncio
 import gc
 import os
 import shutil
+import signal
 from base64 import b64decode
 
 import pytest
 
 from bot.channels.email.parser import parse_in_subprocess
 from bot.lib import limited_process
-from bot.lib.limited_process import LimitExceededError, ProcessFailedError, run_limited
+from bot.lib.limited_process import (
+    ChildProcess,
+    LimitExceededError,
+    ProcessFailedError,
+    run_limited,
+)
+from bot.lib.threads import run_in_thread
 from bot.runtime.file_store import MAX_FILE_BYTES
 from tests.support.child_tasks import (
     describe,
@@ -33,6 +40,14 @@ async def test_child_gets_content_and_options_but_no_secrets(
     result = await run_limited(describe, b"\n" * 3_000_000, {"name": "Лад\n"})
     assert (result["size"], result["options"]) == (3_000_000, {"name": "Лад\n"})
     assert not secrets & {*result["environment"]}
+
+
+async def test_each_input_gets_a_child_of_its_own() -> None:
+    assert await run_limited(os.getpid) != await run_limited(os.getpid)
+
+
+async def test_child_has_a_low_priority() -> None:
+    assert await run_limited(os.getpriority, os.PRIO_PROCESS, 0) >= 5
 
 
 async def test_child_inherits_the_library_path(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -67,9 +82,10 @@ async def test_hung_child_is_killed(monkeypatch: pytest.MonkeyPatch) -> None:
         await run_limited(misbehave, b"wait")
 
 
-async def test_exception_is_named_without_the_input() -> None:
+async def test_exception_is_named_without_the_input(capfd: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(ProcessFailedError, match=r"^ValueError$"):
         await run_limited(misbehave, b"personal data")
+    assert "personal data" not in capfd.readouterr().err
 
 
 async def test_email_with_the_largest_allowed_file_is_within_the_memory_and_output_limits(
@@ -80,6 +96,16 @@ async def test_email_with_the_largest_allowed_file_is_within_the_memory_and_outp
     email.add_attachment(bytes(MAX_FILE_BYTES), maintype="application", subtype="pdf")
     parsed = await parse_in_subprocess(bytes(email), authserv_id="")
     assert [len(b64decode(content)) for _, content in parsed.attachments] == [MAX_FILE_BYTES]
+
+
+async def test_cancelled_call_ends_its_child(monkeypatch: pytest.MonkeyPatch) -> None:
+    child = ChildProcess()
+    monkeypatch.setattr(limited_process, "ChildProcess", lambda: child)
+    task = asyncio.create_task(run_limited(misbehave, b"wait"))
+    await asyncio.sleep(0)
+    task.cancel()
+    await asyncio.wait([task])
+    assert await run_in_thread(child.process.wait, HANG_TIMEOUT_SECONDS) == -signal.SIGKILL
 
 
 @pytest.mark.parametrize("loop_iterations", range(1, 6))

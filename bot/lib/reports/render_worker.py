@@ -1,20 +1,14 @@
-"""The child of `render_process`: writes Word files and draws charts at a low priority."""
+"""What runs in the child of `render_process`. Only that child imports python-docx."""
 
 from __future__ import annotations
 
 import os
-import sys
-from contextlib import suppress
-from multiprocessing.connection import Connection
 from tempfile import TemporaryDirectory
 
 from bot.lib.chart import Chart as BarChart
 from bot.lib.charts import png
 from bot.lib.charts.chart import Chart
-from bot.lib.limited_process import apply_resource_limits
-from bot.lib.reports.docx_writer import build_docx
-
-IDLE_TIMEOUT_SECONDS = 60
+from bot.lib.reports.docx_model import Document
 
 
 def _draw(chart: Chart[str]) -> bytes:
@@ -31,19 +25,10 @@ def _draw(chart: Chart[str]) -> bytes:
     return build_png(chart)
 
 
-def main() -> None:
-    """Render what comes from the pipe until it closes or goes idle.
+def make_file(content: Document | Chart[str]) -> bytes:
+    """Return a document as DOCX, or a chart as PNG."""
+    if not isinstance(content, Document):
+        return _draw(content)
+    from bot.lib.reports.docx_writer import build_docx  # noqa: PLC0415 - only in the child
 
-    The arguments are the pipe's descriptor and the seconds of processor time for each file.
-    """
-    descriptor, cpu_seconds = map(int, sys.argv[1:])
-    with Connection(descriptor) as connection, suppress(EOFError, ConnectionError):
-        while connection.poll(IDLE_TIMEOUT_SECONDS):
-            apply_resource_limits(cpu_seconds)
-            content = connection.recv()
-            file = _draw(content) if isinstance(content, Chart) else build_docx(content)
-            connection.send_bytes(file)
-
-
-if __name__ == "__main__":
-    main()
+    return build_docx(content)
