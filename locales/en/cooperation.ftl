@@ -189,6 +189,7 @@ label-project_roles = Who does what
 question-project_roles = <b>Who does what in the project?</b> One line for each participant.
 label-project_stage = Stage
 question-project_stage = <b>What stage is the project at?</b>
+budget-with-unit = { $before }{ $number }{ $after }
 project-stage-idea = Idea
 project-stage-development = Development
 project-stage-pilot = Pilot

@@ -193,6 +193,7 @@ label-project_roles = Кто что делает
 question-project_roles = <b>Кто что делает в проекте?</b> По одной строке на участника.
 label-project_stage = Стадия
 question-project_stage = <b>На какой стадии проект?</b>
+budget-with-unit = { $before }{ $number }{ $after }
 project-stage-idea = Идея
 project-stage-development = Разработка
 project-stage-pilot = Опытный образец
