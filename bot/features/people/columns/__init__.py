@@ -8,6 +8,7 @@ asked of them. The history of the values therefore belongs to the column, which 
 open, and not to the organisation. The journal gets no values at all.
 
 * `models`, `rules`: columns and cells; reading typed values, totals, and what may be printed.
+* `printed`: what a paper prints of each column, and for which year.
 * `labels`: a column, a value and a total in words.
 * `services`: storing values with their history. Every change of a cell goes through it.
 * `handlers`, `forms`, `callbacks`: a column as a record, and its card with all its values.
