@@ -6,6 +6,7 @@ After `request`, a handler's parameters are filled by name:
 * the name of any other callback field: its value;
 * `acting_for`: an `ActingFor`, if the route has `acting`;
 * `answers`: those of the submitted form;
+* `initial_answers`: those with which that form opened, to tell what the user has changed;
 * `callback`: the callback itself, for a handler that serves several types.
 
 The same goes for the functions that a declaration names, such as `refresh` and `confirm`. mypy
@@ -399,7 +400,7 @@ def _bind_to_draft(
 
     def bound(request: Request, draft: Draft) -> T:
         callback = unpack_callback(opener_type, draft.subject)
-        return _call(function, request, callback, draft.answers)
+        return _call(function, request, callback, draft)
 
     return bound
 
@@ -411,10 +412,13 @@ def _parameter_names(function: Callable[..., object]) -> Sequence[str]:
 
 
 def _call(
-    function: Callable[..., T], request: Request, callback: Callback, answers: Answers | None = None
+    function: Callable[..., T], request: Request, callback: Callback, draft: Draft | None = None
 ) -> T:
     """Call a declared function with the arguments that it names; see the module's docstring."""
-    values = {**vars(callback), "callback": callback, "answers": answers}
+    values = {**vars(callback), "callback": callback, "answers": None}
+    if draft:
+        values["answers"] = draft.answers
+        values["initial_answers"] = draft.initial_answers
     arguments: list[object] = []
     for name in _parameter_names(function):
         if name == acting_module.FIELD:
@@ -506,4 +510,5 @@ def _available_types(
         available[acting_module.FIELD] = ActingFor
     if route.opens_form:
         available["answers"] = Answers
+        available["initial_answers"] = Answers
     return available

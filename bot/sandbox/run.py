@@ -12,6 +12,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime, timedelta
+from email.utils import parseaddr
 from itertools import count
 from pathlib import Path
 
@@ -55,7 +56,6 @@ from bot.sandbox.web_and_email import HostRouter
 from storage.readonly import has_unsupported_schema
 from storage.store import Store
 
-SENDER_ADDRESS = "secretariat@cluster.example"
 BOT_ID = 4200000000
 FAKE_MAILBOX_URL = SecretStr("imap://sandbox")
 """A mailbox that is never contacted. With one set, emails invite replies to the fake inbox."""
@@ -117,7 +117,8 @@ class Sandbox:
         self._clock.offset = self._load_clock_offset()
         self._telegram.bot_name = content.bot_name
         self._mailboxes.language = language
-        self._mailboxes.sender = f"{self._settings.cluster_name} <{SENDER_ADDRESS}>"
+        _name, sender_address = parseaddr(self._settings.mail_from)
+        self._mailboxes.sender = f"{self._settings.cluster_name} <{sender_address}>"
         self._demo.language = language
         self._demo.notes = demo.account_descriptions(language)
         (base.data_dir / DEMO_LANGUAGE_FILE).write_text(language, encoding="utf-8")

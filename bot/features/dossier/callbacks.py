@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Annotated
+
 from bot.framework.callbacks import Callback
 
 
@@ -18,4 +20,7 @@ class NewAnnualReport(Callback, tag="dosreport"):
 
 
 class EditClusterProfile(Callback, tag="dosprofile"):
-    pass
+    """Open the form of the dossier's texts."""
+
+    question_key: Annotated[str, 30] = ""
+    """The question at which a chat starts; "" for the list of all answers."""

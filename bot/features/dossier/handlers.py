@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from bot.features.dossier import callbacks, forms, rules
+from bot.features.dossier import callbacks, forms, profile, rules
 from bot.features.dossier.archive import pack
 from bot.features.dossier.contents import load_contents
 from bot.features.dossier.labels import profile_facts
 from bot.features.dossier.models import ALL_TIME, ClusterProfile, Period
 from bot.features.home.views import menu_button
 from bot.framework.feature import MenuSection
-from bot.framework.forms.engine import Answers, Draft
+from bot.framework.forms.engine import Answers
+from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
@@ -27,7 +28,6 @@ from bot.framework.screen import (
     lines,
     screen,
 )
-from bot.lib.parsing.tax_numbers import parse_ogrn
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowDossier)
 routes.tab(MenuSection.DOCUMENTS, callbacks.ShowDossier(), "dossier", 2)
@@ -35,13 +35,13 @@ routes.tab(MenuSection.DOCUMENTS, callbacks.ShowDossier(), "dossier", 2)
 
 @routes.page(callbacks.ShowDossier, path="/dossier")
 def show_dossier(request: Request) -> Screen:
-    profile = request.store.dossier.get_profile()
+    stored = request.store.dossier.get_profile()
     edit = Button(Text("dossier-edit-profile"), callbacks.EditClusterProfile())
     details: Block = Text("dossier-no-profile")
-    if profile.cluster_type is not None:
-        details = Facts(profile_facts(profile))
+    if stored.cluster_type is not None:
+        details = Facts(profile_facts(stored))
     state = Callout("good", Text("dossier-complete"))
-    if gaps := _list_gaps(request, profile):
+    if gaps := _list_gaps(request, stored):
         state = Callout("warning", Text("dossier-lacks"), text=lines(*gaps))
     return screen(
         Heading(Text("menu-documents")),
@@ -60,7 +60,7 @@ def show_dossier(request: Request) -> Screen:
     )
 
 
-def _list_gaps(request: Request, profile: ClusterProfile) -> list[Text]:
+def _list_gaps(request: Request, stored: ClusterProfile) -> list[Text]:
     """Say what the dossier would lack if it were made now."""
     store = request.store
     needs_inn = store.cluster_settings.get().requires_identifiers
@@ -72,7 +72,7 @@ def _list_gaps(request: Request, profile: ClusterProfile) -> list[Text]:
         if organisation.votes and not organisation.details.cluster_role:
             without_role += 1
     counts = {
-        "dossier-lacks-profile": int(profile.cluster_type is None),
+        "dossier-lacks-profile": int(stored.cluster_type is None),
         "dossier-lacks-inn": without_inn,
         "dossier-lacks-role": without_role,
         "dossier-lacks-minutes": len(store.minutes.list_unfinished_meetings()),
@@ -108,23 +108,19 @@ def _archive_screen(request: Request, period: Period) -> Screen:
     return Screen((Heading(contents.name), Text("dossier-archive"), file), (back,), permanent=True)
 
 
-def check_registration_number(request: Request, _draft: Draft, answer: str) -> None:
-    """Refuse an invalid OGRN, unless the cluster does without Russian identifiers."""
-    if answer and request.store.cluster_settings.get().requires_identifiers:
-        parse_ogrn(answer)
+@routes.button(callbacks.EditClusterProfile, refresh=show_dossier)
+def edit_profile(request: Request, callback: callbacks.EditClusterProfile) -> Screen:
+    return open_form_with_defaults(request, profile.FORM, step=callback.question_key)
 
 
 @routes.form(
-    callbacks.EditClusterProfile,
-    forms.PROFILE_FORM,
-    refresh=show_dossier,
-    initial=lambda request: forms.from_profile(request.store.dossier.get_profile()),
-    checks={forms.REGISTRATION_NUMBER: check_registration_number},
+    None, profile.FORM, refresh=show_dossier, initial=profile.load_answers, checks=profile.CHECKS
 )
-def submit_profile(request: Request, answers: Answers) -> Screen:
-    request.store.dossier.save_profile(forms.to_profile(answers))
-    request.audit("cluster profile changed")
-    return show_dossier(request)
+def submit_profile(request: Request, answers: Answers, initial_answers: Answers) -> Screen:
+    receipt = Text("form-unchanged")
+    if profile.save_changes(request, answers, initial_answers):
+        receipt = Text("record-saved")
+    return show_dossier(request).prepend(receipt)
 
 
 FEATURE = routes.feature()

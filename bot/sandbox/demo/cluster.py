@@ -185,7 +185,7 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
         await start_and_consent(driver, user_id)
     await driver.app.database.transaction(partial(_list_participants, driver, listed))
     await seed_columns(driver, ORGANISERS[0], {m.id: m.short_name for m in listed}, year=now.year)
-    await driver.app.database.transaction(partial(_fill_front_page, driver))
+    await driver.app.database.transaction(partial(_describe_cluster, driver))
     await driver.all_say(dict.fromkeys(member_user_ids, "/menu"))
 
     assembly = AssemblyScript(
@@ -240,10 +240,12 @@ def _start_weekly_notes(driver: ChatDriver, store: Store) -> None:
     weekly_note.ensure_scheduled(Context(driver.telegram.now(), store, driver.app.context))
 
 
-def _fill_front_page(driver: ChatDriver, store: Store) -> None:
+def _describe_cluster(driver: ChatDriver, store: Store) -> None:
+    """Fill in the website's front page and the texts for the dossier."""
     cluster = driver.app.context.cluster
-    text = load_content(driver.language).front_text
-    cluster.save(store, replace(cluster.get(), front_text=text, shows_figures=True))
+    content = load_content(driver.language)
+    cluster.save(store, replace(cluster.get(), front_text=content.front_text, shows_figures=True))
+    store.dossier.save_profile(content.profile)
 
 
 def _list_participants(driver: ChatDriver, listed: list[DemoParticipant], store: Store) -> None:

@@ -7,6 +7,7 @@ from pathlib import Path
 
 from pydantic import BaseModel
 
+from bot.features.dossier.models import ClusterProfile
 from bot.framework.i18n import Language
 
 
@@ -64,6 +65,8 @@ class DemoContent(BaseModel):
     """The covering text of the request for figures."""
     front_text: str
     """What visitors to the website read about the cluster."""
+    profile: ClusterProfile
+    """The secretary's texts for the dossier."""
     accounts: dict[int, DemoAccount]
     """People who are not in participants.json, by Telegram user id."""
     group_title: str

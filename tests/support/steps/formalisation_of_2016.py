@@ -111,7 +111,15 @@ async def elect_council_and_fill_in_profile(world: World) -> None:
     await _open_and_vote(world, ru("ballot-go-vote"), *COUNCIL, CONFIRM)
     await complete_milestone(world, OFFICIAL, 13)
 
-    assert "Не указаны тип и специализация" in await open_dossier(world)
-    await world.presses(ORGANISER, ru("dossier-edit-profile"), ru("cluster-type-industrial"))
-    await world.says(ORGANISER, "Медицинские изделия и технологии", ASSOCIATION, "1165499000017")
-    assert "Чего не хватает" not in await world.presses(ORGANISER, ru("form-send-cluster_profile"))
+    await open_dossier(world)
+    await world.presses_keys(
+        ORGANISER, "dossier-edit-profile", "label-cluster_type", "cluster-type-industrial"
+    )
+    for label, answer in (
+        ("label-dossier_about", "Медицинские изделия и технологии"),
+        ("label-specialised_organisation", ASSOCIATION),
+        ("label-registration_number", "1165499000017"),
+    ):
+        await world.presses_keys(ORGANISER, label)
+        await world.says(ORGANISER, answer)
+    assert ru("record-saved") in await world.presses(ORGANISER, ru("form-send-cluster_profile"))

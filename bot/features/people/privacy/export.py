@@ -13,6 +13,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from bot.features.people.labels import LISTING_ROLE_LABELS
+from bot.features.people.privacy.signer import is_dossier_signer
 from bot.framework.i18n import LANGUAGE_LABELS, Translator, restore_links
 from bot.framework.request import Request
 from bot.framework.screen import Text, TextFile, Value
@@ -81,6 +82,9 @@ def _collect_paragraphs(request: Request) -> dict[str, list[Text]]:
         for table, count in counts.items()
         if count
     ]
+    if is_dossier_signer(request, accounts):
+        signer_name = request.store.dossier.get_profile().signer_name
+        paragraphs["others"].append(Text.of("data-dossier-signer", name=signer_name))
     return paragraphs
 
 

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from bot.features.home.weekly_note import WEEKLY_NOTE
 from bot.features.people import activity, callbacks
 from bot.features.people.listings.losses import tell_of_erasure
 from bot.features.people.listings.rules import is_same_name
 from bot.features.people.listings.services import end_silently, tell_organisation
 from bot.features.people.models import Act, Listing, Person
+from bot.features.people.privacy.signer import is_dossier_signer
 from bot.framework.request import Context
 from bot.framework.screen import Button, Heading, Text, screen
 
@@ -22,6 +25,8 @@ def erase_person(context: Context, person: Person) -> None:
     store = context.store
     privacy = store.privacy
     accounts = privacy.list_accounts(person.id)
+    if is_dossier_signer(context, accounts):
+        store.dossier.save_profile(replace(store.dossier.get_profile(), signer_name=None))
     for account in [*accounts, *_list_records_before_invitation(context, person, accounts)]:
         listings = store.listings.list_for_person(account.id)
         scans = []

@@ -265,12 +265,12 @@ async def test_the_profile_is_corrected_and_a_report_downloaded_on_the_website(c
     await page.presses(ru("dossier-edit-profile"))
     await page.fills(
         cluster_type="industrial",
-        cluster_specialisation="Медизделия",
+        dossier_about="Медизделия",
         specialised_organisation="АНО «Кластр»",
         registration_number="1165499000018",
     )
     assert list(page.errors) == ["registration_number"]
-    assert "Не указаны тип" not in await page.fills(registration_number="1165499000017")
+    assert ru("record-saved") in await page.fills(registration_number="1165499000017")
     await page.presses(ru("dossier-edit-profile"))
     await page.fills(specialised_organisation="АНО «Кластер»")
 
