@@ -28,6 +28,7 @@ from bot.framework.screen import (
     lines,
     screen,
 )
+from bot.lib.archives import file_name
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowDossier)
 routes.tab(MenuSection.DOCUMENTS, callbacks.ShowDossier(), "dossier", 2)
@@ -103,7 +104,7 @@ def submit_report(request: Request, answers: Answers) -> Screen:
 
 def _archive_screen(request: Request, period: Period) -> Screen:
     contents = load_contents(request, period, request.language)
-    file = LazyFile(rules.file_name(contents.name, ".zip"), lambda: pack(contents).content)
+    file = LazyFile(file_name(contents.name, ".zip"), lambda: pack(contents).content)
     back = Button(Text("form-back"), callbacks.ShowDossier()).as_back()
     return Screen((Heading(contents.name), Text("dossier-archive"), file), (back,), permanent=True)
 

@@ -1,24 +1,14 @@
-"""Who took part in a period, the default period of a report, and file names in the archive."""
+"""Who took part in a period, and the default period of a report."""
 
 from __future__ import annotations
 
-import re
-import textwrap
 from collections.abc import Iterable
 from datetime import date, tzinfo
 
 from bot.features.dossier.models import Period, StatusChange
 from bot.features.people.models import OrganisationStatus
 
-MAX_STEM_CHARS = 100
-"""The limit on a file's name without its extension.
-
-It keeps a path within the 260 characters that Windows unpacks, and a name within 255 bytes.
-"""
 LAST_MONTH_OF_REPORTING = 6
-
-_UNSAFE_CHARS = re.compile(r'[\x00-\x1f\x7f<>:"/\\|?*]+')
-_EXTENSION = re.compile(r"\.[A-Za-z0-9]{1,5}$")
 
 
 def default_period(today: date, first_day: date) -> Period:
@@ -40,12 +30,3 @@ def list_present_ids(changes: Iterable[StatusChange], period: Period, zone: tzin
         else:
             ids.add(change.organisation_id)
     return ids
-
-
-def file_name(title: str, original_name: str, note: str = "") -> str:
-    """Return a name that any system can unpack: the title, `note` and the original's extension."""
-    words = _UNSAFE_CHARS.sub(" ", title)
-    stem = textwrap.shorten(words, MAX_STEM_CHARS, placeholder="…").rstrip(".")
-    match = _EXTENSION.search(original_name)
-    extension = match.group().lower() if match else ""
-    return f"{stem} {note}".rstrip() + extension

@@ -1,4 +1,4 @@
-"""The period of a report, who took part in it, and file names."""
+"""The period of a report, and who took part in it."""
 
 from __future__ import annotations
 
@@ -36,16 +36,3 @@ def test_those_who_left_before_a_period_or_joined_after_it_were_not_present():
     ]
     ids = rules.list_present_ids(changes, Period.of_year(2026), ZoneInfo("Asia/Novosibirsk"))
     assert ids == {2, 3, 4}
-
-
-@pytest.mark.parametrize(
-    ("title", "original", "name"),
-    [
-        ("1. ../../etc/passwd", "a./../b", "1. .. .. etc passwd"),
-        ('2. НИОКР: "А"\\Б?\n', "план.v2.DOCX", "2. НИОКР А Б.docx"),
-        ("Досье на 2 марта 2026 г.", ".zip", "Досье на 2 марта 2026 г.zip"),
-        ("3. " + "слово " * 50, "a.pdf", "3." + " слово" * 16 + "….pdf"),
-    ],
-)
-def test_file_names_are_safe(title: str, original: str, name: str):
-    assert rules.file_name(title, original) == name
