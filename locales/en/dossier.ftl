@@ -89,12 +89,6 @@ dossier-status = { $status ->
    *[votes] Participant
 }
 
-dossier-bodies = Bodies
-dossier-assembly-members = Members: all participants of the cluster. Observers attend without a vote.
-dossier-members = Members:
-dossier-elected = Members, as elected ({ $source }):
-dossier-column-member = Organisation
-
 dossier-roadmap = Road map
 dossier-column-milestone = Milestone
 dossier-column-owner = Responsible
@@ -119,22 +113,6 @@ dossier-column-participants = Participants
 dossier-column-budget = Stage and budget
 dossier-goal = Goal: { $goal }
 dossier-lead = { $name } (lead)
-
-dossier-meetings = Meetings and absentee votes
-dossier-column-date = Date
-dossier-column-meeting = Body and meeting
-dossier-column-turnout = Turnout
-dossier-column-minutes = Minutes
-dossier-absentee-vote = Absentee vote
-dossier-turnout = { $count } of { $total }
-dossier-minutes = No. { $number }
-    (annex { $annex })
-dossier-omitted-minutes = The minutes of absentee votes that adopted no decision are not enclosed.
-
-dossier-decisions = Decisions
-dossier-column-source = Recorded in
-dossier-column-decision = Decision
-dossier-repealed = REPEALED ({ $source })
 
 dossier-annexes = Annexes
 dossier-contents = Contents

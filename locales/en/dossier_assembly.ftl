@@ -1,7 +1,54 @@
 # The dossier and the annual report: bodies, meetings and decisions.
 
-## The table of decisions by minutes
+## The chapter on bodies
 
+bodies-chapter = Governing bodies
+bodies-lead = { $others ->
+        [0] The cluster’s only body is the general assembly of its participants.
+        [1] The cluster has a general assembly of its participants and one other body.
+       *[other] The cluster has a general assembly of its participants and { $others } other bodies.
+    }
+bodies-table = The cluster’s bodies
+bodies-column-body = Body
+bodies-column-members = Members
+bodies-column-chair = Chair
+bodies-all-participants = All participants. Each organisation has one vote
+bodies-observers = Observers take part without a vote
+bodies-elected = Elected: { $sources }
+bodies-elected-by-assembly = Elected by the general assembly: { $sources }
+bodies-partly-elected = Elected members ({ $count } of { $total }): { $sources }. The secretariat added the rest
+bodies-chair-source = The chair is taken from the last signed minutes that name one.
+bodies-rules-of-all = In every body, { $rules }
+bodies-rules = { $quorum ->
+       *[gte_half] the quorum is at least half of the voting organisations
+        [gt_half] the quorum is more than half of the voting organisations
+        [two_thirds] the quorum is at least two thirds of the voting organisations
+        [none] no quorum is required
+    }; a decision needs the votes of { $threshold ->
+       *[majority] a majority of those
+        [two_thirds] at least two thirds of those
+        [three_quarters] at least three quarters of those
+        [unanimous] all those
+    } { $base ->
+       *[participating] taking part
+        [eligible] entitled to vote
+    }, and { $force ->
+       *[advisory] is advisory
+        [founding_preparatory] prepares the founding of an organisation without replacing its founders’ own decision
+        [statutory] is final once the minutes are signed (the body acts under a charter)
+    }.
+bodies-dissolved = { $count ->
+        [1] One body has been dissolved
+       *[other] These bodies have been dissolved
+    }: { $names }.
+
+## The chapter on meetings, and the table of decisions by minutes
+
+proceedings-chapter = Meetings and decisions
+proceedings-table = Decisions, by minutes
+proceedings-annexed = { $count ->
+       *[other] The minutes are attached
+    } ({ $annexes }).
 proceedings-held-both = The cluster’s bodies held { $meetings } { $meetings ->
         [one] meeting
        *[other] meetings
@@ -30,7 +77,7 @@ proceedings-decided = They adopted { $count ->
         [one] , of which { $repealed } was later repealed
        *[other] , of which { $repealed } were later repealed
     }.
-proceedings-omitted-votes = The table leaves out the absentee votes that adopted nothing.
+proceedings-omitted-votes = Absentee votes that adopted nothing are not listed.
 proceedings-unsigned = { $count ->
         [1] One meeting or absentee vote is not counted, as its minutes are not signed yet.
        *[other] Another { $count } meetings or absentee votes are not counted, as their minutes are not signed yet.

@@ -90,12 +90,6 @@ dossier-status = { $status ->
    *[votes] Участник
 }
 
-dossier-bodies = Органы кластера
-dossier-assembly-members = Состав: все участники кластера. Наблюдатели участвуют без права голоса.
-dossier-members = Состав:
-dossier-elected = Состав избран ({ $source }):
-dossier-column-member = Организация
-
 dossier-roadmap = Дорожная карта
 dossier-column-milestone = Мероприятие
 dossier-column-owner = Ответственный
@@ -120,22 +114,6 @@ dossier-column-participants = Участники
 dossier-column-budget = Стадия, бюджет
 dossier-goal = Цель: { $goal }
 dossier-lead = { $name } (ведущая организация)
-
-dossier-meetings = Заседания и заочные голосования
-dossier-column-date = Дата
-dossier-column-meeting = Орган, заседание
-dossier-column-turnout = Участие
-dossier-column-minutes = Протокол
-dossier-absentee-vote = Заочное голосование
-dossier-turnout = { $count } из { $total }
-dossier-minutes = № { $number }
-    (приложение { $annex })
-dossier-omitted-minutes = Протоколы заочных голосований, по итогам которых решения не приняты, не прилагаются.
-
-dossier-decisions = Принятые решения
-dossier-column-source = Где записано
-dossier-column-decision = Решение
-dossier-repealed = ОТМЕНЕНО ({ $source })
 
 dossier-annexes = Приложения
 dossier-contents = Содержание

@@ -1,7 +1,57 @@
 # The dossier and the annual report: bodies, meetings and decisions.
 
-## The table of decisions by minutes
+## The chapter on bodies
 
+bodies-chapter = Органы управления
+bodies-lead = { $others ->
+        [0] Единственный орган кластера — общее собрание участников.
+        [1] В кластере действуют общее собрание участников и ещё один орган.
+        [one] В кластере действуют общее собрание участников и ещё { $others } орган.
+        [few] В кластере действуют общее собрание участников и ещё { $others } органа.
+       *[many] В кластере действуют общее собрание участников и ещё { $others } органов.
+    }
+bodies-table = Органы кластера
+bodies-column-body = Орган
+bodies-column-members = Состав
+bodies-column-chair = Председатель
+bodies-all-participants = Все участники. Одна организация — один голос
+bodies-observers = Наблюдатели участвуют без права голоса
+bodies-elected = Состав избран: { $sources }
+bodies-elected-by-assembly = Состав избран общим собранием: { $sources }
+bodies-partly-elected = Избрано организаций — { $count } из { $total }: { $sources }. Остальные включены секретариатом
+bodies-chair-source = Председатель указан по последнему подписанному протоколу, в котором он назван.
+bodies-rules-of-all = Во всех органах { $rules }
+bodies-rules = { $quorum ->
+       *[gte_half] кворум — не менее половины организаций с правом голоса
+        [gt_half] кворум — больше половины организаций с правом голоса
+        [two_thirds] кворум — не менее двух третей организаций с правом голоса
+        [none] кворум не требуется
+    }; решение принимается { $threshold ->
+       *[majority] большинством голосов
+        [two_thirds] не менее чем двумя третями голосов
+        [three_quarters] не менее чем тремя четвертями голосов
+        [unanimous] голосами всех
+    } { $base ->
+       *[participating] участвующих
+        [eligible] имеющих право голоса
+    } и { $force ->
+       *[advisory] носит рекомендательный характер
+        [founding_preparatory] готовит учреждение организации, не заменяя решения её учредителей
+        [statutory] становится окончательным после подписания протокола (орган действует по уставу)
+    }.
+bodies-dissolved = { $count ->
+        [1] Распущен орган
+       *[other] Распущены органы
+    }: { $names }.
+
+## The chapter on meetings, and the table of decisions by minutes
+
+proceedings-chapter = Заседания и решения
+proceedings-table = Решения по протоколам
+proceedings-annexed = { $count ->
+        [1] Протокол прилагается
+       *[other] Протоколы прилагаются
+    } ({ $annexes }).
 proceedings-held-both = Проведено заседаний — { $meetings }, заочных голосований — { $votes }.
 proceedings-held-meetings = Проведено заседаний — { $count }.
 proceedings-held-votes = Проведено заочных голосований — { $count }.
@@ -16,7 +66,7 @@ proceedings-decided = { $count ->
         [0] {""}
        *[other] , из них позднее отменено — { $repealed }
     }.
-proceedings-omitted-votes = Заочные голосования, по итогам которых решения не приняты, в таблице не показаны.
+proceedings-omitted-votes = Заочные голосования, по итогам которых решения не приняты, отдельно не приводятся.
 proceedings-unsigned = { $count ->
         [1] Не учтено одно заседание или заочное голосование, протокол которого ещё не подписан.
        *[other] Не учтены заседания и заочные голосования, протоколы которых ещё не подписаны: их { $count }.

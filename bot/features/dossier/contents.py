@@ -16,6 +16,7 @@ from bot.features.cooperation.models import Project
 from bot.features.cooperation.rules import Connectedness
 from bot.features.dossier import rules
 from bot.features.dossier.models import ALL_TIME, ClusterProfile, Period
+from bot.features.dossier.proceedings import Proceedings, load_proceedings
 from bot.features.people.models import Organisation
 from bot.features.roadmap.models import ActionItem
 from bot.framework.i18n import Language
@@ -77,8 +78,8 @@ class Contents:
     projects: list[Project]
     minutes: list[IssuedMinutes]
     """The minutes of the period. They are the first annexes, in this order."""
-    has_omitted_minutes: bool
-    """Whether an absentee vote that adopted nothing leaves a gap in their numbers."""
+    proceedings: Proceedings
+    """The meetings, absentee votes and final decisions of the period, with their counts."""
     decisions: dict[int, Decision]
     """The whole register, by id, oldest first."""
     annexes: list[Annex]
@@ -161,7 +162,7 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
         bodies=store.bodies.list_all(),
         milestones=_list_milestones(context, period),
         minutes=minutes,
-        has_omitted_minutes=len(minutes) < len(period_minutes),
+        proceedings=load_proceedings(context, valid_minutes, period),
         decisions=decisions,
         connectedness=figures,
         projects=projects,

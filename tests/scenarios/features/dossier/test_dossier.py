@@ -116,7 +116,7 @@ async def test_every_body_is_listed_with_its_members_whatever_its_name(cluster: 
 
     text = (await download_dossier(cluster)).text
 
-    assert f"Президиум. Состав:\n№\nОрганизация\n1\n{participant(3).short_name}" in text
+    assert f"Президиум\n{participant(3).short_name}" in text
     assert "Совет" not in text
 
 
@@ -140,7 +140,7 @@ async def test_only_adopted_decisions_and_signed_minutes_are_included(cluster: W
 
     assert [*dossier.annexes] == ["1. Протокол № 1 от 2 марта 2026 г. (Общее собрание).docx"]
     assert "Утвердить смету." in dossier.lines
-    assert "решения не приняты, не прилагаются" in dossier.text
+    assert ru("proceedings-omitted-votes") in dossier.text
     assert not re.search("взнос|перерыв|томограф|[0-9a-f]{16}", dossier.text)
 
 
@@ -162,7 +162,8 @@ async def test_a_repealed_decision_is_marked(cluster: World):
 
     lines = (await download_dossier(cluster)).lines
 
-    assert "ОТМЕНЕНО (протокол № 1 от 02.03.2026, п. 1.2)\nУтвердить взнос." in lines
+    mark = lines.index("Отменено (протокол № 1 от 02.03.2026, п. 1.2).")
+    assert lines[mark + 1] == "Утвердить взнос."
     assert "Отменить взнос." in lines
 
 
