@@ -121,7 +121,7 @@ connectedness-shares = Their share of output in the cluster
 connectedness-shares-value = { $benchmark }% or more: { $reached }; less: { $below }; not declared: { $unknown }
 connectedness-basis = Pairs, the group and density count active links between participants with a vote.
 connectedness-unlinked = Without active links · { $count }
-connectedness-linked = With active links · { $count }
+connectedness-linked = Participants with links · { $count }
 connectedness-unconfirmed = Not confirmed
 connectedness-given = { $count ->
         [one] { $count } link with customers
@@ -131,11 +131,10 @@ connectedness-received = { $count ->
         [one] { $count } link with suppliers
        *[other] { $count } links with suppliers
     }
-connectedness-map = Map of links: who supplies whom
-connectedness-map-part = { $shown } of { $total } partners: { $organisation }
-connectedness-map-alt = A map of links. The list gives the same facts.
-connectedness-legend = Arrows point to customers; dashed links are planned
-connectedness-legend-unlinked = Red marks participants without active links
+connectedness-planned = { $count ->
+        [one] { $count } planned link
+       *[other] { $count } planned links
+    }
 connectedness-matrix = Download the matrix
 connectedness-matrix-title = Matrix of links
 connectedness-matrix-corner = Rows are suppliers, columns are customers.

@@ -122,7 +122,7 @@ connectedness-shares = Доля их продукции в кластере
 connectedness-shares-value = от { $benchmark } % — у { $reached }, ниже — у { $below }, не указана — у { $unknown }
 connectedness-basis = Пары, группа и плотность посчитаны по действующим связям участников с правом голоса.
 connectedness-unlinked = Без действующих связей · { $count }
-connectedness-linked = С действующими связями · { $count }
+connectedness-linked = Участники со связями · { $count }
 connectedness-unconfirmed = Не подтверждены
 connectedness-given = { $count ->
         [one] { $count } связь с заказчиками
@@ -134,11 +134,11 @@ connectedness-received = { $count ->
         [few] { $count } связи с поставщиками
        *[other] { $count } связей с поставщиками
     }
-connectedness-map = Карта связей: кто кому поставляет
-connectedness-map-part = { $shown } из { $total } партнёров: { $organisation }
-connectedness-map-alt = Карта связей. Те же сведения есть в списке.
-connectedness-legend = Стрелка — к получателю, пунктир — связь планируется
-connectedness-legend-unlinked = Красным — участники без действующих связей
+connectedness-planned = { $count ->
+        [one] { $count } связь планируется
+        [few] { $count } связи планируются
+       *[other] { $count } связей планируется
+    }
 connectedness-matrix = Скачать матрицу
 connectedness-matrix-title = Матрица связанности
 connectedness-matrix-corner = Строки — поставщики, столбцы — получатели.

@@ -42,11 +42,13 @@ def assert_legible(drawing: Drawing) -> None:
         if isinstance(shape, Line):
             for point in shape.points:
                 assert contains(sheet, Box(*point, *point)), f"a line leaves the sheet at {point}"
-            continue
-        assert contains(sheet, shape.box), f"{shape} leaves the sheet"
-        if isinstance(shape, Marker | Rectangle):
-            may_hold_labels = isinstance(shape, Rectangle) and not shape.is_bar
-            for text, box in labels:
-                if overlap(shape.box, box):
-                    assert may_hold_labels, f"{text!r} touches {shape}"
-                    assert contains(shape.box, box), f"{text!r} crosses the edge of {shape}"
+        else:
+            assert contains(sheet, shape.box), f"{shape} leaves the sheet"
+    areas = [shape for shape in drawing.shapes if isinstance(shape, Marker | Rectangle)]
+    for text, box in labels:
+        touched = [area for area in areas if overlap(area.box, box)]
+        for area in touched:
+            assert isinstance(area, Rectangle), f"{text!r} touches {area}"
+            assert not area.is_bar, f"{text!r} touches {area}"
+        if touched:  # the last one covers the edges of the others
+            assert contains(touched[-1].box, box), f"{text!r} crosses the edge of {touched[-1]}"

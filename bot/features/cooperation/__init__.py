@@ -6,7 +6,8 @@ links are shown to other members and counted. A joint project has a lead, which 
 not records: they are the lines of the "needs" field of organisations and projects.
 
 * `rules`: the state that a link gets when it is stated or edited, and the figures of connectedness.
-* `connectedness`: those figures in words, and the map.
+* `connectedness`: those figures in words.
+* `map_by_roles`: the cluster map, which marks contracts only for staff.
 * `budgets`: the sum of the budgets of projects, if they can be added up.
 * `exports`: the spreadsheets of links, and a project's passport in Word.
 

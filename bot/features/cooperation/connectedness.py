@@ -1,19 +1,11 @@
-"""The figures of connectedness in words, and the map: one organisation per line, with arcs."""
+"""The figures of connectedness in words."""
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Collection, Mapping, Sequence
-
 from bot.features.cooperation import rules, services
-from bot.features.cooperation.models import Link
-from bot.features.cooperation.rules import Connectedness, find_neighbours, order_for_map
+from bot.features.cooperation.rules import Connectedness
 from bot.framework.request import Context
 from bot.framework.screen import Aside, Facts, Figure, Figures, Heading, Text, Value
-from bot.lib.chart import Arc, Chart, Node, Tone
-
-MAX_NODES = 30
-"""The most organisations on a map. More would be unreadable on a phone."""
 
 
 def load(context: Context) -> Connectedness:
@@ -78,80 +70,3 @@ def background(figures: Connectedness, *, is_staff: bool) -> Aside:
     if is_staff:
         facts.update(list_shares(figures))
     return Aside(Heading(Text("connectedness-method")), Text("connectedness-basis"), Facts(facts))
-
-
-def cluster_map(figures: Connectedness, own_ids: Collection[int] = ()) -> Chart[Value] | None:
-    """Draw the cluster, or return None if it has no confirmed link.
-
-    A cluster of more than MAX_NODES is drawn around one of `own_ids` that has links, or else around
-    the organisation with the most links.
-    """
-    link_counts: Counter[int] = Counter()
-    for link in figures.links:
-        link_counts.update(link.side_ids)
-    if not link_counts:
-        return None
-    names = {}
-    for participant in figures.participants:
-        if participant.votes or participant.id in link_counts:
-            names[participant.id] = participant.name
-
-    if len(names) > MAX_NODES:
-        linked_own_ids = [side_id for side_id in link_counts if side_id in own_ids]
-        centre_id = max(linked_own_ids or link_counts, key=lambda side_id: link_counts[side_id])
-        links = [link for link in figures.links if centre_id in link.side_ids]
-        return map_around(centre_id, names[centre_id], links)
-
-    unlinked_ids = {participant.id for participant in figures.unlinked}
-    nodes: dict[int, Node[Value]] = {}
-    for organisation_id in order_for_map(find_neighbours(names, figures.links)):
-        tone: Tone = "bad" if organisation_id in unlinked_ids else "muted"
-        nodes[organisation_id] = Node(names[organisation_id], tone)
-    return _draw(Text("connectedness-map"), nodes, figures.links)
-
-
-def map_around(centre_id: int, name: str, links: Sequence[Link]) -> Chart[Value]:
-    """Draw an organisation with its suppliers above it and its customers below.
-
-    `links` are its confirmed links. If there are too many partners, the title says so.
-    """
-    suppliers = {link.supplier_id: link.supplier_name for link in links}
-    customers = {link.customer_id: link.customer_name for link in links}
-    partners = suppliers | customers
-    del partners[centre_id]
-    shown_ids = list(partners)[: MAX_NODES - 1]
-
-    nodes: dict[int, Node[Value]] = {}
-    for partner_id in shown_ids:
-        if partner_id in suppliers:
-            nodes[partner_id] = Node(partners[partner_id], "muted")
-    nodes[centre_id] = Node(name, "accent")
-    for partner_id in shown_ids:
-        if partner_id not in suppliers:
-            nodes[partner_id] = Node(partners[partner_id], "muted")
-
-    key = "links-of" if len(shown_ids) == len(partners) else "connectedness-map-part"
-    title = Text.of(key, organisation=name, shown=len(shown_ids), total=len(partners))
-    return _draw(title, nodes, links)
-
-
-def _draw(title: Text, nodes: Mapping[int, Node[Value]], links: Sequence[Link]) -> Chart[Value]:
-    line_by_id = {id_: line for line, id_ in enumerate(nodes)}
-    active_pairs = {link.side_ids for link in links if link.is_active}
-    arcs = set()
-    for link in links:
-        if link.supplier_id in line_by_id and link.customer_id in line_by_id:
-            is_only_planned = link.side_ids not in active_pairs
-            arcs.add(
-                Arc(line_by_id[link.supplier_id], line_by_id[link.customer_id], is_only_planned)
-            )
-    legend = [Text("connectedness-legend")]
-    if any(node.tone == "bad" for node in nodes.values()):
-        legend.append(Text("connectedness-legend-unlinked"))
-    return Chart(
-        Text("connectedness-map-alt"),
-        title,
-        nodes=tuple(nodes.values()),
-        arcs=tuple(sorted(arcs)),
-        legend=tuple(legend),
-    )

@@ -10,6 +10,7 @@ from bot.features.cooperation import (
     connectedness,
     exports,
     forms,
+    map_by_roles,
     rules,
     services,
     views,
@@ -212,11 +213,14 @@ def show_connectedness(request: Request) -> Screen:
         blocks.append(connectedness.main_figures(figures))
     else:
         blocks.append(Callout("neutral", Text("connectedness-none"), text=Text("links-how")))
+    if is_staff:
+        blocks.append(map_by_roles.map_for_staff(figures))
+    else:
+        blocks.append(map_by_roles.map_for_members(figures))
     blocks += [
-        connectedness.cluster_map(figures, request.list_acting_ids()),
         connectedness.background(figures, is_staff=is_staff),
         views.unconfirmed_links_table(unconfirmed),
-        *views.participant_tables(figures),
+        *views.participant_tables(figures, is_staff=is_staff),
     ]
 
     buttons = []

@@ -196,36 +196,3 @@ def list_groups(neighbours: Neighbours) -> list[list[int]]:
         if group:
             groups.append(group)
     return groups
-
-
-def order_for_map(neighbours: Neighbours) -> list[int]:
-    """Return the ids group by group, smallest group first, in an order that keeps arcs short.
-
-    Meant for a few dozen organisations: it tries each of them in each place.
-    """
-    order = []
-    for group in sorted(list_groups(neighbours), key=len):
-        group_order = group
-        for _ in range(2):  # a second pass improves on the first
-            for moved_id in group:
-                group_order = _move_to_best_place(group_order, moved_id, neighbours)
-        order += group_order
-    return order
-
-
-def _move_to_best_place(order: list[int], moved_id: int, neighbours: Neighbours) -> list[int]:
-    others = [other_id for other_id in order if other_id != moved_id]
-    options = []
-    for position in range(len(order)):
-        options.append([*others[:position], moved_id, *others[position:]])
-    return min(options, key=lambda option: total_arc_length(option, neighbours))
-
-
-def total_arc_length(order: Sequence[int], neighbours: Neighbours) -> int:
-    """Return the sum, in lines, of the distances between partners."""
-    line_by_id = {id_: line for line, id_ in enumerate(order)}
-    total = 0
-    for organisation_id in order:
-        for partner_id in neighbours[organisation_id]:
-            total += abs(line_by_id[organisation_id] - line_by_id[partner_id])
-    return total // 2  # each arc was counted from both ends

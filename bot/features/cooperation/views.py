@@ -284,16 +284,20 @@ def unconfirmed_links_table(links: Sequence[Link]) -> Table[Link]:
     return Table(links, to_row, caption=Text("connectedness-unconfirmed"))
 
 
-def participant_tables(figures: Connectedness) -> list[Table[Organisation]]:
-    """List the participants without active links, and then those with them.
+def participant_tables(figures: Connectedness, *, is_staff: bool) -> list[Table[Organisation]]:
+    """List the participants that have links. Only staff also see who has no active one.
 
     This is the text version of the map. Each row opens that organisation's links.
     """
-    active = [link for link in figures.links if link.is_active]
-    given = Counter(link.supplier_id for link in active)
-    received = Counter(link.customer_id for link in active)
-    linked_ids = given.keys() | received.keys()
-    linked = [participant for participant in figures.participants if participant.id in linked_ids]
+    given: Counter[int] = Counter()
+    received: Counter[int] = Counter()
+    planned: Counter[int] = Counter()
+    for link in figures.links:
+        if link.is_active:
+            given[link.supplier_id] += 1
+            received[link.customer_id] += 1
+        else:
+            planned.update(link.side_ids)
 
     def to_row(participant: Organisation) -> Row:
         counts = []
@@ -301,15 +305,20 @@ def participant_tables(figures: Connectedness) -> list[Table[Organisation]]:
             counts.append(Text.of("connectedness-given", count=given[participant.id]))
         if received[participant.id]:
             counts.append(Text.of("connectedness-received", count=received[participant.id]))
+        if planned[participant.id]:
+            counts.append(Text.of("connectedness-planned", count=planned[participant.id]))
         link = callbacks.ShowLinks(participant.id)
         return Row(participant.name, [joined(*counts)], link, lead=_avatar(participant.name))
 
-    unlinked_caption = Text.of("connectedness-unlinked", count=len(figures.unlinked))
-    linked_caption = Text.of("connectedness-linked", count=len(linked))
-    return [
-        Table(figures.unlinked, to_row, caption=unlinked_caption),
-        Table(linked, to_row, caption=linked_caption),
-    ]
+    tables = []
+    linked_ids = given.keys() | received.keys() | planned.keys()
+    if is_staff:
+        caption = Text.of("connectedness-unlinked", count=len(figures.unlinked))
+        tables.append(Table(figures.unlinked, to_row, caption=caption))
+        linked_ids -= {participant.id for participant in figures.unlinked}
+    linked = [participant for participant in figures.participants if participant.id in linked_ids]
+    tables.append(Table(linked, to_row, caption=Text.of("connectedness-linked", count=len(linked))))
+    return tables
 
 
 # Needs

@@ -7,8 +7,9 @@ from typing import Any
 from pydantic import TypeAdapter
 
 from bot.lib.charts.chart import Chart
+from bot.lib.charts.cluster_map.chart import ClusterMap
 
-KINDS: dict[str, type[Chart[str]]] = {}
+KINDS: dict[str, type[Chart[str]]] = {"cluster_map": ClusterMap[str]}
 """The class of each kind, by the default value of its field `kind`."""
 
 

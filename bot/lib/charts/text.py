@@ -41,7 +41,7 @@ class Font:
     def shorten(self, text: str, width: float) -> str:
         """Return the text as one line, which ends in an ellipsis if it would be too wide."""
         line = keep_drawable(text)
-        if self.measure(line) <= width:
+        if self._fits(line, width):
             return line
         length = self._count_fitting(line, width - self.measure(ELLIPSIS))
         return line[:length].rstrip(" ,.") + ELLIPSIS
@@ -53,7 +53,7 @@ class Font:
         """
         lines: list[str] = []
         rest = keep_drawable(text)
-        while len(lines) < max_lines - 1 and self.measure(rest) > width:
+        while len(lines) < max_lines - 1 and not self._fits(rest, width):
             fitting = max(self._count_fitting(rest, width), 1)
             last_space = rest.rfind(" ", 0, fitting + 1)
             after_last_hyphen = rest.rfind("-", 0, fitting) + 1
@@ -63,12 +63,15 @@ class Font:
         lines.append(self.shorten(rest, width))
         return lines
 
+    def _fits(self, text: str, width: float) -> bool:
+        return self._count_fitting(text, width) == len(text)
+
     def _count_fitting(self, text: str, width: float) -> int:
         """Return how many of the first characters fit."""
-        used = 0.0
+        room = width / self.height
         for count, char in enumerate(text):
-            used += self.height * _measure_character(char, is_bold=self.is_bold)
-            if used > width:
+            room -= _measure_character(char, is_bold=self.is_bold)
+            if room < 0:
                 return count
         return len(text)
 
@@ -82,8 +85,10 @@ SMALL_BOLD = Font(7, is_bold=True)
 def keep_drawable(text: str) -> str:
     """Return the text as one line, without the characters that would show as empty boxes."""
     composed = unicodedata.normalize("NFC", text)
-    drawable = "".join(char for char in composed if char.isspace() or _has_glyph(char))
-    return " ".join(drawable.split())
+    for char in set(composed):
+        if not char.isspace() and not _has_glyph(char):
+            composed = composed.replace(char, "")
+    return " ".join(composed.split())
 
 
 @cache

@@ -133,7 +133,8 @@ async def test_page_does_not_wait_for_its_map_which_only_its_viewer_gets(
     viewer, other = await sign_in(world, HEAD), await sign_in(world, ORGANISER)
     await viewer.opens("/cooperation")
     await viewer.presses(ru("connectedness-title"))
-    [path] = re.findall(r'src="(/chart/[^"]+)" alt="[^"]+" width="720" height=', viewer.html)
+    [path] = re.findall(r'src="(/chart/[^"]+)" alt="[^"]+" width="1650" height=', viewer.html)
+    assert f'href="{path}"' in viewer.html, "a press opens it at full size"
     release.set()
     assert (await viewer.client.get(path)).content == b"png"
     assert (await other.client.get(path)).status_code == 404

@@ -12,6 +12,7 @@ from bot.framework.records.callbacks import ShowHistory
 from tests.support.labels import ru
 from tests.support.records.clients import ChatClient
 from tests.support.snapshots import cached_step
+from tests.support.steps.callbacks import press
 from tests.support.steps.cooperation import (
     edit_fields,
     open_section,
@@ -60,7 +61,7 @@ async def test_link_counts_only_after_one_press_of_the_other_side(cluster: World
     assert "Заявлена как действующая" in cluster.screen(SUPPLIER)
     assert ru("link-confirm") not in cluster.labels(SUPPLIER)
     assert "Подтверждённых связей пока нет" in await show_connectedness(cluster, THIRD)
-    assert "Связей пока нет" in await cluster.presses(THIRD, SUPPLIER_NAME)
+    assert "Связей пока нет" in await press(cluster, THIRD, callbacks.ShowLinks(3))
     assert SUBJECT not in (await open_link(cluster, THIRD)).text
     assert f"Не подтверждены\n• {SUPPLIER_NAME}" in await show_connectedness(cluster)
     assert SUBJECT in await cluster.says(CUSTOMER, "/desk")
@@ -73,7 +74,8 @@ async def test_link_counts_only_after_one_press_of_the_other_side(cluster: World
     figures = await show_connectedness(cluster, THIRD)
     assert "Всего связей: 1 · Действует 1" in figures
     assert "33,3 %" in figures
-    assert f"Без действующих связей · 1\n• {THIRD_NAME}" in figures
+    assert THIRD_NAME not in figures, "members are not told who has no links"
+    assert f"Без действующих связей · 1\n• {THIRD_NAME}" in await show_connectedness(cluster)
     received = await open_section(
         cluster, CUSTOMER, ru("links-own", organisation="ООО «Обь-Имплант»")
     )

@@ -2,17 +2,15 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Sequence
-from dataclasses import asdict, replace
+from dataclasses import replace
 
 import pytest
 
 from bot.features.cooperation import rules
-from bot.features.cooperation.connectedness import MAX_NODES, cluster_map
+from bot.features.cooperation.map_by_roles import map_for_members
 from bot.features.cooperation.models import Link, LinkKind, LinkState
 from bot.features.people.models import Organisation, OrganisationDetails, OrganisationStatus
-from bot.lib.chart import load_chart
 from bot.lib.refusal import Refusal
 from bot.sandbox.demo.cluster import load_participants
 from bot.sandbox.demo.cooperation import load_links
@@ -115,7 +113,7 @@ def test_duplicate_has_the_same_direction_and_words() -> None:
 def test_empty_cluster_has_zeros_and_no_map() -> None:
     figures = rules.measure([], [])
     assert (figures.largest_group_size, figures.density_percent) == (0, 0)
-    assert cluster_map(figures) is None
+    assert map_for_members(figures) is None
 
 
 def test_pair_counts_once_and_only_if_confirmed_active_and_voting() -> None:
@@ -143,30 +141,3 @@ def test_participant_without_a_role_is_not_industrial() -> None:
 def test_chain_of_thousands_is_one_group() -> None:
     chain = [link(id_, id_ + 1) for id_ in range(1, 3000)]
     assert rules.measure(parties(3000), chain).largest_group_size == 3000
-
-
-def test_map_order_halves_the_arcs_of_the_demo() -> None:
-    figures = demo_figures()
-    neighbours = rules.find_neighbours(ids(figures.participants), figures.links)
-    order = rules.order_for_map(neighbours)
-    assert sorted(order) == ids(figures.participants)
-    by_number = rules.total_arc_length(sorted(order), neighbours)
-    assert rules.total_arc_length(order, neighbours) < by_number / 2
-
-
-def test_map_has_an_arc_from_supplier_to_customer_and_survives_the_outbox() -> None:
-    links = [link(1, 2), link(1, 2, is_active=False), link(3, 2, is_active=False)]
-    chart = cluster_map(rules.measure(parties(3), links)).translate(str)
-    names = [node.label for node in chart.nodes]
-    arcs = {(names[arc.start], names[arc.end], arc.is_dashed) for arc in chart.arcs}
-    assert arcs == {("1", "2", False), ("3", "2", True)}
-    assert load_chart(json.loads(json.dumps(asdict(chart)))) == chart
-
-
-def test_large_cluster_is_drawn_around_the_viewer_or_else_the_busiest() -> None:
-    links = [*(link(1, id_) for id_ in range(2, 50)), link(60, 61), link(61, 62)]
-    figures = rules.measure(parties(100), links)
-    assert [node.label for node in cluster_map(figures, [61]).nodes] == ["60", "61", "62"]
-    busiest = cluster_map(figures, [99])
-    assert (busiest.nodes[0].label, len(busiest.nodes)) == ("1", MAX_NODES)
-    assert busiest.title.values["total"] == 48
