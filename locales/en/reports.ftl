@@ -17,5 +17,8 @@ doc-changes-scope = Only changed paragraphs are shown. Formatting, pictures, hea
 
 ## Papers on the cluster's letterhead
 
+# CLDR patterns for a day and a month in a table.
+paper-date-pattern = d MMM y
+paper-month-pattern = MMM y
 paper-table = Table { $number }. { $title }
 paper-figure = Figure { $number }. { $title }

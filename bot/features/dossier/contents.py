@@ -10,19 +10,20 @@ from functools import partial
 
 from bot.features.assembly.decisions.wording import decision_source
 from bot.features.assembly.minutes.files import IssuedMinutes, list_valid_minutes
-from bot.features.assembly.models import Body, Decision
+from bot.features.assembly.models import ASSEMBLY_ID, Body, Decision, Verdict
 from bot.features.cooperation import connectedness, exports
 from bot.features.cooperation.models import Project
 from bot.features.cooperation.rules import Connectedness
 from bot.features.dossier import rules
 from bot.features.dossier.models import ALL_TIME, ClusterProfile, Period
 from bot.features.dossier.proceedings import Proceedings, load_proceedings
+from bot.features.people.columns.printed import PrintedColumn, load_printed_columns
 from bot.features.people.models import Organisation
 from bot.features.roadmap.models import ActionItem
 from bot.framework.i18n import Language
 from bot.framework.letterhead import cluster_letterhead
 from bot.framework.request import Context
-from bot.framework.screen import Value
+from bot.framework.screen import ShortDate, Value
 from bot.lib.reports.models import Translate
 from bot.lib.reports.paper import Letterhead
 from bot.lib.reports.spreadsheet_writer import render_xlsx
@@ -57,6 +58,14 @@ class Annex:
     """Words that follow the title in the list of annexes, but not in file names."""
 
 
+@dataclass(frozen=True)
+class LegalFormVote:
+    """The general assembly's ballot on the legal form, while it has no final result."""
+
+    last_day: date | None
+    """None unless it is an absentee vote that still takes votes."""
+
+
 @dataclass(frozen=True, kw_only=True)
 class Contents:
     """What the summary prints and the archive holds. Nothing in it uses the store."""
@@ -66,6 +75,15 @@ class Contents:
     period: Period
     today: date
     translate: Translate
+    preparer: str | None
+    """The name of the organiser who asked for the dossier; None from the console."""
+    has_russian_identifiers: bool
+    """Whether the cluster's tax and registration numbers are INN and OGRN."""
+    voters: list[Organisation]
+    """The participants that have a vote, in the order of their names."""
+    columns: list[PrintedColumn]
+    """What may be printed of the register's own columns, for the voters."""
+    legal_form_vote: LegalFormVote | None
     organisations: dict[int, Organisation]
     """All organisations, present and former, by id, in the order of their names."""
     participants: list[Organisation]
@@ -107,6 +125,10 @@ class Contents:
         """Translate the values that are not empty, one on each line."""
         return "\n".join(self.translate("as-is", text=line) for line in lines if line)
 
+    def table_date(self, day: date) -> str:
+        """Return a date as tables have it: "11.01.2027" or "11 Jan 2027"."""
+        return self.plain(ShortDate(day, self.translate("paper-date-pattern")))
+
     def list_annex_numbers(self, kind: AnnexKind) -> list[int]:
         """Return the numbers of the annexes of a kind, which follow one another."""
         return [number for number, annex in enumerate(self.annexes, 1) if annex.kind is kind]
@@ -137,6 +159,7 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
     }
     projects = _list_projects(context, period)
     figures = connectedness.load(context)
+    voters = [participant for participant in figures.participants if participant.votes]
 
     annexes = _minutes_annexes(context, minutes, translate)
     annexes += _document_annexes(context, period, translate)
@@ -157,6 +180,11 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
         period=period,
         today=context.today,
         translate=translate,
+        preparer=_name_preparer(context),
+        has_russian_identifiers=store.cluster_settings.get().requires_identifiers,
+        voters=voters,
+        columns=load_printed_columns(context, {voter.id for voter in voters}),
+        legal_form_vote=_find_legal_form_vote(context),
         organisations=organisations,
         participants=_list_participants(context, period, organisations, minutes),
         bodies=store.bodies.list_all(),
@@ -168,6 +196,26 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
         projects=projects,
         annexes=annexes,
     )
+
+
+def _name_preparer(context: Context) -> str | None:
+    if not context.actor_id:
+        return None
+    return context.store.people.get(context.actor_id).name
+
+
+def _find_legal_form_vote(context: Context) -> LegalFormVote | None:
+    """Return the latest such ballot. A counted one that failed is no longer a vote."""
+    for ballot in reversed(context.store.ballots.list_unfinished()):
+        if not ballot.is_on_legal_form or ballot.verdict not in {None, Verdict.ADOPTED}:
+            continue
+        meeting = context.store.meetings.get(ballot.meeting_id)
+        if meeting.body_id != ASSEMBLY_ID:
+            continue
+        if meeting.is_remote and ballot.is_open and context.now <= meeting.ends_at:
+            return LegalFormVote(meeting.ends_at.astimezone(context.app.zone).date())
+        return LegalFormVote(None)
+    return None
 
 
 def _omit_fruitless_votes(

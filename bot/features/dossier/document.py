@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
+from collections.abc import Collection, Sequence
+from dataclasses import replace
 
 from bot.features.dossier import summary
 from bot.features.dossier.chapters import (
@@ -14,6 +15,7 @@ from bot.features.dossier.chapters import (
     roadmap,
 )
 from bot.features.dossier.contents import Annex, Contents
+from bot.features.dossier.formalisation import ChapterNumbers
 from bot.lib.reports import render_process
 from bot.lib.reports.docx_model import (
     Block,
@@ -24,7 +26,22 @@ from bot.lib.reports.docx_model import (
     Style,
     paragraph,
 )
+from bot.lib.reports.page_fit import estimate_pages
 from bot.lib.reports.paper import Chapters
+
+_CHAPTERS = (
+    (participants, "cover-topic-participants"),
+    (bodies, "cover-topic-bodies"),
+    (decisions, "cover-topic-decisions"),
+    (connectedness, "cover-topic-connectedness"),
+    (projects, "cover-topic-projects"),
+    (roadmap, "cover-topic-roadmap"),
+)
+"""The module of each chapter, in order, with the locale key of its topic on the title page."""
+
+MIN_CHAPTERS_FOR_CONTENTS = 3
+MIN_SUMMARY_PAGES = 0.5
+"""A shorter summary does not get a page to itself."""
 
 
 def render_document(contents: Contents, missing: Collection[Annex]) -> bytes:
@@ -34,57 +51,67 @@ def render_document(contents: Contents, missing: Collection[Annex]) -> bytes:
     """
     translate = contents.translate
     chapters = Chapters(translate)
-    _add(participants.add_chapter, chapters, contents)
-    bodies_number = _add(bodies.add_chapter, chapters, contents)
-    _add(decisions.add_chapter, chapters, contents)
-    connectedness_number = _add(connectedness.add_chapter, chapters, contents)
-    _add(projects.add_chapter, chapters, contents)
-    _add(roadmap.add_chapter, chapters, contents)
-    numbers = summary.ChapterNumbers(bodies_number, connectedness_number)
+    numbers = {}
+    topics = []
+    for module, topic_key in _CHAPTERS:
+        number = len(chapters.contents) + 1
+        module.add_chapter(chapters, contents)
+        if len(chapters.contents) == number:
+            numbers[module] = number
+            topics.append(translate(topic_key))
 
     summary_entry = ContentsEntry(translate("dossier-summary"), "summary")
-    annexes_entry = ContentsEntry(translate("dossier-annexes"), "annexes")
-    blocks = _title_page(contents)
-    blocks.append(_heading(summary_entry, starts_page=True))
-    blocks += summary.list_blocks(contents, numbers)
-    blocks.append(Paragraph((translate("dossier-contents"),), Style.CHAPTER, starts_page=True))
-    blocks += [summary_entry, *chapters.contents]
-    if contents.annexes:
-        blocks.append(annexes_entry)
-    blocks += chapters.blocks
-    if contents.annexes:
-        blocks.append(_heading(annexes_entry))
-        blocks += _list_annexes(contents, missing)
-    blocks.append(Signature(contents.profile.signer_post, contents.profile.signer_name))
+    cited = ChapterNumbers(numbers.get(bodies), numbers.get(connectedness))
+    heading = replace(_heading(summary_entry), starts_page=True)
+    summary_blocks = summary.list_blocks(contents, heading, cited)
 
+    entries = [summary_entry, *chapters.contents]
+    body = list(chapters.blocks)
+    if contents.annexes:
+        entries.append(ContentsEntry(translate("dossier-annexes"), "annexes"))
+        body += [_heading(entries[-1]), *_list_annexes(contents, missing)]
+    if len(chapters.contents) >= MIN_CHAPTERS_FOR_CONTENTS:
+        body = [paragraph(translate("dossier-contents"), style=Style.CHAPTER), *entries, *body]
+    has_own_page = estimate_pages(summary_blocks) >= MIN_SUMMARY_PAGES
+    if has_own_page and body and isinstance(body[0], Paragraph):
+        body[0] = replace(body[0], starts_page=True)
+
+    blocks = (*_title_page(contents, topics), *summary_blocks, *body, *_signature(contents))
     cluster = contents.letterhead.cluster
-    language = translate("doc-language")
-    document = Document(tuple(blocks), contents.name, cluster, language, contents.today)
+    document = Document(blocks, contents.name, cluster, translate("doc-language"), contents.today)
     return render_process.render(document)
 
 
-def _add(
-    add_chapter: Callable[[Chapters, Contents], None], chapters: Chapters, contents: Contents
-) -> int | None:
-    """Add a chapter and return its number, or None if it has no data."""
-    number = len(chapters.contents) + 1
-    add_chapter(chapters, contents)
-    if len(chapters.contents) < number:
-        return None
-    return number
+def _heading(entry: ContentsEntry) -> Paragraph:
+    return Paragraph((entry.text,), Style.CHAPTER, bookmark=entry.bookmark)
 
 
-def _heading(entry: ContentsEntry, *, starts_page: bool = False) -> Paragraph:
-    return Paragraph((entry.text,), Style.CHAPTER, starts_page=starts_page, bookmark=entry.bookmark)
-
-
-def _title_page(contents: Contents) -> list[Block]:
+def _title_page(contents: Contents, topics: Sequence[str]) -> list[Block]:
     title, time = contents.title
-    return [
-        *contents.letterhead.blocks,
-        paragraph(title.upper(), style=Style.COVER_TITLE),
-        paragraph(time, style=Style.COVER_LINE),
+    blocks = contents.letterhead.blocks
+    if contents.profile.addressee:
+        blocks.append(paragraph(contents.profile.addressee, style=Style.ADDRESSEE))
+    blocks.append(paragraph(title.upper(), style=Style.COVER_TITLE))
+    if len(topics) > 1:
+        line = contents.translate("cover-topics", first=", ".join(topics[:-1]), last=topics[-1])
+        blocks.append(paragraph(line.capitalize(), style=Style.COVER_LINE))
+    blocks.append(paragraph(time, style=Style.COVER_LINE))
+    blocks.append(paragraph(str(contents.today.year), style=Style.COVER_FOOT))
+    blocks.append(paragraph(style=Style.GAP))  # a frame stands on the page of the next paragraph
+    return blocks
+
+
+def _signature(contents: Contents) -> list[Block]:
+    translate = contents.translate
+    contacts = ", ".join(filter(None, [contents.preparer, contents.letterhead.email]))
+    blocks: list[Block] = [
+        Signature(contents.profile.signer_post, contents.profile.signer_name),
+        paragraph(translate("dossier-signing-date"), style=Style.SIGNING_DATE),
     ]
+    if contacts:
+        preparer = translate("dossier-preparer", contacts=contacts)
+        blocks.append(paragraph(preparer, style=Style.PREPARER))
+    return blocks
 
 
 def _list_annexes(contents: Contents, missing: Collection[Annex]) -> list[Block]:

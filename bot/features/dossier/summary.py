@@ -4,19 +4,167 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from bot.features.cooperation.budgets import read_budgets
+from bot.features.dossier import column_tables, formalisation
 from bot.features.dossier.contents import Contents
-from bot.lib.reports.docx_model import Block
-from bot.lib.reports.paper import typed_prose
+from bot.features.dossier.formalisation import ChapterNumbers, Fact
+from bot.features.people.columns.labels import column_label
+from bot.features.people.columns.models import NO_YEAR, ColumnKind
+from bot.lib.reports.docx_model import (
+    Alignment,
+    Block,
+    KeyFigure,
+    KeyFigures,
+    Paragraph,
+    Row,
+    RuledColumn,
+    RuledTable,
+    Strong,
+    Style,
+    paragraph,
+)
+from bot.lib.reports.page_fit import estimate_pages
+from bot.lib.reports.paper import shorten, typed_prose
+
+MAX_COLUMN_TILES = 2
+MAX_PROJECTS = 3
+MAX_PROJECT_TITLE_CHARS = 130
 
 
 @dataclass(frozen=True)
-class ChapterNumbers:
-    """The chapters that the summary cites. One that is not printed has None."""
+class _Parts:
+    """What the summary has besides the secretary's texts."""
 
-    bodies: int | None
-    connectedness: int | None
+    figures: list[KeyFigure]
+    facts: list[Fact]
+    projects: list[Row]
 
 
-def list_blocks(contents: Contents, _numbers: ChapterNumbers) -> list[Block]:
-    """Return what stands under the summary's heading."""
-    return typed_prose(contents.profile.about) + typed_prose(contents.profile.proposals)
+def list_blocks(contents: Contents, heading: Paragraph, numbers: ChapterNumbers) -> list[Block]:
+    """Return the summary, with as much as fits on a page.
+
+    The secretary's texts are never cut. If they leave too little room, the largest projects are
+    left out, and then the least important facts; the chapters have them all. If even that does
+    not help, the summary is complete and takes a second page.
+    """
+    figures = _list_key_figures(contents)
+    facts = formalisation.list_facts(contents, numbers)
+    complete = _Parts(figures, facts, _list_largest_projects(contents))
+    attempts = [complete, _Parts(figures, facts, [])]
+    for dropped in sorted(facts, key=lambda fact: fact.importance):
+        facts = [fact for fact in facts if fact is not dropped]
+        attempts.append(_Parts(figures, facts, []))
+    for parts in attempts:
+        blocks = [heading, *_lay_out(contents, parts)]
+        if estimate_pages(blocks) <= 1:
+            return blocks
+    return [heading, *_lay_out(contents, complete)]
+
+
+def _lay_out(contents: Contents, parts: _Parts) -> list[Block]:
+    translate = contents.translate
+    blocks = typed_prose(contents.profile.about)
+    if not contents.connectedness.participants:
+        blocks.append(paragraph(translate("summary-no-participants"), style=Style.PROSE))
+    if parts.figures:
+        blocks.append(KeyFigures(tuple(parts.figures)))
+    if parts.facts:
+        rows = tuple((Strong(fact.label), fact.text) for fact in parts.facts)
+        blocks.append(paragraph(translate("summary-formalisation"), style=Style.SUBHEADING))
+        blocks.append(RuledTable((RuledColumn(width_mm=59), RuledColumn()), rows))
+    if parts.projects:
+        columns = (RuledColumn(), RuledColumn(width_mm=36, alignment=Alignment.RIGHT))
+        blocks.append(paragraph(translate("summary-largest-projects"), style=Style.SUBHEADING))
+        blocks.append(RuledTable(columns, tuple(parts.projects)))
+    if proposals := typed_prose(contents.profile.proposals):
+        blocks.append(paragraph(translate("summary-proposals"), style=Style.SUBHEADING))
+        blocks += proposals
+    return blocks
+
+
+def _list_key_figures(contents: Contents) -> list[KeyFigure]:
+    figures = [
+        _participants_figure(contents),
+        *_list_column_figures(contents),
+        _links_figure(contents),
+        _projects_figure(contents),
+        _milestones_figure(contents),
+    ]
+    return [figure for figure in figures if figure is not None]
+
+
+def _participants_figure(contents: Contents) -> KeyFigure | None:
+    if not contents.voters:
+        return None
+    translate = contents.translate
+    note = translate("summary-with-vote")
+    if industrial := contents.connectedness.industrial:
+        note = translate("summary-industrial", count=len(industrial))
+    return KeyFigure(translate("summary-participants"), contents.plain(len(contents.voters)), note)
+
+
+def _list_column_figures(contents: Contents) -> list[KeyFigure]:
+    """Return the totals of the first number columns. A plan for the future is not a key figure."""
+    figures = []
+    for printed in contents.columns:
+        is_number = printed.column.kind is ColumnKind.NUMBER
+        if not is_number or printed.total is None or printed.year > contents.today.year:
+            continue
+        note = contents.translate("dossier-total-covers", count=printed.total.known_count)
+        if printed.year != NO_YEAR:
+            note = contents.translate("summary-in-year", year=str(printed.year), coverage=note)
+        label = contents.plain(column_label(printed.column))
+        amount = column_tables.describe_amount(contents, printed, printed.total)
+        figures.append(KeyFigure(label, amount, note))
+    return figures[:MAX_COLUMN_TILES]
+
+
+def _links_figure(contents: Contents) -> KeyFigure | None:
+    active = [link for link in contents.connectedness.links if link.is_active]
+    if not active:
+        return None
+    translate = contents.translate
+    note = translate("summary-between-participants")
+    if contract_count := sum(bool(link.contract) for link in active):
+        note = translate("summary-with-contract", count=contract_count)
+    return KeyFigure(translate("summary-links"), contents.plain(len(active)), note)
+
+
+def _projects_figure(contents: Contents) -> KeyFigure | None:
+    projects = contents.projects
+    if not projects:
+        return None
+    translate = contents.translate
+    notes = []
+    if closed_count := sum(not project.is_open for project in projects):
+        notes.append(translate("summary-closed-projects", count=closed_count))
+    if budgets := read_budgets(projects):
+        notes.append(translate("summary-budget", budget=budgets.with_unit(budgets.total)))
+    return KeyFigure(translate("summary-projects"), contents.plain(len(projects)), "; ".join(notes))
+
+
+def _milestones_figure(contents: Contents) -> KeyFigure | None:
+    total = len(contents.milestones)
+    if not total:
+        return None
+    translate = contents.translate
+    label = translate("summary-roadmap")
+    done_count = sum(not milestone.is_open for milestone in contents.milestones)
+    if not done_count:
+        return KeyFigure(label, contents.plain(total), translate("summary-planned", count=total))
+    value = translate("summary-part", count=done_count, total=total)
+    return KeyFigure(label, value, translate("summary-done", total=total))
+
+
+def _list_largest_projects(contents: Contents) -> list[Row]:
+    """Return a row for each of the largest projects; none if there is nothing to compare."""
+    budgets = read_budgets(contents.projects)
+    if budgets is None or len(contents.projects) == 1:
+        return []
+    amounts = budgets.amounts
+    largest = sorted(contents.projects, key=lambda project: amounts[project.id], reverse=True)
+    rows: list[Row] = []
+    for project in largest[:MAX_PROJECTS]:
+        budget = contents.plain(budgets.with_unit(amounts[project.id]))
+        rows.append((shorten(project.title, MAX_PROJECT_TITLE_CHARS), budget))
+    return rows

@@ -25,6 +25,7 @@ MIN_WARNING = timedelta(days=3)
 
 ASSEMBLY_CODE = "assembly"
 LEGAL_FORM_CODE = "legal_form"
+REGISTRATION_CODE = "registration"
 
 
 class TemplateRole(StrEnum):
@@ -59,7 +60,7 @@ TEMPLATE = (
     TemplateEntry("charter", Phase.LEGAL_FORM, 80, TemplateRole.HOST),
     TemplateEntry("agreement", Phase.AGREEMENT, 101, TemplateRole.CENTRE),
     TemplateEntry("founding_meeting", Phase.LEGAL_FORM, 107, TemplateRole.HOST),
-    TemplateEntry("registration", Phase.LEGAL_FORM, 143, TemplateRole.HOST),
+    TemplateEntry(REGISTRATION_CODE, Phase.LEGAL_FORM, 143, TemplateRole.HOST),
     TemplateEntry("programme", Phase.FORMALISATION, 150, TemplateRole.AUTHORITY),
     TemplateEntry("official_status", Phase.FORMALISATION, 178, TemplateRole.AUTHORITY),
 )

@@ -7,6 +7,9 @@ from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
 
+MAX_TILES_IN_ONE_ROW = 4
+TILES_PER_ROW = 3
+
 
 class Style(StrEnum):
     """Style ids in `styles_template.docx`, the same in every language version of Word."""
@@ -211,6 +214,13 @@ class KeyFigures:
     """Large numbers on tiles: up to four in one row, more in rows of three or two."""
 
     figures: tuple[KeyFigure, ...]
+
+    @property
+    def rows(self) -> list[tuple[KeyFigure, ...]]:
+        if len(self.figures) <= MAX_TILES_IN_ONE_ROW:
+            return [self.figures]
+        starts = range(0, len(self.figures), TILES_PER_ROW)
+        return [self.figures[start : start + TILES_PER_ROW] for start in starts]
 
 
 @dataclass(frozen=True)

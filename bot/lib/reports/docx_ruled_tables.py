@@ -37,8 +37,6 @@ MAX_UNSPLIT_ROW_CHARS = 1_000
 """The length above which a table row may break across pages."""
 MAX_UNSPLIT_ROW_LINES = 15
 
-MAX_TILES_IN_ONE_ROW = 4
-TILES_PER_ROW = 3
 SHADE_COLOUR = "F1F5F3"
 
 SIGNATURE_WIDTHS = (Mm(66), Mm(44), Mm(55))
@@ -76,14 +74,10 @@ def build_ruled_table(block: RuledTable, *, keep_with_next: bool) -> _Element:
 
 def build_key_figures(block: KeyFigures) -> _Element:
     """Return a table of tiles, in which a shorter last row is stretched to the full width."""
-    per_row = TILES_PER_ROW
-    if len(block.figures) <= MAX_TILES_IN_ONE_ROW:
-        per_row = len(block.figures)
     grid_count = 12  # divisible by each possible number of tiles in a row
     grid_width = TEXT_WIDTH.twips // grid_count
     table = _start_table("KeyFigures", [grid_width] * grid_count)
-    for start in range(0, len(block.figures), per_row):
-        figures = block.figures[start : start + per_row]
+    for figures in block.rows:
         span = grid_count // len(figures)
         row = _add_row(table)
         for figure in figures:

@@ -9,6 +9,7 @@ from bot.lib.reports.docx_model import (
     ContentsEntry,
     Paragraph,
     Picture,
+    RuledColumn,
     RuledTable,
     Span,
     Style,
@@ -45,6 +46,20 @@ def typed_prose(text: str | None) -> list[Block]:
         if line.strip():
             blocks.append(paragraph(line.strip(), style=Style.PROSE))
     return blocks
+
+
+def shorten(text: str, max_chars: int) -> str:
+    """Return a typed text as one line, cut after a whole word if it is too long."""
+    line = " ".join(text.split())
+    if len(line) <= max_chars:
+        return line
+    return line[:max_chars].rsplit(" ", 1)[0].rstrip(",;:.") + "…"
+
+
+def number_column(translate: Translate, last_number: int) -> RuledColumn:
+    """Return the column that numbers a table's rows, wide enough for the last of them."""
+    width_mm = 6 + 2 * max(len(str(last_number)), 2)
+    return RuledColumn(translate("doc-column-number"), width_mm)
 
 
 class Chapters:

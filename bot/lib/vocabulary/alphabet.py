@@ -61,3 +61,6 @@ ROUGH_LATIN_SPELLING = str.maketrans(
     | {"ь": "", "ъ": "", "y": "i", "j": "i", "w": "v", "x": "ks"}
 )
 """Brings a folded name and its usual transliterations to one spelling, for comparing them."""
+
+WIDE_LOWER = "жмфшщыюmw"
+"""The small letters that are about as wide as capitals."""

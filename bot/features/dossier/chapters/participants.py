@@ -1,23 +1,228 @@
-"""The chapter on the participants."""
+"""The chapter on the participants: who they are, by role, with the columns that staff print."""
 
 from __future__ import annotations
 
-from bot.features.dossier.contents import Contents
-from bot.lib.reports.docx_model import Row, RuledColumn, RuledTable
-from bot.lib.reports.paper import Chapters
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.features.dossier import column_tables
+from bot.features.dossier.contents import AnnexKind, Contents
+from bot.features.people.columns.models import ColumnKind
+from bot.features.people.columns.printed import PrintedColumn
+from bot.features.people.models import Organisation
+from bot.lib.reports.docx_model import (
+    Alignment,
+    Cell,
+    GroupRow,
+    Row,
+    RuledColumn,
+    RuledTable,
+    Span,
+    Strong,
+    cell,
+)
+from bot.lib.reports.paper import UNKNOWN, Chapters, number_column
+
+IDENTIFIERS_WIDTH_MM = 30
+ROOM_BESIDE_FULL_NAME_MM = 86
+"""What the first table has for the identifiers and the register's own columns."""
+ROOM_BESIDE_SHORT_NAME_MM = 105
+"""What a further table has for those columns."""
+
+_GROUP_TITLES = {
+    "core_manufacturer": "dossier-role-core_manufacturer",
+    "supplier": "dossier-role-supplier",
+    "engineering": "dossier-role-engineering",
+    "science": "dossier-role-science",
+    "education": "dossier-role-education",
+    "medical": "dossier-role-medical",
+    "distribution": "dossier-role-distribution",
+    "infrastructure": "dossier-role-infrastructure",
+    "finance": "dossier-role-finance",
+    "authority": "dossier-role-authority",
+    "association": "dossier-role-association",
+    None: "dossier-role-none",
+}
+"""The locale key for each role in the cluster, in the order of the table."""
+
+Groups = dict[str | None, list[Organisation]]
+"""The participants that vote, by role."""
 
 
 def add_chapter(chapters: Chapters, contents: Contents) -> None:
-    translate = contents.translate
-    rows: list[Row] = []
-    for participant in contents.participants:
-        details = participant.details
-        rows.append((details.full_name, contents.plain(details.inn, details.ogrn)))
-    if not rows:
+    observers = [each for each in contents.connectedness.participants if not each.votes]
+    if not contents.voters and not observers:
         return
-    chapters.start(translate("dossier-participants"))
-    columns = (
-        RuledColumn(translate("dossier-column-organisation")),
-        RuledColumn(translate("dossier-column-numbers")),
-    )
-    chapters.add_table(translate("dossier-participants"), RuledTable(columns, tuple(rows)))
+    translate = contents.translate
+    chapters.start(translate("participants-chapter"))
+    sentences = []
+    if contents.voters:
+        industrial_count = len(contents.connectedness.industrial)
+        count = len(contents.voters)
+        sentences.append(translate("participants-lead", count=count, industrial=industrial_count))
+    if observers:
+        sentences.append(translate("participants-observer-count", count=len(observers)))
+    chapters.add_lead(" ".join(sentences))
+
+    if contents.voters:
+        _add_tables(chapters, contents)
+        _add_totals(chapters, contents)
+    if observers:
+        names = "; ".join(observer.name for observer in observers).removesuffix(".")
+        chapters.add_prose(Strong(translate("participants-observers")), f" {names}.")
+
+
+def _add_tables(chapters: Chapters, contents: Contents) -> None:
+    """Add the table by roles, and further tables for the columns that do not fit into it."""
+    groups = _group_by_role(contents.voters)
+    named = [printed for printed in contents.columns if printed.values]
+    figures = [printed for printed in named if printed.column.kind is not ColumnKind.TEXT]
+    texts = [printed for printed in named if printed.column.kind is ColumnKind.TEXT]
+
+    room_mm = ROOM_BESIDE_FULL_NAME_MM
+    if _has_identifiers(contents):
+        room_mm -= IDENTIFIERS_WIDTH_MM
+    columns = column_tables.take_fitting(contents, figures, room_mm)
+    title_key = "participants-table" if list(groups) == [None] else "participants-table-by-role"
+    table = _main_table(contents, groups, columns)
+    chapters.add_table(contents.translate(title_key), table)
+    sentences = _explain(contents, table, columns)
+    if annex := contents.cite_annexes(AnnexKind.REGISTER):
+        sentences.append(contents.translate("participants-register", annex=annex))
+    if sentences:
+        chapters.add_remark(" ".join(sentences))
+
+    remaining = figures[len(columns) :] + texts
+    while remaining:
+        columns = column_tables.take_fitting(contents, remaining, ROOM_BESIDE_SHORT_NAME_MM)
+        remaining = remaining[len(columns) :]
+        table = _further_table(contents, groups, columns)
+        chapters.add_table(contents.translate("participants-table-further"), table)
+        sentences = _explain(contents, table, columns)
+        if len(table.rows) < len(contents.voters):
+            sentences.append(contents.translate("participants-only-known"))
+        if sentences:
+            chapters.add_remark(" ".join(sentences))
+
+
+def _group_by_role(voters: Sequence[Organisation]) -> Groups:
+    groups: Groups = {role: [] for role in _GROUP_TITLES}
+    for voter in voters:
+        groups.get(voter.details.cluster_role, groups[None]).append(voter)
+    return {role: members for role, members in groups.items() if members}
+
+
+def _has_identifiers(contents: Contents) -> bool:
+    return any(voter.details.inn or voter.details.ogrn for voter in contents.voters)
+
+
+def _main_table(contents: Contents, groups: Groups, columns: Sequence[PrintedColumn]) -> RuledTable:
+    translate = contents.translate
+    has_identifiers = _has_identifiers(contents)
+    name_header = translate("participants-column-name")
+    if any(voter.details.specialisation for voter in contents.voters):
+        name_header = translate("participants-column-name-and-specialisation")
+    headers = [number_column(translate, len(contents.voters)), RuledColumn(name_header)]
+    if has_identifiers:
+        key = "participants-column-identifiers"
+        if contents.has_russian_identifiers:
+            key = "participants-column-inn"
+        headers.append(RuledColumn(translate(key), IDENTIFIERS_WIDTH_MM))
+
+    rows: list[Row | GroupRow] = []
+    number = 0
+    for role, members in groups.items():
+        if list(groups) != [None]:
+            rows.append(GroupRow(translate(_GROUP_TITLES[role]), f"— {len(members)}"))
+        for member in members:
+            number += 1
+            details = member.details
+            row: list[Span | Cell] = [str(number)]
+            row.append(cell(details.full_name, notes=[details.specialisation]))
+            if has_identifiers:
+                row.append(cell(details.inn or UNKNOWN, notes=[details.ogrn]))
+            row += [column_tables.value_cell(contents, printed, member.id) for printed in columns]
+            rows.append(tuple(row))
+    return _with_columns(contents, headers, rows, columns)
+
+
+def _further_table(
+    contents: Contents, groups: Groups, columns: Sequence[PrintedColumn]
+) -> RuledTable:
+    """Return the participants that have a value here, under their numbers in the first table."""
+    rows: list[Row | GroupRow] = []
+    number = 0
+    for members in groups.values():
+        for member in members:
+            number += 1
+            if any(member.id in printed.values for printed in columns):
+                values = [column_tables.value_cell(contents, each, member.id) for each in columns]
+                rows.append((str(number), member.name, *values))
+    headers = [
+        number_column(contents.translate, number),
+        RuledColumn(contents.translate("participants-column-name")),
+    ]
+    return _with_columns(contents, headers, rows, columns)
+
+
+def _with_columns(
+    contents: Contents,
+    first_headers: Sequence[RuledColumn],
+    rows: Sequence[Row | GroupRow],
+    columns: Sequence[PrintedColumn],
+) -> RuledTable:
+    """Return a table that ends in these columns, with their totals if they have any."""
+    headers = list(first_headers)
+    for printed in columns:
+        header = column_tables.ruled_column(contents, printed)
+        if printed.column.kind is ColumnKind.TEXT:
+            header = replace(header, width_mm=None)  # it shares the free room with the name
+        headers.append(header)
+    if not any(printed.total for printed in columns):
+        return RuledTable(tuple(headers), tuple(rows))
+    total: list[Span | Cell] = [""] * len(first_headers)
+    total[1] = Strong(contents.translate("dossier-total"))
+    total += [column_tables.total_cell(contents, printed) for printed in columns]
+    return RuledTable(tuple(headers), tuple(rows), tuple(total))
+
+
+def _explain(contents: Contents, table: RuledTable, columns: Sequence[PrintedColumn]) -> list[str]:
+    """Say what a dash means, and why a total may exceed the values above it."""
+    keys = []
+    if any(printed.has_withheld_values for printed in columns):
+        keys.append("participants-dash-or-withheld")
+    elif any(_has_dash(row) for row in table.rows):
+        keys.append("participants-dash")
+    if any(each.total and each.total.known_count > len(each.values) for each in columns):
+        keys.append("participants-total-includes-withheld")
+    return [contents.translate(key) for key in keys]
+
+
+def _has_dash(row: Row | GroupRow) -> bool:
+    if isinstance(row, GroupRow):
+        return False
+    return UNKNOWN in row or cell(UNKNOWN) in row
+
+
+def _add_totals(chapters: Chapters, contents: Contents) -> None:
+    """Add the columns of which only the total is printed: one as a sentence, more as a table."""
+    translate = contents.translate
+    rows: list[tuple[str, str, str]] = []
+    for printed in contents.columns:
+        if printed.total is None or printed.values:
+            continue
+        label = column_tables.describe_column(contents, printed)
+        amount = column_tables.describe_amount(contents, printed, printed.total)
+        coverage = translate("dossier-total-covers", count=printed.total.known_count)
+        rows.append((label, amount, coverage))
+    if len(rows) == 1:
+        [(label, amount, coverage)] = rows
+        sentence = translate("participants-total", label=label, amount=amount, coverage=coverage)
+        chapters.add_prose(sentence)
+    elif rows:
+        columns = (
+            RuledColumn(translate("participants-column-figure")),
+            RuledColumn(translate("dossier-total"), 36, Alignment.RIGHT),
+            RuledColumn(translate("participants-column-coverage"), 40),
+        )
+        chapters.add_table(translate("participants-table-totals"), RuledTable(columns, tuple(rows)))

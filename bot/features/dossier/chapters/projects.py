@@ -1,23 +1,132 @@
-"""The chapter on the joint projects."""
+"""The chapter on the joint projects, in the order of their priority."""
 
 from __future__ import annotations
 
+from bot.features.cooperation.budgets import Budgets, read_budgets
 from bot.features.cooperation.labels import STAGE_LABELS
-from bot.features.dossier.contents import Contents
-from bot.lib.reports.docx_model import Row, RuledColumn, RuledTable
-from bot.lib.reports.paper import Chapters
+from bot.features.cooperation.models import Project
+from bot.features.dossier.contents import AnnexKind, Contents
+from bot.features.people.columns.labels import value_text
+from bot.framework.screen import ShortDate
+from bot.lib.reports.docx_model import (
+    Alignment,
+    Cell,
+    Row,
+    RuledColumn,
+    RuledTable,
+    Span,
+    Strong,
+    cell,
+)
+from bot.lib.reports.paper import UNKNOWN, Chapters, number_column
 
 
 def add_chapter(chapters: Chapters, contents: Contents) -> None:
-    translate = contents.translate
-    rows: list[Row] = []
-    for project in contents.projects:
-        rows.append((project.title, contents.plain(STAGE_LABELS[project.stage], project.budget)))
-    if not rows:
+    if not contents.projects:
         return
-    chapters.start(translate("dossier-projects"))
-    columns = (
-        RuledColumn(translate("dossier-column-project")),
-        RuledColumn(translate("dossier-column-budget")),
-    )
-    chapters.add_table(translate("dossier-projects"), RuledTable(columns, tuple(rows)))
+    title = contents.translate("projects-chapter")
+    budgets = read_budgets(contents.projects)
+    chapters.start(title)
+    chapters.add_lead(_describe(contents, budgets))
+    chapters.add_table(title, _table(contents, budgets))
+
+
+def _describe(contents: Contents, budgets: Budgets | None) -> str:
+    translate = contents.translate
+    projects = contents.projects
+    closed_count = sum(not project.is_open for project in projects)
+    sentences = [translate("projects-lead", count=len(projects), closed=closed_count)]
+    if budgets:
+        total = budgets.with_unit(budgets.total)
+        sentences.append(translate("projects-lead-budget", count=len(projects), budget=total))
+
+    member_ids: set[int] = set()
+    for project in projects:
+        member_ids |= project.member_ids
+    if count := sum(voter.id in member_ids for voter in contents.voters):
+        total_count = len(contents.voters)
+        sentences.append(translate("projects-lead-members", count=count, total=total_count))
+    annexes = contents.cite_annexes(AnnexKind.PASSPORT)
+    sentences.append(translate("projects-lead-passports", count=len(projects), annexes=annexes))
+    return " ".join(sentences)
+
+
+def _table(contents: Contents, budgets: Budgets | None) -> RuledTable:
+    """Return the projects. Budgets that cannot be added up are printed as they were typed."""
+    translate = contents.translate
+    projects = contents.projects
+    has_budgets = any(project.budget for project in projects)
+    stage_header = translate("projects-column-stage")
+    if any(project.starts_on or project.ends_on for project in projects):
+        stage_header = translate("projects-column-stage-and-dates")
+    columns = [
+        number_column(translate, len(projects)),
+        RuledColumn(translate("projects-column-project")),
+        RuledColumn(stage_header, 36),
+    ]
+    if budgets:
+        header = translate("projects-column-budget-in", unit=budgets.unit)
+        columns.append(RuledColumn(header, 26, Alignment.RIGHT))
+    elif has_budgets:
+        columns.append(RuledColumn(translate("projects-column-budget"), 32))
+
+    rows: list[Row] = []
+    for number, project in enumerate(projects, 1):
+        stage = contents.plain(STAGE_LABELS[project.stage])
+        row: list[Span | Cell] = [
+            str(number),
+            _project_cell(contents, project),
+            cell(stage, notes=[_describe_dates(contents, project)]),
+        ]
+        if budgets:
+            row.append(contents.plain(value_text(budgets.amounts[project.id])))
+        elif has_budgets:
+            row.append(project.budget or UNKNOWN)
+        rows.append(tuple(row))
+
+    if budgets is None or len(projects) == 1:
+        return RuledTable(tuple(columns), tuple(rows))
+    amount = contents.plain(value_text(budgets.total))
+    total = ("", Strong(translate("dossier-total")), "", Strong(amount))
+    return RuledTable(tuple(columns), tuple(rows), total)
+
+
+def _project_cell(contents: Contents, project: Project) -> Cell:
+    translate = contents.translate
+    lead = project.lead_name
+    if not contents.organisations[project.lead_id].is_participant:
+        lead = translate("projects-former-lead", name=lead)
+    notes = [translate("projects-members", lead=lead, count=len(project.participants))]
+    if project.result:
+        notes.append(translate("projects-result", result=_in_one_line(project.result)))
+    else:
+        notes.append(translate("projects-goal", goal=_in_one_line(project.goal)))
+    if project.needs and project.is_open:
+        notes.append(translate("projects-needs", needs=_in_one_line(project.needs)))
+    return cell(Strong(project.title), notes=notes)
+
+
+def _in_one_line(text: str) -> str:
+    """Join the lines of a list with semicolons, unless they end in punctuation already."""
+    *first_lines, last_line = text.strip().splitlines()
+    parts = []
+    for line in filter(None, map(str.strip, first_lines)):
+        if line.endswith((".", ",", ";", ":", "!", "?")):
+            parts.append(line)
+        else:
+            parts.append(f"{line};")
+    return " ".join([*parts, last_line.strip()])
+
+
+def _describe_dates(contents: Contents, project: Project) -> str:
+    """Return the months in which it starts and ends, as far as they are known."""
+    translate = contents.translate
+    pattern = translate("paper-month-pattern")
+    if project.starts_on and project.ends_on:
+        first = ShortDate(project.starts_on, pattern)
+        return translate("projects-months", first=first, last=ShortDate(project.ends_on, pattern))
+    if project.starts_on:
+        return translate("projects-from", first=ShortDate(project.starts_on, pattern))
+    if project.ends_on:
+        return translate("projects-until", last=ShortDate(project.ends_on, pattern))
+    return ""
