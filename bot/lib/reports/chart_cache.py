@@ -24,7 +24,7 @@ log = structlog.get_logger("veche.reports")
 
 
 @dataclass(frozen=True)
-class Drawing:
+class PendingPicture:
     """A chart's picture, which may still be in the making."""
 
     chart: Chart[str]
@@ -50,33 +50,35 @@ class Drawing:
 
 
 class ChartCache:
-    """Drawings by content hash. Thread-safe."""
+    """Pictures by content hash. Thread-safe."""
 
     def __init__(self, draw: Callable[[Chart[str]], bytes | None]) -> None:
         self._draw = draw
         self._pool = ThreadPoolExecutor(1, "chart")
         self._lock = Lock()
-        self._drawings: dict[str, Drawing] = {}
+        self._pictures: dict[str, PendingPicture] = {}
 
-    def request(self, chart: Chart[str]) -> Drawing:
-        """Return the chart's drawing at once, starting it if necessary."""
+    def request(self, chart: Chart[str]) -> PendingPicture:
+        """Return the chart's picture at once, starting it if necessary."""
         key = chart.content_hash()
         with self._lock:
-            drawing = self._drawings.pop(key, None)
-            if drawing is None or drawing.needs_retry:
-                drawing = Drawing(chart, self._pool.submit(self._try_draw, chart), time.monotonic())
-            self._drawings[key] = drawing
-            if len(self._drawings) > MAX_CACHED_CHARTS:
-                del self._drawings[next(iter(self._drawings))]
-        return drawing
+            picture = self._pictures.pop(key, None)
+            if picture is None or picture.needs_retry:
+                picture = PendingPicture(
+                    chart, self._pool.submit(self._try_draw, chart), time.monotonic()
+                )
+            self._pictures[key] = picture
+            if len(self._pictures) > MAX_CACHED_CHARTS:
+                del self._pictures[next(iter(self._pictures))]
+        return picture
 
     async def png_for_page(self, content_hash: str) -> bytes | None:
         """Return the PNG of a recently requested chart, or None."""
         with self._lock:
-            drawing = self._drawings.get(content_hash)
-        if drawing is None:
+            picture = self._pictures.get(content_hash)
+        if picture is None:
             return None
-        return await drawing.wait(HANG_TIMEOUT_SECONDS)
+        return await picture.wait(HANG_TIMEOUT_SECONDS)
 
     async def png_for_message(self, chart: Chart[str]) -> bytes | None:
         """Return the PNG or None. All recipients together wait at most MESSAGE_WAIT_SECONDS."""

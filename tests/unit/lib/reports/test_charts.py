@@ -87,7 +87,7 @@ async def test_page_waits_for_a_chart_that_a_busy_machine_draws_late(monkeypatch
     may_finish = Event()
     cache = ChartCache(lambda _chart: may_finish.wait() and b"png")
     cache.request(NO_VOTES)
-    monkeypatch.setattr(chart_cache.Drawing, "age_seconds", 120)
+    monkeypatch.setattr(chart_cache.PendingPicture, "age_seconds", 120)
     asyncio.get_running_loop().call_soon(may_finish.set)
     assert await cache.png_for_page(NO_VOTES.content_hash()) == b"png"
 
