@@ -233,26 +233,13 @@ class Signature:
 
 @dataclass(frozen=True)
 class Picture:
-    """A picture as large as the page allows. It contains its own title."""
+    """A picture as large as the page allows."""
 
     png: bytes
     alt_text: str
-    is_landscape: bool = False
-    """Whether it gets a page of its own, turned on its side."""
 
 
-@dataclass(frozen=True)
-class TitlePage:
-    """A first page, which has no number."""
-
-    author: str
-    title: str
-    subtitles: tuple[str, ...]
-
-
-Block = (
-    Paragraph | ContentsEntry | Table | RuledTable | KeyFigures | Signature | Picture | TitlePage
-)
+Block = Paragraph | ContentsEntry | Table | RuledTable | KeyFigures | Signature | Picture
 
 
 @dataclass(frozen=True)

@@ -10,18 +10,20 @@ from dataclasses import replace
 from datetime import UTC, datetime, time
 from io import BytesIO
 from pathlib import Path
+from typing import cast
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 import docx
 from docx.document import Document as DocxFile
-from docx.enum.section import WD_ORIENTATION
 from docx.enum.text import WD_ALIGN_PARAGRAPH
+from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
+from docx.oxml.text.paragraph import CT_P
 from docx.shared import Emu, Mm, Pt
 from docx.table import Table as DocxTable
 from docx.text.paragraph import Paragraph as DocxParagraph
 from docx.text.run import Run
-from lxml.etree import Element, SubElement
+from lxml.etree import Element, SubElement, _Element
 
 from bot.lib.reports.docx_model import (
     Block,
@@ -32,10 +34,8 @@ from bot.lib.reports.docx_model import (
     Picture,
     RuledTable,
     Signature,
-    Strong,
     Style,
     Table,
-    TitlePage,
     paragraph,
 )
 from bot.lib.reports.docx_ruled_tables import (
@@ -54,9 +54,7 @@ MAX_PROPERTY_CHARS = 255
 
 CELL_NOTE_SIZE = Pt(9)
 HANDWRITING_ROW_HEIGHT = Mm(9)
-PORTRAIT_PICTURE_SIZE = (TEXT_WIDTH, Mm(235))
-LANDSCAPE_PICTURE_SIZE = (Mm(252), Mm(155))
-"""The greatest width and height."""
+MAX_PICTURE_HEIGHT = Mm(235)
 
 _STYLES_WITH_SPACE_ABOVE = frozenset(
     {Style.CHAPTER, Style.SUBHEADING, Style.TABLE_CAPTION, Style.REMARK}
@@ -67,12 +65,7 @@ def build_docx(document: Document) -> bytes:
     """Return the DOCX file, built in this process. Equal documents give identical bytes."""
     file = docx.Document(str(TEMPLATE_PATH))
     _set_properties(file, document)
-    is_landscape = False
     for block, next_block in zip(document.blocks, (*document.blocks[1:], None), strict=True):
-        needs_landscape = isinstance(block, Picture) and block.is_landscape
-        if needs_landscape != is_landscape:
-            is_landscape = needs_landscape
-            _start_section(file, is_landscape=is_landscape)
         precedes_signature = _is_signature(next_block)
         if isinstance(block, Paragraph):
             adjusted = replace(block, keep_with_next=block.keep_with_next or precedes_signature)
@@ -82,12 +75,10 @@ def build_docx(document: Document) -> bytes:
         elif isinstance(block, RuledTable | KeyFigures):
             _add_ruled_table(file, block, next_block)
         elif isinstance(block, Signature):
-            file.element.body.sectPr.addprevious(build_signature(block))
+            _append(file, build_signature(block))
             _add_paragraph(file, paragraph(style=Style.GAP, keep_with_next=True))
         elif isinstance(block, Picture):
             _add_picture(file, block)
-        elif isinstance(block, TitlePage):
-            _add_title_page(file, block)
         else:
             keep_with_next = precedes_signature or block.is_kept_together
             _add_table(file, block, keep_with_next=keep_with_next)
@@ -117,9 +108,22 @@ def _set_properties(file: DocxFile, document: Document) -> None:
         language.set(qn("w:val"), document.language)
 
 
+def _append(file: DocxFile, element: _Element) -> None:
+    """Add a paragraph or table. To do that, python-docx would search the whole body each time."""
+    page_settings = file.element.body[-1]
+    page_settings.addprevious(element)
+
+
+def _start_paragraph(file: DocxFile, style: Style) -> DocxParagraph:
+    element = OxmlElement("w:p")
+    _append(file, element)
+    docx_paragraph = DocxParagraph(cast("CT_P", element), file)
+    set_style(docx_paragraph, style)
+    return docx_paragraph
+
+
 def _add_paragraph(file: DocxFile, block: Paragraph) -> None:
-    docx_paragraph = file.add_paragraph()
-    set_style(docx_paragraph, block.style)
+    docx_paragraph = _start_paragraph(file, block.style)
     if block.keep_with_next:
         docx_paragraph.paragraph_format.keep_with_next = True
     if block.starts_page:
@@ -153,9 +157,7 @@ def _add_bookmark(docx_paragraph: DocxParagraph, name: str) -> None:
 
 def _add_contents_entry(file: DocxFile, entry: ContentsEntry) -> None:
     """Add a link to a bookmark, with a PAGEREF field whose result is blank."""
-    docx_paragraph = file.add_paragraph()
-    set_style(docx_paragraph, Style.CONTENTS_ENTRY)
-    element = docx_paragraph.paragraph_format.element
+    element = _start_paragraph(file, Style.CONTENTS_ENTRY).paragraph_format.element
     link = SubElement(element, qn("w:hyperlink"), {qn("w:anchor"): entry.bookmark})
     add_run(link, f"{entry.text}\t")
     field = SubElement(link, qn("w:fldSimple"), {qn("w:instr"): f"PAGEREF {entry.bookmark} \\h"})
@@ -168,41 +170,13 @@ def _ask_to_update_fields(file: DocxFile) -> None:
     compatibility.addprevious(Element(qn("w:updateFields"), {qn("w:val"): "true"}))
 
 
-def _start_section(file: DocxFile, *, is_landscape: bool) -> None:
-    """Start a new page, which unlike the document's first one shows its number."""
-    section = file.add_section()
-    set_style(file.paragraphs[-1], Style.GAP)  # it holds the break, and must not overflow the page
-    section.different_first_page_header_footer = False
-    if is_landscape:
-        section.orientation = WD_ORIENTATION.LANDSCAPE
-        section.page_width = Mm(297)
-        section.page_height = Mm(210)
-    else:
-        section.orientation = WD_ORIENTATION.PORTRAIT
-        section.page_width = Mm(210)
-        section.page_height = Mm(297)
-
-
-def _add_title_page(file: DocxFile, block: TitlePage) -> None:
-    _add_paragraph(file, paragraph(Strong(block.author), style=Style.SUBTITLE))
-    _add_paragraph(file, paragraph(block.title, style=Style.TITLE))
-    for line in block.subtitles:
-        _add_paragraph(file, paragraph(line, style=Style.SUBTITLE))
-    author, title, *_ = file.paragraphs
-    author.runs[0].font.size = Pt(14)
-    title.runs[0].font.size = Pt(22)
-    title.paragraph_format.space_before = Mm(85)
-    _start_section(file, is_landscape=False)
-
-
 def _add_picture(file: DocxFile, block: Picture) -> None:
-    max_width, max_height = LANDSCAPE_PICTURE_SIZE if block.is_landscape else PORTRAIT_PICTURE_SIZE
-    picture = file.add_picture(BytesIO(block.png), max_width)
-    if picture.height > max_height:
-        picture.width = Emu(max_width * max_height // picture.height)
-        picture.height = max_height
-    set_style(file.paragraphs[-1], Style.FIGURE)
-    [properties] = file.element.xpath("w:body/w:p[last()]//wp:docPr")
+    run = _start_paragraph(file, Style.FIGURE).add_run()
+    picture = run.add_picture(BytesIO(block.png), TEXT_WIDTH)
+    if picture.height > MAX_PICTURE_HEIGHT:
+        picture.width = Emu(TEXT_WIDTH * MAX_PICTURE_HEIGHT // picture.height)
+        picture.height = MAX_PICTURE_HEIGHT
+    [properties] = run.element.xpath(".//wp:docPr")
     properties.set("descr", normalise_text(block.alt_text))
 
 
@@ -218,7 +192,7 @@ def _add_ruled_table(
     else:
         keep_with_next = next_style is Style.REMARK or _is_signature(next_block)
         table = build_ruled_table(block, keep_with_next=keep_with_next)
-    file.element.body.sectPr.addprevious(table)
+    _append(file, table)
     if next_style not in _STYLES_WITH_SPACE_ABOVE:
         _add_paragraph(file, paragraph(style=Style.GAP, keep_with_next=_is_signature(next_block)))
 

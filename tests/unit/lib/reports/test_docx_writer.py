@@ -19,7 +19,6 @@ from bot.lib.reports.docx_model import (
     Picture,
     Strong,
     Style,
-    TitlePage,
     paragraph,
     table,
 )
@@ -126,16 +125,13 @@ def test_empty_column_is_omitted_unless_filled_by_hand():
 
 
 @pytest.mark.parametrize("pixels", [(1440, 500), (720, 1400)])
-@pytest.mark.parametrize("is_landscape", [False, True])
-def test_a_picture_fills_its_page_without_distortion(pixels: tuple[int, int], is_landscape: bool):
+def test_a_picture_fills_its_page_without_distortion(pixels: tuple[int, int]):
     png = BytesIO()
     Image.new("1", pixels).save(png, "PNG")
-    document = build_and_parse(
-        TitlePage("Кластер", "ДОСЬЕ", ()), Picture(png.getvalue(), "График", is_landscape)
-    )
+    document = build_and_parse(Picture(png.getvalue(), "График"))
     [picture], page = document.inline_shapes, document.sections[-1]
     width = page.page_width - page.left_margin - page.right_margin
     height = page.page_height - page.top_margin - page.bottom_margin
     assert 0.9 < round(max(picture.width / width, picture.height / height), 2) <= 1
     assert picture.width / picture.height == pytest.approx(pixels[0] / pixels[1], rel=0.01)
-    assert (page.page_width > page.page_height) == is_landscape
+    assert 'descr="График"' in document.paragraphs[0]._p.xml
