@@ -211,7 +211,7 @@ class KeyFigure:
 
 @dataclass(frozen=True)
 class KeyFigures:
-    """Large numbers on tiles: up to four in one row, more in rows of three or two."""
+    """Large numbers on tiles: up to four in one row, more in rows of three."""
 
     figures: tuple[KeyFigure, ...]
 

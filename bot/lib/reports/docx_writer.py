@@ -9,6 +9,7 @@ from copy import deepcopy
 from dataclasses import replace
 from datetime import UTC, datetime, time
 from io import BytesIO
+from itertools import zip_longest
 from pathlib import Path
 from typing import cast
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
@@ -65,7 +66,8 @@ def build_docx(document: Document) -> bytes:
     """Return the DOCX file, built in this process. Equal documents give identical bytes."""
     file = docx.Document(str(TEMPLATE_PATH))
     _set_properties(file, document)
-    for block, next_block in zip(document.blocks, (*document.blocks[1:], None), strict=True):
+    blocks = [block for block in document.blocks if not _is_empty_table(block)]
+    for block, next_block in zip_longest(blocks, blocks[1:]):
         precedes_signature = _is_signature(next_block)
         if isinstance(block, Paragraph):
             adjusted = replace(block, keep_with_next=block.keep_with_next or precedes_signature)
@@ -89,6 +91,15 @@ def build_docx(document: Document) -> bytes:
     content = BytesIO()
     file.save(content)
     return _reset_zip_timestamps(content)
+
+
+def _is_empty_table(block: Block) -> bool:
+    """Return whether it has nothing to show. Word cannot open a table that has no cells."""
+    if isinstance(block, Table):
+        return not block.visible_column_indexes()
+    if isinstance(block, RuledTable):
+        return not block.rows and not block.total
+    return isinstance(block, KeyFigures) and not block.figures
 
 
 def _is_signature(block: Block | None) -> bool:
@@ -124,6 +135,8 @@ def _start_paragraph(file: DocxFile, style: Style) -> DocxParagraph:
 
 def _add_paragraph(file: DocxFile, block: Paragraph) -> None:
     docx_paragraph = _start_paragraph(file, block.style)
+    if block.style is Style.COVER_FOOT:
+        _move_to_foot_of_page(docx_paragraph)  # first: python-docx keeps the rest in valid order
     if block.keep_with_next:
         docx_paragraph.paragraph_format.keep_with_next = True
     if block.starts_page:
@@ -131,8 +144,6 @@ def _add_paragraph(file: DocxFile, block: Paragraph) -> None:
         docx_paragraph.paragraph_format.space_before = Pt(0)
     if not block.is_numbered:
         _unnumber(docx_paragraph)
-    if block.style is Style.COVER_FOOT:
-        _move_to_foot_of_page(docx_paragraph)
     if block.bookmark:
         _add_bookmark(docx_paragraph, block.bookmark)
     for span in block.spans:
