@@ -28,12 +28,13 @@ from bot.framework.screen import (
     ShortDate,
     ShortTime,
     Status,
+    TableDate,
     Text,
     Value,
 )
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
-from bot.lib.vocabulary.dates import LONG_DATE_PATTERNS
+from bot.lib.vocabulary.dates import LONG_DATE_PATTERNS, TABLE_DATE_PATTERNS
 
 _MAX_INLINE_VALUE_CHARS = 1000
 """The longest value that is passed to Fluent, which rejects those over 2500 characters.
@@ -196,6 +197,10 @@ class Translator:
                 return self.format_datetime(value.at, language)
             case ShortDate():
                 return escape_user_text(format_date(value.day, value.pattern, language))
+            case TableDate():
+                return self._format_value(
+                    ShortDate(value.day, TABLE_DATE_PATTERNS[language]), language
+                )
             case ShortTime():
                 return self._format(self._short_time_text(value, language), language)
             case Deadline(time):

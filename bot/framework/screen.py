@@ -108,6 +108,13 @@ class ShortDate:
 
 
 @dataclass(frozen=True)
+class TableDate:
+    """A date for a narrow column: «11.01.2027» or "11 Jan 2027"."""
+
+    day: date
+
+
+@dataclass(frozen=True)
 class Capitalised:
     """A value that starts a line, and so gets a capital: «До пятницы» from «до пятницы»."""
 
@@ -165,6 +172,7 @@ Value = (
     | Hours
     | LocalTime
     | ShortDate
+    | TableDate
     | Capitalised
     | Status
     | Choice

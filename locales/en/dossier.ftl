@@ -90,16 +90,30 @@ dossier-status = { $status ->
 }
 
 dossier-roadmap = Road map
-dossier-column-milestone = Milestone
-dossier-column-owner = Responsible
-dossier-column-due = Due date and status
-dossier-progress = Milestones reached: { $done } of { $total }.
-dossier-result = Expected result: { $result }
-dossier-gantt = Planned dates of milestones{ $pages ->
-    [1] {""}
-   *[other] {" "}{ $first }–{ $last }
-}
-dossier-gantt-alt = A Gantt chart. The table of milestones has the same facts.
+dossier-roadmap-lead = The road map has { $total } milestones: { $parts }.
+dossier-roadmap-done = { $count } done
+dossier-roadmap-reported = { $count } reported as done
+dossier-roadmap-ahead = { $count } upcoming
+dossier-roadmap-late = { $count } overdue
+dossier-roadmap-all-alike = The road map has { $total ->
+        [1] one milestone, which is
+        [2] two milestones, both of which are
+       *[other] { $total } milestones, all of which are
+    } { $state ->
+        [done] done
+        [reported] reported as done
+        [late] overdue
+       *[ahead] still to come
+    }.
+dossier-roadmap-last = { $total ->
+        [1] Its due date is
+       *[other] The due date of the last one is
+    } { $day }.
+dossier-roadmap-figure = Schedule of milestones
+dossier-roadmap-figure-part = Schedule of milestones { $first }–{ $last }
+dossier-roadmap-table = Milestones of the road map
+dossier-roadmap-column-result = Milestone and result
+dossier-roadmap-estimates = Where only a month is given, the date of completion is approximate.
 
 dossier-links = Links between participants
 dossier-column-supplier = Supplier

@@ -27,8 +27,22 @@ roadmap-late-count = { $count ->
     }
 table-roadmap = Road map
 
-roadmap-chart-note = { $due }, { $status }
-roadmap-chart-earlier = ← { $due }, { $status }
+## The Gantt chart
+
+gantt-title = Gantt chart
+gantt-open = Chart
+gantt-summary = The dates of the road map in one picture.
+gantt-summary-of-page = This page shows milestones { $first }–{ $last } of { $total }.
+gantt-next = Next page
+gantt-previous = Previous page
+gantt-alt = A Gantt chart. The road map’s list of milestones has the same dates.
+gantt-milestone = Milestone
+gantt-day = Date
+gantt-ahead = upcoming
+gantt-under-way = in progress
+gantt-bar = a bar is the estimated time to prepare
+gantt-months = Jan,Feb,Mar,Apr,May,Jun,Jul,Aug,Sep,Oct,Nov,Dec
+gantt-quarters = Q1,Q2,Q3,Q4
 
 ## One item
 

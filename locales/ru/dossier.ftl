@@ -91,16 +91,34 @@ dossier-status = { $status ->
 }
 
 dossier-roadmap = Дорожная карта
-dossier-column-milestone = Мероприятие
-dossier-column-owner = Ответственный
-dossier-column-due = Срок, состояние
-dossier-progress = Выполнено мероприятий: { $done } из { $total }.
-dossier-result = Ожидаемый результат: { $result }
-dossier-gantt = Плановые сроки мероприятий{ $pages ->
-    [1] {""}
-   *[other] {" "}{ $first }–{ $last }
-}
-dossier-gantt-alt = Диаграмма Ганта. Те же сведения есть в таблице мероприятий.
+dossier-roadmap-lead = Мероприятий в дорожной карте — { $total }: { $parts }.
+dossier-roadmap-done = выполненных — { $count }
+dossier-roadmap-reported = с представленным отчётом — { $count }
+dossier-roadmap-ahead = предстоящих — { $count }
+dossier-roadmap-late = с прошедшим сроком — { $count }
+dossier-roadmap-all-alike = { $total ->
+        [1] В дорожной карте одно мероприятие, { $state ->
+            [done] и оно выполнено
+            [reported] и по нему представлен отчёт
+            [late] и его срок прошёл
+           *[ahead] и оно ещё предстоит
+        }.
+       *[other] Мероприятий в дорожной карте — { $total }, { $state ->
+            [done] все они выполнены
+            [reported] по всем представлены отчёты
+            [late] сроки всех прошли
+           *[ahead] все они ещё предстоят
+        }.
+    }
+dossier-roadmap-last = { $total ->
+        [1] Срок мероприятия
+       *[other] Срок завершающего мероприятия
+    } — { $day }.
+dossier-roadmap-figure = Сроки мероприятий
+dossier-roadmap-figure-part = Сроки мероприятий { $first }–{ $last }
+dossier-roadmap-table = Мероприятия дорожной карты
+dossier-roadmap-column-result = Мероприятие, результат
+dossier-roadmap-estimates = Где указан только месяц, дата выполнения приблизительная.
 
 dossier-links = Функциональная связанность
 dossier-column-supplier = Поставщик

@@ -28,8 +28,22 @@ roadmap-late-count = { $count ->
     }
 table-roadmap = Дорожная карта
 
-roadmap-chart-note = { $due }, { $status }
-roadmap-chart-earlier = ← { $due }, { $status }
+## The Gantt chart
+
+gantt-title = График мероприятий
+gantt-open = График
+gantt-summary = Сроки дорожной карты на диаграмме Ганта.
+gantt-summary-of-page = На этой странице — мероприятия { $first }–{ $last } из { $total }.
+gantt-next = Следующая страница
+gantt-previous = Предыдущая страница
+gantt-alt = Диаграмма Ганта. Те же сроки есть в перечне мероприятий дорожной карты.
+gantt-milestone = Мероприятие
+gantt-day = Дата
+gantt-ahead = предстоит
+gantt-under-way = в работе
+gantt-bar = полоса — расчётное время на подготовку
+gantt-months = янв,фев,мар,апр,май,июн,июл,авг,сен,окт,ноя,дек
+gantt-quarters = I кв.,II кв.,III кв.,IV кв.
 
 ## One item
 

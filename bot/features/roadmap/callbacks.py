@@ -26,6 +26,11 @@ class ShowProgress(Callback, tag="roadsum"):
     pass
 
 
+class ShowGantt(Callback, tag="gantt"):
+    page: int
+    """Counted from 1."""
+
+
 class ApplyTemplate(Callback, tag="roadtpl"):
     pass
 

@@ -12,6 +12,7 @@ from bot.features.people.callbacks import DownloadExport
 from bot.features.roadmap import (
     callbacks,
     forms,
+    gantt,
     lifecycle,
     news,
     notices,
@@ -186,6 +187,8 @@ def show_roadmap(request: Request) -> Screen:
         buttons += _staff_buttons(milestones)
     else:
         blocks.append(overview.timeline(request, uncancelled))
+    if milestones:
+        buttons.append(gantt.chat_button(is_staff=is_staff))
     return screen(*blocks, buttons=[*buttons, menu_button()], source=callbacks.ShowRoadmap())
 
 
@@ -210,6 +213,15 @@ def _staff_buttons(milestones: Sequence[ActionItem]) -> list[Button]:
         buttons.append(Button(Text("roadmap-redate"), callbacks.ApplyTemplate()))
     buttons.append(Button(Text("roadmap-export"), DownloadExport("roadmap")).as_rare())
     return buttons
+
+
+@routes.page(callbacks.ShowGantt, permission=Permission.READ, path="/roadmap/chart/{}")
+def show_gantt(request: Request, page: int) -> Screen:
+    all_milestones = request.store.action_items.list_milestones()
+    milestones = [milestone for milestone in all_milestones if milestone.published_on]
+    if not milestones:
+        raise Refusal("roadmap-empty")
+    return gantt.chart_screen(request, milestones, page)
 
 
 @routes.page(

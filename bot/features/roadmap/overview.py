@@ -103,7 +103,7 @@ def timeline(request: Request, items: Sequence[ActionItem]) -> Table[ActionItem]
             [views.date_text(request, item), views.assignee_text(item)],
             callbacks.ShowActionItem(item.id),
             tone=status.tone,
-            group=_group_label(item, today),
+            group=views.group_label(item, today),
             span=_find_span(item, milestones, today),
         )
         if stage not in {Stage.PLANNED, Stage.DONE}:  # the row's mark and date say these
@@ -116,6 +116,8 @@ def timeline(request: Request, items: Sequence[ActionItem]) -> Table[ActionItem]
     all_milestones = [item for item in items if item.is_milestone]
     ordered = rules.in_timeline_order(items, today)
     table = Table(ordered, to_row, _COLUMNS, look=Look.TIMELINE, today=today)
+    if milestones:
+        table = replace(table, links=[Button(Text("gantt-title"), callbacks.ShowGantt(1))])
     # A chat's pages are short, so the most urgent come first. That order breaks up the phases.
     in_chat = replace(
         table,
@@ -123,12 +125,6 @@ def timeline(request: Request, items: Sequence[ActionItem]) -> Table[ActionItem]
         to_row=lambda item: replace(to_row(item), group=None),
     )
     return replace(table, in_chat=in_chat)
-
-
-def _group_label(item: ActionItem, today: date) -> Text:
-    if rules.is_long_closed(item, today):
-        return Text("roadmap-earlier")
-    return views.phase_text(item) or Text("roadmap-action-items")
 
 
 def _find_span(

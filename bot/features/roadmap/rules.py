@@ -9,7 +9,6 @@ from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta, tzinfo
 from enum import StrEnum
 from itertools import chain
-from math import ceil
 
 from bot.features.roadmap.models import SOON, ActionItem, Phase, Stage
 from bot.lib.vocabulary.meetings import MILESTONE_CODES_BY_DOCUMENT_TITLE
@@ -168,13 +167,21 @@ def is_long_closed(item: ActionItem, today: date) -> bool:
     return not item.is_open and (item.done_on or item.due) < today - LONG_CLOSED_AFTER
 
 
+def by_phase(milestones: Sequence[ActionItem]) -> list[ActionItem]:
+    """Return the cluster's milestones phase by phase. The phases follow their first due dates."""
+    phases = defaultdict(list)
+    for milestone in sorted(milestones, key=lambda milestone: milestone.due):
+        phases[milestone.phase].append(milestone)
+    return list(chain(*phases.values()))
+
+
 def in_timeline_order(items: Sequence[ActionItem], today: date) -> list[ActionItem]:
     """Return the cluster's phases, then the projects, other action items, and the long closed.
 
     Phases and projects follow their first due dates. What was closed long ago comes last, latest
     first, so that the first page stays about the present however old the cluster is.
     """
-    phases = defaultdict(list)
+    milestones = []
     projects = defaultdict(list)
     other_items = []
     long_closed = []
@@ -184,10 +191,10 @@ def in_timeline_order(items: Sequence[ActionItem], today: date) -> list[ActionIt
         elif item.project_id:
             projects[item.project_id].append(item)
         elif item.phase:
-            phases[item.phase].append(item)
+            milestones.append(item)
         else:
             other_items.append(item)
-    return list(chain(*phases.values(), *projects.values(), other_items, reversed(long_closed)))
+    return list(chain(by_phase(milestones), *projects.values(), other_items, reversed(long_closed)))
 
 
 def is_under_way(item: ActionItem, milestones: Sequence[ActionItem], today: date) -> bool:
@@ -220,16 +227,6 @@ def start_date(item: ActionItem, items: Sequence[ActionItem]) -> date:
         if is_related and other.due < item.due:
             earlier_dates.append(other.due)
     return max(earlier_dates, default=item.due - DEFAULT_DURATION)
-
-
-def month_starts(first: date, last: date, *, limit: int) -> list[date]:
-    """Return the first days of at most `limit` evenly spaced months, from that of `first`."""
-    # Months are counted from January of the year 0, so that they form a plain range.
-    first_month = first.year * 12 + first.month - 1
-    last_month = last.year * 12 + last.month - 1
-    months = range(first_month, last_month + 1)
-    step = ceil(len(months) / limit)
-    return [date(month // 12, month % 12 + 1, 1) for month in months[::step]]
 
 
 class Event(StrEnum):

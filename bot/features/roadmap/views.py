@@ -100,6 +100,13 @@ def phase_text(item: ActionItem) -> Text | None:
     return None
 
 
+def group_label(item: ActionItem, today: date) -> Text:
+    """Return the subheading under which `rules.in_timeline_order` puts an item."""
+    if rules.is_long_closed(item, today):
+        return Text("roadmap-earlier")
+    return phase_text(item) or Text("roadmap-action-items")
+
+
 def item_table(request: Request, items: Sequence[ActionItem]) -> Table[ActionItem]:
     """Return a list that opens the cards, with each state as the user may see it."""
     find_stage = visible_stages(request)

@@ -8,8 +8,9 @@ from pydantic import TypeAdapter
 
 from bot.lib.charts.chart import Chart
 from bot.lib.charts.cluster_map.chart import ClusterMap
+from bot.lib.charts.gantt import Gantt
 
-KINDS: dict[str, type[Chart[str]]] = {"cluster_map": ClusterMap[str]}
+KINDS: dict[str, type[Chart[str]]] = {"cluster_map": ClusterMap[str], "gantt": Gantt[str]}
 """The class of each kind, by the default value of its field `kind`."""
 
 

@@ -1,35 +1,102 @@
-"""The chapter on the road map."""
+"""The chapter on the road map: the counts, the Gantt chart, and the milestones phase by phase."""
 
 from __future__ import annotations
 
-from bot.features.dossier import timeline
+from itertools import groupby
+
 from bot.features.dossier.contents import Contents
-from bot.features.roadmap.views import assignee_on_paper, progress_on_paper
+from bot.features.roadmap import gantt, rules, views
+from bot.features.roadmap.models import ActionItem
+from bot.features.roadmap.progress import count_progress
+from bot.framework.screen import Capitalised, TableDate
 from bot.lib.reports import render_process
-from bot.lib.reports.docx_model import Picture, Row, RuledColumn, RuledTable
+from bot.lib.reports.docx_model import GroupRow, Picture, Row, RuledColumn, RuledTable, cell
 from bot.lib.reports.paper import Chapters
+
+_NUMBER_WIDTH_MM = 10
+_OWNER_WIDTH_MM = 43
+_DUE_WIDTH_MM = 26
 
 
 def add_chapter(chapters: Chapters, contents: Contents) -> None:
-    translate = contents.translate
-    milestones = contents.milestones
-    if not milestones:
+    if not contents.milestones:
         return
+    translate = contents.translate
     chapters.start(translate("dossier-roadmap"))
-    done_count = sum(not milestone.is_open for milestone in milestones)
-    chapters.add_lead(translate("dossier-progress", done=done_count, total=len(milestones)))
-    for chart in timeline.draw_pages(milestones, contents.today):
-        translated = chart.translate(contents.plain)
-        png = render_process.render(translated.as_wide())
-        chapters.add_figure(translate("dossier-roadmap"), Picture(png, translated.alt_text))
-    rows: list[Row] = []
-    for milestone in milestones:
-        progress = progress_on_paper(milestone.stage(contents.today))
-        owner = contents.plain(assignee_on_paper(milestone))
-        rows.append((milestone.text, owner, contents.plain(milestone.due, progress)))
+    chapters.add_lead(_lead(contents))
+    schedule = gantt.schedule_on_paper(contents.milestones, contents.today)
+    _add_figures(chapters, contents, schedule)
+    chapters.add_table(translate("dossier-roadmap-table"), _table(contents, schedule))
+    if any(rules.has_estimated_day(milestone) for milestone in contents.milestones):
+        chapters.add_remark(translate("dossier-roadmap-estimates"))
+
+
+def _lead(contents: Contents) -> str:
+    """Return the sentences that count the milestones, without the kinds of which there are none."""
+    translate = contents.translate
+    progress = count_progress(contents.milestones, contents.today)
+    parts = []
+    if progress.done_count:
+        parts.append(translate("dossier-roadmap-done", count=progress.done_count))
+    if progress.reported_count:
+        parts.append(translate("dossier-roadmap-reported", count=progress.reported_count))
+    if progress.ahead_count:
+        parts.append(translate("dossier-roadmap-ahead", count=progress.ahead_count))
+    if progress.late_count:
+        parts.append(translate("dossier-roadmap-late", count=progress.late_count))
+
+    if len(parts) > 1:
+        lead = translate("dossier-roadmap-lead", total=progress.total, parts=", ".join(parts))
+    else:
+        mark = gantt.mark_on_paper(contents.milestones[0], contents.today)
+        lead = translate("dossier-roadmap-all-alike", total=progress.total, state=str(mark))
+    if progress.last:
+        last = translate("dossier-roadmap-last", total=progress.total, day=progress.last.due)
+        return f"{lead} {last}"
+    return lead
+
+
+def _add_figures(chapters: Chapters, contents: Contents, schedule: gantt.Schedule) -> None:
+    pages = schedule.list_pages()
+    for page in pages:
+        title = contents.translate("dossier-roadmap-figure")
+        if len(pages) > 1:
+            title = contents.translate(
+                "dossier-roadmap-figure-part", first=page.start + 1, last=page.stop
+            )
+        chart = schedule.chart(page).translate(contents.plain)
+        chapters.add_figure(title, Picture(render_process.render(chart), chart.alt_text))
+
+
+def _table(contents: Contents, schedule: gantt.Schedule) -> RuledTable:
+    translate = contents.translate
+    subject = translate("gantt-milestone")
+    if any(milestone.result for milestone in schedule.milestones):
+        subject = translate("dossier-roadmap-column-result")
     columns = (
-        RuledColumn(translate("dossier-column-milestone")),
-        RuledColumn(translate("dossier-column-owner")),
-        RuledColumn(translate("dossier-column-due")),
+        RuledColumn(translate("doc-column-number"), _NUMBER_WIDTH_MM),
+        RuledColumn(subject),
+        RuledColumn(translate("action-who"), _OWNER_WIDTH_MM),
+        RuledColumn(translate("label-action_due"), _DUE_WIDTH_MM),
     )
-    chapters.add_table(translate("dossier-roadmap"), RuledTable(columns, tuple(rows)))
+    rows: list[Row | GroupRow] = []
+    number = 0
+    for phase, milestones in groupby(schedule.milestones, views.phase_text):
+        rows.append(GroupRow(contents.plain(phase)))
+        for milestone in milestones:
+            number += 1
+            rows.append(_row(contents, number, milestone))
+    return RuledTable(columns, tuple(rows))
+
+
+def _row(contents: Contents, number: int, milestone: ActionItem) -> Row:
+    plain = contents.plain
+    state = [plain(gantt.MARK_LABELS[gantt.mark_on_paper(milestone, contents.today)])]
+    if milestone.done_on and milestone.done_on != milestone.due:
+        state.append(plain(TableDate(milestone.done_on)))
+    return (
+        str(number),
+        cell(plain(Capitalised(milestone.text)), notes=[milestone.result]),
+        plain(views.assignee_on_paper(milestone)),
+        cell(plain(gantt.day_text(milestone, milestone.due)), notes=state),
+    )

@@ -86,12 +86,12 @@ async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Pat
         assert expected in dossier.text
     for figure in REFERENCE_FIGURES:
         assert figure in dossier.text
-    assert "Выполнено мероприятий: 13 из 14." in dossier.lines
+    assert "Мероприятий в дорожной карте — 14: выполненных — 13," in dossier.text
     assert not re.search("[0-9a-f]{16}|@|Рентген-аппараты", dossier.text)
     summary = docx.Document(BytesIO(dossier.summary))
-    gantt, links = summary.inline_shapes
-    assert min(gantt.width.mm, links.height.mm) > 190
-    assert [each.page_width > each.page_height for each in summary.sections].count(True) == 1
+    _links, gantt = summary.inline_shapes
+    assert round(gantt.width.mm) == 165
+    assert all(each.page_width < each.page_height for each in summary.sections)
 
     listed = dossier.lines[dossier.lines.index("9. Приложения") + 1 :]
     texts = {name: _read_annex(name, content) for name, content in dossier.annexes.items()}
@@ -111,7 +111,7 @@ async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Pat
 
     report = await download_report(cluster, "01.07.2016", "31.08.2016")
     assert sum("Протокол" in name for name in report.annexes) == 2
-    assert "Выполнено мероприятий: 5 из 5." in report.lines
+    assert "Мероприятий в дорожной карте — 5, все они выполнены." in report.lines
     assert not re.search("Стратегия кластера|Учредительное", report.text)
 
     exported = export_dossier(cluster.settings, tmp_path / "dossier.zip")

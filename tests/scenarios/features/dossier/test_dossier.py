@@ -228,7 +228,7 @@ async def test_a_report_on_a_time_before_the_list_was_entered_has_participants(c
     assert "Участников с правом голоса\n2\n" in report.text
 
 
-async def test_the_road_map_is_a_table_and_a_chart_as_wide_as_a_landscape_page(cluster: World):
+async def test_the_road_map_is_a_table_and_a_chart_as_wide_as_the_text(cluster: World):
     await roadmap.add_item(
         cluster, "Устав", participant(2).short_name, "01.12.2026", ru("phase-initiation")
     )
@@ -238,16 +238,16 @@ async def test_the_road_map_is_a_table_and_a_chart_as_wide_as_a_landscape_page(c
 
     dossier = await download_dossier(cluster)
 
-    assert f"1\nУстав\n{participant(2).short_name}\n1 декабря 2026 г.\nвыполнено" in dossier.text
-    assert "выполнено\n2 марта 2026 г." in dossier.text
-    assert "2\nРеестр\nОрганизаторы\n1 марта 2027 г.\nзапланировано" in dossier.text
+    assert f"1\nУстав\n{participant(2).short_name}\n01.12.2026\nвыполнено" in dossier.text
+    assert "выполнено\n02.03.2026" in dossier.text
+    assert "2\nРеестр\nОрганизаторы\n01.03.2027\nпредстоит" in dossier.text
     assert "пропуска" not in dossier.text
     summary = docx.Document(BytesIO(dossier.summary))
     [chart] = summary.inline_shapes
-    assert chart.width.mm > 240
+    assert round(chart.width.mm) == 165
 
     report = await download_report(cluster, "01.01.2026", "30.06.2026")
-    assert "Выполнено мероприятий: 1 из 1." in report.lines, "reached early, within the period"
+    assert "одно мероприятие, и оно выполнено." in report.text, "reached early, within the period"
     assert "Реестр" not in report.text
 
 

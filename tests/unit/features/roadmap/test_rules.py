@@ -126,11 +126,6 @@ def test_bar_starts_at_the_previous_milestone_of_its_phase():
     assert rules.start_date(earlier, items) == earlier.due - rules.DEFAULT_DURATION
 
 
-def test_months_are_thinned_out_to_the_limit():
-    months = rules.month_starts(date(2016, 7, 5), date(2017, 2, 1), limit=3)
-    assert months == [date(2016, 7, 1), date(2016, 10, 1), date(2017, 1, 1)]
-
-
 @pytest.mark.parametrize(
     ("change", "days_left", "event"),
     [

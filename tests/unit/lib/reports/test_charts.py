@@ -6,23 +6,17 @@ import asyncio
 import subprocess
 import sys
 from dataclasses import replace
-from datetime import date, timedelta
 from threading import Event
 from unittest.mock import Mock
-from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.features.dossier.timeline import draw_pages
-from bot.features.roadmap.models import ActionItem, Phase
-from bot.framework.i18n import Language, Translator
 from bot.lib.chart import Arc, Bar, Chart, Line, Node
 from bot.lib.reports import chart_cache, render_process
 from bot.lib.reports.chart_cache import ChartCache
 from bot.sandbox.telegram.api_objects import image_size
 from tests.support.paths import ROOT
 
-TODAY = date(2016, 7, 5)
 NO_VOTES = Chart("Итог", "", (Bar("За", 0, 0, "0", "muted"),), Line(0, "нужно"))
 AWKWARD_TITLE = "От $5 \\frac{ до $7 🚀\x07\n汉 " + "очень длинное название " * 10
 MAIN_PROCESS = f"""
@@ -42,37 +36,11 @@ def test_chart_is_drawn_without_warnings_or_matplotlib_in_the_main_process():
     assert "Warning" not in result.stderr
 
 
-@pytest.mark.parametrize("count", [1, 200])
-def test_roadmap_of_any_size_is_drawn_with_statuses_in_words(count: int):
-    milestones = [
-        ActionItem(text=AWKWARD_TITLE, phase=Phase.ASSEMBLY, due=TODAY + timedelta(9 * n - 1))
-        for n in range(count)
-    ]
-    translate = Translator(ZoneInfo("UTC")).for_language(Language.RU)
-    chart = next(draw_pages(milestones, TODAY)).translate(
-        lambda text: translate("as-is", text=text)
-    )
-    assert chart.bars[0].note == "4 июл., срок прошёл"
-    for variant in (chart, chart.as_wide()):
-        assert image_size(render_process.render(variant)) == variant.size()
-
-
 @pytest.mark.parametrize("arcs", [(), (Arc(0, 29, is_dashed=False), Arc(2, 1, is_dashed=True))])
 def test_map_is_drawn_with_long_names_and_with_or_without_arcs(arcs: tuple[Arc, ...]):
     nodes = (Node(AWKWARD_TITLE, "accent"), *[Node("ООО «А»", "bad")] * 29)
     chart = Chart("Связи", "", nodes=nodes, arcs=arcs, legend=("Стрелка — к получателю",))
     assert image_size(render_process.render(chart)) == chart.size()
-
-
-def test_english_dates_name_the_month_and_a_long_title_is_wrapped():
-    title = "Approval of the development programme and the list of joint projects"
-    milestones = [ActionItem(text=title, phase=Phase.ASSEMBLY, due=date(2016, 12, 4))]
-    translate = Translator(ZoneInfo("UTC")).for_language(Language.EN)
-    chart = next(draw_pages(milestones, TODAY)).translate(
-        lambda text: translate("as-is", text=text)
-    )
-    assert (chart.bars[0].note, chart.grid[0].label) == ("4 Dec, planned", "Nov 2016")
-    assert " ".join(chart.bars[0].label_lines).endswith(title)
 
 
 async def test_least_recently_used_chart_is_dropped(monkeypatch):

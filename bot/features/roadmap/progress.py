@@ -1,0 +1,45 @@
+"""How far the road map has got, for the papers of the staff: the counts say what is late."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from bot.features.roadmap.models import ActionItem, Stage
+
+
+@dataclass(frozen=True, kw_only=True)
+class Progress:
+    """The four counts add up to `total`."""
+
+    total: int
+    done_count: int
+    reported_count: int
+    """Open ones whose owner has reported, and that staff have not closed yet."""
+    ahead_count: int
+    late_count: int
+    next: ActionItem | None
+    """The first of those that are ahead."""
+    last: ActionItem | None
+    """The one that is due last, unless it is done."""
+
+
+def count_progress(milestones: Sequence[ActionItem], today: date) -> Progress:
+    """Count the milestones, none of which may be cancelled."""
+    by_due = sorted(milestones, key=lambda milestone: milestone.due)
+    counts = Counter(milestone.stage(today) for milestone in by_due)
+    ahead = [item for item in by_due if item.stage(today) in {Stage.PLANNED, Stage.SOON}]
+    last = None
+    if by_due and by_due[-1].is_open:
+        last = by_due[-1]
+    return Progress(
+        total=len(by_due),
+        done_count=counts[Stage.DONE],
+        reported_count=counts[Stage.REPORTED],
+        ahead_count=len(ahead),
+        late_count=counts[Stage.OVERDUE],
+        next=next(iter(ahead), None),
+        last=last,
+    )
