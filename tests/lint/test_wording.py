@@ -20,8 +20,8 @@ CHAT_COMMAND = re.compile(r"(?<![\w</.])/(?:[a-z]{2,}|\{)")
 CHAT_ONLY_KEYS = {"help-line", "start-consent-above"}
 """Texts that neither the website nor an email can show, and that may therefore name a command."""
 
-KEYS_NOT_ON_SCREENS = {"project-milestone", "project-milestones", "search-words-menu-roadmap"}
-"""Headings in a project's Word passport, and words that people may search for."""
+KEYS_NOT_ON_SCREENS = {"search-words-menu-roadmap"}
+"""Words that people may search for."""
 
 
 class MessageReader(visitor.Visitor):

@@ -14,11 +14,22 @@ from bot.features.roadmap.lateness import StageFinder
 from bot.features.roadmap.models import ActionItem
 from bot.features.roadmap.views import assignee_on_paper, progress_on_paper
 from bot.framework.i18n import Language
+from bot.framework.letterhead import cluster_letterhead
 from bot.framework.request import Context
 from bot.framework.screen import LazyFile
-from bot.lib.reports.docx_model import Block, Style, fact, heading, paragraph
-from bot.lib.reports.layout import render_document, table_section
+from bot.lib.reports import render_process
+from bot.lib.reports.docx_model import (
+    Block,
+    Document,
+    Quiet,
+    Row,
+    RuledColumn,
+    RuledTable,
+    Style,
+    paragraph,
+)
 from bot.lib.reports.models import Translate
+from bot.lib.reports.paper import UNKNOWN
 from bot.lib.reports.spreadsheet_writer import Cell, Table
 
 MAX_GRID_SIZE = 40
@@ -35,17 +46,6 @@ _LINK_COLUMNS = (
     "links-export-share",
     "link-confirmation",
 )
-_PARTICIPANT_COLUMNS = {
-    "directory-organisation": 40,
-    "label-organisation_inn": 20,
-    "label-organisation_specialisation": 40,
-}
-_MILESTONE_COLUMNS = {
-    "project-milestone": 30,
-    "doc-column-who": 26,
-    "doc-column-due": 25,
-    "action-state": 19,
-}
 
 
 def matrix_table(context: Context, language: Language) -> Table:
@@ -133,50 +133,76 @@ def passport_files(
     organisations = context.store.organisations.get_many(member_ids)
     milestones = context.store.action_items.list_milestones()
     title = translate("project-passport")
-    cluster = context.app.cluster_name
+    letterhead = cluster_letterhead(context.app)
+    language_tag = translate("doc-language")
     files = []
     for project in projects:
         project_milestones = [
             milestone for milestone in milestones if milestone.project_id == project.id
         ]
-        blocks = [
-            *_describe_project(project, organisations, translate),
+        blocks = (
+            *letterhead.blocks,
+            paragraph(
+                translate("project-passport-title", title=project.title), style=Style.CHAPTER
+            ),
+            _facts_table(project, translate),
+            *_participant_section(project, organisations, translate),
+            *_text_sections(project, translate),
             *_milestone_section(project_milestones, find_stage, translate),
-            paragraph("", style=Style.GAP),
-            paragraph(translate("project-passport-note", day=today)),
-        ]
-        render = partial(
-            render_document, title, blocks, translate, author=cluster, created_on=today
+            paragraph(translate("project-passport-note", day=today), style=Style.REMARK),
         )
+        document = Document(blocks, title, letterhead.cluster, language_tag, today)
+        render = partial(render_process.render, document)
         files.append(LazyFile(f"{title} {project.id}.docx", render))
     return files
 
 
-def _describe_project(
+def _facts_table(project: Project, translate: Translate) -> RuledTable:
+    rows: list[Row] = []
+    for key, value in views.project_facts(project).items():
+        if value is not None:
+            rows.append((Quiet(translate(key)), translate("as-is", text=value)))
+    return RuledTable((RuledColumn(width_mm=48), RuledColumn()), tuple(rows))
+
+
+def _participant_section(
     project: Project, organisations: Mapping[int, Organisation], translate: Translate
 ) -> list[Block]:
-    facts = {"label-project_title": project.title, **views.project_facts(project)}
+    """List the lead and the participants, without the columns that none of them has filled in."""
+    members = [organisations[each].details for each in (project.lead_id, *project.participants)]
+    cells_by_column = {
+        RuledColumn(translate("directory-organisation")): [each.short_name for each in members],
+        RuledColumn(translate("label-organisation_inn"), 30): [each.inn for each in members],
+        RuledColumn(translate("label-organisation_specialisation")): [
+            each.specialisation for each in members
+        ],
+    }
+    columns = []
+    filled_cells = []
+    for column, cells in cells_by_column.items():
+        if any(cells):
+            columns.append(column)
+            filled_cells.append([text or UNKNOWN for text in cells])
+    return [
+        paragraph(translate("label-project_participants"), style=Style.SUBHEADING),
+        RuledTable(tuple(columns), tuple(zip(*filled_cells, strict=True))),
+    ]
+
+
+def _text_sections(project: Project, translate: Translate) -> list[Block]:
     blocks: list[Block] = []
-    for key, value in facts.items():
-        if value is not None:
-            blocks.append(fact(translate(key), translate("as-is", text=value)))
-
-    rows = []
-    for organisation_id in (project.lead_id, *project.participants):
-        details = organisations[organisation_id].details
-        rows.append((details.short_name, details.inn or "", details.specialisation or ""))
-    blocks += table_section("label-project_participants", _PARTICIPANT_COLUMNS, rows, translate)
-
     for key, lines in views.project_texts(project).items():
-        blocks.append(heading(translate(key)))
-        blocks += [paragraph(line) for line in lines]
+        blocks.append(paragraph(translate(key), style=Style.SUBHEADING))
+        blocks += [paragraph(line, style=Style.RULED_CELL) for line in lines]
     return blocks
 
 
 def _milestone_section(
     milestones: Sequence[ActionItem], find_stage: StageFinder, translate: Translate
 ) -> list[Block]:
-    rows = []
+    if not milestones:
+        return []
+    rows: list[Row] = []
     for milestone in milestones:
         values = (
             milestone.text,
@@ -184,5 +210,14 @@ def _milestone_section(
             milestone.due,
             progress_on_paper(find_stage(milestone)),
         )
-        rows.append([translate("as-is", text=value) for value in values])
-    return table_section("project-milestones", _MILESTONE_COLUMNS, rows, translate)
+        rows.append(tuple(translate("as-is", text=value) for value in values))
+    columns = (
+        RuledColumn(translate("project-milestone")),
+        RuledColumn(translate("doc-column-who"), 44),
+        RuledColumn(translate("doc-column-due"), 38),
+        RuledColumn(translate("action-state"), 27),
+    )
+    return [
+        paragraph(translate("project-plan"), style=Style.SUBHEADING),
+        RuledTable(columns, tuple(rows)),
+    ]

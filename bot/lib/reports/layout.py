@@ -13,7 +13,6 @@ from bot.lib.reports.docx_model import (
     Paragraph,
     Style,
     Table,
-    heading,
     paragraph,
     table,
 )
@@ -54,12 +53,3 @@ def translated_table(
 ) -> Table:
     """Return a table; `widths` has each column's relative width, by its heading's locale key."""
     return table([Column(translate(key), width) for key, width in widths.items()], rows)
-
-
-def table_section(
-    key: str, widths: Mapping[str, int], rows: Sequence[Sequence[str]], translate: Translate
-) -> list[Block]:
-    """Return the heading with locale key `key` and a `translated_table`; [] without rows."""
-    if not rows:
-        return []
-    return [heading(translate(key)), translated_table(widths, rows, translate)]

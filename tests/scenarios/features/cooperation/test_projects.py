@@ -112,7 +112,10 @@ async def test_the_passport_has_the_participants_and_the_milestones(cluster: Wor
     await cluster.presses(LEAD, ru("project-download-passport"))
 
     file_id = cluster.messages(LEAD)[-1]["document"]["file_id"]
-    people, milestones = docx.Document(BytesIO(cluster.telegram.find_file(file_id).content)).tables
+    passport = docx.Document(BytesIO(cluster.telegram.find_file(file_id).content))
+    assert passport.paragraphs[0].text == cluster.app.context.cluster_name
+    _facts, people, milestones = passport.tables
+    assert milestones.cell(0, 0).text == "Мероприятие"
     assert [row.cells[0].text for row in people.rows[1:]] == [LEAD_NAME, CERAMICS_NAME]
     assert people.cell(2, 1).text == participant(3).inn
     assert [cell.text for cell in milestones.rows[1].cells[:2]] == ["Опытная партия", LEAD_NAME]
