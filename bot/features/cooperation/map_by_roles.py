@@ -90,7 +90,7 @@ def _make_map(figures: Connectedness, *, shows_contracts: bool) -> ClusterMap[Va
 def _find_strength(link: Link, *, shows_contracts: bool) -> Strength:
     if not link.is_active:
         return Strength.PLANNED
-    if shows_contracts and link.contract:
+    if shows_contracts and link.has_contract:
         return Strength.CONTRACT
     return Strength.ACTIVE
 

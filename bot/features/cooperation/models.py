@@ -8,6 +8,7 @@ from datetime import date
 from enum import StrEnum
 
 from bot.features.people.models import Disclosure
+from bot.lib.vocabulary.quantities import NO_WORDS, UNKNOWN_WORDS
 
 
 class LinkKind(StrEnum):
@@ -55,6 +56,12 @@ class Link:
     """The side that is to answer or has answered; None if staff stated it and nobody objects."""
     is_entered: bool = False
     """Whether staff stated the link, or entered the answer."""
+
+    @property
+    def has_contract(self) -> bool:
+        """Whether a contract is stated. People also type "no" or a dash in its field."""
+        words = (self.contract or "").casefold().strip(" .-–—")
+        return bool(words) and words not in NO_WORDS and words not in UNKNOWN_WORDS
 
     @property
     def printed_contract(self) -> str | None:

@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from bot.features.cooperation.models import Link, LinkState
+from bot.features.people.columns.rules import MIN_VALUES_IN_PRINTED_TOTAL
 from bot.features.people.models import Organisation
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.refusal import Refusal
@@ -103,9 +104,17 @@ class Connectedness:
         return len(self.links) - self.active_count
 
     @property
+    def active_links(self) -> list[Link]:
+        return [link for link in self.links if link.is_active]
+
+    @property
+    def planned_links(self) -> list[Link]:
+        return [link for link in self.links if not link.is_active]
+
+    @property
     def contracted_links(self) -> list[Link]:
         """The active links for which a contract is stated, whether or not it may be printed."""
-        return [link for link in self.links if link.is_active and link.contract]
+        return [link for link in self.active_links if link.has_contract]
 
     @property
     def industrial_with_contract(self) -> list[Organisation]:
@@ -168,6 +177,31 @@ def measure(participants: Sequence[Organisation], links: Sequence[Link]) -> Conn
         below_share_benchmark=below_share_benchmark,
         without_share=without_share,
     )
+
+
+@dataclass(frozen=True)
+class AverageShare:
+    count: int
+    """How many organisations it covers."""
+    percent: int
+
+
+def average_confidential_share(participants: Iterable[Organisation]) -> AverageShare | None:
+    """Return the mean of the shares given in confidence, or None if it would give one away.
+
+    Printed shares are left out of it, because a reader could subtract them. A mean of 0 or 100 is
+    the share of each.
+    """
+    shares = []
+    for participant in participants:
+        if participant.confidential_share is not None:
+            shares.append(participant.confidential_share)
+    if len(shares) < MIN_VALUES_IN_PRINTED_TOTAL:
+        return None
+    percent = int(sum(shares) / len(shares) + 0.5)
+    if percent in {0, 100}:
+        return None
+    return AverageShare(len(shares), percent)
 
 
 def find_neighbours(ids: Iterable[int], links: Iterable[Link]) -> Neighbours:

@@ -17,6 +17,7 @@ from bot.features.cooperation.rules import Connectedness
 from bot.features.dossier import rules
 from bot.features.dossier.models import ALL_TIME, ClusterProfile, Period
 from bot.features.dossier.proceedings import Proceedings, load_proceedings
+from bot.features.dossier.register import register_table
 from bot.features.people.columns.printed import PrintedColumn, load_printed_columns
 from bot.features.people.models import Organisation
 from bot.features.roadmap.models import ActionItem
@@ -71,6 +72,8 @@ class Contents:
     """What the summary prints and the archive holds. Nothing in it uses the store."""
 
     letterhead: Letterhead
+    country: str
+    """The cluster's ISO 3166-1 code."""
     profile: ClusterProfile
     period: Period
     today: date
@@ -163,6 +166,10 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
 
     annexes = _minutes_annexes(context, minutes, translate)
     annexes += _document_annexes(context, period, translate)
+    if figures.participants:
+        register = register_table(context, figures.participants, translate)
+        register_file = AnnexFile(".xlsx", partial(render_xlsx, register))
+        annexes.append(Annex(AnnexKind.REGISTER, register.title, [register_file]))
     if figures.links:
         matrix = exports.matrix_table(context, language)
         matrix_file = AnnexFile(".xlsx", partial(render_xlsx, matrix))
@@ -176,6 +183,7 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
 
     return Contents(
         letterhead=cluster_letterhead(context.app),
+        country=context.app.cluster.get().country,
         profile=store.dossier.get_profile(),
         period=period,
         today=context.today,

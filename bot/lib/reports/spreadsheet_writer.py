@@ -9,11 +9,13 @@ from datetime import date, datetime
 from decimal import Decimal
 from io import BytesIO, StringIO
 from math import ceil
+from textwrap import wrap
 from typing import Any
 
 from xlsxwriter import Workbook
 
 from bot.lib.parsing.quantities import to_typed
+from bot.lib.reports.paper import UNKNOWN
 
 Cell = str | Decimal | date | datetime | None
 MIN_COLUMN_CHARS = 10
@@ -31,6 +33,10 @@ MIN_PRINT_SCALE_PERCENT = 75
 PRINTED_PAGE_CHARS = 175
 """The column widths that landscape A4 holds at MIN_PRINT_SCALE_PERCENT."""
 
+PAPER_SCALE_PERCENT = 65
+PAPER_PAGE_CHARS = 250
+"""The widest annex that is still readable when it is shrunk to the width of a page."""
+
 SPARE_ROWS = 1_000
 """How far drop-down lists extend below the data, for rows that people add."""
 
@@ -38,6 +44,24 @@ _FORMULA_PREFIXES = ("=", "+", "-", "@")
 _MAX_PLAIN_DIGITS = 11
 """The longest number from a CSV file that Excel does not show in scientific notation."""
 _A4_PAPER = 9
+_NOT_ON_SCREEN_OR_PAPER = 2
+_PAPER_HEADER_ROW = 3
+"""Above it are the title, the subtitle and an empty row."""
+_PAPER_GREEN = "#14664f"
+_PAPER_GREY = "#55625e"
+_PAPER_RULE = "#b5bfba"
+_PAPER_SHADE = "#f1f5f3"
+
+
+@dataclass(frozen=True)
+class PaperLayout:
+    """Makes a table an annex to a paper: ruled, under its title, and with wrapped headings."""
+
+    subtitle: str
+    column_chars: tuple[int, ...]
+    """The width of each column."""
+    remark: str = ""
+    """A line under the table."""
 
 
 @dataclass(frozen=True)
@@ -56,6 +80,7 @@ class Table:
     """Whether it is a matrix: a column of names, then narrow columns with rotated headings."""
     number_columns: frozenset[int] = frozenset()
     """The indexes of the columns in which what people type becomes a number, and not a text."""
+    paper: PaperLayout | None = None
 
 
 def render_xlsx(table: Table) -> bytes:
@@ -71,9 +96,14 @@ def render_xlsx(table: Table) -> bytes:
             sheet.set_column(column, column, width, book.add_format({"num_format": number_format}))
         if table.is_grid:
             _write_grid(book, sheet, table)
+        elif table.paper:
+            _write_paper(book, sheet, table, table.paper)
         else:
             _write_list(book, sheet, table, widths)
-        _set_print_layout(sheet, table.title, sum(widths))
+        if table.paper:
+            _set_paper_print_layout(sheet, sum(widths))
+        else:
+            _set_print_layout(sheet, table.title, sum(widths))
         if table.choices:
             _add_dropdowns(book, sheet, table)
     return buffer.getvalue()
@@ -106,6 +136,65 @@ def _write_list(book: Any, sheet: Any, table: Table, widths: list[int]) -> None:
                 sheet.write_number(number, column, float(cell), fraction_format)
             elif cell:
                 sheet.write_string(number, column, _not_markup(cell), text_format)
+
+
+def _write_paper(book: Any, sheet: Any, table: Table, layout: PaperLayout) -> None:  # noqa: ANN401 - xlsxwriter has no types
+    sheet.hide_gridlines(_NOT_ON_SCREEN_OR_PAPER)
+    title_format = book.add_format({"bold": True, "font_size": 14, "font_color": _PAPER_GREEN})
+    note_format = book.add_format({"font_color": _PAPER_GREY})
+    sheet.write_string(0, 0, table.title, title_format)
+    sheet.write_string(1, 0, _not_markup(layout.subtitle), note_format)
+
+    ruled = {"border": 1, "border_color": _PAPER_RULE, "valign": "top", "text_wrap": True}
+    header_format = book.add_format({**ruled, "bold": True, "bg_color": _PAPER_SHADE})
+    text_format = book.add_format({**ruled, "num_format": "@"})
+    dash_format = book.add_format({**ruled, "align": "center", "font_color": _PAPER_GREY})
+    for number, row in enumerate((table.header, *table.rows), _PAPER_HEADER_ROW):
+        lines = max(map(_count_wrapped_lines, row, layout.column_chars))
+        sheet.set_row(number, min(lines * LINE_HEIGHT_POINTS + 4, MAX_ROW_HEIGHT_POINTS))
+        for column, cell in enumerate(row):
+            if number == _PAPER_HEADER_ROW:
+                sheet.write_string(number, column, _not_markup(str(cell)), header_format)
+            elif isinstance(cell, Decimal):
+                style = book.add_format({**ruled, "num_format": _exact_number_format(cell)})
+                sheet.write_number(number, column, float(cell), style)
+            elif cell == UNKNOWN:
+                sheet.write_string(number, column, UNKNOWN, dash_format)
+            else:
+                sheet.write_string(number, column, _not_markup(str(cell or "")), text_format)
+
+    last_row = _PAPER_HEADER_ROW + len(table.rows)
+    sheet.freeze_panes(_PAPER_HEADER_ROW + 1, 0)
+    sheet.autofilter(_PAPER_HEADER_ROW, 0, last_row, len(table.header) - 1)
+    if layout.remark:
+        sheet.write_string(last_row + 2, 0, layout.remark, note_format)
+
+
+def _exact_number_format(number: Decimal) -> str:
+    """Return the format that groups the thousands and shows all the decimals of this number."""
+    decimals = f"{number:f}".partition(".")[2]
+    return f"#,##0.{'0' * len(decimals)}".rstrip(".")
+
+
+def _count_wrapped_lines(cell: Cell, width: int) -> int:
+    """Count the lines of a text that breaks between words, with room for wide letters."""
+    if not isinstance(cell, str):
+        return 1
+    return max(1, len(wrap(cell, width - 2)))
+
+
+def _set_paper_print_layout(sheet: Any, width_chars: int) -> None:  # noqa: ANN401 - xlsxwriter has no types
+    """Print on landscape A4. Columns that do not fit continue on other pages, after the names."""
+    sheet.set_paper(_A4_PAPER)
+    sheet.set_landscape()
+    sheet.set_margins(left=0.4, right=0.4)
+    if width_chars <= PAPER_PAGE_CHARS:
+        sheet.fit_to_pages(1, 0)
+    else:
+        sheet.set_print_scale(PAPER_SCALE_PERCENT)
+        sheet.repeat_columns(0, 1)
+    sheet.repeat_rows(_PAPER_HEADER_ROW)
+    sheet.set_footer("&C&P / &N")
 
 
 def _not_markup(text: str) -> str:
@@ -193,6 +282,8 @@ def _naive(value: datetime) -> datetime:
 
 
 def _column_width(table: Table, column: int) -> int:
+    if table.paper:
+        return table.paper.column_chars[column]
     if table.is_grid and column:
         return GRID_COLUMN_CHARS
     longest = 0
