@@ -121,7 +121,7 @@ def _load_field(
     value = fields.field_text(question, draft, request.app.zone) or question.preselected
     labels = pickers.list_draft_options(request, question, draft)
     options = {str(id_): Text.of("as-is", text=label) for id_, label in labels.items()}
-    options |= {choice: Text(text_keys.choice_key(question, choice)) for choice in question.choices}
+    options |= {choice: text_keys.choice_label(question, choice) for choice in question.choices}
     option_conditions = {}
     for key, choice in form.find_unusable_choices(request, draft):
         if key != question.key:

@@ -204,6 +204,8 @@ class Question:
     """Replaces the message `label-<key>`, in a question that is made from data."""
     prompt: Text | None = None
     """Replaces the message `question-<key>` in the same way."""
+    choice_labels: Mapping[str, Text] = field(default_factory=dict, hash=False)
+    """Replace the messages `<label_prefix>-<choice>` in the same way."""
 
     def applies(self, answers: Answers) -> bool:
         """Return whether it is asked: its condition holds, and it is not hidden."""

@@ -357,7 +357,7 @@ def handle_typed_navigation(request: Request, draft: Draft, text: str) -> Screen
 
 def resolve_answer(request: Request, question: Question, draft: Draft, text: str) -> str:
     """Return the value of the choice or suggestion with this label, else the text itself."""
-    labels = {choice: Text(text_keys.choice_key(question, choice)) for choice in question.choices}
+    labels = {choice: text_keys.choice_label(question, choice) for choice in question.choices}
     for label, answer in question.suggest(draft.answers).answers:
         labels[answer] = label
     translate = request.app.renderer.translator.to_plain_text

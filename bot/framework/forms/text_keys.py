@@ -18,6 +18,10 @@ def prompt_of(form: Form, question: Question, answers: Answers) -> Text:
     return question.prompt or Text(prompt_key(form, question, answers))
 
 
+def choice_label(question: Question, choice: str) -> Text:
+    return question.choice_labels.get(choice) or Text(choice_key(question, choice))
+
+
 def label_key(question_key: str) -> str:
     """Return the key of an answer's short name, as shown in a review or a history."""
     return f"label-{question_key}"

@@ -117,7 +117,7 @@ def answer_line(question: Question, value: str) -> Text:
 def current_answer_text(question: Question, value: str) -> Text:
     """Return the "Now: …" paragraph of a question; free text is formatted for tap-to-copy."""
     if value in question.choices:
-        return Text.of("form-current", value=Text(text_keys.choice_key(question, value)))
+        return Text.of("form-current", value=text_keys.choice_label(question, value))
     if question.input_kind is engine.InputKind.FORMATTED:
         return Text.of("form-current-text", value=Linkified(html_to_text_with_urls(value)))
     if question.input_kind is engine.InputKind.FILE:
@@ -142,7 +142,7 @@ def _question_buttons(
         buttons.append(_answer_button(draft, label, suggestion_id))
     for choice in question.choices:
         if question.offers(choice, draft.answers):
-            label = Text(text_keys.choice_key(question, choice))
+            label = text_keys.choice_label(question, choice)
             button = _answer_button(draft, label, choice)
             buttons.append(replace(button, hint=question.choice_hints.get(choice)))
     if draft.answers.get(draft.step):
