@@ -7,6 +7,7 @@ from functools import cached_property
 from typing import TypeVar
 
 from storage.announcements import AnnouncementRepository
+from storage.annual_reports import AnnualReportRepository
 from storage.assembly.absentee import AbsenteeRepository
 from storage.assembly.attendance import AttendanceRepository
 from storage.assembly.ballot_comments import BallotCommentRepository
@@ -87,6 +88,7 @@ class Store:
     dissents = _repository(DissentRepository)
     documents = _repository(DocumentRepository)
     dossier = _repository(DossierRepository)
+    annual_reports = _repository(AnnualReportRepository)
     drafts = _repository(DraftRepository)
     email_stops = _repository(EmailStopRepository)
     emails = _repository(EmailRepository)

@@ -53,13 +53,6 @@ question-registration_number = <b>The specialised organisation’s registration 
 label-registration_number = Its registration number
 
 dossier-report-new = Make an annual report
-form-name-report_period = annual report
-form-send-report_period = Make the report
-question-report_first_day = <b>The first day of the period.</b> For example: 1 January 2026.
-label-report_first_day = First day
-question-report_last_day = <b>The last day of the period.</b> For example: 31 December 2026.
-label-report_last_day = Last day
-dossier-report-ends-early = The period ends before it begins. Correct one of the dates.
 
 ## The summary
 

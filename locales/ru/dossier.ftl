@@ -54,13 +54,6 @@ question-registration_number = <b>ОГРН специализированной 
 label-registration_number = ОГРН организации
 
 dossier-report-new = Составить годовой отчёт
-form-name-report_period = годовой отчёт
-form-send-report_period = Составить отчёт
-question-report_first_day = <b>Первый день периода.</b> Например: 01.01.2026.
-label-report_first_day = Начало периода
-question-report_last_day = <b>Последний день периода.</b> Например: 31.12.2026.
-label-report_last_day = Конец периода
-dossier-report-ends-early = Конец периода раньше его начала. Исправьте одну из дат.
 
 ## The summary
 

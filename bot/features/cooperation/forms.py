@@ -30,6 +30,8 @@ ACTIVE = "active"
 PLANNED = "planned"
 LEAD = "project_lead"
 PARTICIPANTS = "project_participants"
+STAGE = "project_stage"
+BUDGET = "project_budget"
 END = "project_until"
 PRIORITY = "project_priority"
 
@@ -98,8 +100,8 @@ PROJECT_FORM = Form(
         questions.pick_organisation(LEAD, options=_list_possible_leads, tell=Tell.ALWAYS),
         questions.pick_organisation(PARTICIPANTS, many=True, optional=True, tell=Tell.NEVER),
         questions.optional_text("project_roles", paragraph_parser(1000), Widget.TEXTAREA),
-        questions.choice_question("project_stage", tuple(Stage), default=Stage.IDEA),
-        questions.optional_text("project_budget", line_parser(60)),
+        questions.choice_question(STAGE, tuple(Stage), default=Stage.IDEA),
+        questions.optional_text(BUDGET, line_parser(60)),
         _optional_date("project_start"),
         _optional_date(END),
         questions.optional_text("project_result", paragraph_parser(500), Widget.TEXTAREA),
@@ -145,8 +147,8 @@ def project_to_answers(project: Project) -> Answers:
         LEAD: project.lead_id,
         PARTICIPANTS: to_picked(project.ticked),
         "project_roles": project.roles,
-        "project_stage": project.stage,
-        "project_budget": project.budget,
+        STAGE: project.stage,
+        BUDGET: project.budget,
         "project_start": project.starts_on,
         END: project.ends_on,
         "project_result": project.result,
@@ -171,8 +173,8 @@ def project_from_answers(answers: Answers, project_id: int = 0) -> Project:
         lead_id=int(answers[LEAD]),
         ticked=dict.fromkeys(picked_ids(answers.get(PARTICIPANTS, "")), ""),
         roles=answers["project_roles"] or None,
-        stage=Stage(answers["project_stage"]),
-        budget=answers["project_budget"] or None,
+        stage=Stage(answers[STAGE]),
+        budget=answers[BUDGET] or None,
         starts_on=starts_on,
         ends_on=ends_on,
         result=answers["project_result"] or None,

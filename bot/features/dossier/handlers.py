@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from bot.features.dossier import callbacks, forms, profile, rules
+from bot.features.dossier import callbacks, profile
+from bot.features.dossier.annual_report.forms import REPORT_FORM
+from bot.features.dossier.annual_report.handlers import make_report
 from bot.features.dossier.archive import pack
 from bot.features.dossier.contents import load_contents
 from bot.features.dossier.labels import profile_facts
@@ -86,20 +88,9 @@ def download_dossier(request: Request) -> Screen:
     return _archive_screen(request, ALL_TIME)
 
 
-def suggest_period(request: Request) -> Answers:
-    """Suggest the year of a report. A cluster begins with its first participant or decision."""
-    changes = request.store.dossier.list_status_changes()
-    days = [change.at.astimezone(request.app.zone).date() for change in changes]
-    days += [decision.decided_on for decision in request.store.decisions.list_all()]
-    first_day = min(days, default=request.today)
-    return forms.from_period(rules.default_period(request.today, first_day))
-
-
-@routes.form(
-    callbacks.NewAnnualReport, forms.REPORT_FORM, refresh=show_dossier, initial=suggest_period
-)
-def submit_report(request: Request, answers: Answers) -> Screen:
-    return _archive_screen(request, forms.to_period(answers))
+@routes.form(callbacks.NewAnnualReport, REPORT_FORM, refresh=show_dossier)
+def submit_report(request: Request, answers: Answers, initial_answers: Answers) -> Screen:
+    return make_report(request, answers, initial_answers)
 
 
 def _archive_screen(request: Request, period: Period) -> Screen:

@@ -3,19 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from datetime import date, tzinfo
+from datetime import tzinfo
 
 from bot.features.dossier.models import Period, StatusChange
 from bot.features.people.models import OrganisationStatus
-
-LAST_MONTH_OF_REPORTING = 6
-
-
-def default_period(today: date, first_day: date) -> Period:
-    """Return last year until the end of June, if the cluster's `first_day` is not later."""
-    if today.month <= LAST_MONTH_OF_REPORTING and first_day.year < today.year:
-        return Period.of_year(today.year - 1)
-    return Period.of_year(today.year)
 
 
 def list_present_ids(changes: Iterable[StatusChange], period: Period, zone: tzinfo) -> set[int]:

@@ -11,6 +11,8 @@ from pathlib import Path
 from typing import Literal
 
 from bot.features.assembly.models import ASSEMBLY_ID
+from bot.features.dossier.annual_report.forms import list_years
+from bot.features.dossier.annual_report.models import YearTexts
 from bot.features.groups.services import make_code
 from bot.features.home import weekly_note
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
@@ -214,6 +216,7 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
     clock.offset = original_offset - timedelta(days=1)
     await _seed_last_day(driver, clock, applicants)
     clock.offset = original_offset
+    await driver.app.database.transaction(partial(_write_year_texts, driver))
     await driver.settle()  # or what fell due this morning would be reported as late
 
 
@@ -246,6 +249,13 @@ def _describe_cluster(driver: ChatDriver, store: Store) -> None:
     content = load_content(driver.language)
     cluster.save(store, replace(cluster.get(), front_text=content.front_text, shows_figures=True))
     store.dossier.save_profile(content.profile)
+
+
+def _write_year_texts(driver: ChatDriver, store: Store) -> None:
+    """Write the annual report's texts. A demo that is opened in January has two years."""
+    content = load_content(driver.language)
+    for year in list_years(driver.request_of(store, ORGANISERS[0])):
+        store.annual_reports.save_texts(YearTexts(year, content.year_results, content.year_plans))
 
 
 def _list_participants(driver: ChatDriver, listed: list[DemoParticipant], store: Store) -> None:

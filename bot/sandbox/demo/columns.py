@@ -30,7 +30,7 @@ class DemoColumn(BaseModel):
     values: dict[str, str] = {}
     """Numbers, "yes" or "no", by organisation."""
     values_by_years_ago: dict[int, dict[str, str]] = {}
-    """The same for a column by year. Last year is empty, so that there is something to ask for."""
+    """The same for a column by year. Those that the demo asks for lack last year."""
     texts: dict[str, dict[Language, str]] = {}
     """The values of a text column, by organisation."""
 

@@ -67,6 +67,9 @@ class DemoContent(BaseModel):
     """What visitors to the website read about the cluster."""
     profile: ClusterProfile
     """The secretary's texts for the dossier."""
+    year_results: str
+    """The text with which the annual report opens."""
+    year_plans: str
     accounts: dict[int, DemoAccount]
     """People who are not in participants.json, by Telegram user id."""
     group_title: str

@@ -204,7 +204,7 @@ _TABLES = {
     "consents identities drafts": [_SELF],
     "inbox_items applications": [_STAFF, _SELF],
     # Organisations
-    "organisers cluster_settings import_tasks": [_STAFF],
+    "organisers cluster_settings import_tasks annual_report_texts": [_STAFF],
     "register_cells": [_STAFF],
     "imports": [Grant(STAFF, "person", "sent_by")],
     "organisations": [_STAFF, Grant(MEMBERS, "organisation", "id")],

@@ -38,13 +38,17 @@ async def download_dossier(world: World, account: int = ORGANISER) -> Archive:
     return Archive(last_file(world, account))
 
 
-async def download_report(world: World, first: str = "", last: str = "") -> Archive:
-    """Leave a day empty to accept the default. `last` must not precede the default period."""
+async def open_report_form(world: World, year: int | None = None) -> str:
+    """Return the form's review. Without a `year`, the suggested one stays."""
     await open_dossier(world)
-    await world.presses(ORGANISER, ru("dossier-report-new"))
-    for label, day in ((ru("label-report_last_day"), last), (ru("label-report_first_day"), first)):
-        if day:
-            await world.presses(ORGANISER, label)
-            await world.says(ORGANISER, day)
+    review = await world.presses(ORGANISER, ru("dossier-report-new"))
+    if year is None:
+        return review
+    return await world.presses(ORGANISER, ru("annual-form-year"), str(year))
+
+
+async def download_report(world: World, year: int | None = None) -> str:
+    """Return the annual report's text, with a line for each paragraph and cell."""
+    await open_report_form(world, year)
     await world.presses(ORGANISER, ru("form-send-report_period"))
-    return Archive(last_file(world, ORGANISER))
+    return "\n".join(text_lines(last_file(world, ORGANISER)))

@@ -109,10 +109,9 @@ async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Pat
         dossier.annexes["01. Протокол № 1 от 5 июля 2016 г. (Общее собрание).docx"]
     )
 
-    report = await download_report(cluster, "01.07.2016", "31.08.2016")
-    assert sum("Протокол" in name for name in report.annexes) == 2
-    assert "Мероприятий в дорожной карте — 5, все они выполнены." in report.lines
-    assert not re.search("Стратегия кластера|Учредительное", report.text)
+    report = await download_report(cluster, 2016)
+    assert "Общее собрание, протокол № 1 от 05.07.2016" in report
+    assert "Мероприятия дорожной карты в 2016 году" in report
 
     exported = export_dossier(cluster.settings, tmp_path / "dossier.zip")
     assert (exported.file_count, exported.missing) == (len(dossier.files), [])

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import html
 import re
 from datetime import timedelta
 from io import BytesIO
@@ -17,16 +16,13 @@ from bot.config.errors import FatalError
 from bot.features.assembly.callbacks import RepealDecision
 from bot.features.assembly.models import AGAINST, FOR, Meeting
 from bot.features.dossier.callbacks import DownloadDossier
-from bot.features.people.models import OrganisationStatus
-from bot.features.people.organisations.services import set_status
 from tests.support.labels import ru
 from tests.support.statements import count_statements
 from tests.support.steps import absentee, assembly, minutes, roadmap, voting
 from tests.support.steps.callbacks import press
 from tests.support.steps.cooperation import state_link
-from tests.support.steps.documents import last_file
-from tests.support.steps.dossier import Archive, download_dossier, download_report, open_dossier
-from tests.support.steps.people import as_organiser, register_organisers
+from tests.support.steps.dossier import Archive, download_dossier, open_dossier
+from tests.support.steps.people import register_organisers
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER, participant
 from tests.support.web_client import telegram_user_browser
@@ -70,16 +66,15 @@ async def sign_by_scan(world: World) -> None:
     await world.app.file_fetcher.download_pending()
 
 
-async def test_an_empty_cluster_has_a_dossier_and_a_report_without_empty_sections(world: World):
+async def test_an_empty_cluster_has_a_dossier_without_empty_sections(world: World):
     await register_organisers(world)
     assert "Не указаны тип и специализация" in await open_dossier(world)
 
-    dossier, report = await download_dossier(world), await download_report(world)
+    dossier = await download_dossier(world)
 
     assert [*dossier.files] == ["Досье кластера по состоянию на 2 марта 2026 г.docx"]
     assert dossier.lines[1:3] == ["ДОСЬЕ КЛАСТЕРА", "по состоянию на 2 марта 2026 г."]
     assert re.findall(r"^\d\. .+", dossier.text, re.MULTILINE) == ["1. Общие сведения"]
-    assert [*report.files] == ["Годовой отчёт за 2026 год.docx"]
 
 
 async def test_participants_are_a_table_without_anybodys_contacts(cluster: World):
@@ -188,46 +183,6 @@ async def test_a_scan_accompanies_its_minutes_and_a_lost_one_is_named(
         export_dossier(cluster.settings, tmp_path / "dossier.xlsx")
 
 
-async def test_a_report_has_its_periods_decisions_and_also_the_participants_that_left(
-    cluster: World,
-):
-    await decide(cluster, "Утвердить первую смету")
-    cluster.clock.tick(days=365)
-    await decide(cluster, "Утвердить вторую смету")
-    await add_voters(cluster, 4)
-    await as_organiser(
-        cluster, lambda r: set_status(r, r.store.organisations.get(2), OrganisationStatus.FORMER)
-    )
-    left, joined = participant(3).inn, participant(4).inn
-
-    report = await download_report(cluster)
-    assert report.lines[1:3] == ["ГОДОВОЙ ОТЧЁТ", "за 2026 год"]
-    assert [*report.annexes] == ["1. Протокол № 1 от 2 марта 2026 г. (Общее собрание).docx"]
-    assert [word in report.text for word in ("первую", left, joined)] == [True] * 3
-    assert "вторую" not in report.text
-
-    report = await download_report(cluster, "01.01.2027", "31.03.2027")
-    assert report.name == "Отчёт о деятельности с 1 января 2027 г. по 31 марта 2027 г.docx"
-    assert "Выбыло с начала периода\n1\n" in report.text
-    assert "первую" not in report.text
-    assert left not in (await download_dossier(cluster)).text
-
-
-async def test_a_report_on_a_time_before_the_list_was_entered_has_participants(cluster: World):
-    assert "за 2026 год" in (await download_report(cluster)).lines
-    await open_dossier(cluster)
-    await cluster.presses(ORGANISER, ru("dossier-report-new"), ru("label-report_first_day"))
-    await cluster.says(ORGANISER, "01.01.2025")
-    await cluster.presses(ORGANISER, ru("label-report_last_day"))
-    await cluster.says(ORGANISER, "31.12.2025")
-    await cluster.presses(ORGANISER, ru("form-send-report_period"))
-
-    report = Archive(last_file(cluster, ORGANISER))
-
-    assert "за 2025 год" in report.lines
-    assert "Участников с правом голоса\n2\n" in report.text
-
-
 async def test_the_road_map_is_a_table_and_a_chart_as_wide_as_the_text(cluster: World):
     await roadmap.add_item(
         cluster, "Устав", participant(2).short_name, "01.12.2026", ru("phase-initiation")
@@ -246,21 +201,8 @@ async def test_the_road_map_is_a_table_and_a_chart_as_wide_as_the_text(cluster: 
     [chart] = summary.inline_shapes
     assert round(chart.width.mm) == 165
 
-    report = await download_report(cluster, "01.01.2026", "30.06.2026")
-    assert "одно мероприятие, и оно выполнено." in report.text, "reached early, within the period"
-    assert "Реестр" not in report.text
 
-
-async def test_a_reports_period_cannot_end_before_it_starts(cluster: World):
-    cluster.clock.tick(days=365)
-    await open_dossier(cluster)
-    await cluster.presses(ORGANISER, ru("dossier-report-new"), ru("label-report_first_day"))
-    assert "ещё не наступил" in await cluster.says(ORGANISER, "01.01.2030")
-    assert "Последний день периода" in await cluster.says(ORGANISER, "01.01.2027")
-    assert "раньше его начала" in await cluster.says(ORGANISER, "31.12.2025")
-
-
-async def test_the_profile_is_corrected_and_a_report_downloaded_on_the_website(cluster: World):
+async def test_the_profile_is_corrected_on_the_website(cluster: World):
     page = await telegram_user_browser(cluster, ORGANISER)
     await page.opens("/dossier")
     await page.presses(ru("dossier-edit-profile"))
@@ -275,13 +217,10 @@ async def test_the_profile_is_corrected_and_a_report_downloaded_on_the_website(c
     await page.presses(ru("dossier-edit-profile"))
     await page.fills(specialised_organisation="АНО «Кластер»")
 
-    await page.presses(ru("dossier-report-new"))
-    await page.fills(report_first_day="2026-01-01", report_last_day="2026-12-31")
-    [link] = re.findall(r'href="(/paper/[^"]+)"', page.html)
-    report = Archive((await page.client.get(html.unescape(link))).content)
+    text = (await download_dossier(cluster)).text
 
-    for line in ("за 2026 год", "Промышленный", "Медизделия", "АНО «Кластер»", "1165499000017"):
-        assert line in report.text
+    for line in ("Промышленный", "Медизделия", "АНО «Кластер»", "1165499000017"):
+        assert line in text
 
 
 async def test_statements_do_not_grow_with_the_meetings(cluster: World):

@@ -2,23 +2,14 @@
 
 from __future__ import annotations
 
-from datetime import UTC, date, datetime
+from datetime import UTC, datetime
 from zoneinfo import ZoneInfo
-
-import pytest
 
 from bot.features.dossier import rules
 from bot.features.dossier.models import Period, StatusChange
 from bot.features.people.models import OrganisationStatus
 
 VOTES, OBSERVES, FORMER = OrganisationStatus
-
-
-@pytest.mark.parametrize(("today", "year"), [(date(2027, 6, 30), 2026), (date(2027, 7, 1), 2027)])
-def test_a_report_is_on_last_year_until_the_summer(today: date, year: int):
-    period = rules.default_period(today, first_day=date(2026, 12, 31))
-    assert period == Period(date(year, 1, 1), date(year, 12, 31))
-    assert rules.default_period(today, first_day=date(2027, 1, 1)) == Period.of_year(2027)
 
 
 def test_those_who_left_before_a_period_or_joined_after_it_were_not_present():

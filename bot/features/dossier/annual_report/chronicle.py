@@ -1,0 +1,101 @@
+"""The chronicle of a year: who came and went, the projects begun, and the general assemblies."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import date
+from textwrap import shorten
+
+from bot.features.assembly.decisions.wording import decision_title
+from bot.features.assembly.models import ASSEMBLY_ID
+from bot.features.dossier.annual_report.membership import MoveKind
+from bot.features.dossier.annual_report.report import Report
+from bot.framework.screen import Capitalised, ShortDate, Text
+from bot.lib.reports.docx_model import Cell, Quiet, Row, RuledColumn, RuledTable, Span, Strong
+
+MAX_NAMES = 5
+"""The most organisations that a line names. More are only counted."""
+MAX_DECISION_CHARS = 250
+"""How much of a decision is quoted. The annex has all of it."""
+
+_MOVE_KEYS = {
+    MoveKind.ADMITTED: "annual-admitted",
+    MoveKind.OBSERVER_ADDED: "annual-observers-added",
+    MoveKind.BECAME_OBSERVER: "annual-became-observers",
+    MoveKind.LEFT: "annual-left",
+    MoveKind.MERGED: "annual-merged",
+}
+
+
+@dataclass(frozen=True)
+class _Line:
+    day: date
+    spans: tuple[Span, ...]
+
+
+def chronicle_table(report: Report) -> RuledTable | None:
+    """Return a row for each month in which something happened; None if nothing did."""
+    lines = [*_list_moves(report), *_list_projects(report), *_list_assemblies(report)]
+    if not lines:
+        return None
+    lines_by_month = defaultdict(list)
+    for line in sorted(lines, key=lambda line: line.day):
+        lines_by_month[line.day.replace(day=1)].append(line.spans)
+    rows: list[Row] = []
+    for month, month_lines in lines_by_month.items():
+        name = Capitalised(Text.of("as-is", text=ShortDate(month, "LLLL")))
+        rows.append((Strong(report.translate("as-is", text=name)), Cell(tuple(month_lines))))
+    return RuledTable((RuledColumn(width_mm=24), RuledColumn()), tuple(rows))
+
+
+def _list_moves(report: Report) -> Iterator[_Line]:
+    """Yield one line for each month and kind of move."""
+    groups = defaultdict(list)
+    for move in report.moves:
+        groups[move.at.month, move.kind].append(move)
+    for (_month, kind), moves in groups.items():
+        key = _MOVE_KEYS[kind]
+        if kind is MoveKind.ADMITTED and report.previous_standing is None:
+            # A new register also takes in those who joined long before.
+            key = "annual-entered"
+        sentence = report.translate(key, count=len(moves))
+        if len(moves) > MAX_NAMES:
+            text = report.translate("annual-move-counted", sentence=sentence, count=len(moves))
+        else:
+            names = "; ".join(report.names[move.organisation_id] for move in moves)
+            text = report.translate("annual-move-named", sentence=sentence, names=names)
+        yield _Line(moves[0].at.date(), (text,))
+
+
+def _list_projects(report: Report) -> Iterator[_Line]:
+    for project in report.projects:
+        if project.starts_on:
+            text = report.translate("annual-project-begun", title=project.title)
+            yield _Line(project.starts_on, (text,))
+
+
+def _list_assemblies(report: Report) -> Iterator[_Line]:
+    translate = report.translate
+    for meeting in report.proceedings.meetings:
+        if meeting.body_id != ASSEMBLY_ID or not meeting.decisions:
+            continue
+        body = translate("body-assembly")
+        if meeting.is_remote:
+            body = translate("proceedings-in-absentia", body=body)
+        first = meeting.decisions[0]
+        words = translate("as-is", text=decision_title(first.decision))
+        spans: list[Span] = [
+            translate(
+                "annual-assembly",
+                body=body,
+                day=ShortDate(meeting.day, "dd.MM.y"),
+                words=shorten(words, MAX_DECISION_CHARS, placeholder="…").removesuffix("."),
+            )
+        ]
+        if first.repeal:
+            spans += [" ", translate("annual-repealed")]
+        if other_count := len(meeting.decisions) - 1:
+            spans += [" ", Quiet(translate("annual-other-decisions", count=other_count))]
+        yield _Line(meeting.day, (*spans, "."))
