@@ -75,6 +75,9 @@ dossier-total-covers = for { $count } { $count ->
     [one] participant
    *[other] participants
 }
+dossier-column-in-year = { $label } in { $year }
+dossier-sum-sentence = { $label }: { $amount } in total { $coverage }.
+dossier-answers-sentence = { $label }: “yes” in { $count } of { $known } answers.
 dossier-column-of-plans = { $label } (planned)
 
 ## Participants
@@ -102,26 +105,12 @@ participants-column-name-and-specialisation = Name and specialisation
 participants-column-inn = Tax and reg. nos. (INN, OGRN)
 participants-column-identifiers = Tax and registration nos.
 participants-column-figure = Indicator
-participants-column-coverage = Coverage
-participants-total = { $label }: { $amount } (total { $coverage }).
 participants-dash = A dash means “not known”.
 participants-dash-or-withheld = A dash means that the value is not known, or may not be shown by organisation.
 participants-total-includes-withheld = The total includes values that are not shown by organisation.
 participants-only-known = Only the participants with a value are listed.
 participants-register = The register of participants has further details ({ $annex }).
-
-dossier-role-core_manufacturer = Manufacturers
-dossier-role-supplier = Suppliers
-dossier-role-engineering = Engineering and testing
-dossier-role-science = Research
-dossier-role-education = Education
-dossier-role-medical = Medical organisations
-dossier-role-distribution = Sales and service
-dossier-role-infrastructure = Infrastructure
-dossier-role-finance = Finance
-dossier-role-authority = Public authorities
-dossier-role-association = Industry associations
-dossier-role-none = Other participants
+participants-without-role = Other participants
 
 ## Projects
 
@@ -150,7 +139,8 @@ projects-column-project = Project
 projects-column-stage = Stage
 projects-column-stage-and-dates = Stage and dates
 projects-column-budget = Budget
-projects-column-budget-in = Budget, { $unit }
+projects-column-budget-in = Budget,
+    { $unit }
 projects-former-lead = { $name } (has left the cluster)
 projects-members = Lead: { $lead }{ $count ->
     [0] {""}

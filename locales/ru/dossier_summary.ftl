@@ -76,6 +76,9 @@ dossier-total-covers = по { $count } { $count ->
     [one] участнику
    *[other] участникам
 }
+dossier-column-in-year = { $label } за { $year } год
+dossier-sum-sentence = { $label } — { $amount } (всего { $coverage }).
+dossier-answers-sentence = { $label }: ответов «да» — { $count } из { $known }.
 dossier-column-of-plans = { $label } (план)
 
 ## Participants
@@ -96,26 +99,12 @@ participants-column-name-and-specialisation = Наименование, спец
 participants-column-inn = ИНН, ОГРН
 participants-column-identifiers = Налоговый и рег. номера
 participants-column-figure = Показатель
-participants-column-coverage = Охват
-participants-total = { $label }: { $amount } (всего { $coverage }).
 participants-dash = Прочерк — сведений нет.
 participants-dash-or-withheld = Прочерк — сведений нет или они получены без права указывать их по организациям.
 participants-total-includes-withheld = Итог включает и значения, которые не указаны по организациям.
 participants-only-known = Приведены только участники, по которым есть сведения.
 participants-register = Подробные сведения — в реестре участников ({ $annex }).
-
-dossier-role-core_manufacturer = Производители
-dossier-role-supplier = Поставщики
-dossier-role-engineering = Инжиниринг и испытания
-dossier-role-science = Наука
-dossier-role-education = Образование
-dossier-role-medical = Медицинские организации
-dossier-role-distribution = Сбыт и сервис
-dossier-role-infrastructure = Инфраструктура
-dossier-role-finance = Финансы
-dossier-role-authority = Органы власти
-dossier-role-association = Отраслевые объединения
-dossier-role-none = Другие участники
+participants-without-role = Другие участники
 
 ## Projects
 
@@ -143,11 +132,12 @@ projects-column-project = Проект
 projects-column-stage = Стадия
 projects-column-stage-and-dates = Стадия, сроки
 projects-column-budget = Бюджет
-projects-column-budget-in = Бюджет, { $unit }
+projects-column-budget-in = Бюджет,
+    { $unit }
 projects-former-lead = { $name } (выбыла из кластера)
 projects-members = Ведущая организация: { $lead }{ $count ->
     [0] {""}
-   *[other] ; партнёров — { $count }
+   *[other] ; партнёров —{"\u00A0"}{ $count }
 }
 projects-goal = Цель: { $goal }
 projects-result = Результат: { $result }

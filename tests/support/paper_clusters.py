@@ -161,7 +161,7 @@ def _add_milestones(request: Request, ids: list[int]) -> None:
             phase=phases[number // 4],
             published_on=request.today,
         )
-        item_id = request.store.action_items.add(item)
         if number < 4:
-            done = replace(item, id=item_id, state=State.DONE, done_on=item.due)
-            request.store.action_items.update(done)
+            item = replace(item, state=State.DONE, done_on=item.due)
+        item_id = request.store.action_items.add(item)
+        request.store.action_items.update(replace(item, id=item_id))

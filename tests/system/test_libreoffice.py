@@ -1,13 +1,23 @@
-"""LibreOffice can open every file of the dossier."""
+"""LibreOffice can open every file of the dossier, and breaks its pages where they should be."""
 
 from __future__ import annotations
 
 import re
 import subprocess
+from itertools import takewhile
 from pathlib import Path
 
+import pytest
+
+from bot.features.dossier.contents import load_contents
+from bot.features.dossier.document import render_document
+from bot.features.dossier.models import ALL_TIME
+from bot.framework.i18n import Language
+from tests.support.paper_clusters import fill_huge
 from tests.support.programs import require_program
+from tests.support.steps.people import as_organiser
 from tests.support.steps.replay_of_2016 import create_cluster, play_2016
+from tests.support.world import World
 
 
 async def test_libreoffice_opens_every_office_file_of_the_dossier_of_2016(tmp_path: Path):
@@ -20,9 +30,9 @@ async def test_libreoffice_opens_every_office_file_of_the_dossier_of_2016(tmp_pa
     for file, content in zip(files, dossier.files.values(), strict=True):
         file.write_bytes(content)
     texts = _convert_to_text(tmp_path, *(file for file in files if file.suffix != ".pdf"))
-    assert len(texts) == 18
+    assert len(texts) == 19
     assert all(texts.values())
-    assert "ООО «СтериУпак»" in texts["10. Матрица связанности"]
+    assert "ООО «СтериУпак»" in texts["11. Матрица связанности"]
     title_page, *pages, _end = texts[Path(dossier.name).stem].split("\f")
     assert "ДОСЬЕ КЛАСТЕРА" in title_page
     chart_pages = _list_pages_with_pictures(tmp_path / f"{Path(dossier.name).stem}.pdf")
@@ -31,6 +41,38 @@ async def test_libreoffice_opens_every_office_file_of_the_dossier_of_2016(tmp_pa
         first_word, *content = page.split()
         assert first_word == str(number)
         assert content or number in chart_pages, "no page is empty"
+    _check_contents([title_page, *pages], "Содержание")
+
+
+@pytest.mark.parametrize(
+    ("language", "contents_title"), [(Language.RU, "Содержание"), (Language.EN, "Contents")]
+)
+async def test_the_summary_of_a_huge_cluster_is_one_page_and_the_contents_are_right(
+    world: World, tmp_path: Path, language: Language, contents_title: str
+):
+    await fill_huge(world)
+    contents = await as_organiser(world, lambda request: load_contents(request, ALL_TIME, language))
+    file = tmp_path / "dossier.docx"
+    file.write_bytes(render_document(contents, []))
+
+    pages = _convert_to_text(tmp_path, file)["dossier"].split("\f")
+
+    _check_contents(pages, contents_title)
+
+
+def _check_contents(pages: list[str], title: str) -> None:
+    """Check that they follow one page of summary, and give the page of each heading."""
+    lines_by_page = []
+    for page in pages:
+        lines_by_page.append([line.strip() for line in page.splitlines() if line.strip()])
+    _page_number, heading, *lines = lines_by_page[2]
+    assert heading == title
+
+    entries = list(takewhile(lambda line: line[-1].isdigit(), lines))
+    assert len(entries) >= 7
+    for entry in entries:
+        text, _, number = entry.rpartition(" ")
+        assert text in lines_by_page[int(number) - 1], entry
 
 
 def _list_pages_with_pictures(pdf: Path) -> set[int]:
@@ -46,7 +88,7 @@ def _convert_to_text(folder: Path, *files: Path) -> dict[str, str]:
     pdftotext = require_program("pdftotext")
     return {
         file.stem: re.sub(
-            r"[^\S\f]+", " ", _run(pdftotext, "-layout", folder / f"{file.stem}.pdf", "-")
+            r"[^\S\f\n]+", " ", _run(pdftotext, "-layout", folder / f"{file.stem}.pdf", "-")
         )
         for file in files
     }

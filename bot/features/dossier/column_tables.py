@@ -3,21 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from math import ceil
 
 from bot.features.dossier.contents import Contents
 from bot.features.people.columns.labels import column_label, value_text
-from bot.features.people.columns.models import ColumnKind, Total
+from bot.features.people.columns.models import NO_YEAR, ColumnKind, Total
 from bot.features.people.columns.printed import PrintedColumn
 from bot.lib.reports.docx_model import Alignment, Cell, RuledColumn, Strong, cell
-from bot.lib.reports.page_fit import CELL_MARGINS_MM, POINTS_PER_MM, text_width
+from bot.lib.reports.page_fit import column_width_mm
 from bot.lib.reports.paper import UNKNOWN
 
 MIN_WIDTH_MM = 22
 MAX_WIDTH_MM = 50
-MAX_HEADER_LINES = 4
-FONT_SIZE = 10.5
-HEADER_FONT_SIZE = 10
+HEADER_LINES = 3
+"""About how many lines a long heading takes."""
 
 _ALIGNMENTS = {
     ColumnKind.NUMBER: Alignment.RIGHT,
@@ -44,21 +42,21 @@ def measure_width(contents: Contents, printed: PrintedColumn) -> int:
     if printed.column.kind is ColumnKind.TEXT:
         return MAX_WIDTH_MM
     header = describe_column(contents, printed)
-    widths = [text_width(header, HEADER_FONT_SIZE, is_bold=True) / (MAX_HEADER_LINES - 1)]
-    for word in header.split():
-        widths.append(text_width(word, HEADER_FONT_SIZE, is_bold=True))
-    values = list(printed.values.values())
-    if printed.total and printed.total.amount:
-        values.append(printed.total.amount)
-    for value in set(values):
-        widths.append(text_width(contents.plain(value_text(value)), FONT_SIZE, is_bold=True))
-    width_mm = ceil(max(widths) / POINTS_PER_MM) + CELL_MARGINS_MM
-    return min(max(width_mm, MIN_WIDTH_MM), MAX_WIDTH_MM)
+    texts = header.split()
+    for value in set(printed.values.values()):
+        texts.append(contents.plain(value_text(value)))
+    if printed.total:
+        texts.append(describe_amount(contents, printed, printed.total))
+    header_mm = column_width_mm(header) // HEADER_LINES
+    return min(max(MIN_WIDTH_MM, header_mm, *map(column_width_mm, texts)), MAX_WIDTH_MM)
 
 
 def describe_column(contents: Contents, printed: PrintedColumn) -> str:
-    """Return its name, unit and year. A year that has not begun is marked as a plan."""
-    label = contents.plain(column_label(printed.column, printed.year))
+    """Return its name, unit and year."""
+    return _mark_plan(contents, printed, contents.plain(column_label(printed.column, printed.year)))
+
+
+def _mark_plan(contents: Contents, printed: PrintedColumn, label: str) -> str:
     if printed.year > contents.today.year:
         return contents.translate("dossier-column-of-plans", label=label)
     return label
@@ -81,6 +79,21 @@ def describe_amount(contents: Contents, printed: PrintedColumn, total: Total) ->
     if printed.column.kind is ColumnKind.YES_NO:
         return contents.translate("dossier-total-yes", count=total.amount)
     return contents.plain(value_text(total.amount))
+
+
+def describe_total(contents: Contents, printed: PrintedColumn, total: Total) -> str:
+    """Return a sentence with the total of a column, and how many participants it covers."""
+    label = printed.column.name
+    if printed.year != NO_YEAR:
+        label = contents.translate("dossier-column-in-year", label=label, year=str(printed.year))
+    label = _mark_plan(contents, printed, label)
+    if printed.column.kind is ColumnKind.YES_NO:
+        return contents.translate(
+            "dossier-answers-sentence", label=label, count=total.amount, known=total.known_count
+        )
+    amount = value_text(total.amount, printed.column.unit)
+    coverage = contents.translate("dossier-total-covers", count=total.known_count)
+    return contents.translate("dossier-sum-sentence", label=label, amount=amount, coverage=coverage)
 
 
 def total_cell(contents: Contents, printed: PrintedColumn) -> Cell:

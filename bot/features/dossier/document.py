@@ -39,6 +39,7 @@ _CHAPTERS = (
 )
 """The module of each chapter, in order, with the locale key of its topic on the title page."""
 
+MAX_TOPICS_IN_ONE_LINE = 3
 MIN_CHAPTERS_FOR_CONTENTS = 3
 MIN_SUMMARY_PAGES = 0.5
 """A shorter summary does not get a page to itself."""
@@ -93,12 +94,19 @@ def _title_page(contents: Contents, topics: Sequence[str]) -> list[Block]:
         blocks.append(paragraph(contents.profile.addressee, style=Style.ADDRESSEE))
     blocks.append(paragraph(title.upper(), style=Style.COVER_TITLE))
     if len(topics) > 1:
-        line = contents.translate("cover-topics", first=", ".join(topics[:-1]), last=topics[-1])
-        blocks.append(paragraph(line.capitalize(), style=Style.COVER_LINE))
+        blocks.append(paragraph(_join_topics(contents, topics), style=Style.COVER_LINE))
     blocks.append(paragraph(time, style=Style.COVER_LINE))
     blocks.append(paragraph(str(contents.today.year), style=Style.COVER_FOOT))
     blocks.append(paragraph(style=Style.GAP))  # a frame stands on the page of the next paragraph
     return blocks
+
+
+def _join_topics(contents: Contents, topics: Sequence[str]) -> str:
+    """Return a sentence. A long one is broken after a comma, into lines of a similar length."""
+    first = ", ".join(topics[:-1])
+    if len(topics) > MAX_TOPICS_IN_ONE_LINE:
+        first = ", ".join(topics[:-2]) + ",\n" + topics[-2]
+    return contents.translate("cover-topics", first=first, last=topics[-1]).capitalize()
 
 
 def _signature(contents: Contents) -> list[Block]:

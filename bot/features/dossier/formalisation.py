@@ -164,12 +164,8 @@ def _find_milestone(contents: Contents, code: str) -> ActionItem | None:
 
 def _describe_contracts(contents: Contents, chapter_number: int) -> str:
     """Say how many industrial participants have an active link with a contract; "" if none."""
-    side_ids: set[int] = set()
-    for link in contents.connectedness.links:
-        if link.is_active and link.contract:
-            side_ids.update(link.side_ids)
     industrial = contents.connectedness.industrial
-    count = sum(organisation.id in side_ids for organisation in industrial)
+    count = len(contents.connectedness.industrial_with_contract)
     if not count:
         return ""
     return contents.translate(
@@ -182,7 +178,8 @@ def _list_yes_no_facts(contents: Contents) -> list[Fact]:
     facts: list[Fact] = []
     for printed in contents.columns:
         total = printed.total
-        if printed.column.kind is not ColumnKind.YES_NO or total is None:
+        is_plan = printed.year > contents.today.year
+        if printed.column.kind is not ColumnKind.YES_NO or total is None or is_plan:
             continue
         text = contents.translate(
             "summary-yes-count",

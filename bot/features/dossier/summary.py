@@ -16,19 +16,19 @@ from bot.lib.reports.docx_model import (
     KeyFigure,
     KeyFigures,
     Paragraph,
-    Row,
     RuledColumn,
     RuledTable,
     Strong,
     Style,
     paragraph,
 )
-from bot.lib.reports.page_fit import estimate_pages
+from bot.lib.reports.page_fit import column_width_mm, estimate_pages
 from bot.lib.reports.paper import shorten, typed_prose
 
 MAX_COLUMN_TILES = 2
 MAX_PROJECTS = 3
 MAX_PROJECT_TITLE_CHARS = 130
+MAX_BUDGET_MM = 60
 
 
 @dataclass(frozen=True)
@@ -37,7 +37,7 @@ class _Parts:
 
     figures: list[KeyFigure]
     facts: list[Fact]
-    projects: list[Row]
+    projects: list[tuple[str, str]]
 
 
 def list_blocks(contents: Contents, heading: Paragraph, numbers: ChapterNumbers) -> list[Block]:
@@ -51,7 +51,8 @@ def list_blocks(contents: Contents, heading: Paragraph, numbers: ChapterNumbers)
     facts = formalisation.list_facts(contents, numbers)
     complete = _Parts(figures, facts, _list_largest_projects(contents))
     attempts = [complete, _Parts(figures, facts, [])]
-    for dropped in sorted(facts, key=lambda fact: fact.importance):
+    by_importance = sorted(facts, key=lambda fact: fact.importance, reverse=True)
+    for dropped in reversed(by_importance):
         facts = [fact for fact in facts if fact is not dropped]
         attempts.append(_Parts(figures, facts, []))
     for parts in attempts:
@@ -73,7 +74,8 @@ def _lay_out(contents: Contents, parts: _Parts) -> list[Block]:
         blocks.append(paragraph(translate("summary-formalisation"), style=Style.SUBHEADING))
         blocks.append(RuledTable((RuledColumn(width_mm=59), RuledColumn()), rows))
     if parts.projects:
-        columns = (RuledColumn(), RuledColumn(width_mm=36, alignment=Alignment.RIGHT))
+        width_mm = max(column_width_mm(budget) for _title, budget in parts.projects)
+        columns = (RuledColumn(), RuledColumn("", min(width_mm, MAX_BUDGET_MM), Alignment.RIGHT))
         blocks.append(paragraph(translate("summary-largest-projects"), style=Style.SUBHEADING))
         blocks.append(RuledTable(columns, tuple(parts.projects)))
     if proposals := typed_prose(contents.profile.proposals):
@@ -120,12 +122,12 @@ def _list_column_figures(contents: Contents) -> list[KeyFigure]:
 
 
 def _links_figure(contents: Contents) -> KeyFigure | None:
-    active = [link for link in contents.connectedness.links if link.is_active]
+    active = contents.connectedness.active_links
     if not active:
         return None
     translate = contents.translate
     note = translate("summary-between-participants")
-    if contract_count := sum(bool(link.contract) for link in active):
+    if contract_count := len(contents.connectedness.contracted_links):
         note = translate("summary-with-contract", count=contract_count)
     return KeyFigure(translate("summary-links"), contents.plain(len(active)), note)
 
@@ -156,14 +158,14 @@ def _milestones_figure(contents: Contents) -> KeyFigure | None:
     return KeyFigure(label, value, translate("summary-done", total=total))
 
 
-def _list_largest_projects(contents: Contents) -> list[Row]:
+def _list_largest_projects(contents: Contents) -> list[tuple[str, str]]:
     """Return a row for each of the largest projects; none if there is nothing to compare."""
     budgets = read_budgets(contents.projects)
     if budgets is None or len(contents.projects) == 1:
         return []
     amounts = budgets.amounts
     largest = sorted(contents.projects, key=lambda project: amounts[project.id], reverse=True)
-    rows: list[Row] = []
+    rows: list[tuple[str, str]] = []
     for project in largest[:MAX_PROJECTS]:
         budget = contents.plain(budgets.with_unit(amounts[project.id]))
         rows.append((shorten(project.title, MAX_PROJECT_TITLE_CHARS), budget))

@@ -39,7 +39,7 @@ MAX_UNSPLIT_ROW_LINES = 15
 
 SHADE_COLOUR = "F1F5F3"
 
-SIGNATURE_WIDTHS = (Mm(66), Mm(44), Mm(55))
+SIGNATURE_WIDTHS = (Mm(72), Mm(44), Mm(49))
 """Of the post, the line and the name."""
 BLANK = "_" * 19
 
@@ -57,7 +57,11 @@ def build_ruled_table(block: RuledTable, *, keep_with_next: bool) -> _Element:
             _add_line(cell, [column.header], Style.RULED_HEADER, column.alignment)
 
     rows = list(block.rows)
+    # A page does not end after the first row, or begin with the last.
+    data_indexes = [index for index, row in enumerate(rows) if not isinstance(row, GroupRow)]
     kept_indexes = set()
+    if len(data_indexes) > 1:
+        kept_indexes = {data_indexes[0], data_indexes[-2]}
     if block.total:
         kept_indexes.add(len(rows) - 1)
         rows.append(block.total)
@@ -89,6 +93,8 @@ def build_signature(block: Signature) -> _Element:
     """Return a row without borders, in which a long post or name wraps above the line."""
     widths = [width.twips for width in SIGNATURE_WIDTHS]
     table = _start_table("TableNormal", widths)
+    margins = _add_element(table[0], "tblCellMar")
+    _add_element(margins, "left", w=0, type="dxa")  # the post is in line with the text
     row = _add_row(table)
     for text, width in zip((block.post, None, block.name), widths, strict=True):
         cell = _add_cell(row, width)
@@ -99,6 +105,7 @@ def build_signature(block: Signature) -> _Element:
 
 def _fill_tile(cell: _Element, figure: KeyFigure) -> None:
     _shade(cell)
+    _add_element(cell[0], "vAlign", val="bottom")  # the numbers stay level under longer labels
     _add_line(cell, [figure.label], Style.KEY_FIGURE_LABEL)
     _add_line(cell, [figure.value], Style.KEY_FIGURE)
     _add_line(cell, [figure.note], Style.KEY_FIGURE_NOTE)

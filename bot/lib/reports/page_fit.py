@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from math import ceil
 
 from bot.lib.reports.docx_model import Block, KeyFigures, Paragraph, RuledTable, Span, Style
 from bot.lib.vocabulary.alphabet import WIDE_LOWER
@@ -15,7 +16,7 @@ from bot.lib.vocabulary.alphabet import WIDE_LOWER
 POINTS_PER_MM = 72 / 25.4
 PAGE_HEIGHT = 257 * POINTS_PER_MM
 TEXT_WIDTH_MM = 165
-CELL_MARGINS_MM = 4
+CELL_MARGINS_MM = 3
 LINE_SPACING = 1.15
 """The height of a single line, in font sizes."""
 BOLD_WIDENING = 1.08
@@ -108,6 +109,12 @@ def _text_height(spans: Sequence[Span], style: Style, width_mm: float) -> float:
             line_count += int(width // line_width)
             used += width % line_width + text_width(" ", metrics.font_size)
     return line_count * metrics.font_size * LINE_SPACING * metrics.line_factor + metrics.spacing
+
+
+def column_width_mm(text: str) -> int:
+    """Return the width of a table's column in which a text stays on one line, even in bold."""
+    points = text_width(text, _METRICS[Style.RULED_CELL].font_size, is_bold=True)
+    return ceil(points / POINTS_PER_MM) + CELL_MARGINS_MM
 
 
 def text_width(text: str, font_size: float, *, is_bold: bool = False) -> float:

@@ -58,7 +58,7 @@ def shorten(text: str, max_chars: int) -> str:
 
 def number_column(translate: Translate, last_number: int) -> RuledColumn:
     """Return the column that numbers a table's rows, wide enough for the last of them."""
-    width_mm = 6 + 2 * max(len(str(last_number)), 2)
+    width_mm = 4 + 2 * max(len(str(last_number)), 2)
     return RuledColumn(translate("doc-column-number"), width_mm)
 
 

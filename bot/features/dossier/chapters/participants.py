@@ -23,25 +23,25 @@ from bot.lib.reports.docx_model import (
 )
 from bot.lib.reports.paper import UNKNOWN, Chapters, number_column
 
-IDENTIFIERS_WIDTH_MM = 30
+IDENTIFIERS_WIDTH_MM = 29
 ROOM_BESIDE_FULL_NAME_MM = 86
 """What the first table has for the identifiers and the register's own columns."""
 ROOM_BESIDE_SHORT_NAME_MM = 105
 """What a further table has for those columns."""
 
 _GROUP_TITLES = {
-    "core_manufacturer": "dossier-role-core_manufacturer",
-    "supplier": "dossier-role-supplier",
-    "engineering": "dossier-role-engineering",
-    "science": "dossier-role-science",
-    "education": "dossier-role-education",
-    "medical": "dossier-role-medical",
-    "distribution": "dossier-role-distribution",
-    "infrastructure": "dossier-role-infrastructure",
-    "finance": "dossier-role-finance",
-    "authority": "dossier-role-authority",
-    "association": "dossier-role-association",
-    None: "dossier-role-none",
+    "core_manufacturer": "map-role-core_manufacturer",
+    "supplier": "map-role-supplier",
+    "engineering": "map-role-engineering",
+    "science": "map-role-science",
+    "education": "map-role-education",
+    "medical": "map-role-medical",
+    "distribution": "map-role-distribution",
+    "infrastructure": "map-role-infrastructure",
+    "finance": "map-role-finance",
+    "authority": "map-role-authority",
+    "association": "map-role-association",
+    None: "participants-without-role",
 }
 """The locale key for each role in the cluster, in the order of the table."""
 
@@ -207,22 +207,19 @@ def _has_dash(row: Row | GroupRow) -> bool:
 def _add_totals(chapters: Chapters, contents: Contents) -> None:
     """Add the columns of which only the total is printed: one as a sentence, more as a table."""
     translate = contents.translate
-    rows: list[tuple[str, str, str]] = []
+    rows: list[Row] = []
+    sentences = []
     for printed in contents.columns:
         if printed.total is None or printed.values:
             continue
         label = column_tables.describe_column(contents, printed)
-        amount = column_tables.describe_amount(contents, printed, printed.total)
-        coverage = translate("dossier-total-covers", count=printed.total.known_count)
-        rows.append((label, amount, coverage))
+        rows.append((label, column_tables.total_cell(contents, printed)))
+        sentences.append(column_tables.describe_total(contents, printed, printed.total))
     if len(rows) == 1:
-        [(label, amount, coverage)] = rows
-        sentence = translate("participants-total", label=label, amount=amount, coverage=coverage)
-        chapters.add_prose(sentence)
+        chapters.add_prose(*sentences)
     elif rows:
         columns = (
             RuledColumn(translate("participants-column-figure")),
-            RuledColumn(translate("dossier-total"), 36, Alignment.RIGHT),
-            RuledColumn(translate("participants-column-coverage"), 40),
+            RuledColumn(translate("dossier-total"), 45, Alignment.RIGHT),
         )
         chapters.add_table(translate("participants-table-totals"), RuledTable(columns, tuple(rows)))

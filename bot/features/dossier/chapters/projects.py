@@ -62,11 +62,11 @@ def _table(contents: Contents, budgets: Budgets | None) -> RuledTable:
     columns = [
         number_column(translate, len(projects)),
         RuledColumn(translate("projects-column-project")),
-        RuledColumn(stage_header, 36),
+        RuledColumn(stage_header, 33),
     ]
     if budgets:
         header = translate("projects-column-budget-in", unit=budgets.unit)
-        columns.append(RuledColumn(header, 26, Alignment.RIGHT))
+        columns.append(RuledColumn(header, 24, Alignment.RIGHT))
     elif has_budgets:
         columns.append(RuledColumn(translate("projects-column-budget"), 32))
 

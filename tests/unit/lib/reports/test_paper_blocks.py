@@ -100,15 +100,21 @@ def test_only_a_long_row_may_break_across_pages():
 
 def test_total_never_stands_alone_on_a_page():
     [parsed] = build_and_parse(RuledTable(COLUMNS, ROWS, ("Итого", "3"))).tables
-    assert list_rows_with("keepNext", parsed) == [2]
+    assert list_rows_with("keepNext", parsed) == [1, 2]
+
+
+def test_a_page_neither_ends_after_the_first_row_nor_begins_with_the_last():
+    [parsed] = build_and_parse(RuledTable(COLUMNS, ROWS * 3)).tables
+
+    assert list_rows_with("keepNext", parsed) == [1, 5]
 
 
 @pytest.mark.parametrize(
     ("next_block", "kept_rows"),
     [
-        (paragraph("Примечание", style=Style.REMARK), [2]),
-        (Signature("Директор", "Орлова"), [2]),
-        (paragraph("Текст", style=Style.PROSE), []),
+        (paragraph("Примечание", style=Style.REMARK), [1, 2]),
+        (Signature("Директор", "Орлова"), [1, 2]),
+        (paragraph("Текст", style=Style.PROSE), [1]),
     ],
 )
 def test_last_row_stays_with_a_remark_or_signature(next_block: Block, kept_rows: list[int]):
