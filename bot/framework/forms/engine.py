@@ -206,6 +206,8 @@ class Question:
     """Replaces the message `question-<key>` in the same way."""
     choice_labels: Mapping[str, Text] = field(default_factory=dict, hash=False)
     """Replace the messages `<label_prefix>-<choice>` in the same way."""
+    is_always_submitted: bool = False
+    """Whether its answer is submitted even if another answer has since made `when` false."""
 
     def applies(self, answers: Answers) -> bool:
         """Return whether it is asked: its condition holds, and it is not hidden."""
@@ -540,6 +542,7 @@ def find_validation_error(form: Form, draft: Draft, *, now: datetime) -> Refusal
 def answers_to_submit(form: Form, answers: Mapping[str, str]) -> dict[str, str]:
     """Return the answers without those to inapplicable questions."""
     keys = [*_applicable_keys(form, answers), PRESET_KEY]
+    keys += [question.key for question in form.questions if question.is_always_submitted]
     return {key: answers[key] for key in keys if key in answers}
 
 

@@ -24,10 +24,12 @@ from bot.lib.reports.docx_model import (
     Block,
     Document,
     GroupRow,
+    Quiet,
     Row,
     RuledColumn,
     RuledTable,
     Signature,
+    Span,
     Style,
     paragraph,
 )
@@ -52,11 +54,11 @@ def render(report: Report) -> bytes:
     _add_plan_and_fact(chapters, report)
     _add_next_year(chapters, report)
 
-    blocks = report.letterhead.blocks
-    blocks.append(paragraph(translate("annual-title", year=year), style=Style.TITLE))
+    title: list[Span] = [translate("annual-title", year=year)]
     if not report.is_finished:
-        as_of = translate("annual-as-of", day=report.last_day)
-        blocks.append(paragraph(as_of, style=Style.SUBTITLE))
+        title += ["\n", Quiet(translate("annual-as-of", day=report.last_day))]
+    blocks = report.letterhead.blocks
+    blocks.append(paragraph(*title, style=Style.TITLE))
     body = typed_prose(report.texts.results) + chapters.blocks
     blocks += body or typed_prose(translate("annual-empty"))
 

@@ -1,7 +1,8 @@
 """The form of the annual report: the year, and that year's two texts.
 
 Every year has its own two questions, which apply only while that year is chosen. So choosing
-another year shows its texts, and can never carry a text over.
+another year shows its texts, and can never carry a text over. What was typed before that is saved
+under the year for which it was typed.
 """
 
 from __future__ import annotations
@@ -87,6 +88,7 @@ def _text_questions(texts: YearTexts) -> list[Question]:
         replace(
             results,
             when=is_chosen,
+            is_always_submitted=True,
             default=texts.results,
             label=Text("annual-form-results"),
             prompt=Text.of("annual-form-results-prompt", year=year),
@@ -94,6 +96,7 @@ def _text_questions(texts: YearTexts) -> list[Question]:
         replace(
             plans,
             when=is_chosen,
+            is_always_submitted=True,
             default=texts.plans,
             label=Text("annual-form-plans"),
             prompt=Text.of("annual-form-plans-prompt", year=next_year),

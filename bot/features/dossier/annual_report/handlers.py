@@ -29,11 +29,9 @@ def make_report(request: Request, answers: Answers, initial_answers: Answers) ->
 def _save_texts(request: Request, answers: Answers, initial_answers: Answers) -> None:
     """Store the texts that the user has changed, each under its own year.
 
-    The draft also has those that were typed before another year was chosen. A text that was not
-    touched is not written, because a colleague may have changed it since the form was opened.
+    A text that was not touched is not written, because a colleague may have changed it since the
+    form was opened.
     """
-    if draft := request.store.drafts.find(request.actor.id, forms.REPORT_FORM.name, 0):
-        answers = {**draft.answers, **answers}
     changed = {key: text for key, text in answers.items() if text != initial_answers.get(key)}
 
     stored = request.store.annual_reports.load_texts()

@@ -100,7 +100,10 @@ async def test_each_year_keeps_its_own_texts_on_the_website(cluster: World):
     assert "Кластер создан." in await download(report_results_2026="Кластер создан.")
     assert "Кластер создан." not in await download(report_year="2027")
     assert "Кластер создан." in await download()
-    assert await stored_texts(cluster) == [(2026, "Кластер создан.", "")]
+    assert "Подать заявку." not in await download(
+        report_plans_2026="Подать заявку.", report_year="2027"
+    )
+    assert await stored_texts(cluster) == [(2026, "Кластер создан.", "Подать заявку.")]
 
 
 async def test_a_text_that_a_colleague_wrote_meanwhile_stays(cluster: World):
