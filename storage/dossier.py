@@ -6,7 +6,7 @@ import json
 from collections.abc import Sequence
 from dataclasses import asdict
 
-from bot.features.dossier.models import ClusterProfile, StatusChange
+from bot.features.dossier.models import ClusterProfile
 from storage.sql import Repository, from_row
 
 
@@ -16,10 +16,6 @@ class DossierRepository(Repository):
 
     def save_profile(self, profile: ClusterProfile) -> None:
         self._sql.change("update_cluster_profile", **asdict(profile))
-
-    def list_status_changes(self) -> list[StatusChange]:
-        """Return when each organisation was added or changed its status, oldest first."""
-        return self._sql.list_of("list_status_changes", StatusChange)
 
     def list_files(self, references: Sequence[str]) -> dict[str, tuple[str, str]]:
         """Return {reference: (name, SHA-256)}. A photo has no name, and a lost file no hash."""

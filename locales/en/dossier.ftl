@@ -1,7 +1,7 @@
 # The dossier and the report: the page, its forms, and the summary in Word.
 
 dossier = Dossier
-dossier-about = A summary for a ministry: the participants, bodies, road map, links, projects and decisions, with the minutes and adopted documents as annexes. Limited to a period, it is the annual report.
+dossier-about = A summary for a ministry: the participants, bodies, road map, links, projects and decisions, with the minutes and adopted documents as annexes.
 dossier-complete = The dossier has all it needs
 dossier-lacks = What is missing
 dossier-lacks-profile = • The cluster’s type and specialisation are not given.
@@ -58,11 +58,6 @@ dossier-report-new = Make an annual report
 
 dossier-title = Cluster dossier
 dossier-as-of = as of { $day }
-dossier-report-annual = Annual report
-dossier-report-year = for { $year }
-dossier-report = Activity report
-dossier-report-days = from { $first } to { $last }
-dossier-report-as-of = This report was made on { $day }. The participants, the members of bodies, the progress of milestones, links and projects are shown as of that date.
 
 dossier-general = General information
 dossier-column-fact = Item
@@ -137,5 +132,4 @@ dossier-scan = { $count ->
 }
 dossier-with-scan = with a copy of the signed paper
 dossier-adopted = (as adopted: { $source })
-dossier-no-longer-in-force = (as adopted: { $source }; no longer in force)
 dossier-sent-separately = { $title }: submitted separately

@@ -1,7 +1,7 @@
 # The dossier and the report: the page, its forms, and the summary in Word.
 
 dossier = Досье
-dossier-about = Справка для министерства: участники, органы, дорожная карта, связи, проекты и решения. К ней приложены протоколы и принятые документы. Такая же справка за период — годовой отчёт.
+dossier-about = Справка для министерства: участники, органы, дорожная карта, связи, проекты и решения. К ней приложены протоколы и принятые документы.
 dossier-complete = Для досье всё есть
 dossier-lacks = Чего не хватает
 dossier-lacks-profile = • Не указаны тип и специализация кластера.
@@ -59,11 +59,6 @@ dossier-report-new = Составить годовой отчёт
 
 dossier-title = Досье кластера
 dossier-as-of = по состоянию на { $day }
-dossier-report-annual = Годовой отчёт
-dossier-report-year = за { $year } год
-dossier-report = Отчёт о деятельности
-dossier-report-days = с { $first } по { $last }
-dossier-report-as-of = Отчёт составлен { $day }. Участники, состав органов, выполнение мероприятий, связи и проекты показаны на эту дату.
 
 dossier-general = Общие сведения
 dossier-column-fact = Показатель
@@ -142,5 +137,4 @@ dossier-scan = { $count ->
 }
 dossier-with-scan = с копией подписанного экземпляра
 dossier-adopted = (принятая редакция: { $source })
-dossier-no-longer-in-force = (принятая редакция: { $source }; больше не действует)
 dossier-sent-separately = { $title } — представляется отдельно

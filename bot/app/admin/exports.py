@@ -13,7 +13,6 @@ from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.features.dossier.archive import Archive, pack
 from bot.features.dossier.contents import load_contents
-from bot.features.dossier.models import ALL_TIME
 from bot.framework.request import Context
 from bot.lib.reports.render_process import RenderError
 from bot.lib.reports.spreadsheet_writer import render_csv, render_xlsx
@@ -53,9 +52,7 @@ def export_dossier(settings: Settings, file: Path) -> Archive:
     """
     if file.suffix.lower() != ".zip":
         raise FatalError(f"the dossier is an archive: name it {file.stem}.zip")
-    contents = _read(
-        settings, lambda context: load_contents(context, ALL_TIME, context.app.default_language)
-    )
+    contents = _read(settings, lambda context: load_contents(context, context.app.default_language))
     try:
         archive = pack(contents)
     except RenderError:

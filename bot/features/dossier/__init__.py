@@ -1,7 +1,7 @@
-"""The dossier and the annual report: a ZIP file that staff can hand to an authority.
+"""The dossier, a ZIP file that staff can hand to an authority, and the annual report.
 
 The archive holds a summary in Word and its annexes: minutes, adopted documents, the matrix of links
-and the passports of projects. A report is the same dossier limited to a period. Neither is stored.
+and the passports of projects. It is not stored. The report is in `annual_report`.
 
 It is made in two steps, because rendering takes seconds and must not hold a transaction:
 

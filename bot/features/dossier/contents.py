@@ -1,4 +1,4 @@
-"""Reads everything that goes into the dossier or a report, with a fixed number of statements."""
+"""Reads everything that goes into the dossier, with a fixed number of statements."""
 
 from __future__ import annotations
 
@@ -14,8 +14,7 @@ from bot.features.assembly.models import ASSEMBLY_ID, Body, Decision, Verdict
 from bot.features.cooperation import connectedness, exports
 from bot.features.cooperation.models import Project
 from bot.features.cooperation.rules import Connectedness
-from bot.features.dossier import rules
-from bot.features.dossier.models import ALL_TIME, ClusterProfile, Period
+from bot.features.dossier.models import ALL_TIME, ClusterProfile
 from bot.features.dossier.proceedings import Proceedings, load_proceedings
 from bot.features.dossier.register import register_table
 from bot.features.people.columns.printed import PrintedColumn, load_printed_columns
@@ -75,7 +74,6 @@ class Contents:
     country: str
     """The cluster's ISO 3166-1 code."""
     profile: ClusterProfile
-    period: Period
     today: date
     translate: Translate
     preparer: str | None
@@ -90,17 +88,17 @@ class Contents:
     organisations: dict[int, Organisation]
     """All organisations, present and former, by id, in the order of their names."""
     participants: list[Organisation]
-    """Today's participants. A report adds those that took part in its period and have left."""
+    """Today's participants."""
     bodies: list[Body]
     """All bodies, including the dissolved ones."""
     milestones: list[ActionItem]
-    """The cluster's milestones due or reached in the period. A project's are in its passport."""
+    """The cluster's milestones. A project's are in its passport."""
     connectedness: Connectedness
     projects: list[Project]
     minutes: list[IssuedMinutes]
-    """The minutes of the period. They are the first annexes, in this order."""
+    """The valid minutes. They are the first annexes, in this order."""
     proceedings: Proceedings
-    """The meetings, absentee votes and final decisions of the period, with their counts."""
+    """The meetings, absentee votes and final decisions, with their counts."""
     decisions: dict[int, Decision]
     """The whole register, by id, oldest first."""
     annexes: list[Annex]
@@ -108,17 +106,7 @@ class Contents:
     @property
     def title(self) -> tuple[str, str]:
         """What the paper is, and what time it covers."""
-        period = self.period
-        if period == ALL_TIME:
-            kind = self.translate("dossier-title")
-            time = self.translate("dossier-as-of", day=self.today)
-        elif period == Period.of_year(period.first.year):
-            kind = self.translate("dossier-report-annual")
-            time = self.translate("dossier-report-year", year=str(period.first.year))
-        else:
-            kind = self.translate("dossier-report")
-            time = self.translate("dossier-report-days", first=period.first, last=period.last)
-        return kind, time
+        return self.translate("dossier-title"), self.translate("dossier-as-of", day=self.today)
 
     @property
     def name(self) -> str:
@@ -146,7 +134,7 @@ class Contents:
         )
 
 
-def load_contents(context: Context, period: Period, language: Language) -> Contents:
+def load_contents(context: Context, language: Language) -> Contents:
     """Read the database, but no file. Nobody's address or telephone number is included."""
     store = context.store
     translate = context.app.renderer.translator.for_language(language)
@@ -155,17 +143,16 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
     )
     decisions = {decision.id: decision for decision in oldest_first}
     valid_minutes = list_valid_minutes(context, language)
-    period_minutes = [issued for issued in valid_minutes if issued.content.day in period]
-    minutes = _omit_fruitless_votes(period_minutes, decisions.values())
+    minutes = _omit_fruitless_votes(valid_minutes, decisions.values())
     organisations = {
         organisation.id: organisation for organisation in store.organisations.list_all()
     }
-    projects = _list_projects(context, period)
+    projects = _list_projects(context)
     figures = connectedness.load(context)
     voters = [participant for participant in figures.participants if participant.votes]
 
     annexes = _minutes_annexes(context, minutes, translate)
-    annexes += _document_annexes(context, period, translate)
+    annexes += _document_annexes(context, translate)
     if figures.participants:
         register = register_table(context, figures.participants, translate)
         register_file = AnnexFile(".xlsx", partial(render_xlsx, register))
@@ -185,7 +172,6 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
         letterhead=cluster_letterhead(context.app),
         country=context.app.cluster.get().country,
         profile=store.dossier.get_profile(),
-        period=period,
         today=context.today,
         translate=translate,
         preparer=_name_preparer(context),
@@ -194,11 +180,11 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
         columns=load_printed_columns(context, {voter.id for voter in voters}),
         legal_form_vote=_find_legal_form_vote(context),
         organisations=organisations,
-        participants=_list_participants(context, period, organisations, minutes),
+        participants=list(figures.participants),
         bodies=store.bodies.list_all(),
-        milestones=_list_milestones(context, period),
+        milestones=[each for each in store.action_items.list_milestones() if each.phase],
         minutes=minutes,
-        proceedings=load_proceedings(context, valid_minutes, period),
+        proceedings=load_proceedings(context, valid_minutes, ALL_TIME),
         decisions=decisions,
         connectedness=figures,
         projects=projects,
@@ -238,43 +224,13 @@ def _omit_fruitless_votes(
     return remaining
 
 
-def _list_projects(context: Context, period: Period) -> list[Project]:
-    """Return the projects of a period, except closed ones in which only the lead took part."""
+def _list_projects(context: Context) -> list[Project]:
+    """Return the projects, except closed ones in which only the lead took part."""
     projects = []
     for project in context.store.projects.list_all():
-        is_in_period = period.overlaps(project.starts_on, project.ends_on)
-        if is_in_period and (project.is_open or project.participants):
+        if project.is_open or project.participants:
             projects.append(project)
     return projects
-
-
-def _list_milestones(context: Context, period: Period) -> list[ActionItem]:
-    milestones = []
-    for milestone in context.store.action_items.list_milestones():
-        is_reached_in_period = milestone.done_on is not None and milestone.done_on in period
-        if milestone.phase and (milestone.due in period or is_reached_in_period):
-            milestones.append(milestone)
-    return milestones
-
-
-def _list_participants(
-    context: Context,
-    period: Period,
-    organisations: dict[int, Organisation],
-    minutes: Sequence[IssuedMinutes],
-) -> list[Organisation]:
-    present_ids = set()
-    if period != ALL_TIME:
-        changes = context.store.dossier.list_status_changes()
-        present_ids = rules.list_present_ids(changes, period, context.app.zone)
-        # A meeting can be recorded after the event, and its participants entered only then.
-        for issued in minutes:
-            present_ids.update(seat.organisation_id for seat in issued.content.attendance)
-    participants = []
-    for organisation in organisations.values():
-        if organisation.is_participant or organisation.id in present_ids:
-            participants.append(organisation)
-    return participants
 
 
 def _load_files(context: Context, references: Sequence[str]) -> dict[str, AnnexFile]:
@@ -316,18 +272,14 @@ def _minutes_annexes(
     return annexes
 
 
-def _document_annexes(context: Context, period: Period, translate: Translate) -> list[Annex]:
-    """Return the documents in force or, for a report, all that were adopted in its period."""
+def _document_annexes(context: Context, translate: Translate) -> list[Annex]:
+    """Return the documents in force."""
     adopted = context.store.documents.list_adopted()
-    if period == ALL_TIME:
-        documents = [document for document in adopted if document.is_in_force]
-    else:
-        documents = [document for document in adopted if document.decided_on in period]
+    documents = [document for document in adopted if document.is_in_force]
     files = _load_files(context, [document.file for document in documents])
     annexes = []
     for document in documents:
-        key = "dossier-adopted" if document.is_in_force else "dossier-no-longer-in-force"
         decision = context.store.decisions.get(document.decision_id)
-        remark = translate(key, source=decision_source(decision))
+        remark = translate("dossier-adopted", source=decision_source(decision))
         annexes.append(Annex(AnnexKind.DOCUMENT, document.title, [files[document.file]], remark))
     return annexes

@@ -8,7 +8,7 @@ from bot.features.dossier.annual_report.handlers import make_report
 from bot.features.dossier.archive import pack
 from bot.features.dossier.contents import load_contents
 from bot.features.dossier.labels import profile_facts
-from bot.features.dossier.models import ALL_TIME, ClusterProfile, Period
+from bot.features.dossier.models import ClusterProfile
 from bot.features.home.views import menu_button
 from bot.framework.feature import MenuSection
 from bot.framework.forms.engine import Answers
@@ -85,19 +85,15 @@ def _list_gaps(request: Request, stored: ClusterProfile) -> list[Text]:
 
 @routes.page(callbacks.DownloadDossier, path="/dossier/archive")
 def download_dossier(request: Request) -> Screen:
-    return _archive_screen(request, ALL_TIME)
+    contents = load_contents(request, request.language)
+    file = LazyFile(file_name(contents.name, ".zip"), lambda: pack(contents).content)
+    back = Button(Text("form-back"), callbacks.ShowDossier()).as_back()
+    return Screen((Heading(contents.name), Text("dossier-archive"), file), (back,), permanent=True)
 
 
 @routes.form(callbacks.NewAnnualReport, REPORT_FORM, refresh=show_dossier)
 def submit_report(request: Request, answers: Answers, initial_answers: Answers) -> Screen:
     return make_report(request, answers, initial_answers)
-
-
-def _archive_screen(request: Request, period: Period) -> Screen:
-    contents = load_contents(request, period, request.language)
-    file = LazyFile(file_name(contents.name, ".zip"), lambda: pack(contents).content)
-    back = Button(Text("form-back"), callbacks.ShowDossier()).as_back()
-    return Screen((Heading(contents.name), Text("dossier-archive"), file), (back,), permanent=True)
 
 
 @routes.button(callbacks.EditClusterProfile, refresh=show_dossier)

@@ -1,12 +1,10 @@
-"""The cluster's profile, and the period of a report."""
+"""The cluster's profile, and the time that a paper covers."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date
 from enum import StrEnum
-
-from bot.features.people.models import OrganisationStatus
 
 
 class ClusterType(StrEnum):
@@ -50,10 +48,6 @@ class Period:
     def __contains__(self, day: date) -> bool:
         return self.first <= day <= self.last
 
-    def overlaps(self, first: date | None, last: date | None) -> bool:
-        """Return whether it shares a day with these; None is an open end."""
-        return (first or date.min) <= self.last and self.first <= (last or date.max)
-
     @classmethod
     def of_year(cls, year: int) -> Period:
         return cls(date(year, 1, 1), date(year, 12, 31))
@@ -61,12 +55,3 @@ class Period:
 
 ALL_TIME = Period(date.min, date.max)
 """The period of the dossier."""
-
-
-@dataclass(frozen=True)
-class StatusChange:
-    """An organisation's admission, or a later change of its status."""
-
-    organisation_id: int
-    at: datetime
-    status: OrganisationStatus

@@ -9,7 +9,7 @@ import pytest
 from bot.features.cooperation.models import Link, LinkKind, LinkState
 from bot.features.dossier.chapters.connectedness import add_chapter
 from bot.features.dossier.contents import Contents, load_contents
-from bot.features.dossier.models import ALL_TIME, ClusterProfile, ClusterType
+from bot.features.dossier.models import ClusterProfile, ClusterType
 from bot.features.people.models import Disclosure, OrganisationDetails, OrganisationStatus
 from bot.features.people.organisations.services import add_organisation
 from bot.framework.i18n import Language
@@ -59,7 +59,7 @@ async def add_link(world: World, supplier_id: int, customer_id: int, **fields: o
 
 
 async def load(world: World, language: Language = Language.RU) -> Contents:
-    return await as_organiser(world, lambda request: load_contents(request, ALL_TIME, language))
+    return await as_organiser(world, lambda request: load_contents(request, language))
 
 
 def read_chapter(contents: Contents) -> list[str]:
