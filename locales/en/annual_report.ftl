@@ -19,7 +19,6 @@ annual-title = REPORT
 annual-as-of = as of { $day }
 annual-empty = Nothing has been recorded about the cluster’s work in this year.
 annual-has-annex = Annex: list of the decisions of { $year }.
-annual-preparer = Prepared by { $name }
 annual-annex = Annex
     to the report for { $year }
 annual-annex-title = Decisions of { $year }

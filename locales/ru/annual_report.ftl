@@ -19,7 +19,6 @@ annual-title = ОТЧЁТ
 annual-as-of = по состоянию на { $day }
 annual-empty = Сведения о работе кластера за этот год не внесены.
 annual-has-annex = Приложение: перечень решений за { $year } год.
-annual-preparer = Исполнитель: { $name }
 annual-annex = Приложение
     к отчёту за { $year } год
 annual-annex-title = Перечень решений за { $year } год

@@ -90,7 +90,7 @@ def _list_assemblies(report: Report) -> Iterator[_Line]:
             translate(
                 "annual-assembly",
                 body=body,
-                day=ShortDate(meeting.day, "dd.MM.y"),
+                day=report.table_date(meeting.day),
                 words=shorten(words, MAX_DECISION_CHARS, placeholder="…").removesuffix("."),
             )
         ]

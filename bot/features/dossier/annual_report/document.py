@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Sequence
-from datetime import date
 from fractions import Fraction
 from math import floor
 
@@ -17,7 +16,6 @@ from bot.features.dossier.proceedings import ReportedMeeting
 from bot.features.roadmap.labels import PHASE_LABELS
 from bot.features.roadmap.models import ActionItem, Phase
 from bot.features.roadmap.rules import has_estimated_day
-from bot.framework.screen import ShortDate
 from bot.lib.reports import render_process
 from bot.lib.reports.docx_model import (
     Alignment,
@@ -68,17 +66,15 @@ def render(report: Report) -> bytes:
     blocks.append(Signature(report.profile.signer_post, report.profile.signer_name))
     if report.preparer:
         preparer = ", ".join(filter(None, [report.preparer, report.letterhead.email]))
-        blocks.append(paragraph(translate("annual-preparer", name=preparer), style=Style.PREPARER))
+        blocks.append(
+            paragraph(translate("dossier-preparer", contacts=preparer), style=Style.PREPARER)
+        )
     blocks += annex
 
     cluster = report.letterhead.cluster
     language = translate("doc-language")
     document = Document(tuple(blocks), name_of(report), cluster, language, report.today)
     return render_process.render(document)
-
-
-def _in_digits(day: date, translate: Translate) -> str:
-    return translate("as-is", text=ShortDate(day, "dd.MM.y"))
 
 
 def _add_bodies(chapters: Chapters, report: Report) -> None:
@@ -145,8 +141,8 @@ def _add_plan_and_fact(chapters: Chapters, report: Report) -> None:
         return
     columns = (
         RuledColumn(translate("annual-column-milestone")),
-        RuledColumn(translate("annual-column-due"), 23),
-        RuledColumn(translate("annual-column-done"), 34),
+        RuledColumn(translate("annual-column-due"), 25),
+        RuledColumn(translate("annual-column-done"), 32),
     )
     chapters.start(translate("annual-plan"))
     chapters.add_table(translate("annual-plan-table", year=year), RuledTable(columns, tuple(rows)))
@@ -157,12 +153,12 @@ def _milestone_row(milestone: ActionItem, report: Report) -> Row:
     if milestone.done_on and has_estimated_day(milestone):
         fact = translate("annual-done")
     elif milestone.done_on:
-        fact = _in_digits(milestone.done_on, translate)
+        fact = report.table_date(milestone.done_on)
     elif milestone.due >= report.today:
         fact = translate("annual-not-due")
     else:
         fact = translate("annual-not-done")
-    return (milestone.text, _in_digits(milestone.due, translate), fact)
+    return (milestone.text, report.table_date(milestone.due), fact)
 
 
 def _add_next_year(chapters: Chapters, report: Report) -> None:
@@ -175,7 +171,7 @@ def _add_next_year(chapters: Chapters, report: Report) -> None:
     rows: list[Row] = []
     for phase, milestone in sorted(last_by_phase.items(), key=lambda item: item[1].due):
         name = translate("as-is", text=PHASE_LABELS[phase])
-        rows.append((name, milestone.text, _in_digits(milestone.due, translate)))
+        rows.append((name, milestone.text, report.table_date(milestone.due)))
 
     plans = typed_prose(report.texts.plans)
     if not rows and not plans:
@@ -186,7 +182,7 @@ def _add_next_year(chapters: Chapters, report: Report) -> None:
         columns = (
             RuledColumn(translate("annual-column-phase"), 60),
             RuledColumn(translate("annual-column-last-milestone")),
-            RuledColumn(translate("annual-column-due"), 23),
+            RuledColumn(translate("annual-column-due"), 25),
         )
         table = RuledTable(columns, tuple(rows))
         chapters.add_table(translate("annual-next-table", year=year), table)

@@ -10,7 +10,6 @@ from bot.features.dossier.annual_report.comparison import Comparison
 from bot.features.dossier.annual_report.membership import MoveKind
 from bot.features.dossier.annual_report.report import Report, Standing
 from bot.features.people.columns.labels import column_label
-from bot.framework.screen import ShortDate
 from bot.lib.reports.docx_model import (
     Alignment,
     KeyFigure,
@@ -116,7 +115,7 @@ def _add_comparison(chapters: Chapters, report: Report, standing: Standing) -> N
 
     remarks = []
     if report.previous_standing and not report.is_finished:
-        day = ShortDate(report.last_day, "dd.MM.y")
+        day = report.last_day
         remarks.append(translate("annual-comparison-unfinished", year=str(report.year), day=day))
     if report.comparisons:
         remarks.append(translate("annual-comparison-basis"))

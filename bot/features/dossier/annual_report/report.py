@@ -23,6 +23,7 @@ from bot.features.roadmap.models import ActionItem
 from bot.framework.letterhead import cluster_letterhead
 from bot.framework.records.models import type_name
 from bot.framework.request import Context, Request
+from bot.framework.screen import ShortDate
 from bot.lib.reports.models import Translate
 from bot.lib.reports.paper import Letterhead
 
@@ -79,6 +80,10 @@ class Report:
     def last_day(self) -> date:
         """The day as of which it reports."""
         return min(self.today, date(self.year, 12, 31))
+
+    def table_date(self, day: date) -> str:
+        """Return a date as tables have it: "11.01.2027" or "11 Jan 2027"."""
+        return self.translate("as-is", text=ShortDate(day, self.translate("paper-date-pattern")))
 
 
 def load_report(request: Request, year: int) -> Report:
