@@ -17,6 +17,8 @@ from bot.features.documents.word.rules import Comparison
 from bot.features.inbox.filing import _Undo
 from bot.features.people.spreadsheets.models import Layout, Note, ParsedList
 from bot.framework.rendered import RenderedScreen
+from bot.lib.charts.cluster_map.chart import ClusterMap
+from bot.lib.charts.gantt import Gantt
 from bot.lib.parsing.rich_text import RichText
 from bot.sandbox.telegram.models import TelegramData
 
@@ -35,6 +37,8 @@ STORED_CLASSES = {
     "manifest.totals": Totals,
     "minutes.content": Content,
     "outbox.body": RenderedScreen,
+    "outbox.cluster_map": ClusterMap,
+    "outbox.gantt": Gantt,
     "poll_answers.dropped": DroppedAnswer,
     "polls.options": PollOption,
 }

@@ -12,6 +12,11 @@ from tests.support.paths import ROOT
 from tests.support.stored_fields import list_stored_fields
 
 RELEASED_NAMES = ROOT / "tests" / "fixtures" / "released_names.txt"
+CHART_FIELDS_OF_1_0 = tuple(
+    f"field outbox.body.blocks.chart.{name}"
+    for name in ("arcs", "bars", "grid", "is_wide", "legend", "marker", "nodes", "title")
+)
+"""The only fields that are gone. `load_chart` skips such a chart, and its message is still sent."""
 
 
 def list_current() -> set[str]:
@@ -42,7 +47,8 @@ def list_current() -> set[str]:
 
 
 def list_released() -> set[str]:
-    return set(RELEASED_NAMES.read_text(encoding="utf-8").splitlines())
+    lines = RELEASED_NAMES.read_text(encoding="utf-8").splitlines()
+    return {line for line in lines if not line.startswith(CHART_FIELDS_OF_1_0)}
 
 
 if __name__ == "__main__":

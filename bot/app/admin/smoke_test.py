@@ -25,11 +25,13 @@ from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.startup import DEFAULT_MENU_SCOPE, UNAUTHORISED_HINT, find_webhook_fault
 from bot.config.logs import Redactor, list_secret_values
 from bot.config.settings import Settings
+from bot.features.cooperation.map_by_roles import make_wording
 from bot.features.home.callbacks import ShowMenu
 from bot.framework.rendered import RenderedScreen
-from bot.framework.screen import Button, Heading, Markup, Screen, Text, screen
+from bot.framework.screen import Button, Heading, Markup, Screen, Text, Value, screen
 from bot.lib.address import EMAIL, Address
-from bot.lib.chart import Bar, Chart
+from bot.lib.charts.cluster_map.chart import ClusterMap
+from bot.lib.charts.cluster_map.models import Member, Role, Stage, Strength, Supply
 from bot.lib.reports import chart_cache
 from bot.lib.vocabulary.alphabet import SAMPLE_WORD
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
@@ -264,8 +266,17 @@ class _TelegramTest:
         return "a message was deleted"
 
     async def _send_photo(self) -> str:
-        title = self._app.in_default_language(Text("smoke-test-title"))
-        chart = Chart(title, title, (Bar("Veche", 0, 1, "100 %", "good"),))
+        title = Text("smoke-test-title")
+        role: Role[Value] = Role(title, (Member(1, "Veche"), Member(2, "Telegram")))
+        sample: ClusterMap[Value] = ClusterMap(
+            title,
+            (Stage("", (role,)),),
+            (Supply(1, 2, Strength.ACTIVE),),
+            make_wording(planned_count=0, shows_contracts=False),
+        )
+        chart = sample.translate(
+            lambda label: self._app.in_default_language(Text.of("as-is", text=label))
+        )
         png = await asyncio.wrap_future(chart_cache.charts.request(chart).png)
         if png is None:
             raise StepFailedError("the chart could not be drawn; check free memory and try again")

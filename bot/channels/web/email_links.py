@@ -340,7 +340,7 @@ def _for_link_page(
     file_names = {str(file.id): file.name for file in stored_files}
     if card.file:
         file_names[_GENERATED_FILE] = card.file.name
-    blocks = [block for block in rendered.blocks if not block.chart]
+    blocks = [block for block in rendered.blocks if block.kind != "chart"]
     base_url = html.escape(request.app.public_url + prefix + card.path)
     for key, name in file_names.items():
         file_link = f'<a href="{base_url}?file={key}">{html.escape(name)}</a>'

@@ -74,7 +74,12 @@ def _make_map(figures: Connectedness, *, shows_contracts: bool) -> ClusterMap[Va
         strength = _find_strength(link, shows_contracts=shows_contracts)
         supplies.append(Supply(link.supplier_id, link.customer_id, strength))
     planned_count = len(figures.links) - figures.active_count
-    wording: Wording[Value] = Wording(
+    wording = make_wording(planned_count, shows_contracts=shows_contracts)
+    return ClusterMap(Text("map-alt"), _list_stages(figures), tuple(supplies), wording)
+
+
+def make_wording(planned_count: int, *, shows_contracts: bool) -> Wording[Value]:
+    return Wording(
         planned=Text("map-planned"),
         active=Text("map-active"),
         contract=Text("map-contract") if shows_contracts else "",
@@ -84,7 +89,6 @@ def _make_map(figures: Connectedness, *, shows_contracts: bool) -> ClusterMap[Va
         counted=Text.of("map-counted", planned=planned_count),
         left_out=Text.of("map-left-out", number=COUNT),
     )
-    return ClusterMap(Text("map-alt"), _list_stages(figures), tuple(supplies), wording)
 
 
 def _find_strength(link: Link, *, shows_contracts: bool) -> Strength:

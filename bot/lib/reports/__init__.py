@@ -1,8 +1,8 @@
 """Readers and writers of files: Word documents, spreadsheets, charts, calendars and QR codes.
 
-A feature describes a document (`docx_model`, `layout`) or a chart (`bot.lib.chart`) as plain data.
+A feature describes a document (`docx_model`, `layout`) or a chart (`bot.lib.charts`) as plain data.
 `render_process` hands that data to a child process, in which `render_worker` makes the file with
-`docx_writer` or `chart_writer`. That work would otherwise hold the GIL and delay every reply.
+`docx_writer` or `charts.png`. That work would otherwise hold the GIL and delay every reply.
 `paper` has the parts of what goes on the cluster's letterhead.
 `chart_cache` keeps the recent pictures.
 

@@ -30,7 +30,7 @@ class End(NamedTuple):
         return Point(self.x + self.side * distance, self.y)
 
 
-class Route(NamedTuple):
+class Course(NamedTuple):
     arrow: Arrow
     start: End
     points: list[Point]
@@ -40,11 +40,11 @@ class Route(NamedTuple):
 Ends = dict[tuple[Arrow, Node], End]
 
 
-def find_routes(plan: Plan) -> list[Route]:
-    """Return the route of each arrow of a placed plan."""
+def find_courses(plan: Plan) -> list[Course]:
+    """Return the course of each arrow of a placed plan."""
     ends = _spread_ends(plan)
     loop_widths = _find_loop_widths(plan, ends)
-    routes = []
+    courses = []
     for arrow in plan.arrows:
         start = ends[arrow, arrow.start]
         end = ends[arrow, arrow.end]
@@ -60,8 +60,10 @@ def find_routes(plan: Plan) -> list[Route]:
             points += _sweep(Point(exit_x, arrow.passage.y), last)
         else:
             points = _sweep(first, last)
-        routes.append(Route(arrow, start, [start.step_out(0), *points, end.step_out(HEAD_LENGTH)]))
-    return routes
+        courses.append(
+            Course(arrow, start, [start.step_out(0), *points, end.step_out(HEAD_LENGTH)])
+        )
+    return courses
 
 
 def _spread_ends(plan: Plan) -> Ends:

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 
 from bot.lib.charts.chart import Chart, Words
-from bot.lib.charts.cluster_map.arrows import Route, find_routes
+from bot.lib.charts.cluster_map.arrows import Course, find_courses
 from bot.lib.charts.cluster_map.models import Stage, Strength, Supply, Wording, fill_in
 from bot.lib.charts.cluster_map.placement import find_box, find_left, place
 from bot.lib.charts.cluster_map.plan import (
@@ -84,12 +84,12 @@ class ClusterMap(Chart[Words]):
             )
             for panel in plan.columns[column]:
                 _draw_panel(drawing, plan, panel, left)
-        routes = find_routes(plan)
-        for route in routes:
-            drawing.add(_make_line(plan, route.arrow, route.points))
-        for route in routes:
-            if route.arrow.count:
-                _draw_count(drawing, route)
+        courses = find_courses(plan)
+        for course in courses:
+            drawing.add(_make_line(plan, course.arrow, course.points))
+        for course in courses:
+            if course.arrow.count:
+                _draw_count(drawing, course)
         _add_legend(drawing, plan, self.wording)
         return drawing
 
@@ -136,9 +136,9 @@ def _make_line(plan: Plan, arrow: Arrow, points: list[Point]) -> Line:
     return line
 
 
-def _draw_count(drawing: Drawing, route: Route) -> None:
-    text = str(route.arrow.count)
-    centre = route.start.step_out(SMALL.measure(text) / 2 + 0.9)
+def _draw_count(drawing: Drawing, course: Course) -> None:
+    text = str(course.arrow.count)
+    centre = course.start.step_out(SMALL.measure(text) / 2 + 0.9)
     label = Label(text, *centre, SMALL, align="centre")
     drawing.add(Rectangle(label.box.expand(0.6), WHITE, _COUNTED_GREEN, radius=0.7), label)
 
