@@ -213,9 +213,9 @@ def _milestone_section(
         rows.append(tuple(translate("as-is", text=value) for value in values))
     columns = (
         RuledColumn(translate("project-milestone")),
-        RuledColumn(translate("doc-column-who"), 44),
+        RuledColumn(translate("doc-column-who"), 40),
         RuledColumn(translate("doc-column-due"), 38),
-        RuledColumn(translate("action-state"), 27),
+        RuledColumn(translate("action-state"), 31),
     )
     return [
         paragraph(translate("project-plan"), style=Style.SUBHEADING),

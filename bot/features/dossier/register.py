@@ -20,15 +20,15 @@ from bot.lib.reports.models import Translate
 from bot.lib.reports.paper import UNKNOWN
 from bot.lib.reports.spreadsheet_writer import Cell, PaperLayout, Table
 
-_NUMBER_CHARS = 5
+_NUMBER_CHARS = 7
 _FIGURE_CHARS = 16
 _TEXT_CHARS = 30
 _STANDARD_CHARS = {
     "dossier-register-full-name": 40,
     "dossier-register-short-name": 26,
-    "sheet-heading-inn": 14,
-    "sheet-heading-ogrn": 17,
-    "dossier-register-status": 14,
+    "sheet-heading-inn": 16,
+    "sheet-heading-ogrn": 19,
+    "dossier-register-status": 15,
     "sheet-heading-cluster_role": 18,
     "sheet-heading-specialisation": _TEXT_CHARS,
     "sheet-heading-address": _TEXT_CHARS,

@@ -146,8 +146,10 @@ def _write_paper(book: Any, sheet: Any, table: Table, layout: PaperLayout) -> No
     sheet.write_string(1, 0, _not_markup(layout.subtitle), note_format)
 
     ruled = {"border": 1, "border_color": _PAPER_RULE, "valign": "top", "text_wrap": True}
-    header_format = book.add_format({**ruled, "bold": True, "bg_color": _PAPER_SHADE})
-    text_format = book.add_format({**ruled, "num_format": "@"})
+    left = {**ruled, "align": "left", "indent": 1}
+    right = {**ruled, "align": "right", "indent": 1}
+    header_format = book.add_format({**left, "bold": True, "bg_color": _PAPER_SHADE})
+    text_format = book.add_format({**left, "num_format": "@"})
     dash_format = book.add_format({**ruled, "align": "center", "font_color": _PAPER_GREY})
     for number, row in enumerate((table.header, *table.rows), _PAPER_HEADER_ROW):
         lines = max(map(_count_wrapped_lines, row, layout.column_chars))
@@ -156,7 +158,7 @@ def _write_paper(book: Any, sheet: Any, table: Table, layout: PaperLayout) -> No
             if number == _PAPER_HEADER_ROW:
                 sheet.write_string(number, column, _not_markup(str(cell)), header_format)
             elif isinstance(cell, Decimal):
-                style = book.add_format({**ruled, "num_format": _exact_number_format(cell)})
+                style = book.add_format({**right, "num_format": _exact_number_format(cell)})
                 sheet.write_number(number, column, float(cell), style)
             elif cell == UNKNOWN:
                 sheet.write_string(number, column, UNKNOWN, dash_format)
