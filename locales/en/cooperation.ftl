@@ -102,13 +102,8 @@ connectedness-active = { $count ->
         [one] { $count } is active
        *[other] { $count } are active
     }
-connectedness-links = Confirmed links
-connectedness-links-value = { $total }, of which active: { $active }
 connectedness-pairs = Linked pairs
-connectedness-group = Largest connected group
-connectedness-part = { $part } of { $total }
 connectedness-density = Density
-connectedness-decimal = { $whole }.{ $tenths }% of possible pairs
 connectedness-percent = { $whole }.{ $tenths }%
 connectedness-of-pairs = of all possible pairs
 connectedness-method = How it is counted

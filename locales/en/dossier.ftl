@@ -107,7 +107,6 @@ dossier-links = Links between participants
 dossier-column-supplier = Supplier
 dossier-column-customer = Customer
 dossier-column-subject = Subject
-dossier-planned = { $subject } (planned)
 
 dossier-projects = Joint projects
 dossier-column-project = Project

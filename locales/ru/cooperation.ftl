@@ -103,13 +103,8 @@ connectedness-active = { $count ->
         [one] Действует { $count }
        *[other] Действуют { $count }
     }
-connectedness-links = Подтверждённых связей
-connectedness-links-value = { $total }, из них действующих: { $active }
 connectedness-pairs = Связанных пар
-connectedness-group = Крупнейшая связанная группа
-connectedness-part = { $part } из { $total }
 connectedness-density = Плотность связей
-connectedness-decimal = { $whole },{ $tenths } % возможных пар
 connectedness-percent = { $whole },{ $tenths } %
 connectedness-of-pairs = от всех возможных пар
 connectedness-method = Как посчитано

@@ -112,7 +112,6 @@ dossier-links = Функциональная связанность
 dossier-column-supplier = Поставщик
 dossier-column-customer = Получатель
 dossier-column-subject = Предмет
-dossier-planned = { $subject } (планируется)
 
 dossier-projects = Совместные проекты
 dossier-column-project = Проект

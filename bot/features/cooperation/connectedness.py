@@ -12,26 +12,6 @@ def load(context: Context) -> Connectedness:
     return rules.measure(services.list_participants(context), context.store.links.list_current())
 
 
-def list_figures(figures: Connectedness) -> dict[str, Value]:
-    """Return the figures for the dossier, by the locale key of their label."""
-    whole, tenths = f"{figures.density_percent:.1f}".split(".")
-    return {
-        "connectedness-links": Text.of(
-            "connectedness-links-value", total=len(figures.links), active=figures.active_count
-        ),
-        "connectedness-pairs": figures.pair_count,
-        "connectedness-group": Text.of(
-            "connectedness-part", part=figures.largest_group_size, total=figures.eligible_count
-        ),
-        "connectedness-density": Text.of("connectedness-decimal", whole=whole, tenths=tenths),
-        "connectedness-industrial": Text.of(
-            "connectedness-industrial-value",
-            count=len(figures.industrial),
-            unknown=len(figures.without_role),
-        ),
-    }
-
-
 def list_shares(figures: Connectedness) -> dict[str, Value]:
     """Return how many industrial participants reach the benchmark. Only for staff."""
     shares = None
@@ -66,7 +46,12 @@ def main_figures(figures: Connectedness) -> Figures:
 
 def background(figures: Connectedness, *, is_staff: bool) -> Aside:
     """Say how the numbers are counted. Only staff see the shares of output."""
-    facts = {"connectedness-industrial": list_figures(figures)["connectedness-industrial"]}
+    industrial = Text.of(
+        "connectedness-industrial-value",
+        count=len(figures.industrial),
+        unknown=len(figures.without_role),
+    )
+    facts: dict[str, Value] = {"connectedness-industrial": industrial}
     if is_staff:
         facts.update(list_shares(figures))
     return Aside(Heading(Text("connectedness-method")), Text("connectedness-basis"), Facts(facts))

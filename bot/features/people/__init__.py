@@ -14,6 +14,7 @@ contact. A row of `organisers` gives them the only staff role.
 * `spreadsheets`: importing and exporting the list of participants.
 * `privacy`: a copy of a person's data, and its erasure.
 * `activity`: the log of these changes, which all members can read.
+* `disclosure`: whether the dossier may print a contract or a share of output.
 * `reachability`: the organisations that a message would miss.
 
 `models`, `callbacks`, `policies` and `labels` are shared by these, and `handlers` registers them.
