@@ -99,12 +99,12 @@ async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Pat
         assert name.startswith(f"{number:02}. {line.partition(' (')[0][:40].rstrip('.')}")
     kinds = Counter(name.split()[1].partition(".")[0] for name in texts)
     assert kinds == {"Протокол": 6, "Паспорт": 8} | dict.fromkeys(
-        ("Стратегия", "Устав", "Соглашение", "Матрица"), 1
+        ("Стратегия", "Устав", "Соглашение", "Реестр", "Матрица"), 1
     )
     assert all(texts.values())
     assert "составляет 50 тыс." in texts["07. Стратегия кластера.docx"]
     assert any("Опытная партия керамических головок" in text for text in texts.values())
-    assert "ООО «СтериУпак»" in texts["10. Матрица связанности.xlsx"]
+    assert "ООО «СтериУпак»" in texts["11. Матрица связанности.xlsx"]
     assert_docx_matches_reference(
         dossier.annexes["01. Протокол № 1 от 5 июля 2016 г. (Общее собрание).docx"]
     )

@@ -123,7 +123,7 @@ async def test_only_adopted_decisions_and_signed_minutes_are_included(cluster: W
     await count_hands(cluster, meeting, "Объявить перерыв", FOR, is_procedural=True)
     await minutes.issue_minutes(cluster, meeting)
     assert "У 1 собрания нет подписанного протокола" in await open_dossier(cluster)
-    assert (await download_dossier(cluster)).annexes == {}
+    assert [*(await download_dossier(cluster)).annexes] == ["1. Реестр участников.xlsx"]
 
     await minutes.sign_minutes(cluster, meeting, FIRST)
     failed = await absentee.send_vote(cluster, "Купить томограф")
@@ -133,7 +133,10 @@ async def test_only_adopted_decisions_and_signed_minutes_are_included(cluster: W
     assert await cluster.rows("SELECT COUNT(*) FROM minutes") == [(2,)]
     dossier = await download_dossier(cluster)
 
-    assert [*dossier.annexes] == ["1. Протокол № 1 от 2 марта 2026 г. (Общее собрание).docx"]
+    assert [*dossier.annexes] == [
+        "1. Протокол № 1 от 2 марта 2026 г. (Общее собрание).docx",
+        "2. Реестр участников.xlsx",
+    ]
     assert "Утвердить смету." in dossier.lines
     assert ru("proceedings-omitted-votes") in dossier.text
     assert not re.search("взнос|перерыв|томограф|[0-9a-f]{16}", dossier.text)
@@ -145,7 +148,7 @@ async def test_signed_minutes_stay_while_a_new_edition_awaits_its_signature(clus
     signed = await minutes.read_minutes(cluster, meeting)
     await minutes.issue_minutes(cluster, meeting)
 
-    [file] = (await download_dossier(cluster)).annexes.values()
+    [file, _register] = (await download_dossier(cluster)).annexes.values()
 
     assert text_lines(file) == signed
 
@@ -171,7 +174,7 @@ async def test_a_scan_accompanies_its_minutes_and_a_lost_one_is_named(
 
     dossier = await download_dossier(cluster)
     assert dossier.annexes[f"1. {title} — скан.pdf"] == SCAN
-    assert dossier.lines[-1] == f"{title} с копией подписанного экземпляра."
+    assert f"{title} с копией подписанного экземпляра." in dossier.lines
 
     contents = cluster.app.file_store.contents
     for digest in contents.list_digests():
