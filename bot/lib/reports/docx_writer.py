@@ -189,6 +189,10 @@ def _add_picture(file: DocxFile, block: Picture) -> None:
         picture.height = MAX_PICTURE_HEIGHT
     [properties] = run.element.xpath(".//wp:docPr")
     properties.set("descr", normalise_text(block.alt_text))
+    # Without these, LibreOffice leaves 3 mm around the picture, which pushes it into the margin.
+    [inline] = run.element.xpath(".//wp:inline")
+    for distance in ("distT", "distB", "distL", "distR"):
+        inline.set(distance, "0")
 
 
 def _add_ruled_table(
