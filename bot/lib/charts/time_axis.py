@@ -15,6 +15,7 @@ MAX_YEARS = 9
 YEARS_PER_PERIOD = (2, 5, 10, 20, 50, 100, 1000)
 MIN_MARGIN = timedelta(days=45)
 """How far the axis always reaches beyond the dates, for the start of a bar or for today."""
+MAX_FAR_DAYS = 2
 MIN_FAR_GAP = timedelta(days=365)
 """A date that is nearer than this to the others always stays on the axis."""
 
@@ -39,14 +40,15 @@ class Period:
 def choose_span(days: Sequence[date], starts: Sequence[date], today: date) -> tuple[date, date]:
     """Return the first and the last day that the axis must show.
 
-    One far-off date at either end is left out, since it would squeeze all other bars into a line.
+    A far-off date at either end is left out, since it would squeeze all other bars into a line.
     For the same reason, today and the starts of the bars count only if they are near.
     """
     near_days = sorted(days)
-    if _is_far(near_days[0], near_days[1:]):
-        near_days.pop(0)
-    if _is_far(near_days[-1], near_days[:-1]):
-        near_days.pop()
+    for _ in range(MAX_FAR_DAYS):
+        if _is_far(near_days[0], near_days[1:]):
+            near_days.pop(0)
+        elif _is_far(near_days[-1], near_days[:-1]):
+            near_days.pop()
     first = near_days[0]
     last = near_days[-1]
     margin = max(MIN_MARGIN, (last - first) / 4)

@@ -125,6 +125,10 @@ def test_one_far_off_date_squeezes_no_other_bars(far_day: int, shape: str):
     assert [each.shape for each in drawing.shapes if isinstance(each, Marker)].count(shape) == 1
 
 
+def test_far_off_dates_at_both_ends_are_left_out():
+    assert {"янв", "фев"} <= set(list_texts(draw(milestones_in([-4400, 20, 50, 110, 9999]))))
+
+
 @pytest.mark.parametrize("first", [-2000, 2000])
 def test_axis_does_not_stretch_to_a_distant_today(first: int):
     texts = list_texts(draw(milestones_in([first, first + 30, first + 60])))
