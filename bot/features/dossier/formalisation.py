@@ -14,6 +14,7 @@ from bot.features.dossier.labels import CLUSTER_TYPE_LABELS
 from bot.features.people.columns.labels import column_label
 from bot.features.people.columns.models import ColumnKind
 from bot.features.roadmap.models import ActionItem
+from bot.features.roadmap.progress import count_progress
 from bot.features.roadmap.rules import LEGAL_FORM_CODE, REGISTRATION_CODE
 from bot.lib.reports.paper import shorten
 
@@ -75,11 +76,11 @@ def list_facts(contents: Contents, numbers: ChapterNumbers) -> list[Fact]:
         add("summary-contracts", contracts, Importance.CONTRACTS)
     facts += _list_yes_no_facts(contents)
 
-    coming = [each for each in contents.milestones if each.is_open and each.due >= contents.today]
-    if len(coming) > 1:
-        add("summary-next", _describe_milestone(contents, coming[0]), Importance.NEXT_MILESTONE)
-    if coming:
-        final = _describe_milestone(contents, coming[-1])
+    progress = count_progress(contents.milestones, contents.today)
+    if progress.next and progress.next is not progress.last:
+        add("summary-next", _describe_milestone(contents, progress.next), Importance.NEXT_MILESTONE)
+    if progress.last and progress.last.due >= contents.today:
+        final = _describe_milestone(contents, progress.last)
         add("summary-final", final, Importance.FINAL_MILESTONE)
     return facts
 

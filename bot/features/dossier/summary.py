@@ -10,6 +10,7 @@ from bot.features.dossier.contents import Contents
 from bot.features.dossier.formalisation import ChapterNumbers, Fact
 from bot.features.people.columns.labels import column_label
 from bot.features.people.columns.models import NO_YEAR, ColumnKind
+from bot.features.roadmap.progress import count_progress
 from bot.lib.reports.docx_model import (
     Alignment,
     Block,
@@ -151,7 +152,7 @@ def _milestones_figure(contents: Contents) -> KeyFigure | None:
         return None
     translate = contents.translate
     label = translate("summary-roadmap")
-    done_count = sum(not milestone.is_open for milestone in contents.milestones)
+    done_count = count_progress(contents.milestones, contents.today).done_count
     if not done_count:
         return KeyFigure(label, contents.plain(total), translate("summary-planned", count=total))
     value = translate("summary-part", count=done_count, total=total)
