@@ -17,8 +17,7 @@ doc-changes-scope = Only changed paragraphs are shown. Formatting, pictures, hea
 
 ## Papers on the cluster's letterhead
 
-# CLDR patterns for a day and a month in a table.
-paper-date-pattern = d MMM y
+# The CLDR pattern for a month in a table.
 paper-month-pattern = MMM y
 paper-table = Table { $number }. { $title }
 paper-figure = Figure { $number }. { $title }

@@ -17,8 +17,7 @@ doc-changes-scope = Приведены только изменённые абз�
 
 ## Papers on the cluster's letterhead
 
-# CLDR patterns for a day and a month in a table.
-paper-date-pattern = dd.MM.y
+# The CLDR pattern for a month in a table.
 paper-month-pattern = MM.y
 paper-table = Таблица { $number } — { $title }
 paper-figure = Рисунок { $number } — { $title }

@@ -23,7 +23,7 @@ from bot.features.roadmap.models import ActionItem
 from bot.framework.i18n import Language
 from bot.framework.letterhead import cluster_letterhead
 from bot.framework.request import Context
-from bot.framework.screen import ShortDate, Value
+from bot.framework.screen import TableDate, Value
 from bot.lib.reports.models import Translate
 from bot.lib.reports.paper import Letterhead
 from bot.lib.reports.spreadsheet_writer import render_xlsx
@@ -118,7 +118,7 @@ class Contents:
 
     def table_date(self, day: date) -> str:
         """Return a date as tables have it: "11.01.2027" or "11 Jan 2027"."""
-        return self.plain(ShortDate(day, self.translate("paper-date-pattern")))
+        return self.plain(TableDate(day))
 
     def list_annex_numbers(self, kind: AnnexKind) -> list[int]:
         """Return the numbers of the annexes of a kind, which follow one another."""

@@ -23,7 +23,7 @@ from bot.features.roadmap.models import ActionItem
 from bot.framework.letterhead import cluster_letterhead
 from bot.framework.records.models import type_name
 from bot.framework.request import Context, Request
-from bot.framework.screen import ShortDate
+from bot.framework.screen import TableDate
 from bot.lib.reports.models import Translate
 from bot.lib.reports.paper import Letterhead
 
@@ -83,7 +83,7 @@ class Report:
 
     def table_date(self, day: date) -> str:
         """Return a date as tables have it: "11.01.2027" or "11 Jan 2027"."""
-        return self.translate("as-is", text=ShortDate(day, self.translate("paper-date-pattern")))
+        return self.translate("as-is", text=TableDate(day))
 
 
 def load_report(request: Request, year: int) -> Report:
