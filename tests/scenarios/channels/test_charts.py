@@ -12,8 +12,9 @@ import pytest
 from bot.channels.telegram import chart_photos
 from bot.lib.reports import chart_cache, render_process
 from bot.sandbox.telegram.faults import Fault
+from tests.support.drawings import list_texts
 from tests.support.labels import ru
-from tests.support.steps.cooperation import show_connectedness, state_link
+from tests.support.steps.cooperation import edit_fields, show_connectedness, state_link
 from tests.support.steps.roadmap import (
     ASSEMBLY_TIME,
     HEAD,
@@ -61,6 +62,14 @@ async def test_chart_is_drawn_and_uploaded_once_for_all_readers(world: World, li
     await read_map(world)
     assert photo_ids(world, *READERS) == photo_ids(world, HEAD) * 3 != []
     assert draw.call_count == 1
+
+
+async def test_only_staff_get_a_map_that_marks_contracts(world: World, link, draw: Mock):
+    await edit_fields(world, METHODIST, {ru("label-link_contract"): "Д-17"})
+    for reader, sees_contracts in ((HEAD, False), (ORGANISER, True)):
+        await show_connectedness(world, reader)
+        texts = list_texts(draw.call_args.args[0].lay_out())
+        assert (ru("map-contract") in texts) == sees_contracts
 
 
 async def test_message_arrives_if_drawing_fails(world: World, link, draw: Mock):

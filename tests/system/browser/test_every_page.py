@@ -33,7 +33,9 @@ async def follow_links(browser: WebClient, samples: PageSamples) -> None:
             target = link.action.partition("#")[0]
             patterns = [address_pattern(known) for known in paths]
             is_wanted = patterns.count(address_pattern(target)) < PAGES_PER_ADDRESS_PATTERN
-            is_page = target.startswith("/") and not target.startswith(("/file", "/paper"))
+            is_page = target.startswith("/") and not target.startswith(
+                ("/file", "/paper", "/chart/")
+            )
             if is_page and is_wanted and target not in paths:
                 paths.append(target)
 

@@ -162,7 +162,7 @@ def test_nothing_is_red():
 
 def test_only_the_map_for_staff_depends_on_contracts():
     parties = [party(1), party(2), party(3)]
-    without = rules.measure(parties, [link(1, 2), link(2, 3)])
+    without = rules.measure(parties, [link(1, 2), link(2, 3, contract="нет")])
     with_contract = rules.measure(parties, [link(1, 2), link(2, 3, contract="Д-17")])
     assert map_for_members(with_contract) == map_for_members(without)
     assert ru("map-contract") in list_texts(draw(with_contract))
