@@ -234,6 +234,8 @@ async def _read_linked_pages(world: World, person: int) -> dict[str, str]:
         is_russian_edition = "minfile" in path and unquote(path).endswith(":ru")
         if name in texts or is_russian_edition or not path.startswith("/"):
             continue
+        if path.startswith("/chart/"):  # a picture, which tests do not draw
+            continue
         response = await client.get(path)
         texts[name] = unquote(response.headers.get("content-disposition", ""))
         if response.content.startswith(b"PK"):
