@@ -6,7 +6,7 @@ import json
 from collections.abc import Sequence
 from dataclasses import asdict
 
-from bot.features.dossier.models import ClusterProfile
+from bot.features.dossier.models import ClusterProfile, MinutesScan
 from storage.sql import Repository, from_row
 
 
@@ -16,6 +16,10 @@ class DossierRepository(Repository):
 
     def save_profile(self, profile: ClusterProfile) -> None:
         self._sql.change("update_cluster_profile", **asdict(profile))
+
+    def list_scans(self) -> list[MinutesScan]:
+        """Return the scans of the latest editions of minutes."""
+        return self._sql.list_of("list_scans_of_latest_minutes", MinutesScan)
 
     def list_files(self, references: Sequence[str]) -> dict[str, tuple[str, str]]:
         """Return {reference: (name, SHA-256)}. A photo has no name, and a lost file no hash."""

@@ -64,6 +64,8 @@ class AppContext:
 
     It blocks, so call it only from a `LazyFile`, which is rendered outside the transaction.
     """
+    list_file_digests: Callable[[], list[str]]
+    """Returns the SHA-256 of every file that is still there, without reading any."""
     signing_key: Callable[[str], str]
     """Returns the installation's secret key, given the hash of the last restore's journal entry."""
     write_sample_email: Callable[[Context, int], SampleEmail]

@@ -48,7 +48,7 @@ _FIELDS_WITHOUT_POLICY = frozenset(
         # Looked up only among the user's comments under the ballot of the same callback.
         "own_comment",
         # Looked up only among the register's own columns, on a page that is only for staff.
-        *("filtered_by", "sorted_by"),
+        *("filtered_by", "sorted_by", "column"),
     }
 )
 

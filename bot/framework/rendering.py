@@ -361,6 +361,8 @@ def _is_thread(rendered: RenderedScreen) -> bool:
 def _for_chat(block: Block) -> Block:
     if isinstance(block, Table) and block.in_chat is not None:
         return block.in_chat
+    if isinstance(block, Aside):
+        return Aside(*map(_for_chat, block.blocks))
     return block
 
 

@@ -1,27 +1,7 @@
 # The dossier and the report: the page, its forms, and the summary in Word.
 
 dossier = Dossier
-dossier-about = A summary for a ministry: the participants, bodies, road map, links, projects and decisions, with the minutes and adopted documents as annexes.
-dossier-complete = The dossier has all it needs
-dossier-lacks = What is missing
-dossier-lacks-profile = • The cluster’s type and specialisation are not given.
-dossier-lacks-inn = • { $count } { $count ->
-        [one] participant has
-       *[other] participants have
-    } no taxpayer number.
-dossier-lacks-role = • { $count } { $count ->
-        [one] participant has
-       *[other] participants have
-    } no role in the cluster. Without one, an organisation is not counted as industrial.
-dossier-lacks-minutes = • { $count } { $count ->
-        [one] meeting has
-       *[other] meetings have
-    } no signed minutes. Decisions are included once the minutes are signed.
-dossier-profile = About the cluster
-dossier-no-profile = Give the cluster’s type and specialisation: the summary begins with them.
-dossier-download = Download the dossier
-dossier-edit-profile = Edit the details
-dossier-archive = The archive has the summary and its annexes. If the summary marks an annex as “submitted separately”, we do not have its file: add it yourself.
+dossier-archive = The archive has the dossier in Word, and its annexes. Word will ask once whether to update fields: “Yes” fills in the page numbers of the contents.
 
 form-name-cluster_profile = texts for the dossier
 form-send-cluster_profile = Save
@@ -52,7 +32,7 @@ label-specialised_organisation = Specialised organisation
 question-registration_number = <b>The specialised organisation’s registration number.</b> In Russia, its OGRN. Leave it empty until it is registered.
 label-registration_number = Its registration number
 
-dossier-report-new = Make an annual report
+dossier-report-new = Annual report
 
 ## The summary
 

@@ -1,27 +1,7 @@
 # The dossier and the report: the page, its forms, and the summary in Word.
 
 dossier = Досье
-dossier-about = Справка для министерства: участники, органы, дорожная карта, связи, проекты и решения. К ней приложены протоколы и принятые документы.
-dossier-complete = Для досье всё есть
-dossier-lacks = Чего не хватает
-dossier-lacks-profile = • Не указаны тип и специализация кластера.
-dossier-lacks-inn = • У { $count } { $count ->
-        [one] участника
-       *[other] участников
-    } не указан ИНН.
-dossier-lacks-role = • У { $count } { $count ->
-        [one] участника
-       *[other] участников
-    } не указана роль в кластере. Без неё организация не считается промышленной.
-dossier-lacks-minutes = • У { $count } { $count ->
-        [one] собрания
-       *[other] собраний
-    } нет подписанного протокола. Решения попадут в досье после подписи.
-dossier-profile = О кластере
-dossier-no-profile = Укажите тип и специализацию кластера: с них начинается справка.
-dossier-download = Скачать досье
-dossier-edit-profile = Изменить сведения
-dossier-archive = В архиве — справка и приложения. Если приложение помечено в справке словами «представляется отдельно», его файла у нас нет: добавьте его сами.
+dossier-archive = В архиве — досье в Word и приложения к нему. Word один раз предложит обновить поля: ответьте «Да», и в содержании появятся номера страниц.
 
 form-name-cluster_profile = тексты для досье
 form-send-cluster_profile = Сохранить
@@ -53,7 +33,7 @@ label-specialised_organisation = Специализированная орган
 question-registration_number = <b>ОГРН специализированной организации.</b> Если она уже зарегистрирована.
 label-registration_number = ОГРН организации
 
-dossier-report-new = Составить годовой отчёт
+dossier-report-new = Годовой отчёт
 
 ## The summary
 

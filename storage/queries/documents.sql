@@ -21,7 +21,7 @@ SELECT d.*, o.short_name AS drafter FROM documents d LEFT JOIN organisations o O
 
 -- name: list_adopted_documents
 -- List every version that was ever adopted, oldest decision first.
-SELECT v.title, v.file, a.decision_id, a.decided_on, 1 - v.is_outdated AS is_in_force
+SELECT a.version_id, v.title, v.file, a.decision_id, a.decided_on, 1 - v.is_outdated AS is_in_force
 FROM document_adoptions a JOIN titled_document_versions v ON v.id = a.version_id
 ORDER BY a.decided_on, a.decision_id;
 

@@ -6,6 +6,13 @@ SET cluster_type = :cluster_type, specialisation = :specialisation, specialised_
     signer_post = :signer_post, signer_name = :signer_name
 WHERE id = 1;
 
+-- name: list_scans_of_latest_minutes
+-- List the meetings whose latest minutes have a scan, with its files.
+-- Full scan: the dossier has all minutes.
+SELECT n.meeting_id, m.title, n.scan AS files
+FROM latest_minutes n JOIN meetings m ON m.id = n.meeting_id
+WHERE n.scan <> '' ORDER BY n.meeting_id;
+
 -- name: list_file_hashes
 -- List the names and hashes of the files in the JSON array :refs.
 SELECT reference, name, sha256 FROM files WHERE reference IN (SELECT value FROM json_each(:refs));

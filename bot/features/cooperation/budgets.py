@@ -63,3 +63,24 @@ def read_budgets(projects: Sequence[Project]) -> Budgets | None:
         except Refusal:
             return None
     return budgets
+
+
+def list_odd_budgets(projects: Sequence[Project]) -> list[Project]:
+    """Return the projects that keep the budgets from being added up; [] if none has a budget.
+
+    Those are the ones outside the largest group of budgets that can be.
+    """
+    if len(projects) <= 1 or not any(project.budget for project in projects):
+        return []
+    groups: list[list[Project]] = []
+    for project in projects:
+        if read_budgets([project]) is None:
+            continue
+        for group in groups:
+            if read_budgets([group[0], project]):
+                group.append(project)
+                break
+        else:
+            groups.append([project])
+    usual_ids = {project.id for project in max(groups, key=len, default=[])}
+    return [project for project in projects if project.id not in usual_ids]

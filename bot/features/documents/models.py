@@ -110,6 +110,7 @@ class VersionChanges:
 class AdoptedDocument:
     """A version that a final decision adopted."""
 
+    version_id: int
     title: str
     file: str
     """The reference of the adopted file."""

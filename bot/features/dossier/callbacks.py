@@ -4,11 +4,18 @@ from __future__ import annotations
 
 from typing import Annotated
 
+from bot.features.dossier.models import GapKind
 from bot.framework.callbacks import Callback
 
 
 class ShowDossier(Callback, tag="dossier"):
     pass
+
+
+class ShowDossierGap(Callback, tag="dosgap"):
+    """List the records for which the dossier lacks something, such as an INN."""
+
+    gap: GapKind
 
 
 class DownloadDossier(Callback, tag="dosget"):

@@ -147,7 +147,7 @@ def load_contents(context: Context, language: Language) -> Contents:
     organisations = {
         organisation.id: organisation for organisation in store.organisations.list_all()
     }
-    projects = _list_projects(context)
+    projects = list_projects(context)
     figures = connectedness.load(context)
     voters = [participant for participant in figures.participants if participant.votes]
 
@@ -224,7 +224,7 @@ def _omit_fruitless_votes(
     return remaining
 
 
-def _list_projects(context: Context) -> list[Project]:
+def list_projects(context: Context) -> list[Project]:
     """Return the projects, except closed ones in which only the lead took part."""
     projects = []
     for project in context.store.projects.list_all():

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+from bot.features.cooperation.services import list_participants
 from bot.features.dossier import callbacks, profile
 from bot.features.dossier.annual_report.forms import REPORT_FORM
 from bot.features.dossier.annual_report.handlers import make_report
 from bot.features.dossier.archive import pack
 from bot.features.dossier.contents import load_contents
-from bot.features.dossier.labels import profile_facts
-from bot.features.dossier.models import ClusterProfile
+from bot.features.dossier.models import GapKind
+from bot.features.dossier.page import columns, views
+from bot.features.dossier.page.gaps import list_gaps
 from bot.features.home.views import menu_button
 from bot.framework.feature import MenuSection
 from bot.framework.forms.engine import Answers
@@ -18,16 +20,11 @@ from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
-    Aside,
-    Block,
     Button,
-    Callout,
-    Facts,
     Heading,
     LazyFile,
     Screen,
     Text,
-    lines,
     screen,
 )
 from bot.lib.archives import file_name
@@ -38,24 +35,18 @@ routes.tab(MenuSection.DOCUMENTS, callbacks.ShowDossier(), "dossier", 2)
 
 @routes.page(callbacks.ShowDossier, path="/dossier")
 def show_dossier(request: Request) -> Screen:
-    stored = request.store.dossier.get_profile()
-    edit = Button(Text("dossier-edit-profile"), callbacks.EditClusterProfile())
-    details: Block = Text("dossier-no-profile")
-    if stored.cluster_type is not None:
-        details = Facts(profile_facts(stored))
-    state = Callout("good", Text("dossier-complete"))
-    if gaps := _list_gaps(request, stored):
-        state = Callout("warning", Text("dossier-lacks"), text=lines(*gaps))
+    participants = list_participants(request)
+    column_states = columns.load_states(request, participants)
+    gaps = list_gaps(request, participants, column_states)
     return screen(
         Heading(Text("menu-documents")),
         Heading(Text("dossier-title")),
         Text("dossier-about"),
-        state,
-        Aside(Heading(Text("dossier-profile"), link=edit), details),
+        *views.list_blocks(gaps, request.store.dossier.get_profile(), column_states),
         buttons=[
             Button(Text("dossier-download"), callbacks.DownloadDossier()).as_primary(),
             Button(Text("dossier-report-new"), callbacks.NewAnnualReport()),
-            edit,
+            views.EDIT_TEXTS,
             *list_tabs(request, callbacks.ShowDossier()),
             menu_button(),
         ],
@@ -63,24 +54,12 @@ def show_dossier(request: Request) -> Screen:
     )
 
 
-def _list_gaps(request: Request, stored: ClusterProfile) -> list[Text]:
-    """Say what the dossier would lack if it were made now."""
-    store = request.store
-    needs_inn = store.cluster_settings.get().requires_identifiers
-    without_inn = 0
-    without_role = 0
-    for organisation in store.organisations.list_all():
-        if needs_inn and organisation.is_participant and not organisation.details.inn:
-            without_inn += 1
-        if organisation.votes and not organisation.details.cluster_role:
-            without_role += 1
-    counts = {
-        "dossier-lacks-profile": int(stored.cluster_type is None),
-        "dossier-lacks-inn": without_inn,
-        "dossier-lacks-role": without_role,
-        "dossier-lacks-minutes": len(store.minutes.list_unfinished_meetings()),
-    }
-    return [Text.of(key, count=count) for key, count in counts.items() if count]
+@routes.page(callbacks.ShowDossierGap)
+def show_gap(request: Request, gap: GapKind) -> Screen:
+    participants = list_participants(request)
+    gaps = list_gaps(request, participants, columns.load_states(request, participants))
+    gaps_by_kind = {each.kind: each for each in gaps}
+    return views.gap_screen(gap, gaps_by_kind.get(gap))
 
 
 @routes.page(callbacks.DownloadDossier, path="/dossier/archive")

@@ -38,6 +38,41 @@ class ClusterProfile:
     signer_name: str | None = None
 
 
+class GapKind(StrEnum):
+    """What the dossier can lack, the most important first. Buttons carry the values."""
+
+    PARTICIPANTS = "participants"
+    MINUTES = "minutes"
+    FILES = "files"
+    LETTERHEAD = "letterhead"
+    TEXTS = "texts"
+    SIGNER = "signer"
+    INN = "inn"
+    ROLE = "role"
+    FULL_NAME = "full-name"
+    ROAD_MAP = "road-map"
+    LATE_MILESTONES = "late"
+    LINKS = "links"
+    UNCONFIRMED_LINKS = "unconfirmed"
+    TOTALS = "totals"
+    """A printed column has too few values for a total."""
+    VALUES = "values"
+    """A printed column lacks the values of some voters."""
+    BUDGETS = "budgets"
+    ADDRESS = "address"
+
+
+@dataclass(frozen=True)
+class MinutesScan:
+    """The scan of a meeting's signed minutes."""
+
+    meeting_id: int
+    title: str
+    """That of the meeting."""
+    files: str
+    """The references of its files, separated by spaces."""
+
+
 @dataclass(frozen=True)
 class Period:
     """The days from `first` to `last`, both included."""

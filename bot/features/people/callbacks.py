@@ -389,7 +389,8 @@ class ShowFigureRequest(Callback, tag="fig"):
 
 
 class AskForFigures(Callback, tag="fign"):
-    pass
+    column: int = 0
+    """The id of the column that the form opens with; 0 for none."""
 
 
 class GiveFigures(Callback, tag="figa"):

@@ -106,6 +106,15 @@ def default_answers(context: Context) -> Answers:
     return {DEADLINE: due_at.astimezone(UTC).isoformat(), YEAR: str(day.year - 1)}
 
 
+def answers_for_column(context: Context, column_id: int) -> Answers:
+    """Return the defaults with a column ticked, and for this year if that has values already."""
+    answers = {**default_answers(context), COLUMNS: str(column_id)}
+    this_year = context.today.year
+    if context.store.register_columns.load_latest_years().get(column_id, 0) >= this_year:
+        answers[YEAR] = str(this_year)
+    return answers
+
+
 def to_answers(figure_request: FigureRequest) -> Answers:
     return {
         COLUMNS: to_picked(figure_request.column_ids),

@@ -82,9 +82,12 @@ def show_request(request: Request, figure_request: FigureRequest) -> Screen:
     return cards.request_card(request, figure_request)
 
 
-def _default_answers(request: Request) -> Answers:
-    if not request.store.register_columns.list_all():
+def _default_answers(request: Request, column: int) -> Answers:
+    column_ids = [each.id for each in request.store.register_columns.list_all()]
+    if not column_ids:
         raise Refusal("figures-needs-column")
+    if column in column_ids:
+        return forms.answers_for_column(request, column)
     return forms.default_answers(request)
 
 

@@ -68,7 +68,7 @@ async def sign_by_scan(world: World) -> None:
 
 async def test_an_empty_cluster_has_a_dossier_without_empty_sections(world: World):
     await register_organisers(world)
-    assert "Не указаны тип и специализация" in await open_dossier(world)
+    assert ru("gap-participants") in await open_dossier(world)
 
     dossier = await download_dossier(world)
 
@@ -122,7 +122,7 @@ async def test_only_adopted_decisions_and_signed_minutes_are_included(cluster: W
     await count_hands(cluster, meeting, "Повысить взнос", AGAINST)
     await count_hands(cluster, meeting, "Объявить перерыв", FOR, is_procedural=True)
     await minutes.issue_minutes(cluster, meeting)
-    assert "У 1 собрания нет подписанного протокола" in await open_dossier(cluster)
+    assert ru("gap-minutes", count=1) in await open_dossier(cluster)
     assert [*(await download_dossier(cluster)).annexes] == ["1. Реестр участников.xlsx"]
 
     await minutes.sign_minutes(cluster, meeting, FIRST)

@@ -1,0 +1,119 @@
+"""How the register's own columns will be printed, and which of them lack values."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from bot.features.dossier.models import GapKind
+from bot.features.dossier.page.models import GapItem
+from bot.features.people.callbacks import AskForFigures, ShowFigureRequest
+from bot.features.people.columns import rules
+from bot.features.people.columns.callbacks import ShowColumn
+from bot.features.people.columns.models import (
+    NO_YEAR,
+    Cell,
+    CellFilter,
+    ColumnKind,
+    Printing,
+    RegisterColumn,
+)
+from bot.features.people.columns.printed import select_printed
+from bot.features.people.columns.views import name_with_year
+from bot.features.people.figures.models import FigureRequest
+from bot.features.people.models import Organisation
+from bot.framework.request import Request
+from bot.framework.screen import Button, Text
+from bot.lib.parsing.quantities import is_same_unit
+
+
+@dataclass(frozen=True)
+class ColumnState:
+    """What the dossier will make of a column."""
+
+    column: RegisterColumn
+    year: int
+    """The year that is printed or, if none can be, the latest one with a value; else NO_YEAR."""
+    cells: Sequence[Cell]
+    """The voters' cells of that year that have a value; none if it is not printed."""
+    has_total: bool
+
+    @property
+    def can_be_added_up(self) -> bool:
+        return self.column.kind is not ColumnKind.TEXT and not is_same_unit(self.column.unit, "%")
+
+    @property
+    def prints_nothing(self) -> bool:
+        """Whether no values could change that, as with the total of a column of texts."""
+        if self.column.printing is Printing.TOTAL_ONLY:
+            return not self.can_be_added_up
+        return self.column.printing is Printing.NOT_PRINTED
+
+    @property
+    def promised_count(self) -> int:
+        """How many answers are printed less openly than the column, since their request said so."""
+        printings = [rules.printing_of(self.column, cell) for cell in self.cells]
+        return len(printings) - printings.count(self.column.printing)
+
+
+def load_states(request: Request, participants: Sequence[Organisation]) -> list[ColumnState]:
+    """Return all columns, in the order of the register."""
+    repository = request.store.register_columns
+    columns = repository.list_all()
+    printed_ids = [each.id for each in columns if each.printing is not Printing.NOT_PRINTED]
+    voter_ids = {participant.id for participant in participants if participant.votes}
+    cells_by_column: dict[int, list[Cell]] = defaultdict(list)
+    for key, cell in repository.load_cells_of_columns(printed_ids).items():
+        if key.organisation_id in voter_ids and cell.value is not None:
+            cells_by_column[key.column_id].append(cell)
+
+    states = []
+    for column in columns:
+        cells = cells_by_column[column.id]
+        year = max((cell.key.year for cell in cells), default=NO_YEAR)
+        has_total = False
+        if printed := select_printed(column, cells, request.today.year):
+            year = printed.year
+            has_total = printed.total is not None
+        cells_of_year = [cell for cell in cells if cell.key.year == year]
+        states.append(ColumnState(column, year, cells_of_year, has_total))
+    return states
+
+
+def find_gaps(
+    request: Request, participants: Sequence[Organisation], states: Sequence[ColumnState]
+) -> dict[GapKind, list[GapItem]]:
+    """Return the printed columns that get no total, and those that lack some voter's value."""
+    voter_ids = {participant.id for participant in participants if participant.votes}
+    are_enough_for_total = len(voter_ids) >= rules.MIN_VALUES_IN_PRINTED_TOTAL
+    running = request.store.figure_requests.list_running(request.now)
+    without_total = []
+    incomplete = []
+    for state in states:
+        if state.prints_nothing or not voter_ids:
+            continue
+        name = name_with_year(state.column, state.year)
+        buttons = _list_buttons(state, running)
+        unknown_ids = voter_ids - {cell.key.organisation_id for cell in state.cells}
+        note = None
+        if unknown_ids:
+            note = Text.of("gap-values-unknown", count=len(unknown_ids), total=len(voter_ids))
+        if state.can_be_added_up and are_enough_for_total and not state.has_total:
+            if state.promised_count:
+                note = Text("gap-totals-promised")
+            without_total.append(GapItem(name, buttons, note))
+        elif unknown_ids:
+            incomplete.append(GapItem(name, buttons, note))
+    return {GapKind.TOTALS: without_total, GapKind.VALUES: incomplete}
+
+
+def _list_buttons(state: ColumnState, running: Sequence[FigureRequest]) -> list[Button]:
+    """Offer to ask the organisations, unless they are being asked, and to type the values in."""
+    column = state.column
+    ask = Button(Text("figures-ask"), AskForFigures(column.id))
+    for figure_request in running:
+        if column.id in figure_request.column_ids:
+            ask = Button(Text("gap-values-request"), ShowFigureRequest(figure_request.id))
+    unknown_cells = ShowColumn(column.id, state.year, cell_filter=CellFilter.UNKNOWN)
+    return [ask, Button(Text("gap-values-fill"), unknown_cells)]

@@ -1,0 +1,221 @@
+"""The dossier's page, and the list of the records that one gap is about."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from bot.features.dossier import callbacks, profile
+from bot.features.dossier.labels import CLUSTER_TYPE_LABELS
+from bot.features.dossier.models import ClusterProfile, GapKind
+from bot.features.dossier.page.columns import ColumnState
+from bot.features.dossier.page.models import Gap, GapItem
+from bot.features.people.columns import forms as column_forms
+from bot.features.people.columns.models import Printing
+from bot.framework.records.callbacks import EditRecord
+from bot.framework.screen import (
+    Aside,
+    Block,
+    Button,
+    Callout,
+    Capitalised,
+    Facts,
+    Heading,
+    Icon,
+    Row,
+    Screen,
+    StatusTone,
+    Table,
+    Text,
+    Value,
+    screen,
+)
+
+MAX_NAMED_ITEMS = 3
+"""A gap with more items only counts them on the dossier's page."""
+_MAX_EXCERPT_CHARS = 60
+_MIN_SEARCHED_ITEMS = 15
+
+
+@dataclass(frozen=True)
+class _Wording:
+    title_key: str
+    """The message that says what is missing. It gets the `count` of the items."""
+    effect_key: str
+    """The message that says what this does to the paper."""
+    icon: Icon
+    list_key: str = "record-open"
+    """The label of the button that lists the items, if there are several."""
+    tone: StatusTone = "neutral"
+
+
+_WORDINGS = {
+    GapKind.PARTICIPANTS: _Wording(
+        "gap-participants", "gap-participants-effect", Icon.PEOPLE, tone="warning"
+    ),
+    GapKind.MINUTES: _Wording(
+        "gap-minutes", "gap-minutes-effect", Icon.DECISION, "gap-minutes-list", "warning"
+    ),
+    GapKind.FILES: _Wording(
+        "gap-files", "gap-files-effect", Icon.ALERT, "gap-files-list", "warning"
+    ),
+    GapKind.LETTERHEAD: _Wording("gap-letterhead", "gap-letterhead-effect", Icon.BODY),
+    GapKind.TEXTS: _Wording("gap-texts", "gap-texts-effect", Icon.FILE),
+    GapKind.SIGNER: _Wording("gap-signer", "gap-signer-effect", Icon.PERSON),
+    GapKind.INN: _Wording("gap-inn", "gap-inn-effect", Icon.PEOPLE, "gap-inn-mend"),
+    GapKind.ROLE: _Wording("gap-role", "gap-role-effect", Icon.PEOPLE, "gap-role-mend"),
+    GapKind.FULL_NAME: _Wording(
+        "gap-full-name", "gap-full-name-effect", Icon.PEOPLE, "gap-full-name-mend"
+    ),
+    GapKind.ROAD_MAP: _Wording("gap-road-map", "gap-road-map-effect", Icon.MILESTONE),
+    GapKind.LATE_MILESTONES: _Wording(
+        "gap-late", "gap-late-effect", Icon.MILESTONE, "gap-late-list", "warning"
+    ),
+    GapKind.LINKS: _Wording("gap-links", "gap-links-effect", Icon.COOPERATION),
+    GapKind.UNCONFIRMED_LINKS: _Wording(
+        "gap-unconfirmed", "gap-unconfirmed-effect", Icon.COOPERATION, "gap-unconfirmed-list"
+    ),
+    GapKind.TOTALS: _Wording("gap-totals", "gap-totals-effect", Icon.INFO, "gap-totals-list"),
+    GapKind.VALUES: _Wording("gap-values", "gap-values-effect", Icon.INFO, "gap-values-list"),
+    GapKind.BUDGETS: _Wording(
+        "gap-budgets", "gap-budgets-effect", Icon.COOPERATION, "gap-budgets-mend"
+    ),
+    GapKind.ADDRESS: _Wording("gap-address", "gap-address-effect", Icon.PLACE, "gap-address-mend"),
+}
+
+_PRINTING_LABELS = {
+    Printing.NOT_PRINTED: Text("dossier-page-not-printed"),
+    Printing.TOTAL_ONLY: Text("dossier-page-total-only"),
+    Printing.BY_ORGANISATION: Text("dossier-page-by-organisation"),
+}
+_COMPLETE = Callout("good", Text("dossier-complete"))
+
+EDIT_TEXTS = Button(Text("dossier-edit-profile"), callbacks.EditClusterProfile())
+
+
+def list_blocks(
+    gaps: Sequence[Gap], stored: ClusterProfile, columns: Sequence[ColumnState]
+) -> list[Block]:
+    """Return the gaps, and beside them the texts and the columns."""
+    blocks: list[Block] = [_COMPLETE]
+    if gaps:
+        blocks = [Table(gaps, _gap_row, caption=Text("dossier-lacks"))]
+    blocks.append(Aside(*_list_texts(stored), _column_table(columns)))
+    return blocks
+
+
+def _title(gap: Gap) -> Text:
+    return Text.of(_WORDINGS[gap.kind].title_key, count=len(gap.items))
+
+
+def _gap_row(gap: Gap) -> Row:
+    """Name a few items and say the effect. The button of a single item leads straight to it."""
+    wording = _WORDINGS[gap.kind]
+    details: list[Value] = []
+    if len(gap.items) <= MAX_NAMED_ITEMS:
+        details += [_describe(item) for item in gap.items if item.name]
+    details.append(Text(wording.effect_key))
+    buttons = gap.items[0].buttons
+    if len(gap.items) > 1:
+        buttons = [Button(Text(wording.list_key), callbacks.ShowDossierGap(gap.kind))]
+    return Row(_title(gap), details, buttons=buttons, lead=wording.icon, tone=wording.tone)
+
+
+def _describe(item: GapItem) -> Value:
+    if item.note is None:
+        return item.name
+    return Text.of("gap-item", name=item.name, note=item.note)
+
+
+def gap_screen(kind: GapKind, gap: Gap | None) -> Screen:
+    """List the items of a gap, each with its buttons. `gap` is None once it is mended."""
+    back = Button(Text("form-back"), callbacks.ShowDossier()).as_back()
+    source = callbacks.ShowDossierGap(kind)
+    if gap is None:
+        heading = Heading(Text("gap-mended"), summary=Text("gap-mended-hint"))
+        return screen(heading, buttons=[back], source=source)
+
+    def to_row(item: GapItem) -> Row:
+        details = [item.note] if item.note else []
+        return Row(item.name or _title(gap), details, buttons=item.buttons)
+
+    table = Table(gap.items, to_row)
+    if len(gap.items) >= _MIN_SEARCHED_ITEMS:
+        table = replace(table, search=Text("page-filter"))
+    heading = Heading(_title(gap), summary=Text(_WORDINGS[kind].effect_key))
+    return screen(heading, table, buttons=[back], source=source)
+
+
+def _list_texts(stored: ClusterProfile) -> list[Block]:
+    """Show how each text begins; nothing while there are none, since that is a gap."""
+    cluster_type = None
+    if stored.cluster_type:
+        cluster_type = CLUSTER_TYPE_LABELS[stored.cluster_type]
+    values: dict[str, Value] = {
+        "label-dossier_addressee": _excerpt(stored.addressee),
+        "label-dossier_about": _excerpt(stored.about),
+        "label-dossier_proposals": _excerpt(stored.proposals),
+        "label-dossier_signer_name": stored.signer_name or stored.signer_post,
+        "label-cluster_type": cluster_type,
+        "label-cluster_specialisation": stored.specialisation,
+        "label-specialised_organisation": stored.specialised_organisation,
+    }
+    if not any(values.values()):
+        return []
+    return [
+        Heading(Text("dossier-profile"), link=EDIT_TEXTS),
+        Facts(values),
+        *profile.note_length(profile.to_answers(stored)),
+    ]
+
+
+def _excerpt(text: str | None) -> str | None:
+    if text is None:
+        return None
+    return textwrap.shorten(text, _MAX_EXCERPT_CHARS, placeholder="…")
+
+
+def _column_table(columns: Sequence[ColumnState]) -> Block | None:
+    """List how each column is printed. A chat has a button for each under "More" instead.
+
+    It lists only the columns that need an explanation.
+    """
+    if not columns:
+        return None
+    chat_buttons = []
+    for state in columns:
+        column = state.column
+        label = Text.of(
+            "dossier-page-column", name=column.name, printing=_PRINTING_LABELS[column.printing]
+        )
+        chat_buttons.append(Button(label, _edit_printing(state)).as_rare())
+    caption = Text("dossier-page-columns")
+    surprising = [state for state in columns if _explain(state)]
+    in_chat = Table(surprising, _describe_column, caption=caption, links=chat_buttons)
+    return Table(columns, _column_row, caption=caption, in_chat=in_chat)
+
+
+def _edit_printing(state: ColumnState) -> EditRecord:
+    return EditRecord.at(state.column, column_forms.PRINTING)
+
+
+def _explain(state: ColumnState) -> Text | None:
+    """Say why the paper will not have all that the column's setting suggests."""
+    if state.prints_nothing and state.column.printing is Printing.TOTAL_ONLY:
+        return Text("dossier-page-no-total")
+    if state.promised_count:
+        return Text.of("dossier-page-promised", count=state.promised_count)
+    return None
+
+
+def _describe_column(state: ColumnState) -> Row:
+    details: list[Value] = [Capitalised(_PRINTING_LABELS[state.column.printing])]
+    if explanation := _explain(state):
+        details.append(explanation)
+    return Row(state.column.name, details)
+
+
+def _column_row(state: ColumnState) -> Row:
+    change = Button(Text("record-edit"), _edit_printing(state))
+    return replace(_describe_column(state), buttons=[change])
