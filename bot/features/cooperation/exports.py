@@ -170,7 +170,7 @@ def _participant_section(
 ) -> list[Block]:
     """List the lead and the participants, without the columns that none of them has filled in."""
     members = [organisations[each].details for each in (project.lead_id, *project.participants)]
-    cells_by_column = {
+    cells_by_column: dict[RuledColumn, list[str | None]] = {
         RuledColumn(translate("directory-organisation")): [each.short_name for each in members],
         RuledColumn(translate("label-organisation_inn"), 30): [each.inn for each in members],
         RuledColumn(translate("label-organisation_specialisation")): [

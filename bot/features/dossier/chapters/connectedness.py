@@ -30,7 +30,12 @@ from bot.lib.reports.paper import UNKNOWN, Chapters
 from bot.lib.vocabulary.organisations import CONTRACT_WORDS
 
 _NUMBER_WIDTH_MM = 10
-_FIGURE_WIDTH_MM = 27
+_FIGURE_WIDTHS_MM = {
+    "dossier-links-active": 27,
+    "dossier-links-contracted": 22,
+    "dossier-links-planned": 27,
+    "dossier-links-share": 25,
+}
 _SUBJECT_WIDTH_MM = 59
 _NUMBER_SIGNS = ("№", "No.", "No ", "#")
 
@@ -94,7 +99,8 @@ def _add_industrial(chapters: Chapters, contents: Contents) -> None:
         RuledColumn(translate("doc-column-number"), _NUMBER_WIDTH_MM),
         RuledColumn(translate("dossier-links-participant")),
     ]
-    heads += [RuledColumn(header, _FIGURE_WIDTH_MM, Alignment.CENTRE) for header in columns]
+    for key in columns:
+        heads.append(RuledColumn(translate(key), _FIGURE_WIDTHS_MM[key], Alignment.CENTRE))
     rows: list[Row] = []
     for index, participant in enumerate(figures.industrial):
         values = [column[index] for column in columns.values()]
@@ -110,21 +116,21 @@ def _add_industrial(chapters: Chapters, contents: Contents) -> None:
 
 
 def _list_industrial_columns(figures: Connectedness, translate: Translate) -> dict[str, list[str]]:
-    """Return {heading: a cell for each industrial participant}, without the empty columns."""
-    links_by_heading = {
-        translate("dossier-links-active"): figures.active_links,
-        translate("dossier-links-contracted"): figures.contracted_links,
-        translate("dossier-links-planned"): figures.planned_links,
+    """Return {key of a heading: a cell for each industrial participant}, except empty columns."""
+    links_by_key = {
+        "dossier-links-active": figures.active_links,
+        "dossier-links-contracted": figures.contracted_links,
+        "dossier-links-planned": figures.planned_links,
     }
     columns = {}
-    for heading, links in links_by_heading.items():
+    for key, links in links_by_key.items():
         link_counts = _count_by_side(links)
         counts = [link_counts[participant.id] for participant in figures.industrial]
         if any(counts):
-            columns[heading] = [str(count) for count in counts]
+            columns[key] = [str(count) for count in counts]
     if _has_printed_share(figures.industrial):
         shares = [_share_cell(participant, translate) for participant in figures.industrial]
-        columns[translate("dossier-links-share")] = shares
+        columns["dossier-links-share"] = shares
     return columns
 
 
