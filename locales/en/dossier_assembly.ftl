@@ -78,6 +78,7 @@ proceedings-decided = They adopted { $count ->
        *[other] , of which { $repealed } were later repealed
     }.
 proceedings-omitted-votes = Absentee votes that adopted nothing are not listed.
+proceedings-unregistered = Of the early minutes, only the decisions adopted by a vote are counted.
 proceedings-unsigned = { $count ->
         [1] One meeting or absentee vote is not counted, as its minutes are not signed yet.
        *[other] Another { $count } meetings or absentee votes are not counted, as their minutes are not signed yet.

@@ -81,6 +81,8 @@ def describe_omissions(proceedings: Proceedings, translate: Translate) -> str:
     sentences = []
     if len(list_printed(proceedings)) < len(proceedings.meetings):
         sentences.append(translate("proceedings-omitted-votes"))
+    if any(meeting.has_unregistered_resolutions for meeting in proceedings.meetings):
+        sentences.append(translate("proceedings-unregistered"))
     if proceedings.unsigned_count:
         sentences.append(translate("proceedings-unsigned", count=proceedings.unsigned_count))
     return " ".join(sentences)
@@ -105,8 +107,7 @@ def _explain_no_decisions(meeting: ReportedMeeting) -> str:
     """Return the locale key of the words that stand in place of a meeting's decisions."""
     if meeting.lacked_quorum:
         return "proceedings-no-quorum"
-    if meeting.minutes and any(each.item.decided for each in meeting.minutes.content.sections):
-        # Version 1.0.0 printed such notes under "Resolved", but they never became decisions.
+    if meeting.has_unregistered_resolutions:
         return "proceedings-no-voted-decisions"
     return "proceedings-no-decisions"
 

@@ -13,6 +13,7 @@ from datetime import date
 
 from bot.features.assembly.counting.rules import count_totals
 from bot.features.assembly.minutes.files import IssuedMinutes
+from bot.features.assembly.minutes.models import FORMAT
 from bot.features.assembly.models import Decision, Outcome
 from bot.features.dossier.models import Period
 from bot.framework.request import Context
@@ -47,6 +48,13 @@ class ReportedMeeting:
         if self.decisions or self.minutes is None:
             return False
         return not self.minutes.content.has_quorum
+
+    @property
+    def has_unregistered_resolutions(self) -> bool:
+        """Whether minutes of version 1.0.0 print typed resolutions, which are no decisions."""
+        if self.minutes is None or self.minutes.content.format == FORMAT:
+            return False
+        return any(section.item.decided for section in self.minutes.content.sections)
 
 
 @dataclass(frozen=True)

@@ -160,8 +160,7 @@ async def test_a_repealed_decision_is_marked(cluster: World):
 
     lines = (await download_dossier(cluster)).lines
 
-    mark = lines.index("Отменено (протокол № 1 от 02.03.2026, п. 1.2).")
-    assert lines[mark + 1] == "Утвердить взнос."
+    assert "Отменено (протокол № 1 от 02.03.2026, п. 1.2).\nУтвердить взнос." in lines
     assert "Отменить взнос." in lines
 
 
