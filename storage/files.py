@@ -94,7 +94,7 @@ class FileRepository(Repository):
             row = rows_by_reference.get(reference)
             if row is not None:
                 name = row["name"] or f"photo-{row['id']}.jpg"
-                files.append(StoredFile(row["id"], reference, name))
+                files.append(StoredFile(row["id"], reference, name, row["sha256"]))
         return files
 
     def mark_shared(self, reference: str) -> None:

@@ -108,6 +108,8 @@ class BallotSubject:
     """Returns the `Ballot.subject_resolution` with which a ballot opens."""
     list_preview_notes: Callable[[Request, Ballot], list[Text]] = lambda _request, _ballot: []
     """Returns what the organiser should know before publishing."""
+    list_files: Callable[[Request, Ballot], list[str]] = lambda _request, _ballot: []
+    """Returns the references of the object's files, if the user may open them."""
 
 
 @dataclass(frozen=True)

@@ -424,7 +424,7 @@ def _estimate_heights(table: Table[Any]) -> list[int]:
     heights = []
     for item in table.items[:MAX_ITEMS_PER_PAGE]:
         row = table.to_row(item)
-        if row.link:
+        if row.link or row.has_short_buttons:
             heights.append(1)
         else:
             heights.append(len(row.buttons))

@@ -469,6 +469,8 @@ class Row:
     """One for each detail of a list item that stands for several records. Only a page has them."""
     email_label: Value = None
     """A short count for the left column of an email's list, where a date or number would be."""
+    has_short_buttons: bool = False
+    """Whether its buttons fit one row of a chat in every language, so that it needs no more."""
 
 
 SortOrder = Literal["", "ascending", "descending"]
@@ -621,6 +623,8 @@ class LazyFile:
     name: str
     render: Callable[[], bytes]
     """Returns the content. Runs in a thread and must not use the store."""
+    if_too_large: Text | None = None
+    """What to do if the file is more than Telegram takes, in place of the general advice."""
 
 
 Block = (

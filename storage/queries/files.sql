@@ -108,7 +108,7 @@ SELECT DISTINCT sha256 FROM files WHERE sha256 <> '' ORDER BY sha256;
 
 -- name: list_files_by_reference
 -- List the files in the JSON array :refs.
-SELECT id, reference, name FROM files WHERE reference IN (SELECT value FROM json_each(:refs));
+SELECT id, reference, name, sha256 FROM files WHERE reference IN (SELECT value FROM json_each(:refs));
 
 -- name: clear_file_owner!
 -- Make a file shared. It then has no owner, and so survives the erasure of its uploader's data.

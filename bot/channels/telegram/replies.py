@@ -32,6 +32,8 @@ from bot.runtime.inbound.throttling import Throttle
 
 MAX_ATTEMPTS_WHEN_QUEUED = 3
 """The limit of attempts while another reply to the same person waits; otherwise there is none."""
+MAX_UPLOAD_BYTES = 50 * 1000 * 1000
+"""The largest file that Telegram takes from a bot."""
 UPLOAD_STATUS_DELAY_SECONDS = 1.0
 """How long a file may take to render before the chat shows the "sending a file" status."""
 
@@ -293,6 +295,12 @@ class ReplySender:
         except Exception:
             log.exception("file not rendered")
             return await self._send_text(chat_id, reply, Text("delivery-without-file"))
+        if len(content) > MAX_UPLOAD_BYTES:
+            advice = Text("delivery-too-large-advice")
+            if isinstance(reply.file, LazyFile) and reply.file.if_too_large:
+                advice = reply.file.if_too_large
+            note = Text.of("delivery-too-large", advice=advice)
+            return await self._send_text(chat_id, reply, note)
         name = reply.file.name
         return await self.sender.send_file(chat_id, reply.rendered, name=name, content=content)
 

@@ -477,6 +477,14 @@ def show_ballot_version(request: Request, ballot: Ballot) -> Screen:
     return screen(*blocks, buttons=[back], source=ShowBallotSubject(ballot.id))
 
 
+def list_ballot_files(request: Request, ballot: Ballot) -> list[str]:
+    """Return the file that a ballot adopts, unless it is a draft or the user is only a guest."""
+    version = services.get_version(request, ballot.subject_id)
+    if request.has_permission(Permission.READ) and policies.may_read_version(request, version):
+        return version.file.split()
+    return []
+
+
 def prepare_review(request: Request, document_version: DocumentVersion) -> Answers:
     """Refuse a version that cannot be reviewed now, and suggest a deadline."""
     if obstacle := services.find_obstacle(request, document_version):
@@ -521,6 +529,7 @@ _ADOPTION = BallotSubject(
     check_may_open=services.check_ballot_may_open,
     on_opened=services.on_ballot_opened,
     list_preview_notes=services.list_ballot_notes,
+    list_files=list_ballot_files,
 )
 FEATURE = merge_features(
     [

@@ -75,6 +75,8 @@ class StoredFile:
     id: int
     reference: str
     name: str
+    sha256: str
+    """What `AppContext.read_file_content` takes; "" while there is no copy on this server."""
 
 
 class Action(StrEnum):

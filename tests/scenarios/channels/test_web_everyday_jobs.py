@@ -28,6 +28,7 @@ async def test_preparing_a_meeting(world: World):
     await assert_in_sight(
         world, "/meetings/1", "record-edit", "call-list-button", "sign-in-sheet", "item-new"
     )
+    await assert_in_sight(world, "/meetings/1", "papers-invitation")
     await assert_in_sight(world, "/agenda/1", "record-edit", "item-draft", "item-other-ballot")
 
 

@@ -38,7 +38,7 @@ def agenda_section(meeting: Meeting) -> Section:
     return Section(label, callbacks.ShowAgenda(meeting.id))
 
 
-def agenda_screen(request: Request, meeting: Meeting) -> Screen:
+def agenda_screen(request: Request, meeting: Meeting, downloads: Table[Row] | None) -> Screen:
     items = request.store.agenda.list_for(meeting.id)
     link = None
     if runs_meeting(request, meeting) and not meeting.cancel_reason:
@@ -49,7 +49,7 @@ def agenda_screen(request: Request, meeting: Meeting) -> Screen:
     return screen(
         Heading(Text("label-meeting_agenda"), link=link),
         _agenda_table(request, meeting, items),
-        Aside(_materials_table(request, meeting, items)),
+        Aside(_materials_table(request, meeting, items), downloads),
         buttons=[back],
         source=callbacks.ShowAgenda(meeting.id),
     )
@@ -58,7 +58,7 @@ def agenda_screen(request: Request, meeting: Meeting) -> Screen:
 def _agenda_table(
     request: Request, meeting: Meeting, items: Sequence[AgendaItem]
 ) -> Table[AgendaItem]:
-    times = _plan_times(request, meeting, items)
+    times = plan_times(request, meeting, items)
     stage = meeting.stage(request.now)
     current = find_current(items, meeting)
     last_ballots = _find_last_ballots(request, meeting)
@@ -103,7 +103,7 @@ def short_agenda(
     request: Request, meeting: Meeting, items: Sequence[AgendaItem]
 ) -> Table[AgendaItem]:
     """Return the agenda for the narrow column beside one of its items."""
-    times = _plan_times(request, meeting, items)
+    times = plan_times(request, meeting, items)
     stage = meeting.stage(request.now)
     current = find_current(items, meeting)
 
@@ -120,7 +120,7 @@ def short_agenda(
     return Table(items, to_row, caption=Text("label-meeting_agenda"), is_numbered=True)
 
 
-def _plan_times(
+def plan_times(
     request: Request, meeting: Meeting, items: Sequence[AgendaItem]
 ) -> Mapping[int, str]:
     """Return when each item should begin, by id, as far as the durations before it are known."""

@@ -3,6 +3,7 @@
 * `rules`: a meeting's times, and which items an edit of its agenda keeps.
 * `forms`, `agenda_question`: the one form that calls, edits and copies a meeting.
 * `views`: the messages and the calendar file.
+* `papers`: the downloads of the `invitation` in Word, alone or in a ZIP file with the `materials`.
 * `lists`: the tabs of the coming and the past meetings.
 * `card`: the card, which is put together from parts of `attendance`, `agenda` and `minutes`.
 * `services`: saving, and the jobs that invite newcomers, remind and close.

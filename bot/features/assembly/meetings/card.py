@@ -9,7 +9,7 @@ from bot.features.assembly.agenda.cards import current_item_part
 from bot.features.assembly.agenda.item_buttons import finish_button
 from bot.features.assembly.agenda.overview import agenda_section
 from bot.features.assembly.attendance import cards as attendance
-from bot.features.assembly.meetings import views
+from bot.features.assembly.meetings import papers, views
 from bot.features.assembly.minutes import views as minutes
 from bot.features.assembly.models import Meeting, Stage
 from bot.features.assembly.policies import runs_meeting
@@ -46,10 +46,13 @@ def meeting_card(request: Request, meeting: Meeting) -> Screen:
     if has_list and not attendance.is_entry_next_step(request, meeting):
         attendees = attendance.list_section(request, meeting)
     people = _people_blocks(request, meeting)
+    downloads = None
+    if papers.is_on_card(request, meeting):
+        downloads = papers.download_table(request, meeting)
     if attendees and attendees.max_rows:
-        blocks: list[Block | None] = [agenda, Aside(attendees, *people)]
+        blocks: list[Block | None] = [agenda, Aside(downloads, attendees, *people)]
     else:
-        blocks = [agenda, Aside(*people), attendees]
+        blocks = [agenda, Aside(downloads, *people), attendees]
 
     buttons: list[Button | None] = []
     if is_ahead or (meeting.cancel_reason and meeting.called_at):

@@ -8,7 +8,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.agenda.overview import agenda_screen
 from bot.features.assembly.attendance import cards as attendance
 from bot.features.assembly.attendance import replies
-from bot.features.assembly.meetings import forms, lists, services, views
+from bot.features.assembly.meetings import forms, lists, papers, services, views
 from bot.features.assembly.meetings.card import meeting_card, next_meeting_screen
 from bot.features.assembly.models import Body, Meeting
 from bot.features.assembly.operations.meetings import has_final_result
@@ -72,7 +72,7 @@ MEETING = RecordType[Meeting](
     responding=Responding(entry_button=attendance.entry_button, filing=replies.FILING),
     rescheduling=Rescheduling(list_scheduled_ids=services.list_future_ids),
     files=lambda meeting: meeting.files.split(),
-    downloads={CALENDAR_DOWNLOAD: views.calendar_file, **attendance.DOWNLOADS},
+    downloads={CALENDAR_DOWNLOAD: views.calendar_file, **papers.DOWNLOADS, **attendance.DOWNLOADS},
 )
 
 routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowMeetings)
@@ -100,7 +100,10 @@ def show_meeting(request: Request, meeting: Meeting) -> Screen:
 
 @routes.page(callbacks.ShowAgenda, path="/meetings/{}/agenda", allows_email_link=True)
 def show_agenda(request: Request, meeting: Meeting) -> Screen:
-    return agenda_screen(request, meeting)
+    downloads = None
+    if not papers.is_on_card(request, meeting):
+        downloads = papers.download_table(request, meeting)
+    return agenda_screen(request, meeting, downloads)
 
 
 @routes.page(callbacks.ShowNextMeeting, path="/meetings/next")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import datetime
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.agenda.parser import format_agenda
@@ -154,7 +155,9 @@ def notice(context: Context, meeting: Meeting) -> Screen:
         rsvp_options(meeting),
         buttons=[calendar_button(meeting), open_button(meeting)],
     )
-    meta = [*heading.meta, *_list_rsvp_deadline(context, meeting)]
+    meta = list(heading.meta)
+    if due_at := find_rsvp_deadline(context, meeting):
+        meta.append(Meta(Icon.CALENDAR, due_time(context, due_at), Text("email-answer-by")))
     return message.reworded_for_email(
         Heading(meeting.title, eyebrow=kind, meta=meta),
         opening,
@@ -163,13 +166,13 @@ def notice(context: Context, meeting: Meeting) -> Screen:
     )
 
 
-def _list_rsvp_deadline(context: Context, meeting: Meeting) -> list[Meta]:
-    """Say by when to answer, unless that time has passed or the meeting is at short notice."""
+def find_rsvp_deadline(context: Context, meeting: Meeting) -> datetime | None:
+    """Return by when to answer; None if that time has passed or the meeting is at short notice."""
     asked = context.store.responses.list_for(Subject.of(meeting))
     due_at = min((response.due_at for response in asked), default=meeting.starts_at)
     if not context.now < due_at < meeting.starts_at:
-        return []
-    return [Meta(Icon.CALENDAR, due_time(context, due_at), Text("email-answer-by"))]
+        return None
+    return due_at
 
 
 def _agenda_row(item: AgendaItem) -> Row:

@@ -1,8 +1,8 @@
 """Asks in the issue form for the full names of those who sign the minutes, and remembers them.
 
 Somebody may be known only as «Оля», or by a Telegram nickname. The issuer types the full name once.
-It is stored beside the person's own name, which stays as it is, and only minutes and their screens
-use it. A name that is not given is printed as a blank.
+It is stored beside the person's own name, which stays as it is, and only minutes, their screens and
+the invitation in Word use it. A name that is not given is printed as a blank.
 """
 
 from __future__ import annotations
