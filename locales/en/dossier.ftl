@@ -34,28 +34,10 @@ label-registration_number = Its registration number
 
 dossier-report-new = Annual report
 
-## The summary
+## The Word file
 
 dossier-title = Cluster dossier
 dossier-as-of = as of { $day }
-
-dossier-general = General information
-dossier-column-fact = Item
-dossier-column-value = Value
-dossier-name = Name
-dossier-voter-count = Voting participants
-dossier-observer-count = Observers
-dossier-former-count = Left since the period began
-
-dossier-participants = Participants
-dossier-column-organisation = Name and address
-dossier-column-numbers = Tax and registration numbers
-dossier-column-role = Status, role and specialisation
-dossier-status = { $status ->
-    [observes] Observer
-    [former] Left
-   *[votes] Participant
-}
 
 dossier-roadmap = Road map
 dossier-roadmap-lead = The road map has { $total } milestones: { $parts }.
@@ -87,13 +69,6 @@ dossier-links = Links between participants
 dossier-column-supplier = Supplier
 dossier-column-customer = Customer
 dossier-column-subject = Subject
-
-dossier-projects = Joint projects
-dossier-column-project = Project
-dossier-column-participants = Participants
-dossier-column-budget = Stage and budget
-dossier-goal = Goal: { $goal }
-dossier-lead = { $name } (lead)
 
 dossier-annexes = Annexes
 dossier-contents = Contents

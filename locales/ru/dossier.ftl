@@ -35,28 +35,10 @@ label-registration_number = ОГРН организации
 
 dossier-report-new = Годовой отчёт
 
-## The summary
+## The Word file
 
 dossier-title = Досье кластера
 dossier-as-of = по состоянию на { $day }
-
-dossier-general = Общие сведения
-dossier-column-fact = Показатель
-dossier-column-value = Значение
-dossier-name = Наименование
-dossier-voter-count = Участников с правом голоса
-dossier-observer-count = Наблюдателей
-dossier-former-count = Выбыло с начала периода
-
-dossier-participants = Участники кластера
-dossier-column-organisation = Наименование, адрес
-dossier-column-numbers = ИНН, ОГРН
-dossier-column-role = Статус, роль, специализация
-dossier-status = { $status ->
-    [observes] Наблюдатель
-    [former] Выбыл
-   *[votes] Участник
-}
 
 dossier-roadmap = Дорожная карта
 dossier-roadmap-lead = Мероприятий в дорожной карте — { $total }: { $parts }.
@@ -92,13 +74,6 @@ dossier-links = Функциональная связанность
 dossier-column-supplier = Поставщик
 dossier-column-customer = Получатель
 dossier-column-subject = Предмет
-
-dossier-projects = Совместные проекты
-dossier-column-project = Проект
-dossier-column-participants = Участники
-dossier-column-budget = Стадия, бюджет
-dossier-goal = Цель: { $goal }
-dossier-lead = { $name } (ведущая организация)
 
 dossier-annexes = Приложения
 dossier-contents = Содержание

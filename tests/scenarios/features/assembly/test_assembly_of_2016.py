@@ -15,6 +15,7 @@ from python_calamine import CalamineWorkbook
 from bot.app.admin.checks import verify_journal
 from bot.app.admin.exports import export_dossier
 from tests.support import users
+from tests.support.dossier_tables import find_tables
 from tests.support.labels import ru
 from tests.support.samples.assembly_of_2016 import (
     TIED_BALLOT,
@@ -41,23 +42,19 @@ from tests.support.word_text import text_lines
 from tests.support.world import World
 
 SECTIONS = [
-    "Общие сведения",
-    "Участники кластера",
-    "Органы кластера",
-    "Дорожная карта",
+    "Участники",
+    "Органы управления",
+    "Заседания и решения",
     "Функциональная связанность",
     "Совместные проекты",
-    "Заседания и заочные голосования",
-    "Принятые решения",
-    "Приложения",
+    "Дорожная карта",
 ]
 REFERENCE_FIGURES = (
-    "Подтверждённых связей\n24, из них действующих: 22",
-    "Связанных пар\n21",
-    "связанная группа\n19 из 20",
-    "11,1 % возможных пар",
-    "Промышленных участников\n12",
-    "от 20 % — у 11, ниже — у 1",
+    "Участники\n20\nпромышленных — 12",
+    "Действующие связи\n22\n",
+    "есть у 19 из 20",
+    "планируемых — 2",
+    "Дорожная карта\n13 из 14",
 )
 
 
@@ -72,11 +69,13 @@ async def cluster(tmp_path: Path) -> AsyncIterator[World]:
 async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Path) -> None:
     dossier = await play_2016(cluster)
 
-    assert re.findall(r"^\d\. (.+)", dossier.text, re.MULTILINE) == SECTIONS
+    assert re.findall(r"^\d\. ([^\t\n]+)$", dossier.text, re.MULTILINE) == SECTIONS
+    register = _read_annex(".xlsx", dossier.annexes["10. Реестр участников.xlsx"])
     for member in members():
-        assert member.inn in dossier.text
-    council = dossier.text.partition("Совет кластера. Состав избран (")[2]
-    assert set(council.splitlines()[4:10:2]) == set(formalisation.COUNCIL)
+        assert member.inn in (dossier.text if member.voting else register)
+    [bodies] = find_tables(dossier.summary, "Органы кластера")
+    [council] = [row for row in bodies if row[0].startswith("Совет кластера\nСостав избран")]
+    assert set(council[1].splitlines()) == set(formalisation.COUNCIL)
     for expected in (
         formalisation.ASSOCIATION,
         "в форме ассоциации (союза).",
@@ -93,7 +92,7 @@ async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Pat
     assert round(gantt.width.mm) == 165
     assert all(each.page_width < each.page_height for each in summary.sections)
 
-    listed = dossier.lines[dossier.lines.index("9. Приложения") + 1 :]
+    listed = dossier.text.rpartition("\nПриложения\n")[2].splitlines()[: len(dossier.annexes)]
     texts = {name: _read_annex(name, content) for name, content in dossier.annexes.items()}
     for number, (line, name) in enumerate(zip(listed, texts, strict=True), 1):
         assert name.startswith(f"{number:02}. {line.partition(' (')[0][:40].rstrip('.')}")

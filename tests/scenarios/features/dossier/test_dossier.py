@@ -73,8 +73,8 @@ async def test_an_empty_cluster_has_a_dossier_without_empty_sections(world: Worl
     dossier = await download_dossier(world)
 
     assert [*dossier.files] == ["Досье кластера по состоянию на 2 марта 2026 г.docx"]
-    assert dossier.lines[1:3] == ["ДОСЬЕ КЛАСТЕРА", "по состоянию на 2 марта 2026 г."]
-    assert re.findall(r"^\d\. .+", dossier.text, re.MULTILINE) == ["1. Общие сведения"]
+    assert dossier.lines[2:5] == ["ДОСЬЕ КЛАСТЕРА", "по состоянию на 2 марта 2026 г.", "2026"]
+    assert re.findall(r"^\d\. .+", dossier.text, re.MULTILINE) == []
 
 
 async def test_participants_are_a_table_without_anybodys_contacts(cluster: World):
@@ -83,8 +83,9 @@ async def test_participants_are_a_table_without_anybodys_contacts(cluster: World
     for number in (2, 3):
         assert participant(number).inn in dossier.text
     people = await cluster.rows("SELECT phone FROM listings UNION SELECT name FROM people")
-    assert not any(value and value in dossier.text for (value,) in people)
-    assert "@" not in dossier.text
+    text, _, _preparer = dossier.text.rpartition("Исполнитель: ")
+    assert not any(value and value in text for (value,) in people)
+    assert "@" not in text
 
 
 async def test_missing_roles_are_told_to_staff_and_not_to_the_ministry(cluster: World):
@@ -180,7 +181,7 @@ async def test_a_scan_accompanies_its_minutes_and_a_lost_one_is_named(
         contents.write(digest, b"damaged")
     exported = export_dossier(cluster.settings, tmp_path / "dossier.zip")
     assert exported.missing == [title]
-    assert "представляется отдельно" in Archive(exported.content).lines[-1]
+    assert "экземпляра — представляется отдельно." in Archive(exported.content).text
     with pytest.raises(FatalError, match=r"dossier\.zip"):
         export_dossier(cluster.settings, tmp_path / "dossier.xlsx")
 
