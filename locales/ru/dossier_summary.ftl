@@ -137,7 +137,7 @@ projects-column-budget-in = Бюджет,
 projects-former-lead = { $name } (выбыла из кластера)
 projects-members = Ведущая организация: { $lead }{ $count ->
     [0] {""}
-   *[other] ; партнёров —{"\u00A0"}{ $count }
+   *[other] ; партнёров{"\u00A0—\u00A0"}{ $count }
 }
 projects-goal = Цель: { $goal }
 projects-result = Результат: { $result }

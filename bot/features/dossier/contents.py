@@ -87,8 +87,6 @@ class Contents:
     legal_form_vote: LegalFormVote | None
     organisations: dict[int, Organisation]
     """All organisations, present and former, by id, in the order of their names."""
-    participants: list[Organisation]
-    """Today's participants."""
     bodies: list[Body]
     """All bodies, including the dissolved ones."""
     milestones: list[ActionItem]
@@ -180,7 +178,6 @@ def load_contents(context: Context, language: Language) -> Contents:
         columns=load_printed_columns(context, {voter.id for voter in voters}),
         legal_form_vote=_find_legal_form_vote(context),
         organisations=organisations,
-        participants=list(figures.participants),
         bodies=store.bodies.list_all(),
         milestones=[each for each in store.action_items.list_milestones() if each.phase],
         minutes=minutes,

@@ -40,6 +40,7 @@ _CHAPTERS = (
 """The module of each chapter, in order, with the locale key of its topic on the title page."""
 
 MAX_TOPICS_IN_ONE_LINE = 3
+MAX_ANNEXES_KEPT_TOGETHER = 15
 MIN_CHAPTERS_FOR_CONTENTS = 3
 MIN_SUMMARY_PAGES = 0.5
 """A shorter summary does not get a page to itself."""
@@ -123,10 +124,13 @@ def _signature(contents: Contents) -> list[Block]:
 
 
 def _list_annexes(contents: Contents, missing: Collection[Annex]) -> list[Block]:
+    """Return the list. A short one stays on one page with the signature."""
+    is_short = len(contents.annexes) <= MAX_ANNEXES_KEPT_TOGETHER
     blocks: list[Block] = []
     for annex in contents.annexes:
         title = f"{annex.title} {annex.remark}".strip()
         if annex in missing:
             title = contents.translate("dossier-sent-separately", title=title)
-        blocks.append(paragraph(title.removesuffix(".") + ".", style=Style.ANNEXES))
+        sentence = title.removesuffix(".") + "."
+        blocks.append(paragraph(sentence, style=Style.ANNEXES, keep_with_next=is_short))
     return blocks

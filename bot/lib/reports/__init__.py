@@ -6,6 +6,8 @@ A feature describes a document (`docx_model`, `layout`) or a chart (`bot.lib.cha
 `paper` has the parts of what goes on the cluster's letterhead.
 `chart_cache` keeps the recent pictures.
 
+`page_fit` estimates how much of a page some blocks of a paper fill.
+
 `spreadsheet_reader` reads uploaded files, with `spreadsheet_percents` for their formats.
 `spreadsheet_writer`, `ical`, `html_page` and `qr` write the other formats in the calling process.
 """

@@ -16,6 +16,7 @@ from bot.lib.reports.docx_model import (
     paragraph,
 )
 from bot.lib.reports.models import Translate
+from bot.lib.reports.page_fit import column_width_mm
 
 UNKNOWN = "—"
 """What stands in a cell whose value is not known. Zero is printed as 0."""
@@ -58,8 +59,8 @@ def shorten(text: str, max_chars: int) -> str:
 
 def number_column(translate: Translate, last_number: int) -> RuledColumn:
     """Return the column that numbers a table's rows, wide enough for the last of them."""
-    width_mm = 4 + 2 * max(len(str(last_number)), 2)
-    return RuledColumn(translate("doc-column-number"), width_mm)
+    header = translate("doc-column-number")
+    return RuledColumn(header, max(column_width_mm(header), column_width_mm(str(last_number))) + 1)
 
 
 class Chapters:
