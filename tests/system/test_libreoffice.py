@@ -11,7 +11,6 @@ import pytest
 
 from bot.features.dossier.contents import load_contents
 from bot.features.dossier.document import render_document
-from bot.features.dossier.models import ALL_TIME
 from bot.framework.i18n import Language
 from tests.support.paper_clusters import fill_huge
 from tests.support.programs import require_program
@@ -51,7 +50,7 @@ async def test_the_summary_of_a_huge_cluster_is_one_page_and_the_contents_are_ri
     world: World, tmp_path: Path, language: Language, contents_title: str
 ):
     await fill_huge(world)
-    contents = await as_organiser(world, lambda request: load_contents(request, ALL_TIME, language))
+    contents = await as_organiser(world, lambda request: load_contents(request, language))
     file = tmp_path / "dossier.docx"
     file.write_bytes(render_document(contents, []))
 
