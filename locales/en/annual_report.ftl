@@ -106,6 +106,7 @@ annual-merged = { $count ->
        *[other] Participants merged with others
     } in the register
 annual-project-begun = The project “{ $title }” began.
+annual-projects-begun = Projects begun: { $count } in all.
 annual-assembly = { $body }, { $day }: “{ $words }”
 annual-repealed = (later repealed)
 annual-other-decisions = and { $count } more { $count ->
@@ -118,7 +119,7 @@ annual-plan-table = Milestones of the road map in { $year }
 annual-also-reached = Reached in { $year }, though due in another year
 annual-column-milestone = Milestone
 annual-column-due = Due
-annual-column-done = Reached
+annual-column-done = Outcome
 annual-done = reached
 annual-not-done = not completed
 annual-not-due = not yet due

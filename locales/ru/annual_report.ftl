@@ -104,6 +104,7 @@ annual-merged = { $count ->
        *[other] В реестре объединены с другими участники
     }
 annual-project-begun = Начат проект «{ $title }».
+annual-projects-begun = Начаты проекты: всего { $count }.
 annual-assembly = { $body }, { $day }: «{ $words }»
 annual-repealed = (позднее отменено)
 annual-other-decisions = и ещё { $count } { $count ->

@@ -10,7 +10,6 @@ SELECT * FROM annual_report_texts ORDER BY year;
 
 -- name: find_start_of_records^
 -- Find when the first organisation was entered, and the first year that has minutes. Either may be null.
--- Full scan: it stops at the first organisation in the log, and reads only an index of the minutes.
 SELECT
     (SELECT at FROM activity WHERE act = 'organisation_added' ORDER BY id LIMIT 1) AS first_entered_at,
     (SELECT MIN(year) FROM minutes) AS first_minutes_year;

@@ -17,6 +17,8 @@ from bot.lib.reports.docx_model import Cell, Quiet, Row, RuledColumn, RuledTable
 
 MAX_NAMES = 5
 """The most organisations that a line names. More are only counted."""
+MAX_PROJECTS = 8
+"""The same for the projects of a month, whose row must fit on a page."""
 MAX_DECISION_CHARS = 250
 """How much of a decision is quoted. The annex has all of it."""
 
@@ -70,10 +72,18 @@ def _list_moves(report: Report) -> Iterator[_Line]:
 
 
 def _list_projects(report: Report) -> Iterator[_Line]:
+    lines_by_month = defaultdict(list)
     for project in report.projects:
         if project.starts_on:
             text = report.translate("annual-project-begun", title=project.title)
-            yield _Line(project.starts_on, (text,))
+            lines_by_month[project.starts_on.month].append(_Line(project.starts_on, (text,)))
+    for lines in lines_by_month.values():
+        if len(lines) > MAX_PROJECTS:
+            yield _Line(
+                lines[0].day, (report.translate("annual-projects-begun", count=len(lines)),)
+            )
+        else:
+            yield from lines
 
 
 def _list_assemblies(report: Report) -> Iterator[_Line]:

@@ -25,14 +25,14 @@ from bot.lib.reports.paper import Chapters
 
 
 def add_chapter(chapters: Chapters, report: Report) -> None:
-    candidates = [_participants(report), _decisions(report), _projects(report), _plan(report)]
-    tiles = tuple(filter(None, candidates))
-    if not tiles and report.standing is None:
+    work_tiles = [_decisions(report), _projects(report), _plan(report)]
+    if not any(work_tiles) and report.standing is None:
         return
     chapters.start(report.translate("annual-figures"))
     if report.standing:
         chapters.add_lead(_describe_standing(report, report.standing))
-    if tiles:
+    if any(work_tiles):  # the participants alone would only repeat the sentence
+        tiles = tuple(filter(None, [_participants(report), *work_tiles]))
         chapters.blocks.append(KeyFigures(tiles))
     if report.standing:
         _add_comparison(chapters, report, report.standing)

@@ -312,6 +312,10 @@ async def test_300_organisations_take_two_lines_and_no_more_statements(world: Wo
     assert "от 12.01.2026" not in report, "a contract"
     assert await count() == before
 
+    for number in range(3):
+        await add_project(world, f"Проект {number}", Stage.PILOT, "")
+    assert "Начаты проекты: всего 9." in await download_report(world)
+
 
 async def read_report(world: World, account: int) -> str:
     report = await assembly.as_person(world, account, lambda r: load_report(r, r.today.year))
