@@ -9,6 +9,7 @@ import pytest
 DEBIAN_PACKAGES = {
     "caddy": "caddy",
     "chromium": "chromium",
+    "fc-match": "fontconfig",
     "firefox-esr": "firefox-esr",
     "nginx": "nginx-light",
     "soffice": "libreoffice-writer",

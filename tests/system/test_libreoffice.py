@@ -57,15 +57,26 @@ async def test_the_summary_of_a_huge_cluster_is_one_page_and_the_contents_are_ri
     pages = _convert_to_text(tmp_path, file)["dossier"].split("\f")
 
     _check_contents(pages, contents_title)
+    if not _has_times():
+        pytest.skip("the summary's length can be judged only with fonts-liberation installed")
+    assert pages[2].split()[:2] == ["3", contents_title]
+
+
+def _has_times() -> bool:
+    """Return whether the paper's font is installed, or a substitute with the same widths."""
+    match = _run(require_program("fc-match"), "Times New Roman")
+    return re.search("Times|Liberation|Tinos", match) is not None
 
 
 def _check_contents(pages: list[str], title: str) -> None:
-    """Check that they follow one page of summary, and give the page of each heading."""
+    """Check that they give the page of each heading."""
     lines_by_page = []
     for page in pages:
         lines_by_page.append([line.strip() for line in page.splitlines() if line.strip()])
-    _page_number, heading, *lines = lines_by_page[2]
-    assert heading == title
+    all_lines = []
+    for lines in lines_by_page:
+        all_lines += lines[1:]  # without the page's number
+    lines = all_lines[all_lines.index(title) + 1 :]
 
     entries = list(takewhile(lambda line: line[-1].isdigit(), lines))
     assert len(entries) >= 7

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 
 from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
-from docx.shared import Mm
+from docx.shared import Mm, Pt
 from lxml.etree import SubElement, _Element
 
 from bot.lib.reports.docx_model import (
@@ -28,6 +28,7 @@ from bot.lib.reports.docx_model import (
     Style,
 )
 from bot.lib.reports.docx_text import add_run
+from bot.lib.reports.page_fit import text_width
 
 TEXT_WIDTH = Mm(165)
 """The page width between the margins."""
@@ -37,6 +38,9 @@ MAX_UNSPLIT_ROW_CHARS = 1_000
 """The length above which a table row may break across pages."""
 MAX_UNSPLIT_ROW_LINES = 15
 
+KEY_FIGURE_POINTS = 22
+MAX_SHARE_OF_TILE = 0.75
+"""How much of its width a number may take. The rest is for margins, and a wider font."""
 SHADE_COLOUR = "F1F5F3"
 
 SIGNATURE_WIDTHS = (Mm(72), Mm(44), Mm(49))
@@ -85,7 +89,7 @@ def build_key_figures(block: KeyFigures) -> _Element:
         span = grid_count // len(figures)
         row = _add_row(table)
         for figure in figures:
-            _fill_tile(_add_cell(row, grid_width * span, span=span), figure)
+            _fill_tile(_add_cell(row, grid_width * span, span=span), figure, grid_width * span)
     return table
 
 
@@ -103,11 +107,18 @@ def build_signature(block: Signature) -> _Element:
     return table
 
 
-def _fill_tile(cell: _Element, figure: KeyFigure) -> None:
+def _fill_tile(cell: _Element, figure: KeyFigure, width: int) -> None:
     _shade(cell)
     _add_element(cell[0], "vAlign", val="bottom")  # the numbers stay level under longer labels
     _add_line(cell, [figure.label], Style.KEY_FIGURE_LABEL)
     _add_line(cell, [figure.value], Style.KEY_FIGURE)
+    number_width = Pt(text_width(figure.value, KEY_FIGURE_POINTS, is_bold=True)).twips
+    room = width * MAX_SHARE_OF_TILE
+    if number_width > room:  # smaller type, or it would be broken in two
+        half_points = int(2 * KEY_FIGURE_POINTS * room / number_width)
+        properties = OxmlElement("w:rPr")
+        _add_element(properties, "sz", val=half_points)
+        cell[-1][-1].insert(0, properties)
     _add_line(cell, [figure.note], Style.KEY_FIGURE_NOTE)
 
 

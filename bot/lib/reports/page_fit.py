@@ -70,7 +70,7 @@ def _tiles_height(block: KeyFigures) -> float:
         heights = []
         for figure in figures:
             label = _text_height([figure.label], Style.KEY_FIGURE_LABEL, width_mm)
-            value = _text_height([figure.value], Style.KEY_FIGURE, width_mm)
+            value = _text_height([], Style.KEY_FIGURE, width_mm)  # always one line
             note = _text_height([figure.note], Style.KEY_FIGURE_NOTE, width_mm)
             heights.append(label + value + note)
         height += max(heights) + TILE_BORDER

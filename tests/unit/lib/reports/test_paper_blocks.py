@@ -169,3 +169,13 @@ def test_contents_point_to_bookmarks_and_store_no_page_numbers():
 
 def test_word_is_not_asked_to_update_a_file_without_contents():
     assert "updateFields" not in build_and_parse(paragraph("Текст")).settings.element.xml
+
+
+def test_a_number_too_long_for_its_tile_gets_smaller_type():
+    figures = tuple(KeyFigure("Выручка", value) for value in ("21", "5 241", "1 790 123 440,5"))
+
+    [parsed] = build_and_parse(KeyFigures(figures)).tables
+
+    sizes = [parsed.cell(0, index).paragraphs[1].runs[0].font.size for index in (0, 4, 8)]
+    assert sizes[:2] == [None, None]
+    assert 12 < sizes[2].pt < 22
