@@ -35,9 +35,17 @@ SPANS = (TEXT, model.Strong(TEXT), model.Quiet(TEXT), model.Added(TEXT), model.R
 YES_AND_NO = (True, False)
 DAY = date(2026, 12, 17)
 
-SECTIONS = ("/meetings", "/minutes", "/documents", "/reviews", "/projects", "/dossier")
+SECTIONS = (
+    "/meetings",
+    "/minutes",
+    "/decisions",
+    "/documents",
+    "/reviews",
+    "/projects",
+    "/dossier",
+)
 """The parts of the site that offer Word files."""
-DOWNLOADS = ("/files/", "/paper/")
+DOWNLOADS = ("/files/", "/paper/", "/p/extract:", "/p/minfile:")
 EXPECTED_NAMES = (
     "Досье",
     "Протокол",
@@ -45,6 +53,7 @@ EXPECTED_NAMES = (
     "Лист регистрации",
     "Сводка замечаний",
     "Паспорт",
+    "Приглашение",
 )
 
 
