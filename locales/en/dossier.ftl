@@ -6,6 +6,7 @@ dossier-archive = The archive has the dossier in Word, and its annexes. Word wil
 form-name-cluster_profile = texts for the dossier
 form-send-cluster_profile = Save
 dossier-texts-summary = Fill in what you need: empty fields are left out of the dossier. The rest comes from the register, the minutes and the road map.
+dossier-texts-organisation = Organisation
 dossier-texts-long = The text about the cluster and the proposals will be printed in full, but the summary may run over one page. To keep it on one, shorten them by { $excess } { $excess ->
         [one] character
        *[other] characters
@@ -30,7 +31,7 @@ label-cluster_specialisation = Specialisation
 question-specialised_organisation = <b>The specialised organisation.</b> The legal entity that runs the cluster, if there is one yet. For example: Medical Cluster Association.
 label-specialised_organisation = Specialised organisation
 question-registration_number = <b>The specialised organisation’s registration number.</b> In Russia, its OGRN. Leave it empty until it is registered.
-label-registration_number = Its registration number
+label-registration_number = Registration no.
 
 dossier-report-new = Annual report
 

@@ -64,7 +64,10 @@ FORM = Form(
         optional_text(SIGNER_NAME, line_parser(100)),
         replace(choice_question(CLUSTER_TYPE, tuple(ClusterType), default=""), optional=True),
         replace(optional_text(SPECIALISATION, line_parser(200)), when=_has_specialisation),
-        optional_text(SPECIALISED_ORGANISATION, line_parser(200)),
+        replace(
+            optional_text(SPECIALISED_ORGANISATION, line_parser(200)),
+            label=Text("dossier-texts-organisation"),  # short enough to share a row of buttons
+        ),
         optional_text(REGISTRATION_NUMBER, line_parser(40)),
     ),
     is_edit=True,

@@ -117,7 +117,7 @@ async def elect_council_and_fill_in_profile(world: World) -> None:
     )
     for label, answer in (
         ("label-dossier_about", "Медицинские изделия и технологии"),
-        ("label-specialised_organisation", ASSOCIATION),
+        ("dossier-texts-organisation", ASSOCIATION),
         ("label-registration_number", "1165499000017"),
     ):
         await world.presses_keys(ORGANISER, label)

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from bot.features.dossier.models import GapKind
 from bot.features.dossier.page.models import GapItem
 from bot.features.people.callbacks import AskForFigures, ShowFigureRequest
-from bot.features.people.columns import rules
+from bot.features.people.columns import forms, rules
 from bot.features.people.columns.callbacks import ShowColumn
 from bot.features.people.columns.models import (
     NO_YEAR,
@@ -23,6 +23,7 @@ from bot.features.people.columns.printed import select_printed
 from bot.features.people.columns.views import name_with_year
 from bot.features.people.figures.models import FigureRequest
 from bot.features.people.models import Organisation
+from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Request
 from bot.framework.screen import Button, Text
 from bot.lib.parsing.quantities import is_same_unit
@@ -38,6 +39,11 @@ class ColumnState:
     cells: Sequence[Cell]
     """The voters' cells of that year that have a value; none if it is not printed."""
     has_total: bool
+
+    @property
+    def edit_printing(self) -> EditRecord:
+        """The button that opens the column's form at the question of how it is printed."""
+        return EditRecord.at(self.column, forms.PRINTING)
 
     @property
     def can_be_added_up(self) -> bool:

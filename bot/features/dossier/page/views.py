@@ -11,9 +11,7 @@ from bot.features.dossier.labels import CLUSTER_TYPE_LABELS
 from bot.features.dossier.models import ClusterProfile, GapKind
 from bot.features.dossier.page.columns import ColumnState
 from bot.features.dossier.page.models import Gap, GapItem
-from bot.features.people.columns import forms as column_forms
 from bot.features.people.columns.models import Printing
-from bot.framework.records.callbacks import EditRecord
 from bot.framework.screen import (
     Aside,
     Block,
@@ -29,6 +27,7 @@ from bot.framework.screen import (
     Table,
     Text,
     Value,
+    joined,
     screen,
 )
 
@@ -114,7 +113,7 @@ def _gap_row(gap: Gap) -> Row:
     wording = _WORDINGS[gap.kind]
     details: list[Value] = []
     if len(gap.items) <= MAX_NAMED_ITEMS:
-        details += [_describe(item) for item in gap.items if item.name]
+        details += _name_items(gap.items)
     details.append(Text(wording.effect_key))
     buttons = gap.items[0].buttons
     if len(gap.items) > 1:
@@ -122,10 +121,15 @@ def _gap_row(gap: Gap) -> Row:
     return Row(_title(gap), details, buttons=buttons, lead=wording.icon, tone=wording.tone)
 
 
-def _describe(item: GapItem) -> Value:
-    if item.note is None:
-        return item.name
-    return Text.of("gap-item", name=item.name, note=item.note)
+def _name_items(items: Sequence[GapItem]) -> list[Value]:
+    """Return a line for each item that has a note, and one for all the others."""
+    named: list[Value] = []
+    for item in items:
+        if item.note:
+            named.append(Text.of("gap-item", name=item.name, note=item.note))
+    if others := joined(*(item.name for item in items if not item.note)):
+        named.append(others)
+    return named
 
 
 def gap_screen(kind: GapKind, gap: Gap | None) -> Screen:
@@ -189,15 +193,11 @@ def _column_table(columns: Sequence[ColumnState]) -> Block | None:
         label = Text.of(
             "dossier-page-column", name=column.name, printing=_PRINTING_LABELS[column.printing]
         )
-        chat_buttons.append(Button(label, _edit_printing(state)).as_rare())
+        chat_buttons.append(Button(label, state.edit_printing).as_rare())
     caption = Text("dossier-page-columns")
     surprising = [state for state in columns if _explain(state)]
     in_chat = Table(surprising, _describe_column, caption=caption, links=chat_buttons)
     return Table(columns, _column_row, caption=caption, in_chat=in_chat)
-
-
-def _edit_printing(state: ColumnState) -> EditRecord:
-    return EditRecord.at(state.column, column_forms.PRINTING)
 
 
 def _explain(state: ColumnState) -> Text | None:
@@ -217,5 +217,5 @@ def _describe_column(state: ColumnState) -> Row:
 
 
 def _column_row(state: ColumnState) -> Row:
-    change = Button(Text("record-edit"), _edit_printing(state))
+    change = Button(Text("record-edit"), state.edit_printing)
     return replace(_describe_column(state), buttons=[change])
