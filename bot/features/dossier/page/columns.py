@@ -9,10 +9,11 @@ from dataclasses import dataclass
 from bot.features.dossier.models import GapKind
 from bot.features.dossier.page.models import GapItem
 from bot.features.people.callbacks import AskForFigures, ShowFigureRequest
-from bot.features.people.columns import forms, rules
+from bot.features.people.columns import rules
 from bot.features.people.columns.callbacks import ShowColumn
 from bot.features.people.columns.models import (
     NO_YEAR,
+    PRINTING_KEY,
     Cell,
     CellFilter,
     ColumnKind,
@@ -43,7 +44,7 @@ class ColumnState:
     @property
     def edit_printing(self) -> EditRecord:
         """The button that opens the column's form at the question of how it is printed."""
-        return EditRecord.at(self.column, forms.PRINTING)
+        return EditRecord.at(self.column, PRINTING_KEY)
 
     @property
     def can_be_added_up(self) -> bool:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.people.columns import rules
-from bot.features.people.columns.models import ColumnKind, Printing, RegisterColumn
+from bot.features.people.columns.models import PRINTING_KEY, ColumnKind, Printing, RegisterColumn
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, list_hidden_keys
 from bot.framework.screen import Text
@@ -17,7 +17,7 @@ from bot.framework.screen import Text
 NAME = "column_name"
 CONTENT = "column_content"
 UNIT = "column_unit"
-PRINTING = "column_printing"
+PRINTING = PRINTING_KEY
 
 _CONTENTS = {
     "number": (ColumnKind.NUMBER, False),

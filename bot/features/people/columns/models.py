@@ -11,6 +11,9 @@ from typing import NamedTuple
 NO_YEAR = 0
 """The year of a cell in a column that is not by year."""
 
+PRINTING_KEY = "column_printing"
+"""The key of the form's question about how a column is printed."""
+
 CellValue = Decimal | bool | str
 """What a cell holds, by the kind of its column. Test for None: zero and False are values."""
 
