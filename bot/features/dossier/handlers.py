@@ -10,7 +10,7 @@ from bot.features.dossier.archive import pack
 from bot.features.dossier.contents import load_contents
 from bot.features.dossier.models import GapKind
 from bot.features.dossier.page import columns, views
-from bot.features.dossier.page.gaps import list_gaps
+from bot.features.dossier.page.checks import list_gaps
 from bot.features.home.views import menu_button
 from bot.framework.feature import MenuSection
 from bot.framework.forms.engine import Answers

@@ -4,8 +4,8 @@ A *gap* is something that the paper would lack or leave unexplained if it were m
 participants without an INN. Each has a button that leads to where it is mended. No gap blocks the
 download, and all are found with a fixed number of statements.
 
-* `gaps`: finds them, and names the records that each is about.
+* `checks`: finds them, and names the records that each is about.
 * `columns`: how the register's own columns will be printed, and their gaps.
 * `views`: the page, and the list of one gap's records.
-* `models`: a gap and its items.
+* `gaps`: a gap and its items.
 """

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from bot.features.dossier.models import GapKind
-from bot.features.dossier.page.models import GapItem
+from bot.features.dossier.page.gaps import GapItem
 from bot.features.people.callbacks import AskForFigures, ShowFigureRequest
 from bot.features.people.columns import rules
 from bot.features.people.columns.callbacks import ShowColumn

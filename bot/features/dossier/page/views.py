@@ -10,7 +10,7 @@ from bot.features.dossier import callbacks, profile
 from bot.features.dossier.labels import CLUSTER_TYPE_LABELS
 from bot.features.dossier.models import ClusterProfile, GapKind
 from bot.features.dossier.page.columns import ColumnState
-from bot.features.dossier.page.models import Gap, GapItem
+from bot.features.dossier.page.gaps import Gap, GapItem
 from bot.features.people.columns.models import Printing
 from bot.framework.screen import (
     Aside,
