@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import json
-from collections.abc import Sequence
 from dataclasses import asdict
 
 from bot.features.dossier.models import ClusterProfile, MinutesScan
@@ -20,8 +18,3 @@ class DossierRepository(Repository):
     def list_scans(self) -> list[MinutesScan]:
         """Return the scans of the latest editions of minutes."""
         return self._sql.list_of("list_scans_of_latest_minutes", MinutesScan)
-
-    def list_files(self, references: Sequence[str]) -> dict[str, tuple[str, str]]:
-        """Return {reference: (name, SHA-256)}. A photo has no name, and a lost file no hash."""
-        rows = self._sql.all("list_file_hashes", refs=json.dumps(references))
-        return {row["reference"]: (row["name"], row["sha256"]) for row in rows}

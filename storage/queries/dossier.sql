@@ -12,7 +12,3 @@ WHERE id = 1;
 SELECT n.meeting_id, m.title, n.scan AS files
 FROM latest_minutes n JOIN meetings m ON m.id = n.meeting_id
 WHERE n.scan <> '' ORDER BY n.meeting_id;
-
--- name: list_file_hashes
--- List the names and hashes of the files in the JSON array :refs.
-SELECT reference, name, sha256 FROM files WHERE reference IN (SELECT value FROM json_each(:refs));

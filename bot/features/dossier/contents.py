@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from enum import Enum, auto
@@ -150,7 +150,7 @@ def load_contents(context: Context, language: Language) -> Contents:
     voters = [participant for participant in figures.participants if participant.votes]
 
     annexes = _minutes_annexes(context, minutes, translate)
-    annexes += _document_annexes(context, translate)
+    annexes += _document_annexes(context, decisions, translate)
     if figures.participants:
         register = register_table(context, figures.participants, translate)
         register_file = AnnexFile(".xlsx", partial(render_xlsx, register))
@@ -231,12 +231,11 @@ def list_projects(context: Context) -> list[Project]:
 
 
 def _load_files(context: Context, references: Sequence[str]) -> dict[str, AnnexFile]:
-    stored = context.store.dossier.list_files(references)
-    files = {}
-    for reference in references:
-        name, sha256 = stored.get(reference, ("", ""))
-        read = partial(context.app.read_file_content, sha256) if sha256 else _read_lost_file
-        files[reference] = AnnexFile(name or "photo.jpg", read)
+    files = dict.fromkeys(references, AnnexFile("", _read_lost_file))
+    for stored in context.store.files.list_by_reference(references):
+        if stored.sha256:
+            read = partial(context.app.read_file_content, stored.sha256)
+            files[stored.reference] = AnnexFile(stored.name, read)
     return files
 
 
@@ -269,14 +268,16 @@ def _minutes_annexes(
     return annexes
 
 
-def _document_annexes(context: Context, translate: Translate) -> list[Annex]:
+def _document_annexes(
+    context: Context, decisions: Mapping[int, Decision], translate: Translate
+) -> list[Annex]:
     """Return the documents in force."""
     adopted = context.store.documents.list_adopted()
     documents = [document for document in adopted if document.is_in_force]
     files = _load_files(context, [document.file for document in documents])
     annexes = []
     for document in documents:
-        decision = context.store.decisions.get(document.decision_id)
+        decision = decisions[document.decision_id]
         remark = translate("dossier-adopted", source=decision_source(decision))
         annexes.append(Annex(AnnexKind.DOCUMENT, document.title, [files[document.file]], remark))
     return annexes

@@ -106,12 +106,12 @@ def _list_lost_files(request: Request) -> list[GapItem]:
     if not items_by_file:
         return []
 
-    stored = request.store.dossier.list_files(list(items_by_file))
+    stored = request.store.files.list_by_reference(list(items_by_file))
+    digests = {file.reference: file.sha256 for file in stored}
     present_digests = set(request.app.list_file_digests())
     lost = []
     for reference, item in items_by_file.items():
-        _name, digest = stored.get(reference, ("", ""))
-        if digest not in present_digests and item not in lost:
+        if digests.get(reference) not in present_digests and item not in lost:
             lost.append(item)
     return lost
 
