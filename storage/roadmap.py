@@ -52,6 +52,10 @@ class ActionItemRepository(Repository):
         """Return the cluster's and the projects' milestones by due date, except cancelled ones."""
         return self._sql.list_of("list_milestones", ActionItem)
 
+    def list_cluster_milestones(self) -> list[ActionItem]:
+        """Return the same without the milestones of projects, which have no phase."""
+        return [milestone for milestone in self.list_milestones() if milestone.phase]
+
     def list_open(self) -> list[ActionItem]:
         """Return the items that are open and published, by due date."""
         return self._sql.list_of("list_open_action_items", ActionItem)

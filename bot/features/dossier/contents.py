@@ -179,7 +179,7 @@ def load_contents(context: Context, language: Language) -> Contents:
         legal_form_vote=_find_legal_form_vote(context),
         organisations=organisations,
         bodies=store.bodies.list_all(),
-        milestones=[each for each in store.action_items.list_milestones() if each.phase],
+        milestones=store.action_items.list_cluster_milestones(),
         minutes=minutes,
         proceedings=load_proceedings(context, valid_minutes, ALL_TIME),
         decisions=decisions,

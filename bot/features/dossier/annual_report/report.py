@@ -107,7 +107,7 @@ def load_report(request: Request, year: int) -> Report:
         moves.append(replace(move, at=move.at.astimezone(request.app.zone)))
     moved = store.organisations.get_many({move.organisation_id for move in moves})
 
-    present_milestones = [each for each in store.action_items.list_milestones() if each.phase]
+    present_milestones = store.action_items.list_cluster_milestones()
     planned = []
     also_reached = []
     for milestone in _rewind_milestones(request, present_milestones, year):

@@ -189,7 +189,7 @@ def _list_odd_budgets(request: Request) -> list[GapItem]:
 
 
 def _find_road_map_gaps(request: Request) -> dict[GapKind, list[GapItem]]:
-    milestones = [each for each in request.store.action_items.list_milestones() if each.phase]
+    milestones = request.store.action_items.list_cluster_milestones()
     if not milestones:
         return {GapKind.ROAD_MAP: [_item(None, Text("gap-road-map-mend"), ApplyTemplate())]}
     late = []
