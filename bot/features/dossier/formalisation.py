@@ -16,7 +16,7 @@ from bot.features.people.columns.models import ColumnKind
 from bot.features.roadmap.models import ActionItem
 from bot.features.roadmap.progress import count_progress
 from bot.features.roadmap.rules import LEGAL_FORM_CODE, REGISTRATION_CODE
-from bot.lib.reports.paper import shorten
+from bot.lib.parsing.text import shorten_line
 
 MAX_TYPED_CHARS = 150
 """How much of a typed name or title the summary prints."""
@@ -65,7 +65,7 @@ def list_facts(contents: Contents, numbers: ChapterNumbers) -> list[Fact]:
     if profile.cluster_type:
         cluster_type = contents.plain(CLUSTER_TYPE_LABELS[profile.cluster_type])
         add("label-cluster_type", cluster_type, Importance.CLUSTER_TYPE)
-    specialisation = shorten(profile.specialisation or "", MAX_TYPED_CHARS)
+    specialisation = shorten_line(profile.specialisation or "", MAX_TYPED_CHARS)
     add("label-cluster_specialisation", specialisation, Importance.SPECIALISATION)
     if numbers.bodies:
         add("summary-bodies", _name_bodies(contents, numbers.bodies), Importance.BODIES)
@@ -107,7 +107,7 @@ def _name_bodies(contents: Contents, chapter_number: int) -> str:
 def _describe_specialised_organisation(contents: Contents) -> str:
     """Name it if the profile does. Until it is registered, say what is decided and planned."""
     profile = contents.profile
-    name = shorten(profile.specialised_organisation or "", MAX_TYPED_CHARS)
+    name = shorten_line(profile.specialised_organisation or "", MAX_TYPED_CHARS)
     if profile.registration_number:
         key = "summary-registration-number"
         if contents.has_russian_identifiers:
@@ -123,7 +123,7 @@ def _describe_legal_form(contents: Contents) -> str:
     translate = contents.translate
     if decision := _find_legal_form_decision(contents):
         titles = [contents.plain(show_stored_title(each)) for each in decision.winners.splitlines()]
-        form = shorten("; ".join(titles), MAX_TYPED_CHARS)
+        form = shorten_line("; ".join(titles), MAX_TYPED_CHARS)
         return translate("summary-form-chosen", form=form, source=decision_source(decision))
     if vote := contents.legal_form_vote:
         if vote.last_day is None:
@@ -196,4 +196,4 @@ def _list_yes_no_facts(contents: Contents) -> list[Fact]:
 
 
 def _describe_milestone(contents: Contents, milestone: ActionItem) -> str:
-    return f"{contents.table_date(milestone.due)} — {shorten(milestone.text, MAX_TYPED_CHARS)}"
+    return f"{contents.table_date(milestone.due)} — {shorten_line(milestone.text, MAX_TYPED_CHARS)}"

@@ -11,6 +11,7 @@ from bot.features.dossier.formalisation import ChapterNumbers, Fact
 from bot.features.people.columns.labels import column_label
 from bot.features.people.columns.models import NO_YEAR, ColumnKind
 from bot.features.roadmap.progress import count_progress
+from bot.lib.parsing.text import shorten_line
 from bot.lib.reports.docx_model import (
     Alignment,
     Block,
@@ -24,7 +25,7 @@ from bot.lib.reports.docx_model import (
     paragraph,
 )
 from bot.lib.reports.page_fit import column_width_mm, estimate_pages
-from bot.lib.reports.paper import shorten, typed_prose
+from bot.lib.reports.paper import typed_prose
 
 MAX_COLUMN_TILES = 2
 MAX_PROJECTS = 3
@@ -169,5 +170,5 @@ def _list_largest_projects(contents: Contents) -> list[tuple[str, str]]:
     rows: list[tuple[str, str]] = []
     for project in largest[:MAX_PROJECTS]:
         budget = contents.plain(budgets.with_unit(amounts[project.id]))
-        rows.append((shorten(project.title, MAX_PROJECT_TITLE_CHARS), budget))
+        rows.append((shorten_line(project.title, MAX_PROJECT_TITLE_CHARS), budget))
     return rows

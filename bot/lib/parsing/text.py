@@ -89,6 +89,15 @@ def visible_length(text: str) -> int:
     return len(text) - modifiers - len(_REGIONAL_INDICATORS.findall(text)) // 2
 
 
+def shorten_line(text: str, limit: int) -> str:
+    """Return a text on one line, cut between words if it is longer than `limit`."""
+    line = " ".join(text.split())
+    if len(line) <= limit:
+        return line
+    whole_words = line[: limit - 1].rsplit(" ", 1)[0]
+    return whole_words.rstrip(",.:;—") + "…"
+
+
 def has_letters(text: str) -> bool:
     return any(character.isalpha() for character in text)
 

@@ -49,14 +49,6 @@ def typed_prose(text: str | None) -> list[Block]:
     return blocks
 
 
-def shorten(text: str, max_chars: int) -> str:
-    """Return a typed text as one line, cut after a whole word if it is too long."""
-    line = " ".join(text.split())
-    if len(line) <= max_chars:
-        return line
-    return line[:max_chars].rsplit(" ", 1)[0].rstrip(",;:.") + "…"
-
-
 def number_column(translate: Translate, last_number: int) -> RuledColumn:
     """Return the column that numbers a table's rows, wide enough for the last of them."""
     header = translate("doc-column-number")

@@ -10,6 +10,7 @@ from bot.framework.records import copies, responses
 from bot.framework.records.models import Subject
 from bot.framework.request import Context
 from bot.framework.screen import Text
+from bot.lib.parsing.text import shorten_line
 
 MAX_TITLE_CHARS = 80
 MAX_ITEM_TITLE_CHARS = 300
@@ -17,11 +18,7 @@ MAX_ITEM_TITLE_CHARS = 300
 
 def shorten(question: str, limit: int = MAX_TITLE_CHARS) -> str:
     """Return a question on one line, cut between words if it is longer than `limit`."""
-    text = " ".join(question.split())
-    if len(text) <= limit:
-        return text
-    whole_words = text[: limit - 1].rsplit(" ", 1)[0]
-    return whole_words.rstrip(",.:;—") + "…"
+    return shorten_line(question, limit)
 
 
 def make_title(context: Context, ballots: Sequence[Ballot]) -> str:

@@ -6,13 +6,13 @@ from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
-from textwrap import shorten
 
 from bot.features.assembly.decisions.wording import decision_title
 from bot.features.assembly.models import ASSEMBLY_ID
 from bot.features.dossier.annual_report.membership import MoveKind
 from bot.features.dossier.annual_report.report import Report
 from bot.framework.screen import Capitalised, ShortDate, Text
+from bot.lib.parsing.text import shorten_line
 from bot.lib.reports.docx_model import Cell, Quiet, Row, RuledColumn, RuledTable, Span, Strong
 
 MAX_NAMES = 5
@@ -101,7 +101,7 @@ def _list_assemblies(report: Report) -> Iterator[_Line]:
                 "annual-assembly",
                 body=body,
                 day=report.table_date(meeting.day),
-                words=shorten(words, MAX_DECISION_CHARS, placeholder="…").removesuffix("."),
+                words=shorten_line(words, MAX_DECISION_CHARS).removesuffix("."),
             )
         ]
         if first.repeal:
