@@ -16,7 +16,7 @@ CHART_FIELDS_OF_1_0 = tuple(
     f"field outbox.body.blocks.chart.{name}"
     for name in ("arcs", "bars", "grid", "is_wide", "legend", "marker", "nodes", "title")
 )
-"""The only fields that are gone. `load_chart` skips such a chart, and its message is still sent."""
+"""The only fields that are gone. test_upgrade.py checks that such a message is still sent."""
 
 
 def list_current() -> set[str]:

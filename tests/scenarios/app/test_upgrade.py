@@ -6,6 +6,7 @@ If one of these tests fails, see "Data of released versions" in CONTRIBUTING.md.
 from __future__ import annotations
 
 import asyncio
+import json
 import re
 from collections import defaultdict
 from collections.abc import AsyncIterator
@@ -53,6 +54,17 @@ pytestmark = every_release
 MAX_RECORD_ID = 200
 """No type has more records in a saved cluster."""
 QUEUED_TEXT = "Объявление, которое ждёт в очереди."
+CHART_OF_1_0 = {
+    "title": "Карта кластера",
+    "alt_text": "Кто кому поставляет",
+    "bars": [],
+    "marker": None,
+    "grid": [],
+    "is_wide": False,
+    "nodes": [["Луч", "good"], ["Заря", "good"]],
+    "arcs": [[0, 1, False]],
+    "legend": ["Стрелка ведёт к получателю"],
+}
 
 
 @pytest.fixture
@@ -91,6 +103,25 @@ async def test_open_work_is_finished_and_everything_verifies(upgraded: World):
     assert set(waiting_jobs).isdisjoint(still_waiting)
     assert await world.rows("SELECT id FROM outbox WHERE kind = 'weekly note' AND state = 'sent'")
     await assert_intact(world)
+    await assert_nothing_failed(world)
+
+
+async def test_queued_message_with_a_chart_of_1_0_is_sent_without_it(upgraded: World):
+    world = upgraded
+    for message_id, body in await world.rows("SELECT id, body FROM outbox WHERE state <> 'sent'"):
+        if QUEUED_TEXT in body:
+            fields = json.loads(body)
+            chart = fields["blocks"][0] | {"kind": "chart", "html": "", "chart": CHART_OF_1_0}
+            fields["blocks"].append(chart)
+            fields["html"] += " Вот карта."
+            update = "UPDATE outbox SET body = :body WHERE id = :id"
+            await world.execute(update, body=json.dumps(fields), id=message_id)
+
+    await deliver_queue(world)
+    assert "Вот карта." in world.screen(CHAIR)
+    assert "sendPhoto" not in world.api_calls()
+    [mailbox] = world.app.mailer.emails.values()
+    assert any(QUEUED_TEXT in email.text for email in mailbox)
     await assert_nothing_failed(world)
 
 

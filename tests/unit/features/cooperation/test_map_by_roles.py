@@ -156,7 +156,9 @@ def test_unlinked_voters_are_only_counted_and_unlinked_observers_left_out():
 
 def test_nothing_is_red():
     drawing = draw(make_cluster(20, 8, ROLE_MIXES["usual"], NAME_PATTERNS["short"]))
-    for red, green in re.findall(r"'#(\w\w)(\w\w)\w\w'", repr(drawing)):
+    colours = re.findall(r"'#(\w\w)(\w\w)\w\w'", repr(drawing))
+    assert colours
+    for red, green in colours:
         assert int(red, 16) <= int(green, 16)
 
 

@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 import asyncio
-import json
 from dataclasses import replace
 from threading import Event
 from unittest.mock import Mock
 
-from bot.framework.rendered import RenderedBlock, RenderedScreen
 from bot.lib.charts.cluster_map.chart import ClusterMap
 from bot.lib.charts.cluster_map.models import Member, Role, Stage, Strength, Supply, Wording
 from bot.lib.reports import chart_cache, render_process
@@ -22,28 +20,10 @@ CHART = ClusterMap(
     (Supply(1, 2, Strength.PLANNED),),
     Wording(*["планируется"] * 8),
 )
-CHART_OF_1_0 = {
-    "title": "Дорожная карта",
-    "alt_text": "Диаграмма Ганта",
-    "bars": [["Устав", 0, 30, "4 июл.", "good"]],
-    "marker": [10, "сегодня"],
-    "grid": [],
-    "is_wide": False,
-    "nodes": [],
-    "arcs": [],
-    "legend": [],
-}
 
 
 def test_chart_is_drawn_in_the_child_process():
     assert image_size(render_process.render(CHART)) == CHART.size()
-
-
-def test_message_that_version_1_0_queued_is_loaded_without_its_chart():
-    fields = json.loads(RenderedScreen("Сроки", blocks=(RenderedBlock("chart"),)).to_json())
-    fields["blocks"][0]["chart"] = CHART_OF_1_0
-    loaded = RenderedScreen.from_json(json.dumps(fields))
-    assert (loaded.html, loaded.chart) == ("Сроки", None)
 
 
 async def test_least_recently_used_chart_is_dropped(monkeypatch):
