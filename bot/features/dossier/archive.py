@@ -1,4 +1,4 @@
-"""Packs the summary and its annexes into a ZIP file, after the transaction."""
+"""Packs the Word file and its annexes into a ZIP file, after the transaction."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ class Archive:
     content: bytes
     file_count: int
     missing: list[str]
-    """The titles of annexes with a lost file, which the summary marks."""
+    """The titles of annexes with a lost file, which the list of annexes marks."""
 
 
 def pack(contents: Contents) -> Archive:

@@ -68,7 +68,7 @@ class LegalFormVote:
 
 @dataclass(frozen=True, kw_only=True)
 class Contents:
-    """What the summary prints and the archive holds. Nothing in it uses the store."""
+    """What the Word file prints and the archive holds. Nothing in it uses the store."""
 
     letterhead: Letterhead
     country: str
@@ -133,7 +133,7 @@ class Contents:
 
 
 def load_contents(context: Context, language: Language) -> Contents:
-    """Read the database, but no file. Nobody's address or telephone number is included."""
+    """Read the database, but no file. No person's contacts are included."""
     store = context.store
     translate = context.app.renderer.translator.for_language(language)
     oldest_first = sorted(

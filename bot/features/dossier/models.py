@@ -1,4 +1,4 @@
-"""The cluster's profile, and the time that a paper covers."""
+"""The cluster's profile, what the dossier can lack, and the time that a paper covers."""
 
 from __future__ import annotations
 

@@ -2,11 +2,11 @@
 
 A feature describes a document (`docx_model`, `layout`) or a chart (`bot.lib.charts`) as plain data.
 `render_process` hands that data to a child process, in which `render_worker` makes the file with
-`docx_writer` or `charts.png`. That work would otherwise hold the GIL and delay every reply.
-`paper` has the parts of what goes on the cluster's letterhead.
-`chart_cache` keeps the recent pictures.
+`charts.png`, or with `docx_writer` and its parts `docx_text` and `docx_ruled_tables`. That work
+would otherwise hold the GIL and delay every reply. `chart_cache` keeps the recent pictures.
 
-`page_fit` estimates how much of a page some blocks of a paper fill.
+`paper` has the parts of what goes on the cluster's letterhead, and `page_fit` estimates how much of
+a page they fill.
 
 `spreadsheet_reader` reads uploaded files, with `spreadsheet_percents` for their formats.
 `spreadsheet_writer`, `ical`, `html_page` and `qr` write the other formats in the calling process.

@@ -143,7 +143,8 @@ def rewind_milestone(milestone: ActionItem, history: History, end: datetime) -> 
     """Return a milestone with the date and state that it had; None if it had been cancelled.
 
     Postponing or cancelling it afterwards therefore does not improve a past year's plan. One that
-    was entered afterwards, as history, is taken as it is now.
+    was entered afterwards, as history, is taken as it is now. So is a date that followed its
+    meeting to another day, because that leaves no entry in the history.
     """
     is_known_then = was_entered(history, end)
     if milestone.state is State.CANCELLED:
