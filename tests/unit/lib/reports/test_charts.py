@@ -26,6 +26,12 @@ def test_chart_is_drawn_in_the_child_process():
     assert image_size(render_process.render(CHART)) == CHART.size()
 
 
+def test_size_of_an_equal_chart_is_not_worked_out_again(monkeypatch):
+    size = CHART.size()
+    monkeypatch.setattr(ClusterMap, "lay_out", Mock(side_effect=AssertionError))
+    assert replace(CHART).size() == size
+
+
 async def test_least_recently_used_chart_is_dropped(monkeypatch):
     monkeypatch.setattr(chart_cache, "MAX_CACHED_CHARTS", 2)
     cache = ChartCache(draw := Mock(return_value=b"png"))
