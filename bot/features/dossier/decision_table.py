@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.features.assembly.decisions.wording import decision_source, decision_title
 from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, BallotKind, Dissent, Verdict
 from bot.features.dossier.proceedings import Proceedings, ReportedDecision, ReportedMeeting
-from bot.framework.screen import ShortDate
+from bot.framework.screen import TableDate
 from bot.lib.reports.docx_model import (
     Alignment,
     Cell,
@@ -92,7 +92,7 @@ def _group_row(meeting: ReportedMeeting, translate: Translate) -> GroupRow:
     body = meeting.body or translate("body-assembly")
     if meeting.is_remote:
         body = translate("proceedings-in-absentia", body=body)
-    day = ShortDate(meeting.day, "dd.MM.y")
+    day = TableDate(meeting.day)
     if meeting.minutes is None:
         title = translate("proceedings-group-dated", body=body, day=day)
         return GroupRow(title, f"· {translate('proceedings-minutes-unsigned')}")

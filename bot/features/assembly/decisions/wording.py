@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from dataclasses import replace
-from datetime import date
 from textwrap import shorten
 
 from bot.features.assembly.ballot_words import (
@@ -23,7 +22,7 @@ from bot.features.assembly.models import (
     Verdict,
 )
 from bot.framework.request import Context
-from bot.framework.screen import ShortDate, Text
+from bot.framework.screen import TableDate, Text
 from bot.lib.vocabulary.ballots import (
     LEADING_VERB_PATTERN,
     QUESTION_START_PATTERN,
@@ -165,17 +164,17 @@ def outcome_text(ballot: Ballot, outcome: Outcome) -> Text:
 def decision_source(decision: Decision) -> Text:
     """Say where a decision comes from, for a line that stands beside its words.
 
-    That is its minutes and clause, as in "minutes No. 3 of 19.03.2027, clause 1.1", or its date
+    That is its minutes and clause, as in "minutes No. 3 of 19 Mar 2027, clause 1.1", or its date
     until they are issued. Any body but the general assembly is named.
     """
     if decision.clause is None or decision.minutes_day is None:
-        source = Text.of("decision-dated", day=_in_digits(decision.decided_on))
+        source = Text.of("decision-dated", day=TableDate(decision.decided_on))
     else:
         is_clause = "." in decision.clause
         source = Text.of(
             "decision-in-clause" if is_clause else "decision-in-item",
             number=str(decision.minutes_number),
-            day=_in_digits(decision.minutes_day),
+            day=TableDate(decision.minutes_day),
             clause=decision.clause,
         )
     if decision.body:
@@ -197,7 +196,3 @@ def citation(context: Context, decision: Decision) -> Text:
     words = context.app.in_default_language(decision_text(decision))
     excerpt = shorten(words, MAX_CITED_CHARS, placeholder="…").removesuffix(".")
     return Text.of("decision-by-words", words=excerpt, source=decision_source(decision))
-
-
-def _in_digits(day: date) -> ShortDate:
-    return ShortDate(day, "dd.MM.y")

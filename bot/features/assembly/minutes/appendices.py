@@ -11,10 +11,11 @@ from bot.features.assembly.counting.ballot_file import check_code
 from bot.features.assembly.counting.choices import selected_keys
 from bot.features.assembly.minutes import wording
 from bot.features.assembly.minutes.models import Attendance, Content, NamedVote, Result, Section
-from bot.features.assembly.minutes.phrases import Phrases, short_date, upper_first
+from bot.features.assembly.minutes.phrases import Phrases, upper_first
 from bot.features.assembly.minutes.voting_part import BUILT_IN_CHOICE_TEXT_KEYS
 from bot.features.assembly.models import ABSTAIN, BUILT_IN_CHOICES, Ballot, BallotKind, VoteSource
 from bot.features.people.models import PowerOfAttorney
+from bot.framework.screen import TableDate
 from bot.lib.reports.docx_model import Block, Column, Paragraph, Strong, Style, Table, paragraph
 
 _UNMARKED_SOURCES = {None, VoteSource.OWN, VoteSource.HAND}
@@ -87,7 +88,9 @@ class Appendices:
             if vote.organisation_id in attendances:
                 person = self._describe_attendee(attendances[vote.organisation_id])
             marks = "; ".join(self._list_marks(result.ballot, vote))
-            day = short_date(self.phrases.day(vote.at)) if vote.at else ""
+            day = ""
+            if vote.at:
+                day = self.phrases.translate("as-is", text=TableDate(self.phrases.day(vote.at)))
             rows.append((str(number), _marked_name(vote), person or "—", marks, day))
         choice_width = 36
         if result.ballot.max_marks > 1 or result.ballot.is_election:
@@ -117,7 +120,7 @@ class Appendices:
         if power.number:
             words.append(translate("minutes-doc-power-number", number=power.number))
         if power.issued:
-            words.append(translate("minutes-doc-power-date", day=short_date(power.issued)))
+            words.append(translate("minutes-doc-power-date", day=TableDate(power.issued)))
         if power.is_expired(self.content.day):
             words.append(translate("minutes-doc-power-expired"))
         return " ".join(words)

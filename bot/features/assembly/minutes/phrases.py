@@ -13,7 +13,7 @@ from bot.features.assembly.minutes import wording
 from bot.features.assembly.minutes.models import Content, Participant, Result
 from bot.features.assembly.views import body_as_object
 from bot.framework.i18n import Language, Translator
-from bot.framework.screen import Text
+from bot.framework.screen import TableDate, Text
 from bot.lib.parsing.person_names import is_full_name
 from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER
 
@@ -52,7 +52,7 @@ class Phrases:
         time = f"{self.local(instant):%H:%M}"
         if has_zone:
             time = self.translator.format_time_range(instant, None, self.language)
-        return self.translate("minutes-day-and-time", day=short_date(self.day(instant)), time=time)
+        return self.translate("minutes-day-and-time", day=TableDate(self.day(instant)), time=time)
 
     def inside_quotes(self, text: str) -> str:
         """Return a text that is to be quoted. Russian has other marks for a quote within one."""
@@ -114,10 +114,6 @@ class Phrases:
             parts = [name, self.translate("minutes-doc-post", position=position, name=organisation)]
             return ", ".join(parts)
         return ", ".join(part for part in (name, position, organisation) if part)
-
-
-def short_date(day: date) -> str:
-    return f"{day:%d.%m.%Y}"
 
 
 def one_line(text: str) -> str:

@@ -26,7 +26,7 @@ from bot.features.assembly.models import (
     Verdict,
 )
 from bot.framework.i18n import Language, Translator
-from bot.framework.screen import Text
+from bot.framework.screen import TableDate, Text
 
 _CHOICE_LABELS = {
     FOR: Text("minutes-choice-for"),
@@ -286,11 +286,11 @@ def hours_text(content: Content, translator: Translator, language: Language) -> 
     end: str | Text = translator.format_time_range(ended_at, None, language)
     last_day = ended_at.astimezone(zone).date()
     if last_day != content.day:
-        end = Text.of("minutes-day-and-time", day=f"{last_day:%d.%m.%Y}", time=end)
+        end = Text.of("minutes-day-and-time", day=TableDate(last_day), time=end)
     if began_at is None:
         return Text.of("minutes-hours-ended", time=end)
     beginning = f"{began_at.astimezone(zone):%H:%M}"
     if last_day == content.day:
         return Text.of("minutes-hours", first=beginning, last=end)
-    start = Text.of("minutes-day-and-time", day=f"{content.day:%d.%m.%Y}", time=beginning)
+    start = Text.of("minutes-day-and-time", day=TableDate(content.day), time=beginning)
     return Text.of("minutes-period", first=start, last=end)
