@@ -32,12 +32,16 @@ annual-size = { $participants } { $participants ->
         [one] {" "}and { $observers } observer
        *[other] {" "}and { $observers } observers
     }
+annual-only-observers = { $count } { $count ->
+        [one] observer
+       *[other] observers
+    } and no voting participants
 annual-standing = On { $day } the cluster had { $size }.
 annual-standing-by-minutes = According to the general assembly’s minutes of { $day }, the cluster had { $size }.
 annual-links = There { $count ->
         [one] was { $count } confirmed link
        *[other] were { $count } confirmed links
-    } between organisations.
+    } between organisations, active or planned.
 annual-participants = Participants
 annual-observers = Observers
 annual-confirmed-links = Confirmed links
@@ -48,19 +52,14 @@ annual-tile-left = { $count ->
         [one] { $count } departure
        *[other] { $count } departures
     }
-annual-tile-decisions = Decisions taken
+annual-tile-decisions = Decisions adopted
 annual-tile-minutes = in { $count } { $count ->
         [one] set
        *[other] sets
     } of minutes
 annual-tile-projects = Projects begun
-annual-tile-budget = budget: { $amount }
 annual-tile-plan = The year’s plan
-annual-part = { $part } of { $total }
-annual-tile-done = { $total ->
-        [one] milestone
-       *[other] milestones
-    } reached
+annual-tile-not-due = { $count } not yet due
 annual-comparison = Comparison with the previous year
 annual-column-indicator = Indicator
 annual-column-change = Change
@@ -120,7 +119,8 @@ annual-also-reached = Reached in { $year }, though due in another year
 annual-column-milestone = Milestone
 annual-column-due = Due
 annual-column-done = Outcome
-annual-done = reached
+annual-done = done
+annual-reported = reported as done
 annual-not-done = not completed
 annual-not-due = not yet due
 

@@ -1,6 +1,6 @@
 # The dossier's chapter on connectedness, and the annexed register.
 
-dossier-links-some-linked = Of the { $total } organisations, { $count } { $count ->
+dossier-links-some-linked = Of the { $total } organisations with a vote, { $count } { $count ->
         [one] has
        *[other] have
     } active links with other participants.

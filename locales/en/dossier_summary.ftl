@@ -17,6 +17,8 @@ dossier-preparer = Prepared by: { $contacts }
 summary-no-participants = No participants of the cluster have been recorded yet.
 summary-participants = Participants
 summary-with-vote = with a vote
+summary-observers = Observers
+summary-without-vote = without a vote
 summary-industrial = { $count } industrial
 summary-in-year = { $year }, { $coverage }
 summary-links = Active links
@@ -47,8 +49,14 @@ summary-registration-number = Registration number: { $number }
 summary-form-chosen = Legal form chosen: { $form } ({ $source })
 summary-form-voting = The legal form is being chosen: voting is open until { $day }
 summary-form-put-to-vote = The choice of legal form has been put to the vote
-summary-form-planned = The choice of legal form is planned for { $day }
-summary-registration-planned = Registration is planned for { $day }
+summary-form-planned = The choice of legal form { $tense ->
+    [past] was
+   *[present] is
+} planned for { $day }
+summary-registration-planned = Registration { $tense ->
+    [past] was
+   *[present] is
+} planned for { $day }
 summary-registered = The organisation has been registered
 summary-contracts = Contracts within the cluster
 summary-contracts-stated = Stated for { $count } of { $total } industrial { $total ->
@@ -91,6 +99,7 @@ participants-lead = The cluster has { $count } voting { $count ->
     [one] , of which { $industrial } is industrial (manufacturing, supply, or engineering and testing)
    *[other] , of which { $industrial } are industrial (manufacturers, suppliers, engineering and testing)
 }.
+participants-no-voters = The cluster has no voting participants yet.
 participants-observer-count = There { $count ->
     [one] is { $count } observer
    *[other] are { $count } observers
@@ -123,14 +132,19 @@ projects-lead = The cluster has { $count } joint { $count ->
     [one] , of which { $closed } is closed
    *[other] , of which { $closed } are closed
 }.
+projects-lead-ideas = { $count ->
+    [1] One is
+   *[other] Of these, { $count } are
+} at the idea stage.
 projects-lead-budget = { $count ->
     [1] Its stated budget is
-   *[other] Their stated budgets total
+   *[other] The stated budgets of all the projects total
 } { $budget }.
 projects-lead-members = Project work involves { $count } of { $total } { $total ->
     [one] participant
    *[other] participants
 }.
+projects-lead-all-members = Project work involves every voting participant.
 projects-lead-passports = { $count ->
     [1] The project’s passport names
    *[other] The project passports name

@@ -34,9 +34,14 @@ annual-size = { $participants } { $participants ->
         [few] {" "}и { $observers } наблюдателя
        *[many] {" "}и { $observers } наблюдателей
     }
+annual-only-observers = { $count } { $count ->
+        [one] наблюдатель
+        [few] наблюдателя
+       *[many] наблюдателей
+    }, участников с правом голоса нет
 annual-standing = На { $day } в кластере { $size }.
 annual-standing-by-minutes = По протоколу общего собрания от { $day } в кластере { $size }.
-annual-links = Подтверждённых связей между организациями — { $count }.
+annual-links = Подтверждённых связей, включая планируемые, — { $count }.
 annual-participants = Участники
 annual-observers = Наблюдатели
 annual-confirmed-links = Подтверждённые связи
@@ -49,13 +54,8 @@ annual-tile-left = { $count ->
 annual-tile-decisions = Принятые решения
 annual-tile-minutes = протоколов — { $count }
 annual-tile-projects = Начатые проекты
-annual-tile-budget = бюджет — { $amount }
 annual-tile-plan = План года
-annual-part = { $part } из { $total }
-annual-tile-done = { $total ->
-        [one] мероприятия
-       *[other] мероприятий
-    } выполнено
+annual-tile-not-due = срок не истёк у { $count }
 annual-comparison = Сравнение с предыдущим годом
 annual-column-indicator = Показатель
 annual-column-change = Изменение
@@ -120,6 +120,7 @@ annual-column-milestone = Мероприятие
 annual-column-due = Срок
 annual-column-done = Выполнение
 annual-done = выполнено
+annual-reported = есть отчёт
 annual-not-done = не завершено
 annual-not-due = срок не истёк
 

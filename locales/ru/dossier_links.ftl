@@ -3,7 +3,7 @@
 dossier-links-some-linked = Действующие связи с другими участниками есть у { $count } из { $total } { $total ->
         [one] организации
        *[other] организаций
-    }.
+    } с правом голоса.
 dossier-links-all-linked = Действующие связи с другими участниками есть у каждой организации с правом голоса.
 dossier-links-counts = Действующих связей — { $active }{ $contracted ->
         [0] {""}

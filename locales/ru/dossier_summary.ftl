@@ -17,6 +17,8 @@ dossier-preparer = Исполнитель: { $contacts }
 summary-no-participants = Сведения об участниках кластера пока не внесены.
 summary-participants = Участники
 summary-with-vote = с правом голоса
+summary-observers = Наблюдатели
+summary-without-vote = без права голоса
 summary-industrial = промышленных — { $count }
 summary-in-year = { $year } год, { $coverage }
 summary-links = Действующие связи
@@ -48,8 +50,14 @@ summary-registration-number = Регистрационный номер: { $numb
 summary-form-chosen = Организационно-правовая форма выбрана: { $form } ({ $source })
 summary-form-voting = Организационно-правовая форма выбирается: голосование идёт до { $day }
 summary-form-put-to-vote = Выбор организационно-правовой формы вынесен на голосование
-summary-form-planned = Выбор организационно-правовой формы по плану — { $day }
-summary-registration-planned = Регистрация по плану — { $day }
+summary-form-planned = Выбор организационно-правовой формы { $tense ->
+    [past] планировался на
+   *[present] по плану —
+} { $day }
+summary-registration-planned = Регистрация { $tense ->
+    [past] планировалась на
+   *[present] по плану —
+} { $day }
 summary-registered = Организация зарегистрирована
 summary-contracts = Договоры внутри кластера
 summary-contracts-stated = Указаны у { $count } из { $total } { $total ->
@@ -88,6 +96,7 @@ participants-lead = Участников с правом голоса — { $cou
     [0] {""}
    *[other] , из них промышленных (производители, поставщики, инжиниринг и испытания) — { $industrial }
 }.
+participants-no-voters = Участников с правом голоса пока нет.
 participants-observer-count = Наблюдателей — { $count }.
 participants-observers = Наблюдатели (без права голоса):
 participants-table = Участники кластера
@@ -113,9 +122,10 @@ projects-lead = Совместных проектов — { $count }{ $closed ->
     [0] {""}
    *[other] , из них завершённых — { $closed }
 }.
+projects-lead-ideas = На стадии идеи — { $count }.
 projects-lead-budget = { $count ->
     [1] Его
-   *[other] Их
+   *[other] Общий
 } заявленный бюджет — { $budget }.
 projects-lead-members = В проектной работе { $count ->
     [one] занят
@@ -124,6 +134,7 @@ projects-lead-members = В проектной работе { $count ->
     [one] участника
    *[other] участников
 }.
+projects-lead-all-members = В проектной работе заняты все участники с правом голоса.
 projects-lead-passports = Состав исполнителей указан в { $count ->
     [1] паспорте проекта
    *[other] паспортах проектов

@@ -131,7 +131,7 @@ def _describe_legal_form(contents: Contents) -> str:
         return translate("summary-form-voting", day=contents.table_date(vote.last_day))
     milestone = _find_milestone(contents, LEGAL_FORM_CODE)
     if milestone and milestone.is_open:
-        return translate("summary-form-planned", day=contents.table_date(milestone.due))
+        return _describe_plan(contents, "summary-form-planned", milestone)
     return ""
 
 
@@ -151,9 +151,14 @@ def _describe_registration(contents: Contents) -> str:
     if milestone is None:
         return ""
     if milestone.is_open:
-        day = contents.table_date(milestone.due)
-        return contents.translate("summary-registration-planned", day=day)
+        return _describe_plan(contents, "summary-registration-planned", milestone)
     return contents.translate("summary-registered")
+
+
+def _describe_plan(contents: Contents, key: str, milestone: ActionItem) -> str:
+    """Say for what day a step is planned, in the past tense if that day has passed."""
+    tense = "past" if milestone.due < contents.today else "present"
+    return contents.translate(key, day=contents.table_date(milestone.due), tense=tense)
 
 
 def _find_milestone(contents: Contents, code: str) -> ActionItem | None:

@@ -98,9 +98,13 @@ def _list_key_figures(contents: Contents) -> list[KeyFigure]:
 
 
 def _participants_figure(contents: Contents) -> KeyFigure | None:
-    if not contents.voters:
-        return None
+    """Count the participants that vote or, while there are none, the observers."""
     translate = contents.translate
+    if not contents.connectedness.participants:
+        return None
+    if not contents.voters:
+        count = contents.plain(len(contents.connectedness.participants))
+        return KeyFigure(translate("summary-observers"), count, translate("summary-without-vote"))
     note = translate("summary-with-vote")
     if industrial := contents.connectedness.industrial:
         note = translate("summary-industrial", count=len(industrial))

@@ -23,7 +23,7 @@ class Progress:
     next: ActionItem | None
     """The first of those that are ahead."""
     last: ActionItem | None
-    """The open one that is due last."""
+    """The one that is due last, unless it is done."""
 
 
 def count_progress(milestones: Sequence[ActionItem], today: date) -> Progress:
@@ -31,7 +31,7 @@ def count_progress(milestones: Sequence[ActionItem], today: date) -> Progress:
     by_due = sorted(milestones, key=lambda milestone: milestone.due)
     counts = Counter(milestone.stage(today) for milestone in by_due)
     ahead = [item for item in by_due if item.stage(today) in {Stage.PLANNED, Stage.SOON}]
-    open_milestones = [milestone for milestone in by_due if milestone.is_open]
+    open_on_last_day = [item for item in by_due if item.is_open and item.due == by_due[-1].due]
     return Progress(
         total=len(by_due),
         done_count=counts[Stage.DONE],
@@ -39,5 +39,5 @@ def count_progress(milestones: Sequence[ActionItem], today: date) -> Progress:
         ahead_count=len(ahead),
         late_count=counts[Stage.OVERDUE],
         next=next(iter(ahead), None),
-        last=next(reversed(open_milestones), None),
+        last=next(reversed(open_on_last_day), None),
     )

@@ -13,6 +13,7 @@ from bot.features.dossier.annual_report import figures
 from bot.features.dossier.annual_report.chronicle import chronicle_table
 from bot.features.dossier.annual_report.report import Report
 from bot.features.dossier.proceedings import ReportedMeeting
+from bot.features.roadmap.gantt import day_text
 from bot.features.roadmap.labels import PHASE_LABELS
 from bot.features.roadmap.models import ActionItem, Phase
 from bot.features.roadmap.rules import has_estimated_day
@@ -154,11 +155,13 @@ def _milestone_row(milestone: ActionItem, report: Report) -> Row:
         fact = translate("annual-done")
     elif milestone.done_on:
         fact = report.table_date(milestone.done_on)
+    elif milestone.is_reported and not report.is_finished:
+        fact = translate("annual-reported")
     elif milestone.due >= report.today:
         fact = translate("annual-not-due")
     else:
         fact = translate("annual-not-done")
-    return (milestone.text, report.table_date(milestone.due), fact)
+    return (milestone.text, translate("as-is", text=day_text(milestone, milestone.due)), fact)
 
 
 def _add_next_year(chapters: Chapters, report: Report) -> None:

@@ -42,9 +42,11 @@ def _describe_standing(report: Report, standing: Standing) -> str:
     key = "annual-standing"
     if standing.minutes_day:
         key = "annual-standing-by-minutes"
-    size = report.translate(
-        "annual-size", participants=standing.participant_count, observers=standing.observer_count
-    )
+    participants = standing.participant_count
+    observers = standing.observer_count
+    size = report.translate("annual-size", participants=participants, observers=observers)
+    if observers and not participants:
+        size = report.translate("annual-only-observers", count=observers)
     text = report.translate(key, day=standing.minutes_day or report.last_day, size=size)
     if standing.link_count:
         text += " " + report.translate("annual-links", count=standing.link_count)
@@ -81,21 +83,25 @@ def _projects(report: Report) -> KeyFigure | None:
         return None
     note = ""
     if budgets := read_budgets(report.projects):
-        note = report.translate("annual-tile-budget", amount=budgets.with_unit(budgets.total))
+        note = report.translate("summary-budget", budget=budgets.with_unit(budgets.total))
     return KeyFigure(report.translate("annual-tile-projects"), str(len(report.projects)), note)
 
 
 def _plan(report: Report) -> KeyFigure | None:
+    """Count the milestones reached. Those that are not due yet must not look like failures."""
     translate = report.translate
     total = len(report.planned)
     if not total:
         return None
+    label = translate("annual-tile-plan")
     done = sum(not milestone.is_open for milestone in report.planned)
-    return KeyFigure(
-        translate("annual-tile-plan"),
-        translate("annual-part", part=done, total=total),
-        translate("annual-tile-done", total=total),
-    )
+    not_due = sum(each.is_open and each.due >= report.today for each in report.planned)
+    if not_due == total:
+        return KeyFigure(label, str(total), translate("summary-planned", count=total))
+    notes = [translate("summary-done", total=total)]
+    if not_due:
+        notes.append(translate("annual-tile-not-due", count=not_due))
+    return KeyFigure(label, translate("summary-part", count=done, total=total), "; ".join(notes))
 
 
 def _add_comparison(chapters: Chapters, report: Report, standing: Standing) -> None:

@@ -20,13 +20,13 @@ MAX_MEMBER_LINES = 15
 
 def add_chapter(chapters: Chapters, contents: Contents) -> None:
     """Describe the bodies that exist and have members. Dissolved ones are only named."""
+    if not contents.voters:  # no body can act
+        return
     translate = contents.translate
     bodies = []
     for body in contents.bodies:
         if not body.cancel_reason and _list_members(contents, body):
             bodies.append(body)
-    if not bodies:
-        return
     chairs = _find_chairs(contents)
     has_chairs = any(body.id in chairs for body in bodies)
 

@@ -60,6 +60,8 @@ def add_chapter(chapters: Chapters, contents: Contents) -> None:
         industrial_count = len(contents.connectedness.industrial)
         count = len(contents.voters)
         sentences.append(translate("participants-lead", count=count, industrial=industrial_count))
+    else:
+        sentences.append(translate("participants-no-voters"))
     if observers:
         sentences.append(translate("participants-observer-count", count=len(observers)))
     chapters.add_lead(" ".join(sentences))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.features.cooperation.budgets import Budgets, read_budgets
 from bot.features.cooperation.labels import STAGE_LABELS
-from bot.features.cooperation.models import Project
+from bot.features.cooperation.models import Project, Stage
 from bot.features.dossier.contents import AnnexKind, Contents
 from bot.features.people.columns.labels import value_text
 from bot.framework.screen import ShortDate
@@ -36,6 +36,9 @@ def _describe(contents: Contents, budgets: Budgets | None) -> str:
     projects = contents.projects
     closed_count = sum(not project.is_open for project in projects)
     sentences = [translate("projects-lead", count=len(projects), closed=closed_count)]
+    idea_count = sum(project.stage is Stage.IDEA for project in projects)
+    if 0 < idea_count < len(projects):  # the annual report does not count these as begun
+        sentences.append(translate("projects-lead-ideas", count=idea_count))
     if budgets:
         total = budgets.with_unit(budgets.total)
         sentences.append(translate("projects-lead-budget", count=len(projects), budget=total))
@@ -43,9 +46,12 @@ def _describe(contents: Contents, budgets: Budgets | None) -> str:
     member_ids: set[int] = set()
     for project in projects:
         member_ids |= project.member_ids
-    if count := sum(voter.id in member_ids for voter in contents.voters):
-        total_count = len(contents.voters)
-        sentences.append(translate("projects-lead-members", count=count, total=total_count))
+    count = sum(voter.id in member_ids for voter in contents.voters)
+    voter_count = len(contents.voters)
+    if 0 < count < voter_count:
+        sentences.append(translate("projects-lead-members", count=count, total=voter_count))
+    elif count > 1:
+        sentences.append(translate("projects-lead-all-members"))
     annexes = contents.cite_annexes(AnnexKind.PASSPORT)
     sentences.append(translate("projects-lead-passports", count=len(projects), annexes=annexes))
     return " ".join(sentences)

@@ -112,6 +112,10 @@ def test_counts_add_up_and_the_next_milestone_is_not_a_late_one():
     assert (progress.next, progress.last) == (SOON, AHEAD)
 
 
+def test_an_earlier_milestone_is_not_called_the_last_because_the_last_is_done():
+    assert count_progress([LATE, replace(DONE, due=AHEAD.due)], TODAY).last is None
+
+
 def test_table_goes_by_phase_and_is_numbered_like_the_figures(render: Mock):
     phases = [Phase.STRATEGY, Phase.INITIATION]
     milestones = [

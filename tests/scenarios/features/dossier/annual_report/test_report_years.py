@@ -209,7 +209,7 @@ async def test_the_report_on_a_year_stays_the_same_in_later_years(world: World):
     assert_has(
         first,
         "На 31 декабря 2026 г. в кластере 5 участников и 1 наблюдатель. "
-        "Подтверждённых связей между организациями — 2.",
+        "Подтверждённых связей, включая планируемые, — 2.",
         "Участники | 5 | выбывших нет",
         "Принятые решения | 2 | протоколов — 1",
         "Начатые проекты | 1 | бюджет — 10 млн руб.",
@@ -341,7 +341,7 @@ async def test_the_data_of_a_released_version_gives_a_report(release: Path, tmp_
             report,
             f"в кластере {voters} участник",
             f"Принятые решения | {decisions} | ",
-            f"между организациями — {sum(link.is_confirmed for link in links)}.",
+            f"включая планируемые, — {sum(link.is_confirmed for link in links)}.",
         )
 
 
