@@ -59,7 +59,7 @@ annual-tile-minutes = in { $count } { $count ->
     } of minutes
 annual-tile-projects = Projects begun
 annual-tile-plan = The year’s plan
-annual-tile-not-due = { $count } not yet due
+annual-tile-not-due = done; { $count } not yet due
 annual-comparison = Comparison with the previous year
 annual-column-indicator = Indicator
 annual-column-change = Change

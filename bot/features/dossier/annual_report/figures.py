@@ -98,10 +98,10 @@ def _plan(report: Report) -> KeyFigure | None:
     not_due = sum(each.is_open and each.due >= report.today for each in report.planned)
     if not_due == total:
         return KeyFigure(label, str(total), translate("summary-planned", count=total))
-    notes = [translate("summary-done", total=total)]
+    note = translate("summary-done", total=total)
     if not_due:
-        notes.append(translate("annual-tile-not-due", count=not_due))
-    return KeyFigure(label, translate("summary-part", count=done, total=total), "; ".join(notes))
+        note = translate("annual-tile-not-due", count=not_due)
+    return KeyFigure(label, translate("summary-part", count=done, total=total), note)
 
 
 def _add_comparison(chapters: Chapters, report: Report, standing: Standing) -> None:

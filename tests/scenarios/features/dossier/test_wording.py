@@ -68,7 +68,7 @@ async def test_milestones_that_are_not_due_do_not_look_like_failures(world: Worl
     assert "План года\n1\nмероприятие в плане" in await download_report(world)
 
     await add_milestone(world, -1)
-    assert "0 из 2\nмероприятий выполнено; срок не истёк у 1" in await download_report(world)
+    assert "0 из 2\nвыполнено; 1 впереди" in await download_report(world)
 
 
 async def test_the_dossier_counts_the_ideas_that_the_report_leaves_out(world: World):
