@@ -16,7 +16,7 @@ from bot.features.roadmap.views import assignee_on_paper, progress_on_paper
 from bot.framework.i18n import Language
 from bot.framework.letterhead import cluster_letterhead
 from bot.framework.request import Context
-from bot.framework.screen import LazyFile
+from bot.framework.screen import LazyFile, TableDate
 from bot.lib.reports import render_process
 from bot.lib.reports.docx_model import (
     Block,
@@ -172,7 +172,7 @@ def _participant_section(
     members = [organisations[each].details for each in (project.lead_id, *project.participants)]
     cells_by_column: dict[RuledColumn, list[str | None]] = {
         RuledColumn(translate("directory-organisation")): [each.short_name for each in members],
-        RuledColumn(translate("label-organisation_inn"), 30): [each.inn for each in members],
+        RuledColumn(translate("label-organisation_inn"), 26): [each.inn for each in members],
         RuledColumn(translate("label-organisation_specialisation")): [
             each.specialisation for each in members
         ],
@@ -207,14 +207,14 @@ def _milestone_section(
         values = (
             milestone.text,
             assignee_on_paper(milestone),
-            milestone.due,
+            TableDate(milestone.due),
             progress_on_paper(find_stage(milestone)),
         )
         rows.append(tuple(translate("as-is", text=value) for value in values))
     columns = (
         RuledColumn(translate("project-milestone")),
         RuledColumn(translate("doc-column-who"), 40),
-        RuledColumn(translate("doc-column-due"), 38),
+        RuledColumn(translate("doc-column-due"), 25),
         RuledColumn(translate("action-state"), 31),
     )
     return [

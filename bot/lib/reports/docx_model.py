@@ -167,7 +167,10 @@ class Alignment(StrEnum):
 class RuledColumn:
     header: str = ""
     width_mm: int | None = None
-    """None takes an equal share of what the other columns leave of the text's 165 mm."""
+    """None takes an equal share of what the other columns leave of the text's 165 mm.
+
+    A column that has a width gets a little more if its longest word needs it.
+    """
     alignment: Alignment = Alignment.LEFT
 
 
@@ -265,6 +268,18 @@ def table(columns: Sequence[Column], rows: Sequence[Sequence[str]]) -> Table:
 def cell(*lines: Span, notes: Sequence[str | None] = ()) -> Cell:
     """Return a cell with each span on a line of its own. Empty notes are left out."""
     return Cell(tuple((line,) for line in lines), tuple(filter(None, notes)))
+
+
+def as_cell(content: Span | Cell) -> Cell:
+    if isinstance(content, Cell):
+        return content
+    return cell(content)
+
+
+def text_of(span: Span) -> str:
+    if isinstance(span, str):
+        return span
+    return span.text
 
 
 def heading(text: str) -> Paragraph:

@@ -13,6 +13,7 @@ from docx.oxml.ns import qn
 from docx.shared import Mm, Pt
 from lxml.etree import SubElement, _Element
 
+from bot.lib.reports.docx_column_widths import choose_widths
 from bot.lib.reports.docx_model import (
     Alignment,
     Cell,
@@ -26,17 +27,20 @@ from bot.lib.reports.docx_model import (
     Signature,
     Span,
     Style,
+    as_cell,
+    text_of,
 )
 from bot.lib.reports.docx_text import add_run
-from bot.lib.reports.page_fit import text_width
+from bot.lib.reports.page_fit import TEXT_WIDTH_MM, text_width
 
-TEXT_WIDTH = Mm(165)
+TEXT_WIDTH = Mm(TEXT_WIDTH_MM)
 """The page width between the margins."""
-MIN_FLEXIBLE_WIDTH = Mm(30)
 
 MAX_UNSPLIT_ROW_CHARS = 1_000
 """The length above which a table row may break across pages."""
 MAX_UNSPLIT_ROW_LINES = 15
+MAX_UNSPLIT_TABLE_ROWS = 12
+MAX_UNSPLIT_TABLE_CHARS = 500
 
 KEY_FIGURE_POINTS = 22
 MAX_SHARE_OF_TILE = 0.75
@@ -50,7 +54,7 @@ BLANK = "_" * 19
 
 def build_ruled_table(block: RuledTable, *, keep_with_next: bool) -> _Element:
     """Return a table; with `keep_with_next`, its last row is on the same page as what follows."""
-    widths = _column_widths(block.columns)
+    widths = choose_widths(block)
     table = _start_table("PaperTable", widths)
 
     if any(column.header for column in block.columns):
@@ -66,6 +70,8 @@ def build_ruled_table(block: RuledTable, *, keep_with_next: bool) -> _Element:
     kept_indexes = set()
     if len(data_indexes) > 1:
         kept_indexes = {data_indexes[0], data_indexes[-2]}
+    if _is_short(block):
+        kept_indexes.update(data_indexes[:-1])
     if block.total:
         kept_indexes.add(len(rows) - 1)
         rows.append(block.total)
@@ -122,20 +128,6 @@ def _fill_tile(cell: _Element, figure: KeyFigure, width: int) -> None:
     _add_line(cell, [figure.note], Style.KEY_FIGURE_NOTE)
 
 
-def _column_widths(columns: Sequence[RuledColumn]) -> list[int]:
-    """Return the widths in twips, scaled so that together they are the text's width."""
-    fixed_width = sum(Mm(column.width_mm or 0).twips for column in columns)
-    flexible_count = sum(column.width_mm is None for column in columns)
-    share = (TEXT_WIDTH.twips - fixed_width) // max(flexible_count, 1)
-    widths = []
-    for column in columns:
-        if column.width_mm is None:
-            widths.append(max(share, MIN_FLEXIBLE_WIDTH.twips))
-        else:
-            widths.append(Mm(column.width_mm).twips)
-    return [width * TEXT_WIDTH.twips // sum(widths) for width in widths]
-
-
 def _start_table(style_id: str, widths: Sequence[int]) -> _Element:
     table: _Element = OxmlElement("w:tbl")
     properties = _add_element(table, "tblPr")
@@ -164,7 +156,7 @@ def _add_data_row(
     *,
     is_kept: bool,
 ) -> None:
-    cells = [_as_cell(content) for content in contents]
+    cells = [as_cell(content) for content in contents]
     is_long = any(map(_is_long, cells))
     row = _add_row(table, may_split=is_long)
     is_kept = is_kept and not is_long
@@ -172,24 +164,31 @@ def _add_data_row(
         cell = _add_cell(row, width)
         for spans in content.lines or [()]:  # a cell needs a paragraph
             _add_line(cell, spans, Style.RULED_CELL, column.alignment, is_kept=is_kept)
-        for note in content.notes:
-            _add_line(cell, [note], Style.RULED_CELL_NOTE, column.alignment, is_kept=is_kept)
-
-
-def _as_cell(content: Span | Cell) -> Cell:
-    if isinstance(content, Cell):
-        return content
-    return Cell(((content,),))
+        if content.notes:
+            notes = "\n".join(content.notes)
+            _add_line(cell, [notes], Style.RULED_CELL_NOTE, column.alignment, is_kept=is_kept)
 
 
 def _is_long(cell: Cell) -> bool:
     """Return whether a page might be left half empty, or overflow, if the cell were not split."""
-    length = sum(map(len, cell.notes))
-    for spans in cell.lines:
-        for span in spans:
-            length += len(span if isinstance(span, str) else span.text)
     line_count = len(cell.lines) + len(cell.notes)
-    return length > MAX_UNSPLIT_ROW_CHARS or line_count > MAX_UNSPLIT_ROW_LINES
+    return _count_characters(cell) > MAX_UNSPLIT_ROW_CHARS or line_count > MAX_UNSPLIT_ROW_LINES
+
+
+def _count_characters(cell: Cell) -> int:
+    count = sum(map(len, cell.notes))
+    for spans in cell.lines:
+        count += sum(len(text_of(span)) for span in spans)
+    return count
+
+
+def _is_short(table: RuledTable) -> bool:
+    """Return whether the table is so low that moving it whole to the next page leaves no void."""
+    count = 0
+    for row in table.rows:
+        if not isinstance(row, GroupRow):
+            count += sum(_count_characters(as_cell(content)) for content in row)
+    return len(table.rows) <= MAX_UNSPLIT_TABLE_ROWS and count <= MAX_UNSPLIT_TABLE_CHARS
 
 
 def _add_row(table: _Element, *, is_header: bool = False, may_split: bool = False) -> _Element:

@@ -57,10 +57,6 @@ CELL_NOTE_SIZE = Pt(9)
 HANDWRITING_ROW_HEIGHT = Mm(9)
 MAX_PICTURE_HEIGHT = Mm(235)
 
-_STYLES_WITH_SPACE_ABOVE = frozenset(
-    {Style.CHAPTER, Style.SUBHEADING, Style.TABLE_CAPTION, Style.REMARK}
-)
-
 
 def build_docx(document: Document) -> bytes:
     """Return the DOCX file, built in this process. Equal documents give identical bytes."""
@@ -199,16 +195,15 @@ def _add_ruled_table(
     file: DocxFile, block: RuledTable | KeyFigures, next_block: Block | None
 ) -> None:
     """Add a table. Its last row stays on one page with a remark or signature that follows."""
-    next_style = None
-    if isinstance(next_block, Paragraph):
-        next_style = next_block.style
+    precedes_remark = isinstance(next_block, Paragraph) and next_block.style is Style.REMARK
+    ends_page = isinstance(next_block, Paragraph) and next_block.starts_page
     if isinstance(block, KeyFigures):
         table = build_key_figures(block)
     else:
-        keep_with_next = next_style is Style.REMARK or _is_signature(next_block)
+        keep_with_next = precedes_remark or _is_signature(next_block)
         table = build_ruled_table(block, keep_with_next=keep_with_next)
     _append(file, table)
-    if next_style not in _STYLES_WITH_SPACE_ABOVE:
+    if not precedes_remark and not ends_page:
         _add_paragraph(file, paragraph(style=Style.GAP, keep_with_next=_is_signature(next_block)))
 
 

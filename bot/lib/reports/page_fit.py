@@ -10,7 +10,15 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from math import ceil
 
-from bot.lib.reports.docx_model import Block, KeyFigures, Paragraph, RuledTable, Span, Style
+from bot.lib.reports.docx_model import (
+    Block,
+    KeyFigures,
+    Paragraph,
+    RuledTable,
+    Span,
+    Style,
+    text_of,
+)
 from bot.lib.vocabulary.alphabet import WIDE_LOWER
 
 POINTS_PER_MM = 72 / 25.4
@@ -100,8 +108,7 @@ def _text_height(spans: Sequence[Span], style: Style, width_mm: float) -> float:
     used = metrics.indent
     for span in spans:
         is_plain = isinstance(span, str)
-        text = span if isinstance(span, str) else span.text
-        for word in text.split(" "):
+        for word in text_of(span).split(" "):
             width = text_width(word, metrics.font_size, is_bold=metrics.is_bold or not is_plain)
             if used and used + width > line_width:
                 line_count += 1

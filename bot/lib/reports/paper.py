@@ -52,7 +52,7 @@ def typed_prose(text: str | None) -> list[Block]:
 def number_column(translate: Translate, last_number: int) -> RuledColumn:
     """Return the column that numbers a table's rows, wide enough for the last of them."""
     header = translate("doc-column-number")
-    return RuledColumn(header, max(column_width_mm(header), column_width_mm(str(last_number))) + 1)
+    return RuledColumn(header, max(column_width_mm(header), column_width_mm(str(last_number))))
 
 
 class Chapters:

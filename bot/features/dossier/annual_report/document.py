@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Sequence
+from dataclasses import replace
 from fractions import Fraction
 from math import floor
 
@@ -23,6 +24,7 @@ from bot.lib.reports.docx_model import (
     Block,
     Document,
     GroupRow,
+    Paragraph,
     Quiet,
     Row,
     RuledColumn,
@@ -60,6 +62,9 @@ def render(report: Report) -> bytes:
     blocks.append(paragraph(*title, style=Style.TITLE))
     body = typed_prose(report.texts.results) + chapters.blocks
     blocks += body or typed_prose(translate("annual-empty"))
+
+    if isinstance(blocks[-1], Paragraph):  # the signature has some text on its page
+        blocks[-1] = replace(blocks[-1], keep_with_next=True)
 
     annex = _annex(report)
     if annex:

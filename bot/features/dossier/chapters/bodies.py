@@ -78,7 +78,7 @@ def _members_cell(contents: Contents, body: Body) -> Cell:
         return cell(contents.translate("bodies-all-participants"), notes=notes)
     names = [member.name for member in members]
     if len(names) <= MAX_MEMBER_LINES:
-        return cell(*names)
+        return cell("\n".join(names))
     size = contents.translate("body-size", count=len(names))
     return cell(f"{size}:", "; ".join(names))
 

@@ -12,6 +12,7 @@ from collections.abc import Iterable, Sequence
 from bot.features.cooperation.map_by_roles import map_for_staff
 from bot.features.cooperation.models import Link
 from bot.features.cooperation.rules import Connectedness, average_confidential_share
+from bot.features.dossier.chapters.participants import sort_by_role
 from bot.features.dossier.contents import AnnexKind, Contents
 from bot.features.dossier.models import ClusterType
 from bot.features.people.models import Organisation
@@ -26,17 +27,16 @@ from bot.lib.reports.docx_model import (
     cell,
 )
 from bot.lib.reports.models import Translate
-from bot.lib.reports.paper import UNKNOWN, Chapters
+from bot.lib.reports.paper import UNKNOWN, Chapters, number_column
 from bot.lib.vocabulary.organisations import CONTRACT_WORDS
 
-_NUMBER_WIDTH_MM = 10
 _FIGURE_WIDTHS_MM = {
-    "dossier-links-active": 27,
+    "dossier-links-active": 24,
     "dossier-links-contracted": 22,
-    "dossier-links-planned": 27,
+    "dossier-links-planned": 24,
     "dossier-links-share": 25,
 }
-_SUBJECT_WIDTH_MM = 59
+_SUBJECT_WIDTH_MM = 56
 _NUMBER_SIGNS = ("№", "No.", "No ", "#")
 
 
@@ -77,7 +77,8 @@ def _add_industrial(chapters: Chapters, contents: Contents) -> None:
     """Add a table of the industrial participants, unless it would have nothing but names."""
     translate = contents.translate
     figures = contents.connectedness
-    columns = _list_industrial_columns(figures, translate)
+    industrial = sort_by_role(figures.industrial)
+    columns = _list_industrial_columns(figures, industrial, translate)
     average = _describe_confidential_shares(figures.industrial, translate)
     if not columns:
         if average:
@@ -93,16 +94,16 @@ def _add_industrial(chapters: Chapters, contents: Contents) -> None:
         sentences.append(translate("dossier-links-decree"))
     else:
         sentences.append(translate("dossier-links-self-reported"))
-    chapters.add_lead(" ".join(sentences))
+    chapters.add_prose(" ".join(sentences))
 
     heads = [
-        RuledColumn(translate("doc-column-number"), _NUMBER_WIDTH_MM),
+        number_column(translate, len(industrial)),
         RuledColumn(translate("dossier-links-participant")),
     ]
     for key in columns:
         heads.append(RuledColumn(translate(key), _FIGURE_WIDTHS_MM[key], Alignment.CENTRE))
     rows: list[Row] = []
-    for index, participant in enumerate(figures.industrial):
+    for index, participant in enumerate(industrial):
         values = [column[index] for column in columns.values()]
         rows.append((str(index + 1), participant.name, *values))
     table = RuledTable(tuple(heads), tuple(rows))
@@ -115,7 +116,9 @@ def _add_industrial(chapters: Chapters, contents: Contents) -> None:
         chapters.add_remark(" ".join(remarks))
 
 
-def _list_industrial_columns(figures: Connectedness, translate: Translate) -> dict[str, list[str]]:
+def _list_industrial_columns(
+    figures: Connectedness, industrial: Sequence[Organisation], translate: Translate
+) -> dict[str, list[str]]:
     """Return {key of a heading: a cell for each industrial participant}, except empty columns."""
     links_by_key = {
         "dossier-links-active": figures.active_links,
@@ -125,11 +128,11 @@ def _list_industrial_columns(figures: Connectedness, translate: Translate) -> di
     columns = {}
     for key, links in links_by_key.items():
         link_counts = _count_by_side(links)
-        counts = [link_counts[participant.id] for participant in figures.industrial]
+        counts = [link_counts[participant.id] for participant in industrial]
         if any(counts):
             columns[key] = [str(count) for count in counts]
-    if _has_printed_share(figures.industrial):
-        shares = [_share_cell(participant, translate) for participant in figures.industrial]
+    if _has_printed_share(industrial):
+        shares = [_share_cell(participant, translate) for participant in industrial]
         columns["dossier-links-share"] = shares
     return columns
 
@@ -197,7 +200,7 @@ def _add_links(chapters: Chapters, contents: Contents) -> None:
     if any(link.has_contract for link in figures.links):
         subject_heading = translate("dossier-links-subject-and-contract")
     columns = (
-        RuledColumn(translate("doc-column-number"), _NUMBER_WIDTH_MM),
+        number_column(translate, number),
         RuledColumn(translate("dossier-column-supplier")),
         RuledColumn(translate("dossier-column-customer")),
         RuledColumn(subject_heading, _SUBJECT_WIDTH_MM),

@@ -68,10 +68,19 @@ def add_chapter(chapters: Chapters, contents: Contents) -> None:
 
     if contents.voters:
         _add_tables(chapters, contents)
-        _add_totals(chapters, contents)
     if observers:
         names = "; ".join(observer.name for observer in observers).removesuffix(".")
         chapters.add_prose(Strong(translate("participants-observers")), f" {names}.")
+    if contents.voters:
+        _add_totals(chapters, contents)
+
+
+def sort_by_role(voters: Sequence[Organisation]) -> list[Organisation]:
+    """Return them in the order of this chapter's table, which other lists of them follow."""
+    ordered = []
+    for members in _group_by_role(voters).values():
+        ordered += members
+    return ordered
 
 
 def _add_tables(chapters: Chapters, contents: Contents) -> None:
@@ -182,10 +191,15 @@ def _with_columns(
         headers.append(header)
     if not any(printed.total for printed in columns):
         return RuledTable(tuple(headers), tuple(rows))
+    label = Strong(contents.translate("dossier-total"))
+    amounts = [column_tables.total_cell(contents, printed) for printed in columns]
     total: list[Span | Cell] = [""] * len(first_headers)
-    total[1] = Strong(contents.translate("dossier-total"))
-    total += [column_tables.total_cell(contents, printed) for printed in columns]
-    return RuledTable(tuple(headers), tuple(rows), tuple(total))
+    total[1] = label
+    coverages = {amount.notes for amount in amounts if amount.notes}
+    if len(coverages) == 1:  # it is said once, in the wide column
+        total[1] = cell(label, notes=coverages.pop())
+        amounts = [replace(amount, notes=()) for amount in amounts]
+    return RuledTable(tuple(headers), tuple(rows), (*total, *amounts))
 
 
 def _explain(contents: Contents, table: RuledTable, columns: Sequence[PrintedColumn]) -> list[str]:

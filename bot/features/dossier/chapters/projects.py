@@ -68,11 +68,11 @@ def _table(contents: Contents, budgets: Budgets | None) -> RuledTable:
     columns = [
         number_column(translate, len(projects)),
         RuledColumn(translate("projects-column-project")),
-        RuledColumn(stage_header, 33),
+        RuledColumn(stage_header, 31),
     ]
     if budgets:
         header = translate("projects-column-budget-in", unit=budgets.unit)
-        columns.append(RuledColumn(header, 24, Alignment.RIGHT))
+        columns.append(RuledColumn(header, 19, Alignment.RIGHT))
     elif has_budgets:
         columns.append(RuledColumn(translate("projects-column-budget"), 32))
 

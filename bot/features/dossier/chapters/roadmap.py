@@ -11,11 +11,10 @@ from bot.features.roadmap.progress import count_progress
 from bot.framework.screen import Capitalised, TableDate
 from bot.lib.reports import render_process
 from bot.lib.reports.docx_model import GroupRow, Picture, Row, RuledColumn, RuledTable, cell
-from bot.lib.reports.paper import Chapters
+from bot.lib.reports.paper import Chapters, number_column
 
-_NUMBER_WIDTH_MM = 10
-_OWNER_WIDTH_MM = 43
-_DUE_WIDTH_MM = 26
+_OWNER_WIDTH_MM = 40
+_DUE_WIDTH_MM = 24
 
 
 def add_chapter(chapters: Chapters, contents: Contents) -> None:
@@ -74,7 +73,7 @@ def _table(contents: Contents, schedule: gantt.Schedule) -> RuledTable:
     if any(milestone.result for milestone in schedule.milestones):
         subject = translate("dossier-roadmap-column-result")
     columns = (
-        RuledColumn(translate("doc-column-number"), _NUMBER_WIDTH_MM),
+        number_column(translate, len(schedule.milestones)),
         RuledColumn(subject),
         RuledColumn(translate("action-who"), _OWNER_WIDTH_MM),
         RuledColumn(translate("label-action_due"), _DUE_WIDTH_MM),
