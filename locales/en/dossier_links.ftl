@@ -52,7 +52,7 @@ dossier-links-contract-stated = contract stated
 ## The annexed register
 
 dossier-register = Register of participants
-dossier-register-subtitle = { $cluster } · as of { $day }
+paper-annex-subtitle = { $cluster } · as of { $day }
 dossier-register-full-name = Full name
 dossier-register-short-name = Short name
 dossier-register-status = Status

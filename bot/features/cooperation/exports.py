@@ -30,11 +30,14 @@ from bot.lib.reports.docx_model import (
 )
 from bot.lib.reports.models import Translate
 from bot.lib.reports.paper import UNKNOWN
-from bot.lib.reports.spreadsheet_writer import Cell, Table
+from bot.lib.reports.spreadsheet_writer import Cell, PaperLayout, Table
 
 MAX_GRID_SIZE = 40
 """The most participants in a matrix that is laid out as a grid. A larger one is nearly empty."""
 
+_NAME_CHARS = 45
+_GRID_CELL_CHARS = 5
+_COUNT_CHARS = 22
 _PAIR_COLUMNS = ("label-link_supplier", "label-link_customer", "connectedness-matrix-count")
 _LINK_COLUMNS = (
     "label-link_supplier",
@@ -57,6 +60,9 @@ def matrix_table(context: Context, language: Language) -> Table:
     """
     translate = context.app.renderer.translator.for_language(language)
     title = translate("connectedness-matrix-title")
+    subtitle = translate(
+        "paper-annex-subtitle", cluster=context.app.cluster_name, day=context.today
+    )
     figures = connectedness.load(context)
     cells = _matrix_cells(figures.links)
     names = {participant.id: participant.name for participant in figures.participants}
@@ -67,7 +73,9 @@ def matrix_table(context: Context, language: Language) -> Table:
         for supplier_id, name in names.items():
             counts = [cells.get((supplier_id, customer_id)) for customer_id in names]
             rows.append((name, *counts))
-        return Table(title, header, tuple(rows), context.local_now, is_grid=True)
+        widths = (_NAME_CHARS, *[_GRID_CELL_CHARS] * len(names))
+        layout = PaperLayout(subtitle, widths, is_grid=True)
+        return Table(title, header, tuple(rows), context.local_now, paper=layout)
 
     pair_rows = []
     linked_ids = set()
@@ -79,7 +87,8 @@ def matrix_table(context: Context, language: Language) -> Table:
         if participant_id not in linked_ids:
             rows.append((name, None, "0"))
     header = tuple(translate(key) for key in _PAIR_COLUMNS)
-    return Table(title, header, tuple(rows), context.local_now)
+    layout = PaperLayout(subtitle, (_NAME_CHARS, _NAME_CHARS, _COUNT_CHARS))
+    return Table(title, header, tuple(rows), context.local_now, paper=layout)
 
 
 def _matrix_cells(links: Sequence[Link]) -> dict[tuple[int, int], str]:

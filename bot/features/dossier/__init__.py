@@ -13,6 +13,7 @@ The parts of the Word file:
 * `summary`: its first page, with the facts of `formalisation`.
 * `chapters`: a module for each numbered chapter.
 * `column_tables`: the register's own columns, in the summary and in the chapters' tables.
+* `roles`: the order in which the chapters and the register list the participants.
 * `proceedings` reads the meetings and decisions of a period, and `decision_table` lays them out.
   The annual report uses both too.
 

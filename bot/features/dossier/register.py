@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 
+from bot.features.dossier.roles import sort_by_role
 from bot.features.people.columns.labels import column_label, value_text
 from bot.features.people.columns.models import ColumnKind
 from bot.features.people.columns.printed import PrintedColumn, load_printed_columns
@@ -48,14 +49,17 @@ class _Column:
 def register_table(
     context: Context, participants: Sequence[Organisation], translate: Translate
 ) -> Table:
-    """Return a row for each participant, observers last. Empty columns are left out."""
+    """Return a row for each participant, numbered as in the dossier, and then the observers.
+
+    Empty columns are left out.
+    """
     columns = _list_standard_columns(participants, translate)
     for printed in load_printed_columns(context, {each.id for each in participants}):
         columns.append(_to_column(printed, translate))
     columns = [column for column in columns if column.cells]
 
     rows = []
-    voters_first = sorted(participants, key=lambda participant: not participant.votes)
+    voters_first = sorted(sort_by_role(participants), key=lambda each: not each.votes)
     for number, participant in enumerate(voters_first, 1):
         cells = [column.cells.get(participant.id, UNKNOWN) for column in columns]
         rows.append((Decimal(number), *cells))
@@ -65,7 +69,7 @@ def register_table(
         remark = translate("dossier-register-remark")
     layout = PaperLayout(
         subtitle=translate(
-            "dossier-register-subtitle", cluster=context.app.cluster_name, day=context.today
+            "paper-annex-subtitle", cluster=context.app.cluster_name, day=context.today
         ),
         column_chars=(_NUMBER_CHARS, *(column.width_chars for column in columns)),
         remark=remark,

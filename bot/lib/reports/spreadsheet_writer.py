@@ -28,7 +28,6 @@ MAX_SHEET_NAME_CHARS = 31
 LINE_HEIGHT_POINTS = 15
 MAX_ROW_HEIGHT_POINTS = 409
 GRID_HEADER_POINTS = 170
-GRID_COLUMN_CHARS = 5
 MIN_PRINT_SCALE_PERCENT = 75
 PRINTED_PAGE_CHARS = 175
 """The column widths that landscape A4 holds at MIN_PRINT_SCALE_PERCENT."""
@@ -51,6 +50,7 @@ _PAPER_GREEN = "#14664f"
 _PAPER_GREY = "#55625e"
 _PAPER_RULE = "#b5bfba"
 _PAPER_SHADE = "#f1f5f3"
+_PAPER_MINT = "#cfe6dc"
 
 
 @dataclass(frozen=True)
@@ -62,6 +62,8 @@ class PaperLayout:
     """The width of each column."""
     remark: str = ""
     """A line under the table."""
+    is_grid: bool = False
+    """Whether it is a matrix: a column of names, then narrow columns with rotated headings."""
 
 
 @dataclass(frozen=True)
@@ -76,8 +78,6 @@ class Table:
     """The values of drop-down lists, by column index."""
     choices_title: str = ""
     """The name of the extra sheet that holds `choices`."""
-    is_grid: bool = False
-    """Whether it is a matrix: a column of names, then narrow columns with rotated headings."""
     number_columns: frozenset[int] = frozenset()
     """The indexes of the columns in which what people type becomes a number, and not a text."""
     paper: PaperLayout | None = None
@@ -94,15 +94,11 @@ def render_xlsx(table: Table) -> bytes:
         for column, width in enumerate(widths):
             number_format = "General" if column in table.number_columns else "@"
             sheet.set_column(column, column, width, book.add_format({"num_format": number_format}))
-        if table.is_grid:
-            _write_grid(book, sheet, table)
-        elif table.paper:
-            _write_paper(book, sheet, table, table.paper)
-        else:
-            _write_list(book, sheet, table, widths)
         if table.paper:
+            _write_paper(book, sheet, table, table.paper)
             _set_paper_print_layout(sheet, sum(widths))
         else:
+            _write_list(book, sheet, table, widths)
             _set_print_layout(sheet, table.title, sum(widths))
         if table.choices:
             _add_dropdowns(book, sheet, table)
@@ -144,7 +140,15 @@ def _write_paper(book: Any, sheet: Any, table: Table, layout: PaperLayout) -> No
     note_format = book.add_format({"font_color": _PAPER_GREY})
     sheet.write_string(0, 0, table.title, title_format)
     sheet.write_string(1, 0, _not_markup(layout.subtitle), note_format)
+    if layout.is_grid:
+        _write_grid(book, sheet, table, layout)
+    else:
+        _write_ruled_rows(book, sheet, table, layout)
+    if layout.remark:
+        sheet.write_string(_PAPER_HEADER_ROW + len(table.rows) + 2, 0, layout.remark, note_format)
 
+
+def _write_ruled_rows(book: Any, sheet: Any, table: Table, layout: PaperLayout) -> None:  # noqa: ANN401 - xlsxwriter has no types
     ruled = {"border": 1, "border_color": _PAPER_RULE, "valign": "top", "text_wrap": True}
     left = {**ruled, "align": "left", "indent": 1}
     right = {**ruled, "align": "right", "indent": 1}
@@ -153,6 +157,8 @@ def _write_paper(book: Any, sheet: Any, table: Table, layout: PaperLayout) -> No
     dash_format = book.add_format({**ruled, "align": "center", "font_color": _PAPER_GREY})
     for number, row in enumerate((table.header, *table.rows), _PAPER_HEADER_ROW):
         lines = max(map(_count_wrapped_lines, row, layout.column_chars))
+        if number == _PAPER_HEADER_ROW:
+            lines += 1  # its letters are bold, and its last line has the filters' buttons
         sheet.set_row(number, min(lines * LINE_HEIGHT_POINTS + 4, MAX_ROW_HEIGHT_POINTS))
         for column, cell in enumerate(row):
             if number == _PAPER_HEADER_ROW:
@@ -168,8 +174,32 @@ def _write_paper(book: Any, sheet: Any, table: Table, layout: PaperLayout) -> No
     last_row = _PAPER_HEADER_ROW + len(table.rows)
     sheet.freeze_panes(_PAPER_HEADER_ROW + 1, 0)
     sheet.autofilter(_PAPER_HEADER_ROW, 0, last_row, len(table.header) - 1)
-    if layout.remark:
-        sheet.write_string(last_row + 2, 0, layout.remark, note_format)
+
+
+def _write_grid(book: Any, sheet: Any, table: Table, layout: PaperLayout) -> None:  # noqa: ANN401 - xlsxwriter has no types
+    """Write a matrix, with its few filled cells in colour."""
+    ruled = {"border": 1, "border_color": _PAPER_RULE, "text_wrap": True, "num_format": "@"}
+    shaded = {**ruled, "bg_color": _PAPER_SHADE}
+    centred = {"align": "center", "valign": "vcenter"}
+    name_format = book.add_format({**shaded, "align": "left", "indent": 1})
+    heading_format = book.add_format({**shaded, "rotation": 90, "align": "center"})
+    empty_format = book.add_format(ruled)
+    filled_format = book.add_format({**ruled, **centred, "bold": True, "bg_color": _PAPER_MINT})
+    sheet.freeze_panes(_PAPER_HEADER_ROW + 1, 1)
+    for number, row in enumerate((table.header, *table.rows), _PAPER_HEADER_ROW):
+        lines = _count_wrapped_lines(row[0], layout.column_chars[0])
+        sheet.set_row(number, lines * LINE_HEIGHT_POINTS + 2)
+        for column, cell in enumerate(row):
+            if column == 0:
+                style = name_format
+            elif number == _PAPER_HEADER_ROW:
+                style = heading_format
+            elif cell:
+                style = filled_format
+            else:
+                style = empty_format
+            sheet.write_string(number, column, _not_markup(str(cell or "")), style)
+    sheet.set_row(_PAPER_HEADER_ROW, GRID_HEADER_POINTS)
 
 
 def _exact_number_format(number: Decimal) -> str:
@@ -204,24 +234,6 @@ def _not_markup(text: str) -> str:
     if text.startswith("<r>") and text.endswith("</r>"):
         return f"{text} "
     return text
-
-
-def _write_grid(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - xlsxwriter has no types
-    ruled = {"num_format": "@", "border": 1, "border_color": "#98a8b8", "text_wrap": True}
-    name_format = book.add_format(ruled)
-    heading_format = book.add_format({**ruled, "rotation": 90, "align": "center"})
-    cell_format = book.add_format({**ruled, "align": "center"})
-    sheet.freeze_panes(1, 1)
-    sheet.set_row(0, GRID_HEADER_POINTS)
-    for number, row in enumerate((table.header, *table.rows)):
-        for column, cell in enumerate(row):
-            if column == 0:
-                style = name_format
-            elif number == 0:
-                style = heading_format
-            else:
-                style = cell_format
-            sheet.write_string(number, column, cell or "", style)
 
 
 def _set_print_layout(sheet: Any, title: str, width_chars: int) -> None:  # noqa: ANN401 - xlsxwriter has no types
@@ -286,8 +298,6 @@ def _naive(value: datetime) -> datetime:
 def _column_width(table: Table, column: int) -> int:
     if table.paper:
         return table.paper.column_chars[column]
-    if table.is_grid and column:
-        return GRID_COLUMN_CHARS
     longest = 0
     for row in (table.header, *table.rows):
         for line in _measured_text(row[column]).split("\n"):

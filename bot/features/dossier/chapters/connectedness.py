@@ -12,9 +12,9 @@ from collections.abc import Iterable, Sequence
 from bot.features.cooperation.map_by_roles import map_for_staff
 from bot.features.cooperation.models import Link
 from bot.features.cooperation.rules import Connectedness, average_confidential_share
-from bot.features.dossier.chapters.participants import sort_by_role
 from bot.features.dossier.contents import AnnexKind, Contents
 from bot.features.dossier.models import ClusterType
+from bot.features.dossier.roles import sort_by_role
 from bot.features.people.models import Organisation
 from bot.lib.reports import render_process
 from bot.lib.reports.docx_model import (

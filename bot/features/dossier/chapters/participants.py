@@ -7,9 +7,9 @@ from dataclasses import replace
 
 from bot.features.dossier import column_tables
 from bot.features.dossier.contents import AnnexKind, Contents
+from bot.features.dossier.roles import GROUP_TITLES, Groups, group_by_role
 from bot.features.people.columns.models import ColumnKind
 from bot.features.people.columns.printed import PrintedColumn
-from bot.features.people.models import Organisation
 from bot.lib.reports.docx_model import (
     Alignment,
     Cell,
@@ -28,25 +28,6 @@ ROOM_BESIDE_FULL_NAME_MM = 86
 """What the first table has for the identifiers and the register's own columns."""
 ROOM_BESIDE_SHORT_NAME_MM = 105
 """What a further table has for those columns."""
-
-_GROUP_TITLES = {
-    "core_manufacturer": "map-role-core_manufacturer",
-    "supplier": "map-role-supplier",
-    "engineering": "map-role-engineering",
-    "science": "map-role-science",
-    "education": "map-role-education",
-    "medical": "map-role-medical",
-    "distribution": "map-role-distribution",
-    "infrastructure": "map-role-infrastructure",
-    "finance": "map-role-finance",
-    "authority": "map-role-authority",
-    "association": "map-role-association",
-    None: "participants-without-role",
-}
-"""The locale key for each role in the cluster, in the order of the table."""
-
-Groups = dict[str | None, list[Organisation]]
-"""The participants that vote, by role."""
 
 
 def add_chapter(chapters: Chapters, contents: Contents) -> None:
@@ -75,17 +56,9 @@ def add_chapter(chapters: Chapters, contents: Contents) -> None:
         _add_totals(chapters, contents)
 
 
-def sort_by_role(voters: Sequence[Organisation]) -> list[Organisation]:
-    """Return them in the order of this chapter's table, which other lists of them follow."""
-    ordered = []
-    for members in _group_by_role(voters).values():
-        ordered += members
-    return ordered
-
-
 def _add_tables(chapters: Chapters, contents: Contents) -> None:
     """Add the table by roles, and further tables for the columns that do not fit into it."""
-    groups = _group_by_role(contents.voters)
+    groups = group_by_role(contents.voters)
     named = [printed for printed in contents.columns if printed.values]
     figures = [printed for printed in named if printed.column.kind is not ColumnKind.TEXT]
     texts = [printed for printed in named if printed.column.kind is ColumnKind.TEXT]
@@ -116,13 +89,6 @@ def _add_tables(chapters: Chapters, contents: Contents) -> None:
             chapters.add_remark(" ".join(sentences))
 
 
-def _group_by_role(voters: Sequence[Organisation]) -> Groups:
-    groups: Groups = {role: [] for role in _GROUP_TITLES}
-    for voter in voters:
-        groups.get(voter.details.cluster_role, groups[None]).append(voter)
-    return {role: members for role, members in groups.items() if members}
-
-
 def _has_identifiers(contents: Contents) -> bool:
     return any(voter.details.inn or voter.details.ogrn for voter in contents.voters)
 
@@ -144,7 +110,7 @@ def _main_table(contents: Contents, groups: Groups, columns: Sequence[PrintedCol
     number = 0
     for role, members in groups.items():
         if list(groups) != [None]:
-            rows.append(GroupRow(translate(_GROUP_TITLES[role]), f"— {len(members)}"))
+            rows.append(GroupRow(translate(GROUP_TITLES[role]), f"— {len(members)}"))
         for member in members:
             number += 1
             details = member.details

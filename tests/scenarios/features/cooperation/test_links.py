@@ -223,7 +223,10 @@ async def test_contract_and_share_reach_only_the_sides_and_the_organisers(cluste
     assert SUBJECT in card
     assert "Д-17" not in card
     await open_section(cluster, THIRD, ru("connectedness-title"), ru("connectedness-matrix"))
-    header, *rows = read_xlsx(last_file(cluster, THIRD))
+    title, subtitle, *table = filter(any, read_xlsx(last_file(cluster, THIRD)))
+    assert title[0] == ru("connectedness-matrix-title")
+    assert "по состоянию на" in subtitle[0]
+    header, *rows = table
     assert (header[1], rows[2]) == (CUSTOMER_NAME, [SUPPLIER_NAME, "1", "", ""])
 
     assert "от 20 % — у 1, ниже — у 0, не указана — у 2" in await show_connectedness(cluster)
@@ -239,7 +242,7 @@ async def test_matrix_of_a_large_cluster_lists_pairs(cluster: World) -> None:
         await open_section(
             cluster, ORGANISER, ru("connectedness-title"), ru("connectedness-matrix")
         )
-    rows = read_xlsx(last_file(cluster, ORGANISER))[1:]
+    _title, _subtitle, _header, *rows = filter(any, read_xlsx(last_file(cluster, ORGANISER)))
     assert rows == [[SUPPLIER_NAME, CUSTOMER_NAME, "1"], [THIRD_NAME, "", "0"]]
 
 
