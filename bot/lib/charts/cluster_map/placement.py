@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 from collections import defaultdict
+from itertools import combinations, pairwise
 from statistics import fmean
 
 from bot.lib.charts.cluster_map.plan import (
@@ -66,6 +67,42 @@ def place(plan: Plan, top: float) -> None:
             for panel in panels:
                 panel.nodes.sort(key=find_wanted_y)
             _stack(panels, top, height)
+    _untangle(plan, top)
+
+
+def _untangle(plan: Plan, top: float) -> None:
+    """Swap neighbouring boxes of a panel wherever fewer arrows then cross each other."""
+    fewest = _count_crossings(plan)
+    for panels in plan.columns:
+        for panel in panels:
+            for index in range(len(panel.nodes) - 1):
+                pair = panel.nodes[index : index + 2]
+                if any(node.kind is NodeKind.COUNTER for node in pair):
+                    continue
+                panel.nodes[index : index + 2] = reversed(pair)
+                _stack(panels, top, plan.height)
+                count = _count_crossings(plan)
+                if count < fewest:
+                    fewest = count
+                else:
+                    panel.nodes[index : index + 2] = pair
+                    _stack(panels, top, plan.height)
+
+
+def _count_crossings(plan: Plan) -> int:
+    """Count the crossings of arrows between two columns, as if the arrows were straight."""
+    stretches = []
+    for arrow in plan.arrows:
+        nodes = filter(None, [arrow.start, arrow.passage, arrow.end])
+        for left, right in pairwise(sorted(nodes, key=lambda node: node.column)):
+            if left.column != right.column:
+                stretches.append((left, right))
+    count = 0
+    for (left, right), (other_left, other_right) in combinations(stretches, 2):
+        is_same_gap = left.column == other_left.column
+        if is_same_gap and (left.y - other_left.y) * (right.y - other_right.y) < 0:
+            count += 1
+    return count
 
 
 def _stack(panels: list[Panel], top: float, height: float) -> None:
