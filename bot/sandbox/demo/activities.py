@@ -6,11 +6,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 
+from bot.features.roadmap import lifecycle, template
 from bot.features.roadmap import services as roadmap
-from bot.features.roadmap import template
 from bot.features.roadmap.forms import ASSEMBLY_DATE
 from bot.features.roadmap.models import ActionItem, Phase
-from bot.features.roadmap.rules import TemplateRole
+from bot.features.roadmap.rules import TemplateRole, has_estimated_day
 from bot.framework.request import Request
 from bot.lib.work_calendar import WorkCalendar
 from bot.sandbox.demo.content import load_content
@@ -66,6 +66,9 @@ def seed_roadmap(request: Request, owner_names: Sequence[str], dates: DemoDates)
         answers[f"template_{role}"] = str(ids_by_name[name])
     answers[ASSEMBLY_DATE] = dates.first_assembly.isoformat()
     template.create_milestones(request, answers)
+    for milestone in request.store.action_items.list_milestones():
+        if has_estimated_day(milestone):
+            lifecycle.save(request, milestone)  # the organiser confirms the template's day
     text, result = load_content(request.language).overdue_milestone
     extra = ActionItem(
         text=text,

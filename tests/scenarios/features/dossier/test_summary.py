@@ -118,7 +118,7 @@ async def test_every_figure_of_the_demo_agrees_with_the_database(tmp_path: Path)
         dossier = await download_dossier(world, SECRETARY_OF_DEMO)
 
         last_year = world.clock.now().year - 1
-        years = {"Численность, чел.": last_year + 1, "Выручка, млн руб.": last_year}
+        years = {"Работники, чел.": last_year + 1, "Выручка, млн руб.": last_year}
         await check_tiles(world, dossier.summary, years)
         await check_tables(world, dossier.summary)
         facts = read_pairs(dossier.summary, ru("summary-formalisation"))
