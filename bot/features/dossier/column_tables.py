@@ -8,7 +8,7 @@ from bot.features.dossier.contents import Contents
 from bot.features.people.columns.labels import column_label, value_text
 from bot.features.people.columns.models import NO_YEAR, ColumnKind, Total
 from bot.features.people.columns.printed import PrintedColumn
-from bot.lib.reports.docx_model import Alignment, Cell, RuledColumn, Strong, cell
+from bot.lib.reports.docx_model import Alignment, Cell, RuledColumn, Strong, Style, cell
 from bot.lib.reports.page_fit import column_width_mm
 from bot.lib.reports.paper import UNKNOWN
 
@@ -42,13 +42,15 @@ def measure_width(contents: Contents, printed: PrintedColumn) -> int:
     if printed.column.kind is ColumnKind.TEXT:
         return MAX_WIDTH_MM
     header = describe_column(contents, printed)
-    texts = header.split()
+    texts = []
     for value in set(printed.values.values()):
         texts.append(contents.plain(value_text(value)))
     if printed.total:
         texts.append(describe_amount(contents, printed, printed.total))
-    header_mm = column_width_mm(header) // HEADER_LINES
-    return min(max(MIN_WIDTH_MM, header_mm, *map(column_width_mm, texts)), MAX_WIDTH_MM)
+    widths = [MIN_WIDTH_MM, column_width_mm(header) // HEADER_LINES]
+    widths += [column_width_mm(word, Style.RULED_HEADER) for word in header.split()]
+    widths += [column_width_mm(text) for text in texts]
+    return min(max(widths), MAX_WIDTH_MM)
 
 
 def describe_column(contents: Contents, printed: PrintedColumn) -> str:

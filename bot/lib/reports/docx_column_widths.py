@@ -27,8 +27,8 @@ _SERIF_WIDENING = 1.06
 _HEADER_FONT = Font(9, is_bold=True)
 _TEXT_FONT = Font(10.5)
 _STRONG_FONT = Font(10.5, is_bold=True)
-_NOTE_FONT = Font(9.5)
-_LINE_BREAKS = re.compile(r"[ \t\n]|(?<=[-–])")
+_NOTE_FONT = Font(9)
+_LINE_BREAKS = re.compile(r"[ \t\n]|(?<=-)")
 
 
 def choose_widths(table: RuledTable) -> list[int]:

@@ -30,6 +30,7 @@ _INITIAL = rf"[{CYRILLIC_UPPER}]\."
 _UNBREAKABLE_SPACES = re.compile(
     r"(?<=№) (?=\d)"  # after the number sign
     r"| (?=[—–] )"  # before a dash
+    r"| (?=\d[\d–]*\))"  # before a number that ends a bracket, as in "(annex 5)"
     r"|(?<=\d) (?=\w+ \d{4}\b)"  # between a day and its month
     rf"|(?<=\d) (?={YEAR_LETTER}\.|%)"  # before the abbreviation of "year", or a per cent sign
     r"|(?<=\d) (?=\d{3}\b)"  # between groups of digits

@@ -49,6 +49,7 @@ _METRICS = {
     Style.SUBHEADING: _Metrics(12, 14, is_bold=True),
     Style.PROSE: _Metrics(12, 6, line_factor=1.08, indent=35.5),
     Style.RULED_CELL: _Metrics(10.5, 4),
+    Style.RULED_HEADER: _Metrics(9, 4, is_bold=True),
     Style.KEY_FIGURE_LABEL: _Metrics(10.5, 6),
     Style.KEY_FIGURE: _Metrics(22, 0, is_bold=True),
     Style.KEY_FIGURE_NOTE: _Metrics(9.5, 6),
@@ -118,9 +119,9 @@ def _text_height(spans: Sequence[Span], style: Style, width_mm: float) -> float:
     return line_count * metrics.font_size * LINE_SPACING * metrics.line_factor + metrics.spacing
 
 
-def column_width_mm(text: str) -> int:
+def column_width_mm(text: str, style: Style = Style.RULED_CELL) -> int:
     """Return the width of a table's column in which a text stays on one line, even in bold."""
-    points = text_width(text, _METRICS[Style.RULED_CELL].font_size, is_bold=True)
+    points = text_width(text, _METRICS[style].font_size, is_bold=True)
     return ceil(points / POINTS_PER_MM) + CELL_MARGINS_MM
 
 

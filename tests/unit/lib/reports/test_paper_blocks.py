@@ -11,9 +11,11 @@ from docx.document import Document as DocxFile
 from docx.enum.text import WD_ALIGN_PARAGRAPH
 from docx.table import Table as DocxTable
 
+from bot.lib.reports.docx_column_widths import MIN_FLEXIBLE_MM
 from bot.lib.reports.docx_model import (
     Alignment,
     Block,
+    Cell,
     Column,
     ContentsEntry,
     Document,
@@ -30,7 +32,7 @@ from bot.lib.reports.docx_model import (
     paragraph,
     table,
 )
-from bot.lib.reports.docx_ruled_tables import BLANK, MIN_FLEXIBLE_WIDTH, TEXT_WIDTH
+from bot.lib.reports.docx_ruled_tables import BLANK, TEXT_WIDTH
 from bot.lib.reports.docx_writer import build_docx
 
 COLUMNS = (RuledColumn("Кто"), RuledColumn("Сколько", 25, Alignment.RIGHT))
@@ -83,7 +85,7 @@ def test_table_with_nothing_to_show_is_left_out(block: Block):
         ((None, 25), [140, 25]),
         ((None, 25, None), [70, 25, 70]),
         ((10, 20), [55, 110]),
-        ((None, 150, 150), [MIN_FLEXIBLE_WIDTH.mm / 2, 75, 75]),
+        ((None, 150, 150), [MIN_FLEXIBLE_MM / 2, 75, 75]),
     ],
 )
 def test_columns_fill_the_width_of_the_text(widths: tuple[int | None, ...], expected: list[int]):
@@ -104,9 +106,34 @@ def test_total_never_stands_alone_on_a_page():
 
 
 def test_a_page_neither_ends_after_the_first_row_nor_begins_with_the_last():
+    [parsed] = build_and_parse(RuledTable(COLUMNS, ROWS * 7)).tables
+
+    assert list_rows_with("keepNext", parsed) == [1, 13]
+
+
+def test_a_short_table_stays_on_one_page():
     [parsed] = build_and_parse(RuledTable(COLUMNS, ROWS * 3)).tables
 
-    assert list_rows_with("keepNext", parsed) == [1, 5]
+    assert list_rows_with("keepNext", parsed) == [1, 2, 3, 4, 5]
+
+
+@pytest.mark.parametrize(
+    ("header", "content", "expected_mm"),
+    [
+        ("ОГРН", cell("1", notes=["316549900000122"]), 32.5),
+        ("Соглашение подписано", "да", 26.3),
+        ("Срок", "в течение года", 22),
+        ("Сайт", "x" * 100, 22),
+    ],
+)
+def test_column_grows_a_little_so_that_a_wider_font_breaks_no_word(
+    header: str, content: str | Cell, expected_mm: float
+):
+    columns = (RuledColumn("Кто"), RuledColumn(header, 22))
+
+    [parsed] = build_and_parse(RuledTable(columns, (("Завод", content),))).tables
+
+    assert parsed.columns[1].width.mm == pytest.approx(expected_mm, abs=0.5)
 
 
 @pytest.mark.parametrize(
