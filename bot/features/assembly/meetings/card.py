@@ -47,15 +47,19 @@ def meeting_card(request: Request, meeting: Meeting) -> Screen:
         attendees = attendance.list_section(request, meeting)
     people = _people_blocks(request, meeting)
     downloads = None
+    has_calendar_button = is_ahead or bool(meeting.cancel_reason and meeting.called_at)
     if papers.is_on_card(request, meeting):
         downloads = papers.download_table(request, meeting)
+    elif is_ahead and not meeting.cancel_reason:
+        downloads = papers.beside_calendar(request, meeting)
+        has_calendar_button = False
     if attendees and attendees.max_rows:
         blocks: list[Block | None] = [agenda, Aside(downloads, attendees, *people)]
     else:
         blocks = [agenda, Aside(downloads, *people), attendees]
 
     buttons: list[Button | None] = []
-    if is_ahead or (meeting.cancel_reason and meeting.called_at):
+    if has_calendar_button:
         buttons.append(views.calendar_button(meeting))
     if is_ahead:
         buttons.append(_copy_button(request, meeting))

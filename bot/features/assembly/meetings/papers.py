@@ -10,7 +10,9 @@ from functools import partial
 
 from bot.features.assembly.meetings.invitation import Invitation, is_still_ahead, load_invitation
 from bot.features.assembly.meetings.materials import Material, list_materials, name_in_archive
+from bot.features.assembly.meetings.views import calendar_button
 from bot.features.assembly.models import Meeting, Stage
+from bot.features.assembly.policies import runs_meeting
 from bot.framework.dates import local_day
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.request import Request
@@ -27,9 +29,10 @@ MAX_ARCHIVE_BYTES = 200 * 1024 * 1024
 def is_on_card(request: Request, meeting: Meeting) -> bool:
     """Return whether the downloads are on the card, rather than beside the files of the agenda.
 
-    A page shows both. In a chat only the card of staff has a row to spare, until check-in opens.
+    A page shows both. In a chat only the card of those who run the meeting has a row to spare,
+    until check-in opens. The others get `beside_calendar`.
     """
-    return request.actor.is_organiser and meeting.stage(request.now) is Stage.BEFORE
+    return runs_meeting(request, meeting) and meeting.stage(request.now) is Stage.BEFORE
 
 
 def download_table(request: Request, meeting: Meeting) -> Table[Row] | None:
@@ -37,9 +40,7 @@ def download_table(request: Request, meeting: Meeting) -> Table[Row] | None:
     if meeting.cancel_reason:
         return None
     materials = list_materials(request, meeting)
-    label = Text("papers-invitation")
-    if not is_still_ahead(request, meeting):
-        label = Text("papers-agenda")
+    label = _name_word_file(request, meeting)
     get_word_file = GetGeneratedFile.of(meeting, INVITATION)
     get_archive = GetGeneratedFile.of(meeting, ARCHIVE)
 
@@ -54,6 +55,29 @@ def download_table(request: Request, meeting: Meeting) -> Table[Row] | None:
         chat_row = Row(words, [warning], buttons=buttons, has_short_buttons=True)
     in_chat = Table([chat_row], lambda row: row)
     return Table(rows, lambda row: row, caption=Text("papers"), in_chat=in_chat)
+
+
+def beside_calendar(request: Request, meeting: Meeting) -> Table[Row]:
+    """Return one row of a chat's buttons: the fullest download, and the calendar file.
+
+    A page shows nothing for it, because its agenda has both.
+    """
+    materials = list_materials(request, meeting)
+    label = _name_word_file(request, meeting)
+    words = Text.of("papers-word-only", paper=label)
+    download = Button(label, GetGeneratedFile.of(meeting, INVITATION))
+    if materials:
+        words = Text.of("papers-archive-size", paper=label, count=len(materials))
+        download = Button(Text("papers-all-short"), GetGeneratedFile.of(meeting, ARCHIVE))
+    buttons = [download, calendar_button(meeting)]
+    chat_row = Row(words, [_warn_of_missing(materials)], buttons=buttons, has_short_buttons=True)
+    return Table([], lambda row: row, in_chat=Table([chat_row], lambda row: row))
+
+
+def _name_word_file(request: Request, meeting: Meeting) -> Text:
+    if is_still_ahead(request, meeting):
+        return Text("papers-invitation")
+    return Text("papers-agenda")
 
 
 def _warn_of_missing(materials: Sequence[Material]) -> Text | None:

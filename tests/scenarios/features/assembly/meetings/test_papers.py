@@ -157,6 +157,25 @@ async def test_one_press_on_the_page_saves_the_archive(cluster: World, account: 
     assert set(unpack(response.content)) == {INVITATION, PROGRAMME, ESTIMATE}
 
 
+async def test_one_press_on_a_members_card_gives_the_archive(cluster: World):
+    await call_with_materials(cluster)
+    await open_meeting(cluster, MEMBER)
+    in_sight = {ru("rsvp-coming"), ru("meeting-agenda-and-files"), ru("meeting-calendar")}
+    assert in_sight <= set(cluster.labels(MEMBER))
+
+    await cluster.presses(MEMBER, ru("papers-all-short"))
+
+    assert set(unpack(last_file(cluster, MEMBER))) == {INVITATION, PROGRAMME, ESTIMATE}
+
+
+async def test_without_materials_a_members_card_gives_the_invitation(cluster: World):
+    await call_meeting(cluster)
+
+    await open_meeting(cluster, MEMBER, ru("papers-invitation"))
+
+    assert "Уважаемые коллеги!" in text_lines(last_file(cluster, MEMBER))
+
+
 async def test_a_member_finds_the_archive_beside_the_files_in_the_chat(cluster: World):
     await call_with_materials(cluster)
 
