@@ -93,7 +93,7 @@ links-export-share = Supplier’s output used in the cluster, %
 
 ## Connectedness
 
-connectedness-title = Connectedness
+connectedness-title = Cluster map
 connectedness-none = No confirmed links yet
 connectedness-all-links = Links
 connectedness-largest = Largest group

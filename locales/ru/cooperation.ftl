@@ -94,7 +94,7 @@ links-export-share = Доля всей продукции поставщика �
 
 ## Connectedness
 
-connectedness-title = Связанность кластера
+connectedness-title = Карта кластера
 connectedness-none = Подтверждённых связей пока нет
 connectedness-all-links = Всего связей
 connectedness-largest = Крупнейшая группа
