@@ -54,8 +54,8 @@ _LINK_COLUMNS = (
 def matrix_table(context: Context, language: Language) -> Table:
     """Return the number of confirmed links by supplier (row) and customer (column).
 
-    Beyond MAX_GRID_SIZE participants, return a row per pair instead, then one for each participant
-    without links. A cell reads "2 (1)": active links, and planned ones in brackets.
+    Beyond MAX_GRID_SIZE participants, return a row per linked pair instead.
+    A cell reads "2 (1)": active links, and planned ones in brackets.
     It has no contracts or shares, so every member may have it.
     """
     translate = context.app.renderer.translator.for_language(language)
@@ -78,14 +78,9 @@ def matrix_table(context: Context, language: Language) -> Table:
         return Table(title, header, tuple(rows), context.local_now, paper=layout)
 
     pair_rows = []
-    linked_ids = set()
     for (supplier_id, customer_id), text in cells.items():
         pair_rows.append((names[supplier_id], names[customer_id], text))
-        linked_ids |= {supplier_id, customer_id}
     rows += sorted(pair_rows)
-    for participant_id, name in names.items():
-        if participant_id not in linked_ids:
-            rows.append((name, None, "0"))
     header = tuple(translate(key) for key in _PAIR_COLUMNS)
     layout = PaperLayout(subtitle, (_NAME_CHARS, _NAME_CHARS, _COUNT_CHARS))
     return Table(title, header, tuple(rows), context.local_now, paper=layout)

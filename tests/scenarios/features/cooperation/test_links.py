@@ -243,7 +243,7 @@ async def test_matrix_of_a_large_cluster_lists_pairs(cluster: World) -> None:
             cluster, ORGANISER, ru("connectedness-title"), ru("connectedness-matrix")
         )
     _title, _subtitle, _header, *rows = filter(any, read_xlsx(last_file(cluster, ORGANISER)))
-    assert rows == [[SUPPLIER_NAME, CUSTOMER_NAME, "1"], [THIRD_NAME, "", "0"]]
+    assert rows == [[SUPPLIER_NAME, CUSTOMER_NAME, "1"]]
 
 
 async def test_statements_to_one_partner_are_limited_per_day(cluster: World) -> None:
