@@ -88,7 +88,7 @@ links-customers = Customers
 links-suppliers = Suppliers
 links-on-map = On the map
 links-open-card = Organisation’s profile
-table-links = Links
+table-links = Links (confidential)
 links-export-share = Supplier’s output used in the cluster, %
 
 ## Connectedness

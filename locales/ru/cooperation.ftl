@@ -89,7 +89,7 @@ links-customers = Заказчики
 links-suppliers = Поставщики
 links-on-map = На карте
 links-open-card = Карточка организации
-table-links = Связи участников
+table-links = Связи (конфиденциально)
 links-export-share = Доля всей продукции поставщика в кластере, %
 
 ## Connectedness

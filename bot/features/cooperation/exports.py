@@ -100,7 +100,10 @@ def _matrix_cells(links: Sequence[Link]) -> dict[tuple[int, int], str]:
 
 
 def links_table(context: Context, language: Language) -> Table:
-    """Return a row per link that has not ended, with contracts and shares: only for staff."""
+    """Return a row per link that has not ended, with contracts and shares: only for staff.
+
+    The title, which names the file too, says so, lest it be taken for an annex of the dossier.
+    """
     translate = context.app.renderer.translator.for_language(language)
     participants = services.list_participants(context)
     shares = {participant.id: participant.details.cluster_share for participant in participants}

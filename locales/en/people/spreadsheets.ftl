@@ -267,7 +267,7 @@ import-own-column = A column of your own
 # Spreadsheet exports.
 
 tables = Spreadsheets
-tables-details = Choose what to download. The table of participants is also the template: you can add to it and import it again.
+tables-details = These are working tables with confidential values: give the authorities the dossier’s annexes instead. The table of participants is also the template: you can add to it and import it again.
 table-participants = Participants
 table-tasks = Open tasks
 table-ready = The table “{ $title }” has { $rows ->

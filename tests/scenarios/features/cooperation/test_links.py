@@ -231,7 +231,8 @@ async def test_contract_and_share_reach_only_the_sides_and_the_organisers(cluste
 
     assert "от 20 % — у 1, ниже — у 0, не указана — у 2" in await show_connectedness(cluster)
     await cluster.says(ORGANISER, "/participants")
-    await cluster.presses(ORGANISER, ru("directory-export"), ru("table-links"))
+    shown = await cluster.presses(ORGANISER, ru("directory-export"), ru("table-links"))
+    assert "конфиденциально" in shown
     row = read_xlsx(last_file(cluster, ORGANISER))[1]
     assert (row[0], row[5], row[6]) == (SUPPLIER_NAME, "Д-17", "66")
 
