@@ -128,9 +128,10 @@ def _stated_as(link: Link) -> Text:
 def link_facts(link: Link, *, with_contract: bool) -> Facts:
     contract: Value = None
     if with_contract and link.contract:
-        contract = link.printed_contract or Text.of(
-            "link-contract-confidential", contract=link.contract
-        )
+        key = "link-contract-printed"
+        if link.printed_contract is None:
+            key = "link-contract-confidential"
+        contract = Text.of(key, contract=link.contract)
     return Facts(
         {
             "label-link_supplier": link.supplier_name,

@@ -122,5 +122,5 @@ figures-turnout = { $count ->
 figures-none = No requests yet
 figures-none-hint = The requests in which organisations fill in columns of the register themselves will be listed here.
 figures-on-card = Figures for the register
-figures-on-card-hint = Only the organisers and your organisation’s representatives see them.
+figures-on-card-hint = In the register only the organisers and your organisation’s representatives see them. The request says whether reports print them.
 figures-change = Change the figures
