@@ -321,7 +321,7 @@ def with_offer_first(request: Request, shown: Screen, held: InboxItem) -> Screen
 def remind_of_unsent(request: Request, response: Screen) -> Screen:
     """Say that a held message is still unsent, after its sender pressed an answer under it.
 
-    Otherwise "Ivanov will come instead" and a press on "Sending a colleague" would look like one
+    Otherwise "Ivanov will come instead" and a press on "Send colleague" would look like one
     act. A word or two, such as "will come", say no more than the answer did.
     """
     held = request.store.inbox.find_latest(request.actor.id)

@@ -438,7 +438,7 @@ def _save_reachability(request: Request, change: ReachabilityChange) -> None:
 def _starts_something_else(event: InboundEvent) -> bool:
     """Return whether the next message no longer continues the one before this event.
 
-    It still does after an answer that was pressed under it, such as "Sending a colleague".
+    It still does after an answer that was pressed under it, such as "Send colleague".
     """
     if isinstance(event, ButtonPress):
         return not is_marked_protected(event.data)

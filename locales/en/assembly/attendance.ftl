@@ -2,7 +2,7 @@
 
 rsvp-coming = In person
 rsvp-online = Online
-rsvp-colleague = Sending a colleague
+rsvp-colleague = Send colleague
 rsvp-not_coming = Cannot attend
 rsvp-question = Will you come?
 rsvp-question-again = If your plans have changed, reply again
