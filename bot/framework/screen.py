@@ -729,6 +729,11 @@ class Screen:
     """False if its email must have no signature, because the reader is the secretariat."""
     is_resent: bool = False
     """Whether it replaces a message that went out. Its email says so: the old one stays."""
+    is_checklist: bool = False
+    """Whether it lists things to mend, so that the site returns to it after each edit begun here.
+
+    A chat needs no such return: it sends an edit's form as a new message, and the list stays.
+    """
     task_count: int | None = None
     """How many tasks the user has, if the screen lists them: the site's menu takes this count."""
 

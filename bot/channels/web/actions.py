@@ -15,7 +15,13 @@ from starlette.responses import Response
 from bot.channels.web.cards import Card
 from bot.channels.web.form_view import without_chat_step
 from bot.channels.web.navigation import Viewer, basic_viewer
-from bot.channels.web.redirects import find_destination, referring_url, to_status
+from bot.channels.web.redirects import (
+    find_destination,
+    referring_url,
+    returns_to_checklist,
+    to_status,
+    without_actions,
+)
 from bot.channels.web.rendering import PageRenderer, page_message_id, session_chat_id
 from bot.channels.web.screen_cache import SavedReply
 from bot.channels.web.security_headers import redirect
@@ -168,7 +174,12 @@ class WebActions:
         if isinstance(source, ResumeForm) and (draft := await self.find_draft(visitor, source)):
             return await self.redirect_to_form(visitor, reply, draft, origin=origin)
         url: str | None = referrer
-        if reply.rendered.blocks:
+        is_after_edit = confirmation is not None and confirmation.is_on_edit_form
+        returns = partial(returns_to_checklist, reply=reply, origin=origin)
+        if is_after_edit and await self.pages.read_as(visitor, returns):
+            url = origin
+            reply = without_actions(reply)
+        elif reply.rendered.blocks:
             find_url = partial(find_destination, reply=reply, origin=origin)
             url = await self.pages.read_as(visitor, find_url)
         if reply.has_secret:  # a status is shown once, and "Back" must not reveal the choice
@@ -213,7 +224,8 @@ class WebActions:
         )
         if not origin and (previous := screens.find(visitor.session_key, access, path)):
             origin = previous.origin
-        saved = SavedReply(reply, access, origin, entered, draft.version)
+        is_edit = self.pages.app_context.forms[draft.form].form.is_edit
+        saved = SavedReply(reply, access, origin, entered, draft.version, is_on_edit_form=is_edit)
         return redirect(screens.add(visitor.session_key, saved, path))
 
 

@@ -53,9 +53,7 @@ def find_destination(request: Request, reply: Reply, origin: str) -> str | None:
     if needs_own_page:
         return None
     path, separator, query = origin.partition("?")
-    screen = Screen(())
-    with suppress(Refusal), suppress_write_attempt(request.store):
-        screen = load_screen(request, unquote(path))
+    screen = _load_or_empty(request, path)
     if screen.source:
         url = urls.to_path(codec, codec.encode(screen.source)) + separator + query
         if not source or codec.decode(source) == screen.source:
@@ -65,6 +63,19 @@ def find_destination(request: Request, reply: Reply, origin: str) -> str | None:
     if not source:
         return None
     return urls.to_path(codec, source)
+
+
+def returns_to_checklist(request: Request, reply: Reply, origin: str) -> bool:
+    """Return whether the card with which an edit ends gives way to the page where it was begun."""
+    if not (reply.rendered.source and reply.rendered.title):
+        return False
+    return _load_or_empty(request, origin.partition("?")[0]).is_checklist
+
+
+def _load_or_empty(request: Request, path: str) -> Screen:
+    with suppress(Refusal), suppress_write_attempt(request.store):
+        return load_screen(request, unquote(path))
+    return Screen(())
 
 
 def _is_receipt(request: Request, reply: Reply) -> bool:
@@ -98,3 +109,8 @@ def to_status(reply: Reply) -> Reply:
     return replace(
         reply, rendered=replace(rendered, blocks=rendered.status, actions=tuple(actions))
     )
+
+
+def without_actions(reply: Reply) -> Reply:
+    """Drop a card's actions, which would mislead in the status of another page."""
+    return replace(reply, rendered=replace(reply.rendered, actions=()))

@@ -28,6 +28,8 @@ class SavedReply:
     """The version of the form's draft. The reply is shown on its page until that changes."""
     download_path: str = ""
     """The file that the browser saves when the status is shown."""
+    is_on_edit_form: bool = False
+    """Whether its page is a form that changes something, as opposed to creating it."""
 
 
 class ScreenCache:

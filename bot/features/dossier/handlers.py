@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from bot.features.cooperation.services import list_participants
 from bot.features.dossier import callbacks, profile
 from bot.features.dossier.annual_report.forms import REPORT_FORM
@@ -38,7 +40,7 @@ def show_dossier(request: Request) -> Screen:
     participants = list_participants(request)
     column_states = columns.load_states(request, participants)
     gaps = list_gaps(request, participants, column_states)
-    return screen(
+    page = screen(
         Heading(Text("menu-documents")),
         Heading(Text("dossier-title")),
         Text("dossier-about"),
@@ -52,6 +54,7 @@ def show_dossier(request: Request) -> Screen:
         ],
         source=callbacks.ShowDossier(),
     )
+    return replace(page, is_checklist=True)
 
 
 @routes.page(callbacks.ShowDossierGap)
@@ -59,7 +62,7 @@ def show_gap(request: Request, gap: GapKind) -> Screen:
     participants = list_participants(request)
     gaps = list_gaps(request, participants, columns.load_states(request, participants))
     gaps_by_kind = {each.kind: each for each in gaps}
-    return views.gap_screen(gap, gaps_by_kind.get(gap))
+    return replace(views.gap_screen(gap, gaps_by_kind.get(gap)), is_checklist=True)
 
 
 @routes.page(callbacks.DownloadDossier, path="/dossier/archive")

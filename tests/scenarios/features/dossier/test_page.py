@@ -305,6 +305,24 @@ async def test_several_records_are_listed_each_with_its_own_button(cluster: Worl
     assert ru("question-organisation_inn") in cluster.screen(ORGANISER)
 
 
+async def test_the_site_returns_to_the_list_after_each_record_is_mended(cluster: World):
+    await by_sql("UPDATE organisations SET address = NULL WHERE id <= 2")(cluster)
+    page = await telegram_user_browser(cluster, ORGANISER)
+    await page.opens("/dossier")
+    mend = ru("gap-address-mend")
+
+    assert ru("gap-address", count=2) in await page.presses(mend, mend, ru("form-cancel"))
+
+    await page.presses(mend)
+    shown = await page.fills(organisation_address="Томск")
+    assert ru("record-saved") in shown
+    assert ru("gap-address", count=1) in shown
+    assert ru("record-edit") not in shown
+
+    await page.presses(mend)
+    assert ru("gap-mended") in await page.fills(organisation_address="Омск")
+
+
 async def test_the_chat_reaches_every_gap_of_a_new_cluster_within_six_rows(world: World):
     await paper_clusters.fill_tiny(world)
     pages = [await open_dossier(world)]
@@ -337,8 +355,7 @@ async def test_a_column_is_printed_as_she_chooses_but_a_promise_is_kept(cluster:
     assert "Штат" in (await download_dossier(cluster)).text
 
     await page.presses(ru("record-edit"))
-    await page.fills(column_printing="not_printed")
-    assert "Штат Не печатается" in await page.opens("/dossier")
+    assert "Штат Не печатается" in await page.fills(column_printing="not_printed")
     assert "Штат" not in (await download_dossier(cluster)).text
 
 
