@@ -152,7 +152,8 @@ def show_column(request: Request, register_column: RegisterColumn, callback: Sho
     selected = views.select(everybody, shown, view.cell_filter)
     table = _table(request, shown, view, views.sort(selected, shown, view.order))
     table = replace(table, filters=_list_filters(everybody, shown, view))
-    summary = labels.total_text(column, views.add_up(selected, shown), len(selected))
+    unfiltered = views.select(everybody, shown, CellFilter.ANY)
+    summary = labels.total_text(column, views.add_up(unfiltered, shown), len(unfiltered))
     if not selected:
         summary = Text("column-filter-empty")
     heading = Heading(

@@ -159,6 +159,14 @@ async def test_chat_offers_the_conversion_and_another_year(cluster: World) -> No
     assert await stored(cluster, REVENUE, LAD, 2023) == "1500"
 
 
+async def test_a_filter_leaves_the_total_of_a_column_as_it_is(cluster: World) -> None:
+    await press(cluster, ORGANISER, ShowColumn(AGREEMENT))
+
+    shown = await cluster.presses(ORGANISER, ru("column-filter-unknown"))
+
+    assert ru("column-total-answers", yes=1, no=1, known=2, count=3) in shown
+
+
 async def test_chat_returns_to_the_filtered_values_of_a_column(cluster: World) -> None:
     shown = await press(cluster, ORGANISER, ShowColumn(AGREEMENT))
     assert ru("column-total-answers", yes=1, no=1, known=2, count=3) in shown
