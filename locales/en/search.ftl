@@ -82,6 +82,7 @@ search-words-menu-roadmap = road map plan milestones deadlines cluster Gantt cha
 search-words-connectedness-title = connectedness
 search-words-menu-cooperation = links
 search-words-menu-documents = library files cluster
+search-words-dossier = annual report
 search-words-menu-website = site sign log in login
 search-words-menu-help = use bot what can you do
 search-words-menu-language = change switch english russian

@@ -86,6 +86,7 @@ search-words-menu-roadmap = план вехи мероприятия сроки 
 search-words-connectedness-title = связанность схема
 search-words-menu-cooperation = связи
 search-words-menu-documents = библиотека файлы кластера
+search-words-dossier = годовой отчёт
 search-words-menu-website = войти зайти вход
 search-words-menu-help = помогите справка ты умеешь пользоваться
 search-words-menu-language = сменить поменять русский русски английский

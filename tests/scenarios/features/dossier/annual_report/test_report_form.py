@@ -53,6 +53,13 @@ async def test_the_report_takes_two_presses_and_is_on_last_year_until_the_summer
     assert "за 2027 год\nпо состоянию на 1 июля 2027 г." in await download_report(cluster)
 
 
+@pytest.mark.parametrize("words", ["годовой отчёт", "Годовой отчет", "annual report"])
+async def test_its_name_opens_the_page_with_its_button(cluster: World, words: str):
+    await cluster.says(ORGANISER, words)
+
+    assert ru("dossier-report-new") in cluster.labels(ORGANISER)
+
+
 async def test_only_the_years_of_the_cluster_are_offered(cluster: World):
     await open_report_form(cluster)
     await cluster.presses(ORGANISER, ru("annual-form-year"))
