@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from bot.features.cooperation.services import list_participants
 from bot.features.dossier import callbacks, profile
-from bot.features.dossier.annual_report.forms import REPORT_FORM
+from bot.features.dossier.annual_report import forms as report_forms
 from bot.features.dossier.annual_report.handlers import make_report
 from bot.features.dossier.archive import pack
 from bot.features.dossier.contents import load_contents
@@ -73,7 +73,12 @@ def download_dossier(request: Request) -> Screen:
     return Screen((Heading(contents.name), Text("dossier-archive"), file), (back,), permanent=True)
 
 
-@routes.form(callbacks.NewAnnualReport, REPORT_FORM, refresh=show_dossier)
+@routes.form(
+    callbacks.NewAnnualReport,
+    report_forms.REPORT_FORM,
+    refresh=show_dossier,
+    checks=report_forms.CHECKS,
+)
 def submit_report(request: Request, answers: Answers, initial_answers: Answers) -> Screen:
     return make_report(request, answers, initial_answers)
 

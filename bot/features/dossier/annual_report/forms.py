@@ -10,11 +10,12 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date
 
+from bot.features.dossier import conflicts
 from bot.features.dossier.annual_report.models import YearTexts
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form, Question, Widget
+from bot.framework.forms.engine import Answers, Draft, Form, Question, Widget
 from bot.framework.request import Context, Request
-from bot.framework.screen import Text
+from bot.framework.screen import Screen, Text
 from bot.lib.parsing.text import paragraph_parser
 
 YEAR = "report_year"
@@ -115,3 +116,19 @@ def _build_form(request: Request, _subject: int) -> Form:
 
 REPORT_FORM = Form("report_period", (), build_for=_build_form)
 """Its name is that of version 1.0.0, which asked for two days."""
+
+
+def _check_texts(request: Request, draft: Draft, _year: str) -> Screen | None:
+    """Ask again for a text that a colleague has changed since the form was opened."""
+    form = _build_form(request, draft.subject)
+    for question in form.questions:
+        if question.key == YEAR:
+            continue
+        stored_text = question.default or ""
+        if repeated_question := conflicts.ask_again(request, form, draft, question, stored_text):
+            return repeated_question
+    return None
+
+
+CHECKS = {YEAR: _check_texts}
+"""The keys of the texts vary with the years, so their check goes by the one key that does not."""

@@ -124,6 +124,23 @@ async def test_a_text_that_a_colleague_wrote_meanwhile_stays(cluster: World):
     assert await stored_texts(cluster) == [(2026, "Кластер создан.", "Подать заявку.")]
 
 
+async def test_a_text_that_a_colleague_changed_too_is_asked_again(cluster: World):
+    page = await telegram_user_browser(cluster, ORGANISER)
+    await page.opens("/dossier")
+    await page.presses(ru("dossier-report-new"))
+    theirs = YearTexts(2026, results="Кластер создан.")
+    await as_organiser(cluster, lambda request: request.store.annual_reports.save_texts(theirs))
+
+    shown = await page.fills(report_results_2026="Совет избран.", report_plans_2026="Расти.")
+
+    assert "Совет избран." in shown
+    assert "Кластер создан." in page.html
+    assert await stored_texts(cluster) == [(2026, "Кластер создан.", "")]
+
+    await page.fills(report_results_2026="Кластер создан, совет избран.")
+    assert await stored_texts(cluster) == [(2026, "Кластер создан, совет избран.", "Расти.")]
+
+
 @pytest.mark.parametrize("step", ["report_last_day", REVIEW_STEP])
 async def test_a_draft_with_the_two_days_of_version_1_0_is_finished(cluster: World, step: str):
     days = {"report_first_day": "2026-01-01", "report_last_day": "2026-12-31"}
