@@ -181,7 +181,10 @@ def _ask_for_reply(request: Request, meeting: Meeting, translate: Translate) -> 
 def _agenda_table(
     request: Request, meeting: Meeting, items: Sequence[AgendaItem], translate: Translate
 ) -> RuledTable:
-    """Return the agenda, without the column of times or of speakers if it would be empty."""
+    """Return the agenda, without the column of times or of speakers if it would be empty.
+
+    An item states its length only where the column of times does not show it.
+    """
     times = {}
     if is_still_ahead(request, meeting):
         times = dict(plan_times(request, meeting, items))
@@ -197,7 +200,7 @@ def _agenda_table(
     rows: list[Row] = []
     for item in items:
         notes = []
-        if item.duration_minutes:
+        if item.duration_minutes and item.id not in times:
             notes.append(translate("email-agenda-minutes", count=item.duration_minutes))
         if item.is_late:
             notes.append(translate("email-agenda-late"))
