@@ -17,6 +17,7 @@ from bot.features.assembly.agenda.rules import attendance_checksum
 from bot.features.assembly.counting.choices import choice_from_keys
 from bot.features.assembly.models import ABSTAIN, AGAINST, ASSEMBLY_ID, FOR, AgendaItem, Ballot
 from bot.framework.callbacks import Callback
+from bot.framework.records.callbacks import EditRecord
 from bot.lib.reports.spreadsheet_writer import Table, render_xlsx
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo.activities import DemoDates
@@ -115,22 +116,23 @@ class AssemblyScript:
         await self.driver.settle()
 
     async def call_second_assembly(self) -> None:
-        """Call the second assembly with a programme and a draft decision, and collect RSVPs."""
+        """Call the second assembly with its materials and a draft decision, and collect RSVPs."""
         content = self._content
         rows = tuple(tuple(line.split(" — ")) for line in content.agenda)
-        title = content.programme_title
-        now = self.clock.now()
-        programme = render_xlsx(Table(title, content.programme_header, rows, created_at=now))
         where = f"{content.meeting_place}, {MEETING_LINK}"
         day = self.dates.second_assembly
         await self._fill_meeting_form(content.meeting_title, day, where, content.agenda, VOTERS[0])
         await self._press("label-meeting_covering_text")
         await self._say(content.meeting_covering_text)
         await self._press("label-meeting_files")
-        await self.driver.sends_file(self.secretary, f"{title}.xlsx", programme, mime=XLSX_MIME)
+        await self._send_spreadsheet(content.programme_title, content.programme_header, rows)
         await self._press("form-send-meeting")
         await self._press_as_voters(RSVPS)
         items = await self._list_items(await self._find_latest_meeting_id())
+        for material in content.item_materials:
+            await self._open(EditRecord.of(items[material.item_number - 1]))
+            await self._send_spreadsheet(material.title, material.table[0], material.table[1:])
+            await self._press("record-save")
         await self._open(callbacks.NewMotion(items[2].id))
         await self._say(content.agenda_motion)
 
@@ -324,6 +326,12 @@ class AssemblyScript:
 
     async def _say(self, *texts: str) -> None:
         await self.driver.says(self.secretary, *texts)
+
+    async def _send_spreadsheet(
+        self, title: str, header: tuple[str, ...], rows: tuple[tuple[str, ...], ...]
+    ) -> None:
+        content = render_xlsx(Table(title, header, rows, created_at=self.clock.now()))
+        await self.driver.sends_file(self.secretary, f"{title}.xlsx", content, mime=XLSX_MIME)
 
     async def _press(self, *keys: str) -> None:
         await self.driver.presses_keys(self.secretary, *keys)

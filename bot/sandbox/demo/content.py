@@ -54,6 +54,15 @@ class DemoMeeting(BaseModel):
     items: list[DemoItem]
 
 
+class DemoMaterial(BaseModel):
+    """A spreadsheet that is attached to an item of the coming meeting."""
+
+    item_number: int
+    title: str
+    table: tuple[tuple[str, ...], ...]
+    """Its rows, beginning with the header."""
+
+
 class DemoContent(BaseModel):
     """The texts and settings of one demo. Its organisations are in participants.json."""
 
@@ -85,6 +94,7 @@ class DemoContent(BaseModel):
     agenda: list[str]
     """Lines of the form "title — speaker — minutes"."""
     strategy: DemoStrategy
+    item_materials: list[DemoMaterial]
     programme_title: str
     programme_header: tuple[str, ...]
     council: str
