@@ -31,6 +31,6 @@ map-counted = { $planned ->
 ## The number is put in after translation, so it cannot select a plural form.
 
 map-more = and { $number } more
-map-unnamed = organisations: { $number }
+map-unnamed = { $number } in this role
 map-inside = links in the group: { $number }
 map-left-out = only the main directions are shown; other links between groups: { $number }
