@@ -188,7 +188,7 @@ def _add_next_year(chapters: Chapters, report: Report) -> None:
     chapters.blocks += plans
     if rows:
         columns = (
-            RuledColumn(translate("annual-column-phase"), 60),
+            RuledColumn(translate("annual-column-phase"), 56),
             RuledColumn(translate("annual-column-last-milestone")),
             RuledColumn(translate("annual-column-due"), 25),
         )

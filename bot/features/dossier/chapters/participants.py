@@ -14,6 +14,7 @@ from bot.lib.reports.docx_model import (
     Alignment,
     Cell,
     GroupRow,
+    Quiet,
     Row,
     RuledColumn,
     RuledTable,
@@ -195,13 +196,16 @@ def _add_totals(chapters: Chapters, contents: Contents) -> None:
         if printed.total is None or printed.values:
             continue
         label = column_tables.describe_column(contents, printed)
-        rows.append((label, column_tables.total_cell(contents, printed)))
+        coverage = translate("dossier-total-covers", count=printed.total.known_count)
+        amount = column_tables.describe_amount(contents, printed, printed.total)
+        rows.append((label, Strong(amount), Quiet(coverage)))
         sentences.append(column_tables.describe_total(contents, printed, printed.total))
     if len(rows) == 1:
         chapters.add_prose(*sentences)
     elif rows:
         columns = (
             RuledColumn(translate("participants-column-figure")),
-            RuledColumn(translate("dossier-total"), 45, Alignment.RIGHT),
+            RuledColumn(translate("dossier-total"), 35, Alignment.RIGHT),
+            RuledColumn("", 45, Alignment.RIGHT),
         )
         chapters.add_table(translate("participants-table-totals"), RuledTable(columns, tuple(rows)))
