@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date
 from enum import StrEnum
 
 from bot.features.people.models import Disclosure
+from bot.lib.vocabulary.contracts import CONTRACT_NUMBER_PATTERN, NO_CONTRACT_PATTERN
 from bot.lib.vocabulary.quantities import NO_WORDS, UNKNOWN_WORDS
 
 
@@ -59,9 +61,13 @@ class Link:
 
     @property
     def has_contract(self) -> bool:
-        """Whether a contract is stated. People also type "no" or a dash in its field."""
+        """Whether a contract is stated. People also type a dash or "not signed yet" there."""
         words = (self.contract or "").casefold().strip(" .-–—")
-        return bool(words) and words not in NO_WORDS and words not in UNKNOWN_WORDS
+        if not words or words in NO_WORDS or words in UNKNOWN_WORDS:
+            return False
+        if re.search(CONTRACT_NUMBER_PATTERN, words):
+            return True
+        return re.search(NO_CONTRACT_PATTERN, words) is None
 
     @property
     def printed_contract(self) -> str | None:

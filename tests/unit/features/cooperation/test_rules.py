@@ -141,3 +141,26 @@ def test_participant_without_a_role_is_not_industrial() -> None:
 def test_chain_of_thousands_is_one_group() -> None:
     chain = [link(id_, id_ + 1) for id_ in range(1, 3000)]
     assert rules.measure(parties(3000), chain).largest_group_size == 3000
+
+
+@pytest.mark.parametrize(
+    ("text", "is_stated"),
+    [
+        ("№ 5 от 11.05.2026", True),
+        ("Рамочный договор поставки", True),
+        ("Договор от 12.01.2026, интернет-заказы", True),
+        ("№ 7-А, продление на согласовании", True),
+        ("Contract No. 14/26", True),
+        ("Framework agreement of November 2025", True),
+        ("—", False),
+        ("Не заключён", False),
+        ("пока нет", False),
+        ("в процессе согласования", False),
+        ("Планируется к 01.03.2027", False),
+        ("устная договорённость", False),
+        ("No contract", False),
+        ("not signed yet", False),
+    ],
+)
+def test_words_that_deny_a_contract_do_not_count_as_one(text: str, is_stated: bool):
+    assert replace(link(1, 2), contract=text).has_contract is is_stated
