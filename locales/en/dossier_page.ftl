@@ -12,7 +12,7 @@ dossier-page-column = { $name }: { $printing }
 dossier-page-not-printed = not printed
 dossier-page-total-only = total only
 dossier-page-by-organisation = by organisation
-dossier-page-no-total = Texts and percentages have no total, so the column is left out.
+dossier-page-no-total = Texts, percentages and averages have no total, so the column is left out.
 dossier-page-promised = { $count } { $count ->
         [one] answer is
        *[other] answers are

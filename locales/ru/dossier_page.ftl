@@ -12,7 +12,7 @@ dossier-page-column = { $name }: { $printing }
 dossier-page-not-printed = не печатается
 dossier-page-total-only = только итог
 dossier-page-by-organisation = по организациям
-dossier-page-no-total = У текста и процентов итога нет, поэтому столбец в досье не попадёт.
+dossier-page-no-total = У текста, процентов и средних величин итога нет, поэтому столбец в досье не попадёт.
 dossier-page-promised = Так не напечатаем { $count } { $count ->
         [one] ответ
         [few] ответа

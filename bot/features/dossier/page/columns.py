@@ -16,7 +16,6 @@ from bot.features.people.columns.models import (
     PRINTING_KEY,
     Cell,
     CellFilter,
-    ColumnKind,
     Printing,
     RegisterColumn,
 )
@@ -27,7 +26,6 @@ from bot.features.people.models import Organisation
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Request
 from bot.framework.screen import Button, Text
-from bot.lib.parsing.quantities import is_same_unit
 
 
 @dataclass(frozen=True)
@@ -47,14 +45,10 @@ class ColumnState:
         return EditRecord.at(self.column, PRINTING_KEY)
 
     @property
-    def can_be_added_up(self) -> bool:
-        return self.column.kind is not ColumnKind.TEXT and not is_same_unit(self.column.unit, "%")
-
-    @property
     def prints_nothing(self) -> bool:
         """Whether no values could change that, as with the total of a column of texts."""
         if self.column.printing is Printing.TOTAL_ONLY:
-            return not self.can_be_added_up
+            return not rules.is_additive(self.column)
         return self.column.printing is Printing.NOT_PRINTED
 
     @property
@@ -106,7 +100,7 @@ def find_gaps(
         note = None
         if unknown_ids:
             note = Text.of("gap-values-unknown", count=len(unknown_ids), total=len(voter_ids))
-        if state.can_be_added_up and are_enough_for_total and not state.has_total:
+        if rules.is_additive(state.column) and are_enough_for_total and not state.has_total:
             if state.promised_count:
                 note = Text("gap-totals-promised")
             without_total.append(GapItem(name, buttons, note))

@@ -23,7 +23,12 @@ from bot.lib.parsing import quantities
 from bot.lib.parsing.text import normalise_text, parse_line
 from bot.lib.parsing.text_folding import fold_case, fold_spelling
 from bot.lib.refusal import Refusal
-from bot.lib.vocabulary.quantities import NO_WORDS, UNKNOWN_WORDS, YES_WORDS
+from bot.lib.vocabulary.quantities import (
+    NO_WORDS,
+    NOT_ADDITIVE_NAME_PATTERN,
+    UNKNOWN_WORDS,
+    YES_WORDS,
+)
 
 MAX_NAME_CHARS = 80
 MAX_UNIT_CHARS = 30
@@ -240,13 +245,26 @@ def merge_cells(cells: Mapping[CellKey, Cell], duplicate_id: int, survivor_id: i
     return MergedCells(survivor_cells, conflicts)
 
 
-def add_up(values: Iterable[CellValue | None], unit: str | None = None) -> Total:
+def is_additive(column: RegisterColumn) -> bool:
+    """Return whether the sum of a column's values, or its count of "yes", means something.
+
+    That of percentages does not, since each is a share of another whole. Nor does that of averages
+    or years, which only the column's name reveals.
+    """
+    if column.kind is not ColumnKind.NUMBER:
+        return column.kind is ColumnKind.YES_NO
+    if quantities.is_same_unit(column.unit, "%"):
+        return False
+    return re.search(NOT_ADDITIVE_NAME_PATTERN, fold_case(column.name)) is None
+
+
+def add_up(values: Iterable[CellValue | None], column: RegisterColumn) -> Total:
     """Return the exact total of one column's values. Unknown ones are left out, not zeros.
 
-    Percentages are only counted, like texts: each is a share of another whole.
+    The values of a column that is not additive are only counted.
     """
     known = [value for value in values if value is not None]
-    if not known or isinstance(known[0], str) or quantities.is_same_unit(unit, "%"):
+    if not known or not is_additive(column):
         return Total(None, len(known))
     with localcontext(prec=_SUM_PRECISION_DIGITS):
         amount = sum(map(Decimal, known), Decimal(0))
@@ -284,7 +302,7 @@ def printable_total(column: RegisterColumn, cells: Sequence[Cell]) -> Total | No
     values = named
     if len(unnamed) >= MIN_VALUES_IN_PRINTED_TOTAL:
         values = named + unnamed
-    total = add_up(values, column.unit)
+    total = add_up(values, column)
     if total.amount is None or total.known_count < MIN_VALUES_IN_PRINTED_TOTAL:
         return None
     return total

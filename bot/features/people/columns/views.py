@@ -89,7 +89,7 @@ def sort(
 
 def add_up(participants: Sequence[Organisation], shown: ColumnValues) -> Total:
     values = [shown.values.get(participant.id) for participant in participants]
-    return rules.add_up(values, shown.column.unit)
+    return rules.add_up(values, shown.column)
 
 
 def total_figure(participants: Sequence[Organisation], shown: ColumnValues) -> Figure | None:

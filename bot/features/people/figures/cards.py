@@ -187,7 +187,7 @@ def _total_figure(
     asked: AskedColumn, answered_ids: Sequence[int], cells: Cells, asked_count: int
 ) -> Figure:
     column = asked.column
-    total = add_up([find_value(cells, asked.cell_of(each)) for each in answered_ids], column.unit)
+    total = add_up([find_value(cells, asked.cell_of(each)) for each in answered_ids], column)
     if total.amount is None:
         return Figure(column.name, value_text(None), note=coverage_text(total, asked_count))
     amount = value_text(total.amount)

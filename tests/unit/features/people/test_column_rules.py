@@ -39,12 +39,50 @@ def test_no_is_a_value_but_not_a_number() -> None:
         rules.parse_value("Нет", column_of(ColumnKind.NUMBER))
 
 
+def number_column(name: str) -> RegisterColumn:
+    return RegisterColumn(name=name, kind=ColumnKind.NUMBER)
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "Средняя зарплата",
+        "Зарплата среднемесячная",
+        "Год основания",
+        "Доля экспорта",
+        "Выработка на одного работника",
+        "Average salary",
+        "Year founded",
+        "Revenue per employee",
+    ],
+)
+def test_averages_shares_and_years_are_counted_but_not_added_up(name: str) -> None:
+    assert rules.add_up([Decimal(2005), Decimal(1998)], number_column(name)) == Total(None, 2)
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "Среднесписочная численность",
+        "Средняя численность работников",
+        "Годовая выручка",
+        "Выручка за год",
+        "Собственные средства",
+        "Average headcount",
+        "Year-end staff",
+    ],
+)
+def test_amounts_with_similar_names_are_added_up(name: str) -> None:
+    assert rules.add_up([Decimal(1), Decimal(2)], number_column(name)) == Total(Decimal(3), 2)
+
+
 def test_a_total_is_exact_and_counts_zeros_but_not_unknowns() -> None:
+    agreement = RegisterColumn(name="Соглашение", kind=ColumnKind.YES_NO)
     values = [Decimal("0.1"), Decimal("0.2"), Decimal(0), None]
 
-    assert rules.add_up(values) == Total(Decimal("0.3"), 3)
-    assert rules.add_up([True, False, None]) == Total(Decimal(1), 2)
-    assert rules.add_up([None]) == Total(None, 0)
+    assert rules.add_up(values, number_column("Выручка")) == Total(Decimal("0.3"), 3)
+    assert rules.add_up([True, False, None], agreement) == Total(Decimal(1), 2)
+    assert rules.add_up([None], agreement) == Total(None, 0)
 
 
 def test_a_printed_total_needs_three_values() -> None:
