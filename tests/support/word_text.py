@@ -13,7 +13,8 @@ def text_lines(content: bytes) -> list[str]:
     lines = []
     for part in document.iter_inner_content():
         if isinstance(part, docx.table.Table):
-            lines += [cell.text for row in part.rows for cell in row.cells]
+            for row in part.rows:
+                lines += [cell.text for cell in dict.fromkeys(row.cells)]  # a merged cell repeats
         else:
             lines.append(part.text)
     return [line.replace("\xa0", " ") for line in lines if line]

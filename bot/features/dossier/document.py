@@ -78,7 +78,7 @@ def render_document(contents: Contents, missing: Collection[Annex]) -> bytes:
     if has_own_page and body and isinstance(body[0], Paragraph):
         body[0] = replace(body[0], starts_page=True)
 
-    blocks = (*_title_page(contents, topics), *summary_blocks, *body, *_signature(contents))
+    blocks = (*_title_page(contents, topics), *summary_blocks, *body, _signature(contents))
     cluster = contents.letterhead.cluster
     document = Document(blocks, contents.name, cluster, translate("doc-language"), contents.today)
     return render_process.render(document)
@@ -110,17 +110,13 @@ def _join_topics(contents: Contents, topics: Sequence[str]) -> str:
     return contents.translate("cover-topics", first=first, last=topics[-1]).capitalize()
 
 
-def _signature(contents: Contents) -> list[Block]:
-    translate = contents.translate
-    contacts = ", ".join(filter(None, [contents.preparer, contents.letterhead.email]))
-    blocks: list[Block] = [
-        Signature(contents.profile.signer_post, contents.profile.signer_name),
-        paragraph(translate("dossier-signing-date"), style=Style.SIGNING_DATE),
-    ]
-    if contacts:
-        preparer = translate("dossier-preparer", contacts=contacts)
-        blocks.append(paragraph(preparer, style=Style.PREPARER))
-    return blocks
+def _signature(contents: Contents) -> Signature:
+    return Signature(
+        contents.profile.signer_post,
+        contents.profile.signer_name,
+        date_line=contents.translate("dossier-signing-date"),
+        preparer=contents.letterhead.describe_preparer(contents.preparer, contents.translate),
+    )
 
 
 def _list_annexes(contents: Contents, missing: Collection[Annex]) -> list[Block]:

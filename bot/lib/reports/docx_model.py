@@ -232,6 +232,10 @@ class Signature:
 
     post: str | None
     name: str | None
+    date_line: str = ""
+    """The blanks for the day of signing."""
+    preparer: str = ""
+    """Who has prepared the paper, in small type. These two lines stay on the signature's page."""
 
 
 @dataclass(frozen=True)

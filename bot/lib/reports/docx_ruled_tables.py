@@ -100,7 +100,7 @@ def build_key_figures(block: KeyFigures) -> _Element:
 
 
 def build_signature(block: Signature) -> _Element:
-    """Return a row without borders, in which a long post or name wraps above the line."""
+    """Return a table without borders, in which a long post or name wraps above the line."""
     widths = [width.twips for width in SIGNATURE_WIDTHS]
     table = _start_table("TableNormal", widths)
     margins = _add_element(table[0], "tblCellMar")
@@ -110,6 +110,13 @@ def build_signature(block: Signature) -> _Element:
         cell = _add_cell(row, width)
         _add_element(cell[0], "vAlign", val="bottom")
         _add_line(cell, [text or BLANK], Style.SIGNER)
+
+    # After the table, LibreOffice would let these lines go to the next page by themselves.
+    lines_by_style = {Style.SIGNING_DATE: block.date_line, Style.PREPARER: block.preparer}
+    for style, text in lines_by_style.items():
+        if text:
+            cell = _add_cell(_add_row(table), sum(widths), span=len(widths))
+            _add_line(cell, [text], style)
     return table
 
 

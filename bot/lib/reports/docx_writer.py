@@ -74,7 +74,7 @@ def build_docx(document: Document) -> bytes:
             _add_ruled_table(file, block, next_block)
         elif isinstance(block, Signature):
             _append(file, build_signature(block))
-            _add_paragraph(file, paragraph(style=Style.GAP, keep_with_next=True))
+            _add_paragraph(file, paragraph(style=Style.GAP))
         elif isinstance(block, Picture):
             _add_picture(file, block)
         else:

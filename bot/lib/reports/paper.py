@@ -39,6 +39,13 @@ class Letterhead:
             paragraph(details, style=Style.LETTERHEAD_DETAILS),
         ]
 
+    def describe_preparer(self, name: str | None, translate: Translate) -> str:
+        """Return the line that says whom to ask about a paper; "" if there is nobody to name."""
+        contacts = ", ".join(filter(None, [name, self.email]))
+        if not contacts:
+            return ""
+        return translate("dossier-preparer", contacts=contacts)
+
 
 def typed_prose(text: str | None) -> list[Block]:
     """Return a text that somebody has typed, with a paragraph for each line that is not blank."""

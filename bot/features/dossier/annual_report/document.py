@@ -69,12 +69,9 @@ def render(report: Report) -> bytes:
     annex = _annex(report)
     if annex:
         blocks.append(paragraph(translate("annual-has-annex", year=year), keep_with_next=True))
-    blocks.append(Signature(report.profile.signer_post, report.profile.signer_name))
-    if report.preparer:
-        preparer = ", ".join(filter(None, [report.preparer, report.letterhead.email]))
-        blocks.append(
-            paragraph(translate("dossier-preparer", contacts=preparer), style=Style.PREPARER)
-        )
+    profile = report.profile
+    preparer = report.letterhead.describe_preparer(report.preparer, translate)
+    blocks.append(Signature(profile.signer_post, profile.signer_name, preparer=preparer))
     blocks += annex
 
     cluster = report.letterhead.cluster
