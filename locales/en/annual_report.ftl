@@ -104,7 +104,7 @@ annual-merged = { $count ->
         [1] Participant merged with another
        *[other] Participants merged with others
     } in the register
-annual-project-begun = The project “{ $title }” began.
+annual-project-begun = Project begun: { $title }.
 annual-projects-begun = Projects begun: { $count } in all.
 annual-assembly = { $body }, { $day }: “{ $words }”
 annual-repealed = (later repealed)

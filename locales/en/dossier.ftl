@@ -80,7 +80,7 @@ dossier-cite-annexes = { $count ->
    *[other] annexes { $first }–{ $last }
 }
 dossier-annex-minutes = Minutes No. { $number } of { $day } ({ $body })
-dossier-annex-passport = Passport of the project “{ $title }”
+dossier-annex-passport = Project passport — { $title }
 dossier-scan = { $count ->
     [1] — scan
    *[other] — scan { $number }

@@ -68,7 +68,7 @@ summary-yes-count = { $count } of { $total } { $total ->
    *[other] participants
 }{ $unknown ->
     [0] {""}
-   *[other] ; based on { $known } answers
+   *[other] {" "}(known for { $known })
 }
 summary-next = Next milestone
 summary-final = Final milestone

@@ -103,7 +103,7 @@ annual-merged = { $count ->
         [1] В реестре объединён с другим участник
        *[other] В реестре объединены с другими участники
     }
-annual-project-begun = Начат проект «{ $title }».
+annual-project-begun = Начат проект: { $title }.
 annual-projects-begun = Начаты проекты: всего { $count }.
 annual-assembly = { $body }, { $day }: «{ $words }»
 annual-repealed = (позднее отменено)

@@ -85,7 +85,7 @@ dossier-cite-annexes = { $count ->
    *[other] приложения { $first }–{ $last }
 }
 dossier-annex-minutes = Протокол № { $number } от { $day } ({ $body })
-dossier-annex-passport = Паспорт проекта «{ $title }»
+dossier-annex-passport = Паспорт проекта — { $title }
 dossier-scan = { $count ->
     [1] — скан
    *[other] — скан { $number }

@@ -69,7 +69,7 @@ summary-yes-count = { $count } из { $total } { $total ->
    *[other] участников
 }{ $unknown ->
     [0] {""}
-   *[other] ; учтено ответов — { $known }
+   *[other] {" "}(сведения есть по { $known })
 }
 summary-next = Ближайшее мероприятие
 summary-final = Завершающее мероприятие
@@ -124,9 +124,9 @@ projects-lead = Совместных проектов — { $count }{ $closed ->
 }.
 projects-lead-ideas = На стадии идеи — { $count }.
 projects-lead-budget = { $count ->
-    [1] Его
-   *[other] Общий
-} заявленный бюджет — { $budget }.
+    [1] Заявленный
+   *[other] Общий заявленный
+} бюджет — { $budget }.
 projects-lead-members = В проектной работе { $count ->
     [one] занят
    *[other] заняты
