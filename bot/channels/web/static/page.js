@@ -123,10 +123,11 @@ function replacePage(page) {
   addOwnTimes();
 }
 
-// For screen readers and keyboard users, focus the invalid field, the status or the heading.
+// For screen readers and keyboard users, focus the invalid field, the status, the field that an edit
+// was opened at, or the heading.
 function focusContent() {
   const anchor = document.getElementById(location.hash.slice(1));
-  const target = document.querySelector("#errors, [aria-invalid], .search.open [value='']") ?? document.querySelector("#status") ?? anchor ?? document.querySelector("main h1");
+  const target = document.querySelector("#errors, [aria-invalid], .search.open [value='']") ?? document.querySelector("#status") ?? anchor ?? document.querySelector(".field [autofocus]") ?? document.querySelector("main h1");
   if (!target.matches("input, textarea, select")) target.tabIndex = -1;
   target.focus({ preventScroll: true });
   scrollTo(0, 0);

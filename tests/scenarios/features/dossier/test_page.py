@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, replace
 from datetime import timedelta
@@ -314,6 +315,7 @@ async def test_the_site_returns_to_the_list_after_each_record_is_mended(cluster:
     assert ru("gap-address", count=2) in await page.presses(mend, mend, ru("form-cancel"))
 
     await page.presses(mend)
+    assert re.findall(r'name="(\w+)"[^>]* autofocus', page.html) == ["organisation_address"]
     shown = await page.fills(organisation_address="Томск")
     assert ru("record-saved") in shown
     assert ru("gap-address", count=1) in shown
