@@ -43,6 +43,7 @@ link-stated-active = Stated as active
 link-stated-planned = Stated as planned
 label-link_contract = Contract
 question-link_contract = <b>The number and date of the contract.</b> Both sides and the organisers will see them. They will be printed in the cluster’s dossier, which goes to the authorities. We do not show them to other participants.
+link-contract-offer = No contract is stated. If there is one, add it before you send this.
 link-contract-printed = { $contract } (printed in the dossier for the authorities)
 link-contract-confidential = { $contract } (given in confidence: the dossier says only “contract stated”)
 link-same-sides = The supplier and the customer are the same. Choose another customer.

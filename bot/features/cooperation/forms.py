@@ -20,6 +20,7 @@ from bot.framework.forms.engine import (
 )
 from bot.framework.forms.questions import picked_ids, to_picked
 from bot.framework.request import Context
+from bot.framework.screen import Text
 from bot.lib.parsing.document_dates import parse_document_date
 from bot.lib.parsing.text import line_parser, name_parser, paragraph_parser
 from bot.lib.refusal import Refusal
@@ -78,6 +79,13 @@ def _parse_priority(text: str) -> str:
     return text.strip()
 
 
+def _offer_contract(answers: Answers) -> list[Text]:
+    """Mention the contract in the chat's review, which would otherwise hide the empty field."""
+    if answers.get("link_contract") or answers.get("link_status") == PLANNED:
+        return []
+    return [Text("link-contract-offer")]
+
+
 LINK_FORM = Form(
     "link",
     (
@@ -88,7 +96,7 @@ LINK_FORM = Form(
         questions.choice_question(
             "link_status", (ACTIVE, PLANNED), default=ACTIVE, tell=Tell.ALWAYS
         ),
-        questions.optional_text("link_contract", line_parser(100)),
+        replace(questions.optional_text("link_contract", line_parser(100)), notes=_offer_contract),
     ),
 )
 

@@ -208,6 +208,16 @@ async def test_merging_keeps_one_of_two_equal_links(cluster: World, is_copy_conf
     assert "упаковка" not in await cluster.says(CUSTOMER, "/desk")
 
 
+async def test_the_review_in_the_chat_asks_for_a_contract_until_it_is_given(cluster: World) -> None:
+    await cluster.says(SUPPLIER, "/cooperation")
+    await cluster.presses(SUPPLIER, ru("link-new"))
+    await cluster.says(SUPPLIER, SUPPLIER_NAME, CUSTOMER_NAME, SUBJECT)
+    assert ru("link-contract-offer") in await cluster.presses(SUPPLIER, ru("link-kind-supply"))
+
+    await cluster.presses(SUPPLIER, ru("form-correct"), ru("label-link_contract"))
+    assert ru("link-contract-offer") not in await cluster.says(SUPPLIER, "№ 5")
+
+
 async def test_contract_and_share_reach_only_the_sides_and_the_organisers(cluster: World) -> None:
     await add_link(cluster)
     await edit_fields(cluster, CUSTOMER, {ru("label-link_contract"): "Д-17"})
