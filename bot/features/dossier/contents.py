@@ -91,6 +91,7 @@ class Contents:
     """All bodies, including the dissolved ones."""
     milestones: list[ActionItem]
     """The cluster's milestones. A project's are in its passport."""
+    has_project_milestones: bool
     connectedness: Connectedness
     projects: list[Project]
     minutes: list[IssuedMinutes]
@@ -166,6 +167,8 @@ def load_contents(context: Context, language: Language) -> Contents:
         title = translate("dossier-annex-passport", title=project.title)
         annexes.append(Annex(AnnexKind.PASSPORT, title, [AnnexFile(file.name, file.render)]))
 
+    project_ids = {project.id for project in projects}
+    all_milestones = store.action_items.list_milestones()
     return Contents(
         letterhead=cluster_letterhead(context.app),
         country=context.app.cluster.get().country,
@@ -180,6 +183,7 @@ def load_contents(context: Context, language: Language) -> Contents:
         organisations=organisations,
         bodies=store.bodies.list_all(),
         milestones=store.action_items.list_cluster_milestones(),
+        has_project_milestones=any(each.project_id in project_ids for each in all_milestones),
         minutes=minutes,
         proceedings=load_proceedings(context, valid_minutes, ALL_TIME),
         decisions=decisions,

@@ -26,8 +26,13 @@ def add_chapter(chapters: Chapters, contents: Contents) -> None:
     schedule = gantt.schedule_on_paper(contents.milestones, contents.today)
     _add_figures(chapters, contents, schedule)
     chapters.add_table(translate("dossier-roadmap-table"), _table(contents, schedule))
+    remarks = []
     if any(rules.has_estimated_day(milestone) for milestone in contents.milestones):
-        chapters.add_remark(translate("dossier-roadmap-estimates"))
+        remarks.append(translate("dossier-roadmap-estimates"))
+    if contents.has_project_milestones:
+        remarks.append(translate("dossier-roadmap-projects"))
+    if remarks:
+        chapters.add_remark(" ".join(remarks))
 
 
 def _lead(contents: Contents) -> str:
