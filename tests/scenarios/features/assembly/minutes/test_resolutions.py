@@ -96,8 +96,9 @@ async def test_typed_resolution_is_shown_to_all_and_final_once_signed(
     assert "Утвердить план.\nПротокол № 1 от 02.03.2026, п. 1.1" in await read_register(world)
     assert f"{MARKED_FEE}\n{CITED_FEE}" in await world.says(MEMBER, "взносы")
     dossier = await download_dossier(world)
-    assert MARKED_FEE in dossier.lines
-    assert CITED_FEE in dossier.lines
+    assert "протокол № 1 от 02.03.2026" in dossier.text
+    number, words, votes = dossier.lines[dossier.lines.index("2.1") :][:3]
+    assert (number, words.splitlines()[0], votes) == ("2.1", f"{FEE}.", "без голосования")
 
 
 async def test_issuer_is_warned_of_a_decision_among_the_speeches(world: World, meeting: Meeting):
