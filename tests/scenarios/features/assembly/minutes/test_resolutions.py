@@ -330,8 +330,10 @@ async def test_register_and_dossier_follow_the_clauses(world: World, meeting: Me
     await steps.close_ballot(world, last)
     await issue_and_sign(world, meeting)
 
-    for text in (await read_register(world), (await download_dossier(world)).text):
-        assert re.findall(r"п\. (\d\.\d)", text) == ["1.1", "1.2", "2.1", "2.2"]
+    clauses = ["1.1", "1.2", "2.1", "2.2"]
+    assert re.findall(r"п\. (\d\.\d)", await read_register(world)) == clauses
+    dossier = await download_dossier(world)
+    assert re.findall(r"^\d\.\d$", dossier.text, re.MULTILINE) == clauses
 
 
 async def test_citation_names_a_body_other_than_the_assembly(world: World):
