@@ -33,10 +33,16 @@ def render(monkeypatch: pytest.MonkeyPatch) -> Mock:
     return spy
 
 
-def write(milestones: Sequence[ActionItem], language: Language = Language.RU) -> Chapters:
+def write(
+    milestones: Sequence[ActionItem],
+    language: Language = Language.RU,
+    *,
+    has_project_milestones: bool = False,
+) -> Chapters:
     translate = Translator(ZoneInfo("UTC")).for_language(language)
     contents = SimpleNamespace(
         milestones=milestones,
+        has_project_milestones=has_project_milestones,
         today=TODAY,
         translate=translate,
         plain=lambda value: translate("as-is", text=value),
@@ -155,3 +161,9 @@ def test_estimated_day_is_printed_as_a_month_and_explained():
     assert find_table(chapters).rows[1][-1] == Cell((("Nov 2026",),), ("done",))
     assert "approximate" in list_texts(chapters, Style.REMARK)[0]
     assert list_texts(write([DONE]), Style.REMARK) == []
+
+
+def test_remark_says_where_the_milestones_of_projects_are():
+    chapters = write([DONE], Language.EN, has_project_milestones=True)
+
+    assert "passports" in list_texts(chapters, Style.REMARK)[0]
