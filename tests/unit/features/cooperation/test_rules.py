@@ -10,7 +10,12 @@ import pytest
 from bot.features.cooperation import rules
 from bot.features.cooperation.map_by_roles import map_for_members
 from bot.features.cooperation.models import Link, LinkKind, LinkState
-from bot.features.people.models import Organisation, OrganisationDetails, OrganisationStatus
+from bot.features.people.models import (
+    Disclosure,
+    Organisation,
+    OrganisationDetails,
+    OrganisationStatus,
+)
 from bot.lib.refusal import Refusal
 from bot.sandbox.demo.cluster import load_participants
 from bot.sandbox.demo.cooperation import load_links
@@ -164,3 +169,34 @@ def test_chain_of_thousands_is_one_group() -> None:
 )
 def test_words_that_deny_a_contract_do_not_count_as_one(text: str, is_stated: bool):
     assert replace(link(1, 2), contract=text).has_contract is is_stated
+
+
+def test_only_an_active_link_with_a_contract_counts_as_contracted():
+    contracted = replace(link(1, 2), contract="№ 5")
+    planned = replace(link(2, 3, is_active=False), contract="№ 6")
+    without_contract = link(3, 4)
+
+    figures = rules.measure(parties(4), [contracted, planned, without_contract])
+
+    assert figures.contracted_links == [contracted]
+    assert figures.planned_links == [planned]
+    assert figures.planned_count == 1
+    assert ids(figures.industrial_with_contract) == [1, 2]
+
+
+@pytest.mark.parametrize(
+    ("shares", "expected"),
+    [
+        ([10, 20, 32], rules.AverageShare(3, 21)),
+        ([10, 20, None], None),
+        ([0, 0, 0], None),
+        ([100, 100, 100], None),
+    ],
+)
+def test_confidential_shares_are_averaged_only_if_that_gives_none_away(
+    shares: list[int | None], expected: rules.AverageShare | None
+):
+    confidential = [party(id_, share=share) for id_, share in enumerate(shares, 1)]
+    printed = replace(party(9, share=90), share_disclosure=Disclosure.PRINTED)
+
+    assert rules.average_confidential_share([*confidential, printed]) == expected
