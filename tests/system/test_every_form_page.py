@@ -149,8 +149,10 @@ async def test_every_form_has_labelled_inputs_and_a_submit_button(world: World) 
     for name, route in world.app.context.forms.items():
         needs_subject = any(question.subject_options for question in route.form.questions)
         needs_subject |= name in {"ballot", "ballot_edit"}  # its body decides what it offers
-        if route.form.build_for:  # its subject is a request and an organisation
+        if name == "figure_answer":  # its subject is a request and an organisation
             draft = Draft(name, pack_ids(1, 1))
+        elif route.form.build_for:
+            draft = Draft(name, 0)
         else:
             draft = new_draft(route.form, subject_id=int(needs_subject))
         with patch("bot.channels.web.actions.get_resumable_draft", return_value=draft):

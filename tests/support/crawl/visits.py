@@ -7,7 +7,7 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache, partial
-from inspect import getclosurevars
+from inspect import getclosurevars, ismethod
 from io import BytesIO
 from itertools import chain
 from sqlite3 import Connection
@@ -145,7 +145,10 @@ def _file_text(file: TextFile | LazyFile | None) -> str:
 def render_once(file: LazyFile) -> bytes:
     """Return a file's content. Rendering is slow, and many roles get the same file."""
     render = file.render
-    arguments = render if isinstance(render, partial) else getclosurevars(render).nonlocals
+    if isinstance(render, partial) or ismethod(render):
+        arguments = repr(render)  # it shows the arguments, or the dataclass that has the method
+    else:
+        arguments = repr(getclosurevars(render).nonlocals)
     key = re.sub(r" at 0x\w+", "", f"{file.name} {arguments}")
     if key not in _rendered_files:
         _rendered_files[key] = render()
