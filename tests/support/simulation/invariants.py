@@ -379,7 +379,9 @@ class Checker:
         actions, user, card = self._actions, self._organiser, callbacks.ShowBallot(ballot.id)
         if ballot.meeting.is_remote:
             remove = RemoveRecord(ballot.id, "ballot")
-            if len(ballot.meeting.ballots) == 1:
+            # A question on which nobody had voted was deleted, not cancelled.
+            stored_count = sum(bool(self._stored[each.id].row) for each in ballot.meeting.ballots)
+            if stored_count == 1:
                 remove = RemoveRecord(ballot.meeting.id, "absentee_vote")
             buttons = (card, remove)
             return WayToFinish(user, buttons, partial(actions.wait_for_end, ballot.meeting))
