@@ -56,7 +56,7 @@ test: .venv/.test
 test-system: .venv/.dev
 	@$(PYTEST) --dist=worksteal $(or $(ARGS),-m '$(SYSTEM_MARKERS)' tests/system)
 
-test-postgres: .venv/.test
+test-postgres: .venv/.dev
 	@$(PYTEST) --postgres $(or $(ARGS),$(POSTGRES_TESTS))
 
 ci:
@@ -167,13 +167,16 @@ define find_python
 	fi
 endef
 
-# All lock files get the same versions and contain no index URL.
+# All lock files get the same versions and contain no index URL. requirements-postgres.lock has only
+# the driver, which the image installs beside requirements.lock.
 LOCK := uv pip compile --quiet --upgrade --universal --python-version 3.11 --generate-hashes \
 	--no-emit-index-url --no-emit-find-links --no-header --no-annotate
 
 lock:
 	@command -v uv > /dev/null || { echo 'make lock needs uv: run "pipx install uv".' >&2; exit 1; }
-	@$(LOCK) pyproject.toml --group dev --output-file requirements-dev.lock
+	@$(LOCK) pyproject.toml --extra postgres --group dev --output-file requirements-dev.lock
 	@$(LOCK) pyproject.toml --group test --constraint requirements-dev.lock \
 		--output-file requirements-test.lock
 	@$(LOCK) pyproject.toml --constraint requirements-dev.lock --output-file requirements.lock
+	@echo 'psycopg[binary]' | $(LOCK) - --constraint requirements-dev.lock \
+		--output-file requirements-postgres.lock

@@ -6,9 +6,10 @@ ARG BASE_IMAGE=docker.io/library/python:3.11-slim-bookworm
 
 FROM ${BASE_IMAGE} AS build
 WORKDIR /src
-COPY requirements.lock .
+COPY requirements.lock requirements-postgres.lock ./
 RUN python3 -m venv /opt/veche \
-    && /opt/veche/bin/pip install --no-cache-dir --no-deps --require-hashes -r requirements.lock
+    && /opt/veche/bin/pip install --no-cache-dir --no-deps --require-hashes \
+        -r requirements.lock -r requirements-postgres.lock
 COPY . .
 RUN /opt/veche/bin/pip install --no-cache-dir --no-deps .
 

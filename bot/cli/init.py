@@ -19,6 +19,7 @@ from bot.config.clusters import find_cluster
 from bot.config.draft import SettingsDraft
 from bot.config.errors import FatalError, SettingsError
 from bot.config.logs import configure_logging
+from bot.config.postgres_driver import check_postgres_driver
 from bot.config.settings import Settings, allowed_env_names, read_settings
 from bot.runtime.clock import make_clock
 
@@ -112,6 +113,7 @@ def _complete_and_save(draft: SettingsDraft, *, can_ask: bool, check: bool) -> N
     if can_ask:
         questions.ask_all(draft, check=check)
     settings = draft.validate()
+    check_postgres_driver(settings)
     if not (settings.has_bot_token or settings.has_email):
         raise SettingsError(f"{questions.NO_CHANNEL_MESSAGE}, in the environment or on a terminal")
     if check and not can_ask:

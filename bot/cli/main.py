@@ -28,6 +28,7 @@ from bot.config.clusters import find_cluster, read_clusters
 from bot.config.data_dir import exclusive_lock
 from bot.config.errors import FatalError, SettingsError
 from bot.config.logs import configure_logging
+from bot.config.postgres_driver import check_postgres_driver
 from bot.config.settings import (
     SANDBOX_DIR,
     Settings,
@@ -103,6 +104,7 @@ veche.add_command(init)
 def run() -> int:
     """Start the bot, or the sandbox if none of BOT_TOKEN, MAIL_URL and CLUSTERS_DIR is set."""
     settings = read_settings()
+    check_postgres_driver(settings)
     if not (settings.clusters_dir or settings.has_bot_token or settings.has_email):
         check_sandbox_fallback_allowed(settings)
         _end_with_the_terminal()

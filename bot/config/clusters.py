@@ -13,6 +13,7 @@ from urllib.parse import unquote, urlsplit
 
 from bot.config.env_file import check_env_file, read_env_file, resolve_secret_files, select_values
 from bot.config.errors import SettingsError
+from bot.config.postgres_driver import check_postgres_driver
 from bot.config.settings import Settings, allowed_env_names, secret_field_names
 
 PROCESS_SETTINGS = (
@@ -88,6 +89,7 @@ def read_clusters(process: Settings, name: str | None = None) -> list[ClusterCon
     Raises:
         SettingsError: If the process's own settings are wrong, or there is no such cluster.
     """
+    check_postgres_driver(process)
     if process.clusters_dir is None:
         only_cluster = ClusterConfig(
             process.cluster_id,
@@ -242,6 +244,7 @@ def _build_settings(path: Path, values: dict[str, str], process: Settings) -> Se
         raise SettingsError(
             "BOT_TOKEN: it is empty, and so is MAIL_URL; allowed: either in the cluster's own file"
         )
+    check_postgres_driver(settings)
     settings.check_secret_key()
     return settings
 

@@ -98,8 +98,8 @@ class Settings(BaseSettings):
         SecretStr(""),
         description="sqlite:///path/to/file, postgresql://user:password@host/database, or nothing",
     )
-    """sqlite:///path or postgresql://user:password@host/database. Empty: veche.db in DATA_DIR.
-    sqlite:///путь или postgresql://имя:пароль@хост/база. Пусто: veche.db в DATA_DIR."""
+    """sqlite:///path, or postgresql://… with the extra veche[postgres]. Empty: DATA_DIR/veche.db.
+    sqlite:///путь или postgresql://… с дополнением veche[postgres]. Пусто: DATA_DIR/veche.db."""
     cluster_created: date | None = Field(None, description="a date such as 2027-01-31, or nothing")
     """Written by init. While it is set, a lost database is never replaced with an empty one.
     Эту дату пишет init. Пока она задана, бот не создаст пустую базу вместо пропавшей."""

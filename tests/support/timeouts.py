@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from importlib.util import find_spec
+
 import pytest
 
 HANG_TIMEOUT_SECONDS = 600
@@ -36,12 +38,16 @@ PRODUCT_TIMEOUTS = (
     "bot.runtime.workers.watchdog.HANG_TIMEOUT_SECONDS",
     "bot.runtime.workers.watchdog.SHUTDOWN_TIMEOUT_SECONDS",
     "storage.database._STUCK_AFTER_SECONDS",
-    "storage.postgresql.database.MAX_TRANSACTION_SECONDS",
-    "storage.postgresql.ownership.RELEASE_TIMEOUT_SECONDS",
     "storage.sqlite._BUSY_TIMEOUT_SECONDS",
     "storage.sqlite._LOCK_ALERT_SECONDS",
 )
 """Wall-clock limits of the product, in seconds, that a loaded machine could exceed."""
+
+if find_spec("psycopg"):  # `make test` does not install the driver
+    PRODUCT_TIMEOUTS += (
+        "storage.postgresql.database.MAX_TRANSACTION_SECONDS",
+        "storage.postgresql.ownership.RELEASE_TIMEOUT_SECONDS",
+    )
 
 
 def extend_timeouts(*constants: str) -> None:

@@ -20,6 +20,7 @@ from storage.postgresql import migrate as postgres_migrations
 from storage.postgresql.adapter import Adapter, Location, connect
 from storage.postgresql.ownership import ensure_schema
 from tests.support import engines
+from tests.support.postgres_engine import PostgresEngine
 from tests.support.postgres_server import run_postgres
 from tests.support.releases.saved import cluster_settings, every_release, install_release
 from tests.support.world import START_TIME
@@ -44,10 +45,10 @@ UPDATE = "UPDATE journal SET entry = '' WHERE id = 1"
 
 
 @pytest.fixture(scope="module")
-def server() -> Iterator[engines.PostgresEngine]:
+def server() -> Iterator[PostgresEngine]:
     with (
         run_postgres("fsync=off") as running,
-        closing(engines.PostgresEngine(running.url)) as engine,
+        closing(PostgresEngine(running.url)) as engine,
     ):
         yield engine
 
@@ -71,7 +72,7 @@ def connect_to(settings: Settings) -> AbstractContextManager[Adapter]:
     return connect(Location(settings.database_url.get_secret_value(), settings.postgres_schema))
 
 
-def empty_cluster(server: engines.PostgresEngine, folder: Path) -> Settings:
+def empty_cluster(server: PostgresEngine, folder: Path) -> Settings:
     return cluster_settings(folder, database_url=server.create_from_dump(b"SELECT"))
 
 

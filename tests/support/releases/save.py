@@ -28,6 +28,7 @@ from bot.sandbox.demo import cluster as demo
 from bot.sandbox.telegram.persistence import TelegramPersistence
 from tests.support import engines
 from tests.support.paths import ROOT
+from tests.support.postgres_engine import PostgresEngine
 from tests.support.postgres_server import find_program, run_postgres
 from tests.support.releases.activity import Activity
 from tests.support.releases.saved import RELEASES_DIR, cluster_settings
@@ -96,7 +97,7 @@ def _write_facts(folder: Path, saved_at: datetime, links: list[str]) -> None:
 
 
 def _run_cluster_on_postgres(folder: Path) -> None:
-    with run_postgres("fsync=off") as server, closing(engines.PostgresEngine(server.url)) as engine:
+    with run_postgres("fsync=off") as server, closing(PostgresEngine(server.url)) as engine:
         engines.current = engine
         url = asyncio.run(_run_cluster(folder))
         options = ["--no-owner", "--no-privileges", "--rows-per-insert=1000"]

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import os
+import sys
 import time
 from pathlib import Path
+from types import ModuleType
 
 import pytest
 
@@ -28,6 +30,7 @@ MAIL = "MAIL_URL=smtp://mail.example\nMAIL_FROM=a@mail.example\n"
 @pytest.fixture(autouse=True)
 def clusters_dir(isolated_environment: None, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("CLUSTERS_DIR", "clusters")
+    monkeypatch.setitem(sys.modules, "psycopg", ModuleType("psycopg"))  # it may not be installed
     Path("clusters").mkdir()
 
 
