@@ -23,6 +23,7 @@ from bot.channels.email.rendering import OutgoingEmail
 from bot.channels.email.smtp import SmtpClient
 from bot.channels.telegram.channel import TelegramChannel
 from bot.channels.telegram.client import BotApiClient
+from bot.channels.telegram.command_menus import CommandMenus
 from bot.channels.telegram.live_cards import LiveCardUpdater
 from bot.channels.telegram.replies import ReplySender
 from bot.channels.telegram.sender import TelegramSender
@@ -200,9 +201,10 @@ def build_app(
     )
     sender.uploads = UploadCache(files, database, context, now=now)
     create_dispatcher = partial(Dispatcher, database, context, throttle=throttle)
+    bot_id = int(client.token.partition(":")[0])
     dispatcher = create_dispatcher(
         now=now,
-        bot_id=int(client.token.partition(":")[0]),
+        bot_id=bot_id,
         metrics=cluster_metrics.for_updates(TELEGRAM),
     )
 
@@ -246,7 +248,9 @@ def build_app(
         throttle,
         live_cards,
         translator=context.renderer.translator,
-        list_commands=commands,
+        command_menus=CommandMenus(
+            sender, database, bot_id, commands, cleanup.mark_command_menu_set
+        ),
         cancel_receipts=cleanup.mark_receipts_redundant,
         new_ref=context.new_ref,
     )

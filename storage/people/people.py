@@ -127,6 +127,18 @@ class PersonRepository(Repository):
         """Clear a channel's delivery failure; return whether there was one."""
         return self._sql.change("mark_identity_reachable", person_id=person_id, channel=channel) > 0
 
+    def find_command_menu_hash(self, address: Address) -> str | None:
+        """Return the hash of the command menu last set in a chat; None if it is unknown."""
+        menu_hash: str | None = self._sql.value("find_command_menu_hash", **address._asdict())
+        return menu_hash
+
+    def save_command_menu_hash(self, address: Address, menu_hash: str) -> None:
+        self._sql.change("save_command_menu_hash", menu_hash=menu_hash, **address._asdict())
+
+    def forget_command_menus(self) -> None:
+        """Have every chat's menu set again. After a restore, Telegram may have later ones."""
+        self._sql.change("forget_command_menus")
+
     def is_reachable(self, person_id: int, channels: Collection[str]) -> bool:
         """Return whether messages can reach the person on any of these channels."""
         as_json = json.dumps([*channels])

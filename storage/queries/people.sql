@@ -106,6 +106,18 @@ WHERE person_id = :person_id AND channel = :channel AND unreachable_since IS NUL
 UPDATE identities SET unreachable_since = NULL
 WHERE person_id = :person_id AND channel = :channel AND unreachable_since IS NOT NULL AND is_stopped = 0;
 
+-- name: find_command_menu_hash$
+-- Find the hash of the command menu that was last set in a chat.
+SELECT command_menu_hash FROM identities WHERE channel = :channel AND address = :value;
+
+-- name: save_command_menu_hash!
+-- Record which command menu a chat was given.
+UPDATE identities SET command_menu_hash = :menu_hash WHERE channel = :channel AND address = :value;
+
+-- name: forget_command_menus!
+-- Forget which command menus the chats were given.
+UPDATE identities SET command_menu_hash = NULL WHERE command_menu_hash IS NOT NULL;
+
 -- name: withdraw_all_consents!
 -- Mark a person's consents as withdrawn. The rows remain as evidence that consent was given.
 UPDATE consents SET withdrawn_at = :at WHERE person_id = :person_id AND withdrawn_at IS NULL;

@@ -246,6 +246,7 @@ async def _prepare_database(
         stopped_again = store.email_stops.repeat_logged(entries, since=backup.made_at)
         store.accounts.repeat_removals(removed)
         store.accounts.revoke_all_credentials()
+        store.people.forget_command_menus()
         store.held_messages.start_hold(backup.made_at, now)
         details = {"copied": backup.made_at.isoformat()}
         entry_hash = store.journal.append(

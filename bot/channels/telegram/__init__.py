@@ -3,7 +3,8 @@
 * Coming in: `updates` polls, or takes what `webhook` receives, and `decode` makes events of it,
   with `rich_messages` and `other_content` for what is neither a plain text nor a file.
 * Going out: `replies` answers an update, `channel` serves the outbox, and `live_cards` keeps open
-  cards current, taking turns with replies through `edit_locks`.
+  cards current, taking turns with replies through `edit_locks`. After a reply, `command_menus`
+  sets the chat's commands if they have changed.
 * Making calls: `sender`, with `message_layout`, `local_links`, `fallbacks`, `chart_photos` and
   `upload_cache`. Below it are `client` and `request`, and `failures` says what an error means.
 * `startup` checks the token and sets the webhook and the bot's profile.

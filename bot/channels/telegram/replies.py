@@ -4,21 +4,20 @@ from __future__ import annotations
 
 import asyncio
 import html
-from collections.abc import Awaitable, Callable, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import TypeVar
 
 import structlog
-from telegram import BotCommand, BotCommandScopeChat
 
+from bot.channels.telegram.command_menus import CommandMenus
 from bot.channels.telegram.live_cards import LiveCardUpdater
 from bot.channels.telegram.sender import TelegramSender
 from bot.features.groups.models import GroupCommand, GroupPress
 from bot.framework.callbacks import ShowPage, mark_permanent
-from bot.framework.i18n import Language, Translator
-from bot.framework.permissions import Role
+from bot.framework.i18n import Translator
 from bot.framework.rendered import RenderedScreen
 from bot.framework.screen import LazyFile, Text, TextFile
 from bot.lib.address import telegram_address
@@ -69,16 +68,12 @@ class ReplySender:
     throttle: Throttle
     live_cards: LiveCardUpdater
     translator: Translator
-    list_commands: Callable[[frozenset[Role], Language], Sequence[tuple[str, str]]]
-    """A function that lists the (name, description) of each command for these roles."""
+    command_menus: CommandMenus
     cancel_receipts: Callable[[tuple[int, ...]], None]
     """A function that cancels the receipts that a reply has made redundant, by outbox id."""
     new_ref: Callable[[], str]
     """A function that returns a random string, from which an error code is made."""
     _keyboard_messages: dict[int, KeyboardMessage] = field(
-        default_factory=lambda: RecentDict(_MAX_TRACKED_CHATS)
-    )
-    _command_menus: dict[int, tuple[frozenset[Role], Language]] = field(
         default_factory=lambda: RecentDict(_MAX_TRACKED_CHATS)
     )
 
@@ -150,7 +145,9 @@ class ReplySender:
                 return
             if pending.reply.receipt_ids:
                 self.cancel_receipts(pending.reply.receipt_ids)
-            await self._update_command_menu(pending.incoming, pending.reply)
+            await self.command_menus.update(
+                pending.incoming.chat_id, pending.reply.roles, pending.reply.language
+            )
 
     async def _show_or_apologise(
         self, pending: PendingReply, show: Callable[[PendingReply], Awaitable[None]]
@@ -358,18 +355,6 @@ class ReplySender:
                     raise
             await self.rate_limiter.sleep(backoff_seconds)
             backoff_seconds = min(2 * backoff_seconds, MAX_BACKOFF_SECONDS)
-
-    async def _update_command_menu(self, incoming: IncomingUpdate, reply: Reply) -> None:
-        """Set the chat's commands if the user's roles or language have changed."""
-        menu_key = (reply.roles, reply.language)
-        is_current = self._command_menus.get(incoming.chat_id) == menu_key
-        if is_current or Role.STRANGER in reply.roles:
-            return
-        commands = self.list_commands(reply.roles, reply.language)
-        menu = [BotCommand(name, description) for name, description in commands]
-        scope = BotCommandScopeChat(incoming.chat_id)
-        await self.sender.call_api(lambda client: client.set_my_commands(menu, scope=scope))
-        self._command_menus[incoming.chat_id] = menu_key
 
 
 @contextmanager

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from datetime import datetime, timedelta
 
-from bot.lib.address import TELEGRAM
+from bot.lib.address import TELEGRAM, Address
 from bot.runtime.file_quota import purge_outsider_files
 from bot.runtime.inbound.events import IncomingUpdate
 from bot.runtime.workers.base import SleepingWorker
@@ -28,6 +28,7 @@ class CleanupWorker(SleepingWorker):
         super().__init__(database, now=now)
         self._redundant_receipt_ids: list[int] = []
         self._answered: list[IncomingUpdate] = []
+        self._command_menus: list[tuple[Address, str]] = []
         self._purged_at = EPOCH
 
     def mark_receipts_redundant(self, receipt_ids: tuple[int, ...]) -> None:
@@ -38,8 +39,14 @@ class CleanupWorker(SleepingWorker):
         """Remember to delete the record that this update is owed a reply."""
         self._answered.append(incoming)
 
+    def mark_command_menu_set(self, address: Address, menu_hash: str) -> None:
+        """Remember to store the hash of the command menu that this chat was given."""
+        self._command_menus.append((address, menu_hash))
+
     def _has_work(self) -> bool:
-        has_sent_replies = bool(self._redundant_receipt_ids or self._answered)
+        has_sent_replies = bool(
+            self._redundant_receipt_ids or self._answered or self._command_menus
+        )
         return has_sent_replies or self._database.is_wal_truncation_due
 
     async def _run_once(self) -> datetime:
@@ -52,11 +59,12 @@ class CleanupWorker(SleepingWorker):
         return self._purged_at + PURGE_INTERVAL
 
     async def record_sent_replies(self) -> None:
-        """Commit what `mark_receipts_redundant` and `mark_answered` have collected."""
+        """Commit what the three `mark_` methods have collected."""
         # Take copies, because more may be collected while the transaction runs.
         receipt_ids = tuple(self._redundant_receipt_ids)
         answered = tuple(self._answered)
-        if not (receipt_ids or answered):
+        command_menus = tuple(self._command_menus)
+        if not (receipt_ids or answered or command_menus):
             return
 
         def unit(store: Store) -> bool:
@@ -64,6 +72,8 @@ class CleanupWorker(SleepingWorker):
             store.handled_updates.delete_pending_replies(
                 [(update.chat_id, update.update_id) for update in answered]
             )
+            for address, menu_hash in command_menus:
+                store.people.save_command_menu_hash(address, menu_hash)
             senders = {update.sender.address.value for update in answered}
             return store.people.are_all_known(TELEGRAM, senders)
 
@@ -74,6 +84,7 @@ class CleanupWorker(SleepingWorker):
             self._database.is_wal_truncation_due = True
         del self._redundant_receipt_ids[: len(receipt_ids)]
         del self._answered[: len(answered)]
+        del self._command_menus[: len(command_menus)]
 
     async def purge_expired(self) -> None:
         """Delete stored data whose retention period has ended, in one transaction."""

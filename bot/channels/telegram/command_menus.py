@@ -1,0 +1,69 @@
+"""Keeps the command menu of each private chat in step with the person's roles and language."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+
+from telegram import BotCommandScopeChat
+
+from bot.channels.telegram.sender import TelegramSender
+from bot.framework.i18n import Language
+from bot.framework.permissions import Role
+from bot.lib.address import Address, telegram_address
+from bot.runtime.inbound.recent_dict import RecentDict
+from storage.database import Database
+
+_MAX_TRACKED_CHATS = 10_000
+
+
+@dataclass
+class CommandMenus:
+    """Sets a chat's commands only if they differ from those that it was last given.
+
+    Telegram keeps a menu until it is replaced, so the database remembers a hash of each.
+    """
+
+    sender: TelegramSender
+    database: Database
+    bot_id: int
+    """Part of the hash, because another bot has none of the menus that this one has set."""
+    list_commands: Callable[[frozenset[Role], Language], Sequence[tuple[str, str]]]
+    """A function that lists the (name, description) of each command for these roles."""
+    save_hash: Callable[[Address, str], None]
+    """A function that stores the hash of a chat's menu with a later commit."""
+    _known_menus: dict[int, tuple[frozenset[Role], Language]] = field(
+        default_factory=lambda: RecentDict(_MAX_TRACKED_CHATS)
+    )
+    """The roles and language that each recent chat's menu is for. It saves a query per reply."""
+
+    async def update(self, chat_id: int, roles: frozenset[Role], language: Language) -> None:
+        """Give a chat the menu for these roles, unless it has it or they are not known.
+
+        Raises:
+            DeliveryError: If the call fails. The next reply then tries again.
+        """
+        if not roles or Role.STRANGER in roles:
+            return
+        known_menu = self._known_menus.get(chat_id)
+        if known_menu == (roles, language):
+            return
+        address = telegram_address(chat_id)
+        if known_menu:  # newer than the stored hash, which may still be waiting for its commit
+            old_hash: str | None = self._hash(self.list_commands(*known_menu))
+        else:
+            old_hash = await self.database.read(
+                lambda store: store.people.find_command_menu_hash(address)
+            )
+        commands = self.list_commands(roles, language)
+        new_hash = self._hash(commands)
+        if new_hash != old_hash:
+            scope = BotCommandScopeChat(chat_id)
+            await self.sender.call_api(lambda client: client.set_my_commands(commands, scope))
+            self.save_hash(address, new_hash)
+        self._known_menus[chat_id] = (roles, language)
+
+    def _hash(self, commands: Sequence[tuple[str, str]]) -> str:
+        return hashlib.sha256(json.dumps([self.bot_id, commands]).encode()).hexdigest()
