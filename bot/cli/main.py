@@ -119,7 +119,7 @@ def run() -> int:
 
 @veche.command()
 @click.option("--port", type=click.IntRange(1, 65535), help="HTTP port (default: HTTP_PORT).")
-@click.option("--empty", is_flag=True, help="Start without the demo cluster.")
+@click.option("--empty", is_flag=True, help="Use an empty cluster, kept apart from the demo.")
 @click.option("--language", type=click.Choice(["ru", "en"]), help="Default: DEFAULT_LANGUAGE.")
 @click.option("--fresh", is_flag=True, help="Delete earlier sandbox data in this language.")
 @click.option("--keep", is_flag=True, hidden=True, help="Keep sandbox data (the default).")
@@ -345,7 +345,7 @@ _add_cluster_option(veche)
 def _start_sandbox(settings: Settings, *, empty: bool, fresh: bool, port: int | None = None) -> int:
     if _cluster_name():
         raise click.UsageError("--cluster needs CLUSTERS_DIR, and does not apply to the sandbox")
-    settings = sandbox_settings(settings, port=port)
+    settings = sandbox_settings(settings, port=port, empty=empty)
     with exclusive_lock(settings.data_dir):
         configure_logging(settings)
         return run_sandbox(settings, empty=empty, fresh=fresh)

@@ -43,6 +43,7 @@ MESSAGE_BY_ERROR_TYPE = {
 
 DEFAULT_CLUSTER_ID = "default"
 SANDBOX_DIR = "sandbox"
+EMPTY_SANDBOX_DIR = "sandbox-empty"
 DEMO_LANGUAGE_FILE = "language"
 EMAIL_SETTINGS_HINT = "allowed: MAIL_URL, MAIL_FROM and PUBLIC_URL together, or none of them"
 _RESET_IN_SANDBOX = (
@@ -390,8 +391,12 @@ def check_sandbox_fallback_allowed(settings: Settings) -> None:
         )
 
 
-def sandbox_settings(settings: Settings, *, port: int | None = None) -> Settings:
+def sandbox_settings(
+    settings: Settings, *, port: int | None = None, empty: bool = False
+) -> Settings:
     """Return a copy isolated from real data: its own folder, no Telegram, proxy or email.
+
+    The `empty` sandbox has another folder than the demo, so that neither opens the other's data.
 
     Raises:
         SettingsError: If HTTP_HOST is not a loopback address, since the sandbox has no sign-in.
@@ -402,8 +407,9 @@ def sandbox_settings(settings: Settings, *, port: int | None = None) -> Settings
             "allowed: 127.0.0.1, ::1 or localhost, or set up a cluster with `veche init`"
         )
     http_port = port or settings.http_port
+    folder = EMPTY_SANDBOX_DIR if empty else SANDBOX_DIR
     overrides = {
-        "data_dir": settings.data_dir / SANDBOX_DIR,
+        "data_dir": settings.data_dir / folder,
         "http_port": http_port,
         "public_url": f"http://localhost:{http_port}",
     }

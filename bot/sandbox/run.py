@@ -325,6 +325,7 @@ def _print_banner(settings: Settings, token: str) -> None:
     sys.stdout.write(
         f"The sandbox is open: {address}\n"
         "Open it in a browser and choose something to try.\n"
+        f"What you do is kept in {settings.data_dir}; to start over, add --fresh.\n"
         f"For programs of yours, the Bot API of this start: {address}/bot{token}/\n"
     )
     sys.stdout.flush()

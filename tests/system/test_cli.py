@@ -241,6 +241,19 @@ def test_check_finds_a_problem_if_the_data_have_lost_their_settings(console, env
     assert "BOT_TOKEN" in result.stdout
 
 
+@pytest.mark.parametrize("options", [[], ["--fresh"]])
+def test_the_empty_sandbox_neither_opens_nor_changes_the_demo(demo_console, options: list[str]):
+    demo = demo_console.folder / "data" / "sandbox" / "veche.db"
+    before = demo.read_bytes()
+
+    result = demo_console.start_sandbox("--empty", *options).terminate()
+
+    assert "data/sandbox-empty; to start over, add --fresh" in result.stdout
+    with closing(sqlite3.connect(demo_console.folder / "data/sandbox-empty/veche.db")) as database:
+        assert database.execute("SELECT count(*) FROM organisations").fetchone() == (0,)
+    assert demo.read_bytes() == before
+
+
 def test_sandbox_exits_cleanly_on_sigint(console):
     program = console.start_sandbox("--empty")
     os.kill(program.process.pid, signal.SIGINT)
@@ -251,7 +264,7 @@ def test_sandbox_exits_cleanly_on_sigint(console):
 
 def test_a_second_bot_on_the_same_folder_is_refused_in_one_line(console):
     console.start_sandbox("--empty")
-    result = console.run("sandbox", "--port", str(console.port + 1))
+    result = console.run("sandbox", "--empty", "--port", str(console.port + 1))
     assert result.returncode == 1
     assert "DATA_DIR=" in result.stderr
     assert len(result.stderr.splitlines()) == 1
@@ -312,12 +325,12 @@ def make_development_database(folder: Path) -> Path:
 
 
 def test_sandbox_of_a_development_version_starts_afresh(console):
-    database = make_development_database(console.folder / "data" / "sandbox")
+    database = make_development_database(console.folder / "data" / "sandbox-empty")
     database.with_name("ready").touch()
     database.with_name("telegram.db").write_text("in another format")
 
     assert console.start_sandbox("--empty").terminate().returncode == 0
-    assert console.run("journal", "verify", DATA_DIR="data/sandbox").returncode == 0
+    assert console.run("journal", "verify", DATA_DIR="data/sandbox-empty").returncode == 0
 
 
 @pytest.mark.parametrize("name", ["old.zip", "old/veche.db"])
