@@ -98,7 +98,7 @@ def configure_logging(settings: Settings, *, stream: TextIO = sys.stderr) -> Red
 
 
 def list_secret_values(settings: Settings) -> list[str]:
-    """Return the token, keys and URL passwords (raw and decoded); "" where unset."""
+    """Return the token, keys, HEARTBEAT_URL and URL passwords (raw and decoded); "" if unset."""
     passwords = []
     for url in (settings.proxy_url, settings.mail_url, settings.mailbox_url, settings.database_url):
         match = _PASSWORD.match(url.get_secret_value())
@@ -108,6 +108,7 @@ def list_secret_values(settings: Settings) -> list[str]:
         settings.bot_token.get_secret_value(),
         settings.webhook_secret.get_secret_value(),
         settings.secret_key.get_secret_value(),
+        settings.heartbeat_url.get_secret_value(),
         *passwords,
         *map(unquote, passwords),
     ]

@@ -57,6 +57,7 @@ _RESET_IN_SANDBOX = (
     "mailbox_url",
     "cluster_created",
     "operator_contact",
+    "heartbeat_url",
     "worker_url",
 )
 """The settings that would connect the sandbox to a real cluster."""
@@ -129,6 +130,11 @@ class Settings(BaseSettings):
     )
     """Who is told of problems: emails and Telegram ids, separated by commas. Press Start first.
     Кому сообщать о неполадках: почта и номера в Telegram через запятую. Сначала нажмите «Старт»."""
+    heartbeat_url: validators.HeartbeatUrl = Field(
+        SecretStr(""), description="the https:// or http:// address from your monitor, or nothing"
+    )
+    """An outside monitor's address, fetched every minute while the bot is ready. Keep it secret.
+    Адрес внешней службы наблюдения: бот запрашивает его раз в минуту, пока исправен. Это секрет."""
     cluster_name: str = Field(
         DEFAULT_CLUSTER_NAME, max_length=100, description="up to 100 characters"
     )

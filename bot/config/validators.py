@@ -88,6 +88,18 @@ def _validate_proxy_url(value: SecretStr) -> SecretStr:
     return value
 
 
+def _validate_heartbeat_url(value: SecretStr) -> SecretStr:
+    url = value.get_secret_value()
+    if not url:
+        return value
+    if " " in url or not url.isprintable():
+        raise ValueError("give only the address, without spaces or a command such as curl")
+    parts = _split_url(url)
+    if parts.scheme not in {"http", "https"} or not parts.hostname:
+        raise ValueError("this is not a web address such as https://monitor.example/ping/KEY")
+    return value
+
+
 def _validate_database_url(value: SecretStr) -> SecretStr:
     url = value.get_secret_value()
     if url.startswith(POSTGRES_SCHEMES):
@@ -196,6 +208,7 @@ SecretKey = Annotated[SecretStr, _secret_validator(r".{32,}", "the key is too sh
 WorkerUrl = Annotated[str, AfterValidator(_validate_worker_url)]
 ApiUrl = Annotated[str, AfterValidator(_validate_api_url)]
 ProxyUrl = Annotated[SecretStr, AfterValidator(_validate_proxy_url)]
+HeartbeatUrl = Annotated[SecretStr, AfterValidator(_validate_heartbeat_url)]
 PublicUrl = Annotated[str, AfterValidator(_validate_public_url)]
 SmtpUrl = Annotated[SecretStr, AfterValidator(_validate_smtp_url)]
 ImapUrl = Annotated[SecretStr, AfterValidator(_validate_imap_url)]

@@ -15,6 +15,10 @@ from pkgutil import resolve_name
 import httpx
 import pytest
 import pytest_asyncio
+from starlette.applications import Starlette
+from starlette.requests import Request
+from starlette.responses import Response
+from starlette.routing import Route
 
 from bot.app.registry import ALL_FEATURES
 from bot.sandbox.demo.cluster import start_and_consent
@@ -29,6 +33,7 @@ from tests.support.bot_process import (
     wait_for_exit,
     wait_until,
 )
+from tests.support.http_server import serve_asgi
 from tests.support.imap_server import serve_imap
 from tests.support.labels import ru
 from tests.support.steps.application_form import fill_application
@@ -341,6 +346,22 @@ async def test_reply_that_crashed_the_process_is_not_attempted_again(
     deployment.start(target)
     await wait_until(lambda: not deployment.telegram.data.updates)
     await wait_until(lambda: "Бот перезапустился" in deployment.texts(users.STRANGER)[-1])
+
+
+async def test_started_process_sends_a_heartbeat_and_never_prints_its_address(
+    deployment: ProcessHarness,
+) -> None:
+    requests: list[Request] = []
+
+    async def refuse(request: Request) -> Response:
+        requests.append(request)
+        return Response(status_code=500)
+
+    async with serve_asgi(Starlette(routes=[Route("/hunter2", refuse)])) as url:
+        deployment.start(HEARTBEAT_URL=f"{url}/hunter2")
+        await wait_until(lambda: "HEARTBEAT_URL cannot" in deployment.output.read_text())
+    assert requests
+    assert "hunter2" not in deployment.output.read_text()
 
 
 def run_with_crashing_job(*argv: str) -> int:

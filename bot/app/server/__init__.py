@@ -6,6 +6,7 @@ From the outside in:
 * `routing` finds the cluster of an HTTP request by its host name.
 * `supervisor` keeps one cluster running, and starts a new `instance` of it after a failure.
 * `health` lists a cluster's problems for `/readyz`, and `alerts` tells the operator of them.
+* `heartbeat` tells an outside monitor that the process or a cluster is ready.
 * `owners` and `forwarding` let several processes share clusters in PostgreSQL.
 
 Such processes are called workers. The worker whose writing connection holds a cluster's advisory

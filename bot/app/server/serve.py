@@ -18,6 +18,7 @@ from bot.app.admin.backups import StandbyBackupWorker
 from bot.app.server.alerts import report_failed_start
 from bot.app.server.cluster_set import ClusterSet
 from bot.app.server.health import can_serve, clusters_readiness_route, health_routes
+from bot.app.server.heartbeat import Heartbeat, list_targets
 from bot.app.server.routing import ClusterRouter
 from bot.app.server.supervisor import Supervisor
 from bot.config.clusters import ClusterConfig, reread_clusters
@@ -81,6 +82,7 @@ async def _run(
     workers: list[Worker] = [
         Watchdog(partial(_find_only_database, clusters)),
         StandbyBackupWorker(partial(_list_owned_elsewhere, clusters), now=now),
+        Heartbeat(partial(list_targets, settings, clusters)),
     ]
     if isinstance(now, SteadyClock):
         workers.append(ClockMonitor(now, partial(_alert_all_organisers, clusters)))

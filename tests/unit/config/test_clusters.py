@@ -53,6 +53,7 @@ def test_cluster_inherits_only_the_listed_settings(monkeypatch: pytest.MonkeyPat
         "MAIL_URL": "smtp://mail.example",
         "MAIL_FROM": "centre@mail.example",
         "MAILBOX_URL": "imap://centre@mail.example",
+        "HEARTBEAT_URL": "https://monitor.example/centre",
         "MAILBOX_AUTHSERV_ID": "mail.example",
         "WEBHOOK_URL": "https://centre.example/hook",
         "WEBHOOK_SECRET": "w" * 16,
