@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -34,7 +35,7 @@ class JobRepository(Repository):
         self._sql.change("upsert_job_no_later", kind=kind, key=key, due_at=due_at)
 
     def cancel(self, kind: str, key: str, now: datetime) -> bool:
-        """Cancel a waiting job; return False if none with this kind and key is waiting."""
+        """Cancel a job that is waiting or was given up; return False if there is no such job."""
         return self._sql.change("cancel_job", kind=kind, key=key, at=now) > 0
 
     def cancel_all(self, kind: str, now: datetime) -> None:
@@ -53,17 +54,30 @@ class JobRepository(Repository):
         """Return when the first waiting job may run, possibly in the past; None if none waits."""
         return from_optional_micros(self._sql.value("find_next_job_time"))
 
-    def count_failed(self, *, since: datetime) -> tuple[int, datetime | None]:
-        """Return how many jobs were given up after `since`, and when the first of them was."""
-        row = self._sql.one("count_failed_jobs", since=since)
+    def count_failed(self) -> tuple[int, datetime | None]:
+        """Return how many jobs were given up, and when the first of them was."""
+        row = self._sql.one("count_failed_jobs")
         return row["total"], from_optional_micros(row["first_at"])
+
+    def list_failed(self) -> list[Job]:
+        """Return the jobs that were given up, the latest first."""
+        return self._sql.list_of("list_failed_jobs", Job)
+
+    def list_retried(self, kinds: Collection[str]) -> list[Job]:
+        """Return the jobs of these kinds that have failed and wait for their next attempt."""
+        jobs = self._sql.list_of("list_retried_jobs", Job)
+        return [job for job in jobs if job.kind in kinds]
+
+    def resume(self, job: Job, now: datetime) -> None:
+        """Have a job that was given up run at once. It keeps its `due_at` and its failures."""
+        self._sql.change("resume_job", id=job.id, now=now)
 
     def claim(self, job: Job, now: datetime) -> bool:
         """Mark a job as done, in the transaction that runs it; False if it is not waiting."""
         return self._finish(job, "done", now)
 
     def mark_failed(self, job: Job, now: datetime) -> bool:
-        """Give up a job for good; return False if it is not waiting."""
+        """Give up a job until it is resumed; return False if it is not waiting."""
         return self._finish(job, "failed", now)
 
     def retry_later(self, job: Job, not_before: datetime) -> None:

@@ -359,7 +359,14 @@ class Feature:
     """Give the start page its figures and coming events. They run for anybody who has consented."""
 
     jobs: Mapping[str, JobHandler] = field(default_factory=dict)
-    """Handlers of scheduled jobs, by job kind. A handler must cope with being run late."""
+    """Handlers of scheduled jobs, by job kind. A handler must cope with being run late.
+
+    Staff can run a failed job again months later, when its record may be gone. Say what each kind
+    does in `bot/features/home/failed_jobs.py`.
+    """
+
+    closing_jobs: tuple[str, ...] = ()
+    """The kinds of job that close ballots and polls. They are retried until they succeed."""
 
     tasks: tuple[TaskProvider, ...] = ()
     """List the current user's open tasks, for "My tasks" and the organisers' weekly note."""

@@ -49,6 +49,8 @@ _FIELDS_WITHOUT_POLICY = frozenset(
         "own_comment",
         # Looked up only among the register's own columns, on a page that is only for staff.
         *("filtered_by", "sorted_by", "column"),
+        # Looked up only among the failed jobs, and only for staff.
+        "job",
     }
 )
 

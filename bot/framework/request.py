@@ -234,6 +234,8 @@ class JobContext(Context):
     """When the job should have run; it may be long before `now`."""
     author_id: int = 0
     """The organiser whose message the job sends; see `on_behalf_of`."""
+    has_failed: bool = False
+    """Whether an earlier run failed, so that it is late although the bot was running."""
 
     @property
     def sender_id(self) -> int:

@@ -31,7 +31,8 @@ problem-mailbox-down = Replies and bounces cannot be read ({ $detail }). Check t
 problem-messages-late = Messages have been waiting for over { $minutes } minutes. Check that the bot is running and can reach Telegram and the mail server.
 problem-messages-failed = Messages were given up in the last 24 hours ({ $count }) although their addresses work. Search the log for “delivery” and send those lines to the developers.
 problem-jobs-late = Scheduled jobs, such as closing a ballot, are late. Start the bot; if it is running, save the log and restart it.
-problem-jobs-failed = Scheduled jobs failed in the last 24 hours ({ $count }) and will not be repeated. Search the log for “job failed” and send those lines to the developers.
+problem-jobs-failed = Scheduled jobs were given up after three failures ({ $count }). Search the log for “job failed” and remove the cause, or send those lines to the developers. An organiser can then run them again under “System status”.
+problem-closing-failed = The jobs that close ballots or polls are failing ({ $count }), and are retried until they succeed. Search the log for “job failed” and remove the cause, or send those lines to the developers.
 
 ## The running bot
 
@@ -71,6 +72,7 @@ status-effect = { $code ->
     [messages-failed] Some messages could not be sent
     [jobs-late] Reminders and the closing of ballots are delayed
     [jobs-failed] A scheduled action failed
+    [closing-failed] A ballot or poll could not be closed
     [ballot-altered] A ballot’s data have been altered
     [files-lost] Some files cannot be opened
     [database-unusable] The cluster’s data are unavailable
@@ -83,8 +85,48 @@ status-advice = { $code ->
     [email-down] The emails will be sent later. Until then nobody can sign in with an emailed code.
     [mailbox-down] They wait in the mailbox and will come to the inbox later.
     [messages-failed] The card of each notice shows who did not get it.
-    [jobs-failed] Check that the ballots that were due have opened and closed.
+    [jobs-failed] The status page says which, and lets you run it again.
+    [closing-failed] We keep trying until it works. No vote is accepted after the deadline.
     [ballot-altered] Its result cannot become final. The status page has its number.
     [files-lost] They can be recovered from a backup.
    *[other] Nothing is lost: the bot will catch up.
 }
+
+## Failed jobs on the status page
+
+status-jobs = What was not done
+status-job-due = It was scheduled for { $at }
+status-job-retried = We keep trying until it works.
+status-run-again = Run again
+status-run-all-again = Run all again
+status-jobs-resumed = Started again. Whatever fails will return to this page.
+status-job-not-failed = This has already been started again, or is no longer needed.
+failed-job-send-votes-to-newcomers = Send the open ballots to new members
+failed-job-close-meeting = Close the meeting and its ballots
+failed-job-close-poll = Close the poll
+failed-job-close-vote = Close the ballot at its deadline
+failed-job-invite = Invite new members to the meeting
+failed-job-tell-action-items = Tell members of milestones and action items
+failed-job-tell-changes = Tell members of a change
+failed-job-tell-entered-votes = Tell an organisation of the votes entered for it
+failed-job-tell-inbox-item = Tell the organisers of a new message
+failed-job-tell-restore = Tell the organisers that a backup was restored
+failed-job-tell-review-deadline = Tell the drafter that the review has ended
+failed-job-open-vote = Open the absentee vote
+failed-job-weekly-note = Send the organisers the weekly note
+failed-job-update-copies = Update the messages already sent
+failed-job-remind-of-meeting = Remind members of the meeting
+failed-job-remind-of-minutes = Remind the signer of the minutes
+failed-job-remind-of-request = Remind those who have not answered
+failed-job-tell-result = Send the result of the vote
+failed-job-send-announcement = Send the announcement
+failed-job-take-scan = Accept the scan of the minutes
+failed-job-send-figure-request = Send the request for figures to new members
+failed-job-update-owners = Update who owes reports on action items
+failed-job-send-poll = Send the poll to new members
+failed-job-update-posts = Update the posts in group chats
+failed-job-warn-of-power = Warn that a power of attorney is ending
+failed-job-unknown = An action that this version does not have
+failed-job-about = { $action }: { $title }
+failed-job-about-deleted = { $action } (the record has been deleted)
+failed-job-vote-missed = Its deadline has already passed. Set new dates if it is still needed.

@@ -14,9 +14,9 @@ SET due_at = excluded.due_at, not_before = excluded.not_before, state = 'waiting
 WHERE jobs.state <> 'waiting' OR jobs.due_at > excluded.due_at;
 
 -- name: cancel_job!
--- Cancel a job. No row is affected unless it is waiting.
+-- Cancel a job. No row is affected unless it is waiting or was given up.
 UPDATE jobs SET state = 'cancelled', finished_at = :at
-WHERE kind = :kind AND key = :key AND state = 'waiting';
+WHERE kind = :kind AND key = :key AND state IN ('waiting', 'failed');
 
 -- name: list_due_jobs
 -- List the waiting jobs whose time has come, earliest first.
@@ -29,8 +29,25 @@ ORDER BY not_before, id LIMIT :limit;
 SELECT min(not_before) FROM jobs WHERE state = 'waiting';
 
 -- name: count_failed_jobs^
--- Count the jobs that were given up after :since, and return when the first of them was.
-SELECT count(*) AS total, min(finished_at) AS first_at FROM jobs WHERE state = 'failed' AND finished_at > :since;
+-- Count the jobs that were given up, and return when the first of them was.
+-- Full scan: of the index that has only the failed jobs.
+SELECT count(*) AS total, min(finished_at) AS first_at FROM jobs WHERE state = 'failed';
+
+-- name: list_failed_jobs
+-- List the jobs that were given up, the latest first.
+-- Full scan: of the index that has only the failed jobs.
+SELECT id, kind, key, due_at, failed_attempts FROM jobs WHERE state = 'failed' ORDER BY finished_at DESC, id;
+
+-- name: list_retried_jobs
+-- List the waiting jobs that have failed before.
+-- Full scan: of the index that has only the waiting jobs.
+SELECT id, kind, key, due_at, failed_attempts FROM jobs
+WHERE state = 'waiting' AND failed_attempts > 0 ORDER BY not_before, id;
+
+-- name: resume_job!
+-- Let a job that was given up wait again. This counts its last failure, which giving up did not.
+UPDATE jobs SET state = 'waiting', not_before = :now, finished_at = NULL, failed_attempts = failed_attempts + 1
+WHERE id = :id AND state = 'failed';
 
 -- name: finish_job!
 -- Set the final state; affects no row unless the job is waiting.

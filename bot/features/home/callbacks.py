@@ -38,6 +38,13 @@ class ShowStatus(Callback, tag="health"):
     """Show the cluster's current problems."""
 
 
+class RunJobAgain(Callback, tag="rerun"):
+    """Give a scheduled job that was given up one more attempt."""
+
+    job: int
+    """The job's id; 0 stands for all such jobs."""
+
+
 class ShowHeldMessages(Callback, tag="yo"):
     """Show the outgoing messages held since a backup was restored."""
 

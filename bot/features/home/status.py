@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from datetime import datetime
+from functools import partial
+from typing import TYPE_CHECKING
 
-from bot.features.home import callbacks
+from bot.features.home import callbacks, failed_jobs
 from bot.features.home.views import menu_button
 from bot.framework.messages import ERROR_NOTICE
 from bot.framework.permissions import Permission
@@ -20,13 +22,18 @@ from bot.framework.screen import (
     Icon,
     Row,
     Screen,
+    ShortTime,
     StatusTone,
     Table,
     Text,
     screen,
 )
 from bot.lib.address import Address
+from bot.lib.refusal import Refusal
 from bot.lib.version import VERSION
+
+if TYPE_CHECKING:
+    from storage.jobs import Job
 
 NOTICED_BY_MEMBERS = frozenset(
     {
@@ -37,6 +44,7 @@ NOTICED_BY_MEMBERS = frozenset(
         "messages-failed",
         "jobs-late",
         "jobs-failed",
+        "closing-failed",
         "ballot-altered",
         "files-lost",
         "database-unusable",
@@ -46,28 +54,69 @@ NOTICED_BY_MEMBERS = frozenset(
 )
 """The codes for which the text `status-effect` says what members notice."""
 
+ALL_JOBS = 0
+
 routes = Routes(Permission.MANAGE)
 
 
 @routes.page(callbacks.ShowStatus, path="/status", setting=("status", 22))
 def show_status(request: Request) -> Screen:
     availability = request.app.availability
+    closing = request.store.jobs.list_retried(request.app.features.closing_jobs)
+    given_up = request.store.jobs.list_failed()
     problems = availability.list_problems()
+    if not given_up:  # the list of problems is up to a second old
+        problems = [problem for problem in problems if problem.code != "jobs-failed"]
+
     blocks: list[Block] = [
         Heading(Text("status"), summary=Text.of("status-version", version=VERSION))
     ]
     if problems:
-        blocks.append(Table(problems, _to_row))
-    else:
+        blocks.append(Table(problems, _problem_row))
+    if closing or given_up:
+        to_row = partial(_job_row, request, closing)
+        blocks.append(Table([*closing, *given_up], to_row, caption=Text("status-jobs")))
+    elif not problems:
         blocks.append(Callout("good", Text("status-well"), text=Text("status-well-hint")))
     if availability.has_operator_contact:
         blocks.append(Text("status-operator-told"))
     else:
         blocks.append(Text("status-no-contact"))
-    return screen(*blocks, buttons=[menu_button()], source=callbacks.ShowStatus())
+
+    buttons = []
+    if len(given_up) > 1:
+        run_all = Button(Text("status-run-all-again"), callbacks.RunJobAgain(ALL_JOBS))
+        buttons.append(run_all.as_primary())
+    buttons.append(menu_button())
+    return screen(*blocks, buttons=buttons, source=callbacks.ShowStatus())
 
 
-def _to_row(problem: Problem) -> Row:
+@routes.button(callbacks.RunJobAgain, refresh=show_status)
+def run_job_again(request: Request, job: int) -> Screen:
+    """Hand one or all of the jobs that were given up back to the scheduler, and journal it."""
+    jobs = request.store.jobs
+    chosen = [failed for failed in jobs.list_failed() if job in (ALL_JOBS, failed.id)]
+    if not chosen:
+        raise Refusal("status-job-not-failed")
+    for failed in chosen:
+        if failed.kind in request.app.features.jobs:
+            jobs.resume(failed, request.now)
+        else:  # it could only fail again
+            jobs.cancel(failed.kind, failed.key, request.now)
+        request.audit("job run again", kind=failed.kind, key=failed.key)
+    return show_status(request).prepend(Text("status-jobs-resumed"))
+
+
+def _job_row(context: Context, closing: Collection[Job], job: Job) -> Row:
+    title = failed_jobs.describe(context, job.kind, job.key)
+    due = Text.of("status-job-due", at=ShortTime(job.due_at, context.now))
+    if job in closing:
+        return Row(title, [due, Text("status-job-retried")], lead=Icon.CLOCK, tone="warning")
+    button = Button(Text("status-run-again"), callbacks.RunJobAgain(job.id))
+    return Row(title, [due], buttons=[button], lead=Icon.CLOCK, tone="warning")
+
+
+def _problem_row(problem: Problem) -> Row:
     tone: StatusTone = "bad" if problem.code in NOTICED_BY_MEMBERS else "warning"
     since = Text.of("status-since", since=problem.since) if problem.since else None
     remedy = Text.of("status-for-operator", text=problem.text)

@@ -289,6 +289,10 @@ def tell_changes(job: JobContext) -> None:
     record = record_type.load(job, subject.id)
     if record is None:
         return
+    messages = record_type.messages
+    useful_until = messages.needed_until(record) or messages.needed_by(record)
+    if job.has_failed and useful_until and useful_until < job.now:
+        return
     lines = history.describe_net_changes(job, record, changes)
     if not lines:  # the edits have been undone
         return

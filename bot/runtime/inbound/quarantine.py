@@ -51,6 +51,10 @@ class Quarantine:
         """Return whether an earlier attempt to handle the input did not finish."""
         return input_id in self._failures
 
+    def is_quarantined(self, input_id: str) -> bool:
+        """Return whether the input has used up its attempts."""
+        return self._failures.get(input_id, 0) >= MAX_ATTEMPTS
+
     async def attempt(self, input_id: str, handle: Callable[[], Awaitable[T]]) -> T | None:
         """Return the result of `handle`; after MAX_ATTEMPTS failures, report and return None.
 

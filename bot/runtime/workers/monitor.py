@@ -22,7 +22,7 @@ A broadcast to 3,000 email addresses takes ten minutes.
 """
 MAX_JOB_DELAY = timedelta(minutes=1)
 FAILURE_REPORT_PERIOD = timedelta(hours=24)
-"""How long a failed job or message is a problem. The texts in problems.ftl repeat this."""
+"""How long a failed message is a problem. The texts in problems.ftl repeat this."""
 
 
 def find_current_problems(context: Context) -> list[Problem]:
@@ -40,9 +40,13 @@ def find_current_problems(context: Context) -> list[Problem]:
     count, first_at = store.outbox.count_given_up(since=now - FAILURE_REPORT_PERIOD)
     if count:
         problems.append(Problem(Text.of("problem-messages-failed", count=count), since=first_at))
-    count, first_at = store.jobs.count_failed(since=now - FAILURE_REPORT_PERIOD)
+    count, first_at = store.jobs.count_failed()
     if count:
         problems.append(Problem(Text.of("problem-jobs-failed", count=count), since=first_at))
+    closing_jobs = store.jobs.list_retried(context.app.features.closing_jobs)
+    if closing_jobs:
+        text = Text.of("problem-closing-failed", count=len(closing_jobs))
+        problems.append(Problem(text, since=min(job.due_at for job in closing_jobs)))
     for find_problems in context.app.features.problems:
         problems += find_problems(context)
     return problems

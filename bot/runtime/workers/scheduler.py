@@ -20,6 +20,10 @@ from storage.store import Store
 JOB_BATCH_SIZE = 100
 RETRY_DELAY = timedelta(seconds=30)
 MAX_ATTEMPTS = 3
+MAX_RETRY_DELAY = timedelta(minutes=10)
+"""The delay of a closing job doubles with each failure, up to this."""
+RETRY_DELAY_AFTER_CRASHES = timedelta(hours=1)
+"""The delay of a closing job that ends the process, which must be able to do its other work."""
 
 log = structlog.get_logger("veche.scheduler")
 
@@ -51,6 +55,7 @@ class Scheduler(SleepingWorker):
         self._handlers = handlers
         self._quarantine = quarantine
         self._failpoints = failpoints
+        self._is_starting = True
 
     async def _run_once(self) -> datetime | None:
         try:
@@ -64,14 +69,18 @@ class Scheduler(SleepingWorker):
         """Run jobs until none is due, committing after each batch.
 
         A job that raises is rolled back and retried after RETRY_DELAY. After MAX_ATTEMPTS it is
-        marked as failed. So is a job that keeps crashing or hanging the process.
+        marked as failed. So is a job that keeps crashing or hanging the process. Staff can then
+        give it one more attempt at a time. One of `Feature.closing_jobs` is never given up.
         """
         while await self._database.transaction(self._run_batch):
             self._failpoints.reach("due-committed")
+        self._is_starting = False
 
     def _run_batch(self, store: Store) -> int:
         """Run some of the due jobs, and return how many there were."""
         now = self._now()
+        if self._is_starting:
+            self._resume_closing_jobs(store, now)
         jobs = store.jobs.list_due(now, limit=JOB_BATCH_SIZE)
         if not jobs:
             return 0
@@ -85,18 +94,44 @@ class Scheduler(SleepingWorker):
         self._failpoints.reach("due-before-commit")
         return len(jobs)
 
+    def _resume_closing_jobs(self, store: Store, now: datetime) -> None:
+        """Take up the closing jobs that version 1.0.0 gave up."""
+        for job in store.jobs.list_failed():
+            if job.kind in self._app.features.closing_jobs:
+                store.jobs.resume(job, now)
+
     def _run_job(self, store: Store, job: Job, now: datetime) -> None:
-        run_id = f"job-{job.id}-{job.due_at:%Y%m%d%H%M%S}"
+        run_id = _quarantine_id(job)
+        has_failed = job.failed_attempts > 0
+        context = JobContext(now, store, self._app, job.key, job.due_at, has_failed=has_failed)
         try:
             with self._quarantine.guard(run_id), store.savepoint():
                 if store.jobs.claim(job, now):
-                    context = JobContext(now, store, self._app, job.key, job.due_at)
                     self._handlers[job.kind](context)
         except DatabaseUnavailableError:
             raise
         except BaseException as error:
             log.exception("job failed", kind=job.kind, key=job.key, exc_info=error)
-            if job.failed_attempts + 1 >= MAX_ATTEMPTS:
+            if job.kind in self._app.features.closing_jobs:
+                store.jobs.retry_later(job, now + self._choose_closing_delay(job))
+            elif job.failed_attempts + 1 >= MAX_ATTEMPTS:
                 store.jobs.mark_failed(job, now)
             else:
                 store.jobs.retry_later(job, now + RETRY_DELAY)
+
+    def _choose_closing_delay(self, job: Job) -> timedelta:
+        if self._quarantine.is_quarantined(_quarantine_id(job)):
+            return RETRY_DELAY_AFTER_CRASHES
+        seconds = int(RETRY_DELAY.total_seconds()) * 2**job.failed_attempts
+        return timedelta(seconds=min(seconds, MAX_RETRY_DELAY.total_seconds()))
+
+
+def _quarantine_id(job: Job) -> str:
+    """Return the name under which the job's crashes are counted.
+
+    Each attempt beyond MAX_ATTEMPTS has its own, or a quarantined job could never run again.
+    """
+    name = f"job-{job.id}-{job.due_at:%Y%m%d%H%M%S}"
+    if job.failed_attempts >= MAX_ATTEMPTS:
+        return f"{name}-{job.failed_attempts}"
+    return name

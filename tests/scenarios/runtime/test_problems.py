@@ -15,7 +15,7 @@ from bot.app.admin.integrity import IntegrityWorker
 from bot.app.server.alerts import _group_by_incident
 from bot.app.server.health import can_serve, list_problems
 from bot.app.server.instance import Instance
-from bot.features.home.callbacks import ShowStatus
+from bot.features.home.callbacks import RunJobAgain, ShowStatus
 from bot.framework.problems import Problem
 from bot.framework.screen import Text
 from bot.lib.threads import run_in_thread
@@ -113,7 +113,7 @@ async def test_rejected_message_is_listed_for_a_day_but_a_blocked_bot_is_not(
     await assert_both_list(cluster)
 
 
-async def test_job_that_keeps_failing_is_listed_for_a_day(
+async def test_job_that_keeps_failing_is_listed_until_it_is_run_again(
     cluster: World, workers: RunningWorkers
 ) -> None:
     now = cluster.clock.now()
@@ -123,6 +123,10 @@ async def test_job_that_keeps_failing_is_listed_for_a_day(
     await assert_both_list(cluster, "jobs-failed")
 
     await workers.advance(DAY)
+    await assert_both_list(cluster, "jobs-failed")
+
+    await press(cluster, users.ORGANISER, RunJobAgain(0))
+    await workers.settle()
     await assert_both_list(cluster)
 
 

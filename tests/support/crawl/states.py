@@ -168,6 +168,11 @@ STATES = (
         sql="""INSERT INTO restore_times (name, at)
             VALUES ('pending restore', 1000000), ('backup', 0), ('restore', 1000000)""",
     ),
+    State(
+        [home.RunJobAgain(0), home.RunJobAgain(9000)],
+        sql="""INSERT INTO jobs (id, kind, key, due_at, not_before, state, finished_at)
+            VALUES (9000, 'refresh poll', '999', 0, 0, 'failed', 0)""",
+    ),
     State([forms.RestartForm, forms.DeleteDraft, HideOpenDraft()], _FIND_DRAFT),
     State([Confirm], [*_FIND_DRAFT, forms.RestartForm]),
     State([Confirm], [*_FIND_DRAFT, forms.DeleteDraft]),

@@ -322,6 +322,7 @@ _HOOKS = Feature(
         services.CATCH_UP_JOB: services.catch_up,
         ballots.RESULT_JOB: services.tell_recount,
     },
+    closing_jobs=(services.WATCH_JOB,),
     on_members_changed=(services.schedule_catch_up,),
 )
 

@@ -256,6 +256,7 @@ def open_on_schedule(job: JobContext) -> None:
     if vote is None or vote.stage(job.now) is not Stage.BEFORE:
         return
     try:
+        _check_not_missed(job, vote)
         with job.store.savepoint():
             copies.send_notice(job.on_behalf_of(vote.secretary_id), open_vote(job, vote))
     except Refusal as refusal:
@@ -266,6 +267,12 @@ def open_on_schedule(job: JobContext) -> None:
             key=job.due_at.isoformat(),
             about=vote,
         )
+
+
+def _check_not_missed(job: JobContext, vote: AbsenteeVote) -> None:
+    """Refuse to open a vote by a failed job that is run again after the vote's deadline."""
+    if job.has_failed and vote.ends_at <= job.now:
+        raise Refusal("failed-job-vote-missed")
 
 
 def schedule_catch_up(context: Context) -> None:
@@ -298,12 +305,14 @@ def watch(job: JobContext) -> None:
     availability = job.app.availability
     if vote is None or vote.closed_at or vote.cancel_reason:
         return
-    lost_minutes = rules.count_down_minutes(
-        vote.ends_at,
-        job.due_at,
-        availability.up_since,
-        is_telegram_down=availability.is_telegram_down(),
-    )
+    lost_minutes = 0
+    if not job.has_failed:  # while only this job was failing, members could vote
+        lost_minutes = rules.count_down_minutes(
+            vote.ends_at,
+            job.due_at,
+            availability.up_since,
+            is_telegram_down=availability.is_telegram_down(),
+        )
     vote = replace(vote, down_minutes=vote.down_minutes + lost_minutes)
     if lost_minutes:
         job.store.absentee_votes.save_progress(vote)

@@ -179,5 +179,8 @@ def start_for_body(request: Request, body: Body, start: Annotated[str, 32]) -> S
 
 
 FEATURE = routes.feature(
-    MEETING, hooks=Feature(on_members_changed=(services.schedule_invitations,))
+    MEETING,
+    hooks=Feature(
+        closing_jobs=(services.CLOSE_JOB,), on_members_changed=(services.schedule_invitations,)
+    ),
 )

@@ -178,7 +178,10 @@ def _schedule_reminder(context: Context, edition: Edition) -> None:
 
 def remind_signer(job: JobContext) -> None:
     """Send the minutes again to the person who was asked to sign them and has not."""
-    state = load_state(job, job.store.meetings.get(int(job.key)))
+    meeting = job.store.meetings.find(int(job.key))
+    if meeting is None:
+        return
+    state = load_state(job, meeting)
     edition = state.edition
     content = state.content
     if not (edition and content and edition.asked_id):

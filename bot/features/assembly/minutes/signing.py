@@ -104,7 +104,10 @@ def take_awaited_scan(job: JobContext) -> None:
     It is dropped if a file failed, of which the download tells its sender, or if the minutes have
     changed meanwhile. Either way the task to upload a scan or to reissue them remains.
     """
-    state = load_state(job, job.store.meetings.get(int(job.key)))
+    meeting = job.store.meetings.find(int(job.key))
+    if meeting is None:
+        return
+    state = load_state(job, meeting)
     scan = state.awaited_scan
     if state.edition is None or scan is None:
         return

@@ -197,6 +197,7 @@ def refresh_notices(job: JobContext) -> None:
 
 _HOOKS = Feature(
     jobs={services.MEMBERS_JOB: services.update_members},
+    closing_jobs=(services.CLOSING_JOB,),
     on_members_changed=(services.schedule_member_updates,),
 )
 
