@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import itertools
 import time
 
@@ -16,23 +17,26 @@ CODEC = CallbackCodec([CastVote, ShowBallot])
 WARM_UP_PRESSES = 20
 BROADCAST_MARK = "BENCHMARK"
 """Is in ASCII, so that it can be found in a request without decoding it."""
+ANNOUNCEMENT = f"Собрание переносится на 5 июля, 10:00. {BROADCAST_MARK}"
 
 
-async def start_broadcast(api: StubApi) -> None:
+async def start_broadcast(api: StubApi) -> float:
     """Send an announcement to everybody as the organiser; return when it begins to arrive.
 
     The time is set to "now", because a benchmark may run during quiet hours.
+
+    Returns:
+        When "Send" was pressed, by `time.perf_counter`.
     """
     api.say(ORGANISER, "/announce")
-    api.say(ORGANISER, f"Собрание переносится на 5 июля, 10:00. {BROADCAST_MARK}")
-    for label in (
-        ru("form-correct"),
-        ru("label-announcement_send_at"),
-        ru("send-time-now"),
-        ru("form-send-announcement"),
-    ):
-        await api.press_label(ORGANISER, label)
+    api.say(ORGANISER, ANNOUNCEMENT)
+    await api.press_label(ORGANISER, ru("form-correct"))
+    await api.press_label(ORGANISER, ru("label-announcement_send_at"))
+    await api.press_label(ORGANISER, ru("send-time-now"))
+    await api.press_label(ORGANISER, ru("form-send-announcement"))
+    pressed_at = time.perf_counter()
     await api.wait_until(lambda: broadcast_arrivals(api))
+    return pressed_at
 
 
 def broadcast_arrivals(api: StubApi) -> list[float]:
@@ -41,10 +45,25 @@ def broadcast_arrivals(api: StubApi) -> list[float]:
     return [at for at, chat, body in api.sent if chat != ORGANISER and mark in body]
 
 
-def check_still_broadcasting(api: StubApi) -> None:
-    """Raise RuntimeError if the announcement stopped arriving before the measurement ended."""
-    if time.perf_counter() - broadcast_arrivals(api)[-1] > 1:
-        raise RuntimeError("the broadcast is not running")
+async def wait_for_arrivals(api: StubApi, count: int) -> float:
+    """Wait until so many members have the announcement; return when the last of them got it."""
+    while len(broadcast_arrivals(api)) < count:
+        await asyncio.sleep(0.5)  # counting after every call would slow the stub down
+    return broadcast_arrivals(api)[count - 1]
+
+
+async def check_still_broadcasting(api: StubApi) -> None:
+    """Check that the broadcast has outlasted a measurement, by waiting for its next message.
+
+    It may have paused: on a slow machine, the presses can leave it no processor time.
+
+    Raises:
+        RuntimeError: If every member of the large cluster has the announcement already.
+    """
+    arrived = len(broadcast_arrivals(api))
+    if arrived >= ORGANISATIONS - 1:  # the organiser represents one of them
+        raise RuntimeError("the broadcast ended before the measurement")
+    await wait_for_arrivals(api, arrived + 1)
 
 
 async def open_ballot(api: StubApi, organisation_id: int) -> float:

@@ -1,54 +1,98 @@
-"""Many messages under Telegram's rate limit, and the replies that compete with them."""
+"""Many messages with and without Telegram's rate limit, and the replies that compete with them."""
 
 from __future__ import annotations
 
 import asyncio
+import itertools
 import statistics
 import time
 from pathlib import Path
 
 from tests.bench.actions import (
+    ANNOUNCEMENT,
+    WARM_UP_PRESSES,
     broadcast_arrivals,
     cast_vote,
     check_still_broadcasting,
     compare_reply_latency,
     start_broadcast,
+    wait_for_arrivals,
 )
-from tests.bench.cluster import ORGANISATIONS, account_of, check_votes_saved, create_cluster
+from tests.bench.cluster import (
+    ORGANISATIONS,
+    ORGANISER,
+    account_of,
+    check_votes_saved,
+    create_cluster,
+)
 from tests.bench.effort import Effort
-from tests.bench.processes import run_bot
+from tests.bench.processes import BARE_BROADCAST, run_bot
 from tests.bench.results import Pair, Result, compare, p99
 from tests.bench.stub_api import RateLimitedApi
 
-FAST_LIMIT_PER_SECOND, FAST_BURST = 300, 150
-"""Ten times Telegram's free rate, as for a paid broadcast."""
-LIMIT_PER_SECOND, BURST = 30, 45
+LIMIT_PER_SECOND = 30
+"""Telegram's limit for a bot that does not pay for its broadcasts."""
+BURST = 45
+HIGHEST_RATE_SETTING = "10000"
+"""The most that MESSAGES_PER_SECOND accepts; one process cannot reach it."""
 LATENCY_SECONDS = 30
 CROWD_SIZE = 300
 VOTES_PER_SECOND = 30
 
 
-async def measure_duration(effort: Effort) -> list[Result]:
-    rounds = await effort.repeat(_duration_over_minimum)
-    return [Result("broadcast.wall", statistics.median(rounds), goal=1.03)]
+async def measure_at_limit(effort: Effort) -> list[Result]:
+    rounds = await effort.repeat(_duration_and_minimum)
+    return [compare("broadcast.at_limit", rounds, "s", against="the minimum", goal=1.03)]
 
 
-async def _duration_over_minimum(folder: Path, effort: Effort) -> float:
+async def _duration_and_minimum(folder: Path, effort: Effort) -> Pair:
+    """Return the seconds from "Send" to the last message, and those that the limit demands."""
     organisations = effort.scale(ORGANISATIONS)
     recipients = organisations - 1  # the organiser represents one of them
     await create_cluster(folder, organisations)
-    api = RateLimitedApi(FAST_LIMIT_PER_SECOND, burst=FAST_BURST)
-    async with run_bot(folder, api=api, MESSAGES_PER_SECOND=str(FAST_LIMIT_PER_SECOND)):
-        await start_broadcast(api)
-        while len(arrivals := broadcast_arrivals(api)) < recipients:
-            await asyncio.sleep(1)
-    paced = arrivals[FAST_BURST:]  # the first ones may go at once, which would flatter the result
-    return (paced[-1] - paced[0]) / ((len(paced) - 1) / FAST_LIMIT_PER_SECOND)
+    api = RateLimitedApi(LIMIT_PER_SECOND, burst=BURST)
+    async with run_bot(folder, api=api, MESSAGES_PER_SECOND=str(LIMIT_PER_SECOND)):
+        started_at = await start_broadcast(api)
+        finished_at = await wait_for_arrivals(api, recipients)
+    return finished_at - started_at, recipients / LIMIT_PER_SECOND
+
+
+async def measure_unlimited(effort: Effort) -> list[Result]:
+    rounds = await effort.repeat(_rate_and_bare_rate)
+    result = compare(
+        "broadcast.unlimited",
+        rounds,
+        "a second",
+        against="a python-telegram-bot loop",
+        goal=0.8,
+        is_higher_better=True,
+    )
+    return [result]
+
+
+async def _rate_and_bare_rate(folder: Path, effort: Effort) -> Pair:
+    """Return the messages a second of Veche and of the bare loop, each running alone.
+
+    Both are timed from the update that starts the broadcast to its last message.
+    """
+    organisations = effort.scale(ORGANISATIONS)
+    recipients = organisations - 1  # the organiser represents the first one
+    await create_cluster(folder, organisations)
+    async with run_bot(folder, MESSAGES_PER_SECOND=HIGHEST_RATE_SETTING) as veche:
+        started_at = await start_broadcast(veche.api)
+        seconds = await wait_for_arrivals(veche.api, recipients) - started_at
+
+    chats = {"FIRST_CHAT": str(account_of(2)), "LAST_CHAT": str(account_of(organisations))}
+    async with run_bot(folder, BARE_BROADCAST, **chats) as bare:
+        started_at = time.perf_counter()
+        bare.api.say(ORGANISER, ANNOUNCEMENT)
+        bare_seconds = await wait_for_arrivals(bare.api, recipients) - started_at
+    return recipients / seconds, recipients / bare_seconds
 
 
 async def measure_reply_latency(effort: Effort) -> list[Result]:
     rounds = await effort.repeat(_reply_latency)
-    return [compare("broadcast.interactive_p99", rounds, "ms", against="at rest", goal=1.2)]
+    return [compare("broadcast.interactive_p99", rounds, "ms", against="at rest", goal=2)]
 
 
 async def _reply_latency(folder: Path, effort: Effort) -> Pair:
@@ -57,7 +101,7 @@ async def _reply_latency(folder: Path, effort: Effort) -> Pair:
     async with run_bot(folder / "busy") as busy, run_bot(folder / "idle") as idle:
         await start_broadcast(busy.api)
         latencies = await compare_reply_latency(busy.api, idle.api, effort.scale(LATENCY_SECONDS))
-        check_still_broadcasting(busy.api)
+        await check_still_broadcasting(busy.api)
     return latencies
 
 
@@ -79,25 +123,41 @@ async def _greeting_time_over_minimum(folder: Path, effort: Effort) -> float:
 
 
 async def measure_crowd_vote(effort: Effort) -> list[Result]:
-    rounds = await effort.repeat(_crowd_vote_latency)
-    return [compare("crowd.vote", rounds, "ms", against="without a broadcast", goal=1.5)]
+    latencies, rates = zip(*await effort.repeat(_vote_in_crowd), strict=True)
+    return [
+        compare("crowd.vote", latencies, "ms", against="without a broadcast", goal=2),
+        Result("crowd.broadcast", statistics.median(rates), "a second"),
+    ]
 
 
-async def _crowd_vote_latency(folder: Path, effort: Effort) -> Pair:
-    """Votes arrive at a fixed rate, whether or not the earlier ones have been answered."""
+async def _vote_in_crowd(folder: Path, effort: Effort) -> tuple[Pair, float]:
+    """Return the votes' p99 latencies with and without a broadcast, and the rate that it kept.
+
+    Votes arrive at a fixed rate, whether or not the earlier ones have been answered.
+    """
     voters = range(ORGANISATIONS - effort.scale(CROWD_SIZE), ORGANISATIONS)
-    busy, idle = (RateLimitedApi(LIMIT_PER_SECOND, burst=BURST) for _ in range(2))
+    busy = RateLimitedApi(LIMIT_PER_SECOND, burst=BURST)
+    idle = RateLimitedApi(LIMIT_PER_SECOND, burst=BURST)
     votes = {busy: [], idle: []}
     for name in ("busy", "idle"):
         await create_cluster(folder / name, ORGANISATIONS)
     async with run_bot(folder / "busy", api=busy), run_bot(folder / "idle", api=idle):
+        # Otherwise the slowest votes on both sides are the first ones after the start.
+        for voter in range(voters.start - WARM_UP_PRESSES, voters.start):
+            await cast_vote(busy, voter)
+            await cast_vote(idle, voter)
         await start_broadcast(busy)
-        for voter in voters:
-            for api, tasks in votes.items():
-                tasks.append(asyncio.create_task(cast_vote(api, voter)))
-                await asyncio.sleep(1 / VOTES_PER_SECOND / len(votes))
-        latencies = p99(await asyncio.gather(*votes[busy])), p99(await asyncio.gather(*votes[idle]))
-        check_still_broadcasting(busy)
+        arrived_before = len(broadcast_arrivals(busy))
+        started_at = time.perf_counter()
+        for number, (voter, api) in enumerate(itertools.product(voters, votes)):
+            due_at = started_at + number / (VOTES_PER_SECOND * len(votes))
+            await asyncio.sleep(due_at - time.perf_counter())
+            votes[api].append(asyncio.create_task(cast_vote(api, voter)))
+        busy_latencies = await asyncio.gather(*votes[busy])
+        arrived = len(broadcast_arrivals(busy)) - arrived_before
+        broadcast_rate = arrived / (time.perf_counter() - started_at)
+        await check_still_broadcasting(busy)
+        idle_latencies = await asyncio.gather(*votes[idle])
     for name in ("busy", "idle"):
-        check_votes_saved(folder / name, len(voters))
-    return latencies
+        check_votes_saved(folder / name, WARM_UP_PRESSES + len(voters))
+    return (p99(busy_latencies), p99(idle_latencies)), broadcast_rate

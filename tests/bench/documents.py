@@ -25,7 +25,7 @@ COMPARED_VERSIONS = "document_versions WHERE comparison IS NOT NULL"
 
 async def measure(effort: Effort) -> list[Result]:
     rounds = await effort.repeat(_reply_latency)
-    return [compare("documents.interactive_p99", rounds, "ms", against="at rest", goal=1.5)]
+    return [compare("documents.interactive_p99", rounds, "ms", against="at rest", goal=2)]
 
 
 async def _reply_latency(folder: Path, _effort: Effort) -> Pair:

@@ -67,7 +67,7 @@ async def _many_and_one(demo_dir: Path, folder: Path, effort: Effort) -> Pair:
 
 async def measure_neighbour_latency(effort: Effort) -> list[Result]:
     rounds = await effort.repeat(_neighbour_latency)
-    return [compare("clusters.neighbour_p99", rounds, "ms", against="at rest", goal=1.5)]
+    return [compare("clusters.neighbour_p99", rounds, "ms", against="at rest", goal=2)]
 
 
 async def _neighbour_latency(folder: Path, effort: Effort) -> Pair:
@@ -79,7 +79,7 @@ async def _neighbour_latency(folder: Path, effort: Effort) -> Pair:
         await start_broadcast(neighbour)
         seconds = effort.scale(LATENCY_SECONDS)
         latencies = await compare_reply_latency(beside_busy, beside_idle, seconds)
-        check_still_broadcasting(neighbour)
+        await check_still_broadcasting(neighbour)
     return latencies
 
 

@@ -16,7 +16,7 @@ from bot.lib.version import VERSION
 Pair = tuple[float, float]
 """A measurement, and that of its baseline in the same round."""
 
-_REPORTED_FIELDS = ("name", "value", "unit", "against", "ratio", "goal", "met")
+_REPORTED_FIELDS = ("name", "value", "unit", "against", "baseline", "ratio", "goal", "met")
 
 
 @dataclass(frozen=True)
@@ -29,10 +29,17 @@ class Result:
     goal: float | None = None
     """The limit for `ratio` if there is one, otherwise for `value`."""
     against: str | None = None
-    """The baseline that was measured in the same run."""
-    ratio: float | None = None
-    """`value` divided by the baseline's value."""
+    """The name of the baseline that was measured in the same run."""
+    baseline: float | None = None
+    """The baseline's value, in the same unit."""
     is_higher_better: bool = False
+
+    @property
+    def ratio(self) -> float | None:
+        """`value` divided by the baseline's value; None without a baseline."""
+        if self.baseline is None:
+            return None
+        return self.value / self.baseline
 
     @property
     def met(self) -> bool:
@@ -44,11 +51,17 @@ class Result:
 
 
 def compare(
-    name: str, rounds: Sequence[Pair], unit: str, *, against: str, goal: float | None = None
+    name: str,
+    rounds: Sequence[Pair],
+    unit: str,
+    *,
+    against: str,
+    goal: float | None = None,
+    is_higher_better: bool = False,
 ) -> Result:
-    """Return the median of the rounds relative to the baseline's; `goal` is the highest ratio."""
+    """Return the median of the rounds beside the baseline's; `goal` is the limit of their ratio."""
     value, baseline = medians(rounds)
-    return Result(name, value, unit, goal, against, value / baseline)
+    return Result(name, value, unit, goal, against, baseline, is_higher_better)
 
 
 def medians(pairs: Sequence[Pair]) -> Pair:
@@ -69,14 +82,28 @@ def format_table(results: Sequence[Result]) -> str:
 
 
 def format_row(result: Result) -> str:
-    goal = "none"
-    if result.goal is not None:
-        sign = "≥" if result.is_higher_better else "≤"
-        goal = f"{sign} {result.goal:g} {result.unit if result.ratio is None else '×'}".strip()
-    text = f"{float(f'{result.value:.3g}'):g} {result.unit}".strip()
-    if result.ratio is not None:
-        text += f", {result.ratio:.2f} × {result.against}"
-    return f"| `{result.name}` | {goal} | {'' if result.met else '**not met:** '}{text} |"
+    """Return a row of the table. A ratio is shown with both of its sides."""
+    text = _format_amount(result.value, result.unit)
+    if result.baseline is not None:
+        baseline = _format_amount(result.baseline, result.unit)
+        text += f", {result.ratio:.2f} × {result.against} ({baseline})"
+    if not result.met:
+        text = f"**not met:** {text}"
+    return f"| `{result.name}` | {_format_goal(result)} | {text} |"
+
+
+def _format_goal(result: Result) -> str:
+    if result.goal is None:
+        return "none"
+    sign = "≥" if result.is_higher_better else "≤"
+    unit = result.unit if result.baseline is None else "×"
+    return f"{sign} {result.goal:g} {unit}".strip()
+
+
+def _format_amount(value: float, unit: str) -> str:
+    """Round to three significant digits."""
+    rounded = float(f"{value:.3g}")
+    return f"{rounded:g} {unit}".strip()
 
 
 def write_report(results: Sequence[Result], path: Path) -> None:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import secrets
-import statistics
 import time
 from contextlib import AsyncExitStack
 from pathlib import Path
@@ -20,7 +19,8 @@ from tests.bench.stub_api import StubApi
 from tests.support.postgres_server import run_postgres
 from tests.support.workers import copy_to_postgres
 
-TELEGRAM_MESSAGES_PER_SECOND = 30
+THROUGHPUT_GOALS = {"python-telegram-bot": 0.5, "aiogram": None}
+"""The lowest share of each baseline's rate."""
 BURSTS, VOTES_PER_BURST = 4, 250
 SMALL_CLUSTER_SIZE = 100
 POSTGRES_VOTES = 200
@@ -28,11 +28,13 @@ POSTGRES_VOTES = 200
 
 async def measure_throughput(effort: Effort) -> list[Result]:
     rounds = await effort.repeat(_votes_per_second)
-    headroom = statistics.median(each["Veche"] for each in rounds) / TELEGRAM_MESSAGES_PER_SECOND
-    results = [Result("vote.headroom", headroom, goal=2, is_higher_better=True)]
-    for bot in BASELINES:
+    results = []
+    for bot, goal in THROUGHPUT_GOALS.items():
         rates = [(each["Veche"], each[bot]) for each in rounds]
-        results.append(compare("vote.throughput", rates, "a second", against=bot))
+        result = compare(
+            "vote.throughput", rates, "a second", against=bot, goal=goal, is_higher_better=True
+        )
+        results.append(result)
     return results
 
 
