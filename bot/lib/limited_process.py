@@ -67,6 +67,7 @@ class ChildProcess:
                 env=_child_environment(),
                 process_group=0,  # Ctrl-C must reach only the bot
             )
+        _lower_priority(self.process.pid)  # from here, so that its start and imports have it too
         Thread(target=self.process.wait, daemon=True).start()  # reap the child when it exits
 
     def call(self, function: Callable[[], bytes], cpu_seconds: int) -> bytes:
@@ -149,14 +150,18 @@ def _child_environment() -> dict[str, str]:
 def _apply_resource_limits(cpu_seconds: int) -> None:
     """Limit this process to 1 GiB of memory and `cpu_seconds` more; call before each task.
 
-    Also disables core dumps and lowers the priority.
+    Also disables core dumps.
     """
     _, hard_limit = resource.getrlimit(resource.RLIMIT_CPU)
     soft_limit = math.ceil(time.process_time()) + cpu_seconds
     resource.setrlimit(resource.RLIMIT_CPU, (soft_limit, hard_limit))
     resource.setrlimit(resource.RLIMIT_AS, (MAX_MEMORY_BYTES, MAX_MEMORY_BYTES))
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
-    os.setpriority(os.PRIO_PROCESS, 0, max(os.getpriority(os.PRIO_PROCESS, 0), _NICENESS))
+
+
+def _lower_priority(pid: int) -> None:
+    with suppress(ProcessLookupError):  # it has died already, which its first call will report
+        os.setpriority(os.PRIO_PROCESS, pid, max(os.getpriority(os.PRIO_PROCESS, pid), _NICENESS))
 
 
 def _main() -> None:

@@ -50,6 +50,14 @@ async def test_child_has_a_low_priority() -> None:
     assert await run_limited(os.getpriority, os.PRIO_PROCESS, 0) >= 5
 
 
+def test_child_has_that_priority_while_it_starts() -> None:
+    child = ChildProcess()
+    try:
+        assert os.getpriority(os.PRIO_PROCESS, child.process.pid) >= 5
+    finally:
+        child.close()
+
+
 async def test_child_inherits_the_library_path(monkeypatch: pytest.MonkeyPatch) -> None:
     """Some builds of Python cannot start without it."""
     path = os.environ.get("LD_LIBRARY_PATH") or "/opt/python/lib"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import gc
 import resource
 import signal
 from collections.abc import Iterator, Sequence
@@ -52,6 +53,9 @@ def run(settings: Settings, clusters: Sequence[ClusterConfig], only_name: str | 
     """
     redactor = configure_logging(settings)
     _raise_open_file_limit()
+    # A full garbage collection stops every thread. What has been imported never becomes garbage,
+    # so it is left out. Clusters come later, because a reload must be able to free them.
+    gc.freeze()
     try:
         asyncio.run(_run(settings, clusters, only_name, redactor))
     except FatalError as error:

@@ -82,15 +82,36 @@ def choose_earlier(
 
 
 def list_unread_versions(store: Store) -> list[UnreadVersion]:
+    versions_by_document: dict[int, list[DocumentVersion]] = {}
     unread = []
     for version in store.documents.list_unread_versions():
-        earlier = choose_earlier(version, store.documents.list_versions(version.document_id))
-        name = store.files.get_name(version.file)
-        if earlier is None:
-            unread.append(UnreadVersion(version.id, version.file, name, None, ""))
-        else:
-            unread.append(UnreadVersion(version.id, version.file, name, earlier.id, earlier.file))
+        document_id = version.document_id
+        if document_id not in versions_by_document:
+            versions_by_document[document_id] = store.documents.list_versions(document_id)
+        unread.append(_describe_unread(store, version, versions_by_document[document_id]))
     return unread
+
+
+def _describe_unread(
+    store: Store, version: DocumentVersion, versions: Sequence[DocumentVersion]
+) -> UnreadVersion:
+    earlier = choose_earlier(version, versions)
+    name = store.files.get_name(version.file)
+    if earlier is None:
+        return UnreadVersion(version.id, version.file, name, None, "")
+    return UnreadVersion(version.id, version.file, name, earlier.id, earlier.file)
+
+
+def _is_still_unread(store: Store, unread: UnreadVersion) -> bool:
+    """Return whether `list_unread_versions` would list it as it is.
+
+    Everybody's presses wait for the transaction that asks, so it looks at this one document only.
+    """
+    version = store.documents.find_version(unread.id)
+    if version is None or version.readability is not None or version.cancel_reason is not None:
+        return False
+    versions = store.documents.list_versions(version.document_id)
+    return _describe_unread(store, version, versions) == unread
 
 
 async def read_version(read_file: ReadFile, version: UnreadVersion) -> VersionReading:
@@ -104,21 +125,23 @@ async def read_version(read_file: ReadFile, version: UnreadVersion) -> VersionRe
 
 
 def save_version_reading(context: Context, version: UnreadVersion, reading: VersionReading) -> None:
-    if version in list_unread_versions(context.store):
+    if _is_still_unread(context.store, version):
         context.store.documents.save_reading(
             version.id, reading.content, version.earlier_id, reading.comparison
         )
 
 
 def list_unread_comments(store: Store) -> list[UnreadComment]:
-    unread = []
-    for comment in store.reviews.list_unread_comments():
-        review = store.reviews.find(comment.review_id)
-        sent_file = review.file if review else ""
-        files = store.files.list_by_reference(comment.files.split())
-        word_files = [file for file in files if file.name.lower().endswith(".docx")]
-        unread.append(UnreadComment(comment.id, word_files, sent_file))
-    return unread
+    comments = store.reviews.list_unread_comments()
+    return [_describe_unread_comment(store, comment) for comment in comments]
+
+
+def _describe_unread_comment(store: Store, comment: Comment) -> UnreadComment:
+    review = store.reviews.find(comment.review_id)
+    sent_file = review.file if review else ""
+    files = store.files.list_by_reference(comment.files.split())
+    word_files = [file for file in files if file.name.lower().endswith(".docx")]
+    return UnreadComment(comment.id, word_files, sent_file)
 
 
 async def read_comment(read_file: ReadFile, comment: UnreadComment) -> Sequence[ReturnedFile]:
@@ -134,7 +157,9 @@ def save_remarks(context: Context, unread: UnreadComment, files: Sequence[Return
     """Add the remarks of a comment's files, except those that its organisation has already made."""
     repository = context.store.reviews
     source = repository.find_comment(unread.id)
-    if source is None or unread not in list_unread_comments(context.store):
+    if source is None or source.is_read:
+        return
+    if _describe_unread_comment(context.store, source) != unread:
         return
 
     earlier_comments = []
