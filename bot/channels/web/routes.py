@@ -5,6 +5,8 @@ GET requests run handlers on a read-only database connection, so they cannot cha
 
 from __future__ import annotations
 
+import hmac
+import secrets
 from contextlib import suppress
 from functools import cached_property, partial
 from http import HTTPStatus
@@ -59,6 +61,7 @@ class WebRoutes:
         self.pages = actions.pages
         self.sessions = actions.sessions
         self.screens = actions.pages.screens
+        self._version_key = secrets.token_bytes()  # `change_count` begins anew with each start
 
     @cached_property
     def routes(self) -> list[Route | Mount]:
@@ -99,6 +102,10 @@ class WebRoutes:
         ]
 
     async def _show_page(self, request: Request, visitor: Visitor) -> Response:
+        version = self._page_version(request, visitor)
+        if request.headers.get("if-none-match") == version:
+            headers = {**SECURITY_HEADERS, "ETag": version}
+            return Response(status_code=HTTPStatus.NOT_MODIFIED, headers=headers)
         path = request.scope["path"]
         load = partial(load_card, path=path, query=request.query_params)
         try:
@@ -112,7 +119,22 @@ class WebRoutes:
         response = await self.pages.render_card(visitor, card)
         if card.download_path:  # the page has something to be read about its file
             start_download(response, card.download_path)
+        response.headers["ETag"] = version
         return response
+
+    def _page_version(self, request: Request, visitor: Visitor) -> str:
+        """Return an ETag that stays the same until the database changes or the next minute begins.
+
+        The script that refreshes an open page sends it back, so that an unchanged page is not built
+        again. Browsers never do, because they may not store pages. It is signed, so that it does
+        not tell how much has changed.
+        """
+        minute = self.sessions.now().replace(second=0, microsecond=0)
+        change_count = self.actions.database.change_count
+        address = (request.scope["path"], request.scope["query_string"])
+        state = repr((visitor.session_key, visitor.accept_language, address, change_count, minute))
+        signature = hmac.new(self._version_key, state.encode(), "sha256").hexdigest()
+        return f'W/"{signature}"'
 
     async def _download_card_file(self, request: Request, visitor: Visitor, card: Card) -> Response:
         if card.file:

@@ -21,6 +21,7 @@ from bot.framework.screen import Heading, Row, Screen, Section, Table, Text, scr
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.outbox import APP_CONTEXT
+from tests.support.statements import count_statements
 from tests.support.steps import absentee, meetings
 from tests.support.steps.emails import link_email
 from tests.support.web_client import (
@@ -62,6 +63,27 @@ def test_every_readable_path_leads_back_to_its_callback() -> None:
         data, path = codec.encode(callback_type(*ids)), template.format(*ids)
         assert urls.to_path(codec, data) == path
         assert template == "/" or urls.to_callback_data(codec, path) == data
+
+
+async def test_refresh_builds_a_page_again_only_if_it_may_have_changed(world: World) -> None:
+    client = (await telegram_user_browser(world, users.ORGANISER)).client
+    await client.get("/meetings/1")
+
+    async def current_version() -> dict[str, str]:
+        return {"If-None-Match": (await client.get("/meetings/1")).headers["etag"]}
+
+    version = await current_version()
+    with count_statements() as statements:
+        assert (await client.get("/meetings/1", headers=version)).status_code == 304
+    assert statements.total() <= 2  # the session is still checked
+    assert (await client.get("/meetings", headers=version)).status_code == 200
+
+    await world.execute("UPDATE meetings SET title = 'Another title'")
+    assert "Another title" in (await client.get("/meetings/1", headers=version)).text
+
+    version = await current_version()
+    world.clock.tick(minutes=1)
+    assert (await client.get("/meetings/1", headers=version)).status_code == 200
 
 
 async def test_link_to_a_meeting_survives_sign_in_and_shows_the_members_sections(

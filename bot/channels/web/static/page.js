@@ -9,17 +9,19 @@ const optionButtons = (group) => [...group?.querySelectorAll(".option") ?? []];
 const searchUrl = (form) => Object.assign(new URL(form.action), { search: new URLSearchParams(new FormData(form)) }).href;
 let shownPath = currentPath();
 let navigationCount = 0;
+let refreshedVersion = ""; // the ETag of the last refresh; the server does not build that page again
 let typedAhead = null; // the keys pressed while a cell is being saved; null at other times
 
 // The answer is a page, a file, or a page that asks the browser to save a file as well.
 async function fetchPage(url, options) {
   const response = await fetch(url, options);
+  if (response.status === 304) return { isUnchanged: true };
   const fileName = response.headers.get("content-disposition")?.split("UTF-8''")[1];
   if (fileName) return { file: new File([await response.blob()], decodeURIComponent(fileName), { type: "application/octet-stream" }) };
   if (!/html/.test(response.headers.get("content-type"))) throw new TypeError("not an HTML response");
   const downloadUrl = response.headers.get("refresh")?.match(/url=(\/paper\/.*)/)?.[1];
   if (response.headers.has("refresh") && !downloadUrl) throw new TypeError("reloads only after a full page load");
-  return { finalUrl: response.url, downloadUrl, isRefused: !response.ok && ![403, 404].includes(response.status), page: new DOMParser().parseFromString(await response.text(), "text/html") };
+  return { finalUrl: response.url, version: response.headers.get("etag") ?? "", downloadUrl, isRefused: !response.ok && ![403, 404].includes(response.status), page: new DOMParser().parseFromString(await response.text(), "text/html") };
 }
 
 function saveFile(file) {
@@ -349,8 +351,10 @@ addEventListener("popstate", () => { if (currentPath() !== shownPath) navigate(l
 setInterval(async () => {
   const canRefresh = () => !document.hidden && !isTyping() && !isBusy() && !document.querySelector("#form") && document.querySelector("#callback-form");
   if (!canRefresh()) return;
-  const { finalUrl, isRefused, page } = await fetchPage(location.href).catch(() => ({}));
-  if (!canRefresh() || isRefused || finalUrl !== location.href.split("#")[0]) return;
+  const headers = refreshedVersion ? { "If-None-Match": refreshedVersion } : {};
+  const { finalUrl, isRefused, isUnchanged, page, version } = await fetchPage(location.href, { headers }).catch(() => ({}));
+  if (isUnchanged || !canRefresh() || isRefused || finalUrl !== location.href.split("#")[0]) return;
+  refreshedVersion = version;
   // The server sends a status only once, so keep it until the user navigates.
   const status = document.querySelector("#status");
   if (status && !page.querySelector("#status")) (page.getElementById(status.parentNode.id) ?? page.querySelector("main > .body")).prepend(status.cloneNode(true));
