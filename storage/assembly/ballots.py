@@ -18,6 +18,7 @@ from bot.features.assembly.models import (
     Bilingual,
     Option,
     PaperCount,
+    RollCounts,
     RollEntry,
     Vote,
     VoteTotals,
@@ -175,6 +176,10 @@ class VoteRepository(Repository):
         """Return how many organisations have voted, and how many have a vote."""
         row = self._sql.one("count_turnout", ballot_id=ballot_id)
         return row["voted"], row["eligible"]
+
+    def count_roll(self, ballot_id: int) -> RollCounts:
+        """Return more than `count_turnout` does, at the price of a join."""
+        return from_row(RollCounts, self._sql.one("count_roll", ballot_id=ballot_id))
 
     def list_roll(self, ballot_id: int) -> list[RollEntry]:
         """Return a ballot's roll by name, with those who were left out; [] before the opening."""

@@ -109,6 +109,10 @@ class OrganisationRepository(Repository):
         """Return present and former participants by name, without merged and deleted ones."""
         return self._sql.list_of("list_organisations", organisation_from_row)
 
+    def list_names(self) -> dict[int, str]:
+        """Return {id: name} of `list_all`, which is much quicker than loading the records."""
+        return {row["id"]: row["short_name"] for row in self._sql.all("list_organisation_names")}
+
     def list_former_names(self) -> dict[int, list[str]]:
         """Map ids to earlier short and full names, and those of organisations merged into them."""
         names: dict[int, list[str]] = {}

@@ -40,6 +40,16 @@ SELECT r.organisation_id, max(CASE WHEN r.is_left_out = 0 AND b.cancel_reason IS
 FROM ballots b JOIN ballot_rolls r ON r.ballot_id = b.id
 WHERE b.meeting_id = :id GROUP BY r.organisation_id ORDER BY r.organisation_id;
 
+-- name: list_absentee_informed_ids
+-- List the people of the organisations on an absentee vote's rolls who can vote on none of its questions.
+SELECT l.person_id
+FROM ballots b
+JOIN ballot_rolls r ON r.ballot_id = b.id
+JOIN listings l ON l.organisation_id = r.organisation_id AND l.ended_at IS NULL
+WHERE b.meeting_id = :id
+GROUP BY l.person_id
+HAVING max(CASE WHEN r.is_left_out = 0 AND b.cancel_reason IS NULL AND l.role <> 'contact' THEN 1 ELSE 0 END) = 0;
+
 -- name: mark_absentee_responses!
 -- Mark as answered each organisation in the JSON array :ids that has voted on every question on which it has a vote.
 -- Full scan: reads the subquery, which has one row for each such organisation.

@@ -75,6 +75,16 @@ SELECT * FROM ballot_rolls
 WHERE ballot_id = :ballot_id AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
 ORDER BY name, organisation_id;
 
+-- name: count_roll^
+-- Count the organisations that have a vote in a ballot, those in the hall, and their votes by how they were cast.
+SELECT count(*) AS eligible,
+    count(CASE WHEN r.is_present = 1 THEN 1 END) AS present,
+    count(v.source) AS voted,
+    count(CASE WHEN v.source NOT IN ('entered', 'hand') THEN 1 END) AS pressed,
+    count(CASE WHEN v.source = 'own' THEN 1 END) AS own
+FROM ballot_rolls r LEFT JOIN votes v ON v.ballot_id = r.ballot_id AND v.organisation_id = r.organisation_id
+WHERE r.ballot_id = :ballot_id AND r.is_left_out = 0;
+
 -- name: count_turnout^
 -- Count how many organisations have voted, and how many have a vote.
 SELECT (SELECT count(*) FROM votes WHERE ballot_id = :ballot_id) AS voted,

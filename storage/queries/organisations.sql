@@ -46,6 +46,11 @@ SELECT * FROM organisations WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_
 -- Full scan: lists, search and import need every organisation.
 SELECT * FROM organisations WHERE merged_into_id IS NULL AND deleted_at IS NULL ORDER BY folded_name, id;
 
+-- name: list_organisation_names
+-- List only the ids and names of what list_organisations lists.
+-- Full scan: any organisation may have been picked in a form.
+SELECT id, short_name FROM organisations WHERE merged_into_id IS NULL AND deleted_at IS NULL ORDER BY folded_name, id;
+
 -- name: list_former_names
 -- List the names that organisations had before a renaming or a merge, each with the id of the one that has remained.
 -- Full scan: it reads the renamings in the activity log and the history, and every merged organisation.

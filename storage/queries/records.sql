@@ -146,6 +146,24 @@ LEFT JOIN listings r ON r.id = (
 LEFT JOIN organisations n ON n.id = r.organisation_id
 ORDER BY n.folded_name NULLS FIRST, p.name NULLS FIRST, p.id;
 
+-- name: count_progress^
+-- Count the participants in the JSON array :ids, those whom a record's notice has reached (as in list_delivered), and
+-- their responses to it.
+SELECT count(*) AS total,
+    count(CASE WHEN n.id IN (
+        SELECT r.organisation_id FROM listings r WHERE r.ended_at IS NULL AND r.person_id IN (
+            SELECT person_id FROM outbox
+            WHERE subject_type = :type AND subject_id = :id AND kind = 'notice' AND recalled_at IS NULL AND state = 'sent'
+            UNION ALL SELECT author_id FROM changes WHERE subject_type = :type AND subject_id = :id
+        )
+    ) THEN 1 END) AS arrived,
+    count(s.organisation_id) AS asked,
+    count(s.answered_at) AS answered,
+    count(CASE WHEN s.is_entered = 1 THEN 1 END) AS entered
+FROM organisations n
+LEFT JOIN responses s ON s.subject_type = :type AND s.subject_id = :id AND s.organisation_id = n.id
+WHERE n.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND n.status <> 'former';
+
 -- name: list_delivered
 -- List whether a record's notice has reached, or is queued for, each participant in the JSON array :ids. Whoever wrote
 -- or edited the record counts as reached, although they were sent no notice.

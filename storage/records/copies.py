@@ -7,7 +7,15 @@ from collections import defaultdict
 from collections.abc import Collection, Sequence
 from datetime import datetime
 
-from bot.framework.records.models import Addressee, Audience, Copy, Delivered, Holder, Subject
+from bot.framework.records.models import (
+    Addressee,
+    Audience,
+    Copy,
+    Delivered,
+    Holder,
+    Progress,
+    Subject,
+)
 from storage.sql import Repository, from_row
 
 
@@ -90,6 +98,11 @@ class CopyRepository(Repository):
         """Return how far a record's notice has got to each of these participants."""
         ids = json.dumps([*organisation_ids])
         return self._sql.list_of("list_delivered", Delivered, **subject._asdict(), ids=ids)
+
+    def count_progress(self, subject: Subject, organisation_ids: Collection[int]) -> Progress:
+        """Count how many of these participants have a record's notice, and have responded."""
+        ids = json.dumps([*organisation_ids])
+        return from_row(Progress, self._sql.one("count_progress", **subject._asdict(), ids=ids))
 
     def list_latest_subjects(self, person_id: int, since: datetime, limit: int) -> list[Subject]:
         """Return what a person's last `limit` messages were about, each once, the latest first."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from functools import partial
 
@@ -18,12 +18,14 @@ from bot.runtime.delivery.channel import PERMANENT_OUTCOMES, DeliveryError
 from bot.runtime.delivery.rate_limit import RateLimiter
 from bot.runtime.inbound.dispatch import Dispatcher
 from bot.runtime.inbound.reply import Reply
-from bot.runtime.workers.base import SleepingWorker
+from bot.runtime.workers.base import SleepingWorker, earliest
 from storage.database import Database, DatabaseUnavailableError
 from storage.live_cards import LiveCard
 from storage.store import Store
 
 REFRESH_INTERVAL = timedelta(seconds=3)
+CLOCK_STEP = timedelta(minutes=1)
+"""How often a card is rendered if no data changes: "tomorrow" becomes "today" by itself."""
 LIVE_CARD_TTL = timedelta(hours=2)
 MAX_CARDS_PER_PASS = 100
 SHUTDOWN_TIMEOUT_SECONDS = 3.0
@@ -33,13 +35,24 @@ STALE_DIGEST = ""
 log = structlog.get_logger("veche.live_cards")
 
 
+@dataclass(frozen=True)
+class _ClusterState:
+    """What a card's content depends on. While this stays the same, so does every card."""
+
+    change_count: int
+    """See `Database.change_count`."""
+    minute: datetime
+    """The time without its seconds."""
+
+
 class LiveCardUpdater(SleepingWorker):
     """Keeps live cards up to date.
 
     Each card is rendered from its callback with the reader's permissions, at most once per
-    REFRESH_INTERVAL, and edited only if it changed. A failed edit is retried on a later pass. A
-    card that the user opened expires after LIVE_CARD_TTL. A card sent by the outbox is refreshed on
-    demand regardless of that limit, so that it stops offering decisions already made.
+    REFRESH_INTERVAL, and edited only if it changed. A card that was found up to date is left alone
+    until the database changes or the next minute begins. A failed edit is retried on a later pass.
+    A card that the user opened expires after LIVE_CARD_TTL. A card sent by the outbox is refreshed
+    on demand regardless of that limit, so that it stops offering decisions already made.
     """
 
     name = "live card updater"
@@ -58,7 +71,7 @@ class LiveCardUpdater(SleepingWorker):
         self._rate_limiter = rate_limiter
         self.edit_locks = EditLocks()
         self._render_card = dispatcher.render_live_card
-        self._has_cards = False
+        self._up_to_date_in: dict[int, _ClusterState] = {}
         self._checked_at: dict[int, datetime] = {}
         self._refresh_tasks: dict[int, asyncio.Task[None]] = {}
 
@@ -89,37 +102,44 @@ class LiveCardUpdater(SleepingWorker):
         except DatabaseUnavailableError as error:
             log.warning("live card not registered", reason=str(error))
 
-    def _has_work(self) -> bool:
-        """Return whether any card is open, since a card can change with time alone."""
-        return self._has_cards
-
-    async def _run_once(self) -> None:
+    async def _run_once(self) -> datetime | None:
         now = self._now()
+        # Taken before anything is read, so that a commit during this pass leads to another.
+        state = _ClusterState(self._database.change_count, now.replace(second=0, microsecond=0))
         cards = await self._database.read(
             lambda store: store.live_cards.list_to_refresh(limit=MAX_CARDS_PER_PASS)
         )
-        self._has_cards = bool(cards)
         open_ids = {card.id for card in cards}
         for closed_id in self._checked_at.keys() - open_ids:
             del self._checked_at[closed_id]
-        for card in cards:
+        for closed_id in self._up_to_date_in.keys() - open_ids:
+            del self._up_to_date_in[closed_id]
+
+        cards_to_check = [card for card in cards if self._up_to_date_in.get(card.id) != state]
+        for card in cards_to_check:
             if self._is_due(card, now):
                 self._checked_at[card.id] = now
-                task = asyncio.create_task(self._refresh_or_close(card, now))
+                task = asyncio.create_task(self._refresh_or_close(card, now, state))
                 self._refresh_tasks[card.id] = task
                 task.add_done_callback(partial(self._on_refresh_done, card))
+        if not cards:
+            return None
+        check_times = [self._last_seen_at(card) + REFRESH_INTERVAL for card in cards_to_check]
+        return earliest(state.minute + CLOCK_STEP, *check_times)
+
+    def _last_seen_at(self, card: LiveCard) -> datetime:
+        return max(card.opened_at, self._checked_at.get(card.id, card.opened_at))
 
     def _is_due(self, card: LiveCard, now: datetime) -> bool:
         """Return whether it is time to refresh the card again."""
         if card.id in self._refresh_tasks:
             return False
-        last_seen_at = max(card.opened_at, self._checked_at.get(card.id, card.opened_at))
-        return abs(now - last_seen_at) >= REFRESH_INTERVAL  # the clock can jump backwards
+        return abs(now - self._last_seen_at(card)) >= REFRESH_INTERVAL  # the clock can go back
 
-    async def _refresh_or_close(self, card: LiveCard, now: datetime) -> None:
+    async def _refresh_or_close(self, card: LiveCard, now: datetime, state: _ClusterState) -> None:
         """Refresh a card; close it after an unexpected error, which would recur on every pass."""
         try:
-            await self._refresh(card, now)
+            await self._refresh(card, now, state)
         except DatabaseUnavailableError:
             raise
         except Exception as error:
@@ -128,7 +148,7 @@ class LiveCardUpdater(SleepingWorker):
             )
             await self._close(card)
 
-    async def _refresh(self, card: LiveCard, now: datetime) -> None:
+    async def _refresh(self, card: LiveCard, now: datetime, state: _ClusterState) -> None:
         chat_id = card.telegram_id
         if self.edit_locks.is_replying(chat_id) or self._rate_limiter.edit_delay(chat_id):
             return
@@ -140,6 +160,8 @@ class LiveCardUpdater(SleepingWorker):
             await self._close(card)
         elif reply.rendered.content_hash() != card.digest or not reply.live_callback:
             await self._update_message(card, reply)
+        else:
+            self._up_to_date_in[card.id] = state
 
     async def _update_message(self, card: LiveCard, reply: Reply) -> None:
         """Edit the message, unless a reply is in progress or has replaced the card."""

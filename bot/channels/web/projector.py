@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime
+from functools import lru_cache
 from http import HTTPStatus
 
 from starlette.requests import Request as HttpRequest
@@ -23,6 +24,12 @@ from storage.store import Store
 
 REFRESH_SECONDS = 5
 """How often the browser reloads the page."""
+
+
+@lru_cache(maxsize=16)
+def _render_check_in_code(link: str) -> str:
+    """Return the QR code. It is the same at every reload, and drawing it blocks the event loop."""
+    return render_qr_svg(link)
 
 
 @dataclass
@@ -53,7 +60,7 @@ class ProjectorPage:
         if loaded:
             rendered, check_in_link = loaded
             if check_in_link:
-                qr_svg = render_qr_svg(check_in_link)
+                qr_svg = _render_check_in_code(check_in_link)
         else:
             ended = screen(Heading(Text("projector-ended")))
             rendered = app.renderer.render(ended, app.default_language)

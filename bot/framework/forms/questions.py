@@ -210,8 +210,7 @@ def list_participants(context: Context) -> dict[int, str]:
 
 def list_organisation_names(context: Context) -> dict[int, str]:
     """Return {id: name} of all organisations, also those that do not take part."""
-    organisations = context.store.organisations.list_all()
-    return {organisation.id: organisation.name for organisation in organisations}
+    return context.store.organisations.list_names()
 
 
 def name_representatives(context: Context, organisation_ids: Collection[int]) -> dict[int, str]:

@@ -208,6 +208,20 @@ class Delivered:
 
 
 @dataclass(frozen=True)
+class Progress:
+    """How far a record has got among the participants in its audience."""
+
+    total: int
+    arrived: int
+    """How many have its notice; see `Delivered.has_arrived`."""
+    asked: int
+    """How many are asked to respond."""
+    answered: int
+    entered: int
+    """How many of the responses staff have entered."""
+
+
+@dataclass(frozen=True)
 class Turnout:
     """How many organisations have answered a request that is still open."""
 

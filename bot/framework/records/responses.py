@@ -19,7 +19,15 @@ from bot.framework.messages import MessageKind
 from bot.framework.phones import phone_text
 from bot.framework.records import access, callbacks, copies
 from bot.framework.records.declaration import type_of
-from bot.framework.records.models import Audience, Contact, Delivered, Record, Response, Subject
+from bot.framework.records.models import (
+    Audience,
+    Contact,
+    Delivered,
+    Progress,
+    Record,
+    Response,
+    Subject,
+)
 from bot.framework.records.reminder_text import build_reminder, offer_answers
 from bot.framework.request import Context, JobContext, Notification, Request
 from bot.framework.screen import (
@@ -415,6 +423,18 @@ def _list_delivered(context: Context, record: Record) -> list[Delivered]:
     ]
 
 
+def _count_progress(context: Context, record: Record) -> Progress:
+    """Return the sums of what `_list_delivered` and `list_for` list, without loading their rows."""
+    record_type = type_of(context, record)
+    ids = record_type.messages.audience(context, record).organisation_ids
+    progress = context.store.copies.count_progress(Subject.of(record), ids)
+    if record_type.messages.notice or not progress.asked:
+        return progress
+    unreachable = context.store.organisations.list_unreachable(context.app.channels)
+    reachable_ids = set(ids).difference(unreachable)
+    return replace(progress, total=len(ids), arrived=len(reachable_ids))
+
+
 def with_progress(request: Request, record: Record, card: Screen) -> Screen:
     """Add "27 of 30" for delivery and responses, and the button of the call list.
 
@@ -423,25 +443,19 @@ def with_progress(request: Request, record: Record, card: Screen) -> Screen:
     if not request.actor.is_organiser or access.is_cancelled(request, record):
         return card
     record_type = type_of(request, record)
-    deliveries = _list_delivered(request, record)
-    responses = list_for(request, record)
+    progress = _count_progress(request, record)
     has_notice = record_type.messages.notice is not None
-    if not deliveries or not (responses or has_notice):
+    if not progress.total or not (progress.asked or has_notice):
         return card
-    audience_ids = {delivery.organisation_id for delivery in deliveries}
-    responses = [response for response in responses if response.organisation_id in audience_ids]
 
-    arrived_count = sum(delivery.has_arrived for delivery in deliveries)
-    missing_count = len(_missing(responses))
     figures = []
     if has_notice:
-        figures.append(_share(Text("record-delivered"), arrived_count, len(deliveries)))
-    if responses:
+        figures.append(_share(Text("record-delivered"), progress.arrived, progress.total))
+    if progress.asked:
         answered_label = Text(record_type.responding.answered_label)
-        figures.append(_share(answered_label, len(responses) - missing_count, len(responses)))
+        figures.append(_share(answered_label, progress.answered, progress.asked))
     caption = Heading(Text("record-delivery") if has_notice else Text("record-responses"))
-    has_entries = any(response.is_entered for response in responses)
-    if arrived_count < len(deliveries) or missing_count or has_entries:
+    if progress.arrived < progress.total or progress.answered < progress.asked or progress.entered:
         call = call_button(record)
         caption = replace(caption, link=call)
         card = card.prepend_buttons(call)  # a chat has it among the first

@@ -70,15 +70,8 @@ def audience(context: Context, vote: AbsenteeVote) -> Audience:
     has_vote_by_id = context.store.absentee_votes.list_roll(vote.id)
     if not has_vote_by_id:
         return Audience()
-    listings_by_organisation = context.store.listings.list_by_organisation()
-    listed_ids = set()
-    voter_ids = set()
-    for organisation_id, has_vote in has_vote_by_id.items():
-        for listing in listings_by_organisation.get(organisation_id, ()):
-            listed_ids.add(listing.person_id)
-            if has_vote and not listing.is_contact:
-                voter_ids.add(listing.person_id)
-    return Audience(list(has_vote_by_id), informed_ids=listed_ids - voter_ids)
+    informed_ids = context.store.absentee_votes.list_informed_ids(vote.id)
+    return Audience(list(has_vote_by_id), informed_ids=informed_ids)
 
 
 # Preparing
@@ -352,10 +345,12 @@ def _with_staff(context: Context, others: Audience) -> Audience:
 
 def may_close_early(context: Context, vote: AbsenteeVote) -> bool:
     """Return whether every organisation has cast its own vote on every question."""
-    return vote.stage(context.now) is Stage.RUNNING and all(
-        has_every_own_vote(context.store.votes.load_box(ballot))
-        for ballot in views.list_standing(vote)
-    )
+    if vote.stage(context.now) is not Stage.RUNNING:
+        return False
+    for ballot in views.list_standing(vote):
+        if not has_every_own_vote(context.store.votes.count_roll(ballot.id)):
+            return False
+    return True
 
 
 def close(context: Context, vote: AbsenteeVote) -> None:

@@ -119,11 +119,11 @@ def _open_ballot_blocks(context: Context, ballot: Ballot) -> list[Block]:
     )
     callout = Callout("active", title, show_question(ballot.question), text)
 
-    box = context.store.votes.load_box(ballot)
-    present = sum(entry.is_present for entry in box.voters)
+    counts = context.store.votes.count_roll(ballot.id)
+    present = counts.present
     if ballot.is_on_paper or not present:
         return [callout]
-    voted = len(box.votes)
+    voted = counts.voted
     unit = Text.of("of-total", total=present)
     turnout = Figure(Text("hall-voted"), voted, unit, done=voted, total=present, tone="active")
     return [callout, Figures([turnout])]

@@ -8,13 +8,13 @@ from dataclasses import replace
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballots import question, views
 from bot.features.assembly.ballots.result_page import result_part
-from bot.features.assembly.ballots.voters import list_enterable_ids
+from bot.features.assembly.ballots.voters import may_enter_any
 from bot.features.assembly.ballots.voting_page import voting_part
-from bot.features.assembly.counting.rules import count_box, is_unsettled, may_have_next_round
+from bot.features.assembly.counting.rules import is_unsettled, may_have_next_round
 from bot.features.assembly.decisions import views as decisions
 from bot.features.assembly.discussion.views import discussion_section
 from bot.features.assembly.models import AbsenteeVote, Ballot, BallotBox, Meeting, Stage
-from bot.features.assembly.operations import votes
+from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import body_name, covering_text, show_meeting
 from bot.framework import dates
@@ -69,7 +69,7 @@ def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: 
         record_part: What the page has from its record, which is the ballot or its absentee vote:
             buttons such as Edit and Back, and blocks for the aside.
     """
-    box = votes.load_accessible_box(request, ballot)
+    box = votes.load_own_box(request, ballot)
     if ballot.verdict:
         part = result_part(request, meeting, ballot)
     elif ballot.is_open:
@@ -223,6 +223,19 @@ def _bring_cancel_forward(buttons: list[Button]) -> list[Button]:
     return [replace(button, kind=ButtonKind.SECONDARY) for button in cancel] + others
 
 
+def _next_round_button(request: Request, meeting: Meeting, ballot: Ballot) -> Button | None:
+    """Offer a next round after a count that has left the question open, unless there is one."""
+    if not ballot.verdict or request.store.ballots.find_next_round(ballot.id):
+        return None
+    outcome = ballots.count(request, ballot)
+    if meeting.is_remote or meeting.stage(request.now) is Stage.AFTER:
+        if request.actor.is_organiser and may_have_next_round(ballot, outcome):
+            return Button(Text("ballot-call-next-round"), callbacks.NextRound(ballot.id))
+    elif is_unsettled(ballot, outcome):
+        return views.next_round_button(ballot)
+    return None
+
+
 def _list_staff_buttons(
     request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox
 ) -> list[Button]:
@@ -231,15 +244,9 @@ def _list_staff_buttons(
         return []
     buttons = []
     is_staff = request.actor.is_organiser
-    is_over = meeting.stage(request.now) is Stage.AFTER
-    outcome = count_box(ballot, box)
-    has_next_round = request.store.ballots.find_next_round(ballot.id) is not None
-    if meeting.is_remote or is_over:
-        if is_staff and may_have_next_round(ballot, outcome) and not has_next_round:
-            next_round = Button(Text("ballot-call-next-round"), callbacks.NextRound(ballot.id))
-            buttons.append(next_round.as_primary())
-    elif is_unsettled(ballot, outcome) and not has_next_round:
-        buttons.append(views.next_round_button(ballot).as_primary())
+    next_round = _next_round_button(request, meeting, ballot)
+    if next_round:
+        buttons.append(next_round.as_primary())
     if ballot.final_at:
         return buttons
 
@@ -249,7 +256,7 @@ def _list_staff_buttons(
             buttons.append(Button(Text("ballot-correct-count"), show_hands))
         else:
             buttons.append(Button(Text("ballot-hold"), show_hands).as_primary())
-    elif is_staff and list_enterable_ids(request, ballot, box):
+    elif is_staff and may_enter_any(request, ballot, box):
         enter_vote = callbacks.EnterVote(ballot.id, 0)
         if ballot.verdict:
             buttons.append(Button(Text("ballot-correct-entry"), enter_vote))

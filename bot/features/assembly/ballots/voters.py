@@ -73,6 +73,20 @@ def list_enterable_ids(request: Request, ballot: Ballot, box: BallotBox) -> set[
     return voter_ids - pressed_ids - set(request.list_acting_ids())
 
 
+def may_enter_any(request: Request, ballot: Ballot, own_box: BallotBox) -> bool:
+    """Return whether `list_enterable_ids` would list anybody, given only the user's own box."""
+    if ballot.is_secret:
+        return False
+    counts = request.store.votes.count_roll(ballot.id)
+    unpressed_count = counts.eligible - counts.pressed
+    for organisation_id in set(request.list_acting_ids()):
+        is_voter = any(entry.organisation_id == organisation_id for entry in own_box.voters)
+        vote = own_box.votes.get(organisation_id)
+        if is_voter and not (vote and vote.source.is_pressed):
+            unpressed_count -= 1
+    return unpressed_count > 0
+
+
 def explain_refusal(request: Request, ballot: Ballot, voter: Voter) -> Refusal:
     """Return why the user may not vote for an organisation, and who may."""
     return votes.explain_refusal(

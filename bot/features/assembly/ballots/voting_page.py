@@ -140,8 +140,7 @@ def _turnout(request: Request, meeting: Meeting, ballot: Ballot) -> Block | None
     voted, eligible = request.store.votes.count_turnout(ballot.id)
     figure = Figure(Text("ballot-voted"), voted, done=voted)
     if not meeting.is_remote:
-        roll = request.store.votes.list_roll(ballot.id)
-        present = sum(entry.is_present and not entry.is_left_out for entry in roll)
+        present = request.store.votes.count_roll(ballot.id).present
         unit = Text.of("ballot-of-present", count=present)
         note = views.terms_note(request, ballot)
         return Figures([replace(figure, unit=unit, total=present, note=note)])

@@ -21,6 +21,7 @@ from bot.features.assembly.models import (
     LegalForce,
     Outcome,
     Ranking,
+    RollCounts,
     RollEntry,
     Threshold,
     ThresholdBase,
@@ -390,6 +391,6 @@ def _effect(outcome: Outcome) -> object:
     return outcome.verdict, set(outcome.winners), set(outcome.leaders), set(outcome.tied), order
 
 
-def has_every_own_vote(box: BallotBox) -> bool:
+def has_every_own_vote(counts: RollCounts) -> bool:
     """Return whether every voter has cast its own vote, so that staff may close it early."""
-    return sum(vote.is_own for vote in box.votes.values()) == len(box.voters)
+    return counts.own == counts.eligible

@@ -9,7 +9,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.counting.rules import count_totals
 from bot.features.assembly.decisions import views, wording
 from bot.features.assembly.models import AgendaItem, Ballot, Decision, Dissent, LegalForce
-from bot.features.assembly.operations.votes import load_accessible_box
+from bot.features.assembly.operations.votes import load_own_box
 from bot.features.assembly.views import show_meeting
 from bot.framework.callbacks import Callback
 from bot.framework.permissions import Permission
@@ -52,7 +52,7 @@ def decision_screen(request: Request, decision: Decision, repeal_button: Button 
     if ballot := decision.ballot:
         subject = ballot
         blocks += _vote_blocks(request, ballot)
-        box = load_accessible_box(request, ballot)
+        box = load_own_box(request, ballot)
         dissent_buttons = views.dissent_buttons(request, ballot, box)
     else:
         subject = store.agenda.get(decision.agenda_item_id)

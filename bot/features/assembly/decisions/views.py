@@ -30,18 +30,22 @@ def dissent_buttons(request: Request, ballot: Ballot, box: BallotBox) -> list[Bu
     """Return the buttons that add and withdraw a dissent.
 
     They are for staff, and for whoever acts for an organisation on the ballot's roll. `box` is the
-    user's part of the ballot box, from `load_accessible_box`.
+    user's part of the ballot box, from `load_own_box`.
     """
     roll_ids = {entry.organisation_id for entry in box.roll}
     add = callbacks.AddDissent(ballot.id, 0)
-    return _list_buttons(request, ballot, roll_ids, add, callbacks.WithdrawDissent)
+    return _list_buttons(
+        request, ballot, roll_ids, add, callbacks.WithdrawDissent, has_roll=bool(ballot.opened_at)
+    )
 
 
 def item_dissent_buttons(request: Request, item: AgendaItem) -> list[Button]:
     """Return the same buttons for what was resolved without a vote under an agenda item."""
     roll_ids = set(list_item_roll_ids(request, item))
     add = callbacks.AddItemDissent(item.id, 0)
-    return _list_buttons(request, item, roll_ids, add, callbacks.WithdrawItemDissent)
+    return _list_buttons(
+        request, item, roll_ids, add, callbacks.WithdrawItemDissent, has_roll=bool(roll_ids)
+    )
 
 
 def list_item_roll_ids(context: Context, agenda_item: AgendaItem) -> list[int]:
@@ -62,10 +66,12 @@ def _list_buttons(
     roll_ids: set[int],
     add: Callback,
     withdraw: Callable[[int, int], Callback],
+    *,
+    has_roll: bool,
 ) -> list[Button]:
     own_ids = roll_ids & set(request.list_acting_ids())
     is_staff = request.actor.is_organiser
-    if not (own_ids or (roll_ids and is_staff)):
+    if not (own_ids or (has_roll and is_staff)):
         return []
     buttons = [Button(Text("dissent-button"), add)]
     for dissent in list_dissents(request, subject):

@@ -226,7 +226,7 @@ def cancel_ballot(context: Context, ballot: Ballot, reason: str) -> Ballot:
 
 def is_relied_on(context: Context, ballot: Ballot) -> bool:
     """Return whether it was voted on, counted, discussed or objected to, and cannot be deleted."""
-    if ballot.is_pressed or ballot.verdict or context.store.votes.load_box(ballot).votes:
+    if ballot.is_pressed or ballot.verdict or context.store.votes.count_roll(ballot.id).voted:
         return True
     if ballot.id in context.store.ballot_comments.count_by_ballot(ballot.meeting_id):
         return True

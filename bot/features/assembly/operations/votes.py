@@ -64,6 +64,11 @@ def load_accessible_box(request: Request, ballot: Ballot) -> BallotBox:
     """
     if request.actor.is_organiser:
         return request.store.votes.load_box(ballot)
+    return load_own_box(request, ballot)
+
+
+def load_own_box(request: Request, ballot: Ballot) -> BallotBox:
+    """Return the part of the box with the user's own organisations, even for staff."""
     own_ids = [organisation.id for organisation in request.list_own_organisations()]
     return request.store.votes.load_part(ballot.id, own_ids, request.actor.id)
 

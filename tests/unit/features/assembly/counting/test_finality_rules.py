@@ -7,7 +7,14 @@ from dataclasses import replace
 import pytest
 
 from bot.features.assembly.counting.rules import has_every_own_vote, is_decided_by_own_votes
-from bot.features.assembly.models import BallotBox, Procedure, QuorumRule, VoteSource, VotingTerms
+from bot.features.assembly.models import (
+    BallotBox,
+    Procedure,
+    QuorumRule,
+    RollCounts,
+    VoteSource,
+    VotingTerms,
+)
 from tests.support.samples.ballots import MOTION, make_box, make_choice
 
 NO_QUORUM_NEEDED = VotingTerms(quorum=QuorumRule.NONE)
@@ -60,8 +67,8 @@ def test_one_secret_vote_that_is_not_own_needs_a_signature():
 
 
 def test_an_entered_vote_does_not_complete_the_roll():
-    assert has_every_own_vote(mix("for for for for for"))
-    assert not has_every_own_vote(mix("for for for for", "for"))
+    assert has_every_own_vote(RollCounts(eligible=5, present=0, voted=5, pressed=5, own=5))
+    assert not has_every_own_vote(RollCounts(eligible=5, present=0, voted=5, pressed=4, own=4))
 
 
 def test_the_own_votes_of_two_people_are_enough():
