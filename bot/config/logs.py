@@ -20,7 +20,16 @@ from bot.lib.redaction import REDACTED, redact_tokens
 _PASSWORD = re.compile(r"\w+://[^:@]*:(.*)@")  # urlsplit rejects some URLs that libpq accepts
 MIN_SECRET_CHARS = 6  # shorter secrets would match ordinary words
 NOISY_LOGGERS = frozenset(
-    {"aiosqlite", "asyncio", "httpcore", "httpx", "python_multipart", "telegram", "uvicorn"}
+    {
+        "aiohttp",
+        "aiosqlite",
+        "asyncio",
+        "httpcore",
+        "httpx",
+        "python_multipart",
+        "telegram",
+        "uvicorn",
+    }
 )
 MUTED_LOGGER = "telegram.request"
 """A logger that would print the body of every unexpected response. The bot logs a summary."""

@@ -6,7 +6,8 @@
   cards current, taking turns with replies through `edit_locks`. After a reply, `command_menus`
   sets the chat's commands if they have changed.
 * Making calls: `sender`, with `message_layout`, `local_links`, `fallbacks`, `chart_photos` and
-  `upload_cache`. Below it are `client` and `request`, and `failures` says what an error means.
+  `upload_cache`. Below it are `client`, `request` and `connections`, and `failures` says what an
+  error means.
 * `startup` checks the token and sets the webhook and the bot's profile.
 
 python-telegram-bot is used only as the API client. Its `Updater` acknowledges updates before they
@@ -14,8 +15,9 @@ are handled, so a crash would lose them. Our own loop acknowledges an update aft
 
 Only Telegram's own JSON refusal is final. Any other answer, such as a relay's HTML page with
 status 403, counts as an outage and is retried: it closes no address, fails no message and does not
-blame the token. `request` extends the library's `HTTPXRequest` to make this distinction, and to
-tell a call that was never sent from one that may have arrived.
+blame the token. `request` makes this distinction, and `connections` tells a call that was never
+sent from one that may have arrived. It uses aiohttp, which takes far less processor time than the
+library's own transport.
 
 A message that Telegram refuses is sent again without the refused part: a link button, for example,
 becomes a link in the text. If a reply passes in no form, the person gets an error code.

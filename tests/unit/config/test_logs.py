@@ -22,6 +22,7 @@ SHORT_TOKEN = "42:fake-token"
 SECRET = "webhook-secret-of-ours"
 VERBOSE_LOGGERS = [
     "telegram.ext.Updater",
+    "aiohttp.client",
     "httpx",
     "httpcore.http11",
     "uvicorn.error",

@@ -15,26 +15,9 @@ import pytest
 from bot.channels.email.imap import IMAP_ERRORS, ImapClient
 from bot.channels.email.smtp import SmtpClient
 from bot.runtime.delivery.channel import DeliveryError
+from tests.support.certificate import CERTIFICATE_AND_KEY
 from tests.support.world import Clock
 
-# Self-signed for "localhost" and valid until 2120. The key is used only by these tests.
-CERTIFICATE_AND_KEY = """\
------BEGIN CERTIFICATE-----
-MIIBUDCB9qADAgECAgEBMAoGCCqGSM49BAMCMBQxEjAQBgNVBAMMCWxvY2FsaG9z
-dDAgFw0yMDAxMDEwMDAwMDBaGA8yMTIwMDEwMTAwMDAwMFowFDESMBAGA1UEAwwJ
-bG9jYWxob3N0MFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAEQ1ti2Ts9kA1MCXoH
-HIHZQCwfycJjP1SuZZaYX3PDBBoHUswbPpYAOpIpx6ymlBj88DfwX5swt9DQjHVy
-k0nuh6M3MDUwFAYDVR0RBA0wC4IJbG9jYWxob3N0MB0GA1UdDgQWBBQVNrLS5lnG
-8t0SoMIJMe+E3POE5DAKBggqhkjOPQQDAgNJADBGAiEA4L2Wbv87NHAJTIVAjJ5K
-ObAbaDKv96ZF47uLGZrYbskCIQDzKWG9AQhKzGYTOrGQl7sFFawnQmv1+dpRHVPi
-rtbQSg==
------END CERTIFICATE-----
------BEGIN PRIVATE KEY-----
-MIGHAgEAMBMGByqGSM49AgEGCCqGSM49AwEHBG0wawIBAQQg+P8bCwlqpK7pWmpf
-srmPc7/JSZQNi/JkxPf8AvCUEZGhRANCAARDW2LZOz2QDUwJegccgdlALB/JwmM/
-VK5llphfc8MEGgdSzBs+lgA6kinHrKaUGPzwN/BfmzC30NCMdXKTSe6H
------END PRIVATE KEY-----
-"""
 SMTP_REPLIES = {
     b"EHLO": b"250-localhost\r\n250-STARTTLS\r\n250 AUTH PLAIN\r\n",
     b"STARTTLS": b"220 ready\r\n",
