@@ -14,7 +14,7 @@
 #   make coverage      coverage of bot/ and storage/ by the unit and scenario tests
 #   make bench         benchmarks
 #   make docs          regenerate .env.example and the references of settings and commands
-#   make screenshots   regenerate docs/pictures; needs Chromium, LibreOffice and Poppler
+#   make screenshots   play the story for docs/pictures; needs Chromium, LibreOffice and Poppler
 #   make lock          upgrade the locked dependencies; needs uv
 #
 # PYTHON=/path/to/python3 selects the interpreter for a new .venv.

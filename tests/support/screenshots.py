@@ -1,90 +1,150 @@
-"""Regenerates docs/pictures in both languages. Run `make screenshots` and look at the results.
+"""Plays the customer's story and takes the documentation's pictures. Run `make screenshots`.
 
-They show the demo cluster. The clock is fixed and no picture shows a random code, so a picture
-changes only with its screen, the programs that draw it or the fonts.
+All pictures go to build/pictures as `<name>.<language>.png`, with the animation
+`story.<language>.webp`. Those that a document shows are copied to docs/pictures: to add one, refer
+to it there and run this again. `python -m tests.support.screenshots en` does one language.
+
+`PICTURES` has the names. `-site` is the secretary's screen, 1280 px wide; `-phone` is the website
+and `-chat` the chat on a director's phone, 390 px wide.
 """
 
 from __future__ import annotations
 
 import asyncio
+import re
 import shutil
 import subprocess
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+import sys
 from io import BytesIO
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from PIL import Image
-from playwright.async_api import Browser, Page, ViewportSize, async_playwright
+from PIL import Image, ImageOps
+from playwright.async_api import Locator, async_playwright, expect
 
 from bot.framework.i18n import Language
-from bot.sandbox.clock import SandboxClock
-from bot.sandbox.demo.cluster import find_group
-from bot.sandbox.demo.content import load_content
-from bot.sandbox.demo.hints import UNDECIDED_VOTER, list_hints, open_hint
-from bot.sandbox.event_stream import EventStreams
-from bot.sandbox.server import create_sandbox_app
-from tests.support.demo import open_demo
-from tests.support.http_server import serve_asgi
 from tests.support.paths import ROOT
 from tests.support.programs import require_program
-from tests.support.steps.documents import last_file
-from tests.support.world import World
+from tests.support.story.cast import Camera, open_story
+from tests.support.story.steps import play
+from tests.support.story.tabs import PHONE, Site
+from tests.support.timeouts import HANG_TIMEOUT_MS
 
-PICTURES_DIR = ROOT / "docs" / "pictures"
-WINDOW_PX = ViewportSize(width=520, height=850)
+PICTURES = {
+    "settings-site": "The form of the cluster's settings",
+    "first-day-site": "The home page of an empty cluster, with the first steps",
+    "apply-chat": "An application, ready to be sent",
+    "front-page-phone": "What a visitor sees",
+    "apply-phone": "The application form",
+    "application-site": "An application that awaits the decision",
+    "accepted-chat": "The welcome of an accepted organisation",
+    "register-site": "The register of participants",
+    "poll-chat": "A poll on dates",
+    "poll-phone": "The same poll, answered",
+    "poll-site": "Who can come when",
+    "call-meeting-site": "The form that calls a meeting",
+    "invitation-chat": "The invitation, with buttons to RSVP",
+    "invitation-phone": "The meeting's page, with buttons to RSVP",
+    "meeting-site": "The meeting's page, with the expected quorum",
+    "group": "The meeting's card in the cluster's group",
+    "check-in-phone": "The home page on the day of the meeting",
+    "attendance-site": "The secretary records who came",
+    "run-meeting-site": "An agenda item with a note for the minutes",
+    "vote": "The ballot on the legal form, in the chat",
+    "vote-phone": "The same ballot, with a vote cast",
+    "result-site": "The counted ballot",
+    "minutes": "The first page of the minutes, in Word",
+    "sign-chat": "The chair is asked to sign",
+    "minutes-site": "The signed minutes",
+    "decisions-site": "The register of decisions",
+    "milestone-chat": "The news that milestones are reached",
+    "road-map-site": "The road map",
+    "milestone-site": "A milestone that a decision has completed",
+    "announcement-chat": "An announcement",
+    "announcement-site": "The same announcement, with its delivery",
+    "home-phone": "A director's home page at the end of the story",
+    "dossier-site": "The dossier's page, with what is still missing",
+    "dossier": "The dossier's title page, in Word",
+}
+ANIMATION = (
+    ("application-site", "apply-chat"),
+    ("register-site", "accepted-chat"),
+    ("poll-site", "poll-chat"),
+    ("meeting-site", "invitation-chat"),
+    ("result-site", "vote"),
+    ("minutes-site", "sign-chat"),
+    ("road-map-site", "milestone-chat"),
+    ("dossier-site", "announcement-chat"),
+)
+"""Each frame shows the secretary's screen beside a director's chat."""
+
+ALL_PICTURES_DIR = ROOT / "build" / "pictures"
+DOCS_PICTURES_DIR = ROOT / "docs" / "pictures"
 PAGE_DPI = 90
-PALETTE_SIZE = 128
+PALETTE_SIZE = 256
+MAX_PAGE_HEIGHT_PX = 1100
+MIN_CHAT_HEIGHT_PX = 480
+FRAME_HEIGHT_PX = 800
+FRAME_GAP_PX = 20
+FRAME_COLOUR = "#d9dedb"
+FRAME_DURATION_MS = 3000
+MAX_ANIMATION_BYTES = 2_000_000
+CONTENT_BOTTOM_JS = """() => Math.max(...[...document.querySelectorAll("main > .body > *")]
+  .map((part) => part.getBoundingClientRect().bottom + scrollY))"""
+"""Returns where the page's content ends, in pixels from its top."""
+CHAT_FRAME_HEIGHT_PX = 170
+"""The chat's header and message field, with some room around the message."""
+PAGE_MARGIN_PX = 32
+HIDE_SANDBOX_TOOLS_CSS = "#to-end, #other-unread, .tools { visibility: hidden }"
 
 
-@asynccontextmanager
-async def open_chat(browser: Browser, world: World, chat_id: int) -> AsyncIterator[Page]:
-    """Yield the sandbox's page with a chat, as the director who has not voted yet sees it."""
-    streams = EventStreams(world.telegram)
-    sandbox = create_sandbox_app(
-        world.telegram,
-        SandboxClock(real=world.clock.now),
-        restart=lambda _language: asyncio.sleep(0),
-        streams=streams,
-        zone=str(world.app.context.zone),
-    )
-    async with (
-        serve_asgi(sandbox) as url,
-        await browser.new_context(locale=world.language, viewport=WINDOW_PX) as context,
-    ):
-        page = await context.new_page()
-        await page.goto(f"{url}/?person={UNDECIDED_VOTER}&chat={chat_id}")
-        await page.locator("#messages > li").last.wait_for()
-        yield page
-        streams.close()
+class SavingCamera(Camera):
+    """Saves the pictures of one language."""
 
+    def __init__(self, language: Language, folder: Path) -> None:
+        self.language = language
+        self.folder = folder
+        self.taken: dict[str, Image.Image] = {}
 
-async def capture_group(browser: Browser, world: World) -> bytes:
-    """Return a PNG of the group, scrolled to the card of the next meeting."""
-    async with open_chat(browser, world, find_group(world.telegram)) as page:
-        title = load_content(world.language).meeting_title
-        card = page.locator("#messages > li", has_text=title).last
-        await card.evaluate("card => card.scrollIntoView()")
-        return await page.screenshot(animations="disabled")
+    async def site(self, name: str, site: Site) -> None:
+        """Picture the page from its top to the end of its content, or a phone's first screen."""
+        page = site.page
+        await page.mouse.move(0, 0)
+        await page.evaluate("document.activeElement.blur(); scrollTo(0, 0)")
+        if page.viewport_size == PHONE:
+            self.save(name, await page.screenshot())
+            return
+        bottom = await page.evaluate(CONTENT_BOTTOM_JS) + PAGE_MARGIN_PX
+        width = await page.evaluate("innerWidth")
+        clip = {"x": 0, "y": 0, "width": width, "height": min(bottom, MAX_PAGE_HEIGHT_PX)}
+        self.save(name, await page.screenshot(full_page=True, clip=clip))
 
+    async def chat(self, name: str, message: Locator) -> None:
+        """Picture the message in a window that is just high enough for it."""
+        page = message.page
+        height = await message.evaluate("message => message.offsetHeight") + CHAT_FRAME_HEIGHT_PX
+        await page.mouse.move(0, 0)
+        await page.set_viewport_size({**PHONE, "height": max(height, MIN_CHAT_HEIGHT_PX)})
+        await message.evaluate("message => message.scrollIntoView({ block: 'center' })")
+        self.save(name, await page.screenshot(style=HIDE_SANDBOX_TOOLS_CSS))
+        await page.set_viewport_size(PHONE)
 
-async def capture_vote(browser: Browser, world: World) -> bytes:
-    """Return a PNG of the private chat with the open ballot."""
-    await world.settle()  # a pending reminder would otherwise be the newest message
-    open_hint(world.telegram, list_hints(is_empty=False)["vote"])
-    await world.settle()
-    async with open_chat(browser, world, UNDECIDED_VOTER) as page:
-        return await page.screenshot(animations="disabled")
+    async def paper(self, name: str, docx: bytes) -> None:
+        self.save(name, draw_first_page(docx, self.folder))
 
+    def save(self, name: str, png: bytes) -> None:
+        picture = Image.open(BytesIO(png)).convert("RGB")
+        self.taken[name] = picture
+        small = picture.quantize(PALETTE_SIZE, Image.Quantize.MEDIANCUT)
+        small.save(ALL_PICTURES_DIR / f"{name}.{self.language}.png", optimize=True)
 
-async def download_minutes(world: World) -> bytes:
-    """Return the Word file of the council's minutes."""
-    await world.says(UNDECIDED_VOTER, "/meetings")
-    await world.presses_keys(UNDECIDED_VOTER, "meetings-past")
-    await world.presses(UNDECIDED_VOTER, load_content(world.language).council_meeting.title)
-    await world.presses_keys(UNDECIDED_VOTER, "minutes-open", "minutes-get-file")
-    return last_file(world, UNDECIDED_VOTER)
+    def save_animation(self) -> None:
+        frames = [draw_frame(self.taken[site], self.taken[chat]) for site, chat in ANIMATION]
+        path = ALL_PICTURES_DIR / f"story.{self.language}.webp"
+        frames[0].save(
+            path, save_all=True, append_images=frames[1:], duration=FRAME_DURATION_MS, quality=85
+        )
+        assert path.stat().st_size < MAX_ANIMATION_BYTES
 
 
 def draw_first_page(docx: bytes, folder: Path) -> bytes:
@@ -97,29 +157,44 @@ def draw_first_page(docx: bytes, folder: Path) -> bytes:
     return subprocess.run(to_png, cwd=folder, capture_output=True, check=True).stdout
 
 
-def save(name: str, language: Language, png: bytes) -> None:
-    picture = Image.open(BytesIO(png)).convert("RGB")
-    picture = picture.quantize(PALETTE_SIZE, Image.Quantize.MAXCOVERAGE)
-    picture.save(PICTURES_DIR / f"{name}.{language}.png", optimize=True)
+def draw_frame(site: Image.Image, chat: Image.Image) -> Image.Image:
+    """Put a page and a chat side by side. A long page is cut, and a long chat made smaller."""
+    size = (site.width + chat.width + 3 * FRAME_GAP_PX, FRAME_HEIGHT_PX + 2 * FRAME_GAP_PX)
+    frame = Image.new("RGB", size, FRAME_COLOUR)
+    page = Image.new("RGB", (site.width, FRAME_HEIGHT_PX), site.getpixel((0, site.height - 1)))
+    page.paste(site)
+    frame.paste(page, (FRAME_GAP_PX, FRAME_GAP_PX))
+    phone = ImageOps.pad(chat, (chat.width, FRAME_HEIGHT_PX), color=FRAME_COLOUR)
+    frame.paste(phone, (site.width + 2 * FRAME_GAP_PX, FRAME_GAP_PX))
+    return frame
 
 
-async def main() -> None:
-    shutil.rmtree(PICTURES_DIR, ignore_errors=True)
-    PICTURES_DIR.mkdir()
+def copy_shown_pictures() -> None:
+    """Copy to docs/pictures those of the pictures that a document refers to."""
+    for document in (*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")):
+        text = document.read_text(encoding="utf-8")
+        for name in re.findall(r"pictures/([\w.-]+\.(?:png|webp))", text):
+            if (ALL_PICTURES_DIR / name).exists():
+                shutil.copy(ALL_PICTURES_DIR / name, DOCS_PICTURES_DIR)
+
+
+async def main(languages: list[Language]) -> None:
+    ALL_PICTURES_DIR.mkdir(parents=True, exist_ok=True)
+    expect.set_options(timeout=HANG_TIMEOUT_MS)
     async with async_playwright() as playwright:
         browser = await playwright.chromium.launch(
             executable_path=require_program("chromium"), args=["--no-sandbox"]
         )
-        for language in Language:
-            with TemporaryDirectory() as name:
-                folder = Path(name)
-                async with open_demo(folder, language) as world:
-                    save("group", language, await capture_group(browser, world))
-                    save("vote", language, await capture_vote(browser, world))
-                    minutes = await download_minutes(world)
-                save("minutes", language, draw_first_page(minutes, folder))
+        for language in languages:
+            with TemporaryDirectory() as folder:
+                camera = SavingCamera(language, Path(folder))
+                async with open_story(browser, Path(folder), language, camera) as story:
+                    await play(story)
+            assert set(camera.taken) == set(PICTURES)
+            camera.save_animation()
         await browser.close()
+    copy_shown_pictures()
 
 
 if __name__ == "__main__":
-    asyncio.run(main())
+    asyncio.run(main([Language(code) for code in sys.argv[1:] or Language]))

@@ -1,4 +1,4 @@
-"""Registration and the other things to try, in a browser, against a real sandbox process."""
+"""The things to try and the two languages, in a browser, against a real sandbox process."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ import pytest_asyncio
 from playwright.async_api import BrowserContext, Page, expect
 
 from bot.framework.i18n import Language
-from bot.sandbox.demo.cluster import NEWCOMER, ORGANISERS
+from bot.sandbox.demo.cluster import NEWCOMER
 from bot.sandbox.demo.content import load_content
 from tests.support import fork_server
 from tests.support.bot_process import free_port, wait_for_exit
 from tests.support.labels import en, ru
-from tests.support.sandbox_page import USES_BROWSER_LOOP, button, send_text
+from tests.support.sandbox_page import USES_BROWSER_LOOP, button
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 pytestmark = USES_BROWSER_LOOP
@@ -96,27 +96,6 @@ async def test_english_browser_is_offered_the_english_demo_and_the_russian_one_i
     await expect(button(page, ru("menu-apply"))).to_be_visible()
 
 
-@pytest.mark.parametrize("options", [["--empty"]])
-async def test_newcomer_applies_and_organiser_accepts(sandbox_url: str, context: BrowserContext):
-    organiser = await _open_chat_and_consent(context, sandbox_url, next(iter(ORGANISERS)))
-    await expect(organiser.get_by_text("Ольга Секретарёва, организатор")).to_be_visible()
-
-    newcomer = await _open_chat_and_consent(context, sandbox_url, NEWCOMER)
-    await _describe_organisation(newcomer)
-    await _enter_contact_details(newcomer)
-    await expect(newcomer.get_by_text("Проверьте ответы")).to_be_visible()
-    await _click_latest_button(newcomer, ru("form-send-application"))
-    await expect(newcomer.get_by_text("Заявка у организаторов")).to_be_visible()
-
-    await expect(organiser.get_by_text("ООО «Ромашка» хочет вступить в кластер")).to_be_visible()
-    await _click_latest_button(organiser, ru("application-accept"))
-    await expect(organiser.get_by_text(ru("application-status-accepted"))).to_be_visible()
-
-    await expect(newcomer.get_by_text("с правом голоса")).to_be_visible()
-    await _click_latest_button(newcomer, ru("application-organisation"))
-    await expect(newcomer.locator("#messages > *").last).to_contain_text("5499000272")
-
-
 async def _open_in_english(context: BrowserContext, address: str) -> Page:
     page = await context.new_page()
     await page.add_init_script("Object.defineProperty(navigator, 'language', { value: 'en-GB' })")
@@ -133,19 +112,3 @@ async def _open_chat_and_consent(context: BrowserContext, address: str, person: 
         button(page, ru("menu-apply")).or_(button(page, ru("menu-tasks"))).first
     ).to_be_visible()
     return page
-
-
-async def _describe_organisation(page: Page) -> None:
-    await send_text(page, load_content(Language.RU).sample_organisation)
-    await _click_latest_button(page, ru("cluster-role-supplier"))
-
-
-async def _enter_contact_details(page: Page) -> None:
-    await expect(page.get_by_text("Ваши ФИО")).to_be_visible()
-    await send_text(page, "Нина Новичкова, директор")
-    await expect(page.get_by_text("Ваш рабочий телефон")).to_be_visible()
-    await send_text(page, "+7 383 000-00-02")
-
-
-async def _click_latest_button(page: Page, label: str) -> None:
-    await page.locator("#messages").get_by_role("button", name=label, exact=True).last.click()
