@@ -116,6 +116,7 @@ UPDATE identities SET command_menu_hash = :menu_hash WHERE channel = :channel AN
 
 -- name: forget_command_menus!
 -- Forget which command menus the chats were given.
+-- Full scan: it concerns every chat, and runs only after a restore.
 UPDATE identities SET command_menu_hash = NULL WHERE command_menu_hash IS NOT NULL;
 
 -- name: withdraw_all_consents!
