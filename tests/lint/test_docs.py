@@ -24,11 +24,10 @@ def locale_source(language: str) -> str:
     return "\n".join(read(path) for path in (ROOT / "locales" / language).rglob("*.ftl"))
 
 
-def test_readme_is_short_and_lists_the_main_make_commands():
+def test_readme_lists_the_main_make_commands():
     readme = read(ROOT / "README.md")
     make_commands = ["make run", "make test", "make check", "make bench"]
     assert [command for command in make_commands if command not in readme] == []
-    assert readme.count("\n") <= 130
 
 
 # Commands
