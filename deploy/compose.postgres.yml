@@ -12,7 +12,7 @@ x-environment: &environment
   VECHE_START_COMMAND: docker compose up -d
 
 x-worker: &worker
-  # Built from this clone, unless VECHE_IMAGE names a released image.
+  # Built from this clone, unless VECHE_IMAGE names an image built elsewhere.
   image: ${VECHE_IMAGE:-}
   build:
     context: ..

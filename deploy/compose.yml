@@ -9,7 +9,7 @@ x-logging: &logging
 
 services:
   veche:
-    # Built from this clone, unless VECHE_IMAGE names a released image.
+    # Built from this clone, unless VECHE_IMAGE names an image built elsewhere.
     image: ${VECHE_IMAGE:-}
     build:
       context: ..
