@@ -1,6 +1,6 @@
 """Who may read and change what, according to the user documentation.
 
-Written from docs/organisers.en.md, docs/members.en.md and docs/commands.md.
+Written from docs/organisers.en.md, docs/organisers/, docs/members.en.md and docs/commands.md.
 It must not import or copy the product's permissions and policies, which it is there to check.
 """
 
