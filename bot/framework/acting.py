@@ -71,8 +71,9 @@ def list_candidates(
     `concerned_ids` narrows the result to these organisations; None does not narrow it.
     """
     candidates = []
+    acting_ids = request.list_acting_ids()
     for organisation in request.list_own_organisations():
-        if acting.by_contacts or request.may_act_for(organisation.id):
+        if acting.by_contacts or organisation.id in acting_ids:
             candidates.append(ActingFor(organisation.id, organisation.name, is_entered=False))
 
     if request.actor.is_organiser:

@@ -21,6 +21,7 @@ from bot.lib.refusal import Refusal
 
 if TYPE_CHECKING:
     from bot.features.people.models import Organisation
+    from bot.framework.acting import ActingFor
     from bot.framework.app_context import AppContext  # avoids an import cycle
     from storage.outbox import NewMessage
     from storage.store import Store
@@ -265,6 +266,8 @@ class Request(Context):
     """What was typed into the website's search box."""
     receipt_ids: list[int] = field(default_factory=list)
     """Outbox ids of the receipts queued by `queue_receipt` during this request."""
+    checked_acting: dict[Callback, ActingFor] = field(default_factory=dict, init=False)
+    """For whom a pressed button acts, kept from the router's check until its handler is called."""
 
     @property
     def actor_ref(self) -> str:

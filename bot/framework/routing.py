@@ -422,7 +422,9 @@ def _call(
     arguments: list[object] = []
     for name in _parameter_names(function):
         if name == acting_module.FIELD:
-            acting_for = _resolve_acting(request, callback)
+            acting_for = request.checked_acting.pop(callback, None)
+            if acting_for is None:
+                acting_for = _resolve_acting(request, callback)
             if acting_for is None:
                 raise Refusal("button-expired")
             arguments.append(acting_for)
@@ -463,6 +465,7 @@ def _ask_for_whom(route: Route, acting: Acting | None) -> Route:
             action = request.app.renderer.codec.encode(callback)
             return acting_module.show_picker(request, PickOrganisation(action))
         resolved = replace(callback, **{acting_module.FIELD: acting_for.organisation_id})
+        request.checked_acting[resolved] = acting_for
         return route.handler(request, resolved)
 
     functions = _without_none(*route.functions, acting.among)

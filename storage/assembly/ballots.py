@@ -205,7 +205,7 @@ class VoteRepository(Repository):
 
     def save(self, ballot_id: int, votes: Iterable[Vote]) -> None:
         """Add these votes, each in place of its organisation's earlier one."""
-        self._sql.change("upsert_votes", ballot_id=ballot_id, rows=to_json_rows(map(asdict, votes)))
+        self._sql.change("upsert_votes", ballot_id=ballot_id, rows=to_json_rows(map(vars, votes)))
 
     def delete(self, ballot_id: int, organisation_ids: Collection[int]) -> None:
         ids = json.dumps(list(organisation_ids))

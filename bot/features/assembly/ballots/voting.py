@@ -207,7 +207,7 @@ def _list_next_steps(
     if next_ballot:
         choose_next = callbacks.Choose(next_ballot.id, organisation_id, "")
         buttons.append(Button(Text("ballot-next-question"), choose_next).as_primary())
-    elif not acting_for.is_entered:
+    elif not acting_for.is_entered and len(request.list_acting_ids()) > 1:
         box = votes.load_accessible_box(request, ballot)
         for voter in list_own_voters(request, ballot, box):
             if voter.may_vote and not (voter.has_voted or voter.is_entered):
