@@ -137,6 +137,8 @@ class Translator:
 
     def _format(self, text: Text, language: Language) -> str:
         """Format a message. Missing and long values pass through Fluent as placeholders."""
+        if not text.values:
+            return _format_constant(self._bundles[language], text.key)
         values: dict[str, object] = {}
         long_values: dict[str, str] = {}
         for name, raw_value in text.values.items():
@@ -351,6 +353,12 @@ def _format_message(bundle: FluentBundle, key: str, values: dict[str, object]) -
     if errors:
         raise MissingTextError(key, *errors)
     return str(formatted)
+
+
+@cache
+def _format_constant(bundle: FluentBundle, key: str) -> str:
+    """Format a message without variables only once. Most texts of a page are such labels."""
+    return _format_message(bundle, key, {})
 
 
 @cache  # the clusters of a process share the messages

@@ -51,6 +51,7 @@ def template_environment() -> Environment:
     environment = jinja2.Environment(
         loader=jinja2.FileSystemLoader(WEB_DIR / "templates"),
         autoescape=True,
+        auto_reload=False,  # or each page asks the disk whether a dozen templates have changed
         undefined=jinja2.StrictUndefined,
         trim_blocks=True,
         lstrip_blocks=True,
