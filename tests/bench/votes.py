@@ -10,7 +10,7 @@ from pathlib import Path
 
 import psycopg
 
-from tests.bench.actions import cast_vote
+from tests.bench.actions import cast_vote, open_ballot
 from tests.bench.cluster import ORGANISATIONS, check_votes_saved, create_cluster
 from tests.bench.effort import Effort
 from tests.bench.processes import BASELINES, VECHE, run_bot
@@ -22,6 +22,8 @@ from tests.support.workers import copy_to_postgres
 THROUGHPUT_GOALS = {"python-telegram-bot": 0.5, "aiogram": None}
 """The lowest share of each baseline's rate."""
 BURSTS, VOTES_PER_BURST = 4, 250
+SETTLE_SECONDS = 1.5
+"""For the work that follows a reply, so that it is not counted as that of the next press."""
 SMALL_CLUSTER_SIZE = 100
 POSTGRES_VOTES = 200
 
@@ -39,7 +41,11 @@ async def measure_throughput(effort: Effort) -> list[Result]:
 
 
 async def _votes_per_second(folder: Path, effort: Effort) -> dict[str, float]:
-    """The bots take turns, so that a change in the machine's speed affects them alike."""
+    """The bots take turns, so that a change in the machine's speed affects them alike.
+
+    Each voter opens the ballot beforehand. Otherwise the vote would be their first contact with
+    the bot, at which it also sets their command menu.
+    """
     burst_size = effort.scale(VOTES_PER_BURST)
     votes = BURSTS * burst_size
     await create_cluster(folder, votes)
@@ -53,6 +59,8 @@ async def _votes_per_second(folder: Path, effort: Effort) -> dict[str, float]:
         for first in range(1, votes, burst_size):
             voters = range(first, first + burst_size)
             for name, bot in bots.items():
+                await asyncio.gather(*(open_ballot(bot.api, voter) for voter in voters))
+                await asyncio.sleep(SETTLE_SECONDS)
                 await bot.api.wait_for_poll()
                 started_at = time.perf_counter()
                 await asyncio.gather(*(cast_vote(bot.api, voter) for voter in voters))
