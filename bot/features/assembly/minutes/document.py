@@ -313,7 +313,8 @@ class MinutesDocument:
         for result in section.results:
             vote = VotingPart(self.phrases, section, result, self._title(section)).list_blocks()
             resolution = self._voted_resolution(section, result)
-            if resolution:
+            # With a table of options as well, the chain could leave half a page empty.
+            if resolution and result.ballot.is_for_or_against:
                 vote = _keep_with_next(vote)
             blocks += [*vote, *resolution]
             for dissent in dissents:

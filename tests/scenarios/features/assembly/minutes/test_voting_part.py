@@ -84,3 +84,19 @@ async def test_vote_names_its_motion_among_others_and_stays_with_it(cluster: Wor
     [vote] = [each for each in file.paragraphs if each.text.startswith("ГОЛОСОВАЛИ")]
     assert "по предложению «Утвердить логотип»" in vote.text
     assert vote.paragraph_format.keep_with_next
+
+
+async def test_a_page_may_end_between_a_table_of_options_and_its_resolution(cluster: World) -> None:
+    """Otherwise the table, the resolution and the signatures move to the next page together."""
+    meeting = await hold_meeting(cluster)
+    options = steps.options("Академпарк", "Экспоцентр")
+    await vote_by_hands(
+        cluster, meeting, "Где?", "ABBBBBB", kind=BallotKind.CHOICE, options=options
+    )
+    await issue_minutes(cluster, meeting)
+
+    file = docx.Document(BytesIO(await samples.render(cluster, meeting, Language.RU)))
+    paragraphs = file.paragraphs
+    resolved = next(n for n, each in enumerate(paragraphs) if each.text.startswith("РЕШИЛИ"))
+    assert paragraphs[resolved].paragraph_format.keep_with_next
+    assert not paragraphs[resolved - 1].paragraph_format.keep_with_next
