@@ -174,7 +174,7 @@ news-line = • { $text }. { $details }
 news-details = { $event ->
         [assigned] Due on { $due }
         [moved] Now due on { $due }
-        [done] Done by { $who }
+        [done] Responsible: { $who }
         [closed] It was due on { $due }
         [cancelled] It was due on { $due }
        *[other] Due on { $due } ({ $who })
