@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.features.assembly import newcomers, overview, setup_checklist
+from bot.features.assembly import hall_tasks, newcomers, overview, setup_checklist
 from bot.features.assembly.absentee import handlers as absentee
 from bot.features.assembly.action_items import handlers as action_items
 from bot.features.assembly.agenda import hall, paper
@@ -25,6 +25,7 @@ FEATURE = merge_features(
         setup_checklist.FEATURE,
         newcomers.FEATURE,
         overview.FEATURE,
+        hall_tasks.FEATURE,
         bodies.FEATURE,
         polls.FEATURE,
         meetings.FEATURE,

@@ -48,3 +48,10 @@ overview-vote-closes = A ballot closes
 overview-poll-closes = A poll closes
 overview-decisions = Latest decisions
 overview-all-decisions = All
+
+# Tasks during a meeting
+
+task-check-in = The meeting has begun. Check in if you are there
+task-check-in-button = Check in
+task-hall-vote = The ballot is open in the hall, and your vote is awaited
+task-hall-vote-button = Vote

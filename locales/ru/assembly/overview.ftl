@@ -60,3 +60,10 @@ overview-vote-closes = Закроется голосование
 overview-poll-closes = Закроется опрос
 overview-decisions = Последние решения
 overview-all-decisions = Все
+
+# Tasks during a meeting
+
+task-check-in = Собрание началось. Отметьтесь, если вы на нём
+task-check-in-button = Отметиться
+task-hall-vote = Голосование идёт в зале, ждём вашего голоса
+task-hall-vote-button = Проголосовать
