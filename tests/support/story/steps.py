@@ -242,7 +242,7 @@ async def check_in(story: Story) -> None:
     await secretary.follows(story.texts.meeting)
     await secretary.presses("attendance-who-came-question")
     await story.camera.site("attendance-site", secretary)
-    await secretary.presses("attendance-all-promised", count=len(story.organisations))
+    await secretary.presses("attendance-all-promised", count=len(story.chat_directors))
 
 
 async def discuss_the_first_item(story: Story) -> None:

@@ -295,14 +295,16 @@ def _check_in_all_callout(meeting: Meeting, seats: Sequence[Seat]) -> Callout | 
 
 
 def _check_in_all_buttons(meeting: Meeting, seats: Sequence[Seat]) -> list[Button]:
+    """Return the buttons that would check somebody in, each with how many it would add."""
     groups = {
         callbacks.Arrivals.PROMISED: rules.filter_promised(seats),
         callbacks.Arrivals.EVERYBODY: seats,
     }
     buttons = []
     for who, arrivals in groups.items():
-        if not all(seat.is_present for seat in arrivals):
-            label = Text.of(_CHECK_IN_ALL_TEXT_KEYS[who], count=len(arrivals))
+        added_count = sum(not seat.is_present for seat in arrivals)
+        if added_count:
+            label = Text.of(_CHECK_IN_ALL_TEXT_KEYS[who], count=added_count)
             buttons.append(Button(label, callbacks.CheckInAll(meeting.id, who)))
     return buttons
 

@@ -109,7 +109,8 @@ async def test_a_vote_reaches_those_present_at_night_and_a_latecomer_but_no_resu
     await world.presses(ORGANISER, ru("hall-vote"))
     assert await list_informed(world) == [*PRESENT]
     await send_callback(world, ORGANISER, callbacks.ShowAttendance(late.id))
-    await world.presses(ORGANISER, ru("attendance-all-everybody", count=7))
+    absent_count = len(NUMBERS) - len(PRESENT)
+    await world.presses(ORGANISER, ru("attendance-all-everybody", count=absent_count))
     assert await list_informed(world) == [*NUMBERS]
     before = count_messages(world)
     await open_item(world, late)

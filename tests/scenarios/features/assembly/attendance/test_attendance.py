@@ -178,6 +178,16 @@ async def test_director_who_sends_a_colleague_is_never_recorded(
     assert "биокерамика» — Очно\nИгорь Напарник" in shown
 
 
+async def test_one_press_counts_only_those_whom_it_checks_in(
+    world: World, running: Meeting
+) -> None:
+    await scan_qr_code(world, running, PARK)
+    await open_list(world, running)
+    assert ru("attendance-all-everybody", count=3) in world.labels(ORGANISER)
+    await world.presses(ORGANISER, ru("attendance-all-promised", count=1))
+    assert await list_present(world, running) == [1, 2]
+
+
 async def test_row_is_corrected(world: World, running: Meeting) -> None:
     await add_colleague(world, users.participant(2))
     await assembly.check_in(world, running, [1, 2])
