@@ -26,6 +26,8 @@ from bot.sandbox.telegram.fake import FakeTelegram
 PERSON_HOST = re.compile(r"p(\d{1,15})\.localhost(:\d{1,5})?", re.ASCII | re.IGNORECASE)
 GUEST_HOST = "p0.localhost"
 """Where a link to the website leads if it is opened outside anybody's chat or mailbox."""
+RELOAD_SECONDS = 2
+"""How soon a browser asks again for a page that it opened before the demo was ready."""
 
 _CHAT_PATH = re.compile(r"/($|sandbox/|bot|file/bot|healthz|readyz|metrics|favicon)")
 _BOT_LINK = re.compile(rf'href="https://t\.me/{FakeTelegram.bot_username}(?:\?(start=[\w-]*))?"')
@@ -73,7 +75,8 @@ class HostRouter:
     def _build_person_app(self, person_id: int) -> ASGIApp:
         routes = self._get_routes()
         if not routes:
-            return PlainTextResponse(load_content(self._mailboxes.language).please_wait, 503)
+            please_wait = load_content(self._mailboxes.language).please_wait
+            return PlainTextResponse(please_wait, 503, headers={"Refresh": str(RELOAD_SECONDS)})
         mailbox = MailboxPages(self._mailboxes, mailbox_address(person_id), self._on_email)
         return Starlette(routes=[*mailbox.routes, *routes])
 

@@ -45,14 +45,19 @@ async def mailboxes() -> FakeMailboxes:
 
 
 @pytest.fixture
-async def anna(mailboxes, received):
+def routes() -> list[Route]:
+    return [Route("/", PlainTextResponse("page"))]
+
+
+@pytest.fixture
+async def anna(mailboxes, received, routes):
     async def receive(email: IncomingEmail) -> None:
         received.append(email)
 
     app = HostRouter(
         PlainTextResponse("chat"),
         mailboxes,
-        get_routes=lambda: [Route("/", PlainTextResponse("page"))],
+        get_routes=lambda: routes,
         public_url=WEB_URL,
         chat_url="http://127.0.0.1:8080",
         on_email=receive,
@@ -118,3 +123,11 @@ async def test_mailbox_page_uses_only_classes_of_its_stylesheets(anna) -> None:
     stylesheets += (await anna.get("/mailbox/static/mailbox.css")).text
     assert used
     assert used <= set(re.findall(r"\.([\w-]+)", stylesheets))
+
+
+async def test_page_that_is_opened_before_the_demo_is_ready_reloads_itself(anna, routes) -> None:
+    assert "refresh" not in (await anna.get("/")).headers
+    routes.clear()
+    response = await anna.get("/enter?next=/meetings")
+    assert response.status_code == 503
+    assert int(response.headers["refresh"]) > 0
