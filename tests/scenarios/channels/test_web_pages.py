@@ -105,9 +105,10 @@ async def test_link_to_a_meeting_survives_sign_in_and_shows_the_members_sections
 async def test_receipt_is_shown_once_on_the_page_where_it_was_pressed(world: World) -> None:
     anna = await telegram_user_browser(world, users.APPLICANT)
     await anna.opens("/meetings/1")
-    assert "Ответ записан" in await anna.presses(ru("rsvp-online"))
+    assert ru("rsvp-colleague-add") in await anna.presses(ru("rsvp-colleague"))
     assert anna.url == "/meetings/1"
-    assert "Ответ записан" not in await anna.reloads()
+    assert anna.button(ru("listing-add"))
+    assert ru("rsvp-colleague-add") not in await anna.reloads()
 
 
 async def test_no_button_stands_between_a_ballots_title_and_its_options(world: World) -> None:

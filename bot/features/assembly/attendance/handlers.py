@@ -79,13 +79,27 @@ def record_rsvp(
     if acting_for.is_entered:
         entered = Text.of("rsvp-entered", name=acting_for.name, answer=RSVP_STATUS_LABELS[answer])
         return responses.call_list_screen(request, meeting).prepend(entered)
-    receipt = views.rsvp_receipt(meeting, acting_for.name, answer)
+    receipt = _confirm_rsvp(request, meeting, acting_for.name, answer)
     if answer is not Rsvp.COLLEAGUE:
         return receipt
     if not may_manage_people(request, request.actor.id, acting_for.organisation_id):
-        return receipt.append(Text("rsvp-colleague-ask"))
+        return _with_advice(receipt, Text("rsvp-colleague-ask"))
     add = Button(Text("listing-add"), NewListing(acting_for.organisation_id))
-    return receipt.append(Text("rsvp-colleague-add")).prepend_buttons(add)
+    return _with_advice(receipt, Text("rsvp-colleague-add")).prepend_buttons(add)
+
+
+def _confirm_rsvp(request: Request, meeting: Meeting, name: str, answer: Rsvp) -> Screen:
+    """Return a receipt or, on the website, the card, which has the receipt under its answers."""
+    if request.sender.session or request.actor.link_subject:
+        return show_card(request, meeting)
+    return views.rsvp_receipt(meeting, name, answer)
+
+
+def _with_advice(confirmation: Screen, advice: Text) -> Screen:
+    """Put advice under a receipt, or above a card, where the website shows it once."""
+    if confirmation.source:
+        return confirmation.prepend(advice)
+    return confirmation.append(advice)
 
 
 @routes.button(
@@ -105,7 +119,7 @@ def record_guest_rsvp(
         raise Refusal("rsvp-not-a-guest")
     guests.save_rsvp(request, meeting, invited, answer, version)
     if not guest:
-        return views.rsvp_receipt(meeting, invited.name, answer)
+        return _confirm_rsvp(request, meeting, invited.name, answer)
     entered = Text.of("rsvp-entered", name=invited.name, answer=GUEST_STATUS_LABELS[answer])
     return show_attendance(request, meeting).prepend(entered)
 

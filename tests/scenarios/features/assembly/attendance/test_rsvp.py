@@ -139,7 +139,8 @@ async def test_entry_never_replaces_a_later_own_answer(world: World, meeting: Me
 async def test_page_marks_the_answer_and_has_the_list(world: World, meeting: Meeting) -> None:
     browser = await telegram_user_browser(world, IMPLANT)
     await browser.opens(f"/meetings/{meeting.id}")
-    assert "Ответ записан" in await browser.presses(ru("rsvp-online"))
+    page = await browser.presses(ru("rsvp-online"))
+    assert page.lower().count("ответ записан") == 1
     assert (
         ru("rsvp-own", name=users.participant(2).short_name, answer="Буду онлайн") in browser.text
     )

@@ -84,7 +84,9 @@ async def test_notice_is_answered_in_two_actions_with_no_second_email(
     assert "О создании кластера" in page
     assert await list_rsvps(cluster) == [], "a mail scanner opens every link"
 
-    assert "Ответ записан: Лад — «Буду очно»" in await browser.presses(ru("rsvp-coming"))
+    page = await browser.presses(ru("rsvp-coming"))
+    assert ru("rsvp-own", name="Лад", answer=ru("rsvp-coming")) in page
+    assert page.lower().count("ответ записан") == 1
     assert await list_rsvps(cluster) == [("coming",)]
     await cluster.settle()
     assert len(cluster.mail.emails_to(ANNA_EMAIL)) == 1
@@ -96,7 +98,7 @@ async def test_person_of_two_organisations_answers_without_a_session(
 ) -> None:
     await list_by_email(cluster, "Орлова Вера", ANNA_EMAIL, organisation="Луч")
     await browser.opens(link(cluster, ru("rsvp-not_coming")))
-    assert "Ответ записан: Луч" in await browser.presses(ru("rsvp-not_coming"), "Луч")
+    assert "ответ записан: Луч" in await browser.presses(ru("rsvp-not_coming"), "Луч")
 
 
 @pytest.mark.parametrize("end", ["listing", "address", "erasure"])
