@@ -15,7 +15,7 @@ from bot.features.people.models import (
     OrganisationStatus,
     Participation,
 )
-from bot.features.people.organisations.rules import normalise_name
+from bot.features.people.organisations.rules import name_sort_key, normalise_name
 from storage.sql import Repository, from_row
 
 _MERGE_QUERIES = (
@@ -107,11 +107,14 @@ class OrganisationRepository(Repository):
 
     def list_all(self) -> list[Organisation]:
         """Return present and former participants by name, without merged and deleted ones."""
-        return self._sql.list_of("list_organisations", organisation_from_row)
+        organisations = self._sql.list_of("list_organisations", organisation_from_row)
+        return sorted(organisations, key=lambda organisation: name_sort_key(organisation.name))
 
     def list_names(self) -> dict[int, str]:
         """Return {id: name} of `list_all`, which is much quicker than loading the records."""
-        return {row["id"]: row["short_name"] for row in self._sql.all("list_organisation_names")}
+        rows = self._sql.all("list_organisation_names")
+        by_name = sorted(rows, key=lambda row: name_sort_key(row["short_name"]))
+        return {row["id"]: row["short_name"] for row in by_name}
 
     def list_former_names(self) -> dict[int, list[str]]:
         """Map ids to earlier short and full names, and those of organisations merged into them."""

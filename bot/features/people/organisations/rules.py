@@ -16,7 +16,7 @@ from bot.features.people.models import (
     OrganisationDetails,
     OrganisationStatus,
 )
-from bot.lib.parsing.legal_forms import find_legal_form
+from bot.lib.parsing.legal_forms import ABBREVIATIONS_PATTERN, find_legal_form
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.vocabulary.alphabet import CYRILLIC_BASIC_LOWER, FOLDED_LATIN_TO_CYRILLIC_LOOKALIKES
 from bot.lib.vocabulary.organisations import (
@@ -68,6 +68,8 @@ MAX_NEEDS_CHARS = 500
 
 _SPELT_OUT_FORM = re.compile(rf"\b({'|'.join(ABBREVIATION_BY_SPELT_OUT_FORM)})\b")
 _CYRILLIC_LETTER = re.compile(f"[{CYRILLIC_BASIC_LOWER}]")
+_LEADING_FORM = re.compile(rf"({ABBREVIATIONS_PATTERN})\s+(.+)")
+_SORTED_NUMBER_DIGITS = 12
 _QUOTED = re.compile(r"[«\"„“](.+)[»\"“”]")
 
 
@@ -133,6 +135,20 @@ def normalise_name(name: str) -> str:
     Latin letters in a Cyrillic word become the Cyrillic ones that they look like.
     """
     return _split_name(name)[1]
+
+
+@lru_cache(maxsize=20_000)  # every list of organisations is sorted with it
+def name_sort_key(name: str) -> str:
+    """Return the text by which a name is sorted: without its legal form, and numbers by value.
+
+    «ФГБОУ ВО «ПМТУ»» stands under П, and «Завод № 12» before «Завод № 108». A form that is an
+    ordinary word, as in «Фонд развития», is a part of the name.
+    """
+    match = _LEADING_FORM.fullmatch(name)
+    if match and match[1].isupper():
+        name = match[2]
+    plain_name = normalise_name(name)
+    return re.sub(r"\d+", lambda number: number[0].zfill(_SORTED_NUMBER_DIGITS), plain_name)
 
 
 def is_same(one: OrganisationDetails, other: OrganisationDetails) -> bool:

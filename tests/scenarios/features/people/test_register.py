@@ -84,3 +84,21 @@ async def test_insiders_see_participation_in_counted_ballots_only(cluster: World
     assert f"{label}: 1 из 1" in await open_organisation(cluster, IMPLANT.short_name, person=ANNA)
     assert f"{label}: 0 из 1" in await open_organisation(cluster, CERAMICS.short_name)
     assert label not in await open_organisation(cluster, IMPLANT.short_name, person=BORIS)
+
+
+async def test_names_are_sorted_without_their_legal_form_and_numbers_by_value(world: World) -> None:
+    names = [
+        "АО «Завод № 12»",
+        "ООО «Завод № 108»",
+        "АО «Завод № 120»",
+        "ФГАОУ ВО «НГУ»",
+        "ФГБОУ ВО «ПМТУ»",
+        "ООО «Радуга»",
+        "Фонд развития",
+    ]
+    await register_organisers(world)
+    for name in reversed(names):
+        await list_by_email(world, "Ким Олег", None, organisation=name)
+    browser = await telegram_user_browser(world, ORGANISER)
+    register = " ".join((await browser.opens("/participants")).split())
+    assert sorted(names, key=register.index) == names
