@@ -1,9 +1,10 @@
-"""Tells an accepted applicant of the next meeting and the open ballots."""
+"""Tells an accepted applicant of the next meeting, and of the open ballots and polls."""
 
 from __future__ import annotations
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Ballot, Meeting, Stage
+from bot.features.assembly.operations.absentee import shorten
 from bot.framework.dates import until_time, weekday_and_time
 from bot.framework.feature import Feature
 from bot.framework.request import Context
@@ -11,6 +12,8 @@ from bot.framework.screen import Block, Capitalised, Row, Table, Text, joined
 
 _MAX_LISTED_BALLOTS = 2
 """With the meeting and the message's own buttons, they fill a chat's six rows."""
+_MAX_LISTED_POLLS = 2
+"""A chat may have no row left for their buttons, but each poll also comes as its own message."""
 
 
 def list_news(context: Context, organisation_id: int) -> list[Block]:
@@ -35,6 +38,23 @@ def list_news(context: Context, organisation_id: int) -> list[Block]:
         blocks.append(Table(rows, lambda row: row, caption=caption))
     if len(ballots) > _MAX_LISTED_BALLOTS:
         blocks.append(Text.of("newcomer-more-ballots", count=len(ballots) - _MAX_LISTED_BALLOTS))
+    return blocks + _poll_blocks(context, body_ids)
+
+
+def _poll_blocks(context: Context, body_ids: set[int]) -> list[Block]:
+    """Name the open polls of these bodies. Unlike a ballot, a poll asks new members too."""
+    polls = context.store.polls.list_open(context.now)
+    polls = [poll for poll in polls if poll.body_id in body_ids]
+    if not polls:
+        return []
+    rows = []
+    for poll in polls[:_MAX_LISTED_POLLS]:
+        deadline = Capitalised(until_time(context, poll.closes_at))
+        rows.append(Row(shorten(poll.question), [deadline], callbacks.ShowPoll(poll.id)))
+    caption = Text.of("newcomer-polls", count=len(polls))
+    blocks: list[Block] = [Table(rows, lambda row: row, caption=caption)]
+    if len(polls) > _MAX_LISTED_POLLS:
+        blocks.append(Text.of("newcomer-more-ballots", count=len(polls) - _MAX_LISTED_POLLS))
     return blocks
 
 

@@ -1,4 +1,4 @@
-# What an accepted applicant is told of meetings and ballots.
+# What an accepted applicant is told of meetings, ballots and polls.
 
 newcomer-meeting = The next meeting
 newcomer-ballots = { $count ->
@@ -8,3 +8,7 @@ newcomer-ballots = { $count ->
 newcomer-not-on-roll = Its roll was fixed when it opened, and your organisation is not on it. You can follow it, and will see the result.
 newcomer-on-roll = Your organisation is on its roll.
 newcomer-more-ballots = You will find { $count } more under “Ballots”.
+newcomer-polls = { $count ->
+        [1] A poll is open
+       *[other] Polls are open
+    }

@@ -1,4 +1,4 @@
-# What an accepted applicant is told of meetings and ballots.
+# What an accepted applicant is told of meetings, ballots and polls.
 
 newcomer-meeting = Ближайшее собрание
 newcomer-ballots = { $count ->
@@ -8,3 +8,7 @@ newcomer-ballots = { $count ->
 newcomer-not-on-roll = Список голосующих составлен при открытии, и вашей организации в нём нет. Вы можете следить за голосованием и увидите итог.
 newcomer-on-roll = Ваша организация — в списке голосующих.
 newcomer-more-ballots = Ещё { $count } — в разделе «Голосования».
+newcomer-polls = { $count ->
+        [1] Идёт опрос
+       *[other] Идут опросы
+    }

@@ -1,4 +1,4 @@
-"""An accepted applicant is told of the next meeting and the open ballots."""
+"""An accepted applicant is told of the next meeting, and of the open ballots and polls."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ import pytest
 from tests.support.labels import ru
 from tests.support.steps.attendance import call_meeting
 from tests.support.steps.people import admit_organisation, register_organisers, submit_application
+from tests.support.steps.polls import send_poll
 from tests.support.steps.voting import open_remote_ballot
 from tests.support.users import APPLICANT, ORGANISER, STRANGER, participant
 from tests.support.world import World
@@ -62,3 +63,25 @@ async def test_further_ballots_are_only_counted(cluster: World) -> None:
     notice = await accept(cluster)
     assert "Утвердить отчёт" not in notice
     assert ru("newcomer-more-ballots", count=1) in notice
+
+
+async def test_a_newcomer_hears_of_an_open_poll(cluster: World) -> None:
+    await send_poll(cluster)
+    await submit_application(cluster, NEWCOMER)
+    notice = await accept(cluster)
+    assert ru("newcomer-polls", count=1) in notice
+    assert ru("application-no-news") not in notice
+    await cluster.presses(APPLICANT, "Где встретимся?")
+    assert "В парке" in cluster.labels(APPLICANT)
+
+
+async def test_the_welcome_fits_a_phone_when_much_is_going_on(cluster: World) -> None:
+    await call_meeting(cluster, "Об уставе")
+    for number in range(3):
+        await open_remote_ballot(cluster, f"Утвердить смету {number}")
+        await send_poll(cluster, f"Где провести выставку {number}?\nВ зале\nВ парке")
+    await submit_application(cluster, NEWCOMER)
+    notice = await accept(cluster)
+    assert notice.count("Где провести выставку") == 2
+    [message] = [each for each in cluster.messages(APPLICANT) if each["text"] == notice]
+    assert len(message["buttons"]) <= 6
