@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from dataclasses import replace
 from datetime import datetime
 from functools import partial
 from typing import TYPE_CHECKING
@@ -55,6 +56,8 @@ NOTICED_BY_MEMBERS = frozenset(
 """The codes for which the text `status-effect` says what members notice."""
 
 ALL_JOBS = 0
+MAX_RETRIED_IN_CHAT = 2
+"""A chat pages a list by its buttons, and these jobs have none. The problem has their count."""
 
 routes = Routes(Permission.MANAGE)
 
@@ -75,7 +78,9 @@ def show_status(request: Request) -> Screen:
         blocks.append(Table(problems, _problem_row))
     if closing or given_up:
         to_row = partial(_job_row, request, closing)
-        blocks.append(Table([*closing, *given_up], to_row, caption=Text("status-jobs")))
+        table = Table([*closing, *given_up], to_row, caption=Text("status-jobs"))
+        in_chat = replace(table, items=[*closing[:MAX_RETRIED_IN_CHAT], *given_up])
+        blocks.append(replace(table, in_chat=in_chat))
     elif not problems:
         blocks.append(Callout("good", Text("status-well"), text=Text("status-well-hint")))
     if availability.has_operator_contact:

@@ -25,6 +25,7 @@ from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER
+from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 MEMBER = VOTER_BASE + 2
@@ -96,6 +97,31 @@ async def test_one_press_by_staff_runs_a_job_again_and_a_second_does_nothing(
     assert len(runs) == 1
     assert await count_journal_entries(cluster) == 1
     assert await list_job_problems(cluster) == set()
+
+
+async def test_the_chat_shows_a_few_of_many_jobs_at_a_time_and_the_website_all(
+    cluster: World,
+) -> None:
+    later = cluster.clock.now() + timedelta(hours=1)
+
+    def fail_many(store: Store) -> None:
+        for key in range(1, 32):
+            store.jobs.schedule(CLOSING_JOB, str(key), later)
+        for job in store.jobs.list_waiting(CLOSING_JOB):
+            store.jobs.retry_later(job, later)
+
+    await cluster.app.database.transaction(fail_many)
+    for key in range(1, 11):
+        await give_up(cluster, REMIND_JOB, key)
+
+    pages = [await press(cluster, ORGANISER, ShowStatus())]
+    while "→" in cluster.labels(ORGANISER):
+        pages.append(await cluster.presses(ORGANISER, "→"))
+    assert max(len(page.splitlines()) for page in pages) <= 25
+    assert ru("failed-job-close-poll") in pages[0]
+    assert "".join(pages).count(ru("failed-job-remind-of-meeting")) == 10
+    browser = await telegram_user_browser(cluster, ORGANISER)
+    assert (await browser.opens("/status")).count(ru("failed-job-close-poll")) == 31
 
 
 async def test_job_that_fails_again_is_back_at_once(
