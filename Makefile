@@ -7,13 +7,14 @@
 #   make test-system   route crawl, browser, subprocess and fuzz tests; CONTRIBUTING.md lists what they need
 #   make test-postgres the storage and scenario tests on a throw-away PostgreSQL server
 #   make check         formatting, lint, types, import contracts, coverage of the rules, dependency audit
-#   make ci            the four above, without repeats and without the tests marked `nightly`; its
-#                      parts are check, test-engines and test-system
+#   make ci            the four above and docs-site, without repeats and without the tests marked
+#                      `nightly`; its parts are check, docs-site, test-engines and test-system
 #   make ci-full       the same with those tests: every route crawl and the long simulation
 #   make wheel         build dist/veche-*.whl
 #   make coverage      coverage of bot/ and storage/ by the unit and scenario tests
 #   make bench         benchmarks
 #   make docs          regenerate .env.example and the references of settings and commands
+#   make docs-site     build the documentation's site in build/site; a dead link fails it
 #   make screenshots   play the story for docs/pictures; needs Chromium, LibreOffice and Poppler
 #   make lock          upgrade the locked dependencies; needs uv
 #
@@ -41,7 +42,7 @@ SYSTEM_MARKERS := not nightly
 QUERY_RECORD := build/queries.jsonl
 
 # Recreate .venv if its interpreter is gone, for example after a system upgrade.
-$(shell test -x .venv/bin/python || rm -f .venv/.run .venv/.test .venv/.dev)
+$(shell test -x .venv/bin/python || rm -f .venv/.run .venv/.test .venv/.dev .venv/.docs)
 
 run: .venv/.run
 	@exec $(IN_VENV) bot $(ARGS)
@@ -60,7 +61,7 @@ test-postgres: .venv/.dev
 	@$(PYTEST) --postgres $(or $(ARGS),$(POSTGRES_TESTS))
 
 ci:
-	@$(MAKE) --no-print-directory --jobs=1 check test-engines test-system
+	@$(MAKE) --no-print-directory --jobs=1 check docs-site test-engines test-system
 
 ci-full:
 	@$(MAKE) --no-print-directory ci SYSTEM_MARKERS=
@@ -95,9 +96,13 @@ check: .venv/.dev
 	@$(PYTEST) --quiet --cov --cov-report=term $(RULES_TESTS)
 	@$(MAKE) --no-print-directory audit
 
-.PHONY: docs
+.PHONY: docs docs-site
 docs: .venv/.dev
 	@$(IN_VENV) tests.support.references
+
+docs-site: .venv/.docs
+	@.venv/bin/python docs/site/build.py
+	@echo 'To read it, run "python3 -m http.server --bind 127.0.0.1 --directory build/site".'
 
 # pip-audit failing with a report means a known vulnerability. A missing report, or one without
 # results, means that the vulnerability database was unreachable, which is only a warning.
@@ -122,6 +127,9 @@ audit: .venv/.dev
 
 .venv/.dev: requirements-dev.lock requirements-test.lock requirements.lock
 	$(call install,requirements-dev.lock,.venv/.run .venv/.test .venv/.dev)
+
+.venv/.docs: requirements-docs.lock
+	$(call install,requirements-docs.lock,.venv/.docs)
 
 # $(1) is the lock file, $(2) the stamp files to create on success. build/installing holds the PID
 # of the installer. If that process is gone, the installation was interrupted and starts over.
@@ -168,7 +176,8 @@ define find_python
 endef
 
 # All lock files get the same versions and contain no index URL. requirements-postgres.lock has only
-# the driver, which the image installs beside requirements.lock.
+# the driver, which the image installs beside requirements.lock, and requirements-docs.lock only the
+# tools of `make docs-site`.
 LOCK := uv pip compile --quiet --upgrade --universal --python-version 3.11 --generate-hashes \
 	--no-emit-index-url --no-emit-find-links --no-header --no-annotate
 
@@ -180,3 +189,4 @@ lock:
 	@$(LOCK) pyproject.toml --constraint requirements-dev.lock --output-file requirements.lock
 	@echo 'psycopg[binary]' | $(LOCK) - --constraint requirements-dev.lock \
 		--output-file requirements-postgres.lock
+	@$(LOCK) --group docs --constraint requirements-dev.lock --output-file requirements-docs.lock

@@ -1,0 +1,57 @@
+INHERIT: common.yml
+site_name: Вече
+site_url: !ENV [DOCS_URL_RU, "http://127.0.0.1:8000/ru/"]
+docs_dir: ru
+theme:
+  language: ru
+
+nav:
+  - Обзор:
+      - О программе: index.md
+      - limits.md
+      - security.md
+      - ballot-file.md
+      - Изменения (англ.): changelog.md
+  - Представителю: members.md
+  - Организатору:
+      - organisers.md
+      - Основы:
+          - organisers/rules.md
+          - organisers/mistakes.md
+          - organisers/hand-over.md
+      - Участники:
+          - organisers/import-list.md
+          - organisers/people.md
+          - organisers/columns.md
+          - organisers/import-figures.md
+          - organisers/ask-for-figures.md
+          - organisers/bodies.md
+      - Собрания:
+          - organisers/meeting-papers.md
+          - organisers/hall.md
+          - organisers/minutes.md
+      - Голосования:
+          - organisers/absentee-vote.md
+          - organisers/options.md
+          - organisers/polls.md
+      - Сообщения:
+          - organisers/announcements.md
+          - organisers/inbox.md
+          - organisers/telegram-group.md
+      - План и документы:
+          - organisers/road-map.md
+          - organisers/cooperation.md
+          - organisers/documents.md
+          - organisers/dossier.md
+          - organisers/annual-report.md
+  - Оператору:
+      - operators.md
+      - first-hour.md
+      - scaling.md
+      - commands.md
+      - settings.md
+  - Разработчику:
+      - Как помочь проекту (англ.): contributing.md
+      - Архитектура (англ.): architecture.md
+      - Словарь терминов (англ.): glossary.md
+      - Замеры скорости (англ.): benchmarks.md
