@@ -10,10 +10,13 @@ import pytest
 from bot.app.registry import ALL_FEATURES
 from bot.features.home.commands import list_commands_for_roles
 from bot.framework.permissions import Role
+from docs.site.build import list_navigation, page_name
 from tests.support.paths import ROOT
 
 DOCS = ROOT / "docs"
-DOCUMENTS = [*ROOT.glob("*.md"), *DOCS.glob("*.md")]
+DOCUMENTS = [*ROOT.glob("*.md"), *DOCS.rglob("*.md")]
+# Named without the language, such as "organisers/polls".
+TASK_PAGES = sorted({page_name(path) for path in DOCS.glob("organisers/*.md")})
 
 
 def read(path: Path) -> str:
@@ -77,7 +80,16 @@ def test_no_picture_is_missing_or_unused():
     assert referenced == {path.name for path in (DOCS / "pictures").iterdir()}
 
 
-@pytest.mark.parametrize("guide", ["members", "organisers", "operators", "limits", "first-hour"])
+@pytest.mark.parametrize("language", ["ru", "en"])
+def test_organisers_guide_links_to_every_task_page(language):
+    guide = read(DOCS / f"organisers.{language}.md")
+    assert TASK_PAGES
+    assert [page for page in TASK_PAGES if f"]({page}.{language}.md)" not in guide] == []
+
+
+@pytest.mark.parametrize(
+    "guide", ["members", "organisers", "operators", "limits", "first-hour", *TASK_PAGES]
+)
 def test_guide_has_the_same_outline_in_both_languages(guide):
     russian, english = (outline(read(DOCS / f"{guide}.{language}.md")) for language in ("ru", "en"))
     assert russian == english != []
@@ -88,7 +100,7 @@ def outline(text: str) -> list[str]:
     return re.findall(r"^#+ |^\d+\. |!\[", text, re.MULTILINE)
 
 
-@pytest.mark.parametrize("guide", ["members", "organisers", "first-hour"])
+@pytest.mark.parametrize("guide", ["members", "organisers", "first-hour", *TASK_PAGES])
 @pytest.mark.parametrize(("language", "quote_pattern"), [("ru", "«([^»]+)»"), ("en", '"([^"]+)"')])
 def test_guide_quotes_existing_button_labels(guide, language, quote_pattern):
     """These guides quote only labels; what the reader types is in backticks."""
@@ -102,6 +114,14 @@ def labels(language: str) -> set[str]:
     """Return the first lines of messages and their variants, cut before any count or name."""
     lines = re.findall(r"^(?:[\w-]+ =| +\*?\[\w+\]) (.+)$", locale_source(language), re.MULTILINE)
     return {line.partition("{")[0].rstrip(" (:") for line in lines}
+
+
+# The site
+
+
+@pytest.mark.parametrize("language", ["ru", "en"])
+def test_navigation_of_the_site_lists_every_document(language):
+    assert list_navigation(language) == {page_name(document) for document in DOCUMENTS}
 
 
 # Guarantees
