@@ -15,7 +15,7 @@
 #   make bench         benchmarks
 #   make docs          regenerate .env.example and the references of settings and commands
 #   make docs-site     build the documentation's site in build/site; a dead link fails it
-#   make screenshots   play the story for docs/pictures; needs Chromium, LibreOffice and Poppler
+#   make screenshots   take docs/pictures anew; CONTRIBUTING.md says what it needs
 #   make lock          upgrade the locked dependencies; needs uv
 #
 # PYTHON=/path/to/python3 selects the interpreter for a new .venv.

@@ -114,16 +114,20 @@ class Story:
         return page
 
     async def skip_to(self, day: date, hour: time) -> None:
-        """Move the sandbox's clock forward, as its controls do."""
-        clock_url = f"{self.demo.url}/sandbox/clock"
-        clock = await (await self.context.request.get(clock_url)).json()
-        remaining = datetime.combine(day, hour, ZONE) - datetime.fromisoformat(clock["now"])
-        while remaining > timedelta():
-            step = min(remaining, LONGEST_CLOCK_STEP)
-            seconds = int(step.total_seconds()) + 1
-            response = await self.context.request.post(clock_url, data={"seconds": seconds})
-            assert response.ok
-            remaining -= step
+        await move_clock(self.demo, self.context, datetime.combine(day, hour, ZONE))
+
+
+async def move_clock(demo: Demo, context: BrowserContext, moment: datetime) -> None:
+    """Move the sandbox's clock forward, as its controls do."""
+    clock_url = f"{demo.url}/sandbox/clock"
+    clock = await (await context.request.get(clock_url)).json()
+    remaining = moment - datetime.fromisoformat(clock["now"])
+    while remaining > timedelta():
+        step = min(remaining, LONGEST_CLOCK_STEP)
+        seconds = int(step.total_seconds()) + 1
+        response = await context.request.post(clock_url, data={"seconds": seconds})
+        assert response.ok
+        remaining -= step
 
 
 def _next_monday_in_march() -> date:
@@ -134,11 +138,8 @@ def _next_monday_in_march() -> date:
     return day
 
 
-@asynccontextmanager
-async def open_story(
-    browser: Browser, folder: Path, language: Language, camera: Camera
-) -> AsyncIterator[Story]:
-    """Start an empty sandbox in `folder`. Afterwards, fail if it has logged any problem."""
+async def new_context(browser: Browser, language: Language) -> BrowserContext:
+    """Return a browser profile in the cluster's language and time zone. Its tabs are phones."""
     context = await browser.new_context(
         locale=BROWSER_LOCALES[language],
         timezone_id=ZONE.key,
@@ -146,6 +147,15 @@ async def open_story(
         reduced_motion="reduce",
     )
     context.set_default_timeout(HANG_TIMEOUT_MS)
+    return context
+
+
+@asynccontextmanager
+async def open_story(
+    browser: Browser, folder: Path, language: Language, camera: Camera
+) -> AsyncIterator[Story]:
+    """Start an empty sandbox in `folder`. Afterwards, fail if it has logged any problem."""
+    context = await new_context(browser, language)
     arguments = ["sandbox", "--empty", "--language", language.value]
     async with context, run_demo(arguments, folder, context) as demo:
         yield Story(demo, context, language, camera)

@@ -356,9 +356,7 @@ async def download_the_dossier(story: Story) -> None:
     )
     await secretary.presses("record-save")
     await story.camera.site("dossier-site", secretary)
-    with ZipFile(BytesIO(await secretary.downloads("dossier-download"))) as archive:
-        [outside_annexes] = [name for name in archive.namelist() if "/" not in name]
-        dossier = archive.read(outside_annexes)
+    dossier = unpack_dossier(await secretary.downloads("dossier-download"))
     printed = "\n".join(text_lines(dossier))
     milestone = story.label("template-legal_form")
     # The dossier spells out legal forms, so look for the names without their abbreviations.
@@ -366,3 +364,10 @@ async def download_the_dossier(story: Story) -> None:
     for expected in (story.texts.cluster, *names, story.texts.resolution, milestone):
         assert expected in printed
     await story.camera.paper("dossier", dossier)
+
+
+def unpack_dossier(content: bytes) -> bytes:
+    """Return the dossier's Word file, the only file of its archive that is not an annex."""
+    with ZipFile(BytesIO(content)) as archive:
+        [outside_annexes] = [name for name in archive.namelist() if "/" not in name]
+        return archive.read(outside_annexes)
