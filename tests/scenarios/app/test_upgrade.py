@@ -34,7 +34,13 @@ from bot.runtime.workers.monitor import find_current_problems
 from bot.sandbox.demo import cluster as demo
 from storage.store import Store
 from tests.support.records.clients import ChatClient
-from tests.support.releases.activity import CHAIR, SECOND_SECRETARY, SECRETARY, VOTERS
+from tests.support.releases.activity import (
+    CHAIR,
+    ONLY_DISCUSSED,
+    SECOND_SECRETARY,
+    SECRETARY,
+    VOTERS,
+)
 from tests.support.releases.new_fields import add_field_to_every_stored_class
 from tests.support.releases.saved import (
     cluster_settings,
@@ -84,8 +90,7 @@ async def test_open_work_is_finished_and_everything_verifies(upgraded: World):
 
     await deliver_queue(world)
     assert QUEUED_TEXT in world.screen(CHAIR)
-    [mailbox] = world.app.mailer.emails.values()
-    assert any(QUEUED_TEXT in email.text for email in mailbox)
+    assert_queued_email_arrived(world)
 
     await submit_drafts(world)
     await sign_waiting_minutes(world)
@@ -120,8 +125,7 @@ async def test_queued_message_with_a_chart_of_1_0_is_sent_without_it(upgraded: W
     await deliver_queue(world)
     assert "Вот карта." in world.screen(CHAIR)
     assert "sendPhoto" not in world.api_calls()
-    [mailbox] = world.app.mailer.emails.values()
-    assert any(QUEUED_TEXT in email.text for email in mailbox)
+    assert_queued_email_arrived(world)
     await assert_nothing_failed(world)
 
 
@@ -145,7 +149,7 @@ async def test_every_record_opens_with_its_history_and_files(upgraded: World):
     await assert_nothing_failed(world)
 
 
-async def test_signed_and_unsigned_minutes_print_what_was_issued(upgraded: World):
+async def test_signed_and_unsigned_minutes_print_what_was_issued(upgraded: World, release: Path):
     world = upgraded
     await deliver_queue(world)
     editions = await world.rows(
@@ -157,8 +161,12 @@ async def test_signed_and_unsigned_minutes_print_what_was_issued(upgraded: World
         button = callbacks.GetMinutesFile(meeting_id, edition, Language.RU)
         text = docx_text(await download(world, button))
         assert "Ставка аренды завышена" in text
-        resolutions += re.findall(r"(?i)собираться по (\w+)", text)[:1]
-    assert resolutions == ["четвергам", "пятницам", "четвергам"]
+        resolutions.append(re.findall(r"(?i)собираться по (\w+)", text))
+    # Since 1.1.0 a signed resolution keeps its words, and the correction stands beside them.
+    corrected = ["четвергам", "пятницам"]
+    if release.name == "1.0.0":
+        corrected = ["пятницам"]
+    assert resolutions == [["четвергам"], corrected, ["четвергам"]]
 
 
 @pytest.mark.extended
@@ -273,6 +281,11 @@ def assert_exported_file_verifies(settings: Settings, ballot: Ballot) -> None:
     export_ballot_file(settings, ballot.id, file)
     assert verify_ballot_file(file)["sha256"] == ballot.file_sha256
     file.unlink()
+
+
+def assert_queued_email_arrived(world: World) -> None:
+    [member] = [each for each in demo.load_participants() if each.id == demo.EMAIL_ONLY_PARTICIPANT]
+    assert any(QUEUED_TEXT in email.text for email in world.app.mailer.emails[member.email])
 
 
 async def assert_nothing_failed(world: World) -> None:
@@ -398,7 +411,10 @@ async def vote(world: World, ballot: Ballot) -> None:
     press = callbacks.CastVote(ballot.id, 0, ballot.wording_version, choice)
     await world.all_trigger(dict.fromkeys(VOTERS[2:], press))
     box = await world.app.database.read(lambda store: store.votes.load_box(ballot))
-    assert len(box.votes) > len(VOTERS[2:]), world.screen(VOTERS[2])
+    if ballot.question == ONLY_DISCUSSED:
+        assert len(box.votes) == len(VOTERS[2:]), world.screen(VOTERS[2])
+    else:
+        assert len(box.votes) > len(VOTERS[2:]), world.screen(VOTERS[2])
 
 
 async def finish_running_meeting(world: World, open_ballots: list[Ballot]) -> None:

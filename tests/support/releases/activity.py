@@ -13,16 +13,18 @@ from typing import TypeVar
 
 from bot.features.announcements.callbacks import NewAnnouncement
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, Ballot, Meeting, PaperCount
+from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, Ballot, Meeting, PaperCount, Rsvp
 from bot.features.assembly.operations import attendance, ballots, votes
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.documents.callbacks import NewDocument, NewVersion, PutVersionToBallot
 from bot.features.dossier.callbacks import EditClusterProfile
 from bot.features.inbox import choices as filing_choices
 from bot.features.inbox.callbacks import FileItem, WriteToOrganisers
-from bot.features.people.callbacks import ImportList
+from bot.features.people.callbacks import ConfirmImport, GiveFigures, ImportList
 from bot.framework.callbacks import Callback
+from bot.framework.confirmation import Confirm
 from bot.framework.forms import engine
+from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.forms.questions import NOW, YES, to_picked
 from bot.framework.forms.services import submit_draft
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
@@ -41,6 +43,8 @@ SECRETARY, SECOND_SECRETARY = demo.ORGANISERS
 VOTERS = tuple(demo.REPRESENTATIVE_ID_BASE + number for number in range(1, 7))
 """The Telegram accounts of the commission, which also has a member who has only an email."""
 CHAIR, DISSENTER = VOTERS[:2]
+ANSWERING_MEMBER = demo.REPRESENTATIVE_ID_BASE + 16
+"""Has typed the first of the two figures that the demo's request asks for."""
 PLACES = "Технопарк\nУниверситет\nКлиника"
 
 KINDS: dict[str, tuple[Answers, Sequence[str]]] = {
@@ -62,6 +66,8 @@ KINDS: dict[str, tuple[Answers, Sequence[str]]] = {
 }
 """Question -> (its answers in the form, the choices of `VOTERS`)."""
 NEEDS_RUN_OFF = "Где провести выставку?"
+ONLY_DISCUSSED = "Перенести форум"
+"""The question of the open ballot that has comments, but no vote yet."""
 
 
 class Activity:
@@ -80,6 +86,7 @@ class Activity:
         await self._hold_meeting("Заседание с неподписанным протоколом", "secret")
         await self._add_other_records()
         await self._open_absentee_votes()
+        await self._discuss_absentee_vote()
         await self._begin_meeting()
         await self._leave_drafts()
         await self._leave_queued_messages()
@@ -162,6 +169,31 @@ class Activity:
         scheduled = {"ballot_question": "Утвердить отчёт", "absentee_opens_at": self._in(days=1)}
         await self._send_vote(callbacks.NewAbsenteeVote(), scheduled)
 
+    async def _discuss_absentee_vote(self) -> None:
+        """Leave an open ballot with an edited comment, and with one that staff have removed."""
+        answers = {
+            "ballot_question": ONLY_DISCUSSED,
+            "absentee_covering_text": "Просим высказаться о переносе форума.",
+        }
+        ballot = await self._send_vote(callbacks.NewAbsenteeVote(), answers)
+        await self._write_comment(CHAIR, ballot, "Предлагаю апрель.")
+        own_comment = await self._find_latest_id("ballot_comments")
+        await self._write_comment(CHAIR, ballot, "Предлагаю май.", own_comment=own_comment)
+        await self._write_comment(DISSENTER, ballot, "Продаём станки.")
+        comment_id = await self._find_latest_id("ballot_comments")
+        secretary = await self._open_chat(SECRETARY)
+        await secretary.send(callbacks.RemoveBallotComment(comment_id))
+        await secretary.press(Confirm)
+
+    async def _write_comment(
+        self, account: int, ballot: Ballot, text: str, *, own_comment: int = 0
+    ) -> None:
+        author = await self._open_chat(account)
+        await author.send(callbacks.WriteBallotComment(ballot.id, own_comment))
+        await self.world.says(account, text)
+        await author._read_chat()
+        await author.press(SubmitForm)
+
     async def _send_vote(self, opener: Callback, answers: Answers) -> Ballot:
         defaults = {"absentee_body": str(self.body_id), "absentee_opens_at": NOW}
         await self._submit(opener, {**defaults, **answers})
@@ -210,6 +242,8 @@ class Activity:
         await self._press(callbacks.ShowAgendaItem(second_item))
         await self.world.says(SECRETARY, "Решили: собираться по четвергам")
         await self._submit(callbacks.IssueMinutes(meeting.id), {})
+        await self._press(callbacks.AddItemDissent(second_item, 0), DISSENTER)
+        await self.world.says(DISSENTER, "Этот день нам не подходит.")
         return meeting
 
     async def _sign_and_reissue(self, meeting: Meeting) -> None:
@@ -219,8 +253,7 @@ class Activity:
         await self._sign(meeting)
 
     async def _sign(self, meeting: Meeting) -> None:
-        chair = ChatClient(self.world, CHAIR)
-        await self.world.says(CHAIR, "/menu")
+        chair = await self._open_chat(CHAIR)
         await chair.send(callbacks.ShowMinutes(meeting.id))
         await chair.press(callbacks.SignMinutes)
 
@@ -247,9 +280,13 @@ class Activity:
             "meeting_place": "Технопарк, зал 2",
             "meeting_agenda": "О площадках\nРазное",
             "meeting_chair": str(chair_id),
+            "meeting_guests": "Вера Гостева",
+            "meeting_covering_text": "Приглашаем обсудить площадки.",
         }
         await self._submit(callbacks.CallMeeting(self.body_id), answers)
         meeting_id = await self._find_latest_id("meetings")
+        [guest] = await self._read(lambda store: store.meetings.list_guests(meeting_id))
+        await self._press(callbacks.RecordGuestRsvp(meeting_id, Rsvp.COMING, guest.person_id))
         self.world.clock.tick(minutes=30)
         await self._settle()
 
@@ -301,20 +338,19 @@ class Activity:
     async def _add_other_records(self) -> None:
         await self._add_edited_poll()
         await self._file_inbox_item()
-        profile = {
-            "cluster_type": "industrial",
-            "cluster_specialisation": "Медицинские изделия",
-            "specialised_organisation": "",
-            "registration_number": "",
-        }
-        await self._submit(EditClusterProfile(), profile)
+        await self._submit(EditClusterProfile(), {"dossier_signer_name": "И. И. Подписантов"})
+        await self._import_with_task()
         await self._press(ImportList())
         await self.world.says(SECRETARY, "ООО «Новая оптика», optics@example.org\nАО «Протез»")
 
         await self._press(NewAnnouncement())
         await self.world.says(SECRETARY, "Программа форума во вложении.")
         await self.world.sends_file(SECRETARY, "Форум.pdf", b"%PDF-1.7", mime="application/pdf")
-        later = {"announcement_send_at": self._in(days=1), "announcement_confirm": YES}
+        later = {
+            "announcement_subject": "Программа форума",
+            "announcement_send_at": self._in(days=1),
+            "announcement_confirm": YES,
+        }
         await self._submit_open_form(later)
         await self._settle()
 
@@ -324,6 +360,17 @@ class Activity:
                 await self.world.says(SECRETARY, "/menu")
                 client.writer = VOTERS[-1]
                 await client.create(record_type)
+
+    async def _import_with_task(self) -> None:
+        """Confirm a list whose last row may be a subheading, which leaves a task for staff."""
+        secretary = await self._open_chat(SECRETARY)
+        await secretary.send(ImportList())
+        await self.world.says(
+            SECRETARY, "АО «Луч» — Орлова Анна, anna@luch.example.org\nТехнополис"
+        )
+        await secretary._read_chat()
+        await secretary.press(ConfirmImport)
+        assert await self._find_latest_id("import_tasks"), secretary.text
 
     async def _add_edited_poll(self) -> None:
         """Take away an option that was chosen, so that the poll keeps a dropped answer."""
@@ -350,7 +397,13 @@ class Activity:
     # Unfinished work
 
     async def _leave_drafts(self) -> None:
-        """Leave an edit, a proposal and, as the open form, a new announcement with a file."""
+        """Leave an edit, a proposal and, as the open form, a new announcement with a file.
+
+        A member leaves half an answer to the request for figures.
+        """
+        request_id = await self._find_latest_id("figure_requests")
+        await self._press(GiveFigures(request_id, 0), ANSWERING_MEMBER)
+        await self.world.says(ANSWERING_MEMBER, "777")
         await self._press(EditRecord(1, "announcement.announcement_text"), SECOND_SECRETARY)
         await self.world.says(SECOND_SECRETARY, "Исправленный текст объявления.")
         await self._press(callbacks.NewLegalFormBallot(), SECOND_SECRETARY)
@@ -366,6 +419,10 @@ class Activity:
         await self._submit_open_form({"announcement_send_at": NOW})
 
     # The secretary's chat
+
+    async def _open_chat(self, account: int) -> ChatClient:
+        await self.world.says(account, "/menu")
+        return ChatClient(self.world, account)
 
     async def _press(self, callback: Callback, account: int = SECRETARY) -> None:
         await self.world.all_trigger({account: callback})

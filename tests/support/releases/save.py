@@ -31,7 +31,7 @@ from tests.support.paths import ROOT
 from tests.support.postgres_engine import PostgresEngine
 from tests.support.postgres_server import find_program, run_postgres
 from tests.support.releases.activity import Activity
-from tests.support.releases.saved import RELEASES_DIR, cluster_settings
+from tests.support.releases.saved import RELEASES_DIR, cluster_settings, send_emails_without_waiting
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS, PRODUCT_TIMEOUTS, extend_timeouts
 from tests.support.web_client import FakeMailer
 from tests.support.world import Clock, World
@@ -69,6 +69,7 @@ async def _run_cluster(folder: Path, *, backup: Path | None = None) -> str:
         flood_clock=count(step=60).__next__,
         mail=FakeMailer(),
     )
+    send_emails_without_waiting(world)
     try:
         demo.create_accounts(world)
         await demo.seed_cluster(world, demo_clock)

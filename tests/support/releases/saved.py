@@ -72,6 +72,14 @@ def install_release(release: Path, folder: Path) -> tuple[Settings, Facts]:
     return cluster_settings(folder, database_url=url), facts
 
 
+def send_emails_without_waiting(world: World) -> None:
+    """Pace emails by a simulated clock, or hundreds of them would take minutes."""
+    instant = InstantClock(world.clock.now)
+    world.app.email_outbox._rate_limiter = RateLimiter(
+        EMAILS_PER_SECOND, clock=instant.clock, sleep=instant.sleep
+    )
+
+
 @asynccontextmanager
 async def start_cluster(settings: Settings, now: datetime) -> AsyncIterator[World]:
     """Check, migrate and open the database as the bot does, with the chats in `telegram.db`."""
@@ -87,10 +95,7 @@ async def start_cluster(settings: Settings, now: datetime) -> AsyncIterator[Worl
         mail=FakeMailer(),
         database=await open_configured_database(settings),
     )
-    instant = InstantClock(clock.now)  # or hundreds of emails would be paced in real time
-    world.app.email_outbox._rate_limiter = RateLimiter(
-        EMAILS_PER_SECOND, clock=instant.clock, sleep=instant.sleep
-    )
+    send_emails_without_waiting(world)
     try:
         yield world
     finally:
