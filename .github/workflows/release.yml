@@ -4,11 +4,17 @@ on:
     tags: ["v*"]
 
 permissions:
-  contents: write # the release
-  packages: write # the image
+  contents: read
 
 jobs:
+  packages:
+    uses: ./.github/workflows/packages.yml
+
   release:
+    needs: packages
+    permissions:
+      contents: write # the release
+      packages: write # the image
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
@@ -20,12 +26,6 @@ jobs:
         run: |
           make wheel
           ls "dist/veche-${GITHUB_REF_NAME#v}-py3-none-any.whl"
-
-      - name: Set up a cluster with the installed wheel
-        run: |
-          sudo apt-get update && sudo apt-get install --yes --no-install-recommends caddy
-          pipx install dist/*.whl
-          VECHE_PROGRAM=$(command -v veche) make test-system ARGS=tests/system/test_first_start.py
 
       - name: Build the image
         run: |

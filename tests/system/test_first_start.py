@@ -1,4 +1,4 @@
-"""From an empty folder to a signed-in organiser, with `init` on a terminal and then `run`.
+"""The first start in an empty folder: a cluster, with `init` and then `run`, or the demo.
 
 VECHE_PROGRAM may name an installed `veche`, to test that instead of the source tree.
 """
@@ -14,11 +14,14 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
 from datetime import UTC, datetime
 from functools import partial
+from io import BytesIO
 from pathlib import Path
+from zipfile import ZipFile
 
 import httpx
 import pytest
 
+from bot.sandbox.demo.cluster import ORGANISERS
 from bot.sandbox.telegram.bot_api import create_bot_api_app
 from bot.sandbox.telegram.fake import FakeTelegram
 from tests.support.bot_process import free_port, wait_until
@@ -27,6 +30,7 @@ from tests.support.http_server import serve_asgi
 from tests.support.labels import ru
 from tests.support.paths import ROOT
 from tests.support.programs import require_program
+from tests.support.steps.dossier import Archive
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 OPERATOR = 77
@@ -40,6 +44,8 @@ DIALOGUE = {
     "Sender's address": "",
     "Email addresses and Telegram ids": str(OPERATOR),
 }
+
+DEMO_PATHS = ("/meetings", "/ballots", "/roadmap", "/participants", "/connectedness", "/dossier")
 
 
 @asynccontextmanager
@@ -126,3 +132,33 @@ async def test_init_and_run_lead_to_a_signed_in_organiser_and_a_website(tmp_path
                 assert (await visit(https_port, DOMAIN)).status_code == 200
                 with pytest.raises(httpx.ConnectError, match="SSL"):
                     await visit(https_port, "stranger.invalid")
+
+
+async def test_demo_shows_its_pages_and_a_dossier_with_charts(tmp_path):
+    """A package that lacks a template, a text, the demo's data or a font fails here."""
+    port = free_port()
+    environment = {}
+    if not INSTALLED_PROGRAM:
+        environment["PYTHONPATH"] = str(ROOT)
+    command = [*PROGRAM, "sandbox", f"--port={port}"]
+    secretary = httpx.AsyncClient(
+        base_url=f"http://127.0.0.1:{port}",
+        headers={"Host": f"p{ORGANISERS[0]}.localhost:{port}"},
+        timeout=HANG_TIMEOUT_SECONDS,
+    )
+
+    async with (
+        start(*command, cwd=tmp_path, env=environment, stdout=asyncio.subprocess.PIPE) as sandbox,
+        secretary,
+    ):
+        await sandbox.stdout.readuntil(b"The sandbox is open")
+        await secretary.get("/enter")
+        for path in DEMO_PATHS:
+            page = await secretary.get(path)
+            assert page.status_code == 200, path
+        download = await secretary.get("/paper/dossier/archive")
+
+    assert download.status_code == 200
+    with ZipFile(BytesIO(Archive(download.content).summary)) as dossier:
+        pictures = [name for name in dossier.namelist() if name.endswith(".png")]
+    assert len(pictures) >= 2, "the cluster map and the Gantt chart"

@@ -1,0 +1,76 @@
+# Builds the wheel and the image, and runs them as an operator would. It publishes nothing.
+name: Packages
+on:
+  push:
+    branches: [main]
+  workflow_call:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  wheel:
+    name: Wheel, Python ${{ matrix.python }}
+    strategy:
+      fail-fast: false
+      matrix:
+        python: ["3.11", "3.13"]
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    env:
+      PYTHON: python${{ matrix.python }}
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-python@v6
+        with:
+          python-version: ${{ matrix.python }}
+
+      - name: Build the wheel, and install it outside the clone
+        run: |
+          make wheel
+          "$PYTHON" -m venv "$RUNNER_TEMP/veche"
+          "$RUNNER_TEMP/veche/bin/pip" install dist/*.whl
+
+      - name: Set up a cluster, and open the demo
+        run: |
+          sudo apt-get update && sudo apt-get install --yes --no-install-recommends caddy
+          VECHE_PROGRAM="$RUNNER_TEMP/veche/bin/veche" make test-system ARGS=tests/system/test_first_start.py
+
+      - name: Check that a PostgreSQL address asks for the driver
+        working-directory: ${{ runner.temp }}
+        env:
+          BOT_TOKEN: "1:invented"
+          DATABASE_URL: postgresql://veche@localhost/veche
+        run: veche/bin/veche run 2>&1 | grep --fixed-strings 'veche[postgres]'
+
+  image:
+    name: Image, Python ${{ matrix.python }}
+    strategy:
+      fail-fast: false
+      matrix:
+        python: ["3.11", "3.13"]
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+
+      - name: Build the image
+        run: |
+          docker build --file deploy/Dockerfile --tag veche \
+            --build-arg BASE_IMAGE=docker.io/library/python:${{ matrix.python }}-slim-bookworm .
+
+      - name: Check its user and PostgreSQL's driver
+        run: |
+          test "$(docker run --rm --entrypoint id veche -u)" = 10001
+          docker run --rm --entrypoint python3 veche -c 'import psycopg'
+
+      # The sandbox listens only on loopback, so the container shares the runner's network.
+      - name: Open the demo
+        run: |
+          cat > "$RUNNER_TEMP/veche" <<'END'
+          #!/bin/sh
+          exec docker run --rm --network host --env HTTP_HOST=127.0.0.1 veche "$@"
+          END
+          chmod +x "$RUNNER_TEMP/veche"
+          VECHE_PROGRAM="$RUNNER_TEMP/veche" make test-system ARGS='tests/system/test_first_start.py -k demo'
