@@ -174,7 +174,8 @@ async def test_upload_that_the_server_stops_reading_times_out(
     with pytest.raises(NetworkError, match="timed out") as failure:
         await client.send_document(7, b"x" * 30_000_000)
     assert not isinstance(failure.value, NotSentError)
-    (await accepted.get()).transport.abort()
+    writer = await accepted.get()
+    writer.transport.abort()
     await client.close_connections()
     listener.close()
 
