@@ -23,6 +23,8 @@ PARAMETER = re.compile(r"(?<!:):([a-z_0-9]+)")
 QUERY_METHODS = {"one", "find", "get", "all", "list_of", "value", "insert", "change"}
 QUERY_COMMENT = re.compile(r"^-- name: (\w+).*\n((?:--.*\n)*)", re.MULTILINE)
 FULL_SCAN_REASON = re.compile(r"^-- Full scan: \S", re.MULTILINE)
+SCANNED_ONLY_BY_OLDER_SQLITE = {"find_running_title", "mark_absentee_responses"}
+"""SQLite 3.40 scans their subqueries, so they give a reason that 3.54 does not need."""
 
 
 @cache
@@ -112,6 +114,8 @@ def test_query_compiles_and_has_no_unexpected_full_scan(name: str, schema: sqlit
     stops_early = "LIMIT" in sql_by_name()[name] and not any("ORDER BY" in step for step in plan)
     full_scans = [step for step in plan if is_full_scan(step, stops_early=stops_early)]
 
+    if name in SCANNED_ONLY_BY_OLDER_SQLITE and not full_scans:
+        return
     assert bool(full_scans) == bool(FULL_SCAN_REASON.search(comments_by_name()[name])), full_scans
 
 
