@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Hashable
 from contextlib import suppress
 
 from python_multipart.multipart import parse_options_header
@@ -11,10 +11,11 @@ from starlette.exceptions import HTTPException
 from starlette.middleware.errors import ServerErrorMiddleware
 from starlette.middleware.exceptions import ExceptionMiddleware
 from starlette.requests import ClientDisconnect, Request
-from starlette.responses import Response
+from starlette.responses import HTMLResponse, Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from bot.channels.web.rendering import PageRenderer
+from bot.channels.web.security_headers import SECURITY_HEADERS
 from bot.channels.web.sessions import MAX_FORM_BYTES, MAX_FORM_FIELDS, MAX_FORM_FILES
 from bot.channels.web.unavailable import RETRY_SOON
 from bot.framework.screen import Text
@@ -32,6 +33,7 @@ SESSION_BURST = 120
 ANONYMOUS_BURST = 600
 """The requests that one network may make at once: enough for a hall of sixty to sign in."""
 
+_MAX_KEPT_ERROR_PAGES = 20
 _MANY_PART_OPTIONS = re.compile(rb"\r\n(?i:content-disposition):(?:[^\r;]*+;){20}")
 
 
@@ -79,6 +81,8 @@ class RequestLimits:
         self._sessions = RateLimit(clock, burst=SESSION_BURST, interval_seconds=0.2)
         self._networks = RateLimit(clock, burst=ANONYMOUS_BURST, interval_seconds=0.05)
         self._open_requests: list[str] = []
+        self._error_pages: RecentDict[Hashable, bytes] = RecentDict(_MAX_KEPT_ERROR_PAGES)
+        """By status, language and the cluster's settings, which give the name and the logo."""
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         request = Request(scope, receive)
@@ -145,12 +149,15 @@ class RequestLimits:
         return self._error_page(request, 500, Text("page-failed"), Text("page-failed-hint"))
 
     def _error_page(self, request: Request, status: int, title: Text, message: Text) -> Response:
+        """Return the page, which is rendered only once, so that refusing a flood costs little."""
         language = self._pages.browser_language(request)
-        response = self._pages.render_template(
-            "error.html", language, heading=title, message=message
-        )
-        response.status_code = status
-        return response
+        key = (status, language, self._pages.app_context.cluster.get())
+        if key not in self._error_pages:
+            page = self._pages.render_template(
+                "error.html", language, heading=title, message=message
+            )
+            self._error_pages[key] = bytes(page.body)
+        return HTMLResponse(self._error_pages[key], status, headers=SECURITY_HEADERS)
 
 
 def _limit_body(request: Request, max_bytes: int) -> Receive:

@@ -47,6 +47,14 @@ async def test_flood_stops_only_its_sender(world: World, vera: WebClient, burst:
     await attacker.opens("/")
 
 
+async def test_a_refusal_is_in_each_readers_language(vera: WebClient) -> None:
+    visitor = vera.site.new_client().client
+    for language in ("ru", "en", "ru"):
+        response = await visitor.put("/login", headers={"accept-language": language})
+        assert response.status_code == 405
+        assert f'<html lang="{language}">' in response.text
+
+
 async def test_hall_signs_in_despite_unfinished_requests_from_its_address(vera: WebClient) -> None:
     async def unfinished_body() -> AsyncIterator[bytes]:
         yield b"email="
