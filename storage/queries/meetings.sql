@@ -78,7 +78,8 @@ ORDER BY name, organisation_id;
 
 -- name: count_voting_seats^
 -- Count the RSVPs and attendance of the body's voting members or, once the meeting is closed, of its stored voting
--- seats. :promises is a JSON array of the RSVPs that mean attending.
+-- seats. :promises is a JSON array of the RSVPs that mean attending. The condition on the id is always true: it makes
+-- SQLite read the organisations in the order of their seats, and not by name, which takes a quarter less time.
 -- Full scan: the general assembly's list is the register.
 SELECT count(*) AS eligible,
     count(*) FILTER (WHERE rsvp IN (SELECT value FROM json_each(:promises))) AS promised,
@@ -89,7 +90,7 @@ FROM (
     SELECT s.rsvp, s.is_present, s.has_left
     FROM current_body_members m
     LEFT JOIN seats s ON s.meeting_id = :meeting_id AND s.organisation_id = m.organisation_id
-    WHERE :is_closed = 0 AND m.body_id = :body_id AND m.votes = 1
+    WHERE :is_closed = 0 AND m.body_id = :body_id AND m.votes = 1 AND m.organisation_id > 0
     UNION ALL
     SELECT rsvp, is_present, has_left FROM seats WHERE :is_closed = 1 AND meeting_id = :meeting_id AND votes = 1
 ) AS voters;
