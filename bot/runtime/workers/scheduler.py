@@ -101,7 +101,7 @@ class Scheduler(SleepingWorker):
                 store.jobs.resume(job, now)
 
     def _run_job(self, store: Store, job: Job, now: datetime) -> None:
-        run_id = _quarantine_id(job)
+        run_id = self._quarantine_id(job)
         has_failed = job.failed_attempts > 0
         context = JobContext(now, store, self._app, job.key, job.due_at, has_failed=has_failed)
         try:
@@ -120,18 +120,19 @@ class Scheduler(SleepingWorker):
                 store.jobs.retry_later(job, now + RETRY_DELAY)
 
     def _choose_closing_delay(self, job: Job) -> timedelta:
-        if self._quarantine.is_quarantined(_quarantine_id(job)):
+        if self._quarantine.is_quarantined(self._quarantine_id(job)):
             return RETRY_DELAY_AFTER_CRASHES
         seconds = int(RETRY_DELAY.total_seconds()) * 2**job.failed_attempts
         return timedelta(seconds=min(seconds, MAX_RETRY_DELAY.total_seconds()))
 
+    def _quarantine_id(self, job: Job) -> str:
+        """Return the name under which the job's crashes are counted.
 
-def _quarantine_id(job: Job) -> str:
-    """Return the name under which the job's crashes are counted.
-
-    Each attempt beyond MAX_ATTEMPTS has its own, or a quarantined job could never run again.
-    """
-    name = f"job-{job.id}-{job.due_at:%Y%m%d%H%M%S}"
-    if job.failed_attempts >= MAX_ATTEMPTS:
-        return f"{name}-{job.failed_attempts}"
-    return name
+        Each retry of a closing job has its own, and so has each attempt of another job beyond
+        MAX_ATTEMPTS. Otherwise the quarantine would refuse them without running the job.
+        """
+        name = f"job-{job.id}-{job.due_at:%Y%m%d%H%M%S}"
+        is_closing_retry = job.failed_attempts > 0 and job.kind in self._app.features.closing_jobs
+        if is_closing_retry or job.failed_attempts >= MAX_ATTEMPTS:
+            return f"{name}-{job.failed_attempts}"
+        return name

@@ -15,7 +15,12 @@ from bot.features.home.failed_jobs import DESCRIPTIONS, TYPE_IN_KEY
 from bot.framework.request import JobContext
 from bot.lib.refusal import Refusal
 from bot.runtime.workers.monitor import find_current_problems
-from bot.runtime.workers.scheduler import MAX_ATTEMPTS, MAX_RETRY_DELAY, RETRY_DELAY
+from bot.runtime.workers.scheduler import (
+    MAX_ATTEMPTS,
+    MAX_RETRY_DELAY,
+    RETRY_DELAY,
+    RETRY_DELAY_AFTER_CRASHES,
+)
 from storage.store import Store
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
@@ -198,6 +203,24 @@ async def test_closing_is_retried_until_it_works_and_late_votes_are_refused(
             await assembly.cast_vote(cluster, vote.ballots[0], MEMBER, "for")
 
     cluster.clock.tick(seconds=MAX_RETRY_DELAY.total_seconds())
+    await cluster.settle()
+    assert (await latest_vote(cluster)).closed_at
+    assert await list_job_problems(cluster) == set()
+
+
+async def test_closing_that_crashed_the_process_is_tried_again_after_an_hour(
+    cluster: World,
+) -> None:
+    vote = await send_vote(cluster)
+    await cluster.app.database.transaction(
+        lambda store: store.jobs.schedule(WATCH_JOB, str(vote.id), vote.ends_at)
+    )
+    [job] = await cluster.app.database.read(lambda store: store.jobs.list_waiting(WATCH_JOB))
+    cluster.app.quarantine._failures[f"job-{job.id}-{job.due_at:%Y%m%d%H%M%S}"] = MAX_ATTEMPTS
+    await reach_deadline(cluster, vote)
+    assert await list_job_problems(cluster) == {"closing-failed"}
+
+    cluster.clock.tick(seconds=RETRY_DELAY_AFTER_CRASHES.total_seconds())
     await cluster.settle()
     assert (await latest_vote(cluster)).closed_at
     assert await list_job_problems(cluster) == set()
