@@ -8,6 +8,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+from storage.migrate import list_migrations
 from tests.support.paths import ROOT
 
 CODE_BLOCK = re.compile(r'^```\w+ title="([^"]+)"\n(.*?)^```', re.MULTILINE | re.DOTALL)
@@ -15,7 +16,9 @@ CODE_BLOCK = re.compile(r'^```\w+ title="([^"]+)"\n(.*?)^```', re.MULTILINE | re
 
 def add_example(project: Path) -> None:
     """Do what the text says: each block goes at the end of its file, and both lists get a line."""
-    for name, content in CODE_BLOCK.findall((ROOT / "CONTRIBUTING.md").read_text("utf-8")):
+    last_number = list_migrations()[-1][0]
+    guide = (ROOT / "CONTRIBUTING.md").read_text("utf-8").replace("NNNN", f"{last_number + 1:04}")
+    for name, content in CODE_BLOCK.findall(guide):
         for path in {project / name, project / name.replace("locales/en", "locales/ru")}:
             path.parent.mkdir(exist_ok=True)
             with path.open("a", encoding="utf-8") as file:
@@ -41,6 +44,7 @@ def test_the_example_is_a_working_object_type(tmp_path: Path):
     add_example(tmp_path)
     for command in (
         "ruff check bot storage",
+        "pytest -q tests/unit/storage/test_migrations.py -k numbered",
         "pytest -q tests/scenarios/framework/records tests/unit/storage/test_queries.py -k note",
     ):
         arguments = [sys.executable, "-m", *command.split()]
