@@ -187,7 +187,10 @@ def _meeting_figure(meeting: Meeting, quorum: Quorum) -> Figure:
         in_person = quorum.count - quorum.promised_online
         ways = Text.of("overview-promised-ways", in_person=in_person, online=quorum.promised_online)
         figure = replace(figure, without_total=ways)
-    return _with_quorum(figure, quorum.needed)
+    figure = _with_quorum(figure, quorum.needed)
+    if quorum.stage is Stage.BEFORE and 0 < quorum.needed <= quorum.count:
+        return replace(figure, note=Text("overview-quorum-expected"))  # promises are no quorum yet
+    return figure
 
 
 def _poll_figure(request: Request, poll: Poll) -> Figure:

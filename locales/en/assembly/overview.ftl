@@ -37,6 +37,7 @@ overview-can-come = of { $total } { $count ->
     }
 overview-quorum-mark = quorum of { $needed }
 overview-quorum-reached = There is a quorum
+overview-quorum-expected = Enough for a quorum
 overview-quorum-missing = { $count ->
         [one] { $count } more organisation is
        *[other] { $count } more organisations are

@@ -48,6 +48,7 @@ overview-can-come = { $count ->
     }
 overview-quorum-mark = кворум — { $needed }
 overview-quorum-reached = Кворум есть
+overview-quorum-expected = Для кворума достаточно
 overview-quorum-missing = { $count ->
         [one] Нужна ещё { $count } организация
         [few] Нужны ещё { $count } организации

@@ -55,6 +55,15 @@ async def test_a_member_answers_the_invitation_with_one_press(cluster: World) ->
     assert ru("rsvp-not_coming") not in page.text
 
 
+async def test_promises_are_not_called_a_quorum(cluster: World) -> None:
+    for account in (MEMBER, VOTER_BASE + 3):
+        page = await open_start_page(cluster, account)
+        await page.presses(ru("rsvp-coming"))
+    text = await page.opens("/")
+    assert ru("overview-quorum-expected") in text
+    assert ru("overview-quorum-reached") not in text
+
+
 async def test_the_tasks_are_listed_once_for_the_page_and_its_menu(cluster: World) -> None:
     assert f"{ru('page-home')} 2 " in (await open_start_page(cluster, MEMBER)).text
     page = await telegram_user_browser(cluster, ORGANISER)
