@@ -79,6 +79,8 @@ action-on-paper = { $stage ->
     }
 action-everybody = All participants
 action-staff = The organisers
+action-everybody-in-sentence = all participants
+action-staff-in-sentence = the organisers
 action-in-charge = Assigned to { $who }
 action-person = { $person } ({ $who })
 action-with-assignee = { $who }: { $text } — by { $due }

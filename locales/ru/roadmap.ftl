@@ -80,6 +80,8 @@ action-on-paper = { $stage ->
     }
 action-everybody = Все участники
 action-staff = Организаторы
+action-everybody-in-sentence = все участники
+action-staff-in-sentence = организаторы
 action-in-charge = Исполнитель — { $who }
 action-person = { $person } ({ $who })
 action-with-assignee = { $who }: { $text } — до { $due }

@@ -7,13 +7,19 @@ shares with them name no organisation either.
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from datetime import date
 from functools import partial
 
 from bot.features.roadmap import callbacks, past_events, rules
 from bot.features.roadmap.models import ActionItem, Stage
 from bot.features.roadmap.rules import Event
-from bot.features.roadmap.views import assignee_on_paper, phase_text, report_excerpt
+from bot.features.roadmap.views import (
+    assignee_in_sentence,
+    assignee_on_paper,
+    phase_text,
+    report_excerpt,
+)
 from bot.framework.request import Context
 from bot.framework.screen import (
     Block,
@@ -99,7 +105,8 @@ def _details(event: Event, item: ActionItem) -> Text:
     """Say whose an item is and when it is due."""
     if _names_old_date(event, item):
         return Text.of("news-moved", old=item.notified_due, due=item.due)
-    return Text.of("news-details", event=str(event), due=item.due, who=assignee_on_paper(item))
+    who = assignee_in_sentence(replace(item, person=None))
+    return Text.of("news-details", event=str(event), due=item.due, who=who)
 
 
 def _names_old_date(event: Event, item: ActionItem) -> bool:

@@ -55,6 +55,15 @@ def assignee_text(item: ActionItem) -> Text:
     return Text("action-staff")
 
 
+def assignee_in_sentence(item: ActionItem) -> Text:
+    """Name the assignee in mid-sentence, where only a proper name has a capital."""
+    if item.person or item.organisation:
+        return assignee_text(item)
+    if item.is_for_everybody:
+        return Text("action-everybody-in-sentence")
+    return Text("action-staff-in-sentence")
+
+
 def assignee_on_paper(item: ActionItem) -> Text:
     """Name the assignee in a paper for outsiders: the organisation, and never a person."""
     return assignee_text(replace(item, person=None))
@@ -138,7 +147,7 @@ def item_heading(request: Request, item: ActionItem) -> Heading:
         status=status(stage),
         meta=[
             Meta(Icon.CLOCK, Capitalised(until_day(request, item.due))),
-            Meta(Icon.PERSON, Text.of("action-in-charge", who=assignee_text(item))),
+            Meta(Icon.PERSON, Text.of("action-in-charge", who=assignee_in_sentence(item))),
         ],
     )
 
