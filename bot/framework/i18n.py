@@ -361,6 +361,12 @@ def _format_constant(bundle: FluentBundle, key: str) -> str:
     return _format_message(bundle, key, {})
 
 
+def load_messages() -> None:
+    """Parse the locale files now, and not when the first `Translator` needs them."""
+    for language in Language:
+        _load_bundle(_default_locales_dir(), language)
+
+
 @cache  # the clusters of a process share the messages
 def _load_bundle(locales_dir: Path, language: Language) -> FluentBundle:
     bundle = FluentBundle([language], use_isolating=False)

@@ -26,6 +26,7 @@ from bot.config.clusters import ClusterConfig, reread_clusters
 from bot.config.errors import FatalError, SettingsError
 from bot.config.logs import Redactor, configure_logging
 from bot.config.settings import Settings
+from bot.framework.i18n import load_messages
 from bot.framework.problems import Problem
 from bot.framework.screen import Text
 from bot.lib.threads import run_in_thread, wait_for_first
@@ -53,8 +54,9 @@ def run(settings: Settings, clusters: Sequence[ClusterConfig], only_name: str | 
     """
     redactor = configure_logging(settings)
     _raise_open_file_limit()
-    # A full garbage collection stops every thread. What has been imported never becomes garbage,
-    # so it is left out. Clusters come later, because a reload must be able to free them.
+    # A full garbage collection stops every thread. The code and the parsed messages never become
+    # garbage, so they are left out. Clusters come later: a reload must be able to free them.
+    load_messages()
     gc.freeze()
     try:
         asyncio.run(_run(settings, clusters, only_name, redactor))
