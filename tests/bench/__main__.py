@@ -8,6 +8,7 @@ from __future__ import annotations
 import argparse
 import asyncio
 import compileall
+import gc
 import sys
 import time
 import traceback
@@ -61,6 +62,7 @@ def main() -> int:
         parser.error(f"no such benchmark; the names are {', '.join(BENCHMARKS)}")
     for package in ("bot", "storage"):  # the baselines' libraries are compiled too
         compileall.compile_dir(ROOT / package, quiet=1)
+    gc.freeze()  # or this process's own garbage collections would be measured as latency
     results, failures = [], []
     for name in names:
         try:
