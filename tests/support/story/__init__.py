@@ -1,4 +1,4 @@
-"""The customer's story, played in a browser on the shipped sandbox, from an empty cluster.
+"""A cluster's story, played in a browser on the shipped sandbox, from an empty cluster.
 
 * `steps`: the story itself. Start reading at `play`.
 * `cast`: its people and dates. `texts`: what they type, in each language.

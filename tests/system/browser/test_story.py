@@ -1,4 +1,4 @@
-"""The customer's story on the shipped sandbox. Its steps are in tests/support/story/steps.py."""
+"""A cluster's story on the shipped sandbox. Its steps are in tests/support/story/steps.py."""
 
 from __future__ import annotations
 
