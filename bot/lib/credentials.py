@@ -70,7 +70,9 @@ _EMAILED_SIGNATURE = re.compile(
 _TEXT_IN_ARCHIVE = re.compile(
     r"(?:document|sharedStrings|sheet1|content|slide\d+)\.xml(?:\.rels)?$|\.(?:txt|eml|html?|csv)$"
 )
-_BASE64_BLOCK = re.compile(rb"^(?:[A-Za-z0-9+/]{40,}+={0,2}\r?\n)++[A-Za-z0-9+/=]*+", re.MULTILINE)
+_BASE64_BLOCK = re.compile(
+    rb"^(?>(?:[A-Za-z0-9+/]{40,}+={0,2}\r?\n)+)[A-Za-z0-9+/=]*+", re.MULTILINE
+)
 _HTML_TAG = re.compile(r"<[^<>]{1,500}>|&nbsp;")
 _READABLE_RUN = re.compile(r"[\s -~\u0410-\u044f]{8,}")
 """Enough ASCII or Russian characters in a row to hold a code."""

@@ -23,7 +23,7 @@ _USUAL_SIGNS = r"\x00-@\[-`{-\x7f«»„“”’№•—"
 """For a character class: all of ASCII but its letters, and the signs of ordinary typography."""
 _UNUSUAL_CHARACTER = re.compile(rf"[^A-Za-z{_RUSSIAN}{_USUAL_SIGNS}]")
 _USUAL_TEXT = re.compile(
-    rf"(?:[{_RUSSIAN}{_USUAL_SIGNS}]++|(?<![{_RUSSIAN}])[A-Za-z]++(?![{_RUSSIAN}]))*+"
+    rf"(?>(?:[{_RUSSIAN}{_USUAL_SIGNS}]++|(?<![{_RUSSIAN}])[A-Za-z]++(?![{_RUSSIAN}]))*)"
 )
 """A text without unusual characters, and without words of two alphabets."""
 _INVISIBLE_OR_ACCENT = frozenset({"Cf", "Mn", "Me"})

@@ -183,7 +183,7 @@ def _read_csv(content: bytes) -> Iterator[list[str]]:
 def _escape_stray_quotes(text: str, separator: str) -> str:
     """Quote each cell that is not properly quoted, or `csv` would read `"Лад" ООО` as `Лад ООО`."""
     ends = re.escape(separator) + r"\r\n"
-    cell = re.compile(rf'"(?:[^"]|"")*+" *(?![^{ends}])|(?P<bare>[^{ends}]+)')
+    cell = re.compile(rf'"(?>(?:[^"]++|"")*)" *(?![^{ends}])|(?P<bare>[^{ends}]+)')
     return cell.sub(_quote_if_bare, text)
 
 
