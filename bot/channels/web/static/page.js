@@ -226,6 +226,8 @@ async function navigate(url, options, button) {
     else if (option && !document.querySelector(".body > [role=alert]")) {
       option.focus({ preventScroll: true });
       scrollBy(0, option.getBoundingClientRect().top - top);
+      // A ticked option looks like a vote, so the button that still has to confirm it must be seen.
+      document.querySelector(".options:not(.multiple) + .callout.active")?.scrollIntoView({ block: "nearest" });
     } else focusContent();
     if (downloadUrl && isNewUrl) location.assign(downloadUrl);
   } catch {
