@@ -28,10 +28,12 @@ def list_quoted(text: str) -> list[str]:
 
 
 def list_guide_examples(name: str, language: Language) -> list[str]:
-    """Return the examples in the paragraph of a guide that tells how to find anything."""
+    """Return the examples in the paragraphs or table rows of a guide that tell how to search."""
     guide = (ROOT / "docs" / f"{name}.{language}.md").read_text()
-    [advice] = re.findall(r"(?s)(?:To find anything|Чтобы что-то найти).*?\n\n", guide)
-    examples = re.findall("`([^/].*?)`", advice)
+    examples = []
+    for passage in re.split(r"\n[\n|]", guide):
+        if re.search("find anything|find a person|что-(то|нибудь) найти|найти человека", passage):
+            examples += re.findall("`([^/].*?)`", passage)
     assert examples
     return examples
 
@@ -42,7 +44,7 @@ async def test_every_example_finds_something(tmp_path: Path, language: Language)
     in_product = list_quoted(label("help")) + list_quoted(label("search-hint"))
     examples = {
         MEMBER: in_product + list_guide_examples("members", language),
-        ORGANISERS[0]: in_product + list_guide_examples("organisers", language),
+        ORGANISERS[0]: in_product + list_guide_examples("organisers/rules", language),
     }
     async with open_demo(tmp_path, language) as world:
         for person, texts in examples.items():
