@@ -92,7 +92,8 @@ async def open_page(browser: Browser, cluster: World, site_url: str) -> AsyncIte
     yield open_as
     for context in contexts:
         await context.close()
-    assert browser_errors == []
+    # Chromium remarks on it if a field is focused before a slow page has been drawn.
+    assert [error for error in browser_errors if not error.startswith("Autofocus processing")] == []
 
 
 @pytest.mark.parametrize(
