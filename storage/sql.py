@@ -61,6 +61,12 @@ class Sql:
         self.read_only = read_only
         self.commit_callbacks: list[Callable[[], None]] = []
         """What `Database` calls after the commit. A rollback, also to a savepoint, drops them."""
+        self._rollback_count = 0
+
+    @property
+    def revision(self) -> int:
+        """A number that grows whenever this connection changes a row or undoes a savepoint."""
+        return self._connection.total_changes + self._rollback_count
 
     def _execute(self, name: str, params: dict[str, object]) -> Cursor:
         return self._connection.execute(self._queries[name], params)
@@ -132,6 +138,7 @@ class Sql:
             yield
         except BaseException:
             del self.commit_callbacks[callback_count:]
+            self._rollback_count += 1
             if self._connection.in_transaction:
                 self._connection.execute("ROLLBACK TO undoable")
                 self._connection.execute("RELEASE undoable")

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
-from typing import TYPE_CHECKING, Protocol
+from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 from bot.framework.callbacks import Callback, mark_permanent
 from bot.framework.i18n import Language
@@ -23,9 +23,11 @@ if TYPE_CHECKING:
     from bot.features.people.models import Organisation
     from bot.framework.acting import ActingFor
     from bot.framework.app_context import AppContext  # avoids an import cycle
+    from bot.framework.records.declaration import RecordType
     from storage.outbox import NewMessage
     from storage.store import Store
 
+R = TypeVar("R", bound=Record)
 
 RECEIPT_FALLBACK_DELAY = timedelta(seconds=20)
 """How long the queued copy of a receipt waits for the direct reply to make it needless."""
@@ -129,6 +131,10 @@ class Context:
     def sender_id(self) -> int:
         """The id of the organiser who signs the emails queued now; 0 if the secretariat does."""
         return 0
+
+    def find_record(self, record_type: RecordType[R], record_id: int) -> R | None:
+        """Return a record, or None if there is none. Does not check permissions."""
+        return record_type.load(self, record_id)
 
     def audit(self, action: str, **details: str | int | None) -> str:
         """Append an action by the current actor to the journal and return the entry's hash."""
@@ -268,6 +274,8 @@ class Request(Context):
     """Outbox ids of the receipts queued by `queue_receipt` during this request."""
     checked_acting: dict[Callback, ActingFor] = field(default_factory=dict, init=False)
     """For whom a pressed button acts, kept from the router's check until its handler is called."""
+    _found_records: dict[tuple[str, int, int], Any] = field(default_factory=dict, init=False)
+    """By type, id and the `Sql.revision` at which they were loaded."""
 
     @property
     def actor_ref(self) -> str:
@@ -296,6 +304,18 @@ class Request(Context):
         except Exception:
             self.receipt_ids.clear()
             raise
+
+    def find_record(self, record_type: RecordType[R], record_id: int) -> R | None:
+        """Return a record, loading it again only if this request has written something since.
+
+        The policy, the handler and several buttons of a card each ask for the same record, and an
+        announcement comes with the ids of all its recipients.
+        """
+        key = (record_type.name, record_id, self.store.sql.revision)
+        if key not in self._found_records:
+            self._found_records[key] = record_type.load(self, record_id)
+        record: R | None = self._found_records[key]
+        return record
 
     def has_permission(self, permission: Permission) -> bool:
         return is_allowed(self.actor, permission)

@@ -256,7 +256,7 @@ class RecordType(Generic[R]):
 
     def get(self, context: Context, record_id: int) -> R:
         """Return a record; raise a Refusal that says so if it was deleted."""
-        record = self.load(context, record_id)
+        record = context.find_record(self, record_id)
         if record is not None:
             return record
         deletion = context.store.changes.find(Subject(self.name, record_id), Action.DELETED)
