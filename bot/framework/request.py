@@ -16,7 +16,7 @@ from bot.framework.records.models import Record, Subject
 from bot.framework.rendered import RenderedScreen
 from bot.framework.rendering import FIRST_PAGE, Viewport
 from bot.framework.screen import Screen
-from bot.lib.address import Address
+from bot.lib.address import EMAIL, Address
 from bot.lib.refusal import Refusal
 
 if TYPE_CHECKING:
@@ -363,9 +363,12 @@ class Request(Context):
         """
         if self.actor.link_subject is not None:  # the page is the receipt
             return screen
-        rendered = self.app.renderer.render_message(
-            screen, self.language, is_available=self._is_available
-        )
+        if is_chat_only or EMAIL not in self.app.channels:
+            rendered = self.render(screen, self.language)
+        else:
+            rendered = self.app.renderer.render_message(
+                screen, self.language, is_available=self._is_available
+            )
         delivery_id = self.store.outbox.enqueue(
             self.actor.id,
             kind=RECEIPT.name,

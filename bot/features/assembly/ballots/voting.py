@@ -200,7 +200,8 @@ def _list_next_steps(
     request: Request, meeting: Meeting, ballot: Ballot, acting_for: ActingFor
 ) -> list[Button]:
     """Return the buttons under a receipt."""
-    ballot = request.store.ballots.get(ballot.id)  # an entered vote may have made it final
+    if not ballot.is_open:  # an entered vote has been recounted, and may have made it final
+        ballot = request.store.ballots.get(ballot.id)
     organisation_id = acting_for.organisation_id
     buttons = []
     next_ballot = _find_unanswered(request, meeting, acting_for)
@@ -237,6 +238,8 @@ def _find_unanswered(request: Request, meeting: Meeting, acting_for: ActingFor) 
     awaited_ids = request.store.votes.list_awaited_ballot_ids(
         meeting.id, acting_for.organisation_id
     )
+    if not awaited_ids:
+        return None
     for ballot in _list_open_ballots(request, meeting, acting_for):
         if ballot.id in awaited_ids and _may_vote(request, ballot, acting_for.organisation_id):
             return ballot
