@@ -51,19 +51,20 @@ ORDER BY p.id;
 
 -- name: list_copies
 -- List the messages about a record that have not been recalled, except edits and deletions of other messages.
+-- Those for groups are picked by id, from the indexes alone, so that the message to each member is not read.
 SELECT o.id, o.person_id, p.language, o.kind, o.state, o.body, o.message_id, o.uncertain_attempts, o.due_at, o.emailed_title,
     o.emailed_title IS NOT NULL AS is_retitled,
     EXISTS (SELECT 1 FROM group_chats g WHERE g.id = o.person_id) AS is_group,
     (o.needs_access = 0 OR EXISTS (SELECT 1 FROM insiders WHERE person_id = o.person_id)) AS has_access
 FROM outbox o JOIN people p ON p.id = o.person_id
 WHERE o.subject_type = :type AND o.subject_id = :id AND o.recalled_at IS NULL AND o.replaces_message_id IS NULL
-    AND (:only_groups = 0 OR EXISTS (SELECT 1 FROM group_chats g WHERE g.id = o.person_id))
+    AND (:only_groups = 0 OR o.id IN (SELECT m.id FROM outbox m WHERE m.person_id IN (SELECT id FROM group_chats)))
 ORDER BY o.id;
 
 -- name: list_copy_parts
 -- List the chat messages, such as files, that were sent ahead of the messages about a record.
 SELECT m.outbox_id, m.message_id FROM outbox o JOIN outbox_parts m ON m.outbox_id = o.id
-WHERE o.subject_type = :type AND o.subject_id = :id AND o.recalled_at IS NULL ORDER BY m.message_id;
+WHERE o.subject_type = :type AND o.subject_id = :id ORDER BY m.message_id;
 
 -- name: update_copy_bodies!
 -- Set the body of the messages in the JSON array :ids.

@@ -161,11 +161,12 @@ def _list_meta(request: Request, announcement: Announcement) -> list[Meta]:
     if not request.actor.is_organiser:
         return meta
 
-    recipients = in_words(
-        request, forms.ORGANISATIONS_QUESTION, to_picked(announcement.organisation_ids)
-    )
-    body_name = in_words(request, forms.AUDIENCE_QUESTION, str(announcement.body_id or ""))
-    meta.append(Meta(Icon.PEOPLE, body_name or recipients))
+    if announcement.body_id is None:
+        ticked = to_picked(announcement.organisation_ids)
+        recipients = in_words(request, forms.ORGANISATIONS_QUESTION, ticked)
+    else:
+        recipients = in_words(request, forms.AUDIENCE_QUESTION, str(announcement.body_id))
+    meta.append(Meta(Icon.PEOPLE, recipients))
     if groups := in_words(request, forms.GROUPS_QUESTION, to_picked(announcement.group_ids)):
         meta.append(Meta(Icon.MAIL, Text.of("announcement-in-groups", names=groups)))
     if announcement.acknowledge_by and not announcement.cancel_reason:

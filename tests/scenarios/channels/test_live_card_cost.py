@@ -17,11 +17,7 @@ from tests.support.users import ORGANISER
 from tests.support.world import World
 
 VOTERS = (1, 2, 3, 4, 5)
-LISTS_OF_IDS_OR_NAMES = {
-    "list_absentee_roll",
-    "list_announcement_organisations",
-    "list_organisation_names",
-}
+LISTS_OF_IDS = {"list_absentee_roll", "list_announcement_organisations"}
 """They say whom a record is for, and build no object for a row."""
 
 
@@ -82,4 +78,5 @@ async def test_changed_card_counts_the_organisations_without_loading_them(world:
         await world.app.live_card_updater.refresh_due_cards()
     assert statements["count_progress"] == 1
     long_lists = {name for name, count in rows.items() if count >= len(VOTERS)}
-    assert long_lists <= LISTS_OF_IDS_OR_NAMES
+    assert long_lists <= LISTS_OF_IDS
+    assert statements["list_announcement_organisations"] <= 1
