@@ -27,10 +27,14 @@ FAILURE_REPORT_PERIOD = timedelta(hours=24)
 
 def find_current_problems(context: Context) -> list[Problem]:
     """Return late and failed messages and jobs, and `Feature.problems`. Uses only quick queries."""
+    return _find_problems(context, context.store.outbox.measure_backlog(context.now))
+
+
+def _find_problems(context: Context, outbox: OutboxBacklog) -> list[Problem]:
     store = context.store
     now = context.now
     problems = []
-    message_due_at = store.outbox.measure_backlog(now).first_due_at
+    message_due_at = outbox.first_due_at
     if message_due_at and now - message_due_at >= MAX_MESSAGE_DELAY:
         text = Text.of("problem-messages-late", minutes=MAX_MESSAGE_DELAY // timedelta(minutes=1))
         problems.append(Problem(text, since=message_due_at))
@@ -76,8 +80,9 @@ class Monitor(SleepingWorker):
         now = self._now()
 
         def read(store: Store) -> tuple[OutboxBacklog, datetime | None, list[Problem]]:
-            problems = find_current_problems(Context(now, store, self._app))
-            return store.outbox.measure_backlog(now), store.jobs.find_next_run_time(), problems
+            outbox = store.outbox.measure_backlog(now)
+            problems = _find_problems(Context(now, store, self._app), outbox)
+            return outbox, store.jobs.find_next_run_time(), problems
 
         outbox, next_job_at, self._found_problems = await self._database.read(read)
         self._metrics.outbox = outbox
