@@ -11,6 +11,7 @@ let shownPath = currentPath();
 let navigationCount = 0;
 let refreshedVersion = ""; // the ETag of the last refresh; the server does not build that page again
 let typedAhead = null; // the keys pressed while a cell is being saved; null at other times
+let firstClicked = null; // the identity of the control on which the latest series of clicks began
 
 // The answer is a page, a file, or a page that asks the browser to save a file as well.
 async function fetchPage(url, options) {
@@ -238,6 +239,25 @@ async function navigate(url, options, button) {
     if (nextCell && text) typeInCell(nextCell, text);
   }
 }
+
+// Return what stays the same about a control when the page is replaced after a press on it.
+// An option is known by its place, because a press changes its value and, in a ranking, its label.
+function identifyControl(control) {
+  if (!control.matches(".option, .segments > *")) return [document.title, control.textContent, control.value].join("\n");
+  const group = control.parentNode;
+  const groupName = group.getAttribute("aria-label") ?? group.closest("tr, li")?.querySelector(".title")?.textContent;
+  return [document.title, groupName, group.children.length, [...group.children].indexOf(control)].join("\n");
+}
+
+// The second click of a double click must not press another control that has appeared under the pointer.
+document.addEventListener("click", (event) => {
+  const control = event.target.labels?.[0] ?? event.target.closest("a, button, summary, label");
+  const identity = control && identifyControl(control);
+  if (event.detail === 1) firstClicked = identity;
+  if (event.detail <= 1 || !control || identity === firstClicked) return;
+  event.preventDefault();
+  event.stopPropagation();
+}, true);
 
 document.addEventListener("submit", (event) => {
   const [form, button] = [event.target, event.submitter];
