@@ -77,7 +77,7 @@ class Dispatcher:
         self._now = now
         self._throttle = throttle
         self._pastes = PasteTracker()
-        self._double_tap_guard = DoubleTapGuard()
+        self._double_tap_guard = DoubleTapGuard(app_context.renderer.codec)
         self._viewports = ViewportTracker()
         self._last_pressed_at: RecentDict[Address, datetime] = RecentDict()
         self._bot_id = bot_id

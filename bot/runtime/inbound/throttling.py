@@ -7,6 +7,8 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from enum import Enum
 
+from bot.framework.callbacks import CallbackCodec
+from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.rendered import RenderedScreen
 from bot.lib.address import Address
 from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
@@ -115,7 +117,9 @@ class DoubleTapGuard:
     State in memory is enough: only a press that was already in transit is affected.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, codec: CallbackCodec) -> None:
+        self._codec = codec
+        self._last_submissions: RecentDict[int, tuple[object, datetime]] = RecentDict()
         self._permanent_digests: RecentDict[tuple[int, int], int] = RecentDict()
         self._last_replies: RecentDict[int, tuple[object, datetime]] = RecentDict()
 
@@ -124,12 +128,19 @@ class DoubleTapGuard:
 
         A reply that would overwrite a message that has just become permanent is sent as a new
         message. One that repeats the previous reply below a permanent message within
-        DOUBLE_TAP_WINDOW is reduced to its alert.
+        DOUBLE_TAP_WINDOW is reduced to its alert. A form's "Send" is not refused as expired just
+        after it has worked: the answer to the first press stands for both.
         """
         event = incoming.event
         if not (isinstance(event, ButtonPress) and event.message_id and reply.rendered.html):
             self._last_replies.pop(incoming.chat_id, None)
             return reply
+        if reply.refused and self._has_just_submitted(incoming.chat_id, event, now):
+            return replace(reply, rendered=RenderedScreen(""))
+        if not reply.refused and isinstance(self._codec.find(event.data), SubmitForm):
+            self._last_submissions[incoming.chat_id] = ((event.message_id, event.data), now)
+        else:
+            self._last_submissions.pop(incoming.chat_id, None)
         if event.is_on_permanent and not reply.can_replace_message(event):
             return self._suppress_duplicate(incoming.chat_id, event, reply, now)
         message_key = (incoming.chat_id, event.message_id)
@@ -142,6 +153,11 @@ class DoubleTapGuard:
         if reply.permanent and reply.can_replace_message(event):
             self._permanent_digests[message_key] = digest
         return reply
+
+    def _has_just_submitted(self, chat_id: int, press: ButtonPress, now: datetime) -> bool:
+        previous, previous_at = self._last_submissions.get(chat_id, (None, now))
+        is_same_button = previous == (press.message_id, press.data)
+        return is_same_button and abs(now - previous_at) < DOUBLE_TAP_WINDOW
 
     def _suppress_duplicate(
         self, chat_id: int, press: ButtonPress, reply: Reply, now: datetime

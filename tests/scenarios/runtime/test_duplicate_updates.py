@@ -21,6 +21,7 @@ from tests.support.steps.people import (
     register_organisers,
     submit_application,
 )
+from tests.support.steps.records import texts
 from tests.support.world import World
 
 APPLICANT = users.APPLICANT
@@ -163,12 +164,25 @@ async def test_redelivered_start_gets_one_greeting(world: World, concurrently: b
     assert "находит партнёров" in greeting["text"]
 
 
-async def test_double_tap_on_send_submits_once_and_shows_the_application(world: World) -> None:
+async def test_double_tap_on_send_submits_once_and_leaves_the_confirmation(world: World) -> None:
     await register_organisers(world)
     await fill_application(world)
     queue_callback(world, APPLICANT, ru("form-send-application"), times=2)
     await world.settle()
     assert await world.rows("SELECT COUNT(*) FROM applications") == [(1,)]
+    assert "Заявка у организаторов" in world.screen(APPLICANT)
+    assert not world.alert(APPLICANT)
+    assert len(texts(world, APPLICANT, "Заявка у организаторов")) == 1
+
+
+async def test_late_press_on_send_is_answered_with_the_application(world: World) -> None:
+    await register_organisers(world)
+    await fill_application(world)
+    message, data = await world._find_button(APPLICANT, ru("form-send-application"))
+    for _ in range(2):
+        world.clock.tick(minutes=1)
+        world.telegram.press(APPLICANT, message, data)
+        await world.settle()
     assert "Заявка у организаторов" in world.screen(APPLICANT)
     assert "Эта кнопка устарела" in world.alert(APPLICANT)
 
