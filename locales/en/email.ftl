@@ -141,6 +141,7 @@ email-title-file-not-saved = File not saved: { $name }
 email-title-file-not-sent = A file could not be sent
 email-title-problem = A technical problem in the cluster
 email-subject-minutes = { $minutes }: { $title }
+email-subject-minutes-to-sign = Please sign: { $minutes } — { $title }
 email-subject-minutes-reminder = Reminder: the minutes await your signature — { $title }
 email-minutes-opening = Here are the minutes of “{ $title }”.
 email-results-opening = Voting has closed. Here are the results.

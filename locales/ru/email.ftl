@@ -146,6 +146,7 @@ email-title-file-not-saved = Файл не сохранён: { $name }
 email-title-file-not-sent = Не удалось отправить файл
 email-title-problem = Техническая неполадка в кластере
 email-subject-minutes = { $minutes }: { $title }
+email-subject-minutes-to-sign = Просим подписать: { $minutes } — { $title }
 email-subject-minutes-reminder = Напоминание: протокол ждёт вашей подписи — { $title }
 email-minutes-opening = Направляем вам протокол: «{ $title }».
 email-results-opening = Голосование завершено. Сообщаем его итоги.

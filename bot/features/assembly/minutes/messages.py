@@ -24,6 +24,7 @@ from bot.framework.i18n import Language
 from bot.framework.screen import (
     Attachments,
     Button,
+    Callout,
     Facts,
     Heading,
     Screen,
@@ -53,6 +54,17 @@ def notice(edition: Edition, content: Content) -> Screen:
     if edition.needs_signature and (content.results or content.resolutions):
         return message.append(Text("minutes-final-when-signed"))
     return message
+
+
+def ask_to_sign(message: Screen, edition: Edition, content: Content) -> Screen:
+    """Add the request for a signature to a notice, and to the subject of its email."""
+    subject = Text.of(
+        "email-subject-minutes-to-sign",
+        minutes=title(edition, content.day),
+        title=show_question(content.title),
+    )
+    request = Callout("warning", Text("minutes-you-are-asked"))
+    return replace(message.append(request), email_subject=subject)
 
 
 def reminder(edition: Edition, content: Content) -> Screen:

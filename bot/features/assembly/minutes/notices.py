@@ -15,7 +15,7 @@ from bot.framework.messages import MessageKind
 from bot.framework.records import copies
 from bot.framework.records.models import Addressee, Audience, Subject
 from bot.framework.request import Context, Notification
-from bot.framework.screen import Block, Button, Callout, Screen, Text
+from bot.framework.screen import Block, Button, Screen, Text
 
 
 def _is_not_cancelled(context: Context, _person_id: int, subject: Subject) -> bool:
@@ -89,12 +89,13 @@ def _prepare_notices(
             paragraphs += list_assignments(content)
         if person_id in assigned:
             paragraphs.append(assigned[person_id])
+        message = notice.append(*paragraphs)
         if is_asked:
-            paragraphs.append(Callout("warning", Text("minutes-you-are-asked")))
+            message = messages.ask_to_sign(message, edition, content)
         buttons = list_buttons(
             language=Language(language), is_asked=is_asked, may_dissent=may_dissent
         )
-        return notice.append(*paragraphs).append_buttons(*buttons)
+        return message.append_buttons(*buttons)
 
     return build_notice
 

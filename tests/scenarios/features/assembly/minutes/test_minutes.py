@@ -539,6 +539,23 @@ async def test_minutes_are_issued_and_signed_on_the_website(world: World, meetin
     assert "Протокол подписан Демидова" in await chair.presses(meeting.title, ru("minutes-sign"))
 
 
+async def test_only_the_signers_email_asks_for_a_signature_in_its_subject(tmp_path: Path):
+    member_email = "lugov@lad.example"
+    async with open_email_world(tmp_path) as world:
+        await samples.add_members(world)
+        await list_by_email(world, "Орлова Вера", ANNA_EMAIL)
+        await list_by_email(world, "Лугов Евгений", member_email)
+        [(chair_id,)] = await world.rows("SELECT id FROM people WHERE name = 'Орлова Вера'")
+        meeting = await hold_meeting(world, chair_id=chair_id)
+        await vote_by_hands(world, meeting, QUESTION, "+++++++")
+        await issue_minutes(world, meeting)
+
+        to_signer = world.mail.emails_to(ANNA_EMAIL)[-1]["Subject"]
+        assert to_signer.startswith("Просим подписать: Протокол № 1")
+        assert meeting.title in to_signer
+        assert world.mail.emails_to(member_email)[-1]["Subject"].startswith("Протокол № 1")
+
+
 async def test_emailed_link_reads_the_minutes_but_does_not_sign(tmp_path: Path):
     async with open_email_world(tmp_path) as world:
         await samples.add_members(world)
