@@ -32,7 +32,7 @@ def en(key: str, **values: object) -> str:
 def ru_prefix(key: str, *variables: str) -> str:
     """Return a label up to its first variable, for a test to which the values do not matter.
 
-    For example, `ru_prefix("ballot-vote-for", "name")` is «Голосовать: » ("Vote: ").
+    For example, `ru_prefix("ballot-vote-for", "name")` is «От имени: » ("On behalf of ").
     """
     prefix = ru(key, **dict.fromkeys(variables, "|")).partition("|")[0]
     assert prefix, f"{key} begins with a variable, so any label would match"

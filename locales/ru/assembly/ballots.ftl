@@ -107,9 +107,9 @@ ballot-quorum-missing = { $count ->
        *[other] Для кворума нужно ещё { $count } голосов.
     }
 ballot-materials = Материалы
-ballot-voter-pending = Голоса { $name } ещё нет.
-ballot-voter-contact = Голоса { $name } ещё нет. Голосует представитель, а вы получаете сообщения для сведения.
-ballot-voter-voted = Голос { $name } подан.
+ballot-voter-pending = { $name }: голоса ещё нет.
+ballot-voter-contact = { $name }: голоса ещё нет. Голосует представитель, а вы получаете сообщения для сведения.
+ballot-voter-voted = { $name }: голос подан.
 ballot-voter-chose = { $name }: <b>{ $choice }</b>{ $source ->
         [entered] { " " }(внесён организатором)
         [hand] { " " }(по поднятой руке)
@@ -131,9 +131,9 @@ ballot-correct-count = Исправить подсчёт
 
 ballot-go-vote = Проголосовать
 ballot-your-vote = Голос вашей организации
-ballot-vote-of = Голос { $name }
+ballot-vote-of = Голосует { $name }
 ballot-for-whom = От чьего имени вы голосуете?
-ballot-vote-for = От имени { $name }
+ballot-vote-for = От имени: { $name }
 ballot-how-to-vote = Голос учитывается сразу. До закрытия его можно изменить.
 ballot-how-to-vote-secret = Выберите и подтвердите. Изменить тайный голос нельзя.
 ballot-how-to-mark = Отметьте не больше { $most } и подтвердите. Повторное нажатие снимает отметку.
@@ -174,7 +174,7 @@ ballot-enter-vote = Внести голос
 ballot-correct-entry = Исправить голос
 ballot-entering = Вы вносите голос за организацию. Он будет помечен, и она об этом узнает.
 ballot-take-back = Убрать внесённый голос
-ballot-taken-back = Голос, внесённый за { $name }, убран.
+ballot-taken-back = { $name }: внесённый голос убран.
 ballot-entered-title = Внесён ваш голос: { $title }
 ballot-vote-entered = Организатор внёс { $count ->
         [1] голос

@@ -133,7 +133,7 @@ async def test_it_gives_way_to_an_own_vote_and_never_shows_or_replaces_one(clust
     await vote(cluster, DIRECTOR, ballot, ru("ballot-choice-abstain"))
     assert "заменил другой представитель" in cluster.screen(account)
 
-    assert f"Голос {NAME} подан" in await open_card(cluster, account, ballot)
+    assert f"{NAME}: голос подан" in await open_card(cluster, account, ballot)
     alerts = set()
     for callback in (Choose(1, 1, ""), CastVote(1, 1, 0, "for"), CastVote(1, 1, 0, "abstain")):
         await press(cluster, account, callback)
@@ -151,7 +151,7 @@ async def test_staff_cannot_find_out_a_pressed_vote_by_entering_the_same(cluster
         await press(cluster, ORGANISER, callback)
         alerts.add(cluster.alert(ORGANISER))
     [alert] = alerts
-    assert f"Голос {NAME} подан" in alert
+    assert f"{NAME}: голос подан" in alert
     assert await cluster.rows("SELECT choice, source FROM votes") == [("against", "expired_power")]
 
 

@@ -85,7 +85,7 @@ async def test_staff_neither_take_back_nor_overwrite_a_vote_that_they_made_not_o
     assert not {ru("ballot-enter-vote"), ru("ballot-correct-entry")} & set(offered)
     for button in (callbacks.TakeBackVote(1, 2), callbacks.CastVote(1, 2, 0, "for")):
         await press(cluster, ORGANISER, button)
-        assert "» подан" in cluster.alert(ORGANISER)
+        assert "»: голос подан" in cluster.alert(ORGANISER)
     with pytest.raises(Refusal):
         await assembly.enter_hands(cluster, ballot, {3: "for"})
     assert await list_choices(cluster) == ["for", "against", "against"]

@@ -169,7 +169,7 @@ async def test_a_long_question_is_quoted_in_full_above_the_options(cluster):
     card = await open_card(cluster, FIRST, await open_remote_ballot(cluster, question))
 
     assert card.splitlines()[0].endswith("…")
-    assert card.index(question) < card.index(f"Голос {FIRST_NAME}")
+    assert card.index(question) < card.index(f"Голосует {FIRST_NAME}")
 
 
 async def test_a_receipt_leads_through_the_questions_of_an_absentee_vote(cluster):
