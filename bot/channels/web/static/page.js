@@ -189,11 +189,17 @@ function typeInCell(cell, text) {
   typedAhead = laterLines.join("\n");
 }
 
+// The receipt of an answer stands under the options, which on a phone are longer than the screen.
+function revealReceipt() {
+  document.querySelector(".options .receipt")?.scrollIntoView({ block: "nearest" });
+}
+
 // After a button in a row, the list stays where it is and the focus returns to that row.
 // So does an option that is still there afterwards, as when marking a ballot.
 async function navigate(url, options, button) {
   const rowIndex = listRows().indexOf(button?.closest("tr, li"));
   const optionsBefore = optionButtons(button?.closest(".options")), top = button?.getBoundingClientRect().top;
+  const isAnswer = button?.closest(".options:not(.multiple), .options + .callout.active");
   const segmentIndex = [...button?.closest(".segments")?.children ?? []].indexOf(button);
   const cell = button?.closest(".editable[id]"), returnToPlace = cell && rememberPlace(cell);
   let nextCell = null;
@@ -230,6 +236,7 @@ async function navigate(url, options, button) {
       // A ticked option looks like a vote, so the button that still has to confirm it must be seen.
       document.querySelector(".options:not(.multiple) + .callout.active")?.scrollIntoView({ block: "nearest" });
     } else focusContent();
+    if (isAnswer && !document.querySelector("#status")) revealReceipt();
     if (downloadUrl && isNewUrl) location.assign(downloadUrl);
   } catch {
     location.assign(options ? location.href : url);

@@ -1,12 +1,14 @@
-"""A secret vote on a phone, where the options are longer than the screen."""
+"""Voting on a phone, where the options are longer than the screen."""
 
 from __future__ import annotations
 
 from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
 from pathlib import Path
+from typing import Any
 
 import pytest_asyncio
-from playwright.async_api import BrowserContext, expect
+from playwright.async_api import BrowserContext, Page, expect
 
 from bot.features.assembly.models import BallotKind, Procedure
 from tests.support.http_server import serve_asgi
@@ -30,19 +32,43 @@ async def world(tmp_path: Path) -> AsyncIterator[World]:
     await world.close()
 
 
-async def test_choosing_brings_the_confirmation_into_view(
-    world: World, context: BrowserContext
-) -> None:
+@asynccontextmanager
+async def open_ballot(world: World, context: BrowserContext, **fields: Any) -> AsyncIterator[Page]:
+    """Yield a voter's page of a new ballot with ten options."""
     await add_voters(world, 2, 3, 7)
     vote = await steps.add_meeting(world, is_remote=True)
     options = steps.options(*(f"Площадка № {number} в Академгородке" for number in range(1, 11)))
-    ballot = await steps.add_ballot(
-        world, vote, kind=BallotKind.CHOICE, options=options, procedure=Procedure.SECRET
-    )
+    ballot = await steps.add_ballot(world, vote, options=options, **fields)
     async with serve_asgi(WebSite(world, "http://127.0.0.1").asgi_app) as url:
         await context.add_cookies([await create_session_cookie(world, VOTER_BASE + 2, url)])
         page = await context.new_page()
         await page.set_viewport_size(PHONE)
         await page.goto(f"{url}/ballots/{ballot.id}")
+        yield page
+
+
+async def test_choosing_in_secret_brings_the_confirmation_into_view(
+    world: World, context: BrowserContext
+) -> None:
+    async with open_ballot(
+        world, context, kind=BallotKind.CHOICE, procedure=Procedure.SECRET
+    ) as page:
         await page.locator(".option").first.click()
         await expect(page.get_by_role("button", name=ru("ballot-confirm"))).to_be_in_viewport()
+
+
+async def test_an_open_vote_brings_its_receipt_into_view(
+    world: World, context: BrowserContext
+) -> None:
+    async with open_ballot(world, context, kind=BallotKind.CHOICE) as page:
+        await page.locator(".option").first.click()
+        await expect(page.locator(".receipt")).to_be_in_viewport()
+
+
+async def test_confirming_a_ranking_brings_its_receipt_into_view(
+    world: World, context: BrowserContext
+) -> None:
+    async with open_ballot(world, context, kind=BallotKind.RANKING, max_marks=10) as page:
+        await page.locator(".option").first.click()
+        await page.get_by_role("button", name=ru("ballot-confirm")).click()
+        await expect(page.locator(".receipt")).to_be_in_viewport()
