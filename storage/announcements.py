@@ -40,14 +40,12 @@ class AnnouncementRepository(Repository):
         row = self._sql.one("find_announcement", id=announcement_id)
         if row is None:
             return None
-        organisations = self._sql.all("list_announcement_organisations", id=announcement_id)
+        organisation_ids = self._sql.value("list_announcement_organisations", id=announcement_id)
         groups = self._sql.all("list_announcement_groups", id=announcement_id)
         return from_row(
             Announcement,
             row,
-            organisation_ids=tuple(
-                organisation["organisation_id"] for organisation in organisations
-            ),
+            organisation_ids=tuple(sorted(json.loads(organisation_ids))),
             group_ids=tuple(group["group_chat_id"] for group in groups),
         )
 

@@ -151,7 +151,7 @@ class Adapter:
 
     def execute(self, sql: str, params: Mapping[str, Any] | None = None, /) -> Cursor:
         """Run one statement; see `translate_errors` for its exceptions."""
-        text, names = number_parameters(sql)
+        text, names = translate_statement(sql)
         if params is None:
             params = {}
         values = [to_parameter(params[name]) for name in names]
@@ -280,8 +280,12 @@ def connect(location: Location, settings: Mapping[str, str] | None = None) -> It
 
 
 @lru_cache(maxsize=2000)
-def number_parameters(sql: str) -> tuple[str, tuple[str, ...]]:
-    """Return the statement with `$1`, `$2`, … in place of `:name`, and the names in that order."""
+def translate_statement(sql: str) -> tuple[str, tuple[str, ...]]:
+    """Return the statement for PostgreSQL, and the names of its parameters in their order.
+
+    `:name` becomes `$1`, `$2`, … and `json_group_array` becomes `json_agg`, which gives NULL
+    instead of an empty array.
+    """
     numbers: dict[str, int] = {}
 
     def replace(match: re.Match[str]) -> str:
@@ -292,7 +296,7 @@ def number_parameters(sql: str) -> tuple[str, tuple[str, ...]]:
         return f"${number}"
 
     numbered_sql = _LITERAL_COMMENT_OR_PARAMETER.sub(replace, sql)
-    return numbered_sql, tuple(numbers)
+    return numbered_sql.replace("json_group_array(", "json_agg("), tuple(numbers)
 
 
 def to_parameter(value: object) -> object:

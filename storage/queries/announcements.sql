@@ -33,9 +33,11 @@ WHERE is_sent = 1 AND cancel_reason IS NULL AND (body_id = 1 OR EXISTS (
 ))
 ORDER BY send_at DESC, id DESC;
 
--- name: list_announcement_organisations
--- List the ids of the organisations that an announcement is for.
-SELECT organisation_id FROM announcement_organisations WHERE announcement_id = :id ORDER BY organisation_id;
+-- name: list_announcement_organisations$
+-- Return the ids of the organisations that an announcement is for, as one JSON array in any order. Fetching thousands
+-- of rows takes many times as long, and competes with the other threads for the interpreter at each row.
+SELECT COALESCE(CAST(json_group_array(organisation_id) AS TEXT), '[]') FROM announcement_organisations
+WHERE announcement_id = :id;
 
 -- name: insert_announcement_organisations!
 -- Add the organisations in the JSON array :ids to an announcement's audience.

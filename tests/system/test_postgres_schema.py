@@ -13,7 +13,7 @@ from psycopg.pq import ExecStatus
 from storage.database import load_queries
 from storage.migrate import migrate
 from storage.postgresql import migrate as postgres_migrations
-from storage.postgresql.adapter import Adapter, Location, number_parameters
+from storage.postgresql.adapter import Adapter, Location, translate_statement
 from storage.postgresql.ownership import take_ownership
 from tests.support.postgres_server import run_postgres
 
@@ -82,7 +82,7 @@ def test_text_compares_as_in_sqlite_whatever_the_database_default(postgres: Adap
 
 def find_problem(postgres: Adapter, sql: str) -> str:
     """Prepare a query as for None and text values, then as for integers; return the error."""
-    connection, (text, names) = postgres.driver.pgconn, number_parameters(sql)
+    connection, (text, names) = postgres.driver.pgconn, translate_statement(sql)
     result = connection.prepare(b"", text.encode())
     if result.status == ExecStatus.COMMAND_OK:
         described = connection.describe_prepared(b"")

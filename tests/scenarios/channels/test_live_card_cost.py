@@ -17,8 +17,8 @@ from tests.support.users import ORGANISER
 from tests.support.world import World
 
 VOTERS = (1, 2, 3, 4, 5)
-LISTS_OF_IDS = {"list_absentee_roll", "list_announcement_organisations"}
-"""They say whom a record is for, and build no object for a row."""
+LISTS_OF_IDS = {"list_absentee_roll"}
+"""It says whom a vote is for, and builds no object for a row."""
 
 
 @pytest.fixture(autouse=True)
