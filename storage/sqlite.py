@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import asyncio
 import sqlite3
 import time
 from collections.abc import Callable
-from contextlib import suppress
+from contextlib import closing, suppress
 from pathlib import Path
 from typing import TypeVar
 
@@ -21,6 +22,7 @@ from storage.database import (
     is_write_attempt,
 )
 from storage.migrate import migrate
+from storage.store import Store
 
 T = TypeVar("T")
 
@@ -40,6 +42,8 @@ _PRAGMAS = (
 _READ_ONLY_PRAGMAS = ("PRAGMA query_only = ON", "PRAGMA wal_autocheckpoint = 0")
 _LOCK_ALERT_SECONDS = 2.0
 """How long a wait for the write lock may last before `/readyz` reports it."""
+_LARGE_TRANSACTION_ROWS = 1000
+"""How many changed rows, as in a broadcast or an import, call for a checkpoint of their own."""
 
 
 class SqliteConnection(Connection):
@@ -76,6 +80,30 @@ class SqliteDatabase(Database):
     def __init__(self, path: Path, writer: SqliteConnection, reader: SqliteConnection) -> None:
         super().__init__(writer, reader)
         self._path = path.absolute()
+        self._background_checkpoint: asyncio.Task[None] | None = None
+
+    async def transaction(self, unit: Callable[[Store], T], *, is_quiet: bool = False) -> T:
+        """Run a transaction as `Database` does; after a large one, checkpoint in the background.
+
+        SQLite's own checkpoint is part of whichever commit fills the log. If that had to copy a
+        broadcast's megabytes to the database file, all other transactions would wait for it.
+        """
+        count_before = self.change_count
+        result = await super().transaction(unit, is_quiet=is_quiet)
+        is_large = self.change_count - count_before >= _LARGE_TRANSACTION_ROWS
+        is_running = self._background_checkpoint and not self._background_checkpoint.done()
+        if is_large and not is_running:
+            checkpoint = run_in_thread(_checkpoint_passively, self._path)
+            self._background_checkpoint = asyncio.create_task(checkpoint)
+        return result
+
+    async def _wait_for_background_checkpoint(self) -> None:
+        if self._background_checkpoint:
+            await asyncio.wait([self._background_checkpoint])
+
+    async def close(self) -> None:
+        await self._wait_for_background_checkpoint()
+        await super().close()
 
     def readiness_problems(self) -> list[str]:
         started_at = self._lock_wait_started_at
@@ -108,6 +136,7 @@ class SqliteDatabase(Database):
 
     async def truncate_wal(self) -> bool:
         """Checkpoint and empty the write-ahead log, so that no erased data remains in it."""
+        await self._wait_for_background_checkpoint()  # only one can run at a time
         is_empty = await self._call(self._writer, self._checkpoint)
         self.is_wal_truncation_due = not is_empty
         return is_empty
@@ -139,6 +168,16 @@ class SqliteDatabase(Database):
             self._writer.raw.execute("PRAGMA synchronous = OFF").close()
 
         await self._writer.call(set_pragma)
+
+
+def _checkpoint_passively(path: Path) -> None:
+    """Copy the log to the database file on a connection of its own, which blocks no other.
+
+    If that fails, the writer's next automatic checkpoint does the work.
+    """
+    uri = f"{path.as_uri()}?mode=rw"  # never creates the file
+    with suppress(sqlite3.Error), closing(sqlite3.connect(uri, uri=True)) as connection:
+        connection.execute("PRAGMA wal_checkpoint(PASSIVE)")
 
 
 async def open_database(path: Path) -> SqliteDatabase:

@@ -306,3 +306,26 @@ async def test_durability_and_security_pragmas_are_set(db: DatabaseHarness):
     names = ["journal_mode", "synchronous", "foreign_keys", "secure_delete", "trusted_schema"]
     pragmas = [await writer.execute_fetchall(f"PRAGMA {name}") for name in names]
     assert [value for [[value]] in pragmas] == ["wal", 2, 1, 1, 0]
+
+
+@pytest.mark.sqlite_only
+async def test_large_transaction_reaches_the_database_file_without_another_commit(
+    db: DatabaseHarness,
+):
+    def write_many(store: Store) -> None:
+        for number in range(1000):
+            append_entry(store, number)
+
+    size_before = db.path.stat().st_size
+    await db.run(write_many)
+    await db.database._wait_for_background_checkpoint()
+
+    assert db.path.stat().st_size > size_before
+    assert await count_verified_entries(db) == 1000
+
+
+@pytest.mark.sqlite_only
+async def test_log_can_be_emptied_straight_after_a_large_transaction(db: DatabaseHarness):
+    await db.run(lambda store: [append_entry(store, number) for number in range(1000)])
+
+    assert await db.database.truncate_wal()
