@@ -128,7 +128,7 @@ class App:
             receiving = self.update_receiver.poll(self.telegram_sender, stop)
         else:
             receiving = self.update_receiver.wait_for_stop(stop)
-        runs = [worker.run(stop) for worker in workers]
+        runs = [worker.run(stop, give_way=self.update_receiver.give_way) for worker in workers]
         await asyncio.gather(self._wake_workers(stop), *runs, receiving)
         await self.cleanup.record_sent_replies()
 

@@ -43,6 +43,8 @@ POLL_SECONDS = 25
 RETRY_DELAY_SECONDS = 3.0
 MAX_BACKOFF_SECONDS = 60.0
 SHUTDOWN_TIMEOUT_SECONDS = 3.0
+GIVE_WAY_SECONDS = 0.1
+"""Short enough for the outbox to make up for the delay; see OUTBOX_CATCH_UP_SECONDS."""
 MAX_SEEN_UPDATES = 10_000
 
 log = structlog.get_logger("veche.updates")
@@ -321,6 +323,15 @@ class UpdateReceiver:
         """Wait, without a time limit, until the replies to all accepted updates are sent."""
         for tasks in list(self._latest_tasks.values()):
             await _wait_for_reply(tasks)
+
+    async def give_way(self) -> None:
+        """Wait until the updates in progress are answered, but at most GIVE_WAY_SECONDS.
+
+        Python runs one thread at a time, so background work that starts meanwhile delays them.
+        """
+        reply_tasks = [tasks.reply_task for tasks in self._latest_tasks.values()]
+        if reply_tasks:
+            await asyncio.wait(reply_tasks, timeout=GIVE_WAY_SECONDS)
 
     async def shut_down(self) -> None:
         """Wait up to SHUTDOWN_TIMEOUT_SECONDS for pending replies, then cancel them."""

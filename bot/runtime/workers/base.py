@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Iterable
+from collections.abc import Awaitable, Callable, Iterable
 from datetime import datetime, timedelta
 
 import structlog
@@ -54,13 +54,22 @@ class Worker:
         """End the current wait, so that the worker notices new work or a stop request."""
         self._wakeup.set()
 
-    async def run(self, stop: asyncio.Event) -> None:
-        """Work until `stop` is set, by default once a second and whenever woken."""
+    async def run(
+        self, stop: asyncio.Event, *, give_way: Callable[[], Awaitable[None]] | None = None
+    ) -> None:
+        """Work until `stop` is set, by default once a second and whenever woken.
+
+        Args:
+            stop: Ends the loop after the current pass.
+            give_way: Awaited between passes, so that people who wait for an answer go first.
+        """
         try:
             while not stop.is_set():
                 self._wakeup.clear()
                 await self._run_once_logging_errors()
                 await self._wait_for_work()
+                if give_way:
+                    await give_way()
         finally:
             await self._shut_down()
 

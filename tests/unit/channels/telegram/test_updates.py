@@ -21,6 +21,7 @@ from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.webhook import SECRET_HEADER, webhook_route
 from bot.runtime.inbound.events import OtherContent
 from bot.runtime.inbound.throttling import BUCKET_CAPACITY, FLOOD_REJECTIONS
+from bot.runtime.workers.base import Worker
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.telegram.faults import Fault
 from tests.support import users
@@ -181,6 +182,42 @@ async def test_hanging_reply_is_cancelled_at_shutdown(
     await world.app.update_receiver.accept_json(start_update(1))
     await world.app.update_receiver.shut_down()
     assert world.app.update_receiver._latest_tasks == {}
+
+
+async def test_background_work_goes_on_only_after_a_reply_in_progress(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("bot.channels.telegram.updates.GIVE_WAY_SECONDS", 600)
+    world.telegram.faults.add(Fault("slow", method="sendmessage", seconds=0.05))
+    world.telegram.start(users.STRANGER)
+    receiver = world.app.update_receiver
+    stop = asyncio.Event()
+    unanswered_counts = []
+
+    class CountingWorker(Worker):
+        name = "counting"
+
+        async def _run_once(self) -> None:
+            unanswered_counts.append(len(receiver._latest_tasks))
+            if len(unanswered_counts) == 1:
+                await receiver.accept_json(start_update(1))
+            else:
+                stop.set()
+            self.wake()
+
+    await CountingWorker().run(stop, give_way=receiver.give_way)
+    assert unanswered_counts == [0, 0]
+
+
+async def test_hanging_reply_does_not_hold_up_background_work(world: World) -> None:
+    world.telegram.faults.add(Fault("slow", method="sendmessage", seconds=60))
+    world.telegram.start(users.STRANGER)
+    receiver = world.app.update_receiver
+    await receiver.accept_json(start_update(1))
+    await receiver.give_way()
+    [hanging] = receiver._latest_tasks.values()
+    hanging.reply_task.cancel()
+    await receiver.drain()
 
 
 @pytest.mark.parametrize("number", [10**30, -(10**30)])
