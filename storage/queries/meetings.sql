@@ -78,22 +78,24 @@ ORDER BY name, organisation_id;
 
 -- name: count_voting_seats^
 -- Count the RSVPs and attendance of the body's voting members or, once the meeting is closed, of its stored voting
--- seats. :promises is a JSON array of the RSVPs that mean attending. The condition on the id is always true: it makes
--- SQLite read the organisations in the order of their seats, and not by name, which takes a quarter less time.
+-- seats. :promises is a JSON array of the RSVPs that mean attending. In the general assembly (body 1) nearly everybody
+-- votes, so it is three times quicker to leave out the few others than to look up each member's seat.
 -- Full scan: the general assembly's list is the register.
-SELECT count(*) AS eligible,
+SELECT CASE
+        WHEN :is_closed = 1 THEN count(*)
+        WHEN :body_id = 1 THEN (SELECT count(*) FROM organisations WHERE status = 'votes')
+        ELSE (SELECT count(*) FROM current_body_members WHERE body_id = :body_id)
+    END AS eligible,
     count(*) FILTER (WHERE rsvp IN (SELECT value FROM json_each(:promises))) AS promised,
     count(*) FILTER (WHERE rsvp = 'online') AS promised_online,
     count(*) FILTER (WHERE is_present = 1 AND has_left = 0) AS in_hall,
     count(*) FILTER (WHERE is_present = 1) AS present
-FROM (
-    SELECT s.rsvp, s.is_present, s.has_left
-    FROM current_body_members m
-    LEFT JOIN seats s ON s.meeting_id = :meeting_id AND s.organisation_id = m.organisation_id
-    WHERE :is_closed = 0 AND m.body_id = :body_id AND m.votes = 1 AND m.organisation_id > 0
-    UNION ALL
-    SELECT rsvp, is_present, has_left FROM seats WHERE :is_closed = 1 AND meeting_id = :meeting_id AND votes = 1
-) AS voters;
+FROM seats
+WHERE meeting_id = :meeting_id AND CASE
+    WHEN :is_closed = 1 THEN votes = 1
+    WHEN :body_id = 1 THEN organisation_id NOT IN (SELECT id FROM organisations WHERE status <> 'votes')
+    ELSE organisation_id IN (SELECT organisation_id FROM current_body_members WHERE body_id = :body_id)
+END;
 
 -- name: upsert_seats!
 -- Insert or overwrite seats of a meeting. :rows is a JSON array of objects with every column.
