@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, field
 from functools import cache, partial
 
@@ -75,9 +75,11 @@ class Heartbeat(Worker):
         self._next_fetch_at: dict[str, float] = {}
         self._last_failures: dict[str, str] = {}
 
-    async def run(self, stop: asyncio.Event) -> None:
+    async def run(
+        self, stop: asyncio.Event, *, give_way: Callable[[], Awaitable[None]] | None = None
+    ) -> None:
         """Work until `stop` is set. A request that hangs then does not delay the shutdown."""
-        await wait_for_first(stop.wait(), super().run(stop))
+        await wait_for_first(stop.wait(), super().run(stop, give_way=give_way))
 
     async def _run_once(self) -> None:
         now = time.monotonic()
