@@ -7,6 +7,7 @@ from contextlib import asynccontextmanager
 from pathlib import Path
 from typing import Any
 
+import pytest
 import pytest_asyncio
 from playwright.async_api import BrowserContext, Page, expect
 
@@ -57,12 +58,19 @@ async def test_choosing_in_secret_brings_the_confirmation_into_view(
         await expect(page.get_by_role("button", name=ru("ballot-confirm"))).to_be_in_viewport()
 
 
-async def test_an_open_vote_brings_its_receipt_into_view(
+async def test_an_open_vote_shows_its_receipt_and_leaves_the_option_under_the_finger(
     world: World, context: BrowserContext
 ) -> None:
     async with open_ballot(world, context, kind=BallotKind.CHOICE) as page:
-        await page.locator(".option").first.click()
-        await expect(page.locator(".receipt")).to_be_in_viewport()
+        option = page.locator(".option").first
+        place_before = await option.bounding_box()
+        await option.click()
+        await expect(page.locator(".receipt")).to_be_in_viewport(ratio=1)
+        place_after = await option.bounding_box()
+        receipt = await page.locator(".receipt").bounding_box()
+        menu = await page.locator(".sections").bounding_box()
+    assert place_after["y"] == pytest.approx(place_before["y"], abs=1)
+    assert receipt["y"] + receipt["height"] == pytest.approx(menu["y"], abs=2)
 
 
 async def test_confirming_a_ranking_brings_its_receipt_into_view(

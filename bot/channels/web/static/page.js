@@ -189,7 +189,7 @@ function typeInCell(cell, text) {
   typedAhead = laterLines.join("\n");
 }
 
-// The receipt of an answer stands under the options, which on a phone are longer than the screen.
+// The receipt of a confirmed answer stands with the options, which may be below the top of the page.
 function revealReceipt() {
   document.querySelector(".options .receipt")?.scrollIntoView({ block: "nearest" });
 }
@@ -199,7 +199,7 @@ function revealReceipt() {
 async function navigate(url, options, button) {
   const rowIndex = listRows().indexOf(button?.closest("tr, li"));
   const optionsBefore = optionButtons(button?.closest(".options")), top = button?.getBoundingClientRect().top;
-  const isAnswer = button?.closest(".options:not(.multiple), .options + .callout.active");
+  const isConfirmation = button?.closest(".options + .callout.active");
   const segmentIndex = [...button?.closest(".segments")?.children ?? []].indexOf(button);
   const cell = button?.closest(".editable[id]"), returnToPlace = cell && rememberPlace(cell);
   let nextCell = null;
@@ -236,7 +236,7 @@ async function navigate(url, options, button) {
       // A ticked option looks like a vote, so the button that still has to confirm it must be seen.
       document.querySelector(".options:not(.multiple) + .callout.active")?.scrollIntoView({ block: "nearest" });
     } else focusContent();
-    if (isAnswer && !document.querySelector("#status")) revealReceipt();
+    if (isConfirmation && !document.querySelector("#status")) revealReceipt();
     if (downloadUrl && isNewUrl) location.assign(downloadUrl);
   } catch {
     location.assign(options ? location.href : url);
