@@ -137,8 +137,9 @@ def load_contents(context: Context, language: Language) -> Contents:
     """Read the database, but no file. No person's contacts are included."""
     store = context.store
     translate = context.app.renderer.translator.for_language(language)
+    all_decisions = store.decisions.list_all()
     oldest_first = sorted(
-        store.decisions.list_all(), key=lambda decision: (decision.decided_on, decision.meeting_id)
+        all_decisions, key=lambda decision: (decision.decided_on, decision.meeting_id)
     )
     decisions = {decision.id: decision for decision in oldest_first}
     valid_minutes = list_valid_minutes(context, language)
@@ -185,7 +186,7 @@ def load_contents(context: Context, language: Language) -> Contents:
         milestones=store.action_items.list_cluster_milestones(),
         has_project_milestones=any(each.project_id in project_ids for each in all_milestones),
         minutes=minutes,
-        proceedings=load_proceedings(context, valid_minutes, ALL_TIME),
+        proceedings=load_proceedings(context, all_decisions, valid_minutes, ALL_TIME),
         decisions=decisions,
         connectedness=figures,
         projects=projects,

@@ -10,11 +10,12 @@ from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
+from functools import cached_property
 
 from bot.features.assembly.counting.rules import count_totals
 from bot.features.assembly.minutes.files import IssuedMinutes
 from bot.features.assembly.minutes.models import FORMAT
-from bot.features.assembly.models import Decision, Outcome
+from bot.features.assembly.models import Decision, Outcome, VoteTotals
 from bot.features.dossier.models import Period
 from bot.framework.request import Context
 
@@ -22,11 +23,18 @@ from bot.framework.request import Context
 @dataclass(frozen=True)
 class ReportedDecision:
     decision: Decision
-    outcome: Outcome | None
-    """The count of its ballot; None if it was typed."""
+    totals: VoteTotals | None
+    """The sums of its ballot's box; None if it was typed."""
     has_dissent: bool
     repeal: Decision | None
     """The later decision that repealed it."""
+
+    @cached_property
+    def outcome(self) -> Outcome | None:
+        """The count of its ballot, made when the paper is written; None if it was typed."""
+        if self.decision.ballot is None or self.totals is None:
+            return None
+        return count_totals(self.decision.ballot, self.totals)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -82,14 +90,18 @@ class Proceedings:
 
 
 def load_proceedings(
-    context: Context, valid_minutes: Sequence[IssuedMinutes], period: Period
+    context: Context,
+    all_decisions: Sequence[Decision],
+    valid_minutes: Sequence[IssuedMinutes],
+    period: Period,
 ) -> Proceedings:
     """Read the decisions of a period with a fixed number of statements.
 
     Args:
+        all_decisions: The whole register, as `store.decisions.list_all` returns it.
         valid_minutes: All that `list_valid_minutes` returns, of any period.
     """
-    decisions_by_meeting = _load_decisions(context)
+    decisions_by_meeting = _load_decisions(context, all_decisions)
     meetings = {}
     for issued in valid_minutes:
         meetings[issued.edition.meeting_id] = ReportedMeeting(
@@ -125,21 +137,24 @@ def load_proceedings(
     return Proceedings(in_period, unsigned_count)
 
 
-def _load_decisions(context: Context) -> dict[int, list[ReportedDecision]]:
+def _load_decisions(
+    context: Context, all_decisions: Sequence[Decision]
+) -> dict[int, list[ReportedDecision]]:
     """Return the register by meeting id, each meeting's decisions in the order of their clauses."""
     store = context.store
-    register = {decision.id: decision for decision in store.decisions.list_all()}
+    register = {decision.id: decision for decision in all_decisions}
     totals = store.votes.load_totals([each.ballot.id for each in register.values() if each.ballot])
     ids_with_dissents = store.decisions.list_ids_with_dissents(list(register))
 
     by_meeting = defaultdict(list)
     for decision in register.values():
-        outcome = None
+        ballot_totals = None
         if decision.ballot:
-            outcome = count_totals(decision.ballot, totals[decision.ballot.id])
+            ballot_totals = totals[decision.ballot.id]
         repeal = None
         if decision.repealed_by_id is not None:
             repeal = register.get(decision.repealed_by_id)
-        reported = ReportedDecision(decision, outcome, decision.id in ids_with_dissents, repeal)
+        has_dissent = decision.id in ids_with_dissents
+        reported = ReportedDecision(decision, ballot_totals, has_dissent, repeal)
         by_meeting[decision.meeting_id].append(reported)
     return dict(by_meeting)

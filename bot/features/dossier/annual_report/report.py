@@ -121,6 +121,7 @@ def load_report(request: Request, year: int) -> Report:
         if milestone.due.year == year + 1 and not is_reached:
             next_milestones.append(milestone)
 
+    proceedings = load_proceedings(request, store.decisions.list_all(), valid_minutes, period)
     return Report(
         year=year,
         today=request.today,
@@ -134,7 +135,7 @@ def load_report(request: Request, year: int) -> Report:
         moves=moves,
         names={organisation.id: organisation.name for organisation in moved.values()},
         comparisons=_load_comparisons(request, participant_ids),
-        proceedings=_without_later_repeals(load_proceedings(request, valid_minutes, period), year),
+        proceedings=_without_later_repeals(proceedings, year),
         projects=_list_begun_projects(request, year),
         planned=planned,
         also_reached=also_reached,
