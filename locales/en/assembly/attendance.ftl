@@ -145,8 +145,8 @@ attendance-unnamed = No attendee is named for { $names }{ $others ->
 attendance-saved = The attendance is saved.
 form-name-attendance = who came
 form-send-attendance = Save
-question-attendance_ticks = <b>Who came?</b> Tick them, or type their names separated by commas.
-field-attendance_ticks = <b>Who came?</b>
+question-attendance_ticks = <b>Who came?</b> Tick them, or type their names separated by commas. Those who only promised to come may be ticked already: untick anybody who is absent.
+field-attendance_ticks = <b>Who came?</b> Those who only promised to come may be ticked already. Untick anybody who is absent.
 label-attendance_ticks = Who came
 
 attendance-which = Which organisation?

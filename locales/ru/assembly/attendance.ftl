@@ -162,8 +162,8 @@ attendance-unnamed = Не указано, кто пришёл: { $names }{ $othe
 attendance-saved = Отметки сохранены.
 form-name-attendance = кто пришёл
 form-send-attendance = Сохранить
-question-attendance_ticks = <b>Кто пришёл?</b> Отметьте кнопками или напишите названия через запятую.
-field-attendance_ticks = <b>Кто пришёл?</b>
+question-attendance_ticks = <b>Кто пришёл?</b> Отметьте кнопками или напишите названия через запятую. Те, кто только обещал прийти, могут быть уже отмечены: снимите отметки с отсутствующих.
+field-attendance_ticks = <b>Кто пришёл?</b> Те, кто только обещал прийти, могут быть уже отмечены. Снимите отметки с отсутствующих.
 label-attendance_ticks = Кто пришёл
 
 attendance-which = Какая организация?
