@@ -12,6 +12,7 @@ from bot.features.assembly.agenda.hall_views import chat_screen
 from bot.features.assembly.agenda.handlers import show_item, take_note
 from bot.features.assembly.agenda.item_buttons import has_legal_form_ballot
 from bot.features.assembly.agenda.item_state import is_on_web
+from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.ballots import legal_form
 from bot.features.assembly.ballots.forms import (
     BALLOT_FORM,
@@ -40,7 +41,7 @@ from bot.framework.records import access
 from bot.framework.records.editing import created
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Screen, Text, screen
+from bot.framework.screen import Heading, Screen, Text, screen
 from bot.lib.parsing.rich_text import html_to_text_with_urls
 from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
@@ -290,7 +291,8 @@ def warn_of_closing(request: Request, ballot: Ballot) -> Confirmation | None:
     waiting = _load(request, ballot).list_others(ABSTAIN)
     if not (ballot.is_open and ballot.procedure is Procedure.SECRET and waiting):
         return None
-    return Confirmation([Text("hall-close-sure")], Text("hall-close"))
+    heading = Heading(show_question(ballot.question))
+    return Confirmation([heading, Text("hall-close-sure")], Text("hall-close"))
 
 
 @routes.button(callbacks.CloseInHall, refresh=show_hands, confirm=warn_of_closing)

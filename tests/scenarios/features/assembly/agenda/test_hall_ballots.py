@@ -319,7 +319,9 @@ async def test_a_secret_election_has_no_hands_and_closed_early_decides_nothing(w
     await assembly.cast_vote(world, ballot, MEMBER, "A")
     await send_callback(world, ORGANISER, callbacks.EnterHand(1, 2, 1, "A"))
     assert world.labels(ORGANISER) == [ru("hall-close"), ru("hall-to-item")]
-    assert "ещё не все" in await world.presses(ORGANISER, ru("hall-close"))
+    warning = await world.presses(ORGANISER, ru("hall-close"))
+    assert warning.startswith(ballot.question)
+    assert "ещё не все" in warning
     shown = await world.presses(ORGANISER, ru("hall-close"))
     assert shown.startswith("Кворума нет")
     assert "Голосование не состоялось." in shown
