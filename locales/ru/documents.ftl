@@ -158,7 +158,7 @@ review-counts = { $total ->
         }
     }
 review-no-comments = Замечаний нет
-review-noted = Записали, что у { $name } замечаний нет.
+review-noted = Записали: у этой организации ({ $name }) замечаний нет.
 review-undo = Отменить
 review-has-comments = У этой организации ({ $name }) уже есть замечания. Если они не нужны, удалите их.
 review-answer = Ответить на замечания

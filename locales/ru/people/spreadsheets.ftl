@@ -148,7 +148,7 @@ import-note-address-not-added = адрес { $cell } не добавится: { 
 import-note-ended = { $cell } не добавится: этого человека или адрес убрали из организации. Вернуть можно в её карточке
 import-note-no-name = { $cell } — нет названия организации
 import-note-former = { $cell } — бывший участник. Вернуть его можно в карточке
-import-note-repeated = { $cell } — тот же ИНН или ОГРН, что у { $name }. Исправьте номер или название
+import-note-repeated = { $cell } — тот же ИНН или ОГРН, что у другой организации ({ $name }). Исправьте номер или название
 import-note-as-is = { $cell }
 
 import-confirm = Загрузить
