@@ -275,19 +275,29 @@ def _attendance_buttons(request: Request, meeting: Meeting, seats: Sequence[Seat
     if is_anybody_present and (are_promised_in or not is_first_entry) and not meeting.closed_at:
         to_agenda = Button(Text("attendance-to-agenda"), show_current_item(request, meeting))
         buttons.append(to_agenda.as_primary())
+    if seats and not _has_check_in_callout(meeting, seats):
+        buttons.append(_tick_off_button(meeting))
     if seats:
-        buttons.append(Button(Text("attendance-tick"), callbacks.TickAttendance(meeting.id)))
         buttons.append(Button(Text("attendance-correct"), callbacks.ShowSeat(meeting.id)))
     if not is_first_entry and not rules.is_correction(meeting, seats):
         buttons += _check_in_all_buttons(meeting, seats)
     return buttons
 
 
+def _tick_off_button(meeting: Meeting) -> Button:
+    return Button(Text("attendance-tick"), callbacks.TickAttendance(meeting.id))
+
+
+def _has_check_in_callout(meeting: Meeting, seats: Sequence[Seat]) -> bool:
+    is_anybody_missing = not all(seat.is_present for seat in seats)
+    return is_anybody_missing and rules.awaits_entry(meeting, seats)
+
+
 def _check_in_all_callout(meeting: Meeting, seats: Sequence[Seat]) -> Callout | None:
-    """Offer to check many in with one press, until staff have entered anybody."""
-    buttons = _check_in_all_buttons(meeting, seats)
-    if not buttons or not rules.awaits_entry(meeting, seats):
+    """Offer to check many in at once, until staff have entered anybody."""
+    if not _has_check_in_callout(meeting, seats):
         return None
+    buttons = [*_check_in_all_buttons(meeting, seats), _tick_off_button(meeting)]
     # As options they lead the chat's keyboard, and never go under "More".
     buttons = [replace(button, kind=ButtonKind.OPTION) for button in buttons]
     hint = Text("attendance-all-hint")

@@ -188,6 +188,18 @@ async def test_one_press_counts_only_those_whom_it_checks_in(
     assert await list_present(world, running) == [1, 2]
 
 
+async def test_ticking_off_is_offered_once_and_above_the_list(
+    world: World, running: Meeting
+) -> None:
+    await open_list(world, running)
+    assert world.labels(ORGANISER).count(ru("attendance-tick")) == 1
+
+    browser = await telegram_user_browser(world, ORGANISER)
+    await browser.opens(f"/meetings/{running.id}/attendance")
+    [button] = re.finditer(rf">\s*{ru('attendance-tick')}\s*<", browser.html)
+    assert button.start() < browser.html.index("Обь-Имплант")
+
+
 async def test_row_is_corrected(world: World, running: Meeting) -> None:
     await add_colleague(world, users.participant(2))
     await assembly.check_in(world, running, [1, 2])
