@@ -27,6 +27,7 @@ from bot.features.assembly.ballots.record import BALLOT
 from bot.features.assembly.ballots.results import result_blocks
 from bot.features.assembly.ballots.views import round_note
 from bot.features.assembly.callbacks import HandMark
+from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.decisions.wording import starts_with_verb
 from bot.features.assembly.models import ABSTAIN, FOR, AgendaItem, Ballot, Meeting, Procedure, Stage
 from bot.features.assembly.operations import ballots, votes
@@ -288,11 +289,14 @@ def warn_of_closing(request: Request, ballot: Ballot) -> Confirmation | None:
 
     A hand can be entered after the count, but a secret vote cannot.
     """
-    waiting = _load(request, ballot).list_others(ABSTAIN)
+    hall = _load(request, ballot)
+    waiting = hall.list_others(ABSTAIN)
     if not (ballot.is_open and ballot.procedure is Procedure.SECRET and waiting):
         return None
-    heading = Heading(show_question(ballot.question))
-    return Confirmation([heading, Text("hall-close-sure")], Text("hall-close"))
+    warning = Text("hall-close-sure")
+    if count_box(ballot, hall.box).is_withheld:
+        warning = Text.of("hall-close-fails-sure", quorum=hall.quorum)
+    return Confirmation([Heading(show_question(ballot.question)), warning], Text("hall-close"))
 
 
 @routes.button(callbacks.CloseInHall, refresh=show_hands, confirm=warn_of_closing)

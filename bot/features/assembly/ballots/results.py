@@ -269,6 +269,8 @@ def tally_text(ballot: Ballot, outcome: Outcome, key: str) -> Text:
 
 def list_turnout_notes(ballot: Ballot, outcome: Outcome) -> list[Text]:
     """Say how many of those who took part gave no valid vote."""
+    if outcome.is_withheld and outcome.took_part >= outcome.quorum:
+        return [Text("result-too-few-voted")]
     if outcome.is_withheld:
         return []
     notes = []

@@ -321,12 +321,24 @@ async def test_a_secret_election_has_no_hands_and_closed_early_decides_nothing(w
     assert world.labels(ORGANISER) == [ru("hall-close"), ru("hall-to-item")]
     warning = await world.presses(ORGANISER, ru("hall-close"))
     assert warning.startswith(ballot.question)
-    assert "ещё не все" in warning
+    assert "голосование не состоится" in warning
     shown = await world.presses(ORGANISER, ru("hall-close"))
     assert shown.startswith("Кворума нет")
+    assert ru("result-too-few-voted") in shown
     assert "Голосование не состоялось." in shown
     assert "подпи" not in shown
     assert (await assembly.load_ballot(world, 1)).verdict is Verdict.NO_QUORUM
+
+
+async def test_closing_a_secret_ballot_with_a_quorum_does_not_warn_of_failure(world, meeting):
+    ballot = await assembly.add_ballot(world, meeting, procedure=Procedure.SECRET)
+    for number in PRESENT[:4]:
+        await assembly.cast_vote(world, ballot, VOTER_BASE + number, "for")
+    await send_callback(world, ORGANISER, callbacks.EnterHand(1, 2, 1, "for"))
+
+    assert ru("hall-close-sure") in await world.presses(ORGANISER, ru("hall-close"))
+    assert ru("result-too-few-voted") not in await world.presses(ORGANISER, ru("hall-close"))
+    assert (await assembly.load_ballot(world, 1)).verdict is Verdict.ADOPTED
 
 
 async def test_on_the_web_a_hand_is_changed_in_its_row(world, meeting):
