@@ -214,13 +214,16 @@ class _Submission:
         request = self.request
         route = self.route
         draft = engine.advance(route.form, self.draft)
-        notice = self._find_notice()
+        conflict = self._find_conflict()
+        notice = conflict or self._find_notice()
         if notice or self.errors:
             if draft.step == engine.REVIEW_STEP:
                 draft = replace(draft, step=self._questions()[0].key)
             step = services.save_and_show_step(request, draft)
             if notice:
                 step = step.prepend(notice)
+            if conflict:
+                step = replace(step, is_refusal=True)
             return step
         if draft.step != engine.REVIEW_STEP or route.needs_confirmation:
             return services.save_and_show_step(request, draft)
@@ -234,13 +237,17 @@ class _Submission:
             draft = replace(draft, step=self._questions()[0].key)
             return services.save_and_show_step(request, draft, refusal=refusal)
 
-    def _find_notice(self) -> Text | None:
-        """Return the reason to show the fields again even if all of them are valid."""
+    def _find_conflict(self) -> Text | None:
+        """Return what has changed since the page was shown, so that it must be sent again."""
         if self.post.version != self.original.version:
             return Text("form-changed-elsewhere")
         keys = {question.key for question in self._questions()}
         if self.route.form.build_for and not keys <= self.post.texts.keys():
             return Text("form-questions-changed")
+        return None
+
+    def _find_notice(self) -> Text | None:
+        """Return the reason to show the fields again even if all of them are valid."""
         if self.filled_keys:
             return Text("form-fields-filled")
         is_unchanged = not (self.errors or self.draft.has_changes)

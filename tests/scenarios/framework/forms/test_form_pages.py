@@ -115,6 +115,7 @@ async def test_draft_moves_between_page_chat_and_an_older_tab(
     await world.presses(users.ORGANISER, ru("meeting-new"), ru("form-resume"))
     await world.says(users.ORGANISER, "03.04.2026 11:00")
     assert "Черновик изменился" in await page.submits(older_tab, meeting_agenda="Отчёт")
+    assert 'role="alert"' in page.html
     assert {"Правление", "2026-04-03T11:00", "Отчёт"} < {*page.input_form.fields.values()}
 
 
