@@ -138,7 +138,7 @@ async def test_late_comments_count_until_staff_close_and_a_new_deadline_reopens(
     await cluster.presses(ORGANISER, ru("record-save"))
     await wait(cluster, minutes=11)
     assert "Стало: 20 марта" in cluster.screen(SECOND)
-    assert "Записали, что" in await cluster.presses(SECOND, ru("review-no-comments"))
+    assert "Записали: у этой организации" in await cluster.presses(SECOND, ru("review-no-comments"))
 
 
 @pytest.mark.parametrize("is_tracked", [True, False])
