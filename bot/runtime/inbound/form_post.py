@@ -238,7 +238,7 @@ class _Submission:
             return services.save_and_show_step(request, draft, refusal=refusal)
 
     def _find_conflict(self) -> Text | None:
-        """Return what has changed since the page was shown, so that it must be sent again."""
+        """Return a message if the draft or its questions have changed since the page was shown."""
         if self.post.version != self.original.version:
             return Text("form-changed-elsewhere")
         keys = {question.key for question in self._questions()}

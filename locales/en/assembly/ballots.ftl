@@ -248,7 +248,7 @@ result-turnout = { $took_part } of { $eligible } took part{ $quorum ->
        *[other] ; the quorum is { $quorum }.
     }
 result-silent = Of those present, { $count } did not vote.
-result-too-few-voted = That counts everybody present, and too few of them voted.
+result-too-few-voted = Everybody present counts as taking part, but too few of them voted.
 result-invalid = { $count ->
         [one] { $count } paper is
        *[other] { $count } papers are
