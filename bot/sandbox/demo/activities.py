@@ -1,56 +1,19 @@
-"""Plans the demo's dates, and seeds its road map and announcement."""
+"""Seeds the demo's road map and announcement."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
-from datetime import date, timedelta
+from dataclasses import replace
 
 from bot.features.roadmap import lifecycle, template
 from bot.features.roadmap import services as roadmap
 from bot.features.roadmap.forms import ASSEMBLY_DATE
 from bot.features.roadmap.models import ActionItem, Phase
-from bot.features.roadmap.rules import TemplateRole, has_estimated_day
+from bot.features.roadmap.rules import LEGAL_FORM_CODE, TemplateRole, has_estimated_day
 from bot.framework.request import Request
-from bot.lib.work_calendar import WorkCalendar
 from bot.sandbox.demo.content import load_content
+from bot.sandbox.demo.dates import DemoDates
 from bot.sandbox.demo.driver import ChatDriver
-
-SINCE_FIRST_ASSEMBLY = timedelta(days=18)
-SINCE_PREPARATION = timedelta(days=4)
-LEGAL_FORM_DURATION = timedelta(days=24)
-"""The time from the first assembly to the choice of a legal form, as in the road map template."""
-
-
-@dataclass(frozen=True)
-class DemoDates:
-    """The days on which the demo's meetings are held and its ballot ends."""
-
-    first_assembly: date
-    working_group: date
-    council: date
-    preparation: date
-    """The day on which the organisers create the road map, the second assembly and the ballot."""
-    ballot_end: date
-    second_assembly: date
-
-
-def plan_dates(today: date, calendar: WorkCalendar) -> DemoDates:
-    """Return working days for a demo first opened `today`; the last two are ahead."""
-    preparation = calendar.working_day_on_or_before(today - SINCE_PREPARATION)
-    first_assembly = min(
-        calendar.working_day_on_or_after(today - SINCE_FIRST_ASSEMBLY),
-        calendar.add_working_days(preparation, -4),
-    )
-    ballot_end = calendar.working_day_on_or_after(first_assembly + LEGAL_FORM_DURATION)
-    return DemoDates(
-        first_assembly,
-        working_group=calendar.add_working_days(preparation, -3),
-        council=calendar.add_working_days(preparation, -1),
-        preparation=preparation,
-        ballot_end=ballot_end,
-        second_assembly=calendar.add_working_days(ballot_end, 2),
-    )
 
 
 def seed_roadmap(request: Request, owner_names: Sequence[str], dates: DemoDates) -> None:
@@ -69,6 +32,8 @@ def seed_roadmap(request: Request, owner_names: Sequence[str], dates: DemoDates)
     for milestone in request.store.action_items.list_milestones():
         if has_estimated_day(milestone):
             lifecycle.save(request, milestone)  # the organiser confirms the template's day
+        elif milestone.code == LEGAL_FORM_CODE and milestone.due != dates.ballot_end:
+            lifecycle.save(request, replace(milestone, due=dates.ballot_end))
     text, result = load_content(request.language).overdue_milestone
     extra = ActionItem(
         text=text,

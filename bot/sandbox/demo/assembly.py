@@ -13,6 +13,7 @@ from datetime import date, datetime, time, timedelta
 from itertools import cycle, islice
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.absentee.rules import CLOSING_TIME
 from bot.features.assembly.agenda.rules import attendance_checksum
 from bot.features.assembly.counting.choices import choice_from_keys
 from bot.features.assembly.models import ABSTAIN, AGAINST, ASSEMBLY_ID, FOR, AgendaItem, Ballot
@@ -20,8 +21,8 @@ from bot.framework.callbacks import Callback
 from bot.framework.records.callbacks import EditRecord
 from bot.lib.reports.spreadsheet_writer import Table, render_xlsx
 from bot.sandbox.clock import SandboxClock
-from bot.sandbox.demo.activities import DemoDates
 from bot.sandbox.demo.content import DemoContent, DemoItem, DemoMeeting, load_content
+from bot.sandbox.demo.dates import MORNING, SMALL_BODY_NOTICE, DemoDates
 from bot.sandbox.demo.driver import ChatDriver, button_label
 from storage.store import Store
 
@@ -61,8 +62,6 @@ POLL_ANSWERS = ((0, 1), (1,), (1, 2), (0, 1), (1,), (2,)) + ((1,), (0, 1), (1, 2
 """For each user, the positions of the dates that suit them."""
 MEETING_LINK = "https://meet.example.org/assembly"
 XLSX_MIME = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-MEETING_START = time(10)
-DEADLINE = time(18)
 
 
 @dataclass(frozen=True)
@@ -89,7 +88,7 @@ class AssemblyScript:
         assembly_id = await self._call_meeting(
             content.first_assembly, dates.first_assembly, VOTERS[0]
         )
-        await self.wait_until(dates.first_assembly, MEETING_START)
+        await self.wait_until(dates.first_assembly, MORNING)
         await self._hold_meeting(assembly_id, content.first_assembly, VOTERS + OBSERVERS)
 
         await self._add_body(content.working_group, WORKING_GROUP)
@@ -103,11 +102,11 @@ class AssemblyScript:
             content.council_meeting, dates.council, COUNCIL[0], content.council
         )
         await self._send_absentee_vote()
-        await self.wait_until(dates.working_group, MEETING_START)
+        await self.wait_until(dates.working_group, MORNING)
         await self._hold_meeting(group_id, content.working_group_meeting, WORKING_GROUP)
-        await self.wait_until(dates.council, MEETING_START)
+        await self.wait_until(dates.council, MORNING)
         await self._hold_meeting(council_id, content.council_meeting, COUNCIL)
-        await self.wait_until(dates.council, DEADLINE.replace(minute=1))
+        await self.wait_until(dates.council, CLOSING_TIME.replace(minute=1))
 
     async def wait_until(self, day: date, at: time) -> None:
         """Move the clock to a local time, and run what has become due."""
@@ -187,7 +186,7 @@ class AssemblyScript:
         else:
             await self._press("pick-none")
         await self._press("label-body_notice_days")
-        await self._say("5")
+        await self._say(str(SMALL_BODY_NOTICE.days))
         await self._press("form-send-body")
 
     async def _call_meeting(
@@ -206,7 +205,7 @@ class AssemblyScript:
         self, title: str, day: date, where: str, agenda: Sequence[str], chair: str
     ) -> None:
         await self._open(callbacks.NewMeeting())
-        await self._say(title, f"{day:%d.%m.%Y} {MEETING_START:%H:%M}", where, "\n".join(agenda))
+        await self._say(title, f"{day:%d.%m.%Y} {MORNING:%H:%M}", where, "\n".join(agenda))
         await self._press("label-meeting_chair")
         await self._say(self.representatives[chair])
 
@@ -306,7 +305,7 @@ class AssemblyScript:
 
     async def _set_deadline(self, day: date, field: str = "label-absentee_open_until") -> None:
         await self._press(field)
-        await self._say(f"{day:%d.%m.%Y} {DEADLINE:%H:%M}")
+        await self._say(f"{day:%d.%m.%Y} {CLOSING_TIME:%H:%M}")
 
     async def _cast_votes(self, ballot: Ballot, choices: Iterable[str]) -> None:
         """Confirm the votes without ticking each option first, which would slow the first start."""

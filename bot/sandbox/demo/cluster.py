@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from dataclasses import dataclass, fields, replace
-from datetime import date, datetime, time, timedelta
+from datetime import date, datetime, timedelta
 from functools import cache, partial
 from pathlib import Path
 from typing import Literal
@@ -35,6 +35,7 @@ from bot.sandbox.demo.assembly import AssemblyScript
 from bot.sandbox.demo.columns import seed_columns
 from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.cooperation import seed_links, seed_projects
+from bot.sandbox.demo.dates import MORNING, DemoDates, plan_dates
 from bot.sandbox.demo.documents import seed_strategy
 from bot.sandbox.demo.driver import ChatDriver, button_label
 from bot.sandbox.demo.figures import seed_figure_request
@@ -54,8 +55,6 @@ EMAIL_ONLY_PARTICIPANT = "org-26"
 """The participant whose representative is listed by email and has never signed in."""
 CONTACT = 3003
 CONTACT_ORGANISATION = "org-02"
-BEFORE_FIRST_ASSEMBLY = timedelta(days=15)
-"""How long before the first assembly the participants are listed and invited to it."""
 POWER_OF_ATTORNEY_DURATION = timedelta(days=200)
 GROUP_MESSAGES = 4
 """How many messages the bot sends to the newly connected group: its answer and three cards."""
@@ -172,21 +171,22 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
     """
     original_offset = clock.offset
     now = clock.now().astimezone(driver.app.context.zone)
-    dates = activities.plan_dates(now.date(), driver.app.context.calendar)
+    body = await driver.app.database.read(lambda store: store.bodies.get(ASSEMBLY_ID))
+    dates = plan_dates(now.date(), driver.app.context.calendar, body)
+    year = dates.preparation.year
     everybody = load_participants(driver.language)
     listed = [participant for participant in everybody if participant.status == "listed"]
     applicants = [participant for participant in everybody if participant.status != "listed"]
     in_telegram = [member for member in listed if member.id != EMAIL_ONLY_PARTICIPANT]
 
-    listing_day = dates.first_assembly - BEFORE_FIRST_ASSEMBLY
-    clock.offset -= now - datetime.combine(listing_day, time(10), now.tzinfo)
+    clock.offset -= now - datetime.combine(dates.listing, MORNING, now.tzinfo)
     driver.app.context.availability.up_since = clock.now()  # or the past would count as an outage
     await driver.app.database.transaction(partial(_start_weekly_notes, driver))
     member_user_ids = [member.person for member in in_telegram] + [CONTACT]
     for user_id in (*ORGANISERS, *member_user_ids):
         await start_and_consent(driver, user_id)
     await driver.app.database.transaction(partial(_list_participants, driver, listed))
-    await seed_columns(driver, ORGANISERS[0], {m.id: m.short_name for m in listed}, year=now.year)
+    await seed_columns(driver, ORGANISERS[0], {m.id: m.short_name for m in listed}, year=year)
     await driver.app.database.transaction(partial(_describe_cluster, driver))
     await driver.all_say(dict.fromkeys(member_user_ids, "/menu"))
 
@@ -201,10 +201,10 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
     )
     await assembly.seed_past_meetings()
 
-    await assembly.wait_until(dates.preparation, time(10))
+    await assembly.wait_until(dates.preparation, MORNING)
     members = {member.id: (member.person, member.short_name) for member in in_telegram}
     await seed_links(driver, members)
-    await seed_projects(driver, ORGANISERS[0], members, year=now.year)
+    await seed_projects(driver, ORGANISERS[0], members, year=year)
     await seed_figure_request(driver, ORGANISERS[0], members, due=dates.second_assembly)
     await _seed_activities(driver, in_telegram, clock, dates)
     await assembly.call_second_assembly()
@@ -288,7 +288,7 @@ async def _seed_activities(
     driver: ChatDriver,
     in_telegram: list[DemoParticipant],
     clock: SandboxClock,
-    dates: activities.DemoDates,
+    dates: DemoDates,
 ) -> None:
     """Seed the road map, the strategy's review, an announcement and a reply to it."""
     organiser_id = ORGANISERS[1]

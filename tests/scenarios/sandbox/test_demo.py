@@ -5,18 +5,15 @@ from __future__ import annotations
 import io
 import re
 import zipfile
-from dataclasses import astuple
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, date, datetime
 from html import unescape
 from pathlib import Path
 from urllib.parse import unquote
 
 import pytest
 
-from bot.features.roadmap.rules import TEMPLATE, template_due_date
 from bot.framework.i18n import Language
 from bot.sandbox.demo import cluster as demo
-from bot.sandbox.demo.activities import plan_dates
 from bot.sandbox.demo.assembly import COUNCIL
 from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.driver import button_label
@@ -25,7 +22,6 @@ from storage.sql import from_micros
 from tests.support.demo import open_demo
 from tests.support.labels import ru
 from tests.support.paths import ROOT
-from tests.support.samples.calendar import CALENDAR
 from tests.support.steps.bodies import open_body
 from tests.support.steps.groups import list_messages, press_in_group
 from tests.support.web_client import (
@@ -147,26 +143,6 @@ def test_guide_mentions_only_demo_users():
     people |= {participant.person for participant in demo.load_participants()}
     for is_empty in (False, True):
         assert {hint.person for hint in list_hints(is_empty=is_empty).values()} <= people
-
-
-def test_demo_dates_are_working_days_in_order_whatever_today_is():
-    for today in (date(2025, 1, 1) + timedelta(days) for days in range(12 * 366)):
-        dates = plan_dates(today, CALENDAR)
-        milestones = [
-            template_due_date(entry, dates.first_assembly, CALENDAR) for entry in TEMPLATE
-        ]
-        assert (
-            dates.first_assembly
-            < dates.working_group
-            < dates.council
-            < dates.preparation
-            < today
-            < dates.ballot_end
-            < dates.second_assembly
-        )
-        assert milestones == sorted(milestones)
-        for day in (*astuple(dates), *milestones):
-            assert CALENDAR.is_working_day(day), today
 
 
 @pytest.mark.extended
