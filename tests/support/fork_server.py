@@ -19,8 +19,10 @@ from tests.support.paths import ROOT
 PRELOAD = "tests.support.preload"
 COLD_START_SCRIPT = """
 import runpy
+from tests.support import sandbox_date
 from tests.support.timeouts import PRODUCT_TIMEOUTS, extend_timeouts
 extend_timeouts(*PRODUCT_TIMEOUTS)
+sandbox_date.install()
 runpy.run_module("bot", run_name="__main__", alter_sys=True)
 """
 

@@ -135,7 +135,10 @@ async def test_init_and_run_lead_to_a_signed_in_organiser_and_a_website(tmp_path
 
 
 async def test_demo_shows_its_pages_and_a_dossier_with_charts(tmp_path):
-    """A package that lacks a template, a text, the demo's data or a font fails here."""
+    """A package that lacks a template, a text, the demo's data or a font fails here.
+
+    This is the one test that fills the demo on the real date.
+    """
     port = free_port()
     environment = {}
     if not INSTALLED_PROGRAM:

@@ -34,7 +34,7 @@ from tests.support.bot_process import free_port
 from tests.support.chaos import smtp_server, telegram_server
 from tests.support.chaos.telegram_server import FIRST_ACCOUNT, POISON
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
-from tests.support.world import TOKEN
+from tests.support.world import START_TIME, TOKEN
 
 CLOCK_SPEEDUP = 10
 ANNOUNCEMENT_COUNT = 2
@@ -114,7 +114,7 @@ class ChaosRun:
 
     def now(self) -> datetime:
         """Return the bot's time, which is accelerated to shorten retry delays."""
-        return self.started_at + CLOCK_SPEEDUP * (datetime.now(UTC) - self.started_at)
+        return START_TIME + CLOCK_SPEEDUP * (datetime.now(UTC) - self.started_at)
 
     def write_clock_file(self) -> None:
         temporary_file = self.clock_file.with_suffix(".new")

@@ -11,9 +11,12 @@ from zoneinfo import ZoneInfo
 
 from playwright.async_api import Browser, BrowserContext, Locator, Page
 
+from bot.features.assembly.models import Body
 from bot.framework.i18n import Language
 from bot.sandbox.demo.cluster import ORGANISERS, DemoParticipant, load_participants
 from bot.sandbox.demo.content import load_content
+from tests.support.samples.calendar import CALENDAR
+from tests.support.sandbox_date import SANDBOX_START
 from tests.support.shipped_demo import Demo, open_website_from_chat, run_demo
 from tests.support.story.tabs import DESKTOP, PHONE, Messenger, Site
 from tests.support.story.texts import TEXTS
@@ -21,8 +24,6 @@ from tests.support.timeouts import HANG_TIMEOUT_MS
 
 ZONE = ZoneInfo("Asia/Novosibirsk")
 BROWSER_LOCALES = {Language.RU: "ru-RU", Language.EN: "en-GB"}
-DAYS_UNTIL_MEETING = 17
-LONGEST_CLOCK_STEP = timedelta(days=300)
 
 
 class Camera:
@@ -75,8 +76,9 @@ class Story:
         self.label = demo.label
         self.texts = TEXTS[language]
         self.demo_texts = load_content(language)
-        self.first_day = _next_monday_in_march()
-        self.meeting_day = self.first_day + timedelta(days=DAYS_UNTIL_MEETING)
+        self.first_day = SANDBOX_START.astimezone(ZONE).date()
+        end_of_notice = self.first_day + timedelta(days=Body(name=None).notice_days)
+        self.meeting_day = CALENDAR.add_working_days(end_of_notice, 3)
 
     @property
     def chat_directors(self) -> list[ChatDirector]:
@@ -122,20 +124,10 @@ async def move_clock(demo: Demo, context: BrowserContext, moment: datetime) -> N
     clock_url = f"{demo.url}/sandbox/clock"
     clock = await (await context.request.get(clock_url)).json()
     remaining = moment - datetime.fromisoformat(clock["now"])
-    while remaining > timedelta():
-        step = min(remaining, LONGEST_CLOCK_STEP)
-        seconds = int(step.total_seconds()) + 1
+    if remaining > timedelta():
+        seconds = int(remaining.total_seconds()) + 1
         response = await context.request.post(clock_url, data={"seconds": seconds})
         assert response.ok
-        remaining -= step
-
-
-def _next_monday_in_march() -> date:
-    """Return the next Monday from 15 to 21 March: the weeks after it have no public holidays."""
-    day = datetime.now(ZONE).date() + timedelta(days=1)
-    while not (day.month == 3 and 15 <= day.day <= 21 and day.weekday() == 0):
-        day += timedelta(days=1)
-    return day
 
 
 async def new_context(browser: Browser, language: Language) -> BrowserContext:

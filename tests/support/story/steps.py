@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import re
-from datetime import time, timedelta
+from datetime import time
 from io import BytesIO
 from zipfile import ZipFile
 
 from playwright.async_api import expect
 
+from tests.support.samples.calendar import CALENDAR
 from tests.support.shipped_demo import CODE
 from tests.support.story.cast import ChatDirector, Story
 from tests.support.story.tabs import Messenger
@@ -47,7 +48,7 @@ async def play(story: Story) -> None:
     await issue_the_minutes(story)
     await sign_the_minutes(story)
 
-    await story.skip_to(story.meeting_day + timedelta(days=1), MORNING)
+    await story.skip_to(CALENDAR.add_working_days(story.meeting_day, 1), MORNING)
     await hear_of_the_milestone(story)
     await announce_what_comes_next(story)
     await download_the_dossier(story)
@@ -159,7 +160,7 @@ async def start_the_road_map(story: Story) -> None:
 
 async def ask_for_a_date(story: Story) -> None:
     secretary = story.secretary
-    days = [story.meeting_day + timedelta(days=later) for later in (0, 1, 4)]
+    days = [CALENDAR.add_working_days(story.meeting_day, later) for later in range(3)]
     options = "\n".join(f"{day:%d.%m.%Y}" for day in days)
     await secretary.opens_section("menu-ballots")
     await secretary.presses("poll-new")

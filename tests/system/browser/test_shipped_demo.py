@@ -1,7 +1,8 @@
 """The demo as the README starts it: the real command, with its own settings, in a real browser.
 
 Other tests give the bot settings of their own, such as a public https address. These change nothing
-but the port, and fail if a press gets no answer, Telegram refuses a call or a warning is logged.
+but the port and the date, and fail if a press gets no answer, Telegram refuses a call or a warning
+is logged.
 """
 
 from __future__ import annotations
