@@ -16,6 +16,7 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, PlainTextResponse, Response
 from starlette.routing import Route
 
+from bot.config.errors import FatalError
 from bot.framework.i18n import Language
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo.cluster import find_group
@@ -114,7 +115,9 @@ class ControlApi:
         return Starlette(
             routes=routes,
             max_body_size=MAX_BODY_BYTES,
-            exception_handlers=dict.fromkeys((KeyError, ValueError, HTTPException), _report_error),
+            exception_handlers=dict.fromkeys(
+                (KeyError, ValueError, HTTPException, FatalError), _report_error
+            ),
         )
 
     async def list_people(self, _request: Request) -> Response:

@@ -16,6 +16,7 @@ from email.utils import parseaddr
 from itertools import count
 from pathlib import Path
 
+import structlog
 from pydantic import SecretStr
 from starlette.applications import Starlette
 from starlette.routing import BaseRoute
@@ -28,6 +29,7 @@ from bot.channels.email.parser import IncomingEmail
 from bot.channels.telegram.client import create_client
 from bot.channels.web.sessions import Authenticator, SessionGuard
 from bot.config import data_dir
+from bot.config.errors import FatalError
 from bot.config.keys import web_signing_key
 from bot.config.settings import DEMO_LANGUAGE_FILE, Settings, demo_settings
 from bot.framework.i18n import Language
@@ -55,6 +57,8 @@ from bot.sandbox.telegram.persistence import TelegramPersistence
 from bot.sandbox.web_and_email import HostRouter
 from storage.readonly import has_unsupported_schema
 from storage.store import Store
+
+log = structlog.get_logger(__name__)
 
 BOT_ID = 4200000000
 FAKE_MAILBOX_URL = SecretStr("imap://sandbox")
@@ -237,8 +241,12 @@ class Sandbox:
             await self._start_bot()
 
     async def _seed_database(self) -> None:
-        """Recreate the database by scripting the bot, without waiting for rate limits."""
-        for name in ("veche.db", "veche.db-wal", "veche.db-shm", "telegram.db"):
+        """Recreate the database by scripting the bot, without waiting for rate limits.
+
+        Raises:
+            FatalError: If the script fails. The folder is then not marked as ready.
+        """
+        for name in (READY_FILE, "veche.db", "veche.db-wal", "veche.db-shm", "telegram.db"):
             (self._data_dir / name).unlink(missing_ok=True)
         self._telegram.clear()
         self._clock.offset = timedelta()
@@ -254,10 +262,19 @@ class Sandbox:
         driver = ChatDriver(app, self._telegram, self._demo.language)
         await app.telegram_startup.run_once()
         demo.create_accounts(driver)
-        if not self._is_empty:
-            await demo.seed_cluster(driver, self._clock)
-        await app.database.transaction(self._save_cluster_settings)
-        await app.close()
+        try:
+            if not self._is_empty:
+                await demo.seed_cluster(driver, self._clock)
+            await app.database.transaction(self._save_cluster_settings)
+        except Exception as error:
+            log.debug("the demo could not be filled", exc_info=error)
+            reason = " ".join(str(error).split())
+            raise FatalError(
+                f"The demo could not be filled ({reason}): start it again, or open an empty"
+                ' cluster with `make run ARGS="sandbox --empty"` or `veche sandbox --empty`.'
+            ) from error
+        finally:
+            await app.close()
         _fsync(self._data_dir / "veche.db")
         self._persistence.save()
         marker = b"empty" if self._is_empty else b""

@@ -119,12 +119,13 @@ class UpdateReceiver:
         with self._stalls.watch():
             await self._quarantine.attempt(_input_id(update), decode_and_handle)
 
-    async def accept(self, update: Update) -> None:
+    async def accept(self, update: Update) -> Reply | None:
         """Like `accept_json` for a trusted update, without the checks for floods and crashes.
 
-        Duplicates are ignored. Raises DatabaseUnavailableError if the database could not commit.
+        Returns the reply that is being sent, if any. Duplicates are ignored.
+        Raises DatabaseUnavailableError if the database could not commit.
         """
-        await self._handle_once(decode_update(update))
+        return await self._handle_once(decode_update(update))
 
     async def resume_owed_replies(self) -> None:
         """Start answering those whom the previous process left without a reply.
@@ -138,10 +139,10 @@ class UpdateReceiver:
             attempt = self._quarantine.attempt(f"reply-{incoming.update_id}", show)
             self._start_reply(incoming, asyncio.create_task(attempt))
 
-    async def _handle_once(self, incoming: IncomingUpdate | None) -> None:
+    async def _handle_once(self, incoming: IncomingUpdate | None) -> Reply | None:
         """Handle an update; a duplicate waits for the original's commit and gets no reply."""
         if incoming is None:
-            return
+            return None
         update_id = incoming.update_id
         handle_task = self._seen_updates.get(update_id)
         if update_id not in self._seen_updates:
@@ -150,8 +151,9 @@ class UpdateReceiver:
             self._seen_updates[update_id] = handle_task
             self._start_reply(incoming, handle_task)
             handle_task.add_done_callback(partial(self._on_handled, update_id))
-        if handle_task is not None:
-            await asyncio.shield(handle_task)
+        if handle_task is None:
+            return None
+        return await asyncio.shield(handle_task)
 
     def _on_handled(self, update_id: int, handle_task: asyncio.Task[Reply | None]) -> None:
         """Mark the update as seen, unless it failed and must be handled on redelivery."""

@@ -3,7 +3,7 @@
 The demo is not a stored database. At its first start, `cluster.seed_cluster` sets the clock back by
 some weeks and plays what the organisers and members did since, mostly by typing and pressing
 buttons through a `ChatDriver` (`driver.py`). Its data are thus what the real handlers produce, and
-its dates are always recent.
+its dates are always recent (`dates.py`). The script stops at the first step that the bot refuses.
 
 `assembly.py`, `columns.py`, `cooperation.py`, `documents.py`, `figures.py` and `activities.py` each
 play one part of that story. The texts and organisations are in the JSON files beside them.

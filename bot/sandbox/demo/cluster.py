@@ -25,10 +25,11 @@ from bot.features.people.models import (
     PowerOfAttorney,
 )
 from bot.features.people.organisations.services import add_organisation
-from bot.framework.i18n import LANGUAGE_LABELS, Language
+from bot.framework.i18n import LANGUAGE_LABELS, Language, refusal_text
 from bot.framework.request import Context
 from bot.lib.address import email_address, telegram_address
 from bot.lib.parsing.phone_and_email import parse_phone
+from bot.lib.refusal import Refusal
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo import activities
 from bot.sandbox.demo.assembly import AssemblyScript
@@ -37,7 +38,7 @@ from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.cooperation import seed_links, seed_projects
 from bot.sandbox.demo.dates import MORNING, DemoDates, plan_dates
 from bot.sandbox.demo.documents import seed_strategy
-from bot.sandbox.demo.driver import ChatDriver, button_label
+from bot.sandbox.demo.driver import ChatDriver, StepRefusedError, StrictDriver, button_label
 from bot.sandbox.demo.figures import seed_figure_request
 from bot.sandbox.telegram.fake import FakeTelegram
 from storage.store import Store
@@ -168,7 +169,19 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
     """Simulate the past weeks: participants, meetings, ballots and a road map.
 
     The clock is set back first and restored at the end.
+
+    Raises:
+        StepRefusedError: At the first step that the bot refuses.
     """
+    try:
+        await _play_script(StrictDriver(driver.app, driver.telegram, driver.language), clock)
+    except Refusal as refusal:  # from a step that calls a service directly
+        translator = driver.app.context.renderer.translator
+        reason = translator.to_plain_text(refusal_text(refusal), driver.language)
+        raise StepRefusedError(f'the bot answered "{reason}"') from refusal
+
+
+async def _play_script(driver: ChatDriver, clock: SandboxClock) -> None:
     original_offset = clock.offset
     now = clock.now().astimezone(driver.app.context.zone)
     body = await driver.app.database.read(lambda store: store.bodies.get(ASSEMBLY_ID))

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import asyncio
 import re
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from textwrap import shorten
 
 from telegram import Update
 
@@ -19,6 +20,7 @@ from bot.framework.request import Request, Sender
 from bot.framework.screen import Screen, Text
 from bot.lib.address import telegram_address
 from bot.runtime.delivery.outbox import MAX_DATETIME
+from bot.runtime.inbound.reply import Reply
 from bot.runtime.inbound.router import Router
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Json, Now
@@ -165,11 +167,15 @@ class ChatDriver:
         """Process all pending updates, then run the jobs and deliveries that are due."""
         is_idle = False
         while batch := await self.fetch_updates():
-            await asyncio.gather(*map(self.app.update_receiver.accept, batch))
+            replies = await asyncio.gather(*map(self.app.update_receiver.accept, batch))
             is_idle = not await self._run_workers()
             self._offset = batch[-1].update_id + 1
+            self._check_replies(batch, replies)
         if not is_idle:
             await self._run_workers()
+
+    def _check_replies(self, updates: Sequence[Update], replies: Sequence[Reply | None]) -> None:
+        """Accept any reply: a test reads a refusal in the chat, as a user would."""
 
     async def fetch_updates(self) -> tuple[Update, ...]:
         """Acknowledge the handled updates and return the new ones."""
@@ -256,6 +262,29 @@ class ChatDriver:
             now=self.telegram.now, bot_id=0, metrics=self.app.metrics.for_updates("web")
         )
         return await dispatcher.read_as(sender, lambda request: list(render(request)))
+
+
+class StepRefusedError(Exception):
+    """The bot refused a scripted step. The message names the step and quotes the bot."""
+
+
+class StrictDriver(ChatDriver):
+    """A driver for scripts that must succeed: an action that is refused raises StepRefusedError."""
+
+    def _check_replies(self, updates: Sequence[Update], replies: Sequence[Reply | None]) -> None:
+        for update, reply in zip(updates, replies, strict=True):
+            if reply and reply.refused:
+                first_paragraph = html_to_plain_text(reply.rendered.html).partition("\n\n")[0]
+                reason = restore_links(reply.rendered.alert or first_paragraph)
+                raise StepRefusedError(f'the bot answered {_describe(update)} with "{reason}"')
+
+
+def _describe(update: Update) -> str:
+    if update.callback_query:
+        return f"the button {update.callback_query.data}"
+    if update.message and update.message.text:
+        return f'"{shorten(update.message.text, width=60)}"'
+    return "a file"
 
 
 def _match_button(wanted: str, parts: list[tuple[str, Buttons]]) -> str | None:
