@@ -5,26 +5,48 @@ from __future__ import annotations
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from datetime import datetime
+from functools import partial
 from itertools import count
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 from bot.framework.i18n import Language
 from bot.lib.address import telegram_address
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo import cluster as demo
 from bot.sandbox.demo.content import load_content
+from tests.support import engines
+from tests.support.run_cache import build_once
 from tests.support.web_client import PUBLIC_URL, FakeMailer
 from tests.support.world import START_TIME, Clock, Snapshot, World, make_settings
-
-_SEEDED: dict[tuple[Language, datetime], Snapshot] = {}
-"""Seeding takes seconds, so a process does it once for each language and time."""
 
 
 @asynccontextmanager
 async def open_demo(
     folder: Path, language: Language = Language.RU, now: datetime = START_TIME
 ) -> AsyncIterator[World]:
+    """Run a copy of the demo as it is when first opened at `now`, with an empty mailbox."""
+    name = f"demo-{language}-{now.timestamp()}-{type(engines.current).__name__}"
+    snapshot = await build_once(name, partial(_seed, language, now))
+    async with _open_empty(folder, language, Clock(now)) as world:
+        await world.restore_snapshot(snapshot)
+        yield world
+
+
+async def _seed(language: Language, now: datetime) -> Snapshot:
     clock = SandboxClock(real=lambda: now)
+    with TemporaryDirectory() as folder:
+        async with _open_empty(Path(folder), language, clock) as world:
+            demo.create_accounts(world)
+            await demo.seed_cluster(world, clock)
+            world.clock = Clock(clock.now())
+            return await world.take_snapshot()
+
+
+@asynccontextmanager
+async def _open_empty(
+    folder: Path, language: Language, clock: Clock | SandboxClock
+) -> AsyncIterator[World]:
     settings = make_settings(
         folder,
         organisers=tuple(map(telegram_address, demo.ORGANISERS)),
@@ -35,14 +57,6 @@ async def open_demo(
     )
     world.language, world.telegram.bot_name = language, load_content(language).bot_name
     try:
-        if snapshot := _SEEDED.get((language, now)):
-            world.clock = Clock()
-            await world.restore_snapshot(snapshot)
-        else:
-            demo.create_accounts(world)
-            await demo.seed_cluster(world, clock)
-            world.clock = Clock(clock.now())
-            _SEEDED[language, now] = await world.take_snapshot()
         yield world
     finally:
         await world.close()

@@ -9,12 +9,13 @@ import pickle
 import sqlite3
 from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import asynccontextmanager, closing, contextmanager
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 from functools import partial
 from itertools import count
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Self
 from unittest.mock import patch
 
@@ -85,6 +86,7 @@ from tests.support.crawl.roles import (
 from tests.support.records.clients import ChatClient
 from tests.support.records.samples import Sample
 from tests.support.records.setup import link_groups
+from tests.support.run_cache import build_once
 from tests.support.samples import word
 from tests.support.steps import figures
 from tests.support.steps.emails import link_email
@@ -92,7 +94,7 @@ from tests.support.steps.invitations import extract_invitation_code
 from tests.support.steps.people import as_organiser, organisation_details
 from tests.support.steps.spreadsheets import import_list, make_xlsx, upload_spreadsheet
 from tests.support.web_client import PUBLIC_URL, FakeMailer
-from tests.support.world import World, make_settings
+from tests.support.world import Snapshot, World, make_settings
 
 Action = Callback | InboundEvent | str
 
@@ -115,6 +117,14 @@ def make_update(role: Role, event: InboundEvent) -> IncomingUpdate:
     return IncomingUpdate(next(_update_ids), role.value, role.sender, event)
 
 
+@dataclass(frozen=True)
+class _SavedCluster:
+    snapshot: Snapshot
+    mailer: FakeMailer
+    person_ids: dict[Role, int]
+    invitation_code: str
+
+
 class Cluster(World):
     """A world without flood control whose people are the members of `Role`."""
 
@@ -131,15 +141,16 @@ class Cluster(World):
 
         If `is_imported`, its organisations come from a spreadsheet of names and INNs.
         """
-        settings = make_settings(folder, public_url=PUBLIC_URL)
-        cluster = await cls.open(settings, flood_clock=count(step=60).__next__, mail=FakeMailer())
+        saved = await build_once(
+            f"crawl-{is_imported}", partial(cls._fill, is_imported=is_imported)
+        )
+        cluster = await cls._open_empty(folder, saved.mailer)
+        cluster.person_ids = saved.person_ids
+        cluster.invitation_code = saved.invitation_code
         cluster.copy = sqlite3.connect(":memory:", isolation_level=None, cached_statements=2000)
         try:
-            await _add_people(cluster)
-            await (_import_organisations if is_imported else _insert_organisations)(cluster)
-            for step in _STEPS:
-                await step(cluster)
-            with closing(sqlite3.connect(settings.database_path)) as original:
+            await cluster.restore_snapshot(saved.snapshot)
+            with closing(sqlite3.connect(cluster.settings.database_path)) as original:
                 original.backup(cluster.copy)
             cluster.copy.row_factory = sqlite3.Row
             cluster.copy.execute("PRAGMA foreign_keys = ON")
@@ -148,6 +159,28 @@ class Cluster(World):
         finally:
             cluster.copy.close()
             await cluster.close()
+
+    @classmethod
+    async def _open_empty(cls, folder: Path, mailer: FakeMailer) -> Self:
+        settings = make_settings(folder, public_url=PUBLIC_URL)
+        return await cls.open(settings, flood_clock=count(step=60).__next__, mail=mailer)
+
+    @classmethod
+    async def _fill(cls, *, is_imported: bool) -> _SavedCluster:
+        mailer = FakeMailer()
+        with TemporaryDirectory() as folder:
+            cluster = await cls._open_empty(Path(folder), mailer)
+            try:
+                await _add_people(cluster)
+                await (_import_organisations if is_imported else _insert_organisations)(cluster)
+                for step in _STEPS:
+                    await step(cluster)
+                # Another process numbers its updates anew, and they must not count as duplicates.
+                await cluster.execute("DELETE FROM handled_updates")
+                snapshot = await cluster.take_snapshot()
+            finally:
+                await cluster.close()
+        return _SavedCluster(snapshot, mailer, cluster.person_ids, cluster.invitation_code)
 
     @property
     def dispatcher(self) -> Dispatcher:
