@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import sys
 import traceback
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -12,8 +13,12 @@ from dataclasses import replace
 from functools import cached_property, partial
 from itertools import chain, islice, product
 
+import pytest
+
 from bot.app.registry import ALL_FEATURES
 from bot.features.assembly.callbacks import ShowHands, ShowMeeting
+from bot.features.home import my_tasks
+from bot.features.home.my_tasks import count_tasks
 from bot.features.inbox.callbacks import SetItemClosed, ShowInboxItem
 from bot.features.search.callbacks import ShowResults
 from bot.framework.acting import PickOrganisation
@@ -29,6 +34,8 @@ from bot.framework.forms.engine import (
     applicable_questions,
     current_question,
 )
+from bot.framework.request import Request
+from bot.lib.refusal import Refusal
 from bot.runtime.inbound.events import FileMessage
 from storage.database import load_queries
 from storage.sql import Sql
@@ -44,7 +51,7 @@ from tests.support.crawl.inputs import (
 )
 from tests.support.crawl.roles import CRAWLED_ROLES, Role
 from tests.support.crawl.states import STATES, HideOpenDraft, OpenInvitationLink, Press, State, Step
-from tests.support.crawl.visits import ChangeLog, Visit, reply_text
+from tests.support.crawl.visits import Change, ChangeLog, Visit, reply_text
 from tests.support.steps.invitations import extract_invitation_code
 
 _MAX_FORM_STEPS = 20
@@ -97,6 +104,8 @@ class ChatCrawler:
         """The drafts that anybody opened, by form and subject."""
         self._completed: set[tuple[Role, str, int]] = set()
         """The forms that were filled in, as (by whom, form, subject)."""
+        self._task_counts: dict[str, int] = {}
+        """By actor, for the present data. A change replaces it, and a rollback puts it back."""
 
     def crawl(self, routes: Sequence[Route] = ALL_FEATURES.routes) -> Iterator[Visit]:
         """Open the routes, and the forms that they lead to, as every role."""
@@ -130,7 +139,7 @@ class ChatCrawler:
                 text = " ".join(words[start : start + _WORDS_PER_SEARCH])
                 with self._rolled_back():
                     self._cluster.copy.execute(_CLOSE_INBOX)
-                    self._changes.take()
+                    self._take_changes()
                     visits = [self._send(role, text, "search")]
                     # A text that is taken for a message has its results one press further.
                     for data in visits[0].buttons:
@@ -152,7 +161,7 @@ class ChatCrawler:
                 visit = self._send(role, self._resolve(step), "setup")
                 assert visit.is_accepted, (step, visit.error or visit.text)
             self._cluster.copy.execute(state.sql)
-            self._changes.take()
+            self._take_changes()
             yield [self._resolve(button) for button in state.buttons]
 
     def _resolve(self, step: Step) -> Action:
@@ -274,7 +283,7 @@ class ChatCrawler:
             person_id = self._cluster.person_ids[role]
             self._store.drafts.close_open(person_id)
             self._store.drafts.save(person_id, draft, self._now, is_open=True)
-            self._changes.take()
+            self._take_changes()
             opening = self._send(role, forms.ResumeForm(draft.subject, draft.form), "ResumeForm")
             visits = [opening, *self._complete_form(opening)]
         return [replace(visit, known=str(draft.answers)) for visit in visits]
@@ -353,8 +362,10 @@ class ChatCrawler:
             )
         try:
             send = partial(copy_context().run, dispatcher._process, self._store, update)
-            visit.reply = self._growth.send(route, send) if self._growth else send()
-            visit.text, visit.changes = reply_text(visit.reply), self._changes.take()
+            with pytest.MonkeyPatch.context() as patch:
+                patch.setattr(my_tasks, "count_tasks", self.count_tasks)
+                visit.reply = self._growth.send(route, send) if self._growth else send()
+            visit.text, visit.changes = reply_text(visit.reply), self._take_changes()
             has_resumed = route == "ResumeForm" and visit.is_accepted
             if has_resumed or any(change.table == "drafts" for change in visit.changes):
                 visit.draft = self._open_draft(role)
@@ -367,14 +378,34 @@ class ChatCrawler:
                 self._buttons.setdefault(data.partition(":")[0], (data, self._history))
         return visit
 
+    def count_tasks(self, request: Request) -> int:
+        """Count the tasks for the menu under a refusal only once while the data are unchanged.
+
+        Nine in ten visits are refused. Any other visit counts afresh, for `GrowthCheck` to see.
+        """
+        if not (isinstance(sys.exception(), Refusal) and self._changes.is_empty()):
+            return count_tasks(request)
+        actor = repr(request.actor)
+        if actor not in self._task_counts:
+            self._task_counts[actor] = count_tasks(request)
+        return self._task_counts[actor]
+
+    def _take_changes(self) -> list[Change]:
+        changes = self._changes.take()
+        if changes:
+            self._task_counts = {}
+        return changes
+
     def _open_draft(self, role: Role) -> Draft | None:
         return self._store.drafts.find_open(self._cluster.person_ids.get(role, 0))
 
     @contextmanager
     def _rolled_back(self) -> Iterator[None]:
         history = self._history
+        task_counts = self._task_counts
         try:
             with self._cluster.rolled_back():
                 yield
         finally:
             self._history = history
+            self._task_counts = task_counts

@@ -102,6 +102,10 @@ class ChangeLog:
         pairs = (f"'{name}', {row}.{name}" for _, name, type_, *_ in columns if type_ != "BLOB")
         return f"INSERT INTO change_log VALUES ('{table}', {sign}, json_object({','.join(pairs)}));"
 
+    def is_empty(self) -> bool:
+        """Return whether no row was written since the last `take`."""
+        return self._connection.execute("SELECT 1 FROM change_log LIMIT 1").fetchone() is None
+
     def take(self) -> list[Change]:
         """Return the net changes since the last call."""
         rows = self._connection.execute(
