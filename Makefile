@@ -2,14 +2,13 @@
 #
 #   make run           start the bot; ARGS="sandbox --port 8081" is passed to python -m bot
 #   make quick         the tests of one area, such as AREA=meetings
-#   make test          unit and scenario tests, except those marked `extended`;
-#                      ARGS=tests/unit/features runs a subset, with those too
+#   make test          the unit tests and the scenarios marked `essential`: run it for every commit
+#   make test-all      every unit and scenario test; with either, ARGS=tests/unit/features runs just those
 #   make test-system   route crawl, browser, subprocess and fuzz tests; CONTRIBUTING.md lists what they need
 #   make test-postgres the storage and scenario tests on a throw-away PostgreSQL server
 #   make check         formatting, lint, types, import contracts, coverage of the rules, dependency audit
-#   make ci            the four above and docs-site, without repeats and without the tests marked
-#                      `nightly`; its parts are check, docs-site, test-engines and test-system
-#   make ci-full       the same with those tests: every route crawl and the long simulation
+#   make ci            check, docs-site, test-all, test-postgres-essential and test-system, each with its time
+#   make ci-full       the same, then test-nightly and test-postgres-rest
 #   make wheel         build dist/veche-*.whl
 #   make coverage      coverage of bot/ and storage/ by the unit and scenario tests
 #   make bench         benchmarks
@@ -22,7 +21,8 @@
 
 SHELL := /bin/sh
 .DEFAULT_GOAL := run
-.PHONY: run quick test test-system test-postgres ci ci-full test-engines
+.PHONY: run quick test test-all test-system test-nightly ci ci-full
+.PHONY: test-postgres test-postgres-essential test-postgres-rest
 .PHONY: wheel coverage check audit bench screenshots lock
 
 # Without cached bytecode, each start and each subprocess of a test compiles the product again.
@@ -37,9 +37,7 @@ PYTEST := $(IN_VENV) pytest --numprocesses=auto --dist=loadfile
 FAST_TESTS := tests/unit tests/scenarios
 RULES_TESTS := tests/unit/features tests/unit/lib/test_work_calendar.py
 POSTGRES_TESTS := tests/unit/storage tests/scenarios
-# `make test-system SYSTEM_MARKERS=` leaves nothing out.
-SYSTEM_MARKERS := not nightly
-QUERY_RECORD := build/queries.jsonl
+CI_STAGES := check docs-site test-all test-postgres-essential test-system
 
 # Recreate .venv if its interpreter is gone, for example after a system upgrade.
 $(shell test -x .venv/bin/python || rm -f .venv/.run .venv/.test .venv/.dev .venv/.docs)
@@ -51,26 +49,44 @@ quick: .venv/.test
 	@$(PYTEST) --area='$(AREA)' $(FAST_TESTS) $(ARGS)
 
 test: .venv/.test
-	@$(PYTEST) $(or $(ARGS),-m 'not extended' $(FAST_TESTS))
+	@$(PYTEST) $(or $(ARGS),-m essential $(FAST_TESTS))
+	@echo 'To run every unit and scenario test, use "make test-all".'
+
+test-all: .venv/.test
+	@$(PYTEST) $(or $(ARGS),$(FAST_TESTS))
 
 # A few system tests take minutes each, so a worker that is done takes over tests from another.
 test-system: .venv/.dev
-	@$(PYTEST) --dist=worksteal $(or $(ARGS),-m '$(SYSTEM_MARKERS)' tests/system)
+	@$(PYTEST) --dist=worksteal $(or $(ARGS),-m 'not nightly' tests/system)
+
+test-nightly: .venv/.dev
+	@$(PYTEST) --dist=worksteal -m nightly tests/system
 
 test-postgres: .venv/.dev
 	@$(PYTEST) --postgres $(or $(ARGS),$(POSTGRES_TESTS))
 
+test-postgres-essential: .venv/.dev
+	@$(PYTEST) --postgres -m essential $(POSTGRES_TESTS)
+
+test-postgres-rest: .venv/.dev
+	@$(PYTEST) --postgres -m 'not essential' $(POSTGRES_TESTS)
+
 ci:
-	@$(MAKE) --no-print-directory --jobs=1 check docs-site test-engines test-system
+	$(call run_stages,$(CI_STAGES))
 
-ci-full:
-	@$(MAKE) --no-print-directory ci SYSTEM_MARKERS=
+ci-full: ci
+	$(call run_stages,test-nightly test-postgres-rest)
 
-# `check` runs RULES_TESTS. tests/support/query_coverage.py selects the scenarios for PostgreSQL.
-test-engines: .venv/.dev
-	@rm -f $(QUERY_RECORD)
-	@$(PYTEST) $(FAST_TESTS) $(addprefix --ignore=,$(RULES_TESTS)) --query-record=$(QUERY_RECORD)
-	@$(PYTEST) --postgres $(POSTGRES_TESTS) --query-record=$(QUERY_RECORD)
+# Makes the targets $(1) in turn, prints the time of each, and stops at the first that fails.
+define run_stages
+	@for stage in $(1); do \
+		started=$$(date +%s); \
+		$(MAKE) --no-print-directory $$stage; status=$$?; \
+		seconds=$$(($$(date +%s) - started)); \
+		echo "Stage $$stage took $$((seconds / 60)) min $$((seconds % 60)) s."; \
+		test $$status = 0 || exit $$status; \
+	done
+endef
 
 wheel: .venv/.run
 	@$(IN_VENV) pip wheel --quiet --no-deps --disable-pip-version-check --wheel-dir dist .

@@ -14,7 +14,7 @@ jobs:
       fail-fast: false
       matrix:
         python: ["3.11", "3.13"]
-        target: [check, test-engines, test-system]
+        target: [check, test-all, test-postgres-essential, test-system]
     runs-on: ubuntu-latest
     container: python:${{ matrix.python }}-bookworm # .ci/run installs Debian packages
     timeout-minutes: 90

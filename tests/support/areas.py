@@ -15,6 +15,8 @@ from bot.framework.records.declaration import RecordType
 from tests.support.paths import TESTS
 
 EVERY_TYPE_FOLDER = TESTS / "scenarios/framework/records/every_type"
+SAMPLE_TYPES = {"announcement", "agenda_item", "report"}
+"""What the framework's areas try: a type with a notice, one inside another, one with files."""
 
 
 def list_areas() -> list[str]:
@@ -34,9 +36,10 @@ def has_test(item: pytest.Item, area: str) -> bool:
     """Return whether a test from a file that `may_have_tests` belongs to the area."""
     if item.path.parent != EVERY_TYPE_FOLDER:
         return True
-    if _is_in_folder(item.path, area) and not item.get_closest_marker("extended"):
-        return True
-    return area in _list_folders_of(item.callspec.params["record_type"])
+    record_type = item.callspec.params["record_type"]
+    if _is_in_folder(item.path, area):
+        return record_type.name in SAMPLE_TYPES
+    return area in _list_folders_of(record_type)
 
 
 def _is_in_folder(path: Path, area: str) -> bool:

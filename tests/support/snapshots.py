@@ -9,7 +9,6 @@ from tempfile import TemporaryDirectory
 from typing import Concatenate, ParamSpec, TypeVar
 
 from bot.config.settings import Settings
-from tests.support import query_coverage
 from tests.support.steps.emails import EmailWorld
 from tests.support.web_client import FakeMailer
 from tests.support.world import Snapshot, World, make_settings
@@ -18,8 +17,8 @@ P = ParamSpec("P")
 T = TypeVar("T")
 
 PATH_SETTINGS = ("data_dir", "database_url")
-_CACHE: dict[object, tuple[Snapshot, object, set[str]]] = {}
-"""By step and input: the world after it, its result and its uses of queries."""
+_CACHE: dict[object, tuple[Snapshot, object]] = {}
+"""By step and input: the world after it, and its result."""
 _SENDING_EMAIL: set[object] = set()
 """The keys of `_CACHE` whose step sends email, which no snapshot holds."""
 _WORLD_PLACEHOLDER = object()
@@ -53,17 +52,14 @@ def cached_step(
             mailer = None
             if isinstance(world, EmailWorld):
                 mailer = FakeMailer()
-            with query_coverage.collect() as uses:
-                after, result = await _record_step(
-                    before, settings, mailer, lambda recorder: step(recorder, *args, **kwargs)
-                )
-            _CACHE[key] = after, result, uses
+            _CACHE[key] = await _record_step(
+                before, settings, mailer, lambda recorder: step(recorder, *args, **kwargs)
+            )
             if mailer and mailer.emails:
                 _SENDING_EMAIL.add(key)
         if key in _SENDING_EMAIL:
             return await step(world, *args, **kwargs)
-        after, result, uses = _CACHE[key]
-        query_coverage.report(uses)
+        after, result = _CACHE[key]
         await world.restore_snapshot(after)
         return world if result is _WORLD_PLACEHOLDER else result
 

@@ -5,6 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 from unittest.mock import patch
 
+import pytest
+
 from bot.app.registry import ALL_FEATURES
 from bot.features.people.callbacks import InviteEverybody
 from bot.framework.feature import Route
@@ -15,6 +17,8 @@ from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.expectations import READERS, Checker
 from tests.support.crawl.growth import GrowthCheck
+
+pytestmark = pytest.mark.nightly
 
 
 class AllowAll(Policy):

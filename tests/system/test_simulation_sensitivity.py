@@ -21,6 +21,8 @@ from tests.support import button_checks
 from tests.support.simulation.invariants import Invariant, InvariantError
 from tests.support.simulation.machine import simulate
 
+pytestmark = pytest.mark.nightly
+
 MAX_STEPS = 5_000
 """The run ends at the first breach, usually within a few hundred."""
 

@@ -129,7 +129,6 @@ async def test_queued_message_with_a_chart_of_1_0_is_sent_without_it(upgraded: W
     await assert_nothing_failed(world)
 
 
-@pytest.mark.extended
 async def test_every_record_opens_with_its_history_and_files(upgraded: World):
     world = upgraded
     await deliver_queue(world)
@@ -169,7 +168,6 @@ async def test_signed_and_unsigned_minutes_print_what_was_issued(upgraded: World
     assert resolutions == [["четвергам"], corrected, ["четвергам"]]
 
 
-@pytest.mark.extended
 async def test_old_buttons_and_emailed_links_never_fail(release: Path, tmp_path: Path):
     settings, facts = install_release(release, tmp_path)
     async with start_cluster(settings, facts.saved_at + timedelta(minutes=1)) as world:

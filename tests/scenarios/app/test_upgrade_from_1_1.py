@@ -39,6 +39,7 @@ async def open_chat(world: World, account: int) -> ChatClient:
     return ChatClient(world, account)
 
 
+@pytest.mark.essential
 async def test_half_an_answer_to_a_request_for_figures_is_completed(upgraded: World):
     await upgraded.says(ANSWERING_MEMBER, "888")
     await upgraded.presses(ANSWERING_MEMBER, ru("form-send-figure_answer"))
@@ -51,6 +52,7 @@ async def test_half_an_answer_to_a_request_for_figures_is_completed(upgraded: Wo
     assert saved == [("Работники", "777"), ("Выручка", "888")]
 
 
+@pytest.mark.essential
 async def test_discussion_keeps_an_edit_and_a_removal(upgraded: World):
     [(ballot_id,)] = await upgraded.rows("SELECT max(ballot_id) FROM ballot_comments")
     member = await open_chat(upgraded, DISSENTER)
@@ -61,6 +63,7 @@ async def test_discussion_keeps_an_edit_and_a_removal(upgraded: World):
     assert ru("discussion-removed-mark") in discussion
 
 
+@pytest.mark.essential
 async def test_signature_registers_a_resolution_without_a_vote(upgraded: World):
     typed = "SELECT text, correction FROM decisions WHERE text LIKE 'Собираться%' ORDER BY id"
     corrected = ("Собираться по четвергам", "Собираться по пятницам")
@@ -75,12 +78,12 @@ async def test_signature_registers_a_resolution_without_a_vote(upgraded: World):
     assert await upgraded.rows(typed) == [corrected, ("Собираться по четвергам", None)]
 
 
+@pytest.mark.essential
 async def test_task_of_an_import_still_waits(upgraded: World):
     browser = await telegram_user_browser(upgraded, SECRETARY)
     assert "Технополис" in await browser.opens("/tasks")
 
 
-@pytest.mark.extended
 async def test_dossier_and_annual_report_print_the_saved_texts_and_columns(upgraded: World):
     dossier = await download_dossier(upgraded, SECRETARY)
     assert "Просим дать замечания к досье" in dossier.text

@@ -60,6 +60,7 @@ async def test_correction_and_recall_are_threaded_under_the_announcement(
     assert corrected["In-Reply-To"] == recalled["In-Reply-To"] == first["Message-ID"]
 
 
+@pytest.mark.essential
 async def test_meeting_invitation_links_materials_and_attaches_a_calendar_event(
     cluster: EmailWorld,
 ) -> None:

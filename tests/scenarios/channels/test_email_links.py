@@ -73,6 +73,7 @@ async def test_meeting_notice_is_answered_in_two_actions_with_no_second_email(
     assert not browser.client.cookies
 
 
+@pytest.mark.essential
 async def test_forwarded_email_cannot_vote(cluster: EmailWorld, browser: WebClient) -> None:
     await absentee.send_vote(cluster)
     await browser.opens(links(cluster)[ru("ballot-go-vote")])

@@ -55,6 +55,7 @@ async def pass_time(world: EmailWorld, steps: int, **step: float) -> None:
         await world.settle()
 
 
+@pytest.mark.essential
 async def test_after_a_day_without_telegram_everybody_has_each_notice_once_and_has_voted(
     cluster: EmailWorld,
 ) -> None:

@@ -112,7 +112,6 @@ async def retry_until_given_up(world: World) -> None:
 # Coming in
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize("seed", range(3))
 async def test_twenty_files_are_accepted_kept_and_delivered_on_a_bad_line(
     cluster: World, monkeypatch: pytest.MonkeyPatch, seed: int

@@ -72,6 +72,7 @@ async def announce_by_email(world: EmailWorld) -> EmailMessage:
     return world.mail.emails_to(ANNA_EMAIL)[-1]
 
 
+@pytest.mark.essential
 async def test_reply_reaches_the_inbox_and_is_answered_in_the_same_thread(
     cluster: EmailWorld, inbox: ImapInbox
 ) -> None:

@@ -82,6 +82,7 @@ async def test_sign_out_reports_a_busy_database(world: World) -> None:
     assert world.app.context.in_default_language(Text("page-busy")) in page
 
 
+@pytest.mark.essential
 async def test_new_user_signs_in_by_email_and_consents(world: World) -> None:
     vera = await WebSite(world).new_client().logs_in(VERA)
     assert "Коротко о согласии" in vera.text
@@ -91,6 +92,7 @@ async def test_new_user_signs_in_by_email_and_consents(world: World) -> None:
     assert await world.rows("SELECT address FROM identities WHERE channel = 'email'") == [(VERA,)]
 
 
+@pytest.mark.essential
 async def test_attached_file_can_be_downloaded(world: World) -> None:
     vera = await organiser_browser(world)
     await vera.opens("/announcements")

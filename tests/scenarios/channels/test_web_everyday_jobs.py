@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import re
 
+import pytest
+
 from tests.support.labels import ru
 from tests.support.steps.live_cards import advance_time
 from tests.support.steps.meetings import call_meeting, set_up_members
@@ -22,6 +24,7 @@ async def assert_in_sight(world: World, path: str, *keys: str) -> None:
         assert re.search(rf">\s*{re.escape(ru(key))}\s*</(a|button)>", in_sight), key
 
 
+@pytest.mark.essential
 async def test_preparing_a_meeting(world: World):
     await set_up_members(world)
     await call_meeting(world)
@@ -32,6 +35,7 @@ async def test_preparing_a_meeting(world: World):
     await assert_in_sight(world, "/agenda/1", "record-edit", "item-draft", "item-other-ballot")
 
 
+@pytest.mark.essential
 async def test_running_a_meeting(world: World):
     await set_up_members(world)
     await call_meeting(world)
@@ -40,6 +44,7 @@ async def test_running_a_meeting(world: World):
     await assert_in_sight(world, "/agenda/1", "item-next", "item-motion")
 
 
+@pytest.mark.essential
 async def test_following_up_a_poll(world: World):
     await set_up_members(world)
     await send_poll(world, DATES)

@@ -55,6 +55,7 @@ async def restore_to_before_announcement(world: World) -> World:
     return await restart_from_backup(world, backup)
 
 
+@pytest.mark.essential
 async def test_overdue_announcement_is_held_for_an_organisers_decision(cluster: World) -> None:
     world = await restore_to_before_announcement(cluster)
     world = await world.restart()

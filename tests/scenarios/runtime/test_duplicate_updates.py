@@ -71,6 +71,7 @@ def queue_callback(world: World, person: int, label: str, *, times: int = 1) -> 
 
 
 @pytest.mark.parametrize("concurrently", [True, False], ids=["concurrent", "sequential"])
+@pytest.mark.essential
 async def test_redelivered_submission_creates_one_application(
     world: World, concurrently: bool
 ) -> None:

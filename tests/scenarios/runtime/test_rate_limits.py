@@ -74,7 +74,6 @@ async def simulation(
     await world.close()
 
 
-@pytest.mark.extended
 async def test_three_hundred_simultaneous_starts_are_all_greeted(
     simulation: LoadSimulation,
 ) -> None:
@@ -91,7 +90,6 @@ async def test_three_hundred_simultaneous_starts_are_all_greeted(
     )
 
 
-@pytest.mark.extended
 async def test_repeated_starts_under_load_mostly_get_one_greeting(
     simulation: LoadSimulation,
 ) -> None:

@@ -34,6 +34,7 @@ from tests.support.world import START_TIME, World
 LANGUAGE_SWITCH = re.compile(r"Русский|Language / Язык|Выберите язык|\(язык\)")
 
 
+@pytest.mark.essential
 async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: Path):
     async with open_demo(tmp_path) as world:
         members = await world.rows("SELECT inn FROM organisations")
@@ -145,7 +146,6 @@ def test_guide_mentions_only_demo_users():
         assert {hint.person for hint in list_hints(is_empty=is_empty).values()} <= people
 
 
-@pytest.mark.extended
 async def test_things_to_try_work_repeatedly_during_the_new_year_holidays(tmp_path: Path):
     expected = {
         "vote": "Голос учитывается сразу",
@@ -165,7 +165,6 @@ async def test_things_to_try_work_repeatedly_during_the_new_year_holidays(tmp_pa
         assert milestone_title in world.screen(person)
 
 
-@pytest.mark.extended
 async def test_english_demo_has_no_cyrillic_in_chats_pages_emails_or_documents(tmp_path: Path):
     async with open_demo(tmp_path, Language.EN) as world:
         for hint in list_hints(is_empty=False).values():

@@ -52,6 +52,7 @@ async def ask_on_the_site(world: World, email: str = EMAIL) -> WebClient:
     return browser
 
 
+@pytest.mark.essential
 async def test_code_works_only_where_it_was_asked_for(world: World) -> None:
     await request_code(world, MALLORY, EMAIL)
     mallory = await ask_on_the_site(world)

@@ -25,14 +25,6 @@ from tests.support.snapshots import cached_step
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
-SAMPLE_TYPES = {"announcement", "agenda_item", "report"}
-"""The types that `make test` tries: one with a notice, one inside another record, one with files.
-
-CI tries them all, and `make quick` those of its area.
-"""
-FIELD_SAMPLE_TYPES = {"announcement"}
-"""The same for the tests that run once for each field. Its form has many kinds of question."""
-
 FIXED_FIELDS = {
     "document_file": "It becomes version 1, whose own form replaces it.",
     "action_done_on": "A new item is not done. The road map's scenarios correct it afterwards.",
@@ -53,28 +45,14 @@ Connect = Callable[[int], Awaitable[Client]]
 Create = Callable[..., Awaitable[tuple[int, dict[str, str]]]]
 
 
-def _list_marks(type_name: str, sample_types: set[str]) -> list[pytest.MarkDecorator]:
-    if type_name in sample_types:
-        return []
-    return [pytest.mark.extended]
-
-
 every_type = pytest.mark.parametrize(
     "record_type",
-    [
-        pytest.param(record_type, id=name, marks=_list_marks(name, SAMPLE_TYPES))
-        for name, record_type in ALL_FEATURES.record_types.items()
-    ],
+    [pytest.param(record_type, id=name) for name, record_type in ALL_FEATURES.record_types.items()],
 )
 every_field = pytest.mark.parametrize(
     ("record_type", "question"),
     [
-        pytest.param(
-            record_type,
-            question,
-            id=f"{name}-{question.key}",
-            marks=_list_marks(name, FIELD_SAMPLE_TYPES),
-        )
+        pytest.param(record_type, question, id=f"{name}-{question.key}")
         for name, record_type in ALL_FEATURES.record_types.items()
         for question in record_type.editing.form.questions
         if question.key not in REPLACING_FIELDS | ELECTION_FIELDS | LATER_FIELDS

@@ -53,6 +53,7 @@ async def enter_for_anna(world: World) -> str:
     return await open_card(world, ru("call-list-button"), ru("announcement-acknowledge"))
 
 
+@pytest.mark.essential
 async def test_one_press_ticks_the_notice_and_ends_the_task(asked: World) -> None:
     before = texts(asked, ANNA)
     assert "не позже 5 марта 2026 г., четверг, 18:00 (НСК)" in before[-1]
@@ -103,6 +104,7 @@ async def test_a_member_cannot_answer_for_another_organisation(asked: World) -> 
     assert "Ответили: 0 из 2" in await open_card(asked)
 
 
+@pytest.mark.essential
 async def test_an_entry_is_told_to_the_organisation_and_can_be_undone(asked: World) -> None:
     calls = await enter_for_anna(asked)
     assert ANNAS_ORGANISATION in calls.partition("Внесено организаторами")[2]

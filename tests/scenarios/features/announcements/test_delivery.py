@@ -42,6 +42,7 @@ async def cluster(world: World) -> World:
     return world
 
 
+@pytest.mark.essential
 async def test_the_author_gets_no_echo_but_counts_as_reached(cluster: World) -> None:
     await add_organisations(cluster, "Технопарк")
     await list_person(cluster, ORGANISER, "Технопарк")
@@ -52,6 +53,7 @@ async def test_the_author_gets_no_echo_but_counts_as_reached(cluster: World) -> 
     assert ru("call-list-button") not in await cluster.all_labels(ORGANISER)
 
 
+@pytest.mark.essential
 async def test_the_author_gets_no_echo_of_a_scheduled_one(cluster: World) -> None:
     await list_person(cluster, ORGANISER, ANNAS_ORGANISATION)
     cluster.clock.tick(hours=13)
@@ -86,6 +88,7 @@ async def test_a_later_member_reads_only_what_was_for_everybody(cluster: World) 
     assert ru("announcement-acknowledge") not in cluster.labels(STRANGER)
 
 
+@pytest.mark.essential
 async def test_those_who_were_not_reached_are_on_the_call_list(cluster: World) -> None:
     await add_organisations(cluster, "Завод")
     cluster.telegram.block(BORIS)

@@ -43,6 +43,7 @@ async def cluster(world: World) -> World:
     return world
 
 
+@pytest.mark.essential
 async def test_a_text_and_one_press_send_it_to_everybody_now(cluster: World) -> None:
     review = await compose_announcement(cluster)
     assert review == (
@@ -70,6 +71,7 @@ async def test_double_press_after_a_restart_sends_it_once(cluster: World) -> Non
     assert texts(restarted, ANNA, ANNOUNCEMENT_TEXT) == [NOTICE]
 
 
+@pytest.mark.essential
 async def test_a_member_cannot_announce(cluster: World) -> None:
     assert "недоступна" in await cluster.says(ANNA, "/announce")
     await cluster.presses(ANNA, ru("menu-messages"))
@@ -139,6 +141,7 @@ async def test_a_left_draft_is_offered_and_not_mixed_with_a_new_one(cluster: Wor
 # Files
 
 
+@pytest.mark.essential
 async def test_one_file_carries_the_text_as_its_caption(cluster: World) -> None:
     await cluster.says(ORGANISER, "/announce")
     await attach(cluster, "agenda.pdf", caption=ANNOUNCEMENT_TEXT)

@@ -7,7 +7,6 @@ import pytest
 from tests.support.simulation.machine import simulate
 
 
-@pytest.mark.extended
 @pytest.mark.sqlite_only
 def test_rules_hold_whatever_people_do():
     counters = simulate(700)

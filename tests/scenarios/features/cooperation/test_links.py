@@ -56,6 +56,7 @@ async def open_link(world: World, person: int) -> ChatClient:
     return client
 
 
+@pytest.mark.essential
 async def test_link_counts_only_after_one_press_of_the_other_side(cluster: World) -> None:
     assert "Ждёт подтверждения" in await propose(cluster)
     assert "Заявлена как действующая" in cluster.screen(SUPPLIER)

@@ -37,6 +37,7 @@ async def cluster(world: World) -> World:
     return world
 
 
+@pytest.mark.essential
 async def test_a_participant_is_told_once_and_can_leave(cluster: World) -> None:
     assert CERAMICS_NAME in await open_project(cluster, PACKAGING, TITLE)
     assert not {ru("project-leave"), ru("record-edit")} & {*await cluster.all_labels(PACKAGING)}

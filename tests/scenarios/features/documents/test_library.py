@@ -156,6 +156,7 @@ async def test_a_script_is_refused_as_a_version(cluster: World, name: str):
     assert "Файл: Устав.docx" in await cluster.presses(DRAFTER, ru("form-skip"))
 
 
+@pytest.mark.essential
 async def test_a_new_version_shows_the_changed_words(cluster: World):
     await add_document(cluster, strategy_file())
     await add_version(cluster, strategy_file(75))

@@ -88,6 +88,7 @@ async def file_reply(world: World, type_name: str, reply: Reply, number: int) ->
     await world.settle()
 
 
+@pytest.mark.essential
 async def test_only_those_who_have_not_answered_are_reminded(cluster: World):
     assert last_file(cluster, THIRD) == sent_file()
     await write_comment(cluster, FIRST, "Сократить")

@@ -77,6 +77,7 @@ async def test_an_empty_cluster_has_a_dossier_without_empty_sections(world: Worl
     assert re.findall(r"^\d\. .+", dossier.text, re.MULTILINE) == []
 
 
+@pytest.mark.essential
 async def test_participants_are_a_table_without_anybodys_contacts(cluster: World):
     dossier = await download_dossier(cluster)
 

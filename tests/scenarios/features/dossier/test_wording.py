@@ -8,8 +8,6 @@ from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
-import pytest
-
 from bot.features.cooperation.models import Project, Stage
 from bot.features.dossier.archive import pack
 from bot.features.dossier.contents import load_contents
@@ -92,7 +90,6 @@ async def test_the_dossier_counts_the_ideas_that_the_report_leaves_out(world: Wo
     assert "Начатые проекты\n1\n" in await download_report(world)
 
 
-@pytest.mark.extended
 async def test_the_english_dossier_and_its_annexes_have_no_russian_dates(tmp_path: Path):
     async with open_demo(tmp_path, Language.EN) as world:
         contents = await as_person(

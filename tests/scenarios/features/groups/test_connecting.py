@@ -39,6 +39,7 @@ def as_command(link: str) -> str:
 
 
 @pytest.mark.parametrize("anonymously", [False, True])
+@pytest.mark.essential
 async def test_any_administrator_connects_a_group_and_it_gets_the_current_events(
     cluster: World, anonymously: bool
 ) -> None:

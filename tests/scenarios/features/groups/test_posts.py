@@ -43,6 +43,7 @@ def list_labels(world: World, group: int) -> list[str]:
     return [button["text"] for row in list_messages(world, group)[-1]["buttons"] for button in row]
 
 
+@pytest.mark.essential
 async def test_an_rsvp_is_a_pop_up_and_the_card_counts_it(cluster: World, group: int) -> None:
     await call_meeting(cluster)
     await wait(cluster)

@@ -69,6 +69,7 @@ async def edit(world: World, label: str, text: str, *, user: int = ORGANISER) ->
     await world.says(user, text)
 
 
+@pytest.mark.essential
 async def test_the_first_organiser_goes_from_the_link_to_the_form(new_world: World) -> None:
     world = new_world
     assert "назову её на следующем шаге" in await world.starts(

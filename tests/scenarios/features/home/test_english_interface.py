@@ -88,6 +88,7 @@ async def send_vote(world: World) -> None:
     await world.presses(ORGANISER, en("form-send-absentee_vote"))
 
 
+@pytest.mark.essential
 async def test_meeting_from_notice_to_minutes(detector: RussianTextDetector) -> None:
     world, since = detector.world, message_counts(detector.world)
     await call_meeting(world, "today 15:00")
@@ -109,6 +110,7 @@ async def test_meeting_from_notice_to_minutes(detector: RussianTextDetector) -> 
     await assert_no_russian(detector, since)
 
 
+@pytest.mark.essential
 async def test_ballot_from_creation_to_results(detector: RussianTextDetector) -> None:
     world, since = detector.world, message_counts(detector.world)
     await send_vote(world)
@@ -131,6 +133,7 @@ async def add_milestone(world: World, title: str, due: str) -> None:
     await world.presses(ORGANISER, en("phase-initiation"), en("form-send-action_item"))
 
 
+@pytest.mark.essential
 async def test_milestone_from_planning_to_completion(detector: RussianTextDetector) -> None:
     world, since = detector.world, message_counts(detector.world)
     await add_milestone(world, "Catalogue", "01.08.2026")

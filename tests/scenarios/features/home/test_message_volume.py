@@ -6,8 +6,6 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import date, datetime, time, timedelta
 
-import pytest
-
 from bot.features.assembly import callbacks
 from tests.support.labels import ru
 from tests.support.steps import (
@@ -152,7 +150,6 @@ async def live_twelve_weeks(world: World, director: Chat, secretary: Chat) -> No
     await live_until(world, date(2026, 5, 25))
 
 
-@pytest.mark.extended
 async def test_a_director_gets_few_messages_and_the_secretary_no_echo(world: World) -> None:
     await roadmap.add_responsible_organisations(world)
     await add_voters(world, 2, 3)

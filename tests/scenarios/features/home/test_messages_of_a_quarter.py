@@ -11,8 +11,6 @@ from datetime import date, datetime, time, timedelta
 from functools import partial
 from pathlib import Path
 
-import pytest
-
 from bot.channels.web.urls import to_path
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Meeting
@@ -217,7 +215,6 @@ def describe(messages: list[str]) -> str:
     return "\n".join(f"{number}. {line}" for number, line in enumerate(first_lines, 1))
 
 
-@pytest.mark.extended
 async def test_a_director_gets_at_most_28_unasked_messages(tmp_path: Path) -> None:
     async with open_world_with_mail(tmp_path) as world:
         quarter = Quarter(world)

@@ -46,6 +46,7 @@ async def test_staff_see_what_is_missing_and_can_begin_things(cluster: World) ->
     assert page.url.startswith("/forms/")
 
 
+@pytest.mark.essential
 async def test_a_member_answers_the_invitation_with_one_press(cluster: World) -> None:
     page = await open_start_page(cluster, MEMBER)
     assert ru("meeting-new") not in page.text

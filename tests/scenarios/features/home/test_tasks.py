@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from datetime import date
 
+import pytest
+
 from bot.features.people.models import OrganisationStatus
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
@@ -21,6 +23,7 @@ from tests.support.world import World
 MEMBER = VOTER_BASE + 2
 
 
+@pytest.mark.essential
 async def test_organiser_accepts_an_application_from_tasks(world: World) -> None:
     await register_organisers(world)
     assert "хочет вступить" not in await world.says(users.ORGANISER, "/desk")

@@ -140,6 +140,7 @@ async def test_each_thing_that_waits_brings_a_note_to_staff_only(
     assert list_notes(world, MEMBER) == []
 
 
+@pytest.mark.essential
 async def test_minutes_are_listed_until_they_are_signed(cluster: World) -> None:
     await go_to(cluster, date(2026, 3, 6))
     meeting = await hold_meeting(cluster)

@@ -24,6 +24,7 @@ async def cluster(world: World) -> World:
     return world
 
 
+@pytest.mark.essential
 async def test_reply_is_filed_as_an_rsvp_and_a_wrong_press_is_corrected(cluster: World) -> None:
     await call_meeting(cluster)
     await reply_to_newest(cluster, ANNA, "Буду")

@@ -44,6 +44,7 @@ async def cluster(world: World) -> World:
     return world
 
 
+@pytest.mark.essential
 async def test_reply_reaches_staff_with_its_subject_and_the_answer_comes_back(
     cluster: World,
 ) -> None:

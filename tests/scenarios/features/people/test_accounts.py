@@ -53,6 +53,7 @@ async def sign_in(world: World, email: str = EMAIL) -> WebClient:
     return await WebSite(world).new_client().logs_in(email)
 
 
+@pytest.mark.essential
 async def test_welcome_link_leads_through_consent_and_a_code_to_the_listing(world: World) -> None:
     await world.starts(VERA, "email")
     await world.says(VERA, "да")

@@ -29,6 +29,7 @@ async def make_identifiers_optional(world: World) -> None:
 
 
 @pytest.mark.parametrize("name", ["Борис Заречный, директор", "Борис Заречный"])
+@pytest.mark.essential
 async def test_applicant_who_pastes_company_details_applies_in_six_actions(
     world: World, name: str
 ) -> None:
@@ -64,6 +65,7 @@ async def test_details_sent_unasked_also_give_the_head_and_the_telephone(world: 
     assert "info@example.org" not in str(await world.rows("SELECT answers FROM drafts"))
 
 
+@pytest.mark.essential
 async def test_application_in_english(world: World) -> None:
     await register_organisers(world)
     await world.starts(FOREIGNER)

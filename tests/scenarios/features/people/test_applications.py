@@ -58,6 +58,7 @@ async def correct_address(world: World) -> None:
     await world.presses(APPLICANT, ru("form-send-application"))
 
 
+@pytest.mark.essential
 async def test_accepting_gives_the_vote_at_once(cluster: World) -> None:
     assert "Заявка № 1: ООО «Обь-Имплант»" in await submit_application(cluster, MAKER)
     card = cluster.screen(ORGANISER)
@@ -148,6 +149,7 @@ async def test_button_from_before_a_match_appeared_asks_again(cluster: World) ->
     assert len(await cluster.rows(ORGANISATIONS)) == len(await cluster.rows(LISTINGS)) == 1
 
 
+@pytest.mark.essential
 async def test_applicant_is_accepted_as_an_observer(cluster: World) -> None:
     await submit_application(cluster, MAKER)
     await cluster.presses(ORGANISER, ru("application-accept-as"), ru("application-as-observer"))
@@ -189,6 +191,7 @@ async def test_name_of_somebody_who_was_listed_is_not_overwritten(cluster: World
     assert await cluster.rows(LISTINGS) == [(listed_name, "main")]
 
 
+@pytest.mark.essential
 async def test_refused_application_is_corrected_and_sent_again(cluster: World) -> None:
     await submit_application(cluster, MAKER)
     await cluster.presses(ORGANISER, ru("application-refuse"))

@@ -102,6 +102,7 @@ def totals_of(page: WebClient) -> str:
     return " ".join(re.sub("<[^>]+>", " ", footer).split())
 
 
+@pytest.mark.essential
 async def test_column_with_a_unit_is_added_in_four_actions_in_the_chat(cluster: World) -> None:
     await cluster.says(ORGANISER, "/participants")
     await cluster.presses(ORGANISER, ru("more-button"))

@@ -108,6 +108,7 @@ async def take(world: World, account: int, code: str) -> str:
         "Ким Олег Ильич\nглавный инженер\nkim@example.org\n+79131234567",
     ],
 )
+@pytest.mark.essential
 async def test_one_message_lists_a_person_who_then_gets_the_next_notice(
     cluster: EmailWorld, text: str
 ) -> None:
@@ -130,6 +131,7 @@ async def test_a_person_needs_a_name_or_an_address(cluster: EmailWorld) -> None:
     assert len(await list_people(cluster, LAD)) == 1
 
 
+@pytest.mark.essential
 async def test_a_director_is_replaced_in_five_actions(cluster: EmailWorld) -> None:
     await open_organisation(cluster, IMPLANT.short_name)
     chat = CountedChat(cluster, ORGANISER)
@@ -188,6 +190,7 @@ async def test_make_main_takes_one_press_and_is_told(cluster: EmailWorld) -> Non
     ]
 
 
+@pytest.mark.essential
 async def test_the_activity_log_has_names_but_no_addresses_or_telephones(
     cluster: EmailWorld,
 ) -> None:
@@ -203,6 +206,7 @@ async def test_the_activity_log_has_names_but_no_addresses_or_telephones(
 # Who may do it
 
 
+@pytest.mark.essential
 async def test_the_main_representative_lists_and_removes_colleagues(cluster: EmailWorld) -> None:
     await add_person(cluster, IMPLANT.short_name, "Ким Олег, kim@example.org", person=ANNA)
     assert len(await list_people(cluster, "Имплант")) == 2
@@ -400,6 +404,7 @@ async def test_an_organisers_address_cannot_be_taken_from_them(cluster: EmailWor
 # Merging people
 
 
+@pytest.mark.essential
 async def test_merging_people_moves_listings_but_no_address_or_staff_rights(
     cluster: EmailWorld,
 ) -> None:

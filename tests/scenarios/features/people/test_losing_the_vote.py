@@ -80,6 +80,7 @@ async def test_a_director_in_the_chat_is_told(cluster: EmailWorld, act):
 
 
 @pytest.mark.parametrize("act", ACTS)
+@pytest.mark.essential
 async def test_a_director_who_never_signed_in_is_told(cluster: EmailWorld, act):
     await act(cluster, await load_main(cluster, 3))
     await cluster.settle()

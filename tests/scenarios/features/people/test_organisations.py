@@ -51,6 +51,7 @@ async def read_activity(world: World, person: int = BORIS) -> str:
 # Adding and editing
 
 
+@pytest.mark.essential
 async def test_a_name_is_enough_to_add_a_voting_organisation(world: World) -> None:
     await register_organisers(world)
     await open_organisation(world, ru("organisation-new"))
@@ -115,6 +116,7 @@ async def test_another_organisations_inn_is_refused_and_the_edit_is_kept(cluster
     assert await cluster.rows("SELECT inn FROM organisations WHERE id = 1") == [(IMPLANT.inn,)]
 
 
+@pytest.mark.essential
 async def test_members_edit_the_profile_but_not_names_or_numbers(cluster: World) -> None:
     page = await telegram_user_browser(cluster, ANNA)
     await page.opens("/participants/1")
@@ -142,6 +144,7 @@ async def test_others_see_only_the_main_representatives_name(cluster: World) -> 
 # Status
 
 
+@pytest.mark.essential
 async def test_a_vote_is_taken_back_in_three_actions_and_told_once(cluster: World) -> None:
     await open_organisation(cluster, IMPLANT.short_name)
     chat, before = CountedChat(cluster, ORGANISER), len(cluster.messages(ANNA))

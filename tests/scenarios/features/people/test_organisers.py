@@ -74,6 +74,7 @@ async def take_link(world: World, person: int, code: str) -> str:
     return await world.presses(person, ru("consent-agree")) if is_new else reply
 
 
+@pytest.mark.essential
 async def test_handing_over_by_email_takes_four_actions_without_waiting(lone: World) -> None:
     await lone.says(OLGA, "/organisers")
     await lone.presses(OLGA, ru("staff-add-by-email"))

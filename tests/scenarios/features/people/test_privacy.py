@@ -53,6 +53,7 @@ async def find_id(world: World, name: str) -> int:
     return person_id
 
 
+@pytest.mark.essential
 async def test_export_has_own_data_in_words_and_nobody_elses(cluster: World) -> None:
     ballot = await open_remote_ballot(cluster)
     await assembly.cast_vote(cluster, ballot, APPLICANT, "for")
@@ -72,6 +73,7 @@ async def test_export_in_english(world: World) -> None:
     assert "Language: English" in await download_personal_data(world, STRANGER)
 
 
+@pytest.mark.essential
 async def test_erasure_leaves_the_vote_and_no_personal_data(cluster: World) -> None:
     ballot = await open_remote_ballot(cluster)
     await assembly.cast_vote(cluster, ballot, APPLICANT, "for")

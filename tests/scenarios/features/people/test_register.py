@@ -39,6 +39,7 @@ async def cluster(world: World) -> World:
     return world
 
 
+@pytest.mark.essential
 async def test_only_staff_learn_who_has_not_joined_and_who_has_left(cluster: World) -> None:
     register = await cluster.says(ORGANISER, "/participants")
     assert "В реестре: 3 организации · 2 с правом голоса и 1 наблюдатель" in register

@@ -59,6 +59,7 @@ async def count_emails(world: World) -> int:
 
 
 @pytest.mark.parametrize("is_file", [False, True])
+@pytest.mark.essential
 async def test_list_is_imported_and_welcomed_in_the_chat(mailing: World, is_file: bool) -> None:
     """Four actions from the list of participants."""
     await mailing.says(ORGANISER, "/participants")
@@ -287,7 +288,6 @@ async def test_unreadable_file_is_explained(cluster: World, content: bytes, erro
     assert error in await upload_spreadsheet(cluster, content)
 
 
-@pytest.mark.extended
 async def test_thousand_rows_are_imported(cluster: World) -> None:
     rows = [(f"ООО «Завод {n}»", "Ким Ян", f"a{n}@example.org") for n in range(1000)]
     result = await import_list(cluster, make_xlsx(("Название", "ФИО", "Почта"), *rows))

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from hashlib import sha256
 
+import pytest
+
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.labels import en, ru
@@ -21,6 +23,7 @@ def full_consent_text(world: World, person: int) -> str:
     return utf16[start:end].decode("utf-16-le")
 
 
+@pytest.mark.essential
 async def test_newcomer_reads_the_consent_and_agrees(world: World) -> None:
     greeting = await world.starts(users.STRANGER)
     assert "Медико-технологический кластер" in greeting

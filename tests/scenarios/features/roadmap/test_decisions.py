@@ -49,6 +49,7 @@ async def hold_vote(world: World, *labels: str) -> None:
     await absentee.reach_deadline(world, await absentee.latest_vote(world))
 
 
+@pytest.mark.essential
 async def test_choosing_the_legal_form_completes_its_milestone(planned: World) -> None:
     review = await press(planned, ORGANISER, NewLegalFormBallot())
     assert "Мероприятие: Опрос об организационно-правовой форме" in review

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from bot.features.people.models import OrganisationStatus
 from bot.features.people.organisations.services import merge
 from bot.features.roadmap.callbacks import (
@@ -42,6 +44,7 @@ THIRD = VOTER_BASE + 4
 STATES = "SELECT state FROM action_items"
 
 
+@pytest.mark.essential
 async def test_each_organisation_answers_an_item_for_everybody(cluster: World) -> None:
     await add_item(cluster, "Прислать данные", EVERYBODY, "20.03.2026")
     await cluster.presses(OWNER, ru("record-open"))
@@ -72,6 +75,7 @@ async def test_closing_and_reopening_is_told_to_those_who_have_not_reported(clus
         assert (reported, silent.splitlines()[:2]) == ([], ["Прислать данные", heading])
 
 
+@pytest.mark.essential
 async def test_forgotten_item_is_reminded_of_twice_and_then_reaches_staff(cluster: World) -> None:
     await add_item(cluster, "Справка", OWNER_NAME, "20.03.2026")
     assert "Вам дано поручение" in cluster.screen(OWNER)
@@ -95,6 +99,7 @@ async def test_item_without_an_owner_is_a_task_of_the_staff(cluster: World) -> N
     assert "Снять зал" not in await cluster.says(SECOND_ORGANISER, "/desk")
 
 
+@pytest.mark.essential
 async def test_reported_milestone_waits_for_staff_and_is_not_reminded_of(cluster: World) -> None:
     await add_item(cluster, "Каталог", OWNER_NAME, "05.03.2026", ru("phase-initiation"))
     await open_item(cluster, OWNER, "Каталог")
@@ -146,6 +151,7 @@ async def test_milestone_is_renamed_and_deleted(cluster: World) -> None:
     assert await list_messages_of_days(cluster, 55, OWNER, OTHER) == [[], []]
 
 
+@pytest.mark.essential
 async def test_item_with_a_report_is_cancelled_and_can_be_reopened(cluster: World) -> None:
     await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     await open_item(cluster, OWNER, "Каталог")

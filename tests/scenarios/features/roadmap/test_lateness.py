@@ -58,6 +58,7 @@ async def late(cluster: World) -> World:
     return cluster
 
 
+@pytest.mark.essential
 async def test_only_the_owner_and_staff_are_told_or_shown_that_an_item_is_late(late: World) -> None:
     paths = ["/roadmap", "/projects/1", *(f"/action-items/{number}" for number in (1, 2, 3))]
     for person, is_shown in ((OWNER, True), (ORGANISER, True), (OTHER, False)):

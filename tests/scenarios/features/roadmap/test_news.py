@@ -49,6 +49,7 @@ def kinds(messages: list[str]) -> list[str]:
     return [text.splitlines()[1] for text in messages if text.startswith("Каталог")]
 
 
+@pytest.mark.essential
 async def test_milestones_of_one_day_share_their_messages_and_then_there_is_silence(
     cluster: World,
 ) -> None:
@@ -118,6 +119,7 @@ async def test_organiser_who_is_also_a_representative_gets_no_echo(cluster: Worl
     assert ru("news-last") in others[0]
 
 
+@pytest.mark.essential
 async def test_template_takes_a_past_assembly_as_held_and_sends_each_owner_one_message(
     world: World,
 ) -> None:

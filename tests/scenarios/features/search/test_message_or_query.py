@@ -47,7 +47,6 @@ async def find_meaning(world: World, person: int, text: str) -> str:
     return "query"
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize("language", Language)
 async def test_texts_are_taken_as_they_were_meant(tmp_path: Path, language: Language) -> None:
     mistaken = []

@@ -88,6 +88,7 @@ async def test_any_form_of_a_word_finds_every_decision(cluster: World, text: str
         ("протоколы за 2023 год", ["1 от 20 января 2023"]),
     ],
 )
+@pytest.mark.essential
 async def test_minutes_are_found_by_number_and_year(
     cluster: World, text: str, found: list[str]
 ) -> None:

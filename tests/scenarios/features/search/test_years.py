@@ -61,7 +61,6 @@ async def find_growth(
     return {name: growth for name in after if (growth := after[name] - before[name])}
 
 
-@pytest.mark.extended
 async def test_statements_do_not_grow_with_the_years(cluster: World) -> None:
     others = ("/minutes", "/decisions", "/polls", "/connectedness", "/needs", "/bodies/1")
     paths = (*EVERYDAY, *LISTS, *others, "/action-items", "/search?q=стерилизация")

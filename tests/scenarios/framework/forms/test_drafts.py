@@ -36,6 +36,7 @@ async def test_draft_can_be_resumed_after_any_command(world: World, command: str
     assert "телефон" in await world.says(APPLICANT, "Анна Демидова")
 
 
+@pytest.mark.essential
 async def test_cancel_saves_the_draft(world: World) -> None:
     await fill_application_until(world, "name")
     assert "Отменено" in await world.says(APPLICANT, "/cancel")

@@ -45,6 +45,7 @@ CHANGED = "Исправлено: "
 """The start of the message about changes."""
 
 
+@pytest.mark.essential
 async def test_a_correction_changes_the_notice_silently(cluster: World) -> None:
     await announce(cluster, ru("label-announcement_confirm"))
     await cluster.presses(ANNA, ru("announcement-acknowledge"))

@@ -58,6 +58,7 @@ async def cluster(world: World) -> World:
 REMAINING = "У кого могло остаться"
 
 
+@pytest.mark.essential
 async def test_deleting_removes_copies_and_tells_who_had_one(cluster: World) -> None:
     cluster.telegram.faults.add(Fault("429", method="sendmessage", chat_id=BORIS, retry_after=600))
     boriss_chat = texts(cluster, BORIS)

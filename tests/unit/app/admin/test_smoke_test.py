@@ -230,7 +230,6 @@ async def test_nothing_is_sent_if_the_mailbox_refuses_the_password(mail):
 # The command line
 
 
-@pytest.mark.extended
 async def test_command_tests_the_named_cluster_and_creates_no_data(api_url, tmp_path):
     cluster_file = tmp_path / "north.env"
     cluster_file.write_text(f"BOT_TOKEN={TOKEN}\n")

@@ -42,7 +42,6 @@ async def test_remarks_and_comparison_come_back_from_the_child():
     assert await compare_word_files(SENT, word.pdf_file()) is None
 
 
-@pytest.mark.extended
 async def test_rewritten_hundred_pages_are_compared_within_the_limits():
     old, new = (word.word_file(*word.long_text(100, seed)) for seed in (1, 2))
     comparison = await compare_word_files(old, new)
@@ -50,7 +49,6 @@ async def test_rewritten_hundred_pages_are_compared_within_the_limits():
     assert comparison.paragraphs
 
 
-@pytest.mark.extended
 async def test_xml_that_exhausts_memory_is_too_large():
     xml = b"<a>" + b"<b/>" * 12_000_000 + b"</a>"
     for content in (word.replace_parts(SENT, {"word/document.xml": xml}), word.oversized_file()):

@@ -530,7 +530,6 @@ def test_long_passage_is_shortened():
 # Limits on the output
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize(("count", "length"), [(1, 5_000), (1_000, 10), (1_500, 15_000)])
 def test_remarks_of_a_small_file_cannot_fill_the_database(count, length):
     body = heading("Ц" * 200) + p(
@@ -605,7 +604,6 @@ def test_corrupt_bytes_never_raise(position, noise):
     read_returned(REVIEWED[:position] + noise + REVIEWED[position + 4 :], "a.docx", STRATEGY)
 
 
-@pytest.mark.extended
 @given(st.randoms())
 def test_misplaced_elements_and_missing_attributes_never_raise(generator):
     parts = {}

@@ -101,6 +101,7 @@ async def change_role(world: World, role: ListingRole) -> None:
 # Sending and the result
 
 
+@pytest.mark.essential
 async def test_remote_ballot_takes_three_actions_and_a_vote_takes_one(cluster: World):
     await cluster.says(ORGANISER, "/ballots")
     staff = CountedChat(cluster, ORGANISER)
@@ -121,6 +122,7 @@ async def test_remote_ballot_takes_three_actions_and_a_vote_takes_one(cluster: W
     assert not any("собрани" in text.lower() for text in (review, notice))
 
 
+@pytest.mark.essential
 async def test_own_votes_give_a_final_result_and_minutes_in_one_message(cluster: World):
     vote = await send_vote(cluster)
     await vote_in_notice(
@@ -139,6 +141,7 @@ async def test_own_votes_give_a_final_result_and_minutes_in_one_message(cluster:
     assert "срок прошёл" not in await cluster.says(ORGANISER, "/desk")
 
 
+@pytest.mark.essential
 async def test_four_questions_are_one_notice_one_result_and_one_set_of_minutes(cluster: World):
     before = len(cluster.messages(GLEB))
     assert "В нём 4 вопроса" in await compose_vote(cluster, FOUR_QUESTIONS)
@@ -166,6 +169,7 @@ async def test_four_questions_are_one_notice_one_result_and_one_set_of_minutes(c
     assert len(await register(cluster)) == 3
 
 
+@pytest.mark.essential
 async def test_reminder_goes_to_those_who_have_not_answered_every_question(cluster: World):
     await list_contact(cluster)
     await send_vote(cluster, "1. Утвердить смету\n2. Принять устав")
@@ -258,6 +262,7 @@ async def test_the_three_usual_majorities_come_first(cluster: World):
     ]
 
 
+@pytest.mark.essential
 async def test_ballot_is_sent_and_voted_on_the_website(cluster: World):
     staff = await PageClient.connect(cluster, ORGANISER)
     await staff.send(callbacks.NewAbsenteeVote())
@@ -393,6 +398,7 @@ async def test_phoned_votes_neither_close_a_ballot_nor_make_it_final(cluster: Wo
     assert "ждёт подписи" in await cluster.says(BORIS, "/ballots")
 
 
+@pytest.mark.essential
 async def test_invented_organisations_are_announced_and_decide_nothing(cluster: World):
     await reach_deadline(cluster, await send_vote(cluster, "Открыть счёт"))
     await wait(cluster, hours=17)
@@ -411,6 +417,7 @@ async def test_invented_organisations_are_announced_and_decide_nothing(cluster: 
     assert await register(cluster) == []
 
 
+@pytest.mark.essential
 async def test_vote_is_closed_early_only_when_all_have_voted_themselves(cluster: World):
     vote = await send_vote(cluster)
     await vote_in_notice(
@@ -443,6 +450,7 @@ async def test_recount_is_told_only_if_the_verdict_changes(cluster: World):
 # Corrections
 
 
+@pytest.mark.essential
 async def test_mistyped_ballot_is_cancelled_and_sent_again_in_six_actions(cluster: World):
     mistyped = await send_vote(
         cluster, "Взнос 500 000", {ru("label-ballot_majority"): ru("ballot-majority-two_thirds")}

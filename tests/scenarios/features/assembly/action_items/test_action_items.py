@@ -69,6 +69,7 @@ async def test_tab_has_published_items_with_open_ones_first_and_lateness_in_priv
         assert (late in shown) == sees_lateness
 
 
+@pytest.mark.essential
 async def test_items_are_hidden_until_the_minutes_and_then_tracked(cluster: World) -> None:
     assert "Записаны 2 поручения" in await paste(cluster, LINES)
     assert "справку" not in await cluster.says(HEAD, "/desk")

@@ -36,6 +36,7 @@ async def list_spoken(world: World, meeting: Meeting) -> list[str]:
     return [item.spoke for item in await list_items(world, meeting)]
 
 
+@pytest.mark.essential
 async def test_the_current_item_is_shared_and_a_stale_press_does_not_move_it(world, meeting):
     await open_item(world, meeting, account=SECOND_ORGANISER)
     for account in (ORGANISER, SECOND_ORGANISER):
@@ -57,6 +58,7 @@ async def test_an_item_that_was_never_reached_is_not_considered(world, meeting):
     assert "Не рассматривался" in await open_item(world, meeting, 2, account=MEMBER)
 
 
+@pytest.mark.essential
 async def test_typed_text_becomes_notes_that_can_be_undone_and_mended(world, meeting):
     await world.says(ORGANISER, "Слушали: Орлову о плане", "Иванов возрожал")
     shown = await world.says(ORGANISER, "Не туда")

@@ -70,6 +70,7 @@ def all_for() -> dict[int, str]:
     return dict.fromkeys(PRESENT, "for")
 
 
+@pytest.mark.essential
 async def test_unanimously_counts_those_present_sends_nothing_and_stays_on_the_item(world, meeting):
     before = count_messages(world)
     await world.presses(ORGANISER, ru("item-motion"), ru("hall-use-title"))
@@ -87,6 +88,7 @@ async def test_a_subject_that_is_no_resolution_is_not_offered_as_the_motion(worl
     assert ru("hall-use-title") not in world.labels(ORGANISER)
 
 
+@pytest.mark.essential
 async def test_a_show_of_hands_with_one_against_sends_nothing(world, meeting):
     before = count_messages(world)
     await move(world, "Ввести взносы")
@@ -100,6 +102,7 @@ async def test_a_show_of_hands_with_one_against_sends_nothing(world, meeting):
     assert count_messages(world) == before
 
 
+@pytest.mark.essential
 async def test_a_vote_reaches_those_present_at_night_and_a_latecomer_but_no_result(world, meeting):
     world.clock.tick(hours=13)
     late = await assembly.add_meeting(world)
@@ -192,6 +195,7 @@ async def test_a_mis_ticked_hand_is_corrected_in_three_actions(world, meeting, s
     assert chat.actions <= 3
 
 
+@pytest.mark.essential
 async def test_a_correction_recounts_until_the_result_is_final(world, meeting):
     await adopt_unanimously(world, "Ввести взносы")
     for number in (1, 2, 3):

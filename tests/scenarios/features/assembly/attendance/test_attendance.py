@@ -72,6 +72,7 @@ async def add_guest(world: World, meeting: Meeting) -> None:
     )
 
 
+@pytest.mark.essential
 async def test_check_in_opens_by_itself_an_hour_ahead(world: World, meeting: Meeting) -> None:
     world.clock.tick(minutes=59)
     assert "откроется за час" in await scan_qr_code(world, meeting, IMPLANT)
@@ -88,6 +89,7 @@ async def test_check_in_opens_by_itself_an_hour_ahead(world: World, meeting: Mee
     assert await list_present(world, meeting) == [2, 3]
 
 
+@pytest.mark.essential
 async def test_qr_code_checks_in_all_own_organisations_once(world: World, running: Meeting) -> None:
     await add_representative(world, 3, PARK)
     await scan_qr_code(world, running, PARK)
@@ -145,6 +147,7 @@ async def test_latecomer_whom_staff_check_in_gets_the_ballot(
         ([ru("attendance-who-came-question"), ru("attendance-tick"), ru("form-complete")], [1, 2]),
     ],
 )
+@pytest.mark.essential
 async def test_who_came_takes_two_actions_or_three_with_ticks_and_sends_nothing(
     world: World, running: Meeting, labels: list[str], present: list[int]
 ) -> None:

@@ -40,6 +40,7 @@ async def list_answers(world: World, meeting: Meeting) -> list[Rsvp | None]:
     return [seat.rsvp for _, seat in sorted((await load_seats(world, meeting)).items())]
 
 
+@pytest.mark.essential
 async def test_rsvp_takes_one_press_and_can_be_changed(world: World, meeting: Meeting) -> None:
     assert "Ждём вашего ответа" in await press(world, IMPLANT, ShowTasks())
     receipt = await world.presses(IMPLANT, ru("rsvp-coming"))
@@ -58,6 +59,7 @@ async def test_repeated_rsvp_is_journalled_once(world: World, meeting: Meeting) 
     assert await world.rows("SELECT COUNT(*) FROM journal WHERE entry LIKE '%rsvp%'") == [(1,)]
 
 
+@pytest.mark.essential
 async def test_list_has_the_forecast_and_members_see_only_who_comes(
     world: World, meeting: Meeting
 ) -> None:
@@ -108,6 +110,7 @@ async def test_rsvp_is_taken_until_the_start(world: World, meeting: Meeting) -> 
     assert await list_answers(world, meeting) == [None, Rsvp.NOT_COMING, None]
 
 
+@pytest.mark.essential
 async def test_staff_enter_and_correct_a_phoned_answer(world: World, meeting: Meeting) -> None:
     await open_card(world, meeting)
     await world.presses(ORGANISER, ru("call-list-button"), f"{ru('rsvp-enter')}: ООО «Обь-Имплант»")

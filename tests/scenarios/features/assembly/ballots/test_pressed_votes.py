@@ -69,6 +69,7 @@ async def list_choices(world: World) -> list[str]:
 
 
 @pytest.mark.parametrize("is_counted", [False, True])
+@pytest.mark.essential
 async def test_staff_neither_take_back_nor_overwrite_a_vote_that_they_made_not_own(
     cluster, is_counted
 ):
@@ -100,6 +101,7 @@ async def test_an_edit_of_a_power_of_attorney_is_logged_without_its_details(clus
 
 
 @pytest.mark.parametrize("steps_down", [False, True])
+@pytest.mark.essential
 async def test_an_organiser_neither_sees_nor_replaces_her_directors_vote(cluster, steps_down):
     ballot = await open_remote_ballot(cluster)
     await vote(cluster, DIRECTOR, ballot, AGAINST)

@@ -124,6 +124,7 @@ async def test_the_page_of_a_result_names_the_voters_of_an_open_ballot_only(clus
         assert NAMES[1] not in await press(cluster, MEMBER, ShowBallotVotes(other.id))
 
 
+@pytest.mark.essential
 async def test_the_check_code_the_hash_and_the_file_agree(cluster):
     ballot = await hold(cluster, "CA CB AC", **RANKING)
     result = await open_card(cluster, MEMBER, ballot)

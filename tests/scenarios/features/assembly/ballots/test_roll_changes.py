@@ -78,6 +78,7 @@ async def count_decoy_in_an_empty_hall(world: World) -> None:
 @pytest.mark.parametrize(
     "decoy", [delete_decoy, cancel_decoy, leave_decoy_open, count_decoy_in_an_empty_hall]
 )
+@pytest.mark.essential
 async def test_a_decoy_takes_nothing_out_of_the_next_notice(cluster, decoy):
     await add_organisations(cluster, "ООО «Рога»", "ООО «Копыта»")
     await add_representative(cluster, 2, PUPPET)

@@ -128,6 +128,7 @@ async def hold_and_search(world: World, folder: Path, caplog: pytest.LogCaptureF
 
 
 @pytest.mark.sqlite_only
+@pytest.mark.essential
 async def test_no_copy_of_the_data_links_a_voter_to_a_vote(
     world: World, tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:

@@ -67,6 +67,7 @@ async def list_votes(world: World) -> list[tuple[object, ...]]:
         ),
     ],
 )
+@pytest.mark.essential
 async def test_an_open_vote_takes_one_press(cluster, fields, label, choice):
     await open_card(cluster, FIRST, await open_remote_ballot(cluster, **fields))
     chat = CountedChat(cluster, FIRST)
@@ -80,6 +81,7 @@ async def test_an_open_vote_takes_one_press(cluster, fields, label, choice):
     ]
 
 
+@pytest.mark.essential
 async def test_a_vote_is_changed_until_the_close(cluster):
     ballot = await open_remote_ballot(cluster)
     await vote(cluster, FIRST, ballot, ru("ballot-choice-for"))
@@ -104,6 +106,7 @@ async def test_a_double_tap_casts_one_vote(cluster):
     assert len(await cluster.rows("SELECT 1 FROM journal WHERE entry LIKE '%votes saved%'")) == 1
 
 
+@pytest.mark.essential
 async def test_a_vote_counts_until_the_end_of_the_closing_second(cluster):
     ballot = await open_remote_ballot(cluster)
     cluster.clock.tick(days=7)
@@ -128,6 +131,7 @@ async def test_only_a_colleague_whose_vote_is_replaced_is_told(cluster):
     assert await list_votes(cluster) == [(1, "against", "own")]
 
 
+@pytest.mark.essential
 async def test_marks_are_toggled_limited_and_confirmed(cluster):
     fields = {"kind": BallotKind.CHOICE, "options": PEOPLE, "seats": 2, "max_marks": 2}
     await open_card(cluster, FIRST, await open_remote_ballot(cluster, **fields))
@@ -138,6 +142,7 @@ async def test_marks_are_toggled_limited_and_confirmed(cluster):
     assert await list_votes(cluster) == [(1, "CD", "own")]
 
 
+@pytest.mark.essential
 async def test_a_ranking_is_built_on_the_page_without_an_address(cluster):
     fields = {"kind": BallotKind.RANKING, "options": PEOPLE, "max_marks": 4}
     ballot = await open_remote_ballot(cluster, **fields)
@@ -204,6 +209,7 @@ async def test_a_representative_of_two_organisations_votes_for_each(cluster):
     assert await list_votes(cluster) == [(1, "for", "own"), (2, "against", "own")]
 
 
+@pytest.mark.essential
 async def test_a_phoned_vote_is_told_at_once_and_can_be_taken_back(cluster):
     ballot = await open_remote_ballot(cluster)
     cluster.clock.tick(hours=14)  # midnight
@@ -218,6 +224,7 @@ async def test_a_phoned_vote_is_told_at_once_and_can_be_taken_back(cluster):
     assert await list_votes(cluster) == []
 
 
+@pytest.mark.essential
 async def test_an_own_vote_replaces_an_entry_and_never_the_reverse(cluster):
     ballot = await open_remote_ballot(cluster)
     await enter_vote(cluster, ballot, FIRST_NAME, ru("ballot-choice-for"))

@@ -57,6 +57,7 @@ async def list_member_ids(world: World) -> tuple[int, ...]:
     return (await world.app.database.read(lambda store: store.bodies.get(COUNCIL_ID))).member_ids
 
 
+@pytest.mark.essential
 async def test_working_group_needs_a_name_and_members_and_tells_each_once(cluster: World):
     card = await create_body(cluster, "Рабочая группа", *NAMES[:3])
     assert card.count(ru("body-member-added")) == 3
@@ -70,6 +71,7 @@ async def test_working_group_needs_a_name_and_members_and_tells_each_once(cluste
     assert f"Рабочая группа: в состав внесена организация {NAMES[0]}" in await read_log(cluster)
 
 
+@pytest.mark.essential
 async def test_three_votes_decide_in_a_working_group_of_three(cluster: World):
     await create_body(cluster, "Рабочая группа", *NAMES[:3])
     vote = await assembly.add_meeting(cluster, is_remote=True, body_id=COUNCIL_ID)

@@ -102,6 +102,7 @@ async def start_hall_ballot(world: World) -> None:
 # The form
 
 
+@pytest.mark.essential
 async def test_remote_by_election_adds_its_winner_and_the_card_says_how_each_came(cluster: World):
     await create_body(cluster, COUNCIL)
     await assembly.finalise(cluster, await elect(cluster, WHOLE, 1))

@@ -40,6 +40,7 @@ async def dissent(world: World, account: int, ballot: Ballot, text: str = REASON
     return await world.says(account, text)
 
 
+@pytest.mark.essential
 async def test_the_register_words_decisions_as_statements_and_omits_procedure(cluster):
     await adopt(cluster, "Утвердить план работы?")
     await adopt(cluster, "Перейти к третьему вопросу", is_procedural=True)
@@ -98,6 +99,7 @@ async def test_the_register_is_narrowed_by_body_and_by_a_word(cluster):
     assert "взнос" in await cluster.presses(503, ru("decisions-of-all"))
 
 
+@pytest.mark.essential
 async def test_a_decision_is_repealed_only_by_a_later_one_of_its_body_or_the_assembly(cluster):
     group_id = await assembly.add_body(cluster, "Рабочая группа", [1, 2])
     await adopt(cluster, "Раннее решение")
@@ -116,6 +118,7 @@ async def test_a_decision_is_repealed_only_by_a_later_one_of_its_body_or_the_ass
     assert "Отменено" not in await cluster.presses(users.ORGANISER, ru("decision-undo-repeal"))
 
 
+@pytest.mark.essential
 async def test_a_dissent_from_a_final_decision_stands_beside_it_and_reaches_staff(cluster):
     ballot = await adopt(cluster, "Утвердить взнос")
 

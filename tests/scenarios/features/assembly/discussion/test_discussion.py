@@ -75,6 +75,7 @@ async def list_texts(world: World) -> list[object]:
     return [text for (text,) in await world.rows("SELECT text FROM ballot_comments ORDER BY id")]
 
 
+@pytest.mark.essential
 async def test_comments_are_signed_and_send_nothing(cluster: World):
     messages = cluster.messages(THIRD)
     await press(cluster, FIRST, ShowBallot(BALLOT))

@@ -41,6 +41,7 @@ async def cluster(tmp_path: Path) -> AsyncIterator[EmailWorld]:
         yield world
 
 
+@pytest.mark.essential
 async def test_guest_gets_the_notice_of_that_meeting_only(cluster: EmailWorld) -> None:
     [notice] = cluster.mail.emails_to(GUEST_EMAIL)
     for fact in (meetings.TITLE, "16 марта 2026", meetings.PLACE, "О создании кластера"):

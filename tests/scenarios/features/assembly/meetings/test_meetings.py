@@ -58,6 +58,7 @@ async def calendar_lines(world: World, label: str = ru("meeting-calendar")) -> s
 # Calling
 
 
+@pytest.mark.essential
 async def test_notice_has_the_plan_the_agenda_and_rsvp_buttons(cluster: World) -> None:
     review = await fill_meeting_form(cluster)
     assert "Приглашаются 3 организации" in review
@@ -78,6 +79,7 @@ async def test_notice_has_the_plan_the_agenda_and_rsvp_buttons(cluster: World) -
     assert TITLE in await cluster.says(FIRST, "/desk")
 
 
+@pytest.mark.essential
 async def test_only_the_members_of_a_body_are_invited_but_all_can_read(cluster: World) -> None:
     assert "Приглашаются 2 организации" in await fill_meeting_form(cluster, body=COUNCIL)
     await cluster.presses(ORGANISER, ru("form-send-meeting"))
@@ -94,6 +96,7 @@ async def test_only_the_members_of_a_body_are_invited_but_all_can_read(cluster: 
         ("16 апреля 2026г.17-00ч.", "20260416T100000Z", "20260416T120000Z"),
     ],
 )
+@pytest.mark.essential
 async def test_calendar_file_has_the_typed_times(
     cluster: World, when: str, start: str, end: str
 ) -> None:
@@ -197,6 +200,7 @@ async def test_the_card_of_a_body_opens_the_form_for_it(cluster: World) -> None:
     )
 
 
+@pytest.mark.essential
 async def test_a_meeting_is_called_and_moved_on_the_page(cluster: World) -> None:
     page = await telegram_user_browser(cluster, ORGANISER)
     await page.opens("/meetings")
@@ -239,6 +243,7 @@ async def test_a_typo_in_the_title_is_mended_quietly_at_any_stage(cluster: World
     ) + (cluster.alert(ORGANISER))
 
 
+@pytest.mark.essential
 async def test_a_new_date_is_told_and_asks_for_rsvps_again(cluster: World) -> None:
     await call_meeting(cluster, when="16 марта с 10:00 до 16:00")
     await cluster.presses(FIRST, ru("rsvp-coming"))
@@ -290,6 +295,7 @@ async def test_a_new_place_or_hour_is_told_and_keeps_rsvps(cluster: World) -> No
     assert TITLE not in await cluster.says(FIRST, "/desk")
 
 
+@pytest.mark.essential
 async def test_editing_the_agenda_keeps_ballots_and_marks_late_items(cluster: World) -> None:
     await call_meeting(cluster)
     ballot = await assembly.add_ballot(cluster, await load(cluster), item=2, is_open=False)

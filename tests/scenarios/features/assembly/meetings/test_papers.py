@@ -84,6 +84,7 @@ async def read_invitation(world: World) -> str:
     return "\n".join(text_lines(last_file(world, ORGANISER)))
 
 
+@pytest.mark.essential
 async def test_one_press_on_the_card_gives_a_letter_that_needs_no_retyping(cluster: World):
     await call_meeting(cluster)
     assert ru("papers-all-short") not in cluster.labels(ORGANISER)

@@ -80,6 +80,7 @@ async def upload_scan(world: World) -> str:
     return await world.presses(ORGANISER, ru("form-send-minutes_scan"))
 
 
+@pytest.mark.essential
 async def test_issue_takes_two_actions_and_the_signature_one(world: World, meeting: Meeting):
     await open_minutes(world, meeting)
     secretary = CountedChat(world, ORGANISER)
@@ -96,6 +97,7 @@ async def test_issue_takes_two_actions_and_the_signature_one(world: World, meeti
     assert "Протокол № 1 от 2 марта 2026 г. подписан" in world.screen(ORGANISER)
 
 
+@pytest.mark.essential
 async def test_member_gets_one_message_with_what_was_entered(world: World, meeting: Meeting):
     await samples.assign(world, meeting, 1, "подготовить смету", to=2)
     before = {account: len(world.messages(account)) for account in (MEMBER, ABSENTEE)}
@@ -110,6 +112,7 @@ async def test_member_gets_one_message_with_what_was_entered(world: World, meeti
     assert "внесено" not in world.screen(ABSENTEE)
 
 
+@pytest.mark.essential
 async def test_numbers_run_per_body_and_year(world: World, meeting: Meeting):
     council = await steps.add_body(world, "Совет", [1, 2, 3])
     last_year = world.clock.now() - timedelta(days=90)
@@ -145,6 +148,7 @@ async def test_secretary_issues_but_the_chair_and_members_do_not(world: World, m
     assert await count_decisions(world) == 0
 
 
+@pytest.mark.essential
 async def test_organiser_who_chairs_cannot_sign_alone(world: World, meeting: Meeting):
     changed = replace(meeting, chair_id=await person_id(world, ORGANISER))
     await as_organiser(world, lambda request: request.store.meetings.update(changed))
@@ -223,6 +227,7 @@ async def test_ballot_that_differs_from_the_journal_is_not_signed(world: World, 
     assert "Ждёт подписи" in await open_minutes(world, meeting)
 
 
+@pytest.mark.essential
 async def test_scan_signs_and_goes_to_the_whole_roll(world: World, meeting: Meeting):
     await issue_minutes(world, meeting)
     assert ru("minutes-state-scanned") in await upload_scan(world)

@@ -81,6 +81,7 @@ async def edit_decided(world: World, meeting: Meeting, text: str) -> str:
     return f"{world.alert(ORGANISER)} {shown}"
 
 
+@pytest.mark.essential
 async def test_typed_resolution_is_shown_to_all_and_final_once_signed(
     world: World, meeting: Meeting
 ):

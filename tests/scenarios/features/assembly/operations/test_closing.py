@@ -39,6 +39,7 @@ async def call(world: World, operation: Callable[..., T], *arguments: object) ->
     return await as_organiser(world, work)
 
 
+@pytest.mark.essential
 async def test_closing_counts_the_open_ballots_except_those_on_paper(world, meeting):
     await steps.add_ballot(world, meeting)
     await steps.add_ballot(world, meeting, procedure=Procedure.PAPER)
@@ -52,6 +53,7 @@ async def test_closing_counts_the_open_ballots_except_those_on_paper(world, meet
     assert await call(world, meetings.close_meeting) == closed
 
 
+@pytest.mark.essential
 async def test_a_cancelled_meeting_cancels_its_ballots_and_is_never_closed(world, meeting):
     mistaken = await steps.add_ballot(world, meeting)
     await as_organiser(world, lambda request: ballots.cancel_ballot(request, mistaken, "Ошибка"))

@@ -38,6 +38,7 @@ async def list_mismatches(world: World, ballot) -> list[str]:
         ([], [FOR, FOR, FOR], False),
     ],
 )
+@pytest.mark.essential
 async def test_a_remote_result_is_final_only_if_own_votes_give_it(cluster, own, entered, is_final):
     ballot = await open_remote_ballot(cluster)
     for number, choice in enumerate(own, 1):

@@ -228,6 +228,7 @@ async def test_secret_choices_are_counted_before_the_close_and_fixed_after(secre
     assert "journal: result." in problems(secret)
 
 
+@pytest.mark.essential
 async def test_a_typed_code_is_answered_after_the_count_and_never_stored(secret: World) -> None:
     code, typed = "a1b2-c3d4-e5f6", "a1b2c3d4e5f6"
     await secret.says(ORGANISER, "/announce")  # a form that would take any text

@@ -48,6 +48,7 @@ async def read_grid(world: World, person: int) -> str:
     return await press(world, person, ShowPollAnswers(1))
 
 
+@pytest.mark.essential
 async def test_three_actions_send_a_poll_and_one_press_answers_in_the_notice(cluster: World):
     preview = await cluster.says(ORGANISER, "/poll", PLACES)
     assert "В зале\nВ парке" in preview
@@ -69,6 +70,7 @@ async def test_three_actions_send_a_poll_and_one_press_answers_in_the_notice(clu
     assert not await is_awaited(cluster, FIRST)
 
 
+@pytest.mark.essential
 async def test_each_press_toggles_when_several_answers_are_allowed(cluster: World):
     await send_poll(cluster, PLACES, ru("label-poll_several"))
     await cluster.presses(FIRST, "В зале", "В парке")
@@ -80,6 +82,7 @@ async def test_each_press_toggles_when_several_answers_are_allowed(cluster: Worl
     assert await is_awaited(cluster, FIRST)
 
 
+@pytest.mark.essential
 async def test_dates_show_the_quorum_of_voters_and_open_the_meeting_form(cluster: World):
     await send_poll(cluster, DATES)
     await cluster.presses(FIRST, "10 марта", "11 марта")
@@ -154,6 +157,7 @@ async def test_preview_shows_what_was_understood(cluster: World, options: str, e
     assert expected in await cluster.says(ORGANISER, f"/poll Когда?\n{options}")
 
 
+@pytest.mark.essential
 async def test_running_poll_gets_another_date_and_keeps_its_answers(cluster: World):
     await send_poll(cluster, "Когда?\n3 марта 15:00\n11 марта")
     await cluster.presses(FIRST, "11 марта")

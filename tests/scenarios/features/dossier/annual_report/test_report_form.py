@@ -40,6 +40,7 @@ async def stored_texts(world: World) -> list[tuple[object, ...]]:
     return await world.rows("SELECT year, results, plans FROM annual_report_texts ORDER BY year")
 
 
+@pytest.mark.essential
 async def test_the_report_takes_two_presses_and_is_on_last_year_until_the_summer(cluster: World):
     await open_dossier(cluster)
     await cluster.presses(ORGANISER, ru("dossier-report-new"))

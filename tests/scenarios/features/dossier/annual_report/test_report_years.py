@@ -8,8 +8,6 @@ from decimal import Decimal
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
-import pytest
-
 from bot.features.assembly.callbacks import RepealDecision
 from bot.features.assembly.models import FOR
 from bot.features.cooperation import services as cooperation
@@ -345,7 +343,6 @@ async def test_the_data_of_a_released_version_gives_a_report(release: Path, tmp_
         )
 
 
-@pytest.mark.extended
 async def test_the_english_demo_has_every_chapter_and_no_russian(tmp_path: Path):
     async with open_demo(tmp_path, Language.EN) as world:
         report = await read_report(world, 1001)

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from decimal import Decimal
 
+import pytest
+
 from bot.features.people.callbacks import GiveFigures, ShowFigureRequest, ShowOrganisation
 from bot.features.people.columns.models import CellKey, ColumnKind
 from bot.features.people.columns.services import set_values
@@ -44,6 +46,7 @@ def list_fields(page: WebClient) -> list[str]:
     return [name for name in page.input_form.inputs if name.startswith("figure_")]
 
 
+@pytest.mark.essential
 async def test_four_actions_answer_with_two_figures_even_across_a_restart(cluster: World):
     await ask_for_figures(cluster)
     assert ru("figures-answer") in cluster.labels(FIRST)

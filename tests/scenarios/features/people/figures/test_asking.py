@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from decimal import Decimal
 
+import pytest
+
 from bot.features.people.callbacks import AskForFigures, GiveFigures, ShowFigureRequest
 from bot.features.people.columns.handlers import REGISTER_COLUMN
 from bot.features.people.columns.models import CellKey
@@ -56,6 +58,7 @@ async def test_a_dozen_columns_take_no_more_actions(cluster: World):
     assert "Выручка, Взнос 9" in cluster.screen(FIRST)
 
 
+@pytest.mark.essential
 async def test_six_presses_in_the_chat_ask_all_voters_for_two_figures(cluster: World):
     for name in ("Взнос", "Доля", "Долг"):
         await add_column(cluster, name)

@@ -65,6 +65,7 @@ async def read_member_pages(world: World, account: int) -> str:
     return " ".join(texts)
 
 
+@pytest.mark.essential
 async def test_no_email_emailed_page_or_other_member_has_a_value(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ):
