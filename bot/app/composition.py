@@ -226,7 +226,9 @@ def build_app(
         channel = EmailChannel(
             mailer, database, context, dispatcher, link_tokens, settings.has_mailbox
         )
-        email_outbox = create_outbox(channel, RateLimiter(EMAILS_PER_SECOND))
+        email_outbox = create_outbox(
+            channel, RateLimiter(EMAILS_PER_SECOND, clock=limiter.clock, sleep=limiter.sleep)
+        )
         direct_senders[EMAIL] = channel.send_alone
     account_messengers = []
     for name, send in direct_senders.items():
