@@ -24,7 +24,7 @@ from bot.config.settings import Settings
 from bot.lib import credentials
 from bot.lib.threads import run_in_thread
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
-from storage.database import Database
+from storage.database import Database, DiskFullError
 from storage.file_contents import FileContents, FolderContents
 from storage.files import FileRecord, FileState, NewFile
 from storage.store import Store
@@ -184,8 +184,8 @@ class FileStore:
     async def _write_content(self, digest: str, content: bytes) -> None:
         try:
             await run_in_thread(self.contents.write, digest, content)
-        except OSError as error:
-            log.warning("a file could not be saved", reason=error.strerror)
+        except (OSError, DiskFullError) as error:
+            log.warning("a file could not be saved", reason=str(error))
             raise FileNotSavedError from error
 
     @asynccontextmanager

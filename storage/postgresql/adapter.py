@@ -19,7 +19,7 @@ from psycopg.pq import ExecStatus, TransactionStatus
 from psycopg.pq.abc import PGresult
 from psycopg.types.numeric import Int8Dumper, IntLoader
 
-from storage.database import DatabaseUnavailableError, ReadOnlyError
+from storage.database import DatabaseUnavailableError, DiskFullError, ReadOnlyError
 from storage.sql import Cursor, to_micros
 
 SqlError = psycopg.Error
@@ -224,6 +224,8 @@ class Adapter:
     def _translate(self, error: psycopg.Error) -> Exception:
         if isinstance(error, psycopg.errors.ReadOnlySqlTransaction):
             return ReadOnlyError()
+        if isinstance(error, psycopg.errors.DiskFull):
+            return DiskFullError(_describe(error))
         sqlstate = error.sqlstate
         has_server_failed = sqlstate is not None and sqlstate.startswith(_UNAVAILABLE_SQLSTATES)
         if has_server_failed or not self.is_connected:

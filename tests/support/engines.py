@@ -5,6 +5,7 @@ Tests name a database by the path that its SQLite file would have.
 
 from __future__ import annotations
 
+import errno
 import sqlite3
 from collections.abc import Iterator
 from contextlib import closing, contextmanager, suppress
@@ -12,6 +13,7 @@ from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING
+from unittest.mock import patch
 
 from storage.database import Database
 from storage.migrate import migrate
@@ -73,6 +75,13 @@ class SqliteEngine:
             for guard in ("only_continued", "never_updated", "never_deleted"):
                 connection.execute(f"DROP TRIGGER IF EXISTS journal_is_{guard}")
             connection.executescript(f"BEGIN; {script}; COMMIT")
+
+    @contextmanager
+    def full_disk(self, path: Path) -> Iterator[None]:
+        """Fail each write of a stored file, after its bytes were written."""
+        no_space = OSError(errno.ENOSPC, "No space left on device")
+        with patch("storage.file_contents.os.fsync", side_effect=no_space):
+            yield
 
     def forget_databases(self) -> None:
         """End a test."""

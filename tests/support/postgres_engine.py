@@ -55,6 +55,19 @@ class PostgresEngine:
             f"{switch.format('DISABLE')}; {script}; {switch.format('ENABLE')}", prepare=False
         )
 
+    @contextmanager
+    def full_disk(self, path: Path) -> Iterator[None]:
+        driver = self._database(path).connection.driver
+        driver.execute(
+            """CREATE FUNCTION no_space() RETURNS trigger LANGUAGE plpgsql
+                AS 'BEGIN RAISE disk_full; END';
+            CREATE TRIGGER no_space AFTER INSERT ON file_contents EXECUTE FUNCTION no_space()"""
+        )
+        try:
+            yield
+        finally:
+            driver.execute("DROP FUNCTION no_space CASCADE")
+
     def forget_databases(self) -> None:
         while self._connections:  # a test may have left them open
             self._connections.pop().close()

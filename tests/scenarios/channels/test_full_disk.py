@@ -11,7 +11,7 @@ from unittest.mock import patch
 import pytest
 from pydantic import SecretStr
 
-from tests.support import users
+from tests.support import engines, users
 from tests.support.imap_server import ImapInbox
 from tests.support.labels import ru
 from tests.support.steps.emails import (
@@ -43,12 +43,17 @@ def list_files(world: EmailWorld) -> list[Path]:
     return list((world.settings.data_dir / "files").glob("*"))
 
 
+def list_contents(world: EmailWorld) -> list[bytes]:
+    contents = world.app.file_store.contents
+    return [contents.read(digest) for digest in contents.list_digests()]
+
+
 @contextmanager
 def full_disk(world: EmailWorld) -> Iterator[None]:
     """Fail each write of a stored file after its bytes were written, and expect none to remain."""
-    with patch("storage.file_contents.os.fsync", side_effect=NO_SPACE):
+    with engines.current.full_disk(world.settings.database_path):
         yield
-    assert list_files(world) == []
+    assert list_files(world) == list_contents(world) == []
 
 
 async def open_form(world: EmailWorld) -> WebClient:
@@ -66,7 +71,7 @@ async def test_upload_is_refused_and_the_typed_text_is_kept(cluster: EmailWorld)
     assert ru("file-no-space", name="scan.pdf") in page
     assert anna.input_form.fields["listing_position"] == "главный технолог"
     await anna.attaches("scan.pdf")
-    assert len(list_files(cluster)) == 1
+    assert len(list_contents(cluster)) == 1
 
 
 async def test_upload_that_cannot_even_be_received_is_explained(cluster: EmailWorld) -> None:
@@ -89,7 +94,7 @@ async def test_file_from_the_chat_waits_and_its_sender_is_told_once(cluster: Ema
     notice = ru("file-waits-for-space", name="scan.pdf")
     assert [message.get("text") for message in cluster.messages(ANNA)].count(notice) == 1
     await cluster.settle()
-    assert [path.read_bytes() for path in list_files(cluster)] == [PDF]
+    assert list_contents(cluster) == [PDF]
 
 
 async def test_email_is_acknowledged_only_once_its_file_is_saved(
@@ -108,6 +113,7 @@ async def test_email_is_acknowledged_only_once_its_file_is_saved(
     assert await inbox.count_flagged() == 0
 
 
+@pytest.mark.sqlite_only
 async def test_partial_file_of_an_earlier_run_is_deleted(cluster: EmailWorld) -> None:
     await cluster.app.file_store.add("scan.pdf", PDF)
     [saved] = list_files(cluster)
