@@ -1,18 +1,21 @@
-"""The labels of buttons, looked up by their keys in `locales/`.
+"""Texts and the labels of buttons, looked up by their keys in `locales/`.
 
 Write `await world.presses(ANNA, ru("record-edit"))`, not the Russian word. Then rewording a label
 breaks no test, and a reader finds its meaning in `locales/en/`. Only a test of the wording itself
-spells a label out.
+spells a label out. Like all that the harness reads, they have no no-break spaces.
 """
 
 from __future__ import annotations
 
+import re
 from zoneinfo import ZoneInfo
 
 from bot.framework.i18n import Language, Translator
 from bot.framework.screen import Text
+from bot.sandbox.telegram.text import plain_spaces
 
 _TRANSLATOR = Translator(ZoneInfo("Asia/Novosibirsk"))
+_ANY_VALUE = "\N{OBJECT REPLACEMENT CHARACTER}"
 
 
 def ru(key: str, **values: object) -> str:
@@ -21,12 +24,12 @@ def ru(key: str, **values: object) -> str:
     Raises:
         MissingTextError: If there is no such key, or a value of the message is not given.
     """
-    return _TRANSLATOR.to_plain_text(Text.of(key, **values), Language.RU)
+    return _translate(Language.RU, key, values)
 
 
 def en(key: str, **values: object) -> str:
     """Return a message in English; see `ru`."""
-    return _TRANSLATOR.to_plain_text(Text.of(key, **values), Language.EN)
+    return _translate(Language.EN, key, values)
 
 
 def ru_prefix(key: str, *variables: str) -> str:
@@ -42,3 +45,23 @@ def ru_prefix(key: str, *variables: str) -> str:
 def ticked(label: str) -> str:
     """Return a label as the chat shows the option that is chosen."""
     return f"✓ {label}"
+
+
+def has_text(shown: str, key: str, language: Language = Language.RU, /, **values: object) -> bool:
+    """Return whether a chat message, page or email contains a message, however it is spaced.
+
+    Pass `...` for a value that does not matter, unless it selects the wording, as a count does.
+
+    Raises:
+        MissingTextError: If there is no such key, or a value of the message is not given.
+    """
+    wildcards = {name: _ANY_VALUE for name, value in values.items() if value is ...}
+    wording = " ".join(_translate(language, key, values | wildcards).split())
+    # The translator drops a full stop after a value that ends in punctuation.
+    parts = re.split(rf"{_ANY_VALUE}\.?", wording)
+    assert re.search(r"\w", "".join(parts)), f"{key} has no words of its own to find it by"
+    return re.search(".*".join(map(re.escape, parts)), " ".join(shown.split())) is not None
+
+
+def _translate(language: Language, key: str, values: dict[str, object]) -> str:
+    return plain_spaces(_TRANSLATOR.to_plain_text(Text.of(key, **values), language))

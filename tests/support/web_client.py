@@ -17,6 +17,7 @@ from bot.app.composition import build_web_routes
 from bot.channels.web.sessions import Authenticator, Visitor
 from bot.features.people.accounts.rules import SESSION_TTL
 from bot.lib.address import telegram_address
+from bot.sandbox.telegram.text import plain_spaces
 
 if TYPE_CHECKING:
     from playwright.async_api import SetCookieParam
@@ -192,7 +193,7 @@ class WebClient:
     def button(self, label: str) -> HtmlForm:
         """Return the first form or link with exactly this label, or fail the test."""
         controls = [*self.forms, *self.links]
-        matches = [form for form in controls if form.label == label]
+        matches = [form for form in controls if form.label == plain_spaces(label)]
         assert matches, f"no button {label!r} among {[f.label for f in controls]}"
         return matches[0]
 
@@ -223,7 +224,7 @@ class WebClient:
         assert response.status_code == status, response.text
         self.url = str(response.url).removeprefix(self.site.address)
         self.client.headers["referer"] = str(response.url).partition("#")[0]
-        self.html = response.text
+        self.html = plain_spaces(response.text)
         controls = _parse_forms_and_links(response.text)
         self.forms = [form for form in controls if not form.is_link]
         self.links = [form for form in controls if form.is_link]
@@ -294,7 +295,7 @@ class _FormParser(HTMLParser):
         if self.textarea_name and self.current_form:
             self.current_form.fields[self.textarea_name] += data
         elif self.label_target:
-            self.label_target.label += data.strip()
+            self.label_target.label += plain_spaces(data).strip()
 
     def handle_endtag(self, tag: str) -> None:
         self.textarea_name = ""

@@ -24,9 +24,11 @@ from bot.runtime.file_store import FILES_FOLDER
 from bot.sandbox.demo.driver import ChatDriver, InstantClock
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.in_process import InProcessRequest
+from bot.sandbox.telegram.models import Json
 from storage.database import Database
 from storage.store import Store
 from tests.support import engines
+from tests.support.labels import has_text
 
 TOKEN = "4200000000:AAtest-token-of-the-stand-in-opens-nothing"
 TELEGRAM_STATE_ATTRIBUTES = ("data", "log", "accepted_messages", "faults", "rate_limits")
@@ -200,6 +202,11 @@ class World(ChatDriver):
     def api_calls(self) -> list[str]:
         """Return the lower-case Bot API methods called so far, except `getupdates`."""
         return [call.method for call in self.telegram.log if call.method != "getupdates"]
+
+    def find_messages(self, user_id: int, key: str, /, **values: object) -> list[Json]:
+        """Return those of `messages` with this text in the world's language; see `has_text`."""
+        messages = self.messages(user_id)
+        return [each for each in messages if has_text(each["text"], key, self.language, **values)]
 
     def find_message_with_button(self, user_id: int, label: str) -> int:
         """Return the id of the newest message that shows a button containing `label`."""

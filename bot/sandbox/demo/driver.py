@@ -24,6 +24,7 @@ from bot.runtime.inbound.reply import Reply
 from bot.runtime.inbound.router import Router
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Json, Now
+from bot.sandbox.telegram.text import plain_spaces
 from storage.store import Store
 
 Buttons = list[tuple[str, str]]
@@ -57,7 +58,8 @@ class ChatDriver:
     """Acts as Telegram users and reads their chats.
 
     Each action calls `settle` and returns the text of the bot's newest message to that user. The
-    driver runs the workers itself, so nothing else may be serving the app.
+    driver runs the workers itself, so nothing else may be serving the app. Texts and labels are
+    read and compared with ordinary spaces in place of no-break ones.
     """
 
     def __init__(self, app: App, telegram: FakeTelegram, language: Language = Language.RU) -> None:
@@ -152,7 +154,7 @@ class ChatDriver:
     def alert(self, user_id: int) -> str:
         """Return the text of the last callback alert or toast that the user saw, or ""."""
         alerts = self.telegram.alerts(user_id)
-        return str(alerts[-1]["text"]) if alerts else ""
+        return plain_spaces(alerts[-1]["text"]) if alerts else ""
 
     def request_of(self, store: Store, user_id: int) -> Request:
         """Return a request for calling services as a user; LookupError if they never consented."""
@@ -215,13 +217,14 @@ class ChatDriver:
         return self.screen(user_id)
 
     def _newest_first(self, user_id: int) -> Iterator[Json]:
-        """Iterate over the bot's messages, with invisible joiners removed from their text."""
+        """Iterate over the bot's messages, as a person reads them."""
         messages = self.telegram.newest_first(user_id)
         bot_messages = (m for m in messages if m["from"]["is_bot"] and not m["deleted"])
-        return (m | {"text": restore_links(m["text"])} for m in bot_messages)
+        return map(as_read, bot_messages)
 
     async def _find_button(self, user_id: int, label: str) -> tuple[int, str]:
         """Return (message id, callback data); the data of a link button is ""."""
+        label = plain_spaces(label)
         for message in self._newest_first(user_id):
             message_id = message["message_id"]
             parts = [(message["text"], self._buttons(message_id))]
@@ -237,7 +240,11 @@ class ChatDriver:
 
     def _buttons(self, message_id: int) -> Buttons:
         rows = self.telegram.data.messages[message_id].inline_keyboard or []
-        return [(button["text"], button.get("callback_data", "")) for row in rows for button in row]
+        return [
+            (plain_spaces(button["text"]), button.get("callback_data", ""))
+            for row in rows
+            for button in row
+        ]
 
     async def _hidden_parts(self, user_id: int, message_id: int) -> list[tuple[str, Buttons]]:
         """Return the texts and buttons of "More" and all pages, without pressing."""
@@ -254,8 +261,10 @@ class ChatDriver:
             for viewport in (*more, *map(Viewport, pages)):
                 part = request.render(screen, request.language, viewport)
                 part = part.as_permanent() if is_marked_permanent(links[0]) else part
-                buttons = [(each.label, each.data) for row in part.buttons for each in row]
-                yield html_to_plain_text(part.html), buttons
+                buttons = [
+                    (plain_spaces(each.label), each.data) for row in part.buttons for each in row
+                ]
+                yield plain_spaces(html_to_plain_text(part.html)), buttons
 
         sender = Sender(telegram_address(user_id), "")
         dispatcher = self.app.create_dispatcher(
@@ -287,6 +296,14 @@ def _describe(update: Update) -> str:
     return "a file"
 
 
+def as_read(message: Json) -> Json:
+    """Return a message of the fake Telegram without invisible joiners or no-break spaces."""
+    rows = []
+    for row in message["buttons"]:
+        rows.append([button | {"text": plain_spaces(button["text"])} for button in row])
+    return message | {"text": plain_spaces(restore_links(message["text"])), "buttons": rows}
+
+
 def _match_button(wanted: str, parts: list[tuple[str, Buttons]]) -> str | None:
     """Return the data of the button with this label, part of a label, or part of a list item."""
     buttons = [button for _text, part_buttons in parts for button in part_buttons]
@@ -301,6 +318,5 @@ def _match_button(wanted: str, parts: list[tuple[str, Buttons]]) -> str | None:
 
 def button_label(driver: ChatDriver, key: str, language: Language | None = None) -> str:
     """Return the plain text of the locale message `key`, by default in the driver's language."""
-    return driver.app.context.renderer.translator.to_plain_text(
-        Text(key), language or driver.language
-    )
+    translator = driver.app.context.renderer.translator
+    return plain_spaces(translator.to_plain_text(Text(key), language or driver.language))

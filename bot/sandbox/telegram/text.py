@@ -13,6 +13,11 @@ _CONTROLS = re.compile(r"[\x00-\x09\x0b\x0c\x0e-\x1f]")
 _REMOVED_CHARS = re.compile("[\r\u2028-\u202e\u0333\u033f\u030a]")
 
 
+def plain_spaces(text: str) -> str:
+    """Replace no-break spaces with ordinary ones: a reader cannot tell them apart."""
+    return text.replace("\N{NO-BREAK SPACE}", " ").replace("\N{NARROW NO-BREAK SPACE}", " ")
+
+
 def sanitise(text: str) -> str:
     """Replace control characters (not newlines) with spaces; drop those Telegram drops."""
     return _REMOVED_CHARS.sub("", _CONTROLS.sub(" ", text))

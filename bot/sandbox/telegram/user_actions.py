@@ -16,7 +16,7 @@ from bot.sandbox.telegram.models import (
     Message,
     Upload,
 )
-from bot.sandbox.telegram.text import sanitise_and_trim, split_text
+from bot.sandbox.telegram.text import plain_spaces, sanitise_and_trim, split_text
 
 MAX_STORED_CALLBACK_QUERIES = 1000
 
@@ -198,9 +198,10 @@ class UserActions(Membership):
         buttons = []
         for row in message.inline_keyboard or []:
             buttons += row
-        matches = [button for button in buttons if button["text"] == label]
+        label = plain_spaces(label)
+        matches = [button for button in buttons if plain_spaces(button["text"]) == label]
         if not matches:
-            matches = [button for button in buttons if label in button["text"]]
+            matches = [button for button in buttons if label in plain_spaces(button["text"])]
         if not matches:
             labels = [button["text"] for button in buttons]
             raise LookupError(f"no button reads {label!r} among {labels}")

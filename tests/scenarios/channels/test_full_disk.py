@@ -91,8 +91,7 @@ async def test_file_from_the_chat_waits_and_its_sender_is_told_once(cluster: Ema
         for _ in range(3):
             await cluster.settle()
             cluster.clock.tick(minutes=6)
-    notice = ru("file-waits-for-space", name="scan.pdf")
-    assert [message.get("text") for message in cluster.messages(ANNA)].count(notice) == 1
+    assert len(cluster.find_messages(ANNA, "file-waits-for-space", name="scan.pdf")) == 1
     await cluster.settle()
     assert list_contents(cluster) == [PDF]
 

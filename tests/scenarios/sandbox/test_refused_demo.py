@@ -18,7 +18,7 @@ from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo import assembly, cluster
 from bot.sandbox.demo.dates import DemoDates, plan_dates
 from tests.support.bot_process import free_port
-from tests.support.labels import ru
+from tests.support.labels import has_text, ru
 from tests.support.world import START_TIME, make_settings
 
 pytestmark = pytest.mark.sqlite_only
@@ -46,7 +46,7 @@ async def test_script_stops_at_a_ballot_that_is_too_short(start, monkeypatch):
         return replace(dates, council=dates.first_assembly + timedelta(days=1))
 
     monkeypatch.setattr(cluster, "plan_dates", plan_short_ballot)
-    assert ru("absentee-too-short", days=2, earliest="|").partition("|")[0] in await start()
+    assert has_text(await start(), "absentee-too-short", days=2, earliest=...)
 
 
 async def test_next_start_tries_again(start, monkeypatch):

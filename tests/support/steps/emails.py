@@ -11,6 +11,7 @@ from pathlib import Path
 
 from bot.channels.email.mime import encode_header
 from bot.lib.address import EMAIL, Address, telegram_address
+from bot.sandbox.telegram.text import plain_spaces
 from storage.store import Store
 from tests.support import users
 from tests.support.smtp_server import SENDER, FakeSmtpServer, open_smtp_client, serve_smtp
@@ -69,7 +70,7 @@ async def link_email(
 def email_text(message: EmailMessage) -> str:
     body = message.get_body(("plain",))
     assert body
-    return str(body.get_content())
+    return plain_spaces(body.get_content())
 
 
 def email_links(message: EmailMessage) -> dict[str, str]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bot.features.groups.callbacks import ShowGroupLink
+from bot.sandbox.demo.driver import as_read
 from tests.support.steps.callbacks import press
 from tests.support.steps.records import wait
 from tests.support.users import ORGANISER
@@ -32,7 +33,7 @@ def list_messages(world: World, chat_id: int) -> list[dict]:
     """Return what the bot has written in a chat and not deleted."""
     owner_id = world.telegram.data.chats[chat_id].admin_ids[0]
     return [
-        message
+        as_read(message)
         for message in world.telegram.history(owner_id, chat_id)
         if not (message["deleted"] or message["text"].startswith("/"))
     ]

@@ -156,7 +156,7 @@ async def test_chat_offers_the_conversion_and_another_year(cluster: World) -> No
     await cluster.presses(ORGANISER, ru("column-year", year="2023"))
     await cluster.says(ORGANISER, "1,5 млрд")
     assert await stored(cluster, REVENUE, LAD, 2023) is None
-    await cluster.presses(ORGANISER, "1\xa0500 млн руб.")
+    await cluster.presses(ORGANISER, "1 500 млн руб.")
     assert await stored(cluster, REVENUE, LAD, 2023) == "1500"
 
 
@@ -213,7 +213,7 @@ async def test_column_page_has_its_unit_in_the_head_and_its_year_among_others(
     page = await open_page(cluster, f"/p/col:{REVENUE}:0:n:a")
     assert f'aria-current="true">{ru("column-year", year="2024")}<' in page.html
     assert "<small>млн руб.</small>" in page.html
-    assert "<summary>1\xa0250,5</summary>" in page.html
+    assert "<summary>1 250,5</summary>" in page.html
 
 
 async def test_percentages_are_counted_but_not_added_up(cluster: World) -> None:
@@ -251,7 +251,7 @@ async def test_refused_value_stays_in_its_field_with_both_readings(cluster: Worl
     assert await stored(cluster, FEE, LAD) is None
 
     page.button(ru("cell-accept", value="1,25 руб."))
-    await page.presses(ru("cell-accept", value="1\xa0250 руб."))
+    await page.presses(ru("cell-accept", value="1 250 руб."))
     assert await stored(cluster, FEE, LAD) == "1250"
     assert page.url.startswith(f"/participants/{LAD}")
 
@@ -271,7 +271,7 @@ async def test_filled_column_keeps_its_kind_and_its_numbers(cluster: World) -> N
 
 async def test_history_names_the_organisation_and_year_and_can_be_erased(cluster: World) -> None:
     await press(cluster, ORGANISER, EditCell(REVENUE, IMPLANT, 2024, Origin.COLUMN, value="7"))
-    change = "Было: 1\xa0250,5\nСтало: 7"
+    change = "Было: 1 250,5\nСтало: 7"
     shown = await press(cluster, ORGANISER, ShowHistory(REVENUE, COLUMN))
     assert f"{participant(2).short_name} · {ru('column-year', year='2024')}\n{change}" in shown
     assert f"Выручка, 2024\n{change}" in await press(cluster, ORGANISER, ShowValueHistory(IMPLANT))
@@ -298,13 +298,13 @@ async def test_deleting_a_column_warns_and_leaves_no_value(cluster: World) -> No
 
 async def test_values_follow_a_merge_and_go_with_a_deleted_organisation(cluster: World) -> None:
     warning = await press(cluster, ORGANISER, MergeOrganisations(IMPLANT, LUCH))
-    conflict = ru("column-merge-conflict", column="Взнос, руб.", kept="0", dropped="73\xa0000")
+    conflict = ru("column-merge-conflict", column="Взнос, руб.", kept="0", dropped="73 000")
     assert conflict in warning
     assert ru("column-merge-kept") in await cluster.presses(ORGANISER, ru("merge-yes"))
     assert await stored(cluster, FEE, LUCH) == "0"
     assert await stored(cluster, REVENUE, LUCH, 2024) == "1250.5"
     assert await stored(cluster, FEE, IMPLANT) is None
-    assert "Было: 73\xa0000" in await press(cluster, ORGANISER, ShowValueHistory(LUCH))
+    assert "Было: 73 000" in await press(cluster, ORGANISER, ShowValueHistory(LUCH))
 
     warning = await press(cluster, ORGANISER, RemoveRecord(LUCH, "organisation"))
     assert ru("column-loss-with-organisation", count=4) in warning

@@ -166,7 +166,7 @@ async def test_one_answer_reads_all_ambiguous_numbers_of_a_column(cluster: World
 
 async def test_cells_in_another_unit_are_converted_once_staff_agree(cluster: World) -> None:
     await paste_list(cluster, "Название;Долг, руб.\nЛад;50 тыс\nЛуч;7,5 тыс.\nОбь;2 млн")
-    await cluster.presses(ORGANISER, "50\xa0000 руб.", ru("import-confirm"))
+    await cluster.presses(ORGANISER, "50 000 руб.", ru("import-confirm"))
     assert await list_values(cluster) == ["50000", "7500"]
 
 

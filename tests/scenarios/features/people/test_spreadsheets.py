@@ -291,9 +291,7 @@ async def test_unreadable_file_is_explained(cluster: World, content: bytes, erro
 async def test_thousand_rows_are_imported(cluster: World) -> None:
     rows = [(f"ООО «Завод {n}»", "Ким Ян", f"a{n}@example.org") for n in range(1000)]
     result = await import_list(cluster, make_xlsx(("Название", "ФИО", "Почта"), *rows))
-    assert "Новых организаций: 1000 · Все с правом голоса\nНовых людей: 1000" in result.replace(
-        "\xa0", ""
-    )
+    assert "Новых организаций: 1000 · Все с правом голоса\nНовых людей: 1000" in result
 
 
 async def test_erasure_of_the_sender_deletes_a_waiting_list(cluster: World) -> None:

@@ -45,7 +45,7 @@ async def cluster(tmp_path: Path) -> AsyncIterator[EmailWorld]:
 async def test_guest_gets_the_notice_of_that_meeting_only(cluster: EmailWorld) -> None:
     [notice] = cluster.mail.emails_to(GUEST_EMAIL)
     for fact in (meetings.TITLE, "16 марта 2026", meetings.PLACE, "О создании кластера"):
-        assert fact in email_text(notice).replace("\xa0", " ")
+        assert fact in email_text(notice)
     assert ru("rsvp-coming") in email_links(notice)
     assert ru("rsvp-colleague") not in email_links(notice)
     assert b"METHOD:REQUEST" in email_attachments(notice)["meeting.ics"]

@@ -68,7 +68,7 @@ async def test_notice_has_the_plan_the_agenda_and_rsvp_buttons(cluster: World) -
     assert "Ольга Секретарёва\nСекретарь" in card
     notice = cluster.screen(FIRST)
     for fact in (TITLE, "16 марта 2026", "10:00", f"\n{PLACE}\n", LINK, "О создании кластера"):
-        assert fact in notice.replace("\xa0", " ")
+        assert fact in notice
     assert {
         ru("rsvp-coming"),
         ru("rsvp-online"),
