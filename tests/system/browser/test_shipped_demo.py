@@ -102,29 +102,8 @@ async def check_newcomer_gets_in(chat: Chat) -> None:
     await site.close()
 
 
-@pytest.mark.parametrize("shipped", [""], indirect=True, ids=["make run"])
-async def test_every_menu_button_answers_and_everybody_gets_in(shipped, context):
-    for person in (ORGANISERS[0], MEMBER, NEWCOMER):
-        chat = await Chat.open(shipped, context, person)
-        pressed = await press_every_menu_button(chat)
-        assert {ru("menu-website"), ru("menu-help"), ru("menu-language")} <= set(pressed)
-        if person == NEWCOMER:
-            await check_newcomer_gets_in(chat)
-        else:
-            await check_both_ways_in(chat)
-        await chat.page.close()
-
-
-@pytest.mark.parametrize("shipped", ["sandbox --language en"], indirect=True)
-async def test_the_english_demo_opens_the_website_too(shipped, context):
-    for person in (ORGANISERS[1], CONTACT):
-        chat = await Chat.open(shipped, context, person)
-        await check_both_ways_in(chat)
-        await chat.page.close()
-
-
-@pytest.mark.parametrize("shipped", [""], indirect=True, ids=["make run"])
-async def test_start_page_opens_each_job_on_the_website_in_one_press(shipped, context):
+async def check_start_page(shipped: Demo, context: BrowserContext) -> None:
+    """One press opens each job, or a person's account, on the website."""
     content = load_content(Language.RU)
     expected_titles = {
         "Зарегистрировать организацию": "Согласие на обработку",
@@ -144,3 +123,28 @@ async def test_start_page_opens_each_job_on_the_website_in_one_press(shipped, co
     name = await person.locator(".name").inner_text()
     site = await open_tab(person.locator(".to-site"))
     await expect(site.locator(".account .name")).to_have_text(name)
+    await site.close()
+    await start.close()
+    await context.clear_cookies()
+
+
+@pytest.mark.parametrize("shipped", [""], indirect=True, ids=["make run"])
+async def test_every_menu_button_answers_and_everybody_gets_in(shipped, context):
+    await check_start_page(shipped, context)
+    for person in (ORGANISERS[0], MEMBER, NEWCOMER):
+        chat = await Chat.open(shipped, context, person)
+        pressed = await press_every_menu_button(chat)
+        assert {ru("menu-website"), ru("menu-help"), ru("menu-language")} <= set(pressed)
+        if person == NEWCOMER:
+            await check_newcomer_gets_in(chat)
+        else:
+            await check_both_ways_in(chat)
+        await chat.page.close()
+
+
+@pytest.mark.parametrize("shipped", ["sandbox --language en"], indirect=True)
+async def test_the_english_demo_opens_the_website_too(shipped, context):
+    for person in (ORGANISERS[1], CONTACT):
+        chat = await Chat.open(shipped, context, person)
+        await check_both_ways_in(chat)
+        await chat.page.close()

@@ -68,19 +68,16 @@ async def test_statements_do_not_grow_with_the_years(cluster: World) -> None:
     assert await find_growth(cluster, count_statements, paths, texts) == {}
 
 
-async def test_the_menu_help_and_tasks_read_nothing_of_the_past(cluster: World) -> None:
-    growth = await find_growth(cluster, count_rows, EVERYDAY, COMMANDS)
-    queries = {(name.split(maxsplit=1)[1], query) for name in growth for query in growth[name]}
-    assert queries <= {("opens /", "list_milestones")}, "only the road map's progress counts all"
-
-
-async def test_lists_and_search_load_only_the_decisions_and_action_items_that_they_show(
-    cluster: World,
-) -> None:
-    paths = ("/decisions", "/action-items", "/search?q=нигденевстречается")
-    growth = await find_growth(cluster, count_rows, paths, ())
-    queries = {query for counts in growth.values() for query in counts}
-    assert not queries & {"list_decisions", "list_ballots_of_decisions", "list_action_items_among"}
+async def test_pages_load_no_rows_of_the_past_that_they_do_not_show(cluster: World) -> None:
+    lists = ("/decisions", "/action-items", "/search?q=нигденевстречается")
+    growth = await find_growth(cluster, count_rows, (*EVERYDAY, *lists), COMMANDS)
+    whole_records = {"list_decisions", "list_ballots_of_decisions", "list_action_items_among"}
+    for name, queries in growth.items():
+        if name.endswith(lists):
+            assert whole_records.isdisjoint(queries), name
+        else:
+            assert name.endswith("opens /"), queries
+            assert set(queries) == {"list_milestones"}, "only the road map's progress counts all"
 
 
 async def test_a_request_stops_being_a_task_two_months_after_its_deadline(cluster: World) -> None:
