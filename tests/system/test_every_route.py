@@ -10,6 +10,9 @@ from pathlib import Path
 
 import pytest
 
+from bot.features.home.my_tasks import count_tasks
+from bot.framework.request import Request
+from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.run import Channel, assert_crawl_finds_nothing
 
 
@@ -17,9 +20,24 @@ from tests.support.crawl.run import Channel, assert_crawl_finds_nothing
     ("cluster", "channel"),
     [
         ("complete", "chat"),
-        pytest.param("imported", "chat", marks=pytest.mark.nightly),
         pytest.param("imported", "web", marks=pytest.mark.nightly),
     ],
 )
 async def test_every_route_as_every_role(tmp_path: Path, channel: Channel, cluster: str) -> None:
     await assert_crawl_finds_nothing(tmp_path, channel, is_imported=cluster == "imported")
+
+
+@pytest.mark.nightly
+async def test_imported_cluster_in_the_chat_without_the_shortcut(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Count the tasks for every reply, and check that the shortcut would agree."""
+    shortcut = ChatCrawler.count_tasks
+
+    def count_both_ways(crawler: ChatCrawler, request: Request) -> int:
+        count = count_tasks(request)
+        assert shortcut(crawler, request) == count  # the crawl reports it as the visit's error
+        return count
+
+    monkeypatch.setattr(ChatCrawler, "count_tasks", count_both_ways)
+    await assert_crawl_finds_nothing(tmp_path, "chat", is_imported=True)
