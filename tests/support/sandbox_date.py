@@ -1,6 +1,6 @@
 """The date of the sandboxes that tests start, so that the calendar cannot decide a test.
 
-Only tests/system/test_first_start.py opens the demo on the real date.
+Only tests/system/test_first_start.py and a benchmark open the demo on the real date.
 """
 
 from __future__ import annotations

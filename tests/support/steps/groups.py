@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bot.features.groups.callbacks import ShowGroupLink
 from bot.sandbox.demo.driver import as_read
+from bot.sandbox.telegram.text import plain_spaces
 from tests.support.steps.callbacks import press
 from tests.support.steps.records import wait
 from tests.support.users import ORGANISER
@@ -64,7 +65,7 @@ async def press_in_group(world: World, chat_id: int, person: int, label: str) ->
         await world.settle()
         answer = world.telegram.callback_answer(query)
     if "url" not in answer:
-        return answer["text"]
+        return plain_spaces(answer["text"])
     world.telegram.open_link(person, answer["url"])
     await world.settle()
     return world.screen(person)
