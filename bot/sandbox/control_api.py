@@ -16,7 +16,6 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, PlainTextResponse, Response
 from starlette.routing import Route
 
-from bot.config.errors import FatalError
 from bot.framework.i18n import Language
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo.cluster import find_group
@@ -67,6 +66,8 @@ class DemoInfo:
     language: Language = Language.RU
     is_ready: bool = True
     """False while the demo is being seeded or loaded."""
+    failure: str = ""
+    """Why the demo that the page asked for could not be filled."""
 
 
 @dataclass(frozen=True)
@@ -115,9 +116,7 @@ class ControlApi:
         return Starlette(
             routes=routes,
             max_body_size=MAX_BODY_BYTES,
-            exception_handlers=dict.fromkeys(
-                (KeyError, ValueError, HTTPException, FatalError), _report_error
-            ),
+            exception_handlers=dict.fromkeys((KeyError, ValueError, HTTPException), _report_error),
         )
 
     async def list_people(self, _request: Request) -> Response:
@@ -132,6 +131,7 @@ class ControlApi:
             "language": self.demo.language,
             "sample": load_content(self.demo.language).sample_organisation,
             "ready": self.demo.is_ready,
+            "failure": self.demo.failure,
         }
         return JSONResponse({"bot": bot, "zone": self.zone, "people": people, "demo": demo})
 

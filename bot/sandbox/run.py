@@ -238,7 +238,12 @@ class Sandbox:
             else:
                 (self._data_dir / READY_FILE).unlink(missing_ok=True)
             self._mailboxes.clear()
-            await self._start_bot()
+            self._demo.failure = ""
+            try:
+                await self._start_bot()
+            except FatalError as error:
+                self._demo.failure = str(error)
+                sys.stderr.write(f"{error}\n")
 
     async def _seed_database(self) -> None:
         """Recreate the database by scripting the bot, without waiting for rate limits.
@@ -270,8 +275,8 @@ class Sandbox:
             log.debug("the demo could not be filled", exc_info=error)
             reason = " ".join(str(error).split())
             raise FatalError(
-                f"The demo could not be filled ({reason}): start it again, or open an empty"
-                ' cluster with `make run ARGS="sandbox --empty"` or `veche sandbox --empty`.'
+                f"The demo could not be filled ({reason}), but you can open an empty cluster with"
+                ' `make run ARGS="sandbox --empty"` or `veche sandbox --empty`.'
             ) from error
         finally:
             await app.close()

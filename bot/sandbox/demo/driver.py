@@ -5,9 +5,10 @@ from __future__ import annotations
 import asyncio
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from itertools import chain
 from textwrap import shorten
 
-from telegram import Update
+from telegram import Message, Update
 
 from bot.app.composition import App
 from bot.channels.telegram.updates import ALLOWED_UPDATES
@@ -289,8 +290,11 @@ class StrictDriver(ChatDriver):
 
 
 def _describe(update: Update) -> str:
-    if update.callback_query:
-        return f"the button {update.callback_query.data}"
+    if query := update.callback_query:
+        keyboard = query.message.reply_markup if isinstance(query.message, Message) else None
+        rows = keyboard.inline_keyboard if keyboard else ()
+        labels = {button.callback_data: button.text for button in chain(*rows)}
+        return f'the button "{labels.get(query.data, query.data)}"'
     if update.message and update.message.text:
         return f'"{shorten(update.message.text, width=60)}"'
     return "a file"

@@ -8,10 +8,13 @@ const JOB_ICONS = { join: "plus", meet: "calendar", vote: "ballot", milestone: "
 const VISITOR = 0;
 
 export function drawGuide({ demo, people, followHint, switchDemo }) {
-  const draw = () => (demo.ready ? introduction(demo, followHint, switchDemo) : progress());
+  const draw = () => {
+    if (demo.failure) return failure(demo, switchDemo);
+    return demo.ready ? introduction(demo, followHint, switchDemo) : progress();
+  };
   reconcile(byId("guide"), [{ key: "guide", version: JSON.stringify([demo, currentLanguage()]), draw }]);
   // Seeding introduces the people to the bot one by one.
-  if (!demo.ready) byId("progress").value = people.filter(({ started }) => started).length / (people.length || 1);
+  if (!demo.ready && !demo.failure) byId("progress").value = people.filter(({ started }) => started).length / (people.length || 1);
 }
 
 const cover = (title, ...rest) => make("div", { className: "cover" }, make("h3", {}, title), ...rest);
@@ -19,10 +22,16 @@ const cover = (title, ...rest) => make("div", { className: "cover" }, make("h3",
 const progress = () => cover(translate("setting"),
   make("progress", { id: "progress", "aria-label": translate("setting") }), make("p", {}, translate("setting_text")));
 
+const demoButton = (language, switchDemo) => make("button", { type: "button", onclick: () => switchDemo(language) }, translate(`demo_${language}`));
+
+const failure = (demo, switchDemo) => make("div", {},
+  cover(translate("sandbox"), make("p", { lang: "en" }, demo.failure)),
+  make("p", { className: "offer" }, demoButton("ru", switchDemo), demoButton("en", switchDemo)));
+
 function introduction(demo, followHint, switchDemo) {
   const other = demo.language === "ru" ? "en" : "ru";
   const isOffered = other === currentLanguage();
-  const switchButton = make("button", { type: "button", onclick: () => switchDemo(other) }, translate(`demo_${other}`));
+  const switchButton = demoButton(other, switchDemo);
   const jobs = demo.guide.filter(({ name }) => Object.hasOwn(JOB_ICONS, name));
   const hasGroup = demo.guide.some(({ name }) => name === "group");
   return make("div", {},

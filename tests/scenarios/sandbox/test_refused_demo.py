@@ -46,7 +46,9 @@ async def test_script_stops_at_a_ballot_that_is_too_short(start, monkeypatch):
         return replace(dates, council=dates.first_assembly + timedelta(days=1))
 
     monkeypatch.setattr(cluster, "plan_dates", plan_short_ballot)
-    assert has_text(await start(), "absentee-too-short", days=2, earliest=...)
+    sentence = await start()
+    assert f'the button "{ru("form-send-absentee_vote")}"' in sentence
+    assert has_text(sentence, "absentee-too-short", days=2, earliest=...)
 
 
 async def test_next_start_tries_again(start, monkeypatch):
