@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 import os
 import signal
@@ -26,6 +27,7 @@ from bot.lib.version import VERSION
 from storage.migrate import migrate
 from tests.support import fork_server
 from tests.support.bot_process import free_port
+from tests.support.filled_demo import copy_filled_demo
 from tests.support.stopped_cluster import appoint, list_organisers
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.world import START_TIME, make_settings
@@ -119,8 +121,10 @@ def console(tmp_path):
 
 @pytest.fixture(scope="module")
 def demo_console(tmp_path_factory):
-    """A console whose sandbox has created the demo data (which is slow) and stopped."""
+    """A console whose sandbox has run with the demo data and stopped."""
     console = Console(tmp_path_factory.mktemp("demo"), fork_server.exec_cli)
+    with asyncio.Runner(loop_factory=asyncio.new_event_loop) as runner:  # not the browser's loop
+        runner.run(copy_filled_demo(console.folder, "ru"))
     console.start_sandbox().terminate()
     console.bot = fork_server.run_cli
     yield console

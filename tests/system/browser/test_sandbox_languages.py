@@ -17,6 +17,7 @@ from bot.sandbox.demo.cluster import NEWCOMER
 from bot.sandbox.demo.content import load_content
 from tests.support import fork_server
 from tests.support.bot_process import free_port, wait_for_exit
+from tests.support.filled_demo import copy_filled_demo
 from tests.support.labels import en, ru
 from tests.support.sandbox_page import USES_BROWSER_LOOP, button
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
@@ -27,6 +28,8 @@ pytestmark = USES_BROWSER_LOOP
 @pytest_asyncio.fixture(loop_scope="session")
 async def sandbox_url(tmp_path: Path, options: list[str]) -> AsyncIterator[str]:
     """Start a sandbox from the command line and yield its URL."""
+    if "en" in options:
+        await copy_filled_demo(tmp_path, "en")
     settings = {"DATA_DIR": str(tmp_path / "data"), "HTTP_PORT": str(free_port())}
     process = fork_server.start(
         *(fork_server.run_cli, "sandbox", *options),

@@ -18,6 +18,7 @@ from playwright.async_api import BrowserContext, Page, expect
 from bot.framework.i18n import Language
 from bot.sandbox.demo.cluster import CONTACT, NEWCOMER, ORGANISERS, REPRESENTATIVE_ID_BASE
 from bot.sandbox.demo.content import load_content
+from tests.support.filled_demo import copy_filled_demo
 from tests.support.labels import ru
 from tests.support.sandbox_page import USES_BROWSER_LOOP, button
 from tests.support.shipped_demo import (
@@ -38,7 +39,9 @@ SUBMENUS = ("more-button", "menu-preferences", "page-later-arrow")
 
 @pytest_asyncio.fixture(loop_scope="session")
 async def shipped(request, tmp_path: Path, context: BrowserContext) -> AsyncIterator[Demo]:
-    async with run_demo(request.param.split(), tmp_path, context) as demo:
+    arguments = request.param.split()
+    await copy_filled_demo(tmp_path, "en" if "en" in arguments else "ru")
+    async with run_demo(arguments, tmp_path, context) as demo:
         yield demo
 
 
