@@ -220,6 +220,8 @@ class RenderedScreen:
     """See `Screen.calendar`."""
     topic_id: int | None = None
     """The forum topic to send it to. It is set just before sending."""
+    is_silent: bool = False
+    """Whether it arrives in a chat without a sound. It is set just before sending."""
     row_count: int = 0
     """The rows on all pages together."""
     email_subject: str = ""

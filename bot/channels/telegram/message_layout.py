@@ -5,7 +5,7 @@ from __future__ import annotations
 import html
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from telegram import (
     InlineKeyboardButton,
@@ -38,6 +38,7 @@ class MessagePart:
     """File references, all of the same kind."""
     parse_mode: str | None = ParseMode.HTML
     topic_id: int | None = None
+    is_silent: bool = False
 
 
 def split_into_messages(
@@ -48,6 +49,15 @@ def split_into_messages(
     Buttons go on the last one. The text becomes the caption of a single `document` if it fits.
     `preface` is HTML placed above the text.
     """
+    return [
+        replace(part, topic_id=rendered.topic_id, is_silent=rendered.is_silent)
+        for part in _split_content(rendered, preface, document)
+    ]
+
+
+def _split_content(
+    rendered: RenderedScreen, preface: str, document: str | InputFile | None
+) -> list[MessagePart]:
     text = f"{preface}\n\n{rendered.html}" if preface else rendered.html
     markup = inline_keyboard(rendered)
     parts: list[MessagePart] = []

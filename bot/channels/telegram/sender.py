@@ -99,7 +99,6 @@ class TelegramSender:
             if self._rate_limiter.clock() - started_at > SLOT_LIFETIME_SECONDS:
                 await self._rate_limiter.acquire_reply_slot(chat_id)
         parts = split_into_messages(spell_out_local_links(rendered), preface, rendered.document)
-        parts = [replace(part, topic_id=rendered.topic_id) for part in parts]
         message_ids = await self._send_parts(chat_id, parts)
         self.charts.record_message(chat_id, message_ids[-1])
         return message_ids
@@ -382,6 +381,7 @@ async def _send_text(client: BotApiClient, chat_id: int, part: MessagePart) -> M
         reply_markup=part.markup,
         link_preview_options=NO_LINK_PREVIEW,
         message_thread_id=part.topic_id,
+        disable_notification=part.is_silent,
     )
     return _require_message(message)
 
@@ -420,7 +420,9 @@ async def _send_file(
 ) -> Message:
     if kind == "video_note":
         return _require_message(
-            await client.send_video_note(chat_id, file, message_thread_id=part.topic_id)
+            await client.send_video_note(
+                chat_id, file, message_thread_id=part.topic_id, disable_notification=part.is_silent
+            )
         )
     methods: dict[str, Callable[..., Awaitable[Message]]] = {
         "document": client.send_document,
@@ -433,6 +435,7 @@ async def _send_file(
         chat_id,
         file,
         message_thread_id=part.topic_id,
+        disable_notification=part.is_silent,
         caption=part.text or None,
         parse_mode=part.parse_mode,
         reply_markup=part.markup,
@@ -455,7 +458,9 @@ async def _send_album(
 ) -> tuple[Message, ...]:
     media_class = InputMediaPhoto if part.album[0].startswith("photo:") else InputMediaDocument
     media = [media_class(_as_album_item(file)) for file in inputs]
-    return await client.send_media_group(chat_id, media, message_thread_id=part.topic_id)
+    return await client.send_media_group(
+        chat_id, media, message_thread_id=part.topic_id, disable_notification=part.is_silent
+    )
 
 
 def _as_album_item(file: str | InputFile) -> str | InputFile:

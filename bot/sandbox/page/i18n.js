@@ -81,6 +81,7 @@ const MESSAGES = {
   members: ["участники: ", "members: "],
   blocked: ["бот заблокирован", "bot blocked"],
   unread: ["непрочитано", "unread"],
+  silent: ["Пришло без звука", "Arrived without a sound"],
   edited: ["изменено", "edited"],
   deleted: ["удалено", "deleted"],
   reply: ["Ответить", "Reply"],

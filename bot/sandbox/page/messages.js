@@ -87,6 +87,7 @@ function meta(message) {
   return make("span", { className: "meta" },
     message.deleted && make("span", { className: "mark" }, translate("deleted")),
     isEdited && make("span", { className: "mark" }, translate("edited")),
+    message.is_silent && make("span", { className: "silent", role: "img", "aria-label": translate("silent"), title: translate("silent") }, icon("muted")),
     make("time", { datetime: date.toISOString() }, time(date)));
 }
 

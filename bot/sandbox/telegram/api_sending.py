@@ -100,6 +100,7 @@ def _post(call: ApiCall, chat: Chat, fields: Json, markup: list[list[Json]] | No
     message.reply_to = reply_to
     message.thread_id = thread_id
     message.inline_keyboard = markup
+    message.is_silent = call.flag("disable_notification")
     telegram.add_message(chat, message)
     telegram.accepted_messages.append(
         AcceptedMessage(telegram.now(), chat.id, message.message_id, message.text)

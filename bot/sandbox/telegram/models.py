@@ -81,6 +81,8 @@ class Message:
     reply_to: int | None = None
     thread_id: int | None = None
     """Its forum topic, or in another supergroup the message that began its chain of replies."""
+    is_silent: bool = False
+    """Whether it arrived without a sound."""
     edited: int = 0
     """Time of the last text edit; 0 if never edited."""
     deleted: bool = False

@@ -86,6 +86,7 @@ class UserViews(TelegramState):
             "message_id": message.message_id,
             "from": {"id": sender["id"], "name": name, "is_bot": sender["is_bot"]},
             "date": message.date,
+            "is_silent": message.is_silent,
             "edited": message.edited,
             "deleted": message.deleted,
             "kind": message.kind,
