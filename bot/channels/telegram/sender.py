@@ -10,14 +10,13 @@ from typing import TypeVar
 import structlog
 from telegram import (
     InputFile,
-    InputMediaDocument,
-    InputMediaPhoto,
     LinkPreviewOptions,
     Message,
 )
 from telegram.constants import ChatAction
 
-from bot.channels.telegram import failures, fallbacks
+from bot.channels.telegram import attachments, failures, fallbacks
+from bot.channels.telegram.attachments import Attachment
 from bot.channels.telegram.chart_photos import ChartPhotos
 from bot.channels.telegram.client import BotApiClient
 from bot.channels.telegram.local_links import spell_out_local_links
@@ -104,12 +103,11 @@ class TelegramSender:
         return message_ids
 
     async def _send_silent_photo(self, chat_id: int, photo: str | bytes) -> Message:
+        source = InputFile(photo, "chart.png") if isinstance(photo, bytes) else photo
+        file = Attachment("photo", source)
+        part = MessagePart("", is_silent=True)
         with self._report_to(self._rate_limiter.messages, chat_id):
-            return await self.call_api(
-                lambda client: client.send_photo(
-                    chat_id, photo, filename="chart.png", disable_notification=True
-                )
-            )
+            return await self.call_api(lambda client: _send_file(client, chat_id, part, file))
 
     async def send_file(
         self, chat_id: int, rendered: RenderedScreen, *, name: str, content: bytes
@@ -334,7 +332,10 @@ class TelegramSender:
 
     async def _send_album_part(self, chat_id: int, part: MessagePart) -> tuple[int, ...]:
         sources = [await self._resolve_file(reference) for reference in part.album]
-        messages = await self.call_api(lambda client: _send_album(client, chat_id, part, sources))
+        files = [Attachment(_attachment_kind(part.album[0]), source) for source in sources]
+        messages = await self.call_api(
+            lambda client: attachments.send_album(client, chat_id, part, files)
+        )
         for reference, source, message in zip(part.album, sources, messages, strict=True):
             await self._save_file_id(reference, source, message)
         return tuple(message.message_id for message in messages)
@@ -343,7 +344,7 @@ class TelegramSender:
         self, chat_id: int, part: MessagePart, source: str | InputFile, kind: str
     ) -> tuple[int, ...]:
         message = await self.call_api(
-            lambda client: _send_file(client, chat_id, part, source, kind)
+            lambda client: _send_file(client, chat_id, part, Attachment(kind, source))
         )
         if isinstance(part.document, str):
             await self._save_file_id(part.document, source, message)
@@ -416,31 +417,9 @@ def _attachment_kind(file: str | InputFile) -> str:
 
 
 async def _send_file(
-    client: BotApiClient, chat_id: int, part: MessagePart, file: str | InputFile, kind: str
+    client: BotApiClient, chat_id: int, part: MessagePart, file: Attachment
 ) -> Message:
-    if kind == "video_note":
-        return _require_message(
-            await client.send_video_note(
-                chat_id, file, message_thread_id=part.topic_id, disable_notification=part.is_silent
-            )
-        )
-    methods: dict[str, Callable[..., Awaitable[Message]]] = {
-        "document": client.send_document,
-        "photo": client.send_photo,
-        "voice": client.send_voice,
-        "audio": client.send_audio,
-        "video": client.send_video,
-    }
-    message = await methods[kind](
-        chat_id,
-        file,
-        message_thread_id=part.topic_id,
-        disable_notification=part.is_silent,
-        caption=part.text or None,
-        parse_mode=part.parse_mode,
-        reply_markup=part.markup,
-    )
-    return _require_message(message)
+    return _require_message(await attachments.send_file(client, chat_id, part, file))
 
 
 def _require_message(result: object) -> Message:
@@ -451,20 +430,3 @@ def _require_message(result: object) -> Message:
     if not isinstance(result, Message):
         raise TypeError("the response is not a message")
     return result
-
-
-async def _send_album(
-    client: BotApiClient, chat_id: int, part: MessagePart, inputs: Sequence[str | InputFile]
-) -> tuple[Message, ...]:
-    media_class = InputMediaPhoto if part.album[0].startswith("photo:") else InputMediaDocument
-    media = [media_class(_as_album_item(file)) for file in inputs]
-    return await client.send_media_group(
-        chat_id, media, message_thread_id=part.topic_id, disable_notification=part.is_silent
-    )
-
-
-def _as_album_item(file: str | InputFile) -> str | InputFile:
-    """Give a new upload the attach:// name that sendMediaGroup requires."""
-    if isinstance(file, str):
-        return file
-    return InputFile(file.input_file_content, file.filename, attach=True)
