@@ -1,7 +1,8 @@
 """The library's `BaseRequest`, over our own connections.
 
 By itself the library takes any HTTP status for Telegram's verdict, does not say whether a failed
-call was sent, and rejects a whole batch of updates if one of them is malformed.
+call was sent, and rejects a whole batch of updates if one of them is malformed. It also fails on a
+message that Telegram has sent, if it cannot parse one of its fields.
 """
 
 from __future__ import annotations
@@ -10,6 +11,7 @@ import json
 from datetime import timedelta
 from http import HTTPStatus
 
+from telegram import Message
 from telegram.error import NetworkError, RetryAfter
 from telegram.request import BaseRequest, RequestData
 
@@ -86,6 +88,11 @@ class BotApiRequest(BaseRequest):
             response = None
         if not isinstance(response, dict) or not isinstance(response.get("ok"), bool):
             raise NetworkError("the response is not from Telegram")
+        match response.get("result"):
+            case {"message_id": int()}:
+                response["result"] = _without_unreadable_fields(response["result"])
+            case [{"message_id": int()}, *_] as album:
+                response["result"] = [_without_unreadable_fields(message) for message in album]
         return response
 
 
@@ -114,6 +121,25 @@ class UpdatesRequest(BotApiRequest):
                     updates.append(reduce_update(fields))
             response["result"] = updates
         return response
+
+
+def _without_unreadable_fields(message: Json) -> Json:
+    """Return a sent message in a form that the library accepts, or it would be sent again."""
+    if _is_readable(message):
+        return message
+    required = {"message_id": message["message_id"], "date": 0, "chat": {"id": 0, "type": ""}}
+    readable = {
+        name: value for name, value in message.items() if _is_readable(required | {name: value})
+    }
+    return required | readable
+
+
+def _is_readable(message: Json) -> bool:
+    try:
+        Message.de_json(message)
+    except Exception:  # noqa: BLE001 - the library does not validate, so any error is possible
+        return False
+    return True
 
 
 def _choose_timeout(requested: object, default: float) -> float:

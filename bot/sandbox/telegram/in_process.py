@@ -11,7 +11,7 @@ from telegram.error import NetworkError, TimedOut
 from telegram.request import BaseRequest, RequestData
 
 from bot.channels.telegram.failures import NotSentError
-from bot.channels.telegram.request import UpdatesRequest
+from bot.channels.telegram.request import BotApiRequest, UpdatesRequest
 from bot.sandbox.telegram.fake import FakeTelegram, error_response
 from bot.sandbox.telegram.models import ApiResponse, BotApiError, Json, Upload
 from bot.sandbox.telegram.polling import LongPolling
@@ -41,10 +41,10 @@ class InProcessRequest(BaseRequest):
 
     @staticmethod
     def parse_json_payload(payload: bytes) -> Json:
-        """Parse a response. As over HTTP, an update that the library cannot read is reduced."""
+        """Parse a response. As over HTTP, whatever the library cannot read is reduced."""
         if payload.startswith(b'{"ok": true, "result": [{"update_id"'):
             return UpdatesRequest.parse_json_payload(payload)
-        return BaseRequest.parse_json_payload(payload)
+        return BotApiRequest.parse_json_payload(payload)
 
     async def initialize(self) -> None:
         """Do nothing: there is no connection to open."""

@@ -55,3 +55,20 @@ async def test_album_does_not_reveal_that_a_local_file_exists(
     server.queue_success()
     await sender.send(7, RenderedScreen("Text", document=f"{kind}:{local_path} {kind}:b"))
     assert f'"media": "{local_path}"' in server.calls[0][1]["media"]
+
+
+@pytest.mark.parametrize(
+    "field",
+    [{"date": "today"}, {"date": 10**18}, {"chat": {}}, {"entities": [{}]}, {"document": {"a": 1}}],
+)
+async def test_message_with_an_unreadable_field_counts_as_sent(
+    server: StubHttpServer, sender: TelegramSender, field: dict[str, object]
+) -> None:
+    messages = [{"message_id": number, **MESSAGE_FIELDS, **field} for number in (1, 2, 3, 4)]
+    voice, *album, text = messages
+    for result in (voice, album, text, text, text):
+        queue_result(server, result)
+    screen = RenderedScreen("Text", document="voice:a photo:b photo:c")
+    assert await sender.send_all(7, screen) == (1, 2, 3, 4)
+    assert await sender.edit_text_or_caption(7, 4, screen) == 4
+    await sender.remove_buttons(7, 4)
