@@ -7,16 +7,22 @@ import json
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
+import structlog
 from telegram import BotCommandScopeChat
 
 from bot.channels.telegram.sender import TelegramSender
 from bot.framework.i18n import Language
 from bot.framework.permissions import Role
 from bot.lib.address import Address, telegram_address
+from bot.runtime.delivery.channel import DeliveryError
 from bot.runtime.inbound.recent_dict import RecentDict
 from storage.database import Database
 
+MENU_TIMEOUT_SECONDS = 3.0
+"""Short, because the person's next reply waits for this call."""
 _MAX_TRACKED_CHATS = 10_000
+
+log = structlog.get_logger("veche.command_menus")
 
 
 @dataclass
@@ -42,8 +48,7 @@ class CommandMenus:
     async def update(self, chat_id: int, roles: frozenset[Role], language: Language) -> None:
         """Give a chat the menu for these roles, unless it has it or they are not known.
 
-        Raises:
-            DeliveryError: If the call fails. The next reply then tries again.
+        A failure is logged, and the next reply tries again.
         """
         if not roles or Role.STRANGER in roles:
             return
@@ -61,7 +66,15 @@ class CommandMenus:
         new_hash = self._hash(commands)
         if new_hash != old_hash:
             scope = BotCommandScopeChat(chat_id)
-            await self.sender.call_api(lambda client: client.set_my_commands(commands, scope))
+            try:
+                await self.sender.call_api(
+                    lambda client: client.set_my_commands(
+                        commands, scope, read_timeout=MENU_TIMEOUT_SECONDS
+                    )
+                )
+            except DeliveryError as error:
+                log.warning("command menu not set", reason=error.failure.detail)
+                return
             self.save_hash(address, new_hash)
         self._known_menus[chat_id] = (roles, language)
 

@@ -37,8 +37,8 @@ UPLOAD_STATUS_DELAY_SECONDS = 1.0
 """How long a file may take to render before the chat shows the "sending a file" status."""
 
 UPLOAD_STATUS_INTERVAL_SECONDS = 4.0
-MIN_BACKOFF_SECONDS = 1.0
-MAX_BACKOFF_SECONDS = 60.0
+MIN_BACKOFF_SECONDS = 1
+MAX_BACKOFF_SECONDS = 60
 MAX_SHORT_ALERT_CHARS = 100
 """A length that fits a pop-up even if every character takes two UTF-16 units."""
 _MAX_TRACKED_CHATS = 10_000
@@ -127,7 +127,7 @@ class ReplySender:
         if alert and not is_shown:
             text = html.escape(alert, quote=False)
             alert_reply = Reply(RenderedScreen(text), language=pending.reply.language)
-            await self._show_or_apologise(self.prepare(pending.incoming, alert_reply), self._send)
+            await self._show_or_apologise(pending.follow_up(alert_reply), self._send)
 
     async def deliver(self, pending: PendingReply) -> None:
         """Show a reply by editing the pressed message or sending a new one, with retries.
@@ -173,7 +173,7 @@ class ReplySender:
         language = pending.reply.language
         text = self.translator.to_html(Text.of("error-reply-refused", code=code), language)
         apology = Reply(RenderedScreen(text), language=language, keeps_previous_buttons=True)
-        await self._send(self.prepare(pending.incoming, apology))
+        await self._send(pending.follow_up(apology))
         return False
 
     async def _answer_in_group(self, pending: PendingReply) -> None:
@@ -340,7 +340,7 @@ class ReplySender:
         """Repeat a call with exponential back-off until it succeeds.
 
         Raises DeliveryError on a permanent failure, or after MAX_ATTEMPTS_WHEN_QUEUED attempts if
-        another reply is waiting.
+        another reply is waiting. Such a reply also cuts the back-off short.
         """
         attempts = 0
         backoff_seconds = MIN_BACKOFF_SECONDS
@@ -350,10 +350,13 @@ class ReplySender:
             except DeliveryError as error:
                 failure = error.failure
                 attempts += 1
-                is_last = pending.has_next and attempts >= MAX_ATTEMPTS_WHEN_QUEUED
+                is_last = pending.has_next.is_set() and attempts >= MAX_ATTEMPTS_WHEN_QUEUED
                 if is_last or failure.new_chat_id or failure.outcome in PERMANENT_OUTCOMES:
                     raise
-            await self.rate_limiter.sleep(backoff_seconds)
+            for _second in range(backoff_seconds):
+                await self.rate_limiter.sleep(1)
+                if pending.has_next.is_set():
+                    break
             backoff_seconds = min(2 * backoff_seconds, MAX_BACKOFF_SECONDS)
 
 

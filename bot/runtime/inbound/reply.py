@@ -169,8 +169,12 @@ class PendingReply:
     """Whether a call to send it has been made."""
     may_have_arrived: bool = False
     """Whether such a call ended with an unknown result."""
-    has_next: bool = False
-    """Whether another reply to the same user is waiting behind it."""
+    has_next: asyncio.Event = field(default_factory=asyncio.Event)
+    """Set while another reply to the same user is waiting behind it."""
+
+    def follow_up(self, reply: Reply) -> PendingReply:
+        """Return one more answer to this update, which gives way to the same next reply."""
+        return PendingReply(self.incoming, reply, self.waiting_since, has_next=self.has_next)
 
     @property
     def album(self) -> str:
@@ -186,7 +190,7 @@ class PendingReply:
         the newer screen would make this one obsolete at once. Otherwise `has_next` is set and the
         caller must send both.
         """
-        self.has_next = True
+        self.has_next.set()
         if self.has_started or self.incoming.chat_id != newer.incoming.chat_id:
             return False
         would_be_obsolete = self._is_transient() and newer._is_new_screen()
@@ -194,7 +198,7 @@ class PendingReply:
             return False
         self.incoming = newer.incoming
         self.reply = newer.reply
-        self.has_next = False
+        self.has_next.clear()
         return True
 
     def _is_new_screen(self) -> bool:

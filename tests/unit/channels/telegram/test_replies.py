@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import asyncio
+
 import pytest
 
 from bot.sandbox.demo.cluster import start_and_consent
@@ -86,3 +88,56 @@ async def test_uneditable_message_is_answered_with_a_new_one(world: World) -> No
     )
     assert "Как здесь всё устроено" in await world.presses(users.STRANGER, ru("menu-help"))
     assert len(world.messages(users.STRANGER)) == before + 1
+
+
+@pytest.mark.parametrize("is_apology", [False, True])
+async def test_new_message_is_answered_while_an_earlier_reply_keeps_failing(
+    world: World, monkeypatch: pytest.MonkeyPatch, is_apology: bool
+) -> None:
+    await start_and_consent(world, users.STRANGER)
+    help_text = await world.says(users.STRANGER, "/help")
+    failing_text = help_text[:3]
+    if is_apology:
+        world.telegram.faults.add(
+            Fault("400", text=failing_text, description="CHAT_WRITE_FORBIDDEN")
+        )
+        failing_text = ru("error-reply-refused", code="")[:20]
+    fault = Fault("500", "sendMessage", text=failing_text, times=100)
+    world.telegram.faults.add(fault)
+    limiter = world.app.telegram_outbox._rate_limiter
+    sleep = limiter.sleep
+    has_failed_for_long = asyncio.Event()
+    has_written_again = asyncio.Event()
+
+    async def sleep_after_next_message(seconds: float) -> None:
+        if fault.times <= 90:
+            has_failed_for_long.set()
+            await has_written_again.wait()
+        await sleep(seconds)
+
+    async def say(text: str) -> None:
+        world.telegram.say(users.STRANGER, text)
+        updates = await world.fetch_updates()
+        await world.app.update_receiver.accept(updates[-1])
+
+    monkeypatch.setattr(limiter, "sleep", sleep_after_next_message)
+    await say("/help")
+    await has_failed_for_long.wait()
+    await say("/menu")
+    written_at = limiter.clock()
+    has_written_again.set()
+    await world.app.update_receiver.drain()
+
+    assert ru("menu-apply") in world.labels(users.STRANGER)
+    assert limiter.clock() - written_at < 10, "simulated seconds"
+
+
+async def test_failed_command_menu_is_not_logged_as_a_lost_reply(
+    world: World, capsys: pytest.CaptureFixture[str]
+) -> None:
+    world.telegram.faults.add(Fault("500", "setMyCommands"))
+    await start_and_consent(world, users.STRANGER)
+    await world.says(users.STRANGER, "/menu")
+    output = capsys.readouterr().out
+    assert "command menu not set" in output
+    assert "reply not delivered" not in output
