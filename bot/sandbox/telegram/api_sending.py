@@ -16,6 +16,14 @@ CHAT_ACTIONS = frozenset(action.value for action in ChatAction)
 MIN_ALBUM_ITEMS = 2
 MAX_ALBUM_ITEMS = 10
 ALBUM_KINDS = frozenset({"photo", "document"})
+KINDS_IN_REFUSALS = {
+    "document": "documents",
+    "photo": "photos",
+    "audio": "music",
+    "video": "videos",
+    "voice": "voice notes",
+    "video_note": "video notes",
+}
 
 MAX_UPLOAD_BYTES = 50 * 1024 * 1024
 MAX_DOWNLOAD_BYTES = 20 * 1024 * 1024
@@ -92,6 +100,10 @@ def _send(call: ApiCall, fields: Json) -> Json:
 def _post(call: ApiCall, chat: Chat, fields: Json, markup: list[list[Json]] | None) -> Json:
     """Add a message to the chat, record it as accepted and return its Bot API object."""
     telegram = call.telegram
+    if fields.get("kind") in chat.forbidden_kinds and chat.bot_status != "administrator":
+        raise bad_request(
+            f"Not enough rights to send {KINDS_IN_REFUSALS[fields['kind']]} to the chat"
+        )
     reply_to = _parse_reply_to(call, chat)
     thread_id = call.get_thread_id(chat, reply_to)
     message = telegram.new_message(chat, telegram.bot_id)

@@ -12,6 +12,7 @@ from telegram import Bot
 from bot.sandbox.telegram import api_editing, api_profile, api_sending, api_updates
 from bot.sandbox.telegram.api_call import ApiCall
 from bot.sandbox.telegram.faults import Fault, FaultQueue
+from bot.sandbox.telegram.line import Line
 from bot.sandbox.telegram.models import ApiResponse, BotApiError, Json, LoggedCall, Now, Upload
 from bot.sandbox.telegram.user_actions import UserActions
 from bot.sandbox.telegram.user_views import UserViews
@@ -68,6 +69,7 @@ class FakeTelegram(UserActions, UserViews):
         super().__init__(now=now, token=token)
         self.log: deque[LoggedCall] = deque(maxlen=MAX_LOGGED_CALLS)
         self.faults = FaultQueue()
+        self.line = Line()
 
     def call(
         self,

@@ -53,6 +53,8 @@ class Chat:
     read: dict[int, int] = field(default_factory=dict)
     """Id of the last message read, by user id."""
     bot_status: str = "member"
+    forbidden_kinds: list[str] = field(default_factory=list)
+    """The kinds of files, such as "photo", that only a group's administrators may send."""
     migrated_to: int | None = None
     """Id of the supergroup that replaced this group."""
     is_forum: bool = False

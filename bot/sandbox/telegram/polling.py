@@ -24,7 +24,7 @@ async def _never_disconnected() -> bool:
 
 
 class LongPolling:
-    """Wraps `FakeTelegram.call` so that getUpdates waits for updates."""
+    """Wraps `FakeTelegram.call` so that getUpdates waits for updates, and uploads for the line."""
 
     def __init__(self, telegram: FakeTelegram) -> None:
         self._telegram = telegram
@@ -46,6 +46,7 @@ class LongPolling:
         of `is_disconnected` returning True.
         """
         if method.lower() != "getupdates":
+            await self._telegram.line.carry(files.values())
             return self._telegram.call(method, values, files)
         self._telegram.poll_count += 1
         self._released = False
