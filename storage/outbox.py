@@ -112,6 +112,8 @@ class ChannelRouting:
     """All channels in use. The first one's worker also fails messages to people with no address."""
     down_channels: Sequence[str] = ()
     """Channels with an outage, used only for people who have no other."""
+    uploading_files: Sequence[str] = ()
+    """The references of files that are being uploaded. Messages with them stay in the queue."""
 
 
 @dataclass(frozen=True)
@@ -285,6 +287,7 @@ class OutboxRepository(Repository):
             "channels": json.dumps(routing.enabled_channels),
             "is_first": routing.channel == routing.enabled_channels[0],
             "down": json.dumps(routing.down_channels),
+            "uploading": json.dumps(routing.uploading_files),
         }
         while rows := self._sql.all("list_next_deliveries", **params, limit=limit):
             sendable = []

@@ -217,7 +217,12 @@ def build_app(
         metrics=cluster_metrics,
         outages=OutageTracker(),
     )
-    outbox = create_outbox(TelegramChannel(sender), limiter, on_sent=throttle.grant_free_press)
+    outbox = create_outbox(
+        TelegramChannel(sender),
+        limiter,
+        on_sent=throttle.grant_free_press,
+        uploading_files=sender.uploads.uploading,
+    )
 
     link_tokens = LinkTokens(partial(_read_link_signing_key, settings), now)
     email_outbox = None

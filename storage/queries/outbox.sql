@@ -37,7 +37,7 @@ UPDATE outbox SET state = 'expired', reason = 'obsolete', finished_at = :now WHE
 -- List the messages of one priority that a channel may send now: each person's earliest, skipping the chats in
 -- :skip_chats. A message goes by its preferred channel or else by Telegram, and by the other channel if that one is
 -- unreachable or down. A message that only a chat can take, such as an edit, does not hold up emails. Messages to
--- people without an address go to the first channel, which fails them.
+-- people without an address go to the first channel, which fails them. A message whose body names a file in :uploading waits.
 SELECT d.*, i.address, p.language, i.unreachable_since,
        (SELECT g.topic_id FROM group_chats g WHERE g.id = d.person_id) AS topic_id,
        (d.needs_access = 0 OR EXISTS (SELECT 1 FROM insiders WHERE person_id = d.person_id)) AS has_access,
@@ -64,6 +64,7 @@ WHERE d.state = 'ready'
   AND d.not_before <= :now
   AND CASE i.channel WHEN 'telegram' THEN i.address ELSE CAST(d.person_id AS TEXT) END
       NOT IN (SELECT value FROM json_each(:skip_chats))
+  AND (:uploading = '[]' OR NOT EXISTS (SELECT value FROM json_each(:uploading) WHERE replace(d.body, value, '') <> d.body))
   AND NOT EXISTS (SELECT 1 FROM outbox AS other WHERE other.person_id = d.person_id AND other.state = 'sending')
   AND NOT EXISTS (
       SELECT 1

@@ -22,7 +22,7 @@ library's own transport.
 A message that Telegram refuses is sent again without the refused part: a link button, for example,
 becomes a link in the text. If a reply passes in no form, the person gets an error code.
 
-A stored file is sent by its Telegram id. If that is refused, our copy is uploaded, as a plain
-document if need be; and if that fails too, those concerned are told. Only a chart is left out
-silently, since its numbers are also in the text.
+A stored file is sent by its Telegram id. If it has none or that is refused, one message uploads our
+copy, as a plain document if need be, and the others wait for the new id. If that fails too, those
+concerned are told. Only a chart is left out silently, since its numbers are in the text.
 """

@@ -52,7 +52,8 @@ class ChartPhotos:
         async with lock:  # whoever held it may have uploaded this chart, so look for the id again
             message = await self._try_send(chat_id, self._file_ids.get(chart_hash, photo))
         if message is None:
-            self._file_ids.pop(chart_hash, None)  # the id may have been refused
+            if self._is_paused():  # not one recipient's failure, so the id may have been refused
+                self._file_ids.pop(chart_hash, None)
             return False
         if message.photo:
             self._file_ids[chart_hash] = message.photo[-1].file_id

@@ -16,7 +16,7 @@ from telegram.constants import MessageLimit
 
 from bot.channels.telegram.message_layout import MessagePart
 from bot.lib.parsing.rich_text import html_to_text_with_urls
-from bot.runtime.delivery.channel import SendFailure
+from bot.runtime.delivery.channel import SendFailure, SendOutcome
 
 Fallback = Callable[[MessagePart], list[MessagePart]]
 """Returns the messages to send instead; none if the message lacks the part that it gives up."""
@@ -121,6 +121,13 @@ def is_hopeless(failure: SendFailure) -> bool:
     detail = failure.detail.lower()
     is_about_button = "button" in detail  # such a refusal quotes a link, with any words in it
     return not is_about_button and _HOPELESS.search(detail) is not None
+
+
+def is_about_file(part: MessagePart, failure: SendFailure) -> bool:
+    """Return whether the same message might pass with its file in another form."""
+    if failure.outcome is not SendOutcome.REJECTED:
+        return False
+    return not (is_hopeless(failure) or for_named_part(part, failure))
 
 
 def _apply_first(fallbacks: tuple[Fallback, ...], part: MessagePart) -> list[MessagePart]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import AbstractAsyncContextManager, contextmanager, nullcontext
 from dataclasses import replace
 from typing import TypeVar
 
@@ -271,7 +271,7 @@ class TelegramSender:
     async def _send_part(self, chat_id: int, part: MessagePart) -> tuple[int, ...]:
         """Send one part, and try another way if Telegram rejects it.
 
-        A rejected album is sent file by file, and a rejected file as an upload of our copy.
+        A rejected album is sent file by file, and a file that passes in no form is left out.
         Anything else goes without the rejected part: see `fallbacks`.
         """
         try:
@@ -285,7 +285,7 @@ class TelegramSender:
             elif part.document:
                 simpler = fallbacks.for_named_part(part, failure)
                 if not simpler and self.uploads:
-                    return await self._send_refused_file(chat_id, part, part.document, self.uploads)
+                    return await self._send_without_file(chat_id, part, self.uploads)
             else:
                 simpler = fallbacks.simplify(part, failure)
             if not simpler:
@@ -293,62 +293,64 @@ class TelegramSender:
         log.info("message simplified", reason=failure.detail)
         return await self._send_parts(chat_id, simpler)
 
-    async def _send_refused_file(
-        self, chat_id: int, part: MessagePart, file: str | InputFile, uploads: UploadCache
+    async def _send_without_file(
+        self, chat_id: int, part: MessagePart, uploads: UploadCache
     ) -> tuple[int, ...]:
-        """Upload the local copy, as a document if need be. Failing that, say that it is missing."""
-        kinds = [_attachment_kind(file)]
-        if "document" not in kinds:
-            kinds.append("document")
-        for kind in kinds:
-            try:
-                copy = await uploads.read_copy(file) if isinstance(file, str) else file
-                with self._report_to(self._rate_limiter.messages, chat_id):
-                    return await self._send_attachment(chat_id, part, copy, kind)
-            except DeliveryError as error:
-                if error.failure.outcome is not SendOutcome.REJECTED:
-                    raise
-                if simpler := fallbacks.for_named_part(part, error.failure):
-                    return await self._send_parts(chat_id, simpler)
+        """Send the caption of a refused file as a text, and say that the file is missing."""
+        reference = part.document if isinstance(part.document, str) else None
         message_ids: tuple[int, ...] = ()
         if part.text:
             message_ids = await self._send_part(chat_id, replace(part, document=None))
-        reference = file if isinstance(file, str) else None
         await uploads.report_not_sent(chat_id, reference)
         return message_ids
 
     async def _send_once(self, chat_id: int, part: MessagePart) -> tuple[int, ...]:
         with self._report_to(self._rate_limiter.messages, chat_id):
             if part.album:
-                return await self._send_album_part(chat_id, part)
+                return await self._send_album(chat_id, part)
             if not part.document:
                 message = await self.call_api(lambda client: _send_text(client, chat_id, part))
-                return (message.message_id,)
-            source = part.document
-            if isinstance(source, str):
-                source = await self._resolve_file(source)
-            kind = _attachment_kind(part.document)
-            return await self._send_attachment(chat_id, part, source, kind)
+            elif isinstance(part.document, str):
+                message = await self._send_stored_file(chat_id, part, part.document)
+            else:
+                kind = "photo" if part.document.mimetype == "image/png" else "document"
+                message = await self._upload(chat_id, part, Attachment(kind, part.document))
+            return (message.message_id,)
 
-    async def _send_album_part(self, chat_id: int, part: MessagePart) -> tuple[int, ...]:
-        sources = [await self._resolve_file(reference) for reference in part.album]
-        files = [Attachment(_attachment_kind(part.album[0]), source) for source in sources]
-        messages = await self.call_api(
-            lambda client: attachments.send_album(client, chat_id, part, files)
-        )
-        for reference, source, message in zip(part.album, sources, messages, strict=True):
-            await self._save_file_id(reference, source, message)
+    async def _send_album(self, chat_id: int, part: MessagePart) -> tuple[int, ...]:
+        async with self._open_files(part.album) as files:
+            messages = await self.call_api(
+                lambda client: attachments.send_album(client, chat_id, part, files)
+            )
+            for reference, file, message in zip(part.album, files, messages, strict=False):
+                if self.uploads and isinstance(file.source, InputFile):
+                    await self.uploads.save_file_id(reference, message)
         return tuple(message.message_id for message in messages)
 
-    async def _send_attachment(
-        self, chat_id: int, part: MessagePart, source: str | InputFile, kind: str
-    ) -> tuple[int, ...]:
-        message = await self.call_api(
-            lambda client: _send_file(client, chat_id, part, Attachment(kind, source))
-        )
-        if isinstance(part.document, str):
-            await self._save_file_id(part.document, source, message)
-        return (message.message_id,)
+    async def _send_stored_file(
+        self, chat_id: int, part: MessagePart, reference: str, refused: Sequence[Attachment] = ()
+    ) -> Message:
+        """Send a file by its id or, if Telegram takes none that we know, upload our copy."""
+        async with self._open_files([reference], refused) as [file]:
+            if self.uploads and isinstance(file.source, InputFile):
+                message = await self._upload(chat_id, part, file)
+                await self.uploads.save_file_id(reference, message)
+                return message
+            try:
+                return await self.call_api(lambda client: _send_file(client, chat_id, part, file))
+            except DeliveryError as error:
+                if not self.uploads or not fallbacks.is_about_file(part, error.failure):
+                    raise
+        return await self._send_stored_file(chat_id, part, reference, [*refused, file])
+
+    async def _upload(self, chat_id: int, part: MessagePart, file: Attachment) -> Message:
+        """Upload a file, as a plain document if Telegram refuses it as its own kind."""
+        try:
+            return await self.call_api(lambda client: _send_file(client, chat_id, part, file))
+        except DeliveryError as error:
+            if file.kind == "document" or not fallbacks.is_about_file(part, error.failure):
+                raise
+        return await self._upload(chat_id, part, replace(file, kind="document"))
 
     @contextmanager
     def _report_to(self, limit: ChatRateLimit, chat_id: int) -> Iterator[None]:
@@ -362,16 +364,12 @@ class TelegramSender:
             raise
         limit.record_success(chat_id, started_at=started_at)
 
-    async def _resolve_file(self, reference: str) -> str | InputFile:
-        if self.uploads is None:
-            return reference.partition(":")[2]
-        return await self.uploads.resolve(reference)
-
-    async def _save_file_id(
-        self, reference: str, source: str | InputFile, message: Message
-    ) -> None:
-        if self.uploads is not None and isinstance(source, InputFile):
-            await self.uploads.save_file_id(reference, message)
+    def _open_files(
+        self, references: Sequence[str], refused: Sequence[Attachment] = ()
+    ) -> AbstractAsyncContextManager[list[Attachment]]:
+        if self.uploads is None:  # a console command, which has only Telegram's own ids
+            return nullcontext([Attachment(*reference.split(":", 1)) for reference in references])
+        return self.uploads.open(references, refused=refused)
 
 
 async def _send_text(client: BotApiClient, chat_id: int, part: MessagePart) -> Message:
@@ -406,14 +404,6 @@ async def _edit_caption(
     return await client.edit_message_caption(
         chat_id, message_id, caption=part.text, parse_mode=part.parse_mode, reply_markup=part.markup
     )
-
-
-def _attachment_kind(file: str | InputFile) -> str:
-    if isinstance(file, str):
-        return file.partition(":")[0]
-    if file.mimetype == "image/png":
-        return "photo"
-    return "document"
 
 
 async def _send_file(

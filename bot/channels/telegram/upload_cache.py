@@ -2,24 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+import asyncio
+from collections.abc import AsyncIterator, Callable, Collection, Sequence
+from contextlib import asynccontextmanager
 from datetime import datetime
 
 from telegram import Audio, Document, InputFile, Message, PhotoSize, Video, VideoNote, Voice
 
+from bot.channels.telegram.attachments import Attachment
 from bot.framework.app_context import AppContext
 from bot.framework.request import Context
 from bot.lib.address import TELEGRAM, telegram_address
 from bot.runtime import file_notices
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
-from bot.runtime.file_store import LOCAL_FILE_PREFIX, FileStore
+from bot.runtime.file_store import LOCAL_FILE_PREFIX, MAX_FILE_BYTES, FileStore
+from bot.runtime.inbound.recent_dict import RecentDict
 from storage.database import Database
 from storage.files import FileRecord, FileState
 from storage.store import Store
 
 
 class UploadCache:
-    """Remembers the file id of each upload, so that the next recipient needs none."""
+    """Lets one message upload a file, and remembers its id for all the other recipients."""
 
     def __init__(
         self,
@@ -33,22 +37,59 @@ class UploadCache:
         self._database = database
         self._app = app_context
         self._now = now
+        self.uploading: set[str] = set()
+        """The references of the files that are being uploaded."""
+        self._upload_ended = asyncio.Condition()
+        self._sent_as_document: dict[str, Attachment] = RecentDict()
+        """By reference, the files that Telegram took only as documents, such as odd pictures."""
 
-    async def resolve(self, reference: str) -> str | InputFile:
-        """Return the Telegram file id for a "kind:id" reference, or the content to upload.
+    @asynccontextmanager
+    async def open(
+        self, references: Sequence[str], *, refused: Collection[Attachment] = ()
+    ) -> AsyncIterator[list[Attachment]]:
+        """Give each file's id or, if it has none except those in `refused`, its content.
+
+        The block must upload the contents and call `save_file_id`. Meanwhile others wait for those
+        files without reading them. If the upload fails, one of the others gets the content.
 
         Raises:
-            DeliveryError: If the file was rejected, or has neither an id nor a local copy.
+            DeliveryError: If a file has neither an id nor a local copy, or if several contents are
+                too large to hold and upload together.
         """
-        file = await self._find(reference)
-        if file and file.channel_file_id:
-            return file.channel_file_id
-        file_id = reference.partition(":")[2]
-        if file_id.startswith(LOCAL_FILE_PREFIX) or (file and file.state == FileState.REJECTED):
-            return await self.read_copy(reference)
-        return file_id
+        async with self._upload_ended:
+            await self._upload_ended.wait_for(lambda: self.uploading.isdisjoint(references))
+            known = {reference: await self._find_id(reference, refused) for reference in references}
+            missing = {reference for reference in references if known[reference] is None}
+            self.uploading |= missing
+        try:
+            await self._check_total_size(missing)
+            yield [known[reference] or await self._read_copy(reference) for reference in references]
+        finally:
+            self.uploading -= missing
+            async with self._upload_ended:
+                self._upload_ended.notify_all()
 
-    async def read_copy(self, reference: str) -> InputFile:
+    async def _find_id(self, reference: str, refused: Collection[Attachment]) -> Attachment | None:
+        file = await self._find(reference)
+        kind, _, file_id = reference.partition(":")
+        known = None
+        if file and file.channel_file_id:
+            known = Attachment(kind, file.channel_file_id)
+        elif not (
+            file_id.startswith(LOCAL_FILE_PREFIX) or (file and file.state == FileState.REJECTED)
+        ):
+            known = Attachment(kind, file_id)
+        for candidate in (known, self._sent_as_document.get(reference)):
+            if candidate and candidate not in refused:
+                return candidate
+        return None
+
+    async def _check_total_size(self, references: Collection[str]) -> None:
+        files = [await self._find(reference) for reference in references]
+        if len(files) > 1 and sum(file.size for file in files if file) > MAX_FILE_BYTES:
+            raise DeliveryError(SendFailure(SendOutcome.REJECTED, detail="the album is too big"))
+
+    async def _read_copy(self, reference: str) -> Attachment:
         """Return the local copy for an upload.
 
         Raises:
@@ -56,13 +97,14 @@ class UploadCache:
         """
         file = await self._find(reference)
         if stored := await self._file_store.read(reference):
-            return InputFile(stored.content, filename=stored.name)
+            kind = reference.partition(":")[0]
+            return Attachment(kind, InputFile(stored.content, filename=stored.name))
         is_coming = file and file.state == FileState.PENDING and not file.refusals
         outcome = SendOutcome.NOT_SENT if is_coming else SendOutcome.REJECTED
         raise DeliveryError(SendFailure(outcome, detail="the file has no local copy"))
 
     async def save_file_id(self, reference: str, message: Message) -> None:
-        """Save the id of a file just uploaded, unless it went as another kind of attachment."""
+        """Save the id of a file that was uploaded with this message."""
         kind = reference.partition(":")[0]
         uploaded: PhotoSize | Document | Audio | Voice | Video | VideoNote | None
         if kind == "photo" and message.photo:
@@ -76,6 +118,8 @@ class UploadCache:
 
         if uploaded:
             await self._database.transaction(save)
+        elif message.document:
+            self._sent_as_document[reference] = Attachment("document", message.document.file_id)
 
     async def report_not_sent(self, chat_id: int, reference: str | None) -> None:
         """Queue the notices that a stored file was not sent; None means a file in a reply."""

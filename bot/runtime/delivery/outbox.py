@@ -6,7 +6,7 @@ import asyncio
 import logging
 import random
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from functools import partial
@@ -85,11 +85,13 @@ class OutboxWorker(SleepingWorker):
         metrics: ClusterMetrics,
         outages: OutageTracker | None = None,
         on_sent: Callable[[int, int], None] = lambda _chat, _message: None,
+        uploading_files: Collection[str] = (),
     ) -> None:
         """Set up the worker; `outages` must be shared by the workers of all channels.
 
         `jitter` returns a number in [0, 1) that spreads out retries. `on_sent(chat_id, message_id)`
-        is called for each delivered chat message.
+        is called for each delivered chat message. The channel keeps `uploading_files` up to date:
+        messages with those files are not claimed, or they would take all places from the others.
         """
         self.name = f"{channel.name} outbox"
         super().__init__(database, now=now)
@@ -100,6 +102,7 @@ class OutboxWorker(SleepingWorker):
         self._failpoints = failpoints
         self._outages = outages or OutageTracker()
         self._on_sent = on_sent
+        self._uploading_files = uploading_files
         self._failure_counters = metrics.failure_counters(channel.name, FAILED_OUTCOMES)
         self._in_flight: dict[int, asyncio.Task[None]] = {}
         """The sends by delivery id, from the claim until their result is committed."""
@@ -172,6 +175,9 @@ class OutboxWorker(SleepingWorker):
         limit = max(0, min(self._rate_limiter.outbox_capacity(), free_slots))
         cooldowns = self._rate_limiter.chat_cooldowns()
         down_channels = self._outages.list_down(self._now())
+        routing = ChannelRouting(
+            self._channel.name, self._app.channels, down_channels, tuple(self._uploading_files)
+        )
 
         def unit(store: Store) -> tuple[list[Delivery], datetime | None]:
             now = self._now()
@@ -190,7 +196,7 @@ class OutboxWorker(SleepingWorker):
                 skip_chats=cooldowns,
                 limit=limit,
                 is_idle=not sending_count,
-                routing=ChannelRouting(self._channel.name, self._app.channels, down_channels),
+                routing=routing,
                 prepare=partial(prepare_message, Context(now, store, self._app), is_email=is_email),
             )
             self._has_more_due = len(claimed) == limit or store.outbox.is_any_due(now)

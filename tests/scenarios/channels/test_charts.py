@@ -148,3 +148,9 @@ async def test_page_does_not_wait_for_its_map_which_only_its_viewer_gets(
     assert (await viewer.client.get(path)).content == b"png"
     assert (await other.client.get(path)).status_code == 404
     assert (await viewer.site.new_client().client.get(path)).content != b"png"
+
+
+async def test_chart_is_not_uploaded_again_after_a_reader_has_blocked_the_bot(world: World, link):
+    world.telegram.faults.add(Fault("403", "sendPhoto", METHODIST))
+    await read_map(world)
+    assert world.telegram.line.upload_counts == {"chart.png": 1}

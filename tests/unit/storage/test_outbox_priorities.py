@@ -173,6 +173,7 @@ def count_claim_instructions(path: Path, *, rows: int, skipped_chats: int) -> in
         }
         values |= {"channel": TELEGRAM, "channels": json.dumps([TELEGRAM]), "is_first": True}
         values["down"] = "[]"
+        values["uploading"] = "[]"
         connection.set_progress_handler(count, 1)
         batch = connection.execute(load_queries()["list_next_deliveries"], values).fetchall()
         assert len(batch) == 28
