@@ -54,7 +54,7 @@ class Timeouts:
     connect: float
     """For getting a free connection, and for the handshakes with the proxy and the server."""
     write: float
-    """For sending the request."""
+    """For sending each part of the request, so that an upload may take long while it goes on."""
     read: float
     """For each wait for a part of the response."""
 
@@ -130,6 +130,7 @@ class ConnectionPool:
     def _create_session(self) -> aiohttp.ClientSession:
         tracing = aiohttp.TraceConfig()
         tracing.on_request_headers_sent.append(_mark_sent)
+        tracing.on_request_chunk_sent.append(_mark_sent)
         return aiohttp.ClientSession(
             connector=self._create_connector(),
             headers={"User-Agent": BaseRequest.USER_AGENT},
@@ -182,7 +183,7 @@ def _to_socks_credential(url_part: str | None) -> str:
 async def _mark_sent(
     _session: aiohttp.ClientSession, context: SimpleNamespace, _details: object
 ) -> None:
-    """Note that a request begins to leave. aiohttp does not call this for a proxy's CONNECT."""
+    """Note that part of a request leaves. aiohttp does not call this for a proxy's CONNECT."""
     progress: _Progress = context.trace_request_ctx["progress"]
     progress.is_sent = True
     seconds = progress.timeouts.write + progress.timeouts.read

@@ -29,6 +29,7 @@ CONNECT_TIMEOUT_SECONDS = 10.0
 """The time to get a free connection and to shake hands with the proxy and the server."""
 READ_TIMEOUT_SECONDS = 30.0
 UPLOAD_TIMEOUT_SECONDS = 120.0
+"""The wait for the answer to an upload, megabytes of which may still be in buffers on the way."""
 
 
 class BotApiRequest(BaseRequest):
@@ -66,13 +67,13 @@ class BotApiRequest(BaseRequest):
             RetryAfter: If Telegram asks us to wait; the delay is between 1 and 900 seconds.
             NetworkError: On any other failure, after which the call may have been executed.
         """
-        default_write_timeout = READ_TIMEOUT_SECONDS
+        default_read_timeout = READ_TIMEOUT_SECONDS
         if request_data and request_data.contains_files:
-            default_write_timeout = UPLOAD_TIMEOUT_SECONDS
+            default_read_timeout = UPLOAD_TIMEOUT_SECONDS
         timeouts = Timeouts(
             connect=_choose_timeout(connect_timeout, CONNECT_TIMEOUT_SECONDS),
-            write=_choose_timeout(write_timeout, default_write_timeout),
-            read=_choose_timeout(read_timeout, READ_TIMEOUT_SECONDS),
+            write=_choose_timeout(write_timeout, READ_TIMEOUT_SECONDS),
+            read=_choose_timeout(read_timeout, default_read_timeout),
         )
         status, body = await self._pool.fetch(method, url, request_data, timeouts)
         if not HTTPStatus.OK <= status < HTTPStatus.MULTIPLE_CHOICES:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import base64
+import io
 import ssl
 import traceback
 from collections.abc import Iterator
@@ -158,6 +159,31 @@ async def test_large_file_with_an_odd_name_is_uploaded(
     body = server.calls[0][1]["raw"]
     assert 'filename="Устав %22Лад%22%0A.txt"' in body
     assert "x" * 3_000_000 in body
+
+
+async def test_upload_may_take_long_while_it_goes_on(
+    server: StubHttpServer, sender: TelegramSender, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    loop = asyncio.get_running_loop()
+    real_time = loop.time
+
+    class SlowFile(io.BufferedReader):
+        """Moves the event loop's clock on with each piece that is read."""
+
+        seconds = 0.0
+
+        def read(self, size: int | None = -1) -> bytes:
+            self.seconds += request.UPLOAD_TIMEOUT_SECONDS / 4
+            return super().read(size)
+
+    path = tmp_path / "large.pdf"
+    path.write_bytes(b"x" * 5_000_000)
+    server.queue_success()
+    with SlowFile(io.FileIO(path)) as content:
+        monkeypatch.setattr(loop, "time", lambda: real_time() + content.seconds)
+        file = InputFile(content, filename=path.name, read_file_handle=False)
+        await sender.call_api(lambda client: client.send_document(7, file))
+    assert content.seconds > request.UPLOAD_TIMEOUT_SECONDS + request.READ_TIMEOUT_SECONDS
 
 
 async def test_upload_that_the_server_stops_reading_times_out(
