@@ -77,10 +77,10 @@ def report_reply_not_sent(context: Context, to: Address) -> None:
         context.notify(person, notice, kind=NOT_SENT, key=context.app.new_ref())
 
 
-def report_not_sent(context: Context, to: Address | None, reference: str) -> None:
+def report_not_sent(context: Context, to: Address, reference: str) -> None:
     """Tell a recipient that a message lacks its file, and once a day those who can replace it.
 
-    Those are whoever sent the file and the organisers. `to` is None for a group, which is not told.
+    Those are whoever sent the file and the organisers. A group has been told in the post itself.
     """
     store = context.store
     file = store.files.find(reference, channel="")  # its id on a channel is not needed
@@ -91,13 +91,15 @@ def report_not_sent(context: Context, to: Address | None, reference: str) -> Non
     }
     if file.sender_id:
         responsible[file.sender_id] = store.people.get(file.sender_id)
-    recipient = store.people.find_by_address(to) if to else None
-    if recipient:
+    text = Text.of("file-not-sent", name=file.name)
+    key = f"{file.id}:{context.now.date()}"
+    if group := store.group_chats.find_by_telegram_id(int(to.value)):
+        text = Text.of("file-not-posted", name=file.name, group=group.title)
+        key = f"{key}:{group.id}"
+    elif recipient := store.people.find_by_address(to):
         responsible.pop(recipient.person_id, None)
         notice = _not_sent_notice(Text.of("file-not-sent-to-you", name=file.name))
         context.notify(recipient, notice, kind=NOT_SENT, key=context.app.new_ref())
     if file.state == FileState.REJECTED:  # its sender was told why; sending it again is no use
         return
-    notice = _not_sent_notice(Text.of("file-not-sent", name=file.name))
-    key = f"{file.id}:{context.now.date()}"
-    context.notify_all(responsible.values(), notice, kind=NOT_SENT, key=key)
+    context.notify_all(responsible.values(), _not_sent_notice(text), kind=NOT_SENT, key=key)

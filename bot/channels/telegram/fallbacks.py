@@ -27,6 +27,10 @@ _HOPELESS = re.compile(
     "topic_|thread not found|rights|message_id_invalid|to edit|can't be edited|chat_write"
 )
 """Matches a refusal of the chat or of the edited message, where no other content would pass."""
+_FILES_FORBIDDEN = re.compile(
+    "(rights to send |chat_send_)(doc|photo|video|round|voice|music|audio|media)"
+)
+"""Matches the refusal of a group that may take texts, but not this kind of file."""
 
 
 def _without_dates(part: MessagePart) -> list[MessagePart]:
@@ -120,12 +124,16 @@ def is_hopeless(failure: SendFailure) -> bool:
     """Return whether the refusal is not about the content, as that of a closed topic is not."""
     detail = failure.detail.lower()
     is_about_button = "button" in detail  # such a refusal quotes a link, with any words in it
-    return not is_about_button and _HOPELESS.search(detail) is not None
+    if is_about_button or _FILES_FORBIDDEN.search(detail):
+        return False
+    return _HOPELESS.search(detail) is not None
 
 
 def is_about_file(part: MessagePart, failure: SendFailure) -> bool:
     """Return whether the same message might pass with its file in another form."""
-    if failure.outcome is not SendOutcome.REJECTED:
+    if failure.outcome is not SendOutcome.REJECTED or _FILES_FORBIDDEN.search(
+        failure.detail.lower()
+    ):
         return False
     return not (is_hopeless(failure) or for_named_part(part, failure))
 

@@ -296,11 +296,19 @@ class TelegramSender:
     async def _send_without_file(
         self, chat_id: int, part: MessagePart, uploads: UploadCache
     ) -> tuple[int, ...]:
-        """Send the caption of a refused file as a text, and say that the file is missing."""
+        """Send the caption of a refused file as a text, and say that the file is missing.
+
+        In a group, a note takes the file's place. Being a message of its own, it outlasts the edits
+        of the post and is recalled with it.
+        """
         reference = part.document if isinstance(part.document, str) else None
-        message_ids: tuple[int, ...] = ()
+        texts = []
+        if chat_id < 0 and reference:
+            note = await uploads.note_for_group(reference)
+            texts.append(MessagePart(note, topic_id=part.topic_id, is_silent=True))
         if part.text:
-            message_ids = await self._send_part(chat_id, replace(part, document=None))
+            texts.append(replace(part, document=None))
+        message_ids = await self._send_parts(chat_id, texts)
         await uploads.report_not_sent(chat_id, reference)
         return message_ids
 

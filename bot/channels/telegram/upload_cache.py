@@ -12,6 +12,7 @@ from telegram import Audio, Document, InputFile, Message, PhotoSize, Video, Vide
 from bot.channels.telegram.attachments import Attachment
 from bot.framework.app_context import AppContext
 from bot.framework.request import Context
+from bot.framework.screen import Text
 from bot.lib.address import TELEGRAM, telegram_address
 from bot.runtime import file_notices
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
@@ -121,15 +122,21 @@ class UploadCache:
         elif message.document:
             self._sent_as_document[reference] = Attachment("document", message.document.file_id)
 
+    async def note_for_group(self, reference: str) -> str:
+        """Return the HTML that tells a group of a file that is missing from a post."""
+        file = await self._find(reference)
+        name = file.name if file else None
+        note = Text.of("file-left-out-here", name=name)
+        return self._app.renderer.translator.to_html(note, self._app.default_language)
+
     async def report_not_sent(self, chat_id: int, reference: str | None) -> None:
         """Queue the notices that a stored file was not sent; None means a file in a reply."""
         address = telegram_address(chat_id)
-        private_address = address if chat_id > 0 else None  # the id of a group is negative
 
         def report(store: Store) -> None:
             context = Context(self._now(), store, self._app)
             if reference:
-                file_notices.report_not_sent(context, private_address, reference)
+                file_notices.report_not_sent(context, address, reference)
             else:
                 file_notices.report_reply_not_sent(context, address)
 
