@@ -6,6 +6,7 @@ the Bot API's server, so they are always wrapped in the library's objects, which
 
 from __future__ import annotations
 
+import unicodedata
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
@@ -27,7 +28,16 @@ from telegram import (
 
 from bot.channels.telegram.client import BotApiClient
 from bot.channels.telegram.message_layout import MessagePart
+from bot.lib.archives import split_extension
 
+MAX_STEM_CHARS = 64
+KEPT_END_CHARS = 24
+"""The end of a long name is kept, since a date or an edition there tells it from similar ones."""
+_ASCII_SIGNS = str.maketrans(
+    "№\N{EM DASH}\N{EN DASH}\N{NON-BREAKING HYPHEN}/",
+    "N----",
+    "«»„“”\"'\N{RIGHT SINGLE QUOTATION MARK}",
+)
 _ID_WRAPPERS: dict[str, Callable[..., object]] = {
     "document": Document,
     "photo": partial(PhotoSize, width=0, height=0),
@@ -37,7 +47,7 @@ _ID_WRAPPERS: dict[str, Callable[..., object]] = {
     "video_note": partial(VideoNote, length=0, duration=timedelta()),
 }
 _ALBUM_ITEMS: dict[str, Callable[..., InputMediaDocument | InputMediaPhoto]] = {
-    "document": InputMediaDocument,
+    "document": partial(InputMediaDocument, disable_content_type_detection=True),
     "photo": InputMediaPhoto,
 }
 
@@ -62,7 +72,8 @@ async def send_file(
         "reply_markup": part.markup,
     }
     methods: dict[str, Callable[..., Awaitable[Message]]] = {
-        "document": partial(client.send_document, **caption),
+        # With detection, Telegram makes a sticker of a WebP file, without its name and caption.
+        "document": partial(client.send_document, disable_content_type_detection=True, **caption),
         "photo": partial(client.send_photo, **caption),
         "voice": partial(client.send_voice, **caption),
         "audio": partial(client.send_audio, **caption),
@@ -89,5 +100,21 @@ async def send_album(
 def _to_input(file: Attachment, *, is_in_album: bool) -> object:
     source = file.source
     if isinstance(source, InputFile):
-        return InputFile(source.input_file_content, source.filename, attach=is_in_album)
+        return InputFile(
+            source.input_file_content, fit_file_name(source.filename), attach=is_in_album
+        )
     return _ID_WRAPPERS[file.kind](file_id=source, file_unique_id="")
+
+
+def fit_file_name(name: str) -> str:
+    """Return a name that stays readable in Telegram: "Plan № 1 — «A».pdf" is "Plan N 1 - A.pdf".
+
+    Telegram turns quotes and signs outside ASCII into spaces, and cuts off the end of a long stem.
+    Source: TDLib, `clean_filename`.
+    """
+    plain = unicodedata.normalize("NFKC", name.translate(_ASCII_SIGNS))
+    stem, extension = split_extension(plain)
+    if len(stem) <= MAX_STEM_CHARS:
+        return plain
+    end = f"...{stem[-KEPT_END_CHARS:]}"
+    return stem[: MAX_STEM_CHARS - len(end)] + end + extension

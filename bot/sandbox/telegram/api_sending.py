@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 from telegram.constants import ChatAction
@@ -11,6 +12,7 @@ from bot.sandbox.telegram.api_objects import attachment_fields, image_size
 from bot.sandbox.telegram.models import AcceptedMessage, Chat, Json, StoredFile, Upload, bad_request
 from bot.sandbox.telegram.params import require_int
 from bot.sandbox.telegram.reply_markup import parse_markup
+from bot.sandbox.telegram.text import clean_file_name
 
 CHAT_ACTIONS = frozenset(action.value for action in ChatAction)
 MIN_ALBUM_ITEMS = 2
@@ -166,7 +168,7 @@ def _resolve_file(call: ApiCall, kind: str, reference: str) -> StoredFile:
     upload = call.files.get(reference.removeprefix("attach://") or kind)
     if upload is not None:
         _check_upload(upload, kind)
-        return call.telegram.save_file(upload, kind)
+        return call.telegram.save_file(replace(upload, name=clean_file_name(upload.name)), kind)
     if not reference:
         raise bad_request(f"There is no {kind} in the request")
     stored = call.telegram.find_file(reference)

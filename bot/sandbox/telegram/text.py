@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import re
+from pathlib import PurePosixPath
 from string import ascii_lowercase, ascii_uppercase
 
 _ASCII_LOWERCASE = str.maketrans(ascii_uppercase, ascii_lowercase)
 MAX_TEXT_CHARS = 4096
 MAX_CAPTION_CHARS = 1024
+MAX_FILE_STEM_CHARS = 64
 
 _CONTROLS = re.compile(r"[\x00-\x09\x0b\x0c\x0e-\x1f]")
+_NOT_IN_FILE_NAMES = re.compile(r"[^\w !#$%()+,\-.;=@\[\]^{}~]")
 _REMOVED_CHARS = re.compile("[\r\u2028-\u202e\u0333\u033f\u030a]")
 
 
@@ -26,6 +29,13 @@ def sanitise(text: str) -> str:
 def sanitise_and_trim(text: str) -> str:
     """Clean up control characters and strip surrounding spaces and newlines."""
     return sanitise(text).strip(" \n")
+
+
+def clean_file_name(name: str) -> str:
+    """Return the name that Telegram gives a bot's upload: few signs, and a short stem."""
+    path = PurePosixPath(name)
+    stem = _NOT_IN_FILE_NAMES.sub(" ", path.stem).lstrip(". ")
+    return stem[:MAX_FILE_STEM_CHARS].rstrip(". ") + path.suffix
 
 
 def ascii_lower(text: str) -> str:

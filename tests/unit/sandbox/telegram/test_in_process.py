@@ -59,7 +59,7 @@ async def test_files_are_uploaded_and_downloaded(
     document = InputFile("Протокол".encode(), filename="протокол № 1.txt")
     sent = await bot.send_document(anna.id, document, caption="Протокол")
     assert sent.document is not None
-    assert sent.document.file_name == "протокол № 1.txt"
+    assert sent.document.file_name == "протокол   1.txt"
     telegram.send_file(anna.id, "скан.pdf", b"%PDF-1.7", mime="application/pdf")
     update = (await bot.get_updates())[-1]
     assert update.message is not None
