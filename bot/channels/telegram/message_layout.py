@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import html
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
@@ -16,9 +15,9 @@ from telegram.constants import KeyboardButtonStyle, MessageLimit, ParseMode
 
 from bot.framework.rendered import RenderedButton, RenderedScreen
 from bot.framework.screen import ButtonKind
+from bot.lib.parsing.rich_text import fits_in_message, strip_html
 from bot.lib.parsing.text import utf16_length
 
-_TAG = re.compile(r"<[^<>]*>")
 _SAFE_CHUNK_CHARS = MessageLimit.MAX_TEXT_LENGTH // 2  # a character is one or two UTF-16 units
 _STYLE_BY_KIND: dict[str, str] = {
     ButtonKind.PRIMARY: KeyboardButtonStyle.PRIMARY,
@@ -75,14 +74,12 @@ def _split_content(
 
 def _takes_caption(document: str | InputFile, text: str) -> bool:
     is_video_note = isinstance(document, str) and document.startswith("video_note:")
-    return not is_video_note and _telegram_length(text) <= MessageLimit.CAPTION_LENGTH
+    return not is_video_note and fits_in_message(text, MessageLimit.CAPTION_LENGTH)
 
 
 def fits_in_caption(rendered: RenderedScreen) -> bool:
     """Return whether the screen has exactly one file and text short enough for a caption."""
-    return (
-        len(rendered.files) == 1 and _telegram_length(rendered.html) <= MessageLimit.CAPTION_LENGTH
-    )
+    return len(rendered.files) == 1 and fits_in_message(rendered.html, MessageLimit.CAPTION_LENGTH)
 
 
 def _album_parts(files: Sequence[str]) -> Iterator[MessagePart]:
@@ -114,54 +111,47 @@ def _inline_button(button: RenderedButton) -> InlineKeyboardButton:
     return InlineKeyboardButton(button.label, callback_data=button.data, style=style)
 
 
-def split_html(text: str) -> list[str]:
-    """Split HTML between paragraphs into chunks within Telegram's message length limit.
+def split_html(text: str, separators: Sequence[str] = ("\n\n", "\n", " ")) -> list[str]:
+    """Split HTML into chunks within Telegram's limits of length and formatting.
 
-    A paragraph that is too long by itself is cut up and loses its formatting.
+    It is split between paragraphs, or else between lines or words, but never inside an element.
+    An element that is too long by itself is cut up and loses its formatting.
     """
-    if _telegram_length(text) <= MessageLimit.MAX_TEXT_LENGTH:
+    if fits_in_message(text):
         return [text]
+    if not separators:
+        return _cut_up(text)
+    separator, *finer_separators = separators
     chunks: list[str] = []
-    for paragraph in _paragraphs(text):
-        joined = f"{chunks[-1]}\n\n{paragraph}" if chunks else paragraph
-        if chunks and _telegram_length(joined) <= MessageLimit.MAX_TEXT_LENGTH:
-            chunks[-1] = joined
-        else:
-            chunks.append(paragraph)
+    for piece in _split_between_elements(text, separator):
+        if chunks and fits_in_message(chunks[-1] + separator + piece):
+            chunks[-1] += separator + piece
+        elif piece.strip():
+            chunks.extend(split_html(piece, finer_separators))
     return chunks
 
 
-def _paragraphs(text: str) -> Iterator[str]:
-    """Yield paragraphs within the limit, keeping those inside one tag together."""
-    pending = ""
-    for paragraph in text.split("\n\n"):
-        pending = f"{pending}\n\n{paragraph}" if pending else paragraph
-        if _has_balanced_tags(pending):
-            yield from _split_oversized(pending)
-            pending = ""
-    yield from _split_oversized(pending)
+def _split_between_elements(text: str, separator: str) -> list[str]:
+    pieces: list[str] = []
+    open_elements = 0
+    for piece in text.split(separator):
+        if open_elements:
+            pieces[-1] += separator + piece
+        else:
+            pieces.append(piece)
+        closing_tags = piece.count("</")
+        opening_tags = piece.count("<") - closing_tags
+        open_elements += opening_tags - closing_tags
+    return pieces
 
 
-def _has_balanced_tags(text: str) -> bool:
-    tags: list[str] = _TAG.findall(text)
-    closing_tags = [tag for tag in tags if tag.startswith("</")]
-    return 2 * len(closing_tags) == len(tags)
-
-
-def _split_oversized(text: str) -> Iterator[str]:
-    if _has_balanced_tags(text) and _telegram_length(text) <= MessageLimit.MAX_TEXT_LENGTH:
-        if text:
-            yield text
-        return
-    plain = _strip_tags(text)
-    for start in range(0, len(plain), _SAFE_CHUNK_CHARS):
-        yield html.escape(plain[start : start + _SAFE_CHUNK_CHARS], quote=False)
-
-
-def _strip_tags(text: str) -> str:
-    return html.unescape(_TAG.sub("", text))
-
-
-def _telegram_length(text: str) -> int:
-    """Count as Telegram does: UTF-16 code units, excluding markup."""
-    return utf16_length(_strip_tags(text))
+def _cut_up(text: str) -> list[str]:
+    plain = strip_html(text)
+    if utf16_length(plain) <= MessageLimit.MAX_TEXT_LENGTH:
+        return [text]  # Telegram keeps more of its formatting than cutting would
+    wide_chars = utf16_length(plain) - len(plain)
+    size = max(MessageLimit.MAX_TEXT_LENGTH - wide_chars, _SAFE_CHUNK_CHARS)
+    return [
+        html.escape(plain[start : start + size], quote=False)
+        for start in range(0, len(plain), size)
+    ]

@@ -22,7 +22,7 @@ from bot.framework.records.models import Addressee, Audience, Copy, Record, Subj
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context, JobContext, Notification
 from bot.framework.screen import Attachments, Button, Screen, Text, screen
-from bot.lib.parsing.rich_text import html_text_length
+from bot.lib.parsing.rich_text import fits_in_message
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
 
 MAX_CAPTION_UTF16_UNITS = 1024
@@ -521,11 +521,9 @@ def _can_edit(old_body: str, new_body: str) -> bool:
         return True
     old = _parse(old_body)
     new = _parse(new_body)
-    old_length = html_text_length(old.html)
-    new_length = html_text_length(new.html)
-    is_caption = len(old.files) == 1 and old_length <= MAX_CAPTION_UTF16_UNITS
+    is_caption = len(old.files) == 1 and fits_in_message(old.html, MAX_CAPTION_UTF16_UNITS)
     limit = MAX_CAPTION_UTF16_UNITS if is_caption else MAX_MESSAGE_UTF16_UNITS
-    return old.files == new.files and max(old_length, new_length) <= limit
+    return old.files == new.files and fits_in_message(old.html) and fits_in_message(new.html, limit)
 
 
 def remove_corrections(context: Context, subject: Subject) -> None:

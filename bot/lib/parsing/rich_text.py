@@ -10,7 +10,10 @@ from difflib import SequenceMatcher
 from itertools import accumulate
 from typing import NamedTuple
 
-from bot.lib.parsing.text import normalise_text, utf16_length
+from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS, normalise_text, utf16_length
+
+MAX_MESSAGE_ENTITIES = 100
+"""Telegram silently drops a message's formatting and links beyond so many."""
 
 _TAG = re.compile(r"<(/?)([a-zA-Z][a-zA-Z0-9-]*)((?:\s+[a-zA-Z-]+(?:=\"[^\"]*\")?)*)\s*/?>")
 _LINK = re.compile(r'<a href="([^"]*)">(.*?)</a>', re.DOTALL)
@@ -180,6 +183,12 @@ def html_text_length(markup: str) -> int:
     if not normalise_text(text):
         return 0
     return utf16_length(text.strip())
+
+
+def fits_in_message(markup: str, max_length: int = MAX_MESSAGE_UTF16_UNITS) -> bool:
+    """Return whether Telegram takes this HTML whole; `max_length` is in UTF-16 units."""
+    entity_count = markup.count("</")
+    return entity_count <= MAX_MESSAGE_ENTITIES and utf16_length(strip_html(markup)) <= max_length
 
 
 def _escape_text(text: str) -> str:

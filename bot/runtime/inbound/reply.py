@@ -14,8 +14,7 @@ from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Request
 from bot.framework.screen import LazyFile, Screen, TextFile
 from bot.lib.address import Address
-from bot.lib.parsing.rich_text import strip_html
-from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS, utf16_length
+from bot.lib.parsing.rich_text import fits_in_message
 from bot.lib.refusal import Refusal
 from bot.lib.threads import call_for_future
 from bot.runtime.inbound.events import (
@@ -132,8 +131,8 @@ def track_text_target(request: Request, incoming: IncomingUpdate, response: Scre
 
 
 def exceeds_message_limit(rendered: RenderedScreen) -> bool:
-    """Return whether the text, in UTF-16 units, is too long for one Telegram message."""
-    return utf16_length(strip_html(rendered.html)) > MAX_MESSAGE_UTF16_UNITS
+    """Return whether the text needs more than one Telegram message."""
+    return not fits_in_message(rendered.html)
 
 
 async def render_download(file: TextFile | LazyFile, requester: Address) -> bytes:

@@ -4,8 +4,11 @@ from __future__ import annotations
 
 import html
 
+import pytest
+
 from bot.channels.telegram.message_layout import split_html, split_into_messages
 from bot.framework.rendered import RenderedButton, RenderedScreen
+from bot.sandbox.telegram.parse_mode import parse_formatted_text
 from tests.support.stub_http_server import HELLO
 
 
@@ -56,3 +59,15 @@ def test_one_file_and_its_caption_are_one_message() -> None:
 def test_long_caption_or_text_needs_several_messages() -> None:
     assert len(split_into_messages(RenderedScreen("я" * 1025), document="photo:b")) == 2
     assert len(split_into_messages(RenderedScreen("я" * 5000))) == 2
+
+
+@pytest.mark.parametrize("document", [None, "document:a"])
+@pytest.mark.parametrize("separator", ["\n\n", "\n", ", "])
+def test_no_link_is_lost_in_a_text_with_very_many(separator: str, document: str | None) -> None:
+    urls = [f"https://example.org/{number}" for number in range(150)]
+    text = separator.join(f'<a href="{url}">a b</a>' for url in urls)
+    shown = []
+    for part in split_into_messages(RenderedScreen(text), document=document):
+        _text, entities = parse_formatted_text(part.text, mode="HTML", raw_entities=None)
+        shown += [entity["url"] for entity in entities]
+    assert shown == urls
