@@ -5,12 +5,14 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
+from functools import partial
 from textwrap import shorten
 
 import structlog
 from telegram import BotCommandScopeAllPrivateChats, MenuButtonCommands, WebhookInfo
 from telegram.constants import BotDescriptionLimit
 
+from bot.channels.telegram.client import BotApiClient
 from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.updates import ALLOWED_UPDATES, UpdateReceiver
 from bot.config.errors import FatalError
@@ -32,6 +34,36 @@ UNAUTHORISED_HINT = (
 )
 
 log = structlog.get_logger("veche.startup")
+
+
+@dataclass(frozen=True)
+class _Description:
+    """One of the two texts in the bot's profile."""
+
+    field: str
+    """Its name in the Bot API."""
+    text_key: str
+    max_chars: int
+    get: Callable[..., Awaitable[object]]
+    set: Callable[..., Awaitable[object]]
+
+
+_DESCRIPTIONS = (
+    _Description(
+        "description",
+        "start-description",
+        BotDescriptionLimit.MAX_DESCRIPTION_LENGTH,
+        BotApiClient.get_my_description,
+        BotApiClient.set_my_description,
+    ),
+    _Description(
+        "short_description",
+        "start-short-description",
+        BotDescriptionLimit.MAX_SHORT_DESCRIPTION_LENGTH,
+        BotApiClient.get_my_short_description,
+        BotApiClient.set_my_short_description,
+    ),
+)
 
 
 @dataclass(frozen=True)
@@ -118,35 +150,52 @@ class TelegramStartup:
 
     async def _publish_profile(self) -> None:
         """Publish in every supported language, and in the default one for all other users."""
-        await self._publish_in(self.app_context.default_language, None)
+        await self._publish_commands(self.app_context.default_language, None)
         for language in Language:
-            await self._publish_in(language, language)
+            await self._publish_commands(language, language)
+        for description in _DESCRIPTIONS:
+            await self._publish_description(description)
         call = self.sender.call_api
         button = await call(lambda client: client.get_chat_menu_button())
         if not isinstance(button, MenuButtonCommands):
             await call(lambda client: client.set_chat_menu_button(menu_button=MenuButtonCommands()))
 
-    async def _publish_in(self, language: Language, code: str | None) -> None:
-        """Set the commands and both descriptions for this Telegram language code."""
+    async def _publish_commands(self, language: Language, code: str | None) -> None:
+        """Set the default commands for this Telegram language code."""
         call = self.sender.call_api
-        cluster = self.app_context.cluster_name
-        translate = self.app_context.renderer.translator.for_language(language)
-
         commands = list(self.list_commands(frozenset({Role.PERSON}), language))
         menu = await call(lambda client: client.get_my_commands(DEFAULT_MENU_SCOPE, code))
         if [(entry.command, entry.description) for entry in menu] != commands:
             await call(lambda client: client.set_my_commands(commands, DEFAULT_MENU_SCOPE, code))
 
-        description = translate("start-description", cluster=cluster)
-        current_description = await call(lambda client: client.get_my_description(code))
-        if current_description.description != description:
-            await call(lambda client: client.set_my_description(description, code))
+    async def _publish_description(self, description: _Description) -> None:
+        """Set our texts, unless the bot's owner has written one in BotFather.
 
-        about = translate("start-short-description", cluster=cluster)
-        about = shorten(about, BotDescriptionLimit.MAX_SHORT_DESCRIPTION_LENGTH, placeholder="…")
-        current_about = await call(lambda client: client.get_my_short_description(code))
-        if current_about.short_description != about:
-            await call(lambda client: client.set_my_short_description(about, code))
+        BotFather sets the text that has no language. Ours is always a copy of one translation, so
+        any other is the owner's. Our translations would hide it, and are then removed.
+        """
+        call = self.sender.call_api
+        current: dict[str | None, str] = {}
+        wanted: dict[str | None, str] = {}
+        for code in (None, *Language):
+            answer = await call(partial(description.get, language_code=code))
+            current[code] = getattr(answer, description.field)
+            language = code or self.app_context.default_language
+            translate = self.app_context.renderer.translator.for_language(language)
+            text = translate(description.text_key, cluster=self.app_context.cluster_name)
+            wanted[code] = shorten(text, description.max_chars, placeholder="…")
+
+        translations = [current[language] for language in Language]
+        is_ours = translations.count(current[None]) == 1 or current[None] in wanted.values()
+        if current[None] and not is_ours:
+            wanted = dict.fromkeys(Language, "")
+        for language_code, text in wanted.items():
+            if current[language_code] != text:
+                await call(
+                    partial(
+                        description.set, language_code=language_code, **{description.field: text}
+                    )
+                )
 
     async def _configure_webhook(self) -> None:
         if not self.settings.webhook_url:

@@ -117,3 +117,20 @@ async def test_undeliverable_webhook_and_revoked_token_are_reported(
     await wait_until(lambda: problems() == ["the token is refused"])
     stop.set()
     await watching
+
+
+@pytest.mark.parametrize("name", ["description", "short_description"])
+async def test_owners_description_is_shown_to_everybody_until_they_remove_it(
+    world: World, name: str
+) -> None:
+    texts = world.telegram.data.descriptions
+    texts[f"{name}|"] = "Written in BotFather"
+    for cluster_name in ("Север", "Юг"):
+        await rename_cluster(world, cluster_name)
+        await world.app.telegram_startup.run_once()
+        assert texts[f"{name}|"] == "Written in BotFather"
+        assert texts[f"{name}|ru"] == texts[f"{name}|en"] == ""
+
+    texts[f"{name}|"] = ""
+    await world.app.telegram_startup.run_once()
+    assert all("Юг" in text for text in texts.values())
