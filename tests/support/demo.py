@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from datetime import datetime
@@ -16,9 +17,10 @@ from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo import cluster as demo
 from bot.sandbox.demo.content import load_content
 from tests.support import engines
+from tests.support.recorded_calls import RecordedCall, RecordingTelegram
 from tests.support.run_cache import build_once
 from tests.support.web_client import PUBLIC_URL, FakeMailer
-from tests.support.world import START_TIME, Clock, Snapshot, World, make_settings
+from tests.support.world import START_TIME, TOKEN, Clock, Snapshot, World, make_settings
 
 
 @asynccontextmanager
@@ -26,26 +28,40 @@ async def open_demo(
     folder: Path, language: Language = Language.RU, now: datetime = START_TIME
 ) -> AsyncIterator[World]:
     """Run a copy of the demo as it is when first opened at `now`, with an empty mailbox."""
-    name = f"demo-{language}-{now.timestamp()}-{type(engines.current).__name__}"
-    snapshot = await build_once(name, partial(_seed, language, now))
+    snapshot, _calls = await _seed_once(language, now)
     async with _open_empty(folder, language, Clock(now)) as world:
         await world.restore_snapshot(snapshot)
         yield world
 
 
-async def _seed(language: Language, now: datetime) -> Snapshot:
+async def list_demo_calls() -> list[RecordedCall]:
+    """Return every Bot API call that was made to start and fill the demo."""
+    _snapshot, calls = await _seed_once(Language.RU, START_TIME)
+    return [RecordedCall(*json.loads(call)) for call in calls]
+
+
+async def _seed_once(language: Language, now: datetime) -> tuple[Snapshot, list[str]]:
+    name = f"demo-{language}-{now.timestamp()}-{type(engines.current).__name__}"
+    return await build_once(name, partial(_seed, language, now))
+
+
+async def _seed(language: Language, now: datetime) -> tuple[Snapshot, list[str]]:
     clock = SandboxClock(real=lambda: now)
+    telegram = RecordingTelegram(now=clock.now, token=TOKEN)
     with TemporaryDirectory() as folder:
-        async with _open_empty(Path(folder), language, clock) as world:
+        async with _open_empty(Path(folder), language, clock, telegram) as world:
             demo.create_accounts(world)
             await demo.seed_cluster(world, clock)
             world.clock = Clock(clock.now())
-            return await world.take_snapshot()
+            return await world.take_snapshot(), telegram.calls
 
 
 @asynccontextmanager
 async def _open_empty(
-    folder: Path, language: Language, clock: Clock | SandboxClock
+    folder: Path,
+    language: Language,
+    clock: Clock | SandboxClock,
+    telegram: RecordingTelegram | None = None,
 ) -> AsyncIterator[World]:
     settings = make_settings(
         folder,
@@ -53,7 +69,11 @@ async def _open_empty(
         default_language=language,
     ).model_copy(update=load_content(language).settings | {"public_url": PUBLIC_URL})
     world = await World.open(
-        settings, clock=clock, flood_clock=count(step=60).__next__, mail=FakeMailer()
+        settings,
+        clock=clock,
+        telegram=telegram,
+        flood_clock=count(step=60).__next__,
+        mail=FakeMailer(),
     )
     world.language, world.telegram.bot_name = language, load_content(language).bot_name
     try:
