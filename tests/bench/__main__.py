@@ -14,6 +14,7 @@ import time
 import traceback
 
 from tests.bench import (
+    attachment,
     broadcasts,
     check_in,
     documents,
@@ -40,6 +41,7 @@ BENCHMARKS = {
     "broadcast.at_limit": broadcasts.measure_at_limit,
     "broadcast.unlimited": broadcasts.measure_unlimited,
     "broadcast.interactive_p99": broadcasts.measure_reply_latency,
+    "attachment": attachment.measure,
     "crowd.start": broadcasts.measure_crowd_start,
     "crowd.vote": broadcasts.measure_crowd_vote,
     "group.presses": groups.measure,

@@ -52,6 +52,9 @@ class StubApi:
         self._answers: dict[int, asyncio.Future[float]] = {}
         self._called = asyncio.Event()
 
+    def create_connection(self) -> HttpConnection:
+        return HttpConnection(self)
+
     async def wait_until(self, condition: Callable[[], object]) -> None:
         """Return when the condition, which is checked after the bot's calls, is true."""
         while not condition():
@@ -258,7 +261,7 @@ class HttpConnection(asyncio.Protocol):
 async def serve_stub_api(stub: StubApi) -> AsyncIterator[StubApi]:
     """Serve the stub on loopback, and set its `url`."""
     loop = asyncio.get_running_loop()
-    server = await loop.create_server(lambda: HttpConnection(stub), "127.0.0.1", 0, backlog=1024)
+    server = await loop.create_server(stub.create_connection, "127.0.0.1", 0, backlog=1024)
     stub.url = f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}"
     try:
         yield stub
