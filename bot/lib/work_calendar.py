@@ -17,6 +17,8 @@ MIN_LEAD_TIME = timedelta(hours=1)
 """How long before its event a message must still come, if it waits for the end of quiet hours."""
 
 _DAY = timedelta(days=1)
+_COUNTRIES_WITH_YEARLY_TRANSFERS = frozenset({"RU", "BY", "CN"})
+"""Where days off are transferred every year. Elsewhere a year without transfers may be right."""
 
 
 @dataclass(frozen=True)
@@ -34,6 +36,12 @@ class WorkCalendar:
 
     def is_working_day(self, day: date) -> bool:
         return _load_holidays(self.country, day.year).is_working_day(day)
+
+    def lacks_transfers(self, year: int) -> bool:
+        """Return whether the year has transferred days off that the library does not know."""
+        if self.country not in _COUNTRIES_WITH_YEARLY_TRANSFERS:
+            return False
+        return not _load_holidays(self.country, year).get_named("substituted from")
 
     def add_working_days(self, day: date, count: int) -> date:
         """Return the date `count` working days after `day`, or before it if `count` is negative.
@@ -81,4 +89,4 @@ class WorkCalendar:
 @lru_cache
 def _load_holidays(country: str, year: int) -> HolidayBase:
     """Load one complete year. A calendar that expands on demand could not be shared by threads."""
-    return country_holidays(country, years=year, expand=False)
+    return country_holidays(country, years=year, expand=False, language="en_US")

@@ -9,6 +9,7 @@ problem-folder-unwritable = The data folder { $folder } is missing or not writab
 problem-folder-public = Other users can access the data folder. Run: chmod 700 { $folder }
 problem-network-disk = The data folder is on a network disk ({ $filesystem }), where SQLite can damage the database. Move DATA_DIR to a local disk.
 problem-disk-full = Less than { $megabytes } MB are free on the disk of the data folder. Make room.
+problem-calendar-outdated = The calendar has no transferred days off for { $year }, so deadlines and reminders may fall on a day off. Upgrade the Python package “holidays” (with Compose, Veche itself) and restart the bot. The commands are under “Upgrade” in the operator’s guide.
 
 ## Data
 

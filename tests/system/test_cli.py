@@ -229,7 +229,10 @@ def test_without_settings_no_command_takes_the_sandbox_for_the_cluster(demo_cons
 
 
 def test_the_sandbox_is_checked_when_it_is_named_and_lacks_only_settings(demo_console):
-    result = demo_console.run("check", "--json", DATA_DIR="data/sandbox")
+    clock_file = demo_console.folder / "clock"
+    clock_file.write_text(START_TIME.isoformat())
+    clock = {"VECHE_ENV": "test", "TEST_CLOCK_FILE": str(clock_file)}
+    result = demo_console.run("check", "--json", DATA_DIR="data/sandbox", **clock)
     assert [problem["code"] for problem in json.loads(result.stdout)] == ["settings-invalid"]
     assert demo_console.run("journal", "verify", DATA_DIR="data/sandbox").returncode == 0
 

@@ -23,10 +23,15 @@ A broadcast to 3,000 email addresses takes ten minutes.
 MAX_JOB_DELAY = timedelta(minutes=1)
 FAILURE_REPORT_PERIOD = timedelta(hours=24)
 """How long a failed message is a problem. The texts in problems.ftl repeat this."""
+CALENDAR_LOOKAHEAD = timedelta(days=31)
+"""Makes next year's days off needed from 1 December, when deadlines begin to reach January."""
 
 
 def find_current_problems(context: Context) -> list[Problem]:
-    """Return late and failed messages and jobs, and `Feature.problems`. Uses only quick queries."""
+    """Return late and failed messages and jobs, an outdated calendar, and `Feature.problems`.
+
+    Uses only quick queries.
+    """
     return _find_problems(context, context.store.outbox.measure_backlog(context.now))
 
 
@@ -51,6 +56,9 @@ def _find_problems(context: Context, outbox: OutboxBacklog) -> list[Problem]:
     if closing_jobs:
         text = Text.of("problem-closing-failed", count=len(closing_jobs))
         problems.append(Problem(text, since=min(job.due_at for job in closing_jobs)))
+    year = (context.today + CALENDAR_LOOKAHEAD).year
+    if context.app.calendar.lacks_transfers(year):
+        problems.append(Problem(Text.of("problem-calendar-outdated", year=str(year))))
     for find_problems in context.app.features.problems:
         problems += find_problems(context)
     return problems

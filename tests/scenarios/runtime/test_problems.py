@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import AsyncIterator
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from pydantic import SecretStr
@@ -62,6 +62,21 @@ async def checked_problems(world: World) -> dict[str, str]:
 async def assert_both_list(world: World, *codes: str) -> None:
     assert running_problems(world).keys() == set(codes)
     assert await checked_problems(world) == running_problems(world)
+
+
+async def test_unknown_days_off_are_listed_from_the_december_before(cluster: World) -> None:
+    calendar = cluster.app.context.calendar
+    year = next(year for year in range(2026, 2100) if calendar.lacks_transfers(year))
+    cluster.clock.current_time = datetime(year - 1, 11, 30, tzinfo=UTC)
+    assert "calendar-outdated" not in await checked_problems(cluster)
+    for days in (1, 200):
+        cluster.clock.tick(days=days)
+        async with RunningWorkers(cluster):
+            await assert_both_list(cluster, "calendar-outdated")
+            text = running_problems(cluster)["calendar-outdated"]
+            assert f"for {year}," in text
+            assert "“holidays”" in text
+            assert can_serve(list_problems(cluster.app))
 
 
 async def test_missing_organiser_is_listed_with_the_link_until_one_signs_in(world: World) -> None:

@@ -95,3 +95,13 @@ def test_the_next_time_of_day_is_strictly_later():
     friday = local("2026-07-10 17:00")
     assert RUSSIA.next_working_day_at(time(17), after=friday - timedelta(minutes=1)) == friday
     assert RUSSIA.next_working_day_at(time(17), after=friday) == local("2026-07-13 17:00")
+
+
+@pytest.mark.parametrize(
+    ("country", "is_warned"),
+    [("RU", True), ("BY", True), ("CN", True), ("KZ", False), ("DE", False)],
+)
+def test_transfers_are_missed_only_where_every_year_has_them(country, is_warned):
+    calendar = WorkCalendar(country, ZoneInfo("UTC"))
+    assert not any(calendar.lacks_transfers(year) for year in range(2014, 2027))
+    assert calendar.lacks_transfers(2090) is is_warned

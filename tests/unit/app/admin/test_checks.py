@@ -101,7 +101,7 @@ def assert_reported_and_unchanged(settings: Settings, remedy: str) -> None:
 def test_checking_a_healthy_database_changes_no_files(settings: Settings) -> None:
     before = file_contents(settings.data_dir)
     problems = by_code(check_cluster(settings))
-    assert problems.keys() == {"no-organiser"}
+    assert problems.keys() - {"calendar-outdated"} == {"no-organiser"}  # on the real date
     assert problems["no-organiser"].endswith("consent, or run “veche organiser”.")
     assert list_organisers(settings) == []
     assert file_contents(settings.data_dir) == before
