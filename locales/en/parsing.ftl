@@ -106,6 +106,7 @@ answers-reason-words = Give the reason in words.
 # Date and time errors. $offer is the suggested value, or "none".
 
 date-shape = This day and time could not be read: { $typed }. Enter, for example, “5 July 14:00”, “tomorrow 10am” or “on Friday at 15:30”.
+date-past-shape = This time could not be read: { $typed }. Enter, for example, “10:05”, “yesterday 10:05” or “5 July 14:00”.
 date-day-shape = This day could not be read: { $typed }. Enter, for example, “5 July”, “Friday” or “in 2 weeks”.
 date-clock = There is no such time: { $time }. Enter the day and time again: hours from 00 to 23, minutes from 00 to 59.
 date-month = There is no month { $month }. Enter the day and month again, for example 05.07 (5 July).

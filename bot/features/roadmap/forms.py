@@ -98,13 +98,6 @@ def _parse_any_date(text: str, context: ParseContext) -> str:
     return questions.parse_future_date_answer(text, context)
 
 
-def _parse_done_on(text: str, context: ParseContext) -> str:
-    day = parse_document_date(text, context.today)
-    if day > context.today:
-        raise Refusal("date-day-ahead")
-    return day.isoformat()
-
-
 def _any_date_question(key: str) -> Question:
     return replace(questions.future_date_question(key), parse=_parse_any_date)
 
@@ -133,7 +126,7 @@ def _is_for_person(answers: Answers) -> bool:
 
 # A new owner or date is always told, but by `bot.features.roadmap.news`, which joins several items.
 DUE_QUESTION = replace(_any_date_question(DUE), tell=Tell.NEVER)
-DONE_ON_QUESTION = Question(DONE_ON, _parse_done_on, widget=Widget.DATE, display=date.fromisoformat)
+DONE_ON_QUESTION = questions.past_date_question(DONE_ON)
 _QUESTIONS = (
     questions.text_question(TEXT, line_parser(MAX_TEXT_CHARS)),
     questions.choice_question(

@@ -21,7 +21,8 @@ from bot.framework.forms.engine import (
 )
 from bot.framework.request import Context, Request
 from bot.framework.screen import Markup, Text, date_with_weekday
-from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime
+from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_past_date
+from bot.lib.parsing.document_dates import parse_document_date
 from bot.lib.parsing.rich_text import html_text_length, sanitise_html
 from bot.lib.parsing.text import paragraph_parser
 from bot.lib.refusal import Refusal
@@ -290,6 +291,17 @@ def future_date_question(key: str) -> Question:
 def parse_future_date_answer(text: str, context: ParseContext) -> str:
     """Parse text such as "tomorrow" to an ISO date; raise Refusal unless it is today or later."""
     return parse_future_date(text, context.now, _zone(context)).isoformat()
+
+
+def past_date_question(key: str) -> Question:
+    """Build a question that accepts today or an earlier date and stores it in ISO format."""
+    return Question(key, _parse_past_date_answer, widget=Widget.DATE, display=date.fromisoformat)
+
+
+def _parse_past_date_answer(text: str, context: ParseContext) -> str:
+    with suppress(Refusal):  # in a date copied from a document, the 16 of "5 July 16" is no hour
+        text = parse_document_date(text, context.today).isoformat()
+    return parse_past_date(text, context.now, _zone(context)).isoformat()
 
 
 def parse_deadline(text: str, context: ParseContext) -> str:

@@ -71,6 +71,8 @@ class DatePhrase:
     """Whether a date without a time is expected."""
     is_period: bool = False
     """Whether the start of an event is expected, which may be past and may come with its end."""
+    is_past: bool = False
+    """Whether it must have happened: "5 July" or "Friday" is then the latest such day."""
 
     @property
     def today(self) -> date:
@@ -102,12 +104,20 @@ def parse_future_datetime(
 
 
 def parse_period(
-    text: str, now: datetime, zone: ZoneInfo, *, default_day: date | None = None
+    text: str,
+    now: datetime,
+    zone: ZoneInfo,
+    *,
+    default_day: date | None = None,
+    is_past: bool = False,
 ) -> tuple[datetime, datetime | None]:
     """Parse «17 марта с 10:00 до 16:00» to (start, end) in `zone`; the end is None if not given.
 
     The start may be in the past: a date without a year is the nearest one in either direction. A
     time without a date is on `default_day`, or else today.
+
+    With `is_past`, a weekday or a date without a year is the latest one up to today, and nothing
+    after `now` is suggested. Refusing a time that is still to come is left to the caller.
 
     Raises:
         Refusal: As `parse_future_datetime` does, and if the end is not later on the same day.
@@ -115,7 +125,12 @@ def parse_period(
     cleaned = parse_line(text, limit=_MAX_INPUT_CHARS)
     tokens = tokenise(cleaned)
     phrase = DatePhrase(
-        tokens, now.astimezone(zone), zone, parse_time_of_day(tokens), is_period=True
+        tokens,
+        now.astimezone(zone),
+        zone,
+        parse_time_of_day(tokens),
+        is_period=True,
+        is_past=is_past,
     )
     if _is_minutes_from_now(tokens):
         return _resolve_minutes_from_now(phrase, cleaned=cleaned), None
@@ -132,7 +147,8 @@ def _resolve_day_and_time(
 ) -> tuple[date, time]:
     day = resolve_date(phrase) or default_day or _today_if_time_only(phrase)
     if day is None:
-        raise Refusal("date-shape", typed=cleaned)
+        key = "date-past-shape" if phrase.is_past else "date-shape"
+        raise Refusal(key, typed=cleaned)
     if phrase.time_of_day is None:
         raise _missing_time_refusal(phrase, day)
     if phrase.time_of_day.ambiguity_key:
@@ -164,18 +180,37 @@ def parse_future_date(text: str, now: datetime, zone: ZoneInfo) -> date:
             suggestion is valid input, such as "05.07.2016".
     """
     cleaned = parse_line(text, limit=_MAX_INPUT_CHARS)
-    tokens = tokenise(cleaned)
-    phrase = DatePhrase(tokens, now.astimezone(zone), zone, date_only=True)
-    day = None if _is_minutes_from_now(tokens) else resolve_date(phrase)
-    if day is None:
-        raise Refusal("date-day-shape", typed=cleaned)
-    if {"time", "part", "zone"} & tokens.keys():
-        raise refusal_with_suggestion(
-            "date-time-unneeded", format_suggestion(phrase, day), date=day
-        )
+    phrase = DatePhrase(tokenise(cleaned), now.astimezone(zone), zone, date_only=True)
+    day = _resolve_day_alone(phrase, if_unread=Refusal("date-day-shape", typed=cleaned))
     if day < phrase.today:
         raise refusal_with_suggestion(
             "date-day-passed", format_suggestion(phrase, next_occurrence(phrase, day)), date=day
+        )
+    return day
+
+
+def parse_past_date(text: str, now: datetime, zone: ZoneInfo) -> date:
+    """Parse «29 декабря», "Friday" or "yesterday" to the latest such day up to today in `zone`.
+
+    Raises:
+        Refusal: If the text is unrecognised, ambiguous, in the future or includes a time. Any
+            suggestion is valid input.
+    """
+    cleaned = parse_line(text, limit=_MAX_INPUT_CHARS)
+    phrase = DatePhrase(tokenise(cleaned), now.astimezone(zone), zone, date_only=True, is_past=True)
+    day = _resolve_day_alone(phrase, if_unread=Refusal("answers-date-shape", typed=cleaned))
+    if day > phrase.today:
+        raise Refusal("date-day-ahead")
+    return day
+
+
+def _resolve_day_alone(phrase: DatePhrase, *, if_unread: Refusal) -> date:
+    day = None if _is_minutes_from_now(phrase.tokens) else resolve_date(phrase)
+    if day is None:
+        raise if_unread
+    if {"time", "part", "zone"} & phrase.tokens.keys():
+        raise refusal_with_suggestion(
+            "date-time-unneeded", format_suggestion(phrase, day), date=day
         )
     return day
 
@@ -203,6 +238,8 @@ def _resolve_minutes_from_now(phrase: DatePhrase, *, cleaned: str) -> datetime:
 
 def _missing_time_refusal(phrase: DatePhrase, day: date) -> Refusal:
     """Ask for the time, suggesting the first typical hour that fits and is still ahead."""
+    if phrase.is_past:  # a typical hour says nothing of when something really happened
+        return refusal_with_suggestion("date-time-missing", None, date=day)
     allowed_hours = hours_in_part_of_day(phrase.tokens.get("part", "")) or range(24)
     suggestion = None
     for hour in _SUGGESTED_HOURS:
@@ -221,6 +258,8 @@ def _ambiguous_time_refusal(phrase: DatePhrase, day: date, time_of_day: TimeOfDa
         end = _parse_end_time(phrase.tokens, time_of_day.at)
         if end is not None:
             suggestion += f"-{end:%H:%M}"
+            if not _can_suggest(phrase, resolve_datetime(phrase, day, end)):
+                suggestion = None
     return refusal_with_suggestion(
         time_of_day.ambiguity_key,
         suggestion,
@@ -293,7 +332,7 @@ def _resolve_day_and_month(phrase: DatePhrase, day: int, month: int) -> date:
     if "year" in phrase.tokens:
         year = expand_year(phrase.tokens["year"], today=phrase.today)
         return build_date(_validate_year(phrase, year), month, day)
-    resolved = _next_day_and_month(phrase, day, month)
+    resolved = _date_without_year(phrase, day, month)
     if resolved - phrase.today <= _MAX_AHEAD_WITHOUT_YEAR:
         return resolved
     if phrase.is_period:  # it may be in the past, and last year's date is the nearer one
@@ -309,8 +348,12 @@ def _validate_year(phrase: DatePhrase, year: int) -> int:
     return year
 
 
-def _next_day_and_month(phrase: DatePhrase, day: int, month: int) -> date:
+def _date_without_year(phrase: DatePhrase, day: int, month: int) -> date:
     today = phrase.today
+    if phrase.is_past:
+        is_ahead = (month, day) > (today.month, today.day)
+        year = today.year - 1 if is_ahead else today.year
+        return build_date(year, month, day)
     has_passed = (month, day) < (today.month, today.day)
     year = today.year + 1 if has_passed else today.year
     return build_date(year, month, day)
@@ -340,7 +383,7 @@ def _resolve_slash_date(phrase: DatePhrase) -> date:
 
 def _candidate_date(phrase: DatePhrase, day: int, month: int) -> date:
     if "year" not in phrase.tokens:
-        return _next_day_and_month(phrase, day, month)
+        return _date_without_year(phrase, day, month)
     return _resolve_day_and_month(phrase, day, month)
 
 
@@ -353,7 +396,10 @@ def _ambiguous_date_refusal(phrase: DatePhrase, likely: date, other: date) -> Re
 
 def _resolve_day_of_month(phrase: DatePhrase) -> date:
     day = int(phrase.tokens["number"])
-    months_ahead = 1 if day < phrase.today.day else 0
+    if phrase.is_past:
+        months_ahead = -1 if day > phrase.today.day else 0
+    else:
+        months_ahead = 1 if day < phrase.today.day else 0
     return _months_after(phrase.today, months_ahead, day=day)
 
 
@@ -413,6 +459,9 @@ def _weekday_candidates(phrase: DatePhrase) -> tuple[date, ...]:
         return (this_week,) if is_this_week else (next_week,)
     if qualifier is Week.THIS:
         return (this_week,)
+    if phrase.is_past and qualifier is None:
+        days_ago = (today - this_week).days % _ONE_WEEK.days
+        return (today - days_ago * _ONE_DAY,)
     if this_week < today:
         return (next_week,)
     if qualifier is Week.NEXT:
@@ -537,10 +586,10 @@ def resolve_datetime(phrase: DatePhrase, day: date, at: time) -> datetime:
     round_trip = first.astimezone(UTC).astimezone(zone)
     if round_trip.replace(tzinfo=None) != first.replace(tzinfo=None):
         raise refusal_with_suggestion(
-            "date-time-skipped", _format_future_datetime(phrase, round_trip), **details
+            "date-time-skipped", _format_suggested_datetime(phrase, round_trip), **details
         )
     raise refusal_with_suggestion(
-        "date-time-twice", _format_future_datetime(phrase, first), **details
+        "date-time-twice", _format_suggested_datetime(phrase, first), **details
     )
 
 
@@ -571,9 +620,12 @@ def format_suggestion(phrase: DatePhrase, day: date | None) -> str | None:
     """Format `day` with the phrase's time as a suggested answer: "05.07.2016 14:00".
 
     A date-only phrase gives "05.07.2016". Returns None if the day or a required time is missing, or
-    the result is in the past.
+    the result would be refused for being in the past or, with `is_past`, in the future.
     """
-    if day is None or day < phrase.today:
+    if day is None:
+        return None
+    is_refused = day > phrase.today if phrase.is_past else day < phrase.today
+    if is_refused:
         return None
     if phrase.date_only:
         return f"{day:%d.%m.%Y}"
@@ -585,14 +637,19 @@ def format_suggestion(phrase: DatePhrase, day: date | None) -> str | None:
         when = resolve_datetime(phrase, day, phrase.time_of_day.at)
     except Refusal:
         return None
-    return _format_future_datetime(phrase, when)
+    return _format_suggested_datetime(phrase, when)
 
 
-def _format_future_datetime(phrase: DatePhrase, when: datetime) -> str | None:
-    """Format a datetime so that it parses back to itself; None if it is not in the future."""
-    local = when.astimezone(phrase.zone)
-    if local.astimezone(UTC) <= phrase.local_now.astimezone(UTC):
+def _can_suggest(phrase: DatePhrase, when: datetime) -> bool:
+    has_passed = when.astimezone(UTC) <= phrase.local_now.astimezone(UTC)
+    return has_passed == phrase.is_past
+
+
+def _format_suggested_datetime(phrase: DatePhrase, when: datetime) -> str | None:
+    """Format a datetime so that it parses back to itself; None if it would be refused."""
+    if not _can_suggest(phrase, when):
         return None
+    local = when.astimezone(phrase.zone)
     is_repeated_hour = local.replace(fold=1).utcoffset() != local.replace(fold=0).utcoffset()
     if is_repeated_hour:
         return f"{local:%d.%m.%Y %H:%M} UTC{local:%z}"

@@ -127,7 +127,7 @@ def _parse_times(
             return stored.astimezone(UTC), None
     zone = cast("ZoneInfo", context.now.tzinfo)
     day = (on_day_of or context.now).astimezone(zone).date()
-    return parse_period(text, context.now, zone, default_day=day)
+    return parse_period(text, context.now, zone, default_day=day, is_past=True)
 
 
 def _store_time(at: datetime, context: ParseContext) -> str:

@@ -80,21 +80,15 @@ def _has_power(answers: Answers) -> bool:
     return answers.get(HAS_POWER) == YES
 
 
-def _power_date(key: str) -> Question:
-    def parse(text: str, context: ParseContext) -> str:
+def _parse_power_until(text: str, context: ParseContext) -> str:
+    """Accept a past date too, if it has a year. One without means its next occurrence."""
+    try:
         day = parse_document_date(text, context.today).isoformat()
-        if key == POWER_UNTIL and day < context.answers.get(POWER_DATE, ""):
-            raise Refusal("listing-power-ends-early")
-        return day
-
-    return Question(
-        key,
-        parse,
-        widget=Widget.DATE,
-        when=_has_power,
-        optional=key == POWER_UNTIL,  # one without a date of issue is void (Civil Code, art. 186)
-        display=date.fromisoformat,
-    )
+    except Refusal:
+        day = questions.parse_future_date_answer(text, context)
+    if day < context.answers.get(POWER_DATE, ""):
+        raise Refusal("listing-power-ends-early")
+    return day
 
 
 LISTING_FORM = Form(
@@ -112,8 +106,16 @@ LISTING_FORM = Form(
         replace(phone_question(PHONE), optional=True, default=""),
         questions.switch(HAS_POWER, default=False),
         questions.text_question(POWER_NUMBER, line_parser(50), when=_has_power, optional=True),
-        _power_date(POWER_DATE),
-        _power_date(POWER_UNTIL),
+        # Required, because a power without a date of issue is void (Civil Code, art. 186).
+        replace(questions.past_date_question(POWER_DATE), when=_has_power),
+        Question(
+            POWER_UNTIL,
+            _parse_power_until,
+            widget=Widget.DATE,
+            when=_has_power,
+            optional=True,
+            display=date.fromisoformat,
+        ),
         questions.file_question(POWER_SCAN, when=_has_power),
     ),
 )

@@ -125,7 +125,7 @@ async def test_writing_up_in_the_evening_gives_no_times_until_they_are_typed(wor
     world.clock.tick(days=2)
     await press(world, ORGANISER, callbacks.IssueMinutes(meeting.id))
     assert "но не день" in await correct(world, "label-minutes_began", "4 марта 10:35")
-    assert "ещё не наступило" in await world.says(ORGANISER, "9 марта 10:35")
+    assert "ещё не наступило" in await world.says(ORGANISER, "9 марта 2026 10:35")
     assert "10:35–12:10" in await world.says(ORGANISER, "10:35–12:10")
     assert "позже начала" in await correct(world, "label-minutes_ended", "09:00")
     await world.says(ORGANISER, "12:15")
