@@ -148,7 +148,32 @@ class TelegramStartup:
                 self.update_receiver.record_failure(error.failure)
             raise
 
+    async def _configure_webhook(self) -> None:
+        if not self.settings.webhook_url:
+            await self.sender.call_api(lambda client: client.delete_webhook())
+            return
+        await self.sender.call_api(
+            lambda client: client.set_webhook(
+                self.settings.webhook_url,
+                secret_token=self.settings.webhook_secret.get_secret_value(),
+                allowed_updates=ALLOWED_UPDATES,
+            )
+        )
+        self.update_receiver.mark_ready()
+
     async def _publish_profile(self) -> None:
+        await BotProfile(self.sender, self.app_context, self.list_commands).publish()
+
+
+@dataclass(frozen=True)
+class BotProfile:
+    """The bot's default commands, descriptions and menu button in Telegram."""
+
+    sender: TelegramSender
+    app_context: AppContext
+    list_commands: Callable[[frozenset[Role], Language], Sequence[tuple[str, str]]]
+
+    async def publish(self) -> None:
         """Publish in every supported language, and in the default one for all other users."""
         await self._publish_commands(self.app_context.default_language, None)
         for language in Language:
@@ -196,19 +221,6 @@ class TelegramStartup:
                         description.set, language_code=language_code, **{description.field: text}
                     )
                 )
-
-    async def _configure_webhook(self) -> None:
-        if not self.settings.webhook_url:
-            await self.sender.call_api(lambda client: client.delete_webhook())
-            return
-        await self.sender.call_api(
-            lambda client: client.set_webhook(
-                self.settings.webhook_url,
-                secret_token=self.settings.webhook_secret.get_secret_value(),
-                allowed_updates=ALLOWED_UPDATES,
-            )
-        )
-        self.update_receiver.mark_ready()
 
 
 def find_webhook_fault(info: WebhookInfo, webhook_url: str) -> str:

@@ -246,7 +246,7 @@ class UpdateReceiver:
         self, sender: TelegramSender, offset: int | None, stop: asyncio.Event
     ) -> Sequence[Update]:
         poll_seconds = 0 if self._problem else POLL_SECONDS  # detect recovery quickly
-        poll_task = asyncio.create_task(_get_updates(sender, offset, poll_seconds))
+        poll_task = asyncio.create_task(get_updates(sender, offset, poll_seconds))
         stop_task = asyncio.create_task(stop.wait())
         await asyncio.wait([poll_task, stop_task], return_when=asyncio.FIRST_COMPLETED)
         stop_task.cancel()
@@ -312,7 +312,7 @@ class UpdateReceiver:
         """Send the final offset at shutdown, so that handled updates are not redelivered."""
         if offset is not None:
             try:
-                await asyncio.wait_for(_get_updates(sender, offset, 0), 1)
+                await asyncio.wait_for(get_updates(sender, offset, 0), 1)
             except (DeliveryError, TimeoutError):
                 log.info("last updates not acknowledged; duplicates will be ignored")
 
@@ -377,9 +377,10 @@ def _decode_or_drop(update: Update, throttle: Throttle) -> IncomingUpdate | None
     return incoming
 
 
-async def _get_updates(
+async def get_updates(
     sender: TelegramSender, offset: int | None, poll_seconds: int
 ) -> Sequence[Update]:
+    """Return the waiting updates. Telegram forgets all that are before `offset`."""
     return await sender.call_api(
         lambda client: client.get_updates(
             offset, timeout=timedelta(seconds=poll_seconds), allowed_updates=ALLOWED_UPDATES

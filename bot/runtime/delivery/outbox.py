@@ -56,7 +56,7 @@ IDLE_GAP_SECONDS = 0.05  # every update wakes the worker, and few of them queue 
 SHUTDOWN_TIMEOUT_SECONDS = 3.0
 MAX_DATETIME = datetime.max.replace(tzinfo=UTC)
 FAILED_OUTCOMES = tuple(outcome for outcome in SendOutcome if outcome is not SendOutcome.DONE)
-_POST_IS_LOST = re.compile(
+POST_IS_LOST = re.compile(
     "message (to edit not found|can't be edited)|message_id_invalid", re.IGNORECASE
 )
 """Matches Telegram's refusal to edit a post that was deleted, or that another bot sent."""
@@ -396,7 +396,7 @@ def _update_group_state(context: Context, delivery: Delivery, result: AttemptRes
         groups.catch_up(context, group_id)
     elif result.outcome == SendOutcome.RECIPIENT_GONE:
         groups.set_problem(context, group_id, ChatProblem.REMOVED)
-    elif _POST_IS_LOST.search(result.detail) and delivery.subject_type:
+    elif POST_IS_LOST.search(result.detail) and delivery.subject_type:
         if delivery.replaces_message_id is not None:
             context.store.group_chats.mark_lost(group_id, delivery.replaces_message_id)
         if delivery.subject_id is not None:
