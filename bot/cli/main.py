@@ -9,6 +9,7 @@ import signal
 import sys
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict
+from functools import partial
 from pathlib import Path
 from typing import NoReturn
 
@@ -20,7 +21,9 @@ from bot.app.admin.ballot_files import RECOUNT_TEMPLATE, export_ballot_file, ver
 from bot.app.admin.erasure_log import LOST_LOG_MARKER
 from bot.app.admin.organiser_link import make_organiser_link
 from bot.app.admin.restore import rehearse_restore, restore_backup
-from bot.app.admin.smoke_test import NOT_CHECKED, Finding, run_smoke_test
+from bot.app.admin.smoke_test.findings import Finding
+from bot.app.admin.smoke_test.run import run_smoke_test
+from bot.app.admin.smoke_test.telegram_steps import LEFT_OUT
 from bot.app.registry import ALL_FEATURES
 from bot.app.server import serve
 from bot.cli.init import init
@@ -58,6 +61,10 @@ RESTORED_ADVICE = (
 )
 DRY_RUN_ADVICE = (
     "Nothing was changed. A restore would set any present data aside and return to that moment."
+)
+ONLY_SENDING_NOTE = (
+    "Not checked: receiving updates, and the bot's profile. To check them, stop the bot and leave "
+    "out CHAT_ID; with a webhook, press the menu button in the test message instead."
 )
 
 json_option = click.option("--json", "as_json", is_flag=True, help="Print JSON.")
@@ -171,24 +178,27 @@ def _check_cluster(settings: Settings) -> list[dict[str, str | None]]:
 @click.argument("chat_id", required=False, type=int)
 @json_option
 def smoke_test(*, chat_id: int | None, as_json: bool) -> int:
-    """Send test messages to a Telegram chat, and an email to the cluster's own address.
+    """Try the bot's calls to Telegram, and send an email to the cluster's own address.
 
-    CHAT_ID is your Telegram user id; press Start in the bot first. The id of a group that the bot
-    is in tests that group. Leave it out if there is no BOT_TOKEN. Safe while the bot is running,
-    and touches no cluster data. So far this command has run only against
-    a fake Telegram and local mail servers.
+    Stop the bot and leave out CHAT_ID: the test asks you to press Start, press a button and send a
+    file. With CHAT_ID, which is your Telegram user id or a group's id, it only sends, and is safe
+    beside a running bot or a webhook. It changes no cluster data. The JSON has no ids, names or
+    token. So far this command has run only against a fake Telegram and local mail servers.
     """
     settings = _cluster_settings()
     if not (settings.has_bot_token or settings.has_email):
         raise SettingsError("BOT_TOKEN: it is empty, and so is MAIL_URL; allowed: either or both")
-    if settings.has_bot_token and chat_id is None:
-        raise click.UsageError("CHAT_ID is required: your Telegram user id")
     configure_logging(settings)
-    exit_code = _print_findings(asyncio.run(run_smoke_test(settings, chat_id)), as_json=as_json)
+    prompt = partial(click.echo, err=True)
+    findings = asyncio.run(run_smoke_test(settings, chat_id, prompt=prompt, is_anonymous=as_json))
+    exit_code = _print_findings(findings, as_json=as_json)
     if not settings.has_bot_token:
         click.echo("Telegram was not checked: BOT_TOKEN is empty.", err=as_json)
     elif exit_code == 0:
-        click.echo(NOT_CHECKED, err=as_json)
+        for methods, reason in LEFT_OUT.items():
+            click.echo(f"Not checked: {methods}; {reason}.", err=as_json)
+        if chat_id is not None:
+            click.echo(ONLY_SENDING_NOTE, err=as_json)
     return exit_code
 
 

@@ -28,7 +28,7 @@ PRODUCT_TIMEOUTS = (
     "bot.app.server.forwarding.CONNECT_TIMEOUT_SECONDS",
     "bot.app.server.forwarding.READ_TIMEOUT_SECONDS",
     "bot.app.server.supervisor.START_WAIT_SECONDS",
-    "bot.app.admin.smoke_test.STEP_TIMEOUT_SECONDS",
+    "bot.app.admin.smoke_test.operator_updates.WAIT_SECONDS",
     "bot.channels.telegram.chart_photos.PAUSE_AFTER_FAILURE_SECONDS",
     "bot.channels.telegram.chart_photos.PHOTO_TIMEOUT_SECONDS",
     "bot.lib.reports.chart_cache.MESSAGE_WAIT_SECONDS",

@@ -2,36 +2,46 @@
 
 from __future__ import annotations
 
+import ast
 import asyncio
 import json
+import re
 import sys
 from functools import partial
 
 import pytest
 from pydantic import SecretStr
+from telegram import Bot
 
-from bot.app.admin import smoke_test
-from bot.app.admin.smoke_test import run_smoke_test
+from bot.app.admin.smoke_test import operator_updates, telegram_steps
+from bot.app.admin.smoke_test import run as smoke_test
+from bot.app.admin.smoke_test.findings import Finding
 from bot.channels.email.parser import parse_email
+from bot.config.data_dir import exclusive_lock
+from bot.config.errors import FatalError
 from bot.lib.reports import chart_cache, render_process
 from bot.runtime.delivery.rate_limit import RateLimiter
 from bot.sandbox.telegram.bot_api import create_bot_api_app
-from bot.sandbox.telegram.fake import FakeTelegram
+from bot.sandbox.telegram.fake import ALL_METHOD_NAMES, FakeTelegram
 from bot.sandbox.telegram.faults import Fault
 from tests.support.fake_telegram import TOKEN, Clock
 from tests.support.http_server import serve_asgi
 from tests.support.imap_server import serve_imap
+from tests.support.labels import ru
 from tests.support.paths import ROOT
 from tests.support.smtp_server import SENDER, serve_smtp
 from tests.support.stub_http_server import serve_stub
 from tests.support.world import make_settings
 
-CHAT_ID = 77
-READ_ONLY_CALLS = {"getMe", "getWebhookInfo", "getMyCommands", "getFile"}
+CHAT_ID = 770077
+STRANGER_ID = 880088
+READ_ONLY_CALLS = {"getMe", "getWebhookInfo", "getFile"}
 SENDING_CALLS = {"sendMessage", "sendPhoto", "sendDocument", "sendMediaGroup", "sendChatAction"}
 EDITING_CALLS = {"editMessageText", "editMessageCaption", "editMessageReplyMarkup", "deleteMessage"}
 ALL_CALLS = READ_ONLY_CALLS | SENDING_CALLS | EDITING_CALLS | {"answerCallbackQuery"}
 REAL_CHARTS = chart_cache.ChartCache(render_process.render)
+
+run_smoke_test = partial(smoke_test.run_smoke_test, prompt=pytest.fail, is_anonymous=False)
 
 
 @pytest.fixture
@@ -43,7 +53,9 @@ def telegram(monkeypatch) -> FakeTelegram:
         clock.tick(seconds=seconds + 0.001)
 
     limiter = partial(RateLimiter, clock=lambda: clock.current_time.timestamp() % 86400, sleep=wait)
-    monkeypatch.setattr(smoke_test, "RateLimiter", limiter)
+    monkeypatch.setattr(telegram_steps, "RateLimiter", limiter)
+    monkeypatch.setattr(telegram_steps, "FILE_MEGABYTES", 1)
+    monkeypatch.setattr(operator_updates, "REREAD_DELAY_SECONDS", 0)
     monkeypatch.setattr(chart_cache, "charts", REAL_CHARTS)
     fake = FakeTelegram(now=clock, token=TOKEN)
     fake.add_person("Olga", person_id=CHAT_ID)
@@ -89,7 +101,7 @@ async def test_group_is_tested_within_its_rate_limit(telegram, find_problems, ki
         chat = telegram.add_group("Cluster", [CHAT_ID], kind=kind)
     telegram.rate_limits.enabled = True
     assert await find_problems(chat.id) == {}
-    assert {call.method for call in telegram.log} == ALL_CALLS | {"getChatMember"}
+    assert {call.method for call in telegram.log} == ALL_CALLS | {"getChatAdministrators"}
     buttons = [
         button for row in telegram.history(CHAT_ID, chat.id)[-1]["buttons"] for button in row
     ]
@@ -119,7 +131,7 @@ async def test_rejected_call_is_reported_although_the_bot_has_a_fallback(
     telegram.faults.add(Fault("400", method, description="Bad Request: can't parse entities"))
     [words] = (await find_problems()).values()
     assert "parse entities" in words
-    assert words.endswith("send this output to the developers")
+    assert words.endswith("to the developers")
 
 
 async def test_wrong_token(find_problems):
@@ -161,7 +173,7 @@ async def test_rate_limit_says_how_long_to_wait(telegram, find_problems):
 
 async def test_nothing_more_is_tried_after_a_rate_limit(telegram, find_problems):
     telegram.faults.add(Fault("429", "sendMessage", retry_after=40))
-    assert list(await find_problems()) == ["formatted text"]
+    assert list(await find_problems()) == ["unknown chat"]
     assert telegram.log[-1].method.lower() == "sendmessage"
 
 
@@ -172,6 +184,149 @@ async def test_foreign_or_failing_webhook_is_reported_and_left_alone(telegram, f
     assert "not WEBHOOK_URL" in (await find_problems())["webhook"]
     assert "cannot deliver updates (" in (await find_problems(webhook_url=webhook.url))["webhook"]
     assert telegram.data.webhook.url == "http://127.0.0.1:9/secret"
+
+
+async def test_refusal_in_unknown_words_is_quoted_and_fails(telegram, find_problems):
+    telegram.faults.add(Fault("400", "editMessageText", description="Bad Request: It is no more"))
+    [(step, words)] = (await find_problems()).items()
+    assert step == "edit of a deleted message"
+    assert words.startswith('"It is no more" is classified as rejected, but should mean')
+
+
+# With the bot stopped
+
+
+def follow_prompt(telegram: FakeTelegram, prompt: str) -> None:
+    if link := re.search(r"https://\S+", prompt):
+        telegram.open_link(CHAT_ID, link[0])
+    elif prompt.startswith("Press the button"):
+        message_id = telegram.history(CHAT_ID, CHAT_ID)[-1]["message_id"]
+        telegram.press_label(CHAT_ID, message_id, ru("smoke-test-press-button"))
+    elif prompt.startswith("Send the bot"):
+        telegram.send_file(CHAT_ID, "Passport.pdf", b"x" * 2048, mime="application/pdf")
+
+
+@pytest.fixture
+def run_whole_test(telegram, api_url, tmp_path):
+    """Run the test without a chat id, as an operator who does what it asks."""
+    telegram.data.updates.clear()
+    telegram.add_person("Stranger", person_id=STRANGER_ID)
+    as_asked = partial(follow_prompt, telegram)
+
+    async def run(prompt=as_asked, **overrides: object) -> dict[str, Finding]:
+        settings = make_settings(
+            tmp_path, bot_token=SecretStr(TOKEN), telegram_api_url=api_url, **overrides
+        )
+        findings = await run_smoke_test(settings, None, prompt=prompt, is_anonymous=True)
+        return {finding.name: finding for finding in findings}
+
+    return run
+
+
+def list_failed(findings: dict[str, Finding]) -> list[str]:
+    return [name for name, finding in findings.items() if not finding.is_well]
+
+
+def find_methods_of_the_product() -> set[str]:
+    """Return the Bot API methods that are named in any module that deals with Telegram."""
+    names = set()
+    for path in (ROOT / "bot").rglob("*.py"):
+        source = path.read_text()
+        is_about_telegram = re.search(r"from (bot\.channels\.)?telegram|call_api", source)
+        if is_about_telegram and not path.is_relative_to(ROOT / "bot" / "sandbox"):
+            nodes = ast.walk(ast.parse(source))
+            names |= {node.attr for node in nodes if isinstance(node, ast.Attribute)}
+    folded = {name.replace("_", "").lower() for name in names if hasattr(Bot, name)}
+    return {ALL_METHOD_NAMES[name] for name in folded & ALL_METHOD_NAMES.keys()}
+
+
+async def test_every_method_of_the_product_is_called_or_listed_as_left_out(
+    telegram, run_whole_test, find_problems
+):
+    assert list_failed(await run_whole_test()) == []
+    assert not telegram.data.updates, "the bot would answer the test's messages at its start"
+    assert await find_problems(telegram.add_group("Cluster", [CHAT_ID]).id) == {}
+
+    called = {call.method for call in telegram.log}
+    left_out = set(", ".join(telegram_steps.LEFT_OUT).split(", "))
+    assert find_methods_of_the_product() == called | left_out
+    assert not called & left_out
+
+
+@pytest.mark.parametrize("moment", ["Open", "Press the button", "Send the bot"])
+async def test_stranger_who_is_quicker_gets_nothing_and_loses_nothing(
+    telegram, run_whole_test, moment
+):
+    strangers_updates = set()
+
+    def interfere(prompt: str) -> None:
+        if prompt.startswith(moment):
+            before = set(telegram.data.updates)
+            telegram.start(STRANGER_ID)
+            telegram.start(STRANGER_ID, "0" * 16)
+            telegram.send_file(STRANGER_ID, "other.pdf", b"x", mime="application/pdf")
+            strangers_updates.update(telegram.data.updates.keys() - before)
+        follow_prompt(telegram, prompt)
+
+    findings = await run_whole_test(interfere)
+
+    assert list_failed(findings) == []
+    assert findings["received file"].words.startswith("2.0 KB")
+    assert len(telegram.history(STRANGER_ID, STRANGER_ID)) == 3
+    assert strangers_updates <= telegram.data.updates.keys()
+
+
+async def test_file_that_the_operator_sent_earlier_is_left_for_the_bot(telegram, run_whole_test):
+    telegram.send_file(CHAT_ID, "minutes.pdf", b"x", mime="application/pdf")
+    [update_id] = telegram.data.updates
+    assert (await run_whole_test())["received file"].words.startswith("2.0 KB")
+    assert update_id in telegram.data.updates
+
+
+async def test_long_queue_is_not_dropped_to_reach_the_start(telegram, run_whole_test):
+    for _ in range(100):
+        telegram.say(STRANGER_ID, "Hello")
+    assert "too many updates" in (await run_whole_test())["start"].words
+    assert len(telegram.data.updates) == 101
+
+
+async def test_start_that_never_comes(run_whole_test, monkeypatch):
+    monkeypatch.setattr(operator_updates, "WAIT_SECONDS", 0)
+    assert "did not come" in (await run_whole_test(lambda _prompt: None))["start"].words
+
+
+async def test_running_bot_is_not_disturbed(telegram, run_whole_test, tmp_path):
+    with exclusive_lock(tmp_path), pytest.raises(FatalError, match="CHAT_ID"):
+        await run_whole_test(database_url=SecretStr(""))
+    assert not telegram.log
+
+
+async def test_webhook_is_not_disturbed(telegram, run_whole_test):
+    url = "http://127.0.0.1:9/hook"
+    telegram.data.webhook.url = url
+    assert "CHAT_ID" in (await run_whole_test(webhook_url=url))["start"].words
+    assert (telegram.data.webhook.url, telegram.poll_count) == (url, 0)
+
+
+async def test_report_has_no_ids_or_names_even_in_telegrams_words(telegram, run_whole_test):
+    private = (
+        "Olga",
+        str(CHAT_ID),
+        "1001234567890",
+        telegram.bot_username,
+        "@somebody",
+        "relay.example.org",
+        "10.1.2.3",
+        "2001:db8::1",
+        *TOKEN.split(":"),
+    )
+    description = f"Bad Request: No for {' '.join(private[:-2])} {TOKEN}"
+    telegram.faults.add(Fault("400", "sendMediaGroup", description=description))
+    findings = await run_whole_test()
+    assert "No for" in findings["album"].words
+    assert telegram_steps.FILE_NAME in findings["file upload"].words
+    report = repr(findings).lower()
+    assert [word for word in (*private, "Passport") if word.lower() in report] == []
 
 
 # Email
@@ -247,5 +402,5 @@ async def test_command_tests_the_named_cluster_and_creates_no_data(api_url, tmp_
     exit_code, output = await run("-5", "--cluster", "north", "--json")
     assert exit_code == 1
     assert [row["name"] for row in json.loads(output) if not row["is_well"]] == ["chat"]
-    assert await run("--cluster", "north") == (2, b"")
+    assert b"t.me" not in output
     assert list(tmp_path.iterdir()) == [cluster_file]
