@@ -21,18 +21,36 @@ class Job:
     due_at: datetime
     failed_attempts: int
     """The number of failed runs."""
+    is_automatic: bool = False
+    """See `JobRepository.schedule`."""
 
 
 class JobRepository(Repository):
     """The scheduler's queue, with one job per kind and key."""
 
-    def schedule(self, kind: str, key: str, due_at: datetime) -> None:
-        """Schedule a job. One with the same kind and key is rescheduled, even if it has run."""
-        self._sql.change("upsert_job", kind=kind, key=key, due_at=due_at)
+    def schedule(
+        self, kind: str, key: str, due_at: datetime, *, is_automatic: bool = False
+    ) -> None:
+        """Schedule a job. One with the same kind and key is rescheduled, even if it has run.
 
-    def schedule_no_later(self, kind: str, key: str, due_at: datetime) -> None:
+        Args:
+            is_automatic: Whether the bot starts it by itself, as it does a reminder or a count,
+                rather than to finish what a person did. Its messages inherit that.
+        """
+        self._sql.change(
+            "upsert_job", kind=kind, key=key, due_at=due_at, is_automatic=int(is_automatic)
+        )
+
+    def schedule_no_later(
+        self, kind: str, key: str, due_at: datetime, *, is_automatic: bool = False
+    ) -> None:
         """Do what `schedule` does, but never postpone a job that is waiting."""
-        self._sql.change("upsert_job_no_later", kind=kind, key=key, due_at=due_at)
+        waiting_until = self.find_due_time(kind, key) or due_at
+        self.schedule(kind, key, min(due_at, waiting_until), is_automatic=is_automatic)
+
+    def find_due_time(self, kind: str, key: str) -> datetime | None:
+        """Return when a job is due; None unless it is waiting."""
+        return from_optional_micros(self._sql.value("find_waiting_job_time", kind=kind, key=key))
 
     def cancel(self, kind: str, key: str, now: datetime) -> bool:
         """Cancel a job that is waiting or was given up; return False if there is no such job."""
@@ -83,6 +101,10 @@ class JobRepository(Repository):
     def retry_later(self, job: Job, not_before: datetime) -> None:
         """Count a failed run and postpone the job, leaving its `due_at` unchanged."""
         self._sql.change("postpone_job", id=job.id, not_before=not_before)
+
+    def defer(self, job: Job, not_before: datetime) -> None:
+        """Postpone a job that has not failed, leaving its `due_at` unchanged."""
+        self._sql.change("defer_job", id=job.id, not_before=not_before)
 
     def _finish(self, job: Job, state: str, now: datetime) -> bool:
         return self._sql.change("finish_job", id=job.id, state=state, at=now) > 0

@@ -57,6 +57,8 @@ class QueuedMessage:
     """The deduplication key given to `enqueue`."""
     body: str
     """The rendered screen as JSON."""
+    is_automatic: bool = False
+    """Whether the bot started it by itself, and no person."""
 
 
 MessagePreparer = Callable[[QueuedMessage], str | None]
@@ -95,6 +97,8 @@ class Delivery:
     subject_type: str | None = None
     subject_id: int | None = None
     """With `subject_type`, the record that it is about."""
+    kind: str = ""
+    """The name of its `MessageKind`."""
 
     @property
     def chat_id(self) -> int:
@@ -158,7 +162,7 @@ class NewMessage(TypedDict):
     kind: str
     key: str
     body: str
-    not_before: datetime | None
+    is_automatic: bool
     expires_at: datetime | None
     mentions_id: int | None
     subject_type: str | None
@@ -215,12 +219,25 @@ class OutboxRepository(Repository):
                 "position": position,
                 "skips_access_check": int(message["kind"] in _KINDS_WITHOUT_ACCESS_CHECK),
                 "is_deletion": int(message["is_deletion"]),
+                "is_automatic": int(message["is_automatic"]),
                 "priority": priority,
             }
             rows_by_body.setdefault(message["body"], []).append(row)
         if rows_by_body:
             encoded = json.dumps(rows_by_body, default=to_micros, ensure_ascii=False)
             self._sql.change("insert_deliveries", messages=encoded, now=now)
+
+    def postpone_automatic(self, now: datetime, *, until: datetime, useful_at: datetime) -> None:
+        """Put off the due messages that the bot started, unless they expire before `useful_at`."""
+        self._sql.change("postpone_automatic_deliveries", now=now, until=until, useful_at=useful_at)
+
+    def release_overtaken(self, now: datetime) -> None:
+        """Treat an automatic message as a person's, if one about its record is queued behind it."""
+        self._sql.change("release_overtaken_deliveries", now=now)
+
+    def was_told_since(self, delivery_id: int, since: datetime) -> bool:
+        """Return whether its recipient has had the record's notice, or a message of this kind."""
+        return self._sql.value("was_recipient_told_since", id=delivery_id, since=since) is not None
 
     def claim(
         self,

@@ -238,7 +238,9 @@ def build_app(
     account_messengers = []
     for name, send in direct_senders.items():
         if name in context.channels:
-            account_messengers.append(AccountMessageWorker(database, name, send, now=now))
+            account_messengers.append(
+                AccountMessageWorker(database, name, send, app_context=context, now=now)
+            )
 
     def wake_outboxes() -> None:
         outbox.wake()

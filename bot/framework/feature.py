@@ -368,6 +368,9 @@ class Feature:
     closing_jobs: tuple[str, ...] = ()
     """The kinds of job that close ballots and polls. They are retried until they succeed."""
 
+    digest_jobs: tuple[str, ...] = ()
+    """The kinds of job that sum up how things stand. They run only when their messages can go."""
+
     tasks: tuple[TaskProvider, ...] = ()
     """List the current user's open tasks, for "My tasks" and the organisers' weekly note."""
 

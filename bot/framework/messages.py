@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from enum import Enum, auto
 from typing import TYPE_CHECKING, ClassVar
 
 from bot.framework.records.models import Subject
@@ -11,6 +12,15 @@ from bot.framework.screen import Screen
 
 if TYPE_CHECKING:
     from bot.framework.request import Context
+
+
+class Sound(Enum):
+    """When a message makes a sound in Telegram."""
+
+    IN_WORKING_HOURS = auto()
+    ALWAYS = auto()
+    """For a code, a hall message or a problem."""
+    NEVER = auto()
 
 
 @dataclass(frozen=True)
@@ -34,13 +44,16 @@ class MessageKind:
     """Whether such messages let all others go first."""
     keeps_old_values: bool = False
     """Whether it may quote what was edited since, and so is recalled when old values are erased."""
+    is_reminder: bool = False
+    """Whether the bot leaves it out for somebody who has had the record's notice that day."""
+    sound: Sound = Sound.IN_WORKING_HOURS
 
     def __post_init__(self) -> None:
         if self.DECLARED.setdefault(self.name, self) is not self:
             raise ValueError(f"The message kind {self.name!r} is declared twice")
 
 
-RECEIPT = MessageKind("receipt")
+RECEIPT = MessageKind("receipt", sound=Sound.ALWAYS)
 """The copy of a vote's receipt that is sent if the direct reply does not arrive."""
-ERROR_NOTICE = MessageKind("error notice")
+ERROR_NOTICE = MessageKind("error notice", sound=Sound.ALWAYS)
 """Tells the organisers of a technical problem."""

@@ -56,7 +56,6 @@ class Notification:
     kind: MessageKind
     key: str
     mentions_id: int | None = None
-    not_before: datetime | None = None
     expires_at: datetime | None = None
     about: Record | None = None
     replaces_message_id: int | None = None
@@ -64,18 +63,22 @@ class Notification:
     is_deletion: bool = False
     """Whether to delete that message instead, and edit it only if Telegram forbids that."""
 
-    def to_message(self, body: str) -> NewMessage:
+    def to_message(self, body: str, *, is_automatic: bool) -> NewMessage:
         """Return the outbox row for this notification, given its rendered screen as JSON.
+
+        What takes the place of an earlier message is never automatic: waiting would leave that
+        one wrong or missing.
 
         Raises:
             TypeError: If its kind is checked before sending, but it is about no record.
         """
+        is_new = self.replaces_message_id is None and not self.screen.is_resent
         message: NewMessage = {
             "person_id": self.recipient.person_id,
             "kind": self.kind.name,
             "key": self.key,
             "body": body,
-            "not_before": self.not_before,
+            "is_automatic": is_automatic and is_new,
             "expires_at": self.expires_at,
             "mentions_id": self.mentions_id,
             "subject_type": None,
@@ -116,6 +119,8 @@ class Context:
     """The time, read once right after the transaction began."""
     store: Store
     app: AppContext
+    is_automatic: bool = field(default=False, kw_only=True)
+    """Whether the bot started this by itself; see `bot.runtime.delivery.timing`."""
 
     @property
     def actor_ref(self) -> str:
@@ -166,7 +171,6 @@ class Context:
         key: str = "",
         about: Record | None = None,
         mentions_id: int | None = None,
-        not_before: datetime | None = None,
         expires_at: datetime | None = None,
     ) -> None:
         """Queue a message in the recipient's language; it is sent after the transaction commits.
@@ -182,12 +186,10 @@ class Context:
             about: The record. Recall, replies and the call list find the message by it.
             mentions_id: The person whom the message names or quotes. Erasing them cancels and
                 erases all of it.
-            not_before: The earliest time to send; None means at once.
-            expires_at: The message is dropped if it is still queued at this time.
+            expires_at: Until when the message is of use. It never waits that long for a working
+                morning, and is dropped if it is still queued then.
         """
-        notification = Notification(
-            recipient, screen, kind, key, mentions_id, not_before, expires_at, about
-        )
+        notification = Notification(recipient, screen, kind, key, mentions_id, expires_at, about)
         self.notify_each([notification])
 
     def notify_each(self, notifications: Iterable[Notification]) -> None:
@@ -203,10 +205,10 @@ class Context:
                     notification.screen, language, sender_id=self.sender_id
                 )
                 bodies[key] = rendered.to_json()
-            messages.append(notification.to_message(bodies[key]))
+            messages.append(notification.to_message(bodies[key], is_automatic=self.is_automatic))
         self.store.outbox.enqueue_all(messages, self.now)
 
-    def notify_all(  # noqa: PLR0913 - as `notify`
+    def notify_all(
         self,
         recipients: Iterable[Recipient],
         screen: Screen,
@@ -216,12 +218,11 @@ class Context:
         about: Record | None = None,
         mentions_id: int | None = None,
         exclude_id: int = 0,
-        not_before: datetime | None = None,
         expires_at: datetime | None = None,
     ) -> None:
         """Queue a message for each recipient except the person `exclude_id`, usually the actor."""
         self.notify_each(
-            Notification(recipient, screen, kind, key, mentions_id, not_before, expires_at, about)
+            Notification(recipient, screen, kind, key, mentions_id, expires_at, about)
             for recipient in recipients
             if recipient.person_id != exclude_id
         )

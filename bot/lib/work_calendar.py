@@ -12,10 +12,6 @@ from holidays import HolidayBase, country_holidays
 QUIET_HOURS_START = time(20)
 QUIET_HOURS_END = time(9)
 
-
-MIN_LEAD_TIME = timedelta(hours=1)
-"""How long before its event a message must still come, if it waits for the end of quiet hours."""
-
 _DAY = timedelta(days=1)
 _COUNTRIES_WITH_YEARLY_TRANSFERS = frozenset({"RU", "BY", "CN"})
 """Where days off are transferred every year. Elsewhere a year without transfers may be right."""
@@ -70,7 +66,7 @@ class WorkCalendar:
         """Return 09:00 on `day`, when quiet hours end if it is a working day."""
         return self._combine(day, QUIET_HOURS_END)
 
-    def next_sending_time(self, at: datetime) -> datetime:
+    def next_working_time(self, at: datetime) -> datetime:
         """Return `at` itself outside quiet hours, and otherwise their end."""
         if self.is_quiet(at):
             return self.next_working_day_at(QUIET_HOURS_END, after=at)

@@ -10,11 +10,10 @@ RETURNING id;
 -- Queue many messages in order, skipping duplicates. It returns no ids, because SQLite would first copy every row.
 -- :messages is {body: [message]}, so that a text shared by thousands of messages is passed once.
 -- Full scan: reads its JSON parameter.
-INSERT INTO outbox (person_id, mentions_id, kind, key, body, state, created_at, due_at, not_before, expires_at,
+INSERT INTO outbox (person_id, mentions_id, kind, key, body, state, created_at, due_at, not_before, is_automatic, expires_at,
     subject_type, subject_id, replaces_message_id, is_deletion, is_chat_only, priority, needs_access)
 SELECT CAST(m.value ->> 'person_id' AS BIGINT), CAST(m.value ->> 'mentions_id' AS BIGINT), m.value ->> 'kind', m.value ->> 'key',
-    shared.key, 'ready', :now,
-    COALESCE(CAST(m.value ->> 'not_before' AS BIGINT), :now), COALESCE(CAST(m.value ->> 'not_before' AS BIGINT), :now),
+    shared.key, 'ready', :now, :now, :now, CAST(m.value ->> 'is_automatic' AS BIGINT),
     CAST(m.value ->> 'expires_at' AS BIGINT), m.value ->> 'subject_type', CAST(m.value ->> 'subject_id' AS BIGINT),
     CAST(m.value ->> 'replaces_message_id' AS BIGINT), CAST(m.value ->> 'is_deletion' AS BIGINT),
     CASE WHEN m.value ->> 'replaces_message_id' IS NULL THEN 0 ELSE 1 END, CAST(m.value ->> 'priority' AS BIGINT), CASE
@@ -28,6 +27,31 @@ ON CONFLICT (kind, key, person_id) DO NOTHING;
 -- name: expire_deliveries!
 -- Drop queued messages that are past their expiry time.
 UPDATE outbox SET state = 'expired', finished_at = :now WHERE state = 'ready' AND expires_at <= :now;
+
+-- name: postpone_automatic_deliveries!
+-- Put off the due messages that the bot started, if they will still be of use at :useful_at.
+UPDATE outbox SET due_at = :until, not_before = :until
+WHERE state = 'ready' AND is_automatic = 1 AND due_at <= :now AND (expires_at IS NULL OR expires_at >= :useful_at);
+
+-- name: release_overtaken_deliveries!
+-- Let a message that the bot started go now, if a person has since sent its recipient one about the same record.
+-- Full scan: partial index of unsent automatic messages.
+UPDATE outbox SET is_automatic = 0, due_at = :now, not_before = :now
+WHERE state = 'ready' AND is_automatic = 1 AND EXISTS (
+    SELECT 1 FROM outbox AS later
+    WHERE later.person_id = outbox.person_id AND later.id > outbox.id AND later.state IN ('ready', 'sending')
+      AND later.subject_type || ':' || later.subject_id = outbox.subject_type || ':' || outbox.subject_id
+      AND later.is_automatic = 0 AND later.replaces_message_id IS NULL
+);
+
+-- name: was_recipient_told_since$
+-- Return a row if, since :since, a message's recipient has had its record's notice or a message like it. The subject is
+-- compared as one string, so that the index by person is used and not the one with every member's copy.
+SELECT 1 FROM outbox AS message JOIN outbox AS earlier ON earlier.person_id = message.person_id AND earlier.id < message.id
+WHERE message.id = :id AND earlier.state = 'sent' AND COALESCE(earlier.finished_at, 0) >= :since
+  AND earlier.subject_type || ':' || earlier.subject_id = message.subject_type || ':' || message.subject_id
+  AND (earlier.kind = 'notice' OR earlier.kind = message.kind)
+LIMIT 1;
 
 -- name: expire_obsolete_delivery!
 -- Drop a message that its before_send hook rejected, or whose recipient has lost access.
@@ -167,7 +191,7 @@ SELECT min(at) FROM (
 ) AS times;
 
 -- name: measure_outbox_backlog^
--- Summarise the unsent messages that are not held. A retry does not change due_at; quiet hours are already in it.
+-- Summarise the unsent messages that are not held. A retry does not change due_at; quiet hours do.
 -- Full scan: partial index of unsent messages.
 SELECT count(CASE WHEN due_at <= :now THEN 1 END) AS due_count,
        min(due_at) AS first_due_at,

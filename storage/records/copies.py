@@ -16,7 +16,7 @@ from bot.framework.records.models import (
     Progress,
     Subject,
 )
-from storage.sql import Repository, from_row
+from storage.sql import Repository, from_optional_micros, from_row
 
 
 class CopyRepository(Repository):
@@ -82,6 +82,16 @@ class CopyRepository(Repository):
             message_ids=json.dumps([copy.message_id for copy in chat_copies]),
             now=now,
         )
+
+    def find_notice_time(self, subject: Subject, queued_at: datetime) -> datetime:
+        """Return when the notice that was queued at this time went out.
+
+        The two differ for notices of versions before 1.2, which waited for the end of quiet hours.
+        """
+        due_at = self._sql.value(
+            "find_notice_due_time", type=subject.type, id=subject.id, queued_at=queued_at
+        )
+        return from_optional_micros(due_at) or queued_at
 
     def list_replaced_ids(self, subject: Subject, since: datetime) -> set[int]:
         """Return the people who may have read a notice that has been taken back since then."""

@@ -30,9 +30,6 @@ async def start_broadcast(api: StubApi) -> float:
     """
     api.say(ORGANISER, "/announce")
     api.say(ORGANISER, ANNOUNCEMENT)
-    await api.press_label(ORGANISER, ru("form-correct"))
-    await api.press_label(ORGANISER, ru("label-announcement_send_at"))
-    await api.press_label(ORGANISER, ru("send-time-now"))
     await api.press_label(ORGANISER, ru("form-send-announcement"))
     pressed_at = time.perf_counter()
     await api.wait_until(lambda: broadcast_arrivals(api))

@@ -36,6 +36,12 @@ class NewAnnouncement(Callback, tag="nw"):
     """The id of the only organisation to write to; 0 proposes all participants."""
 
 
+class SendAnnouncementNow(Callback, tag="nnow"):
+    """Send a scheduled announcement without waiting for its time."""
+
+    announcement_id: int
+
+
 class Acknowledge(Callback, tag="nk"):
     """Confirm that an organisation has read an announcement."""
 

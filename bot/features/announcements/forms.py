@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import datetime
 from functools import partial
 
 from bot.features.announcements import rules
@@ -126,8 +126,6 @@ ANNOUNCEMENT_FORM = Form(
 def initial_answers(context: Context, recipient: int) -> Answers:
     """Return the answers with which the form opens; for `recipient`, see `NewAnnouncement`.
 
-    During quiet hours it proposes to send when they end. The author can still choose "Now".
-
     Raises:
         Refusal: If the recipient is not a participant.
     """
@@ -137,9 +135,6 @@ def initial_answers(context: Context, recipient: int) -> Answers:
             raise Refusal("button-expired")
         answers[AUDIENCE] = TICKED
         answers[ORGANISATIONS] = str(recipient)
-    send_at = context.app.calendar.next_sending_time(context.now)
-    if send_at != context.now:
-        answers[SEND_AT] = send_at.astimezone(UTC).isoformat()
     return answers
 
 

@@ -11,13 +11,13 @@ from bot.features.announcements.policies import POLICY
 from bot.features.home.views import menu_button
 from bot.features.inbox.views import write_button
 from bot.features.people.reachability import unreachable_lines
-from bot.framework import dates
+from bot.framework import dates, sending_time
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import Feature, MenuSection
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.pickers import in_words
-from bot.framework.forms.questions import to_picked
+from bot.framework.forms.questions import NOW, to_picked
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
 from bot.framework.records import copies, responses
@@ -30,7 +30,7 @@ from bot.framework.records.declaration import (
     Rescheduling,
     Responding,
 )
-from bot.framework.records.editing import created
+from bot.framework.records.editing import created, edit_record
 from bot.framework.records.filing import Filing
 from bot.framework.records.models import Action, Subject
 from bot.framework.request import JobContext, Request
@@ -71,7 +71,6 @@ ANNOUNCEMENT = RecordType[Announcement](
     messages=Messages(
         audience=services.audience,
         notice=views.notice,
-        chooses_own_time=True,
         amend_correction=services.amend_correction,
     ),
     responding=Responding(
@@ -146,6 +145,9 @@ def show_announcement(request: Request, announcement: Announcement) -> Screen:
     buttons = []
     if not is_staff and not cancel_reason:
         buttons.append(views.ask_button(announcement))
+    if not announcement.is_sent:  # only staff can open it
+        send = callbacks.SendAnnouncementNow(announcement.id)
+        buttons.append(Button(Text("send-now"), send).as_primary())
 
     # `card` adds what every record has: its files, Edit, History, Delete and the way back.
     return card(request, announcement, *blocks, heading=heading, buttons=buttons)
@@ -187,7 +189,13 @@ def describe_sending(request: Request, answers: Answers) -> Text:
     announcement = forms.from_answers(answers, request.now)
     recipient_ids = services.list_recipient_ids(request, announcement)
     summary = Text.of("announcement-preview", count=len(recipient_ids))
-    return Text.of("lines", lines=(summary, *unreachable_lines(request, recipient_ids)))
+    when = sending_time.describe(request, announcement.send_at)
+    return Text.of("lines", lines=(summary, when, *unreachable_lines(request, recipient_ids)))
+
+
+def _submit_label(request: Request, answers: Answers) -> Text:
+    send_at = forms.from_answers(answers, request.now).send_at
+    return sending_time.label_button(request, send_at, Text("form-send-announcement"))
 
 
 @routes.form(
@@ -198,12 +206,23 @@ def describe_sending(request: Request, answers: Answers) -> Text:
     refresh=show_announcements,
     initial=forms.initial_answers,
     preview=describe_sending,
+    submit_label=_submit_label,
     email_preview=EmailPreview(job=services.SEND_JOB),
 )
 def submit_announcement(request: Request, answers: Answers) -> Screen:
     """Save a new announcement and show its card. Unless it is for later, it is sent now."""
     announcement_id = services.add(request, answers)
     return created(request, ANNOUNCEMENT, announcement_id)
+
+
+@routes.button(
+    callbacks.SendAnnouncementNow, permission=Permission.MANAGE, refresh=show_announcement
+)
+def send_now(request: Request, announcement: Announcement) -> Screen:
+    """Send a scheduled announcement. Once it is sent, its time cannot be edited any more."""
+    edit_record(request, announcement, {forms.SEND_AT: NOW})
+    sent = ANNOUNCEMENT.get(request, announcement.id)
+    return show_announcement(request, sent).prepend(Text("announcement-is-sent"))
 
 
 def offer_to_write(request: Request, organisation_id: int) -> Screen:

@@ -216,7 +216,6 @@ def leave_project(request: Request, project: Project, acting_for: ActingFor) -> 
         key=entry_hash,
         about=project,
         exclude_id=request.actor.id,
-        not_before=request.app.calendar.next_sending_time(request.now),
     )
     return changed
 

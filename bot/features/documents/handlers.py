@@ -400,7 +400,6 @@ def submit_version(request: Request, document: Document, answers: Answers) -> Sc
             upload_notice(version),
             kind=UPLOADED,
             about=version,
-            not_before=request.app.calendar.next_sending_time(request.now),
         )
     return created(request, VERSION, version_id)
 

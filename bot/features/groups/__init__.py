@@ -13,7 +13,7 @@ When a record changes, `copies.schedule_posts` schedules a job. The job adds the
 missing. It corrects and recalls the others by the same comparison that serves personal notices.
 After it has edited a post, the outbox leaves that chat alone for ten seconds. Nobody notices an
 edit, so a new date also gets a short post of its own, at the moment when members are told of it.
-Milestones are posted with the members' morning message, in one post for all of them.
+Milestones are posted with the members' message, in one post for all of them.
 
 Commands and presses in a group go to `events` instead of the router, since a post is shared and
 must never turn into one person's screen. A press runs the button's usual handler for the presser's

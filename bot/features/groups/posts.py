@@ -284,7 +284,7 @@ def _reached_milestone(context: Context, item: ActionItem) -> Screen | None:
 
 
 def milestone_news(context: Context, news: News) -> Screen:
-    """Return the post with a morning's news for everybody. It names no owner and no report."""
+    """Return the post with the road map's news for everybody. It names no owner and no report."""
     blocks: list[Block | None] = []
     shown_news = news[:MAX_LINES]
     for event, items in milestone_notices.group_by_event(shown_news).items():

@@ -195,7 +195,7 @@ def catch_up(context: Context, chat_id: int) -> None:
                 lost_ids.append(copy.id)
         store.copies.mark_recalled(lost_ids, context.now)
         if record:
-            _post_missing(context, record, send_at=context.now)
+            _post_missing(context, record)
             copies.schedule_posts(context, record)
 
 
@@ -209,12 +209,9 @@ def update_posts(job: JobContext) -> None:
     declaration = posts.POSTS[subject.type]
     changes_at = declaration.changes_at(record)
     if changes_at and changes_at > job.now:
-        job.store.jobs.schedule(copies.UPDATE_POSTS_JOB, job.key, changes_at)
+        job.store.jobs.schedule(copies.UPDATE_POSTS_JOB, job.key, changes_at, is_automatic=True)
     copies.update_posts(job, record)
-    send_at = copies.unless_too_late(job, record, job.app.calendar.next_sending_time(job.now))
-    if record_type.messages.chooses_own_time and declaration.is_news(job, record):
-        send_at = job.now
-    _post_missing(job, record, send_at=send_at)
+    _post_missing(job, record)
 
 
 def post_new_date(context: Context, record: Record, changed_at: datetime) -> None:
@@ -226,21 +223,17 @@ def post_new_date(context: Context, record: Record, changed_at: datetime) -> Non
     for copy in copies.list_posts(context, record):
         if copy.kind == posts.CARD.name and copy.may_have_arrived and copy.due_at < changed_at:
             outdated_chat_ids.add(copy.person_id)
-    next_time = context.app.calendar.next_sending_time(context.now)
-    send_at = copies.unless_too_late(context, record, next_time)
     for chat in context.store.group_chats.list_connected():
         post = posts.build(context, record, chat.id, posts.NEW_DATE.name)
         if post and chat.id in outdated_chat_ids:
             copies.recall_posts(context, record, chat.id, posts.NEW_DATE)
             recipient = Addressee(chat.id, context.app.default_language)
             key = context.app.new_ref()
-            context.notify(
-                recipient, post, kind=posts.NEW_DATE, key=key, about=record, not_before=send_at
-            )
+            context.notify(recipient, post, kind=posts.NEW_DATE, key=key, about=record)
 
 
 def post_milestone_news(context: Context, news: News) -> None:
-    """Make one post of what everybody has been told this morning, in the assembly's chats.
+    """Make one post of what everybody has just been told, in the assembly's chats.
 
     The post of a single reached milestone is its card, which is recalled if it is reopened. Any
     other stays as it is, since a group must not learn of a new date from an edit.
@@ -259,7 +252,7 @@ def post_milestone_news(context: Context, news: News) -> None:
             context.notify(recipient, post, kind=kind, key=key, about=about)
 
 
-def _post_missing(context: Context, record: Record, *, send_at: datetime) -> None:
+def _post_missing(context: Context, record: Record) -> None:
     """Queue each connected chat's next post about a record: the card, and later the result."""
     subject = Subject.of(record)
     declaration = posts.POSTS[subject.type]
@@ -275,4 +268,4 @@ def _post_missing(context: Context, record: Record, *, send_at: datetime) -> Non
         if post:
             recipient = Addressee(chat.id, context.app.default_language)
             key = context.app.new_ref()
-            context.notify(recipient, post, kind=kind, key=key, about=record, not_before=send_at)
+            context.notify(recipient, post, kind=kind, key=key, about=record)

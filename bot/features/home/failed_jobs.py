@@ -38,6 +38,7 @@ DESCRIPTIONS = {
     "queue weekly notes": Description(Text("failed-job-weekly-note")),
     "refresh poll": Description(Text("failed-job-update-copies"), "poll"),
     "remind of meeting": Description(Text("failed-job-remind-of-meeting"), "meeting"),
+    "remind of milestones": Description(Text("failed-job-tell-action-items")),
     "remind of minutes": Description(Text("failed-job-remind-of-minutes"), "meeting"),
     "remind of request": Description(Text("failed-job-remind-of-request"), TYPE_IN_KEY),
     "send absentee result": Description(Text("failed-job-tell-result"), "absentee_vote"),

@@ -152,7 +152,6 @@ def _notify_recipients(
     """
     record_type = type_of(request, move.record)
     record = record_type.get(request, move.record.id)
-    nearest_time = times[move.first_key]
     other_changes = [change for change in changes if change.field not in times]
     other_lines = history.describe_net_changes(request, record, other_changes)
 
@@ -175,17 +174,12 @@ def _notify_recipients(
         return copies.fit_to_readers(request, record, message)
 
     message_key = request.app.new_ref()
-    send_at = request.app.calendar.next_sending_time(request.now)
-    # Quiet hours are ignored if the record's time comes before they end.
-    not_before = send_at if send_at < nearest_time else None
     notifications = []
     for addressee in copies.list_addressees(request, record).values():
         if addressee.person_id == request.actor_id:
             continue
         message = build(Language(addressee.language))(addressee.person_id)
         notifications.append(
-            Notification(
-                addressee, message, copies.CHANGED, message_key, not_before=not_before, about=record
-            )
+            Notification(addressee, message, copies.CHANGED, message_key, about=record)
         )
     request.notify_each(notifications)

@@ -46,16 +46,11 @@ def ensure_scheduled(context: Context) -> None:
     due_at = _first_working_morning(context, monday)
     if due_at <= context.now:
         due_at = _first_working_morning(context, monday + _WEEK)
-    context.store.jobs.schedule_no_later(JOB, JOB_KEY, due_at)
+    context.store.jobs.schedule_no_later(JOB, JOB_KEY, due_at, is_automatic=True)
 
 
 def queue_notes(job: JobContext) -> None:
-    """Queue this week's notes. If the job runs late and in quiet hours, it waits for their end."""
-    send_at = job.app.calendar.next_sending_time(job.now)
-    if send_at > job.now:
-        job.store.jobs.schedule(JOB, JOB_KEY, send_at)
-        return
-
+    """Queue this week's notes."""
     ensure_scheduled(job)
     if _may_have_been_sent(job):
         return
@@ -101,4 +96,4 @@ def _request_of_organiser(context: Context, person_id: int) -> Request:
     return Request(context.now, context.store, context.app, actor, language, Sender(address, ""))
 
 
-FEATURE = Feature(jobs={JOB: queue_notes})
+FEATURE = Feature(jobs={JOB: queue_notes}, digest_jobs=(JOB,))

@@ -96,7 +96,6 @@ ANSWER = RecordType[InboxAnswer](
     messages=Messages(
         audience=lambda _context, answer: Audience(person_ids=[answer.recipient_id]),
         notice=services.answer_notice,
-        chooses_own_time=True,  # an answer ignores quiet hours
     ),
     files=lambda answer: answer.files.split(),
 )

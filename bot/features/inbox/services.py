@@ -40,6 +40,8 @@ STRANGER_DAILY_ITEMS = 5
 STRANGER_DAILY_HELD_MESSAGES = 50
 MAX_JOINED_MESSAGES = 20
 MAX_BARE_ANSWER_WORDS = 3
+PARTS_DELAY = timedelta(seconds=3)
+"""How long it takes for all parts of an album or a long paste to arrive."""
 OFFER_WINDOW = timedelta(hours=1)
 """For how long a typed "yes" answers the offer to send a message."""
 
@@ -355,7 +357,7 @@ def send_held(request: Request, held: InboxItem) -> Screen:
 
 
 def send(request: Request, item: InboxItem) -> InboxItem:
-    """Save an item as open. Staff are told once no further message can join it.
+    """Save an item as open, and tell staff of it: again, if something was added since.
 
     Raises:
         Refusal: If the item is new and its sender is at their daily limit.
@@ -369,7 +371,7 @@ def send(request: Request, item: InboxItem) -> InboxItem:
     item = request.store.inbox.save(replace(item, state=ItemState.OPEN, changed_at=request.now))
     if is_new:
         request.audit("organisers written to", inbox_item=item.id)
-    request.store.jobs.schedule(NOTIFY_JOB, str(item.id), request.now + JOIN_WINDOW)
+    request.store.jobs.schedule(NOTIFY_JOB, str(item.id), request.now + PARTS_DELAY)
     return item
 
 
@@ -388,10 +390,10 @@ def notify_staff(job: JobContext) -> None:
             job.store.organisers.list_all(),
             views.staff_notice(job, item, list_choices(job, item)),
             kind=NEW_ITEM,
+            key=str(item.message_count),
             about=item,
             mentions_id=item.person_id,
             exclude_id=item.person_id,
-            not_before=job.app.calendar.next_sending_time(job.now),
         )
 
 

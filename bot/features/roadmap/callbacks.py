@@ -57,6 +57,12 @@ class SetDone(Callback, tag="actdone"):
     place: Place
 
 
+class TellNow(Callback, tag="actnow"):
+    """Send the waiting news of reached milestones, this one among them."""
+
+    action_item_id: int
+
+
 class SetOwner(Callback, tag="actwho"):
     action_item_id: int
     option: int

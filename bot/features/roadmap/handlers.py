@@ -29,7 +29,7 @@ from bot.features.roadmap.coming import build_overview
 from bot.features.roadmap.labels import STAGE_LABELS
 from bot.features.roadmap.models import ActionItem, Report, State
 from bot.framework.acting import Acting, ActingFor
-from bot.framework.dates import local_day, short_day
+from bot.framework.dates import clock_time, local_day, short_day
 from bot.framework.feature import Feature, MenuSection
 from bot.framework.forms.engine import HIDDEN_KEY, Answers, ParseContext
 from bot.framework.forms.fields import as_typed
@@ -157,7 +157,8 @@ routes = Routes(Permission.MANAGE, section=callbacks.ShowRoadmap)
 routes.tab(
     MenuSection.ROADMAP, callbacks.ShowRoadmap(), "menu-roadmap", 1, permission=Permission.READ
 )
-routes.job(news.JOB)(news.tell)
+routes.job(news.JOB)(lambda job: news.tell_changes(job, job.key))
+routes.job(news.REMIND_JOB)(news.remind)
 
 
 # The road map
@@ -336,7 +337,10 @@ def show_action_item(request: Request, action_item: ActionItem) -> Screen:
     if item.decision_id:
         decision = request.app.features.citations["decision"](request, item.decision_id)
 
-    blocks: list[Block | None] = [views.state_callout(request, item, decision)]
+    blocks: list[Block | None] = [
+        views.state_callout(request, item, decision),
+        _waiting_news_callout(request, item),
+    ]
     if item.result:
         blocks += [Heading(Text("action-expected")), Text.of("as-is", text=item.result)]
 
@@ -371,6 +375,16 @@ def show_action_item(request: Request, action_item: ActionItem) -> Screen:
         buttons=[entry, *buttons],
         has_progress=awaits_report and not item.is_backdated,
     )
+
+
+def _waiting_news_callout(request: Request, item: ActionItem) -> Callout | None:
+    """Show staff when everybody will hear that a milestone is reached, with "Tell them now"."""
+    at = news.find_telling_time(request, item)
+    if at is None or not request.actor.is_organiser:
+        return None
+    title = Text.of("action-told-at", time=clock_time(request, at))
+    tell = Button(Text("action-tell-now"), callbacks.TellNow(item.id))
+    return Callout("neutral", title, buttons=[tell])
 
 
 def _list_readable_reports(request: Request, item: ActionItem) -> list[Report]:
@@ -410,7 +424,7 @@ def set_done(request: Request, action_item: ActionItem, enabled: int, place: Pla
     else:
         lifecycle.reopen(request, action_item)
     item = ACTION_ITEM.get(request, action_item.id)
-    if item.state is State.DONE and item.is_milestone and not rules.is_history(item):
+    if news.find_telling_time(request, item):
         receipt = [Text("action-will-be-announced")]
         if result := notices.describe_result(request, item):
             receipt.append(Text.of("action-result-will-be-announced", result=result))
@@ -421,6 +435,15 @@ def set_done(request: Request, action_item: ActionItem, enabled: int, place: Pla
     if item.done_on is not None and item.due < item.done_on:
         receipt.append(Text.of("action-done-late", day=short_day(request, item.done_on)))
     return show_place(request, item, place).prepend(*receipt)
+
+
+@routes.button(callbacks.TellNow, refresh=show_action_item)
+def tell_now(request: Request, action_item: ActionItem) -> Screen:
+    """Send the news of reached milestones. An old button must not hurry that of another one."""
+    if not news.find_telling_time(request, action_item):
+        return show_action_item(request, action_item).prepend(Text("action-no-news-waits"))
+    news.tell_changes(request, news.REACHED)
+    return show_action_item(request, action_item).prepend(Text("action-told"))
 
 
 # Reports
@@ -475,6 +498,7 @@ FEATURE = routes.feature(
     REPORT,
     hooks=Feature(
         jobs={lifecycle.UPDATE_OWNERS_JOB: lifecycle.update_owners},
+        digest_jobs=(news.REMIND_JOB,),
         on_members_changed=(lifecycle.schedule_owner_update,),
         tasks=(staff_tasks.list_tasks,),
         overviews=(build_overview,),

@@ -22,7 +22,7 @@ def save(context: Context, item: ActionItem, *, is_new: bool = False) -> ActionI
     """Store an item, ask for the reports that it now needs, and schedule the news of the change.
 
     Args:
-        is_new: Tell the assignees of an ordinary item at once, without waiting for corrections.
+        is_new: Tell the assignees at once, without waiting for corrections.
 
     Returns:
         The item as it now reads from the store, with its read-only fields.

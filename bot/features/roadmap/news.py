@@ -1,24 +1,24 @@
 """Tells people what has happened to action items, in one message for all of them.
 
-Each item remembers what was last told of it, and a job sends the difference: for milestones on
-the next working morning, for other items once the editor has had time to correct them. The
-morning's message also has the reminders of milestones, so nobody gets two in a day.
+Each item remembers what was last told of it, and a job sends the difference. `tell_changes` has
+what people did, gathered for ten minutes. `remind` has what the calendar brings each working day:
+milestones that are near or late.
 """
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
-from datetime import date
-from functools import cache
+from datetime import date, datetime
+from functools import cache, partial
 
 from bot.features.roadmap import notices, rules
-from bot.features.roadmap.models import ActionItem, Stage
+from bot.features.roadmap.models import ActionItem, Stage, State
 from bot.features.roadmap.notices import News
 from bot.features.roadmap.rules import Event
 from bot.framework.forms.questions import list_participants
-from bot.framework.messages import MessageKind
+from bot.framework.messages import MessageKind, Sound
 from bot.framework.records import copies, responses
 from bot.framework.records.models import CORRECTION_WINDOW, Action, Audience, Subject
 from bot.framework.request import Context, JobContext, Notification
@@ -26,12 +26,14 @@ from bot.framework.screen import Capitalised, Heading, Screen, Text, screen
 from bot.lib.work_calendar import QUIET_HOURS_END
 
 JOB = "notify of action items"
-MILESTONES = "milestones"
-"""The key of the job that runs in the morning."""
-OTHER_ITEMS = "other items"
-"""The key of the job that runs soon after a change."""
+REACHED = "milestones"
+"""The key of the JOB that tells of reached milestones."""
+OTHER_CHANGES = "other items"
+"""The key of the JOB that tells of new and changed items."""
+REMIND_JOB = "remind of milestones"
 
 NEWS = MessageKind("roadmap news", is_bulk=True, keeps_old_values=True)
+SOON = MessageKind("milestones soon", is_bulk=True, keeps_old_values=True, sound=Sound.NEVER)
 WITHDRAWN = MessageKind("action item withdrawn", is_bulk=True)
 ROADMAP = Subject("roadmap", 0)
 """The subject of a message about several items, which deleting one of them must not recall."""
@@ -52,6 +54,10 @@ def list_owner_ids(context: Context, item: ActionItem) -> list[int]:
     if item.body_id:
         members = context.store.bodies.list_members(item.body_id)
         return [member.organisation_id for member in members if member.votes]
+    return _list_voter_ids(context)
+
+
+def _list_voter_ids(context: Context) -> list[int]:
     organisations = context.store.organisations.list_all()
     return [organisation.id for organisation in organisations if organisation.votes]
 
@@ -68,39 +74,76 @@ def _list_people_ids(context: Context, organisation_ids: Sequence[int]) -> set[i
 
 
 def schedule(context: Context, item: ActionItem, *, is_new: bool = False) -> None:
-    """Arrange for a change to be told. A new action item is told at once, outside quiet hours."""
-    if item.is_milestone:
-        _schedule_morning(context)
-        copies.schedule_posts(context, item)
+    """Arrange for a change to be told after CORRECTION_WINDOW, and a new item at once."""
+    jobs = context.store.jobs
+    at = context.now if is_new else context.now + CORRECTION_WINDOW
+    if _choose_job_key(item) == REACHED:  # the card of an earlier one has promised its time
+        jobs.schedule_no_later(JOB, REACHED, at, is_automatic=context.is_automatic)
     else:
-        at = context.now if is_new else context.now + CORRECTION_WINDOW
-        context.store.jobs.schedule(JOB, OTHER_ITEMS, context.app.calendar.next_sending_time(at))
+        jobs.schedule(JOB, OTHER_CHANGES, at, is_automatic=context.is_automatic)
+    if item.is_milestone:
+        _schedule_reminders(context)
+        copies.schedule_posts(context, item)
 
 
-def _schedule_morning(context: Context) -> None:
+def _choose_job_key(item: ActionItem) -> str:
+    if item.is_milestone and item.state is State.DONE:
+        return REACHED
+    return OTHER_CHANGES
+
+
+def _schedule_reminders(context: Context) -> None:
     morning = context.app.calendar.next_working_day_at(QUIET_HOURS_END, after=context.now)
-    context.store.jobs.schedule(JOB, MILESTONES, morning)
+    context.store.jobs.schedule_no_later(REMIND_JOB, "", morning, is_automatic=True)
 
 
-def tell(job: JobContext) -> None:
-    """Send each person one message, and come back every morning while a milestone is ahead."""
-    calendar = job.app.calendar
-    if calendar.is_quiet(job.now):  # after downtime; the news may still change before morning
-        job.store.jobs.schedule(JOB, job.key, calendar.next_sending_time(job.now))
-        return
+def find_telling_time(context: Context, item: ActionItem) -> datetime | None:
+    """Return when everybody will hear that a milestone is reached; None if no such news waits."""
+    if rules.find_public_event(item, context.today) is not Event.DONE:
+        return None
+    return context.store.jobs.find_due_time(JOB, REACHED)
 
-    is_morning = job.key == MILESTONES
+
+def tell_changes(context: Context, job_key: str) -> None:
+    """Send each person one message with what people have done: REACHED or OTHER_CHANGES."""
+    context.store.jobs.cancel(JOB, job_key, context.now)
+    candidates = context.store.action_items.list_to_tell()
+    items = [item for item in candidates if _choose_job_key(item) == job_key]
+    _tell(context, items, events=set(Event) - _CAUSED_BY_TIME)
+    for item in items:
+        _mark_notified(context, item, rules.stage_after_change(item, _news_day(context, item)))
+
+
+def remind(job: JobContext) -> None:
+    """Tell of near and late milestones, and come back every morning while one is ahead."""
     candidates = job.store.action_items.list_to_tell()
-    items = [item for item in candidates if item.is_milestone == is_morning]
-    public_news = _collect_public_news(job, items)
-    _send(job, _collect_news(job, items, public_news))
-    if public_news:
-        for post in job.app.features.on_milestone_news:
-            post(job, public_news)
-    _mark_notified(job, items)
+    milestones = [item for item in candidates if item.is_milestone and item.state is not State.DONE]
+    items = [item for item in milestones if item.published_on != job.today]  # not with its notice
+    reminded_ids = {item.id for item in items if _is_reminder_due(job, item)}
+    _tell(job, items, events=set(Event), reminded_ids=reminded_ids)
+    for item in items:
+        _mark_notified(job, item, item.stage(_news_day(job, item)))
+    if any(item.is_open and item.due >= job.today for item in milestones):
+        _schedule_reminders(job)
 
-    if is_morning and any(item.is_open and item.due >= job.today for item in items):
-        _schedule_morning(job)
+
+def _tell(
+    context: Context,
+    items: Sequence[ActionItem],
+    *,
+    events: Collection[Event],
+    reminded_ids: Collection[int] = (),
+) -> None:
+    """Tell people and groups of these kinds of event, and remind the owners of some items."""
+    public_news = []
+    for item in items:
+        event = rules.find_public_event(item, _news_day(context, item))
+        if event and event in events:
+            public_news.append((event, item))
+    _send(context, _collect_news(context, items, tuple(public_news), events, reminded_ids))
+    if public_news:
+        for post in context.app.features.on_milestone_news:
+            post(context, tuple(public_news))
 
 
 def _send(context: Context, news_by_person: Mapping[int, News]) -> None:
@@ -114,7 +157,8 @@ def _send(context: Context, news_by_person: Mapping[int, News]) -> None:
         news = news_by_person[person.person_id]
         _event, first_item = news[0]
         about = first_item if len(news) == 1 else ROADMAP
-        notifications.append(Notification(person, build_message(news), NEWS, key, about=about))
+        kind = SOON if all(event is Event.SOON for event, _item in news) else NEWS
+        notifications.append(Notification(person, build_message(news), kind, key, about=about))
     context.notify_each(notifications)
 
 
@@ -123,50 +167,52 @@ def _news_day(context: Context, item: ActionItem) -> date:
     return rules.news_day(item, context.today, next_working_day)
 
 
-def _collect_public_news(context: Context, items: Sequence[ActionItem]) -> News:
-    news = []
-    for item in items:
-        if event := rules.find_public_event(item, _news_day(context, item)):
-            news.append((event, item))
-    return tuple(news)
-
-
 def _collect_news(
-    job: JobContext, items: Sequence[ActionItem], public_news: News
+    context: Context,
+    items: Sequence[ActionItem],
+    public_news: News,
+    events: Collection[Event],
+    reminded_ids: Collection[int],
 ) -> dict[int, News]:
     """Return {person id: what is new to them}, with at most one event for each item."""
     public_events = {item.id: event for event, item in public_news}
-    everybody = set()
-    if public_news:
-        everybody = _list_people_ids(job, list(list_participants(job)))
-        everybody.update(job.store.organisers.list_ids())
+    list_public_ids = cache(partial(_list_public_ids, context))
 
     news: dict[int, News] = defaultdict(tuple)
     for item in items:
         # Where somebody is told of an item for several reasons, the later one replaces the earlier.
         layers = []
-        if _is_reminder_due(job, item):
-            layers.append(_for_owner_or_staff(job, item, Event.REMINDER))
-        if item.id in public_events:
-            layers.append(dict.fromkeys(everybody, public_events[item.id]))
-        layers.append(_find_private_events(job, item))
+        if item.id in reminded_ids:
+            layers.append(_for_owner_or_staff(context, item, Event.REMINDER))
+        if event := public_events.get(item.id):
+            layers.append(dict.fromkeys(list_public_ids(event), event))
+        layers.append(_find_private_events(context, item))
         awaits_report = item.is_open and not item.is_backdated and not item.is_reported
         if awaits_report and not item.is_assignee_notified:
-            layers.append(dict.fromkeys(_list_assignee_ids(job, item), Event.ASSIGNED))
+            layers.append(dict.fromkeys(_list_assignee_ids(context, item), Event.ASSIGNED))
 
         events_by_person = {}
         for layer in layers:
             for person_id, event in layer.items():
-                if person_id != item.changed_by or event in _CAUSED_BY_TIME:
+                is_echo = person_id == item.changed_by and event not in _CAUSED_BY_TIME
+                if event in events and not is_echo:
                     events_by_person[person_id] = event
         for person_id, event in events_by_person.items():
             news[person_id] += ((event, item),)
     return news
 
 
+def _list_public_ids(context: Context, event: Event) -> set[int]:
+    """Return the staff and the participants' people. Observers do not hear what is only near."""
+    organisation_ids = list(list_participants(context))
+    if event is Event.SOON:
+        organisation_ids = _list_voter_ids(context)
+    return {*_list_people_ids(context, organisation_ids), *context.store.organisers.list_ids()}
+
+
 def _is_reminder_due(job: JobContext, item: ActionItem) -> bool:
     """Return whether a milestone's reminder falls on this morning, or was missed in downtime."""
-    if not item.is_milestone or item.stage(job.today) not in {Stage.PLANNED, Stage.SOON}:
+    if item.stage(job.today) not in {Stage.PLANNED, Stage.SOON}:
         return False
     times = responses.reminder_times(job, rules.deadline(item, job.app.zone)).values()
     return any(job.due_at <= at <= job.now for at in times)
@@ -231,16 +277,15 @@ def _build_message(context: Context, news: News) -> Screen:
     return notices.news_notice(context, news, reason_lines)
 
 
-def _mark_notified(context: Context, items: Sequence[ActionItem]) -> None:
-    for item in items:
-        notified = replace(
-            item,
-            is_assignee_notified=not item.is_backdated,
-            notified_stage=item.stage(_news_day(context, item)),
-            notified_due=item.due,
-        )
-        if notified != item:
-            context.store.action_items.update(notified)
+def _mark_notified(context: Context, item: ActionItem, stage: Stage) -> None:
+    notified = replace(
+        item,
+        is_assignee_notified=not item.is_backdated,
+        notified_stage=stage,
+        notified_due=item.due,
+    )
+    if notified != item:
+        context.store.action_items.update(notified)
 
 
 def take_for_minutes(context: Context, meeting_id: int) -> dict[int, Text]:
@@ -248,8 +293,9 @@ def take_for_minutes(context: Context, meeting_id: int) -> dict[int, Text]:
 
     The caller must send it: the items count as told.
     """
-    items = _list_open_of_meeting(context, meeting_id)
-    _mark_notified(context, [item for item in items if item.notified_stage is None])
+    for item in _list_open_of_meeting(context, meeting_id):
+        if item.notified_stage is None:
+            _mark_notified(context, item, item.stage(context.today))
     return describe_for_minutes(context, meeting_id)
 
 
@@ -291,5 +337,4 @@ def tell_withdrawn(context: Context, item: ActionItem, *, is_deleted: bool) -> N
         key=context.app.new_ref(),
         about=about,
         exclude_id=context.actor_id,
-        not_before=context.app.calendar.next_sending_time(context.now),
     )

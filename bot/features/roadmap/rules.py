@@ -317,3 +317,15 @@ def stage_to_remember(item: ActionItem, today: date) -> Stage:
     if stage is Stage.SOON and item.is_milestone:
         return Stage.PLANNED
     return stage
+
+
+def stage_after_change(item: ActionItem, today: date) -> Stage:
+    """Return the `notified_stage` of an item once people have heard what somebody did to it.
+
+    That a milestone has become near or late meanwhile has still to be announced.
+    """
+    stage = item.stage(today)
+    is_near_or_late = item.is_milestone and stage in {Stage.SOON, Stage.OVERDUE}
+    if is_near_or_late and item.notified_stage in (Stage.PLANNED, Stage.SOON):
+        return item.notified_stage
+    return stage

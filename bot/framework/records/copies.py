@@ -87,10 +87,6 @@ def send_notice(context: Context, record: Record, *, except_ids: Collection[int]
     if record_type.messages.notice is None:
         return
     schedule_posts(context, record)
-    send_at = context.app.calendar.next_sending_time(context.now)
-    if record_type.messages.chooses_own_time:  # those whom an edit adds had no part in that choice
-        first_at = min((copy.due_at for copy in list_notices(context, record)), default=context.now)
-        send_at = follow_up_time(context, first_at)
     notice_for = cache(partial(_build_notice, context, record))
     key = context.app.new_ref()
     guest_ids = list_guest_ids(context, record)
@@ -100,10 +96,7 @@ def send_notice(context: Context, record: Record, *, except_ids: Collection[int]
         if person_id == context.actor_id or person_id in except_ids:
             continue
         notice = notice_for(is_guest=person_id in guest_ids, is_invited=person_id in invited_ids)
-        not_before = unless_too_late(context, record, send_at)
-        notifications.append(
-            Notification(addressee, notice, NOTICE, key, not_before=not_before, about=record)
-        )
+        notifications.append(Notification(addressee, notice, NOTICE, key, about=record))
     context.notify_each(notifications)
 
 
@@ -135,7 +128,7 @@ def catch_up(context: Context, record: Record) -> datetime | None:
     send_notice_to_newcomers(context, record, except_ids=waiting_ids)
     if not waiting_ids:
         return None
-    return context.app.calendar.next_sending_time(context.now + CATCH_UP_INTERVAL)
+    return context.now + CATCH_UP_INTERVAL
 
 
 def list_dropped_notices(context: Context, record: Record) -> list[Copy]:
@@ -154,17 +147,6 @@ def reopen_address(context: Context, person_id: int, channel: str) -> None:
             since=context.now - MISSED_CORRECTION_TTL,
             now=context.now,
         )
-
-
-def unless_too_late(context: Context, record: Record, send_at: datetime) -> datetime:
-    """Return `send_at`, or now if the record's audience needs to know before that."""
-    messages = type_of(context, record).messages
-    needed_by = messages.needed_by(record)
-    if needed_by is None or send_at <= needed_by:
-        return send_at
-    if context.now < (messages.needed_until(record) or needed_by):
-        return context.now
-    return send_at
 
 
 def list_guest_ids(context: Context, record: Record) -> set[int]:
@@ -244,15 +226,6 @@ def _build_notice(
     return notice
 
 
-def follow_up_time(context: Context, sent_at: datetime) -> datetime:
-    """Return when to correct what was sent: at once if that was within these quiet hours."""
-    calendar = context.app.calendar
-    is_same_quiet_period = sent_at <= context.now < calendar.next_sending_time(sent_at)
-    if is_same_quiet_period:
-        return context.now
-    return calendar.next_sending_time(context.now)
-
-
 def list_posts(context: Context, record: Record) -> list[Copy]:
     """Return the messages about a record in group chats that have not been recalled."""
     return context.store.copies.list_current(Subject.of(record), only_groups=True)
@@ -265,7 +238,9 @@ def schedule_posts(context: Context, record: Record) -> None:
         # Rounding up gives changes that come close together the same time.
         timestamp = ceil(context.now.timestamp() / POST_DELAY_SECONDS) * POST_DELAY_SECONDS
         run_at = datetime.fromtimestamp(timestamp, UTC)
-        context.store.jobs.schedule(UPDATE_POSTS_JOB, subject.key, run_at)
+        context.store.jobs.schedule(
+            UPDATE_POSTS_JOB, subject.key, run_at, is_automatic=context.is_automatic
+        )
 
 
 def update_posts(context: Context, record: Record) -> None:
@@ -274,7 +249,9 @@ def update_posts(context: Context, record: Record) -> None:
     being_sent = _update(context, record, posts, partial(_build_post, context, record))
     if being_sent:
         later = context.now + timedelta(seconds=POST_DELAY_SECONDS)
-        context.store.jobs.schedule(UPDATE_POSTS_JOB, Subject.of(record).key, later)
+        context.store.jobs.schedule(
+            UPDATE_POSTS_JOB, Subject.of(record).key, later, is_automatic=context.is_automatic
+        )
 
 
 def recall_posts(
@@ -472,10 +449,7 @@ def _queue_again(
     screens: Mapping[int, Screen],
     key: str,
 ) -> None:
-    """Queue new messages in place of removed copies, after a warning if a file was taken out.
-
-    They go even in quiet hours, or the notice would be missing until the morning.
-    """
+    """Queue new messages in place of removed copies, after a warning if a file was taken out."""
     parse = cache(_parse)
     removed_files = {}
     new_messages = []
@@ -571,17 +545,10 @@ def tell_of_recall(context: Context, record: Record, notices: Sequence[Copy]) ->
     `record` is only a `Subject` if it was deleted in an earlier transaction.
     """
     messages = recalls.build_recalls(context, record, notices)
-    notifications = []
-    for copy in notices:
-        send_at = follow_up_time(context, copy.due_at)
-        if not isinstance(record, Subject):
-            send_at = unless_too_late(context, record, send_at)
-        notifications.append(
-            Notification(
-                copy, messages[copy.id], RECALLED, str(copy.id), not_before=send_at, about=record
-            )
-        )
-    context.notify_each(notifications)
+    context.notify_each(
+        Notification(copy, messages[copy.id], RECALLED, str(copy.id), about=record)
+        for copy in notices
+    )
 
 
 def _needs_recall_message(context: Context, copy: Copy) -> bool:

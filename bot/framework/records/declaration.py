@@ -102,7 +102,7 @@ class Removal(Generic[R]):
 
 @dataclass(frozen=True, kw_only=True)
 class Messages(Generic[R]):
-    """Who is told of a record, when and in what words. By default nobody is."""
+    """Who is told of a record, and in what words. By default nobody is."""
 
     audience: Callable[[Context, R], Audience] = lambda _context, _record: Audience()
     """Returns who should have its notice now: nobody, while it is still to be sent."""
@@ -113,12 +113,8 @@ class Messages(Generic[R]):
     """
     notice: Callable[[Context, R], Screen] | None = None
     """Builds the message for the audience. The framework adds the files and corrects the copies."""
-    chooses_own_time: bool = False
-    """Whether its form asks when to send, so that the notice does not wait out quiet hours."""
-    needed_by: Callable[[R], datetime | None] = lambda _record: None
-    """Returns when its messages must have arrived. Quiet hours that end later do not hold them."""
-    needed_until: Callable[[R], datetime | None] = lambda _record: None
-    """Returns until when a message that has missed `needed_by` still goes at once, if at all."""
+    useful_until: Callable[[R], datetime | None] = lambda _record: None
+    """Returns when it is over, so that a correction which failed to go is no longer sent."""
     amend_correction: Callable[[Context, R, Sequence[Change], Screen], Screen] = (
         lambda _context, _record, _changes, message: message
     )
@@ -154,6 +150,10 @@ class Responding(Generic[R]):
 
     The eyebrow of its `email_heading`, if it has one, replaces the type's label in the email.
     """
+    describe_remainder: Callable[[Context, Sequence[Response]], Text | None] = (
+        lambda _context, _awaited: None
+    )
+    """Given a person's awaited responses to one record, says what is left if a part is answered."""
     has_own_reminders: Callable[[R], bool] = lambda _record: False
     """Whether its feature sends the automatic reminders itself, to join them with other news.
 

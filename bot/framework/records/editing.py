@@ -289,8 +289,7 @@ def tell_changes(job: JobContext) -> None:
     record = record_type.load(job, subject.id)
     if record is None:
         return
-    messages = record_type.messages
-    useful_until = messages.needed_until(record) or messages.needed_by(record)
+    useful_until = record_type.messages.useful_until(record)
     if job.has_failed and useful_until and useful_until < job.now:
         return
     lines = history.describe_net_changes(job, record, changes)
@@ -316,18 +315,13 @@ def tell_changes(job: JobContext) -> None:
         opening = Text.of("record-notice-changed-opening", day=dates.local_day(job, sent_at))
     message = build_correction(job, record, changes, opening=opening, lines=lines)
     message_for = copies.fit_to_readers(job, record, message)
-    send_at = copies.unless_too_late(job, record, copies.follow_up_time(job, sent_at))
     key = str(changes[-1].id)
     notifications = []
     for person_id, addressee in addressees.items():
         if person_id in skipped_ids:
             continue
         correction = message_for(person_id)
-        notifications.append(
-            Notification(
-                addressee, correction, copies.CHANGED, key, not_before=send_at, about=record
-            )
-        )
+        notifications.append(Notification(addressee, correction, copies.CHANGED, key, about=record))
     job.on_behalf_of(changes[-1].author_id).notify_each(notifications)
 
 

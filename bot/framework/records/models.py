@@ -143,7 +143,7 @@ class Copy:
     uncertain_attempts: int
     """How many attempts to send it ended without a known result."""
     due_at: datetime
-    """When it was meant to go; after quiet hours, if it waited for their end."""
+    """When it was meant to go; the working morning, if it waited for one."""
     is_retitled: bool = False
     """Whether it is a sent email whose `body` has got another title since."""
     emailed_title: str | None = None

@@ -28,7 +28,10 @@ from bot.framework.screen import (
 _DEADLINE_LABELS = (Text("email-deadline"), Text("email-answer-by"))
 
 
-def build_reminder(context: Context, record: Record, due_at: datetime) -> Screen:
+def build_reminder(
+    context: Context, record: Record, due_at: datetime, remainder: Text | None = None
+) -> Screen:
+    """Build the reminder; `remainder` says what is left for one who has answered a part."""
     record_type = type_of(context, record)
     notice = _build_notice(context, record)
     until = dates.until_time(context, due_at)
@@ -44,16 +47,21 @@ def build_reminder(context: Context, record: Record, due_at: datetime) -> Screen
     if addition.email_heading:
         kind = addition.email_heading.eyebrow
     title = Text.of("reminder-title", title=record_type.title(record))
+    opening: Text | None = Text.of("reminder-due", type=record_type.name, deadline=deadline)
+    email_opening = Text.of("email-reminder", type=record_type.name)
+    if remainder:
+        opening = lines(remainder, deadline)
+        email_opening = remainder
     reminder = screen(
         Heading(title),
-        Text.of("reminder-due", type=record_type.name, deadline=deadline),
+        opening,
         *question.blocks,
         *addition.blocks,
         *answers.blocks,
         buttons=[*answers.buttons, *addition.buttons],
     )
     return reminder.reworded_for_email(
-        _email_heading(context, record, notice, due_at, kind),
+        _email_heading(context, record, notice, due_at, kind=kind, opening=email_opening),
         *[block for block in question.blocks if isinstance(block, Facts)],
         *(addition.email_body or addition.blocks),
         subject=title,
@@ -76,7 +84,13 @@ def _build_answers(context: Context, record: Record, question: Screen) -> Screen
 
 
 def _email_heading(
-    context: Context, record: Record, notice: Screen, due_at: datetime, kind: Value
+    context: Context,
+    record: Record,
+    notice: Screen,
+    due_at: datetime,
+    *,
+    kind: Value,
+    opening: Text,
 ) -> Heading:
     """Repeat the title and the facts of the first email, and add the deadline if they lack it."""
     record_type = type_of(context, record)
@@ -96,7 +110,7 @@ def _email_heading(
     return Heading(
         title,
         eyebrow=joined(Text("email-kind-reminder"), kind),
-        summary=lines(Text.of("email-reminder", type=record_type.name), late),
+        summary=lines(opening, late),
         meta=meta,
     )
 

@@ -79,7 +79,22 @@ def _is_not_entered(context: Context, person_id: int, subject: Subject) -> bool:
     return not _is_still_entered(context, person_id, subject)
 
 
-REMINDER = MessageKind("reminder", before_send=is_awaited_from, is_bulk=True)
+def _current_reminder(context: Context, person_id: int, subject: Subject) -> Screen | bool:
+    """Drop the reminder of somebody who has answered; after half an answer, name the rest."""
+    all_awaited = context.store.responses.list_awaited_from(person_id)
+    awaited = [response for response in all_awaited if response.subject == subject]
+    if not awaited:
+        return False
+    describe_remainder = type_of(context, subject).responding.describe_remainder
+    remainder = describe_remainder(context, awaited)
+    if remainder is None:
+        return True
+    record = access.load(context, subject)
+    reminder = build_reminder(context, record, awaited[0].due_at, remainder)
+    return copies.fit_to_readers(context, record, reminder)(person_id)
+
+
+REMINDER = MessageKind("reminder", before_send=_current_reminder, is_bulk=True, is_reminder=True)
 ENTERED = MessageKind("response entered", before_send=_is_still_entered)
 ENTRY_UNDONE = MessageKind("entry undone", before_send=is_awaited_from)
 OWN_RESTORED = MessageKind("own response restored", before_send=_is_not_entered)
@@ -167,7 +182,6 @@ def _audit_and_notify_of_entry(
         kind=ENTERED,
         key=entry_hash,
         about=record,
-        not_before=request.app.calendar.next_sending_time(request.now),
     )
 
 
@@ -223,13 +237,10 @@ def undo_entry(
     heading = Heading(record_type.title(record), eyebrow=Text("email-kind-entry-undone"))
     message = message.reworded_for_email(heading, email_text)
     message_for = copies.fit_to_readers(request, record, message)
-    send_at = request.app.calendar.next_sending_time(request.now)
     notifications = []
     for recipient in recipients:
         notice = message_for(recipient.person_id)
-        notifications.append(
-            Notification(recipient, notice, kind, entry_hash, not_before=send_at, about=record)
-        )
+        notifications.append(Notification(recipient, notice, kind, entry_hash, about=record))
     request.notify_each(notifications)
 
 
@@ -251,15 +262,16 @@ def reminder_times(context: Context, due_at: datetime) -> dict[str, datetime]:
     return {"first": calendar.start_of_day(first_day), "last": calendar.start_of_day(last_day)}
 
 
-def _schedule_next_reminder(context: Context, subject: Subject, due_at: datetime) -> None:
-    """Schedule the earliest reminder that falls on a later day than today, if any.
-
-    So nobody is reminded on the day on which they were asked, or last reminded.
-    """
+def find_next_reminder_time(context: Context, due_at: datetime) -> datetime | None:
+    """Return the earliest of `reminder_times` that falls on a later day than today, if any."""
     times = reminder_times(context, due_at).values()
     later = [at for at in times if at.astimezone(context.app.zone).date() > context.today]
-    if later:
-        context.store.jobs.schedule(REMIND_JOB, subject.key, min(later))
+    return min(later, default=None)
+
+
+def _schedule_next_reminder(context: Context, subject: Subject, due_at: datetime) -> None:
+    if remind_at := find_next_reminder_time(context, due_at):
+        context.store.jobs.schedule(REMIND_JOB, subject.key, remind_at, is_automatic=True)
 
 
 def remind(job: JobContext) -> None:
@@ -290,7 +302,6 @@ def _send_reminders(
     reminder = build_reminder(context, record, missing[0].due_at)
     guest_ids = copies.list_guest_ids(context, record)
     guest_reminder = copies.for_guest(context, reminder)
-    send_at = context.app.calendar.next_sending_time(context.now)
     audience = Audience([response.organisation_id for response in missing])
 
     notifications = []
@@ -304,7 +315,6 @@ def _send_reminders(
                 message,
                 REMINDER,
                 key,
-                not_before=send_at,
                 expires_at=expires_at,
                 about=subject,
             )
@@ -327,15 +337,9 @@ def remind_by_hand(request: Request, callback: callbacks.RemindByHand) -> Screen
     responses = request.store.responses.list_for(callback.subject)
     if not _may_remind_by_hand(request, responses):
         raise Refusal("reminder-not-now")
-    send_at = request.app.calendar.next_sending_time(request.now)
-    request.store.responses.mark_reminded(callback.subject, send_at)
-    day = send_at.astimezone(request.app.zone).date()
-    _send_reminders(request, _missing(responses), key=day.isoformat())
-    if send_at == request.now:
-        status = Text("reminder-sent")
-    else:
-        status = Text.of("reminder-later", at=send_at)
-    return show_call_list(request, callback).prepend(status)
+    request.store.responses.mark_reminded(callback.subject, request.now)
+    _send_reminders(request, _missing(responses), key=request.today.isoformat())
+    return show_call_list(request, callback).prepend(Text("reminder-sent"))
 
 
 # Tasks and the call list

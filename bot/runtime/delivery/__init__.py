@@ -2,6 +2,7 @@
 
 * `outbox`: the worker, of which each channel has one.
 * `channel`: what the worker needs from a channel, and the ways in which sending fails.
+* `timing`: which messages wait for a working morning, and which arrive without a sound.
 * `retry`: when a failed message is tried again, and when a channel counts as down.
 * `rate_limit`: shares a channel's sending rate between direct replies and the outbox.
 

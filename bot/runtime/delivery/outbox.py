@@ -26,6 +26,7 @@ from bot.framework.screen import Screen, Text
 from bot.lib.address import EMAIL, TELEGRAM
 from bot.lib.refusal import Refusal
 from bot.lib.threads import await_for_future, finish_or_cancel, wait_for_event
+from bot.runtime.delivery import timing
 from bot.runtime.delivery.channel import Channel, DeliveryError, SendFailure, SendOutcome
 from bot.runtime.delivery.rate_limit import GROUP_EDIT_INTERVAL_SECONDS, RateLimiter, SendSlot
 from bot.runtime.delivery.retry import (
@@ -189,6 +190,8 @@ class OutboxWorker(SleepingWorker):
             for delivery, result in finished:
                 self._record_result(store, delivery, result, now)
             self._recover_interrupted(store, now)
+            context = Context(now, store, self._app)
+            timing.postpone_automatic(context)
             is_email = self._channel.name == EMAIL
             claimed = store.outbox.claim(
                 now,
@@ -197,7 +200,7 @@ class OutboxWorker(SleepingWorker):
                 limit=limit,
                 is_idle=not sending_count,
                 routing=routing,
-                prepare=partial(prepare_message, Context(now, store, self._app), is_email=is_email),
+                prepare=partial(prepare_message, context, is_email=is_email),
             )
             self._has_more_due = len(claimed) == limit or store.outbox.is_any_due(now)
             return claimed, store.outbox.find_next_work_time(self._channel.name)
@@ -324,7 +327,11 @@ class OutboxWorker(SleepingWorker):
 
     async def _send(self, delivery: Delivery) -> tuple[int, ...]:
         """Send, edit or delete a message, and return the ids that the channel reports."""
-        rendered = replace(RenderedScreen.from_json(delivery.body), topic_id=delivery.topic_id)
+        rendered = replace(
+            RenderedScreen.from_json(delivery.body),
+            topic_id=delivery.topic_id,
+            is_silent=timing.is_silent(self._app.calendar, delivery.kind, self._now()),
+        )
         replaced_id = delivery.replaces_message_id
         if replaced_id is not None:
             if delivery.is_deletion:
@@ -419,6 +426,8 @@ def prepare_message(
     If the check fails, the message is sent as queued, so that one bad row cannot block the outbox.
     """
     kind = MessageKind.DECLARED.get(message.kind)
+    if kind and timing.is_needless_reminder(context, kind, message):
+        return None
     if kind is None or kind.before_send is None:
         return message.body
     check = kind.before_send
@@ -440,6 +449,4 @@ def prepare_message(
     except BaseException as error:
         log.exception("before_send hook failed", kind=message.kind, exc_info=error)
         return message.body
-    if not decision:
-        return None
-    return message.body
+    return message.body if decision else None

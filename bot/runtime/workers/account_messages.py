@@ -6,10 +6,12 @@ They bypass the outbox, which writes to people, chooses among their addresses an
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 import structlog
 
+from bot.framework.app_context import AppContext
 from bot.framework.rendered import RenderedScreen
 from bot.lib.address import Address
 from bot.runtime.delivery.channel import PERMANENT_OUTCOMES, DeliveryError
@@ -37,12 +39,14 @@ class AccountMessageWorker(SleepingWorker):
         channel: str,
         send: SendToAddress,
         *,
+        app_context: AppContext,
         now: Callable[[], datetime],
     ) -> None:
         self.name = f"{channel} account messages"
         super().__init__(database, now=now)
         self._channel = channel
         self._send = send
+        self._app = app_context
 
     async def deliver_due(self) -> None:
         await self._run_once()
@@ -64,7 +68,10 @@ class AccountMessageWorker(SleepingWorker):
         try:
             if self._now() < message.expires_at:
                 address = Address(self._channel, message.address)
-                await self._send(address, RenderedScreen.from_json(message.body))
+                rendered = RenderedScreen.from_json(message.body)
+                # Codes go by email, so what comes to a chat from here is an ordinary notice.
+                is_silent = self._app.calendar.is_quiet(self._now())
+                await self._send(address, replace(rendered, is_silent=is_silent))
         except DeliveryError as error:
             log.warning("account message failed", reason=error.failure.detail)
             if error.failure.outcome not in PERMANENT_OUTCOMES:

@@ -101,9 +101,21 @@ class Scheduler(SleepingWorker):
                 store.jobs.resume(job, now)
 
     def _run_job(self, store: Store, job: Job, now: datetime) -> None:
+        working_time = self._app.calendar.next_working_time(now)
+        if job.kind in self._app.features.digest_jobs and working_time > now:
+            store.jobs.defer(job, working_time)
+            return
         run_id = self._quarantine_id(job)
         has_failed = job.failed_attempts > 0
-        context = JobContext(now, store, self._app, job.key, job.due_at, has_failed=has_failed)
+        context = JobContext(
+            now,
+            store,
+            self._app,
+            job.key,
+            job.due_at,
+            has_failed=has_failed,
+            is_automatic=job.is_automatic,
+        )
         try:
             with self._quarantine.guard(run_id), store.savepoint():
                 if store.jobs.claim(job, now):

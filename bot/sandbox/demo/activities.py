@@ -50,9 +50,7 @@ async def seed_announcement(driver: ChatDriver, organiser_id: int) -> None:
     await driver.says(organiser_id, "/announce", content.announcement)
     await driver.presses_keys(organiser_id, "label-announcement_subject")
     await driver.says(organiser_id, content.announcement_subject)
-    await driver.presses_keys(
-        organiser_id, "label-announcement_send_at", "send-time-now", "form-send-announcement"
-    )
+    await driver.presses_keys(organiser_id, "form-send-announcement")
 
 
 async def seed_inbox(driver: ChatDriver, member_id: int) -> None:

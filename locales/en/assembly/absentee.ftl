@@ -74,6 +74,10 @@ absentee-heading = { $count ->
     }
 absentee-question-withdrawn = The ballot on this question was cancelled
 absentee-numbered = <b>{ $number }.</b> { $question }
+absentee-reminder-open-questions = { $count ->
+        [1] One question still awaits your organisation’s vote:
+       *[other] These questions still await your organisation’s vote:
+    }
 absentee-withdrawn = <b>{ $number }.</b> The ballot on this question was cancelled. Reason: { $reason }
 absentee-options = Options: { $options }
 absentee-is-secret = The ballot is secret.
@@ -84,7 +88,6 @@ absentee-left-out = { $names } { $count ->
 absentee-is-over = Voting has closed
 absentee-my-vote = My votes
 absentee-add-question = Add a question
-absentee-send-now = Send now
 absentee-is-sent = This vote has already been sent or cancelled. For another question, start a new ballot.
 absentee-not-opened-title = The ballot was not sent: “{ $title }”
 absentee-not-opened = Open it, correct it and send it.

@@ -81,6 +81,10 @@ absentee-heading = { $count ->
     }
 absentee-question-withdrawn = Голосование по вопросу отменено
 absentee-numbered = <b>{ $number }.</b> { $question }
+absentee-reminder-open-questions = { $count ->
+        [1] Вашей организации осталось проголосовать по одному вопросу:
+       *[other] Вашей организации осталось проголосовать по этим вопросам:
+    }
 absentee-withdrawn = <b>{ $number }.</b> Голосование по вопросу отменено. Причина: { $reason }
 absentee-options = Варианты: { $options }
 absentee-is-secret = Голосование тайное.
@@ -91,7 +95,6 @@ absentee-left-out = { $count ->
 absentee-is-over = Голосование завершено
 absentee-my-vote = Мои голоса
 absentee-add-question = Добавить вопрос
-absentee-send-now = Разослать сейчас
 absentee-is-sent = Голосование уже разослано или отменено. Для нового вопроса создайте новое голосование.
 absentee-not-opened-title = Голосование не разослано: «{ $title }»
 absentee-not-opened = Откройте его, исправьте и разошлите.

@@ -8,8 +8,10 @@ from __future__ import annotations
 import asyncio
 import json
 import re
+import sqlite3
 from collections import defaultdict
 from collections.abc import AsyncIterator
+from contextlib import closing
 from datetime import timedelta
 from pathlib import Path
 
@@ -21,6 +23,7 @@ from bot.app.admin.restore import restore_backup
 from bot.config.settings import Settings
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting.ballot_file import file_sha256, recount_ballot_file
+from bot.features.assembly.minutes.content import collect
 from bot.features.assembly.models import FOR, Ballot
 from bot.features.assembly.operations import integrity
 from bot.framework.callbacks import Callback
@@ -30,8 +33,10 @@ from bot.framework.i18n import Language
 from bot.framework.records import copies
 from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile, ShowHistory
 from bot.framework.request import Context, Request
+from bot.lib.work_calendar import QUIET_HOURS_END, WorkCalendar
 from bot.runtime.workers.monitor import find_current_problems
 from bot.sandbox.demo import cluster as demo
+from storage.sql import to_micros
 from storage.store import Store
 from tests.support.records.clients import ChatClient
 from tests.support.releases.activity import (
@@ -109,6 +114,29 @@ async def test_open_work_is_finished_and_everything_verifies(upgraded: World):
     assert await world.rows("SELECT id FROM outbox WHERE kind = 'weekly note' AND state = 'sent'")
     await assert_intact(world)
     await assert_nothing_failed(world)
+
+
+@pytest.mark.sqlite_only
+async def test_notices_that_waited_for_the_morning_go_once_and_keep_their_time(
+    release: Path, tmp_path: Path
+):
+    settings, facts = install_release(release, tmp_path)
+    calendar = WorkCalendar("RU", settings.time_zone)
+    morning = calendar.next_working_day_at(QUIET_HOURS_END, after=facts.saved_at)
+    with closing(sqlite3.connect(settings.database_path)) as database, database:
+        update = "UPDATE outbox SET due_at = :at, not_before = :at WHERE kind = 'notice'"
+        database.execute(update, {"at": to_micros(morning)})
+
+    async with start_cluster(settings, morning - timedelta(hours=2)) as world:
+        for _ in range(3):
+            await deliver_queue(world)
+            world.clock.tick(hours=2)
+        assert sum(QUEUED_TEXT in message["text"] for message in world.messages(CHAIR)) == 1
+
+        def read_notice_time(request: Request) -> object:
+            return collect(request, request.store.meetings.list_unclosed()[0]).notified_at
+
+        assert await as_person(world, SECRETARY, read_notice_time) == morning
 
 
 async def test_queued_message_with_a_chart_of_1_0_is_sent_without_it(upgraded: World):

@@ -102,7 +102,9 @@ async def test_unconfirmed_email_is_resent_and_marked_as_a_repeat(cluster: Email
     assert repeat["Message-ID"] == first["Message-ID"]
 
 
-async def test_emails_respect_quiet_hours(cluster: EmailWorld) -> None:
+async def test_an_announcement_is_emailed_at_night_and_a_reminder_in_the_morning(
+    cluster: EmailWorld,
+) -> None:
     await meetings.set_up_members(cluster)
     await link_email(cluster, ANNA)
     await meetings.call_meeting(cluster)
@@ -111,13 +113,13 @@ async def test_emails_respect_quiet_hours(cluster: EmailWorld) -> None:
     await send_announcement(cluster)
     cluster.clock.tick(days=1)
     await cluster.settle()
-    assert len(cluster.mail.emails_to(ANNA_EMAIL)) == before
+    assert len(cluster.mail.emails_to(ANNA_EMAIL)) == before + 1
     for _ in range(5):  # Monday is a public holiday
         cluster.clock.tick(hours=14)
         await cluster.settle()
     assert [email["Subject"] for email in cluster.mail.emails_to(ANNA_EMAIL)[before:]] == [
-        f"Напоминание: {meetings.TITLE}",
         ANNOUNCEMENT_SUBJECT,
+        f"Напоминание: {meetings.TITLE}",
     ]
 
 

@@ -10,9 +10,10 @@ import pytest
 from tests.support.labels import ru
 from tests.support.steps import assembly, meetings
 from tests.support.steps.absentee import send_vote
+from tests.support.steps.announcements import schedule_announcement
 from tests.support.steps.emails import EmailWorld, email_text, link_email, open_email_world
 from tests.support.steps.people import as_organiser
-from tests.support.steps.records import announce, attach, texts, wait
+from tests.support.steps.records import attach, texts, wait
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.steps.voting import open_card
 from tests.support.users import ORGANISER
@@ -72,11 +73,11 @@ async def test_a_correction_has_the_subject_of_the_notice_and_its_authors_signat
     assert f"{await find_secretary_name(cluster)}," in email
 
 
-async def test_an_announcement_that_waits_for_the_morning_is_signed_by_its_author(
+async def test_a_scheduled_announcement_is_signed_by_its_author(
     cluster: EmailWorld,
 ) -> None:
     cluster.clock.tick(hours=13)
-    await announce(cluster)
+    await schedule_announcement(cluster, "03.03.2026 09:00")
     await wait(cluster, hours=10)
     assert f"{await find_secretary_name(cluster)}," in read_newest(cluster)
 

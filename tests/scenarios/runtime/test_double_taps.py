@@ -158,7 +158,7 @@ async def test_absentee_vote_is_sent_once_by_two_organisers(cluster: World) -> N
         cluster, fields={ru("label-absentee_opens_at"): "3 марта 10:00"}
     )
     await absentee.open_vote_card(cluster, vote, SECOND_ORGANISER)
-    await double_tap(cluster, ru("absentee-send-now"), ORGANISER, SECOND_ORGANISER)
+    await double_tap(cluster, ru("send-now"), ORGANISER, SECOND_ORGANISER)
     assert await count_journal_entries(cluster, "ballot opened") == 1
     assert count_messages(cluster, ANNA, "Заочное голосование") == 1
 

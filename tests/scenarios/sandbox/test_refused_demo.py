@@ -47,7 +47,7 @@ async def test_script_stops_at_a_ballot_that_is_too_short(start, monkeypatch):
 
     monkeypatch.setattr(cluster, "plan_dates", plan_short_ballot)
     sentence = await start()
-    assert f'the button "{ru("form-send-absentee_vote")}"' in sentence
+    assert has_text(sentence, "send-at", day=..., time=...)
     assert has_text(sentence, "absentee-too-short", days=2, earliest=...)
 
 

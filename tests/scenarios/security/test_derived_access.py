@@ -20,6 +20,7 @@ from tests.support.steps.people import (
     download_personal_data,
     register_organisers,
 )
+from tests.support.steps.records import delayed_delivery
 from tests.support.steps.voters import add_representative
 from tests.support.users import COLLEAGUE, ORGANISER, STRANGER, participant
 from tests.support.world import World
@@ -85,11 +86,11 @@ async def test_a_chair_who_has_left_neither_reads_nor_runs_the_meeting(
 
 @pytest.mark.parametrize("ending", ENDINGS)
 async def test_a_former_member_gets_no_new_text(cluster: World, ending: str) -> None:
-    for hours, text in ((0, "Старый пароль"), (13, "Секрет ночной")):
-        cluster.clock.tick(hours=hours)
-        await announce(cluster, text)
+    await announce(cluster, "Старый пароль")
     assert "Старый пароль" in str(cluster.messages(ANNA))
-    await remove_anna(cluster, ending)
+    with delayed_delivery(cluster):
+        await announce(cluster, "Секрет в очереди")
+        await remove_anna(cluster, ending)
     cluster.clock.tick(hours=11)
     await cluster.says(ORGANISER, "/menu")
     await cluster.presses(ORGANISER, ru("menu-messages"), "Старый пароль")
@@ -104,10 +105,10 @@ async def test_a_former_member_gets_no_new_text(cluster: World, ending: str) -> 
 
 
 async def test_an_undone_change_of_status_loses_no_queued_message(cluster: World) -> None:
-    cluster.clock.tick(hours=13)
-    await announce(cluster, "Ночное")
-    await remove_anna(cluster, "membership")
-    await change_status(cluster, PARTICIPANT.short_name, OrganisationStatus.VOTES)
+    with delayed_delivery(cluster):
+        await announce(cluster, "Ночное")
+        await remove_anna(cluster, "membership")
+        await change_status(cluster, PARTICIPANT.short_name, OrganisationStatus.VOTES)
     assert "Ночное" not in str(cluster.messages(ANNA))
     cluster.clock.tick(hours=11)
     await cluster.settle()

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from contextlib import AbstractContextManager
+from unittest.mock import patch
+
 from bot.features.people.listings.services import add_listing
 from bot.features.people.models import ListingDetails, ListingRole
 from bot.framework.request import Request
@@ -35,6 +38,11 @@ async def wait(world: World, **delta: float) -> None:
     for _ in range(4):
         await world.settle()
         world.clock.tick(seconds=3)
+
+
+def delayed_delivery(world: World) -> AbstractContextManager[object]:
+    """Keep chat messages in the queue during the block, as a long broadcast before them would."""
+    return patch.object(world.app.telegram_outbox, "deliver_due")
 
 
 async def attach(world: World, *names: str, caption: str = "") -> str:

@@ -54,7 +54,7 @@ def test_a_weekend_of_friday_and_saturday():
     thursday, sunday = date(2026, 7, 9), date(2026, 7, 12)
     assert SAUDI_ARABIA.add_working_days(thursday, 1) == sunday
     friday_noon = local("2026-07-10 12:00", SAUDI_ARABIA)
-    assert SAUDI_ARABIA.next_sending_time(friday_noon) == local("2026-07-12 09:00", SAUDI_ARABIA)
+    assert SAUDI_ARABIA.next_working_time(friday_noon) == local("2026-07-12 09:00", SAUDI_ARABIA)
 
 
 @pytest.mark.parametrize(
@@ -70,13 +70,13 @@ def test_a_weekend_of_friday_and_saturday():
 )
 def test_quiet_hours_end_at_nine_on_a_working_day(at: str, end: str):
     assert RUSSIA.is_quiet(local(at).astimezone(UTC))
-    assert RUSSIA.next_sending_time(local(at).astimezone(UTC)) == local(end)
+    assert RUSSIA.next_working_time(local(at).astimezone(UTC)) == local(end)
 
 
 @pytest.mark.parametrize("at", ["2026-07-07 09:00", "2026-07-07 19:59", "2025-11-01 12:00"])
 def test_nothing_waits_in_the_daytime_of_a_working_day(at: str):
     assert not RUSSIA.is_quiet(local(at).astimezone(UTC))
-    assert RUSSIA.next_sending_time(local(at)) == local(at)
+    assert RUSSIA.next_working_time(local(at)) == local(at)
 
 
 @pytest.mark.parametrize(
@@ -87,7 +87,7 @@ def test_nothing_waits_in_the_daytime_of_a_working_day(at: str):
     ],
 )
 def test_the_day_starts_at_nine_after_the_clocks_change(friday_evening: str, monday: datetime):
-    assert GERMANY.next_sending_time(local(friday_evening, GERMANY)) == monday
+    assert GERMANY.next_working_time(local(friday_evening, GERMANY)) == monday
     assert GERMANY.start_of_day(monday.date()) == monday
 
 

@@ -244,7 +244,9 @@ async def test_purge_removes_old_attempts_and_bodies_but_not_the_row(outbox: Out
 async def test_bulk_insert_keeps_the_order_and_the_first_of_duplicates(outbox: OutboxDriver):
     def message(person_id: int, key: str, body: str) -> NewMessage:
         recipient = Addressee(person_id, "ru")
-        return Notification(recipient, screen(), ERROR_NOTICE, key).to_message(body)
+        return Notification(recipient, screen(), ERROR_NOTICE, key).to_message(
+            body, is_automatic=False
+        )
 
     shared = '{"html": "«Ёж» \\"\\\\ \\u0000 🦔"}'
     await outbox.enqueue(BORIS, "earlier", kind=ERROR_NOTICE.name, body="kept")

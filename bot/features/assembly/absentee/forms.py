@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Sequence
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import datetime
 
 from bot.features.assembly.absentee import rules
 from bot.features.assembly.ballots import forms as ballot_forms
@@ -156,18 +156,6 @@ QUESTION_FORM = Form(
     (ballot_forms.TEXT_QUESTION, *_BALLOT_QUESTIONS, *ballot_forms.RULE_QUESTIONS),
     find_unusable_choices=_find_unusable_choices,
 )
-
-
-def initial_answers(context: Context) -> Answers:
-    """Return the answers with which the form opens.
-
-    During quiet hours it proposes to open the vote when they end. The answer "Now" ignores them.
-    """
-    answers = ballot_forms.initial_answers(context)
-    opens_at = context.app.calendar.next_sending_time(context.now)
-    if opens_at != context.now:
-        answers[OPENS_AT] = opens_at.astimezone(UTC).isoformat()
-    return answers
 
 
 def prefill(ballot: Ballot, body_id: int) -> dict[str, str]:

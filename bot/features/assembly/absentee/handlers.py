@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import replace
+from functools import partial
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.absentee import cards, forms, guide, overview, services, views
@@ -25,7 +26,7 @@ from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.policies import MEETING_POLICY
 from bot.features.assembly.views import body_as_object
 from bot.features.people.reachability import list_unable_to_vote, unreachable_names_lines
-from bot.framework import dates
+from bot.framework import dates, sending_time
 from bot.framework.confirmation import Confirmation
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import Feature, merge_features
@@ -104,11 +105,14 @@ ABSENTEE_VOTE = RecordType[AbsenteeVote](
     messages=Messages(
         audience=services.audience,
         notice=views.notice,
-        chooses_own_time=True,
         amend_correction=views.amend_correction,
         cancellation_notice=views.cancellation_notice,
     ),
-    responding=Responding(entry_button=_entry_button, reminder_part=_reminder_part),
+    responding=Responding(
+        entry_button=_entry_button,
+        reminder_part=_reminder_part,
+        describe_remainder=views.describe_open_questions,
+    ),
     rescheduling=Rescheduling(
         list_scheduled_ids=_list_scheduled_ids,
         only_moves_later=lambda vote: bool(vote.called_at),
@@ -156,12 +160,18 @@ def describe_sending(request: Request, answers: Answers) -> Text:
         lines.append(Text.of("absentee-preview-questions", count=len(vote.ballots)))
     if request.store.bodies.get(vote.body_id).terms.legal_force is LegalForce.STATUTORY:
         lines.append(Text("absentee-preview-charter"))
+    lines.append(sending_time.describe(request, vote.starts_at))
     unable_names = list_unable_to_vote(request, voter_ids)
     if unable_names and first.is_secret:
         lines.append(Text.of("absentee-preview-no-secret-vote", names=", ".join(unable_names)))
     else:
         lines += unreachable_names_lines(unable_names)
     return Text.of("lines", lines=(preview, *lines))
+
+
+def _submit_label(usual_label: Text, request: Request, answers: Answers) -> Text:
+    vote = services.draft_vote(request, answers_to_submit(forms.PROPOSAL_FORM, answers))
+    return sending_time.label_button(request, vote.starts_at, usual_label)
 
 
 def _describe_round_and_resolution(context: Context, ballot: Ballot) -> list[Text]:
@@ -192,8 +202,9 @@ def _describe_fixed_content(ballot: Ballot) -> list[Text]:
     callbacks.NewAbsenteeVote,
     forms.ABSENTEE_FORM,
     refresh=overview.show_ballots,
-    initial=forms.initial_answers,
+    initial=ballot_forms.initial_answers,
     preview=describe_sending,
+    submit_label=partial(_submit_label, Text("form-send-absentee_vote")),
     email_preview=EmailPreview(job=services.OPEN_JOB),
 )
 def submit_vote(request: Request, answers: Answers) -> Screen:
@@ -209,8 +220,9 @@ def _is_remote(_request: Request, draft: Draft) -> bool:
     None,
     forms.PROPOSAL_FORM,
     refresh=overview.show_ballots,
-    initial=forms.initial_answers,
+    initial=ballot_forms.initial_answers,
     preview=describe_sending,
+    submit_label=partial(_submit_label, Text("form-send-proposal")),
     email_preview=EmailPreview(job=services.OPEN_JOB, when=_is_remote),
 )
 def submit_proposal(request: Request, answers: Answers) -> Screen:

@@ -53,7 +53,7 @@ def earliest_deadline(calendar: WorkCalendar, sent_at: datetime, working_days: i
 
     If it is sent during quiet hours, the days are counted from their end.
     """
-    start = calendar.next_sending_time(sent_at).astimezone(calendar.zone)
+    start = calendar.next_working_time(sent_at).astimezone(calendar.zone)
     day = calendar.add_working_days(start.date(), working_days)
     return datetime.combine(day, time(start.hour, start.minute), calendar.zone).astimezone(UTC)
 

@@ -23,7 +23,7 @@ from bot.features.assembly.operations.roll import build_roll
 from bot.features.roadmap.template import follow_moved_meeting
 from bot.framework.forms.engine import Answers, QuestionNeededError
 from bot.framework.forms.questions import NOW
-from bot.framework.messages import MessageKind
+from bot.framework.messages import MessageKind, Sound
 from bot.framework.records import copies
 from bot.framework.records.models import Action, Audience, Subject
 from bot.framework.request import Context, JobContext, Notification, Request
@@ -46,7 +46,7 @@ def _is_unsent(context: Context, _person_id: int, subject: Subject) -> bool:
 
 RESULT = MessageKind("absentee result", is_bulk=True)
 EXTENDED = MessageKind("absentee vote extended", before_send=_is_running, is_bulk=True)
-NOT_OPENED = MessageKind("absentee vote not opened", before_send=_is_unsent)
+NOT_OPENED = MessageKind("absentee vote not opened", before_send=_is_unsent, sound=Sound.ALWAYS)
 
 
 def find(context: Context, vote_id: int) -> AbsenteeVote | None:
@@ -289,7 +289,7 @@ def _schedule_watch(context: Context, vote: AbsenteeVote) -> None:
     next_check = max(context.now + rules.CHECK_INTERVAL, vote.ends_at - rules.LAST_DAY)
     closes_at = vote.ends_at + CLOSING_GRACE
     due_at = closes_at if vote.is_extended else min(next_check, closes_at)
-    context.store.jobs.schedule(WATCH_JOB, str(vote.id), due_at)
+    context.store.jobs.schedule(WATCH_JOB, str(vote.id), due_at, is_automatic=True)
 
 
 def watch(job: JobContext) -> None:
@@ -334,7 +334,6 @@ def _extend(context: Context, vote: AbsenteeVote) -> None:
         views.extension_notice(context, vote),
         kind=EXTENDED,
         about=vote,
-        not_before=context.app.calendar.next_sending_time(context.now),
     )
 
 
@@ -377,16 +376,13 @@ def tell_result(context: Context, vote: AbsenteeVote) -> None:
     roll_ids = store.absentee_votes.list_roll(vote.id).keys()
     everybody = _with_staff(context, Audience(member_ids | roll_ids))
     key = context.app.new_ref()
-    send_at = context.app.calendar.next_sending_time(context.now)
     notifications = []
     for addressee in store.copies.list_addressees(everybody):
         if addressee.person_id == context.actor_id:
             continue
         is_staff = addressee.person_id in everybody.person_ids
         notice = for_staff if is_staff else for_members
-        notifications.append(
-            Notification(addressee, notice, RESULT, key, not_before=send_at, about=vote)
-        )
+        notifications.append(Notification(addressee, notice, RESULT, key, about=vote))
     context.notify_each(notifications)
 
 

@@ -19,7 +19,7 @@ from bot.features.assembly.models import AbsenteeVote, Ballot, Meeting, Outcome,
 from bot.features.assembly.views import body_name, covering_text
 from bot.framework import dates
 from bot.framework.i18n import refusal_text
-from bot.framework.records.models import Change
+from bot.framework.records.models import Change, Response
 from bot.framework.request import Context
 from bot.framework.screen import (
     Aside,
@@ -182,6 +182,25 @@ def notice(context: Context, vote: AbsenteeVote) -> Screen:
     return message.reworded_for_email(
         email_heading, opening, *questions, roll_note, subject=subject
     )
+
+
+def describe_open_questions(context: Context, awaited: Sequence[Response]) -> Text | None:
+    """Name the questions on which these organisations have yet to vote, unless that is all."""
+    vote_id = awaited[0].subject.id
+    open_ids: set[int] = set()
+    for response in awaited:
+        open_ids.update(
+            context.store.votes.list_awaited_ballot_ids(vote_id, response.organisation_id)
+        )
+    ballots = context.store.ballots.list_for_meeting(vote_id)
+    if all(ballot.id in open_ids or ballot.cancel_reason for ballot in ballots):
+        return None
+    questions = []
+    for number, ballot in enumerate(ballots, 1):
+        if ballot.id in open_ids:
+            questions.append(_numbered_question(number, ballot))
+    opening = Text.of("absentee-reminder-open-questions", count=len(questions))
+    return Text.of("lines", lines=(opening, *questions))
 
 
 def add_questions_to_email(vote: AbsenteeVote, part: Screen) -> Screen:

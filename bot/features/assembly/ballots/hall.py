@@ -8,7 +8,7 @@ from bot.features.assembly.ballots import question, views
 from bot.features.assembly.ballots.roll_changes import roll_change_line
 from bot.features.assembly.models import Ballot, Meeting
 from bot.features.assembly.operations.votes import is_taking_votes
-from bot.framework.messages import MessageKind
+from bot.framework.messages import MessageKind, Sound
 from bot.framework.records import copies
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, Notification
@@ -42,7 +42,7 @@ def _current_notice(context: Context, _person_id: int, subject: Subject) -> bool
     return voting_notice(context, ballot)
 
 
-HALL_BALLOT = MessageKind("hall ballot", before_send=_current_notice)
+HALL_BALLOT = MessageKind("hall ballot", before_send=_current_notice, sound=Sound.ALWAYS)
 
 
 def send_ballot(

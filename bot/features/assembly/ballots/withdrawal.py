@@ -35,14 +35,12 @@ def tell(context: Context, vote: Meeting, ballot: Ballot, reason: str | None) ->
     addressees = copies.list_addressees(context, vote)
     told_ids = list_told_ids(context, vote)
     ballots = context.store.ballots.list_for_meeting(vote.id)
-    send_at = copies.follow_up_time(context, vote.starts_at)
     context.notify_all(
         [addressee for addressee in addressees.values() if addressee.person_id in told_ids],
         _build_message(context, vote, ballots, _describe(ballot, reason)),
         kind=copies.CHANGED,
         key=f"withdrawn {ballot.id}",
         about=vote,
-        not_before=copies.unless_too_late(context, vote, send_at),
     )
 
 

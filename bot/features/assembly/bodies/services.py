@@ -129,7 +129,6 @@ def _notify_members(
     recipient_ids = store.listings.list_contacted_ids(organisation_ids)
     if not is_elected:
         recipient_ids -= {context.actor_id}
-    send_at = context.app.calendar.next_sending_time(context.now)
     notifications = []
     for organisation in store.organisations.get_many(organisation_ids).values():
         for listing in listings.get(organisation.id, ()):
@@ -140,7 +139,6 @@ def _notify_members(
                 notice_for(organisation.name),
                 BODY_CHANGED,
                 f"{key}:{organisation.id}",
-                not_before=send_at,
                 about=about or Subject.of(organisation),
             )
             notifications.append(notification)

@@ -144,7 +144,6 @@ def _announce(
         key=key,
         about=subject,
         exclude_id=request.actor.id,
-        not_before=request.app.calendar.next_sending_time(request.now),
     )
 
 

@@ -15,6 +15,7 @@ from bot.features.assembly.operations.meetings import has_final_result
 from bot.features.assembly.policies import MEETING_POLICY
 from bot.features.home.views import menu_button
 from bot.features.people.reachability import unreachable_lines
+from bot.framework import sending_time
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import Feature, MenuSection
 from bot.framework.forms.engine import Answers, Draft, ParseContext
@@ -34,7 +35,6 @@ from bot.framework.routing import Routes
 from bot.framework.screen import Capitalised, Heading, Screen, Text, screen
 from bot.lib.refusal import Refusal
 from bot.lib.reports.ical import CALENDAR_DOWNLOAD
-from bot.lib.work_calendar import MIN_LEAD_TIME
 
 MEETING = RecordType[Meeting](
     model=Meeting,
@@ -62,8 +62,7 @@ MEETING = RecordType[Meeting](
     messages=Messages(
         audience=services.audience,
         notice=views.notice,
-        needed_by=lambda meeting: meeting.starts_at - MIN_LEAD_TIME,
-        needed_until=lambda meeting: meeting.ends_at,
+        useful_until=lambda meeting: meeting.ends_at,
         amend_correction=services.amend_correction,
         cancellation_notice=views.cancellation_notice,
         amend_recall=views.amend_recall,
@@ -131,6 +130,7 @@ def describe_calling(request: Request, answers: Answers) -> Text:
     days = (meeting.starts_at.astimezone(request.app.zone).date() - request.today).days
     when = Capitalised(views.short_period(request, meeting))
     lines = [Text.of("meeting-preview", when=when, count=len(member_ids))]
+    lines.append(sending_time.describe(request, request.now))
     if days < body.notice_days:
         lines.append(Text.of("meeting-short-notice", days=max(days, 0), required=body.notice_days))
     return Text.of("lines", lines=(*lines, *unreachable_lines(request, member_ids)))

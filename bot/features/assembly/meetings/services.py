@@ -40,7 +40,14 @@ RSVP_DEADLINE_TIME = time(12)
 REMINDER_TIME = time(15)
 """When those who are coming are reminded, on the same day."""
 
-REMINDER = MessageKind("meeting reminder", is_bulk=True)
+
+def _is_eve(context: Context, _person_id: int, subject: Subject) -> bool:
+    """Return False if the meeting has been put off since its reminder was queued."""
+    meeting = context.store.meetings.get(subject.id)
+    return _on_day_before(context, meeting, REMINDER_TIME) <= context.now
+
+
+REMINDER = MessageKind("meeting reminder", before_send=_is_eve, is_bulk=True, is_reminder=True)
 
 
 def find(context: Context, meeting_id: int) -> Meeting | None:
@@ -200,10 +207,10 @@ def _save(request: Request, meeting: Meeting, answers: Answers, *, old: Meeting 
     _ask_for_rsvps(request, meeting)
     # After an edit it runs at once, since it may have been about to invite a newcomer.
     jobs.schedule(INVITE_JOB, key, request.now if old else meeting.starts_at)
-    jobs.schedule(CLOSE_JOB, key, meeting.ends_at + OVERRUN)
+    jobs.schedule(CLOSE_JOB, key, meeting.ends_at + OVERRUN, is_automatic=True)
     remind_at = _on_day_before(request, meeting, REMINDER_TIME)
     if remind_at > request.now:
-        jobs.schedule(REMIND_JOB, key, remind_at)
+        jobs.schedule(REMIND_JOB, key, remind_at, is_automatic=True)
     elif old and old.starts_at != meeting.starts_at:
         jobs.cancel(REMIND_JOB, key, request.now)
 
@@ -412,7 +419,6 @@ def remind_those_coming(job: JobContext) -> None:
     reminder = views.reminder(job, meeting)
     reminder_with_question = reminder.append(guest_options(meeting))
     key = _local_day(job, meeting).isoformat()
-    send_at = job.app.calendar.next_sending_time(job.now)
     notifications = []
     for addressee in job.store.copies.list_addressees(Audience(coming_ids, guest_ids)):
         message = reminder
@@ -424,7 +430,6 @@ def remind_those_coming(job: JobContext) -> None:
                 message,
                 REMINDER,
                 key,
-                not_before=send_at,
                 expires_at=meeting.starts_at,
                 about=meeting,
             )

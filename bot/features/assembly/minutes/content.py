@@ -28,9 +28,9 @@ from bot.features.assembly.models import Ballot, BallotBox, Dissent, Meeting, Se
 from bot.features.assembly.operations.ballots import count, decision_date
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.roadmap.models import ActionItem
+from bot.framework.records.models import Subject
 from bot.framework.request import Context
 from bot.lib.parsing.person_names import is_full_name
-from bot.lib.work_calendar import MIN_LEAD_TIME
 
 _OLD_EXCERPT_CHARS = 200
 """How much of a resolution version 1.0.0 showed above its Sign button."""
@@ -133,16 +133,10 @@ def _find_previous_secretary(context: Context, previous: Content) -> Participant
 
 
 def _find_notice_time(context: Context, meeting: Meeting) -> datetime | None:
-    """Return when the notice went out; None if the meeting was recorded after the event.
-
-    The notice of a meeting waits for the end of quiet hours, unless that would be too late.
-    """
-    if meeting.called_at is None or meeting.is_remote:
-        return meeting.called_at
-    send_at = context.app.calendar.next_sending_time(meeting.called_at)
-    if meeting.starts_at - MIN_LEAD_TIME < send_at:
-        return meeting.called_at
-    return send_at
+    """Return when the notice went out; None if the meeting was recorded after the event."""
+    if meeting.called_at is None:
+        return None
+    return context.store.copies.find_notice_time(Subject.of(meeting), meeting.called_at)
 
 
 def _end_time(meeting: Meeting) -> datetime:

@@ -129,14 +129,11 @@ def send_issue(
         addressees = [person for person in addressees if person.person_id in concerned_ids]
 
     build_notice = _prepare_notices(edition, content, roll_people, assigned)
-    send_at = context.app.calendar.next_sending_time(context.now)
     key = str(edition.edition)
     notifications = []
     for person in addressees:
         notice = build_notice(person.person_id, person.language)
-        notifications.append(
-            Notification(person, notice, ISSUED, key, not_before=send_at, about=subject)
-        )
+        notifications.append(Notification(person, notice, ISSUED, key, about=subject))
     context.notify_each(notifications)
 
 
@@ -171,7 +168,6 @@ def tell_issuer(context: Context, edition: Edition, content: Content) -> None:
         kind=SIGNED,
         key=str(edition.edition),
         about=Subject("minutes", edition.meeting_id),
-        not_before=context.app.calendar.next_sending_time(context.now),
     )
 
 
@@ -184,5 +180,4 @@ def send_scan(context: Context, edition: Edition, content: Content) -> None:
         kind=SCANNED,
         key=context.app.new_ref(),
         about=Subject("minutes", edition.meeting_id),
-        not_before=context.app.calendar.next_sending_time(context.now),
     )

@@ -20,7 +20,7 @@ from bot.features.roadmap.template import follow_held_meeting
 from bot.framework.i18n import Language
 from bot.framework.messages import MessageKind
 from bot.framework.records.models import Audience, Subject
-from bot.framework.records.responses import reminder_times
+from bot.framework.records.responses import find_next_reminder_time
 from bot.framework.request import Context, JobContext, Request
 from bot.lib.refusal import Refusal
 
@@ -30,7 +30,7 @@ def _is_still_asked(context: Context, person_id: int, subject: Subject) -> bool:
     return is_asked_to_sign(context, state, person_id)
 
 
-REMINDER = MessageKind("minutes reminder", before_send=_is_still_asked)
+REMINDER = MessageKind("minutes reminder", before_send=_is_still_asked, is_reminder=True)
 
 REMIND_JOB = "remind of minutes"
 SIGNING_WORKING_DAYS = 5
@@ -170,10 +170,11 @@ def is_asked_to_sign(context: Context, state: MinutesState, person_id: int) -> b
 
 
 def _schedule_reminder(context: Context, edition: Edition) -> None:
-    times = reminder_times(context, signature_due_at(context, edition)).values()
-    future_times = [time for time in times if time > context.now]
-    if edition.asked_id and future_times:
-        context.store.jobs.schedule(REMIND_JOB, str(edition.meeting_id), min(future_times))
+    remind_at = find_next_reminder_time(context, signature_due_at(context, edition))
+    if edition.asked_id and remind_at:
+        context.store.jobs.schedule(
+            REMIND_JOB, str(edition.meeting_id), remind_at, is_automatic=True
+        )
 
 
 def remind_signer(job: JobContext) -> None:
@@ -200,6 +201,6 @@ def remind_signer(job: JobContext) -> None:
             kind=REMINDER,
             key=job.due_at.isoformat(),
             about=Subject("minutes", edition.meeting_id),
-            not_before=job.app.calendar.next_sending_time(job.now),
+            expires_at=signature_due_at(job, edition),
         )
     _schedule_reminder(job, edition)

@@ -153,7 +153,9 @@ def _refresh_cards(context: Context, ballot: Ballot) -> None:
 
 def _schedule_result(context: Context, meeting: Meeting) -> None:
     if meeting.is_remote and meeting.closed_at:
-        context.store.jobs.schedule(RESULT_JOB, str(meeting.id), context.now)
+        context.store.jobs.schedule(
+            RESULT_JOB, str(meeting.id), context.now, is_automatic=context.is_automatic
+        )
 
 
 def finalise(context: Context, ballot: Ballot) -> Ballot:

@@ -17,6 +17,7 @@ from bot.features.assembly.polls.wording import option_labels
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Tell, Widget
 from bot.framework.forms.questions import NO, YES
+from bot.framework.request import Context
 from bot.framework.screen import Text
 from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_period
@@ -200,11 +201,11 @@ def to_answers(poll: Poll) -> Answers:
     }
 
 
-def from_answers(answers: Answers, local_now: datetime, old: Poll | None = None) -> Poll:
+def from_answers(context: Context, answers: Answers, old: Poll | None = None) -> Poll:
     """Return an unsaved poll or, given `old`, that poll as edited."""
     titles = answers[OPTIONS].splitlines()
     if answers[DEADLINE] == USUAL:
-        closes_at = rules.default_deadline(titles, local_now)
+        closes_at = rules.default_deadline(titles, context.local_now, context.app.calendar)
     else:
         closes_at = datetime.fromisoformat(answers[DEADLINE])
     poll = Poll(

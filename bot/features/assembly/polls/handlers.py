@@ -8,6 +8,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.polls import cards, forms, rules, services, views
 from bot.features.assembly.polls.models import Poll
 from bot.features.people.reachability import unreachable_lines
+from bot.framework import sending_time
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import Feature
@@ -32,7 +33,7 @@ from bot.lib.refusal import Refusal
 
 
 def _read_answers(request: Request, answers: Answers, old: Poll | None = None) -> Poll:
-    poll = forms.from_answers(answers, request.local_now, old)
+    poll = forms.from_answers(request, answers, old)
     if not services.list_member_ids(request, poll.body_id):
         raise Refusal("poll-nobody-to-ask")
     return poll
@@ -67,7 +68,7 @@ POLL = RecordType[Poll](
     messages=Messages(
         audience=services.audience,
         notice=views.notice,
-        needed_by=lambda poll: poll.closes_at,
+        useful_until=lambda poll: poll.closes_at,
     ),
     responding=Responding(
         entry_button=views.entry_button,
@@ -143,7 +144,7 @@ def close_poll(request: Request, poll: Poll) -> Screen:
 
 def describe_sending(request: Request, answers: Answers) -> Text:
     """Say how many will be asked and until when, and whether the options were read as dates."""
-    poll = forms.from_answers(answers, request.local_now)
+    poll = forms.from_answers(request, answers)
     member_ids = services.list_member_ids(request, poll.body_id)
     lines = [Text.of("poll-preview", count=len(member_ids)), views.terms_text(poll)]
     if rules.option_dates(poll):
@@ -153,6 +154,7 @@ def describe_sending(request: Request, answers: Answers) -> Text:
         not_dates = [title for title in titles if not forms.read_date(title, request.local_now)]
         if 0 < len(not_dates) < len(titles):
             lines.append(Text.of("poll-not-a-date", option=not_dates[0]))
+    lines.append(sending_time.describe(request, request.now))
     lines += unreachable_lines(request, member_ids)
     return Text.of("lines", lines=tuple(lines))
 

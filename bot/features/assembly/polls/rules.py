@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from datetime import date, datetime, time, timedelta, tzinfo
+from datetime import date, datetime, time, tzinfo
 
 from bot.features.assembly.polls.models import (
     NONE_SUITS,
@@ -18,8 +18,9 @@ from bot.features.assembly.polls.models import (
 )
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
+from bot.lib.work_calendar import WorkCalendar
 
-DURATION = timedelta(days=7)
+USUAL_WORKING_DAYS = 5
 DEFAULT_MEETING_TIME = time(10)
 MIN_MISTYPED_LETTERS = 5
 """How long a word must be for one replaced letter to count as a typo.
@@ -91,13 +92,16 @@ def to_instant(day: date, default: time, zone: tzinfo | None) -> datetime:
     return datetime.combine(day, time_of_day, zone)
 
 
-def default_deadline(titles: Sequence[str], local_now: datetime) -> datetime:
-    """Return when a poll sent now closes: in a week, or once its last date has passed."""
-    in_a_week = to_instant(local_now.date() + DURATION, END_OF_DAY, local_now.tzinfo)
+def default_deadline(
+    titles: Sequence[str], local_now: datetime, calendar: WorkCalendar
+) -> datetime:
+    """Return when a poll sent now closes: in five working days, or after its last date."""
+    last_day = calendar.add_working_days(local_now.date(), USUAL_WORKING_DAYS)
+    usual = to_instant(last_day, END_OF_DAY, local_now.tzinfo)
     ends = [to_instant(day, END_OF_DAY, local_now.tzinfo) for day in read_dates(titles)]
     if ends and max(ends) > local_now:
-        return min(in_a_week, max(ends))
-    return in_a_week
+        return min(usual, max(ends))
+    return usual
 
 
 def updated_marks(

@@ -84,7 +84,7 @@ def save(context: Context, old: Poll, poll: Poll) -> None:
     context.store.responses.clear(Subject.of(poll), {*old_answers, *asked_ids} - answered_ids)
     if is_open:
         responses.ask(context, poll, asked_ids, poll.closes_at)
-        context.store.jobs.schedule(CLOSING_JOB, str(poll.id), poll.closes_at)
+        context.store.jobs.schedule(CLOSING_JOB, str(poll.id), poll.closes_at, is_automatic=True)
     else:
         responses.stop_asking(context, poll)
     if poll != old:
@@ -283,5 +283,4 @@ def close(context: Context, poll: Poll) -> None:
         key=context.app.new_ref(),
         about=poll,
         exclude_id=context.actor_id,
-        not_before=context.app.calendar.next_sending_time(context.now),
     )

@@ -220,9 +220,7 @@ def notify_drafter(job: JobContext) -> None:
         text = Text.of(
             "review-deadline-passed", title=version_title(review), count=unanswered_count
         )
-        services.notify_organisation(
-            job, review, review.drafter_id, text, key=f"due:{review.due}", at=job.now
-        )
+        services.notify_organisation(job, review, review.drafter_id, text, key=f"due:{review.due}")
 
 
 @routes.button(

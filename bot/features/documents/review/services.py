@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
-from datetime import date, datetime, time, timedelta
+from datetime import date, datetime, time
 from typing import TypeVar
 
 from bot.features.documents import callbacks, forms
@@ -28,8 +28,6 @@ MAX_COMMENTS = 300
 """The most comments from one organisation in one review."""
 MAX_DAILY_UPLOADS = 20
 """The most uploads by one member in a day. A single worker reads everybody's files."""
-ANSWER_NOTICE_DELAY = timedelta(hours=1)
-"""How long the notice of an answer waits, so that the drafter can finish a series of answers."""
 
 # The options under which staff can file a reply from the inbox.
 AS_COMMENT = 1
@@ -84,7 +82,7 @@ def may_reopen(context: Context, review: Review) -> bool:
 
 
 def notify_organisation(
-    context: Context, review: Review, organisation_id: int, text: Text, *, key: str, at: datetime
+    context: Context, review: Review, organisation_id: int, text: Text, *, key: str
 ) -> None:
     """Send an organisation's people, except the user, one line about a review."""
     notice = screen(text, buttons=[Button(Text("record-open"), callbacks.ShowReview(review.id))])
@@ -95,7 +93,6 @@ def notify_organisation(
         key=key,
         about=review,
         exclude_id=context.actor_id,
-        not_before=context.app.calendar.next_sending_time(at),
     )
 
 
@@ -171,7 +168,9 @@ def _open(context: Context, review: Review) -> None:
     asked_ids = list_asked_ids(context, review.drafter_id)
     context.store.reviews.update(replace(review, asked_ids=asked_ids, is_closed=False))
     responses.ask(context, review, asked_ids, due_at(context, review))
-    context.store.jobs.schedule(DEADLINE_JOB, str(review.id), due_at(context, review))
+    context.store.jobs.schedule(
+        DEADLINE_JOB, str(review.id), due_at(context, review), is_automatic=True
+    )
 
 
 def close(context: Context, review: Review) -> None:
@@ -275,9 +274,7 @@ def add_comment(
     is_first = _mark_answered(request, review, acting_for, Text("record-name-comment"))
     if not is_first and acting_for.is_entered:
         text = Text.of("response-entered", name=acting_for.name, title=version_title(review))
-        notify_organisation(
-            request, review, organisation_id, text, key=f"entered:{comment_id}", at=request.now
-        )
+        notify_organisation(request, review, organisation_id, text, key=f"entered:{comment_id}")
     return comment_id
 
 
@@ -316,23 +313,19 @@ def delete_comment(request: Request, comment: Comment) -> None:
             responses.stop_asking(request, review)
     if not (comment.source_id or request.may_act_for(organisation_id)):
         text = Text.of("comment-was-deleted", title=version_title(review))
-        notify_organisation(
-            request, review, organisation_id, text, key=f"deleted:{comment.id}", at=request.now
-        )
+        notify_organisation(request, review, organisation_id, text, key=f"deleted:{comment.id}")
 
 
 def answer(request: Request, comment: Comment, conclusion: Conclusion, explanation: str) -> None:
-    """Store the drafter's answer. An organisation hears of all those of one day in one message."""
+    """Store the drafter's answer. An organisation is told of the first one of each day."""
     revision = comment.revision + 1
     answered = replace(comment, conclusion=conclusion, explanation=explanation, revision=revision)
     request.store.reviews.update_comment(answered)
     request.audit("comment answered", comment=comment.id, conclusion=conclusion)
     review = get(request, comment.review_id)
-    notify_at = request.now + ANSWER_NOTICE_DELAY
-    day = request.app.calendar.next_sending_time(notify_at).astimezone(request.app.zone).date()
     text = Text.of("comment-was-answered", title=version_title(review))
     notify_organisation(
-        request, review, comment.organisation_id, text, key=f"answered:{day}", at=notify_at
+        request, review, comment.organisation_id, text, key=f"answered:{request.today}"
     )
 
 

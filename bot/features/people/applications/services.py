@@ -185,7 +185,6 @@ def admit(request: Request, application: Application, organisation_id: int) -> A
             about=application,
             mentions_id=person_id,
             exclude_id=request.actor.id,
-            not_before=request.app.calendar.next_sending_time(request.now),
         )
     news: list[Block] = []
     for hook in request.app.features.newcomer_news:

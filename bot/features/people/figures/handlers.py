@@ -59,7 +59,7 @@ FIGURE_REQUEST = RecordType[FigureRequest](
     messages=Messages(
         audience=services.audience,
         notice=views.notice,
-        needed_by=lambda figure_request: figure_request.due_at,
+        useful_until=lambda figure_request: figure_request.due_at,
         amend_correction=views.amend_correction,
     ),
     responding=Responding(

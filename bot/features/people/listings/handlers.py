@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from datetime import datetime, time
 from difflib import SequenceMatcher
 
 from bot.features.people import callbacks
@@ -367,7 +368,7 @@ def warn_of_power(job: JobContext) -> None:
         kind=POWER_WARNING,
         key=last_day.isoformat(),
         about=listing,
-        not_before=job.app.calendar.next_sending_time(job.now),
+        expires_at=datetime.combine(last_day, time.max, job.app.zone),
     )
 
 

@@ -147,5 +147,4 @@ def _send(context: Context, listing: Listing, notice: Screen) -> None:
         kind=LISTING_ENDED,
         key=context.app.new_ref(),
         about=person,
-        not_before=context.app.calendar.next_sending_time(context.now),
     )

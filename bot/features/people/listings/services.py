@@ -214,7 +214,7 @@ def _keep_power(context: Context, listing_id: int, details: ListingDetails) -> N
         context.store.files.mark_shared(power.scan)
     if power and power.valid_until and not power.is_expired(context.today):
         due_at = max(_warning_time(context, power.valid_until), context.now)
-        context.store.jobs.schedule(POWER_WARNING_JOB, str(listing_id), due_at)
+        context.store.jobs.schedule(POWER_WARNING_JOB, str(listing_id), due_at, is_automatic=True)
 
 
 def _warning_time(context: Context, last_day: date) -> datetime:
@@ -381,5 +381,4 @@ def tell_organisation(
         about=Subject("organisation", organisation_id),
         mentions_id=mentions_id,
         exclude_id=context.actor_id,
-        not_before=context.app.calendar.next_sending_time(context.now),
     )

@@ -22,6 +22,7 @@ from tests.support.steps.records import (
     NOTICE,
     ONLY_ANNA,
     announce,
+    delayed_delivery,
     edit,
     list_person,
     open_card,
@@ -114,11 +115,11 @@ async def test_an_entry_is_told_to_the_organisation_and_can_be_undone(asked: Wor
     assert ru("record-delete") in await asked.all_labels(ORGANISER)
 
 
-async def test_an_entry_that_is_undone_the_same_night_is_not_told(asked: World) -> None:
-    asked.clock.tick(hours=13)
-    await enter_for_anna(asked)
-    await asked.presses(ORGANISER, ru("announcement-undo"))
-    await wait(asked, hours=11)
+async def test_an_entry_that_is_undone_before_its_message_goes_is_not_told(asked: World) -> None:
+    with delayed_delivery(asked):
+        await enter_for_anna(asked)
+        await asked.presses(ORGANISER, ru("announcement-undo"))
+    await wait(asked)
     assert not texts(asked, ANNA, ENTERED)
 
 
@@ -168,11 +169,12 @@ async def test_staff_remind_by_hand_once_a_day(asked: World) -> None:
     assert [len(texts(asked, person, "Напоминание")) for person in (ANNA, BORIS)] == [0, 2]
 
 
-async def test_a_reminder_at_night_is_that_of_the_next_day(asked: World) -> None:
+async def test_a_reminder_by_hand_goes_at_night_to_those_who_are_still_silent(asked: World) -> None:
     asked.clock.tick(hours=13)
-    assert "уйдёт 3 марта" in await open_card(asked, ru("call-list-button"), ru("reminder-button"))
-    await asked.presses(ANNA, ru("announcement-acknowledge"))
-    await wait(asked, hours=11)
+    with delayed_delivery(asked):
+        await open_card(asked, ru("call-list-button"), ru("reminder-button"))
+        await asked.presses(ANNA, ru("announcement-acknowledge"))
+    await wait(asked)
     assert [len(texts(asked, person, "Напоминание")) for person in (ANNA, BORIS)] == [0, 1]
     await open_card(asked, ru("call-list-button"))
     assert ru("reminder-button") not in await asked.all_labels(ORGANISER)

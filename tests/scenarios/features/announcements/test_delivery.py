@@ -14,6 +14,7 @@ from tests.support.steps.announcements import (
     ORGANISER,
     SECOND_ORGANISER,
     compose_announcement,
+    schedule_announcement,
     set_up_audience,
 )
 from tests.support.steps.callbacks import OUTDATED_ALERT, dispatch_callbacks
@@ -57,7 +58,7 @@ async def test_the_author_gets_no_echo_but_counts_as_reached(cluster: World) -> 
 async def test_the_author_gets_no_echo_of_a_scheduled_one(cluster: World) -> None:
     await list_person(cluster, ORGANISER, ANNAS_ORGANISATION)
     cluster.clock.tick(hours=13)
-    await announce(cluster)
+    await schedule_announcement(cluster, "03.03.2026 09:00")
     await wait(cluster, hours=10)
     assert cluster.screen(ANNA) == NOTICE
     assert NOTICE not in texts(cluster, ORGANISER)

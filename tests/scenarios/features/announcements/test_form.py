@@ -47,7 +47,8 @@ async def cluster(world: World) -> World:
 async def test_a_text_and_one_press_send_it_to_everybody_now(cluster: World) -> None:
     review = await compose_announcement(cluster)
     assert review == (
-        f"Проверьте объявление для 2 организаций.\n\nТекст: {ANNOUNCEMENT_TEXT}\n"
+        "Проверьте объявление для 2 организаций.\nСообщение уйдёт сразу.\n\n"
+        f"Текст: {ANNOUNCEMENT_TEXT}\n"
         "Кому: Всем участникам\nКогда: Сейчас\nПодтверждение: нет\n\n"
         "Темой станет начало текста: «Собрание переносится на пятницу».\n\n"
         "Чтобы приложить файлы, просто пришлите их."
@@ -315,22 +316,6 @@ async def schedule(world: World, when: str) -> str:
     await world.presses(ORGANISER, ru("label-announcement_send_at"))
     await world.says(ORGANISER, when)
     return await world.presses(ORGANISER, ru("form-send-announcement"))
-
-
-async def test_in_quiet_hours_it_waits_for_the_morning(cluster: World) -> None:
-    cluster.clock.tick(hours=13)
-    assert "Когда: 3 марта 2026 г., вторник, 09:00" in await compose_announcement(cluster)
-    await cluster.presses(ORGANISER, ru("form-send-announcement"))
-    await wait(cluster, hours=9, minutes=59)
-    assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
-    await wait(cluster, minutes=1)
-    assert cluster.screen(ANNA) == NOTICE
-
-
-async def test_now_ignores_quiet_hours(cluster: World) -> None:
-    cluster.clock.tick(hours=13)
-    await announce(cluster, ru("label-announcement_send_at"), ru("send-time-now"))
-    assert cluster.screen(ANNA) == NOTICE
 
 
 async def test_a_scheduled_one_is_hidden_until_it_goes_after_a_restart(cluster: World) -> None:

@@ -61,11 +61,10 @@ async def test_defaults_send_it_to_everybody_after_a_review(
     assert "Доставлено 2 из 2" in await page.opens("/announcements/1")
 
 
-async def test_in_quiet_hours_the_morning_is_proposed(cluster: World, page: WebClient) -> None:
+async def test_in_quiet_hours_it_goes_at_once(cluster: World, page: WebClient) -> None:
     cluster.clock.tick(hours=13)
     await open_form(page)
-    assert page.input_form.fields["announcement_send_at"] == "2026-03-03T09:00"
-    await page.fills(announcement_text=ANNOUNCEMENT_TEXT, announcement_send_at="now")
+    await page.fills(announcement_text=ANNOUNCEMENT_TEXT)
     await page.presses(ru("form-send-announcement"))
     await wait(cluster)
     assert cluster.screen(ANNA) == NOTICE

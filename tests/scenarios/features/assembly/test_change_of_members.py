@@ -36,7 +36,7 @@ from tests.support.steps.meetings import call_meeting, edit_meeting
 from tests.support.steps.minutes import read_minutes
 from tests.support.steps.people import as_organiser, change_status, list_by_email
 from tests.support.steps.polls import PLACES, send_poll
-from tests.support.steps.records import texts, wait
+from tests.support.steps.records import delayed_delivery, texts, wait
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
 from tests.support.users import ORGANISER
 from tests.support.world import World
@@ -142,12 +142,10 @@ async def test_newcomer_is_invited_at_once(cluster: World, start: str, accepted_
     assert not texts(cluster, ORGANISER, "Приглашение на")
 
 
-async def test_invitation_that_is_not_urgent_waits_for_the_morning(cluster: World):
+async def test_newcomer_is_invited_at_once_at_night_too(cluster: World):
     await call_meeting(cluster)
     await move_to(cluster, "03 23:00")
     await accept_newcomer(cluster)
-    assert not texts(cluster, NEWCOMER, INVITATION)
-    await move_to(cluster, "04 09:00")
     assert texts(cluster, NEWCOMER, INVITATION)
 
 
@@ -178,9 +176,9 @@ async def test_member_taken_off_the_council_is_told_once_and_then_nothing(cluste
 
 
 async def test_unsent_invitation_of_one_who_has_left_is_dropped_silently(cluster: World):
-    await move_to(cluster, "02 22:00")
-    await call_meeting(cluster, body=COUNCIL)
-    await set_council(cluster, 1)
+    with delayed_delivery(cluster):
+        await call_meeting(cluster, body=COUNCIL)
+        await set_council(cluster, 1)
     await move_to(cluster, "03 10:00")
     assert not texts(cluster, SECOND, "Приглашение")
 

@@ -223,7 +223,7 @@ async def reach_milestone(world: World) -> None:
     await wait(world, days=1)
 
 
-async def test_a_reached_milestone_is_posted_with_the_mornings_news(
+async def test_a_reached_milestone_is_posted_with_the_members_news(
     cluster: World, group: int
 ) -> None:
     await reach_milestone(cluster)

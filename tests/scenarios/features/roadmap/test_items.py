@@ -139,8 +139,8 @@ async def test_staff_return_a_reported_milestone_and_it_is_reported_again(cluste
 async def test_milestone_is_renamed_and_deleted(cluster: World) -> None:
     await add_item(cluster, "Коталог", OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     await edit_fields(cluster, ORGANISER, {ru("label-action_text"): "Каталог"})
-    [[assigned]] = await list_messages_of_days(cluster, 1, OWNER)
-    assert assigned.startswith("Каталог\nВы отвечаете за мероприятие")
+    assert await list_messages_of_days(cluster, 1, OWNER) == [[]]
+    assert cluster.screen(OWNER).startswith("Коталог\nВы отвечаете за мероприятие")
 
     await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     await wait(cluster)

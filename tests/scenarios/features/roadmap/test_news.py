@@ -8,7 +8,7 @@ import pytest
 
 from bot.features.people.models import OrganisationStatus
 from bot.features.roadmap.callbacks import ApplyTemplate
-from bot.features.roadmap.news import JOB
+from bot.features.roadmap.news import REMIND_JOB
 from bot.sandbox.demo.driver import button_label
 from tests.support.labels import ru
 from tests.support.steps.callbacks import press
@@ -62,17 +62,16 @@ async def test_milestones_of_one_day_share_their_messages_and_then_there_is_sile
     assert all(title in text for text in messages for title in ("Каталог", "Сайт", "Выставка"))
     assert headings(staff) == ["Скоро сроки мероприятий", "Сроки мероприятий прошли"]
     assert headings(owner) == [
-        "Вы отвечаете за мероприятия",
         "Скоро сроки мероприятий",
         "Напоминание о мероприятиях",
         "Напоминание о мероприятиях",
         "Сроки мероприятий прошли",
     ]
-    states = await cluster.rows(f"SELECT DISTINCT state FROM jobs WHERE kind = '{JOB}'")
+    states = await cluster.rows(f"SELECT DISTINCT state FROM jobs WHERE kind = '{REMIND_JOB}'")
     assert ("waiting",) not in states
 
 
-async def test_changes_of_one_day_make_one_message_without_those_undone(cluster: World) -> None:
+async def test_changes_within_ten_minutes_are_gathered_without_those_undone(cluster: World) -> None:
     for title in ("Каталог", "Сайт", "Выставка"):
         await add_item(cluster, title, OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     await wait(cluster, days=1)
@@ -83,17 +82,12 @@ async def test_changes_of_one_day_make_one_message_without_those_undone(cluster:
     for due in ("21.05.2026", "21.04.2026"):
         await edit_fields(cluster, ORGANISER, {ru("label-action_due"): due})
 
-    [news], [for_owner] = await list_messages_of_days(cluster, 3, OTHER, OWNER)
+    [news], for_owner = await list_messages_of_days(cluster, 3, OTHER, OWNER)
 
-    assert headings(for_owner.split("\n\n")) == [
-        "Новости дорожной карты",
-        ru("news-says-several"),
-        "Мероприятие выполнено",
-        "Срок мероприятия перенесён",
-        "Что дальше. Выставка — до 20 апреля 2026 г.",
-    ]
-    assert "Новый срок — 21 апреля 2026 г. вместо 20 апреля 2026 г." in for_owner
-    assert for_owner.count("Выставка") == 1
+    [moved] = [text for text in for_owner if text != news]
+    assert moved.startswith("Сайт\nСрок мероприятия перенесён")
+    assert "21 апреля 2026 г. вместо 20 апреля 2026 г." in moved
+    assert "Выставка" not in moved
     assert news.startswith("Каталог\nМероприятие выполнено")
     assert "Сайт" not in news
 
@@ -129,9 +123,10 @@ async def test_template_takes_a_past_assembly_as_held_and_sends_each_owner_one_m
     assert "прош" not in receipt
     assert "Выполнено 5 июля" in await open_milestone(world, ORGANISER, 4)
 
-    for messages in await list_messages_of_days(world, 7, HEAD, METHODIST, OFFICIAL):
-        assert headings(messages) == ["Вы отвечаете за мероприятия"]
-        assert "Общее собрание" not in messages[0]
+    for owner in (HEAD, METHODIST, OFFICIAL):
+        [message] = texts(world, owner, "Вы отвечаете за мероприяти")
+        assert "Общее собрание" not in message
+    assert await list_messages_of_days(world, 7, HEAD, METHODIST, OFFICIAL) == [[], [], []]
     await open_milestone(world, ORGANISER, 5)
     await world.presses(ORGANISER, ru("action-done"))
     await press(world, ORGANISER, ApplyTemplate())
@@ -279,10 +274,9 @@ async def test_moved_milestone_is_announced_in_its_week_and_never_as_moved(
 async def test_downtime_that_ends_at_night_sends_nothing_that_is_undone_by_morning(
     cluster: World,
 ) -> None:
-    await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", PHASE)
-    await cluster.presses(ORGANISER, ru("action-done"))
+    await add_item(cluster, "Каталог", OWNER_NAME, "10.03.2026", PHASE)
     await wait(cluster, days=1, hours=12)
-    await cluster.presses(ORGANISER, ru("action-reopen"))
+    await edit_fields(cluster, ORGANISER, {ru("label-action_due"): "20.04.2026"})
     await wait(cluster, hours=12)
     assert not texts(cluster, OTHER, "Каталог")
 

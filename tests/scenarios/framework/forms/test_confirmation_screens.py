@@ -31,7 +31,7 @@ async def test_cancelling_a_meeting_needs_confirmation(cluster: World) -> None:
     await cluster.presses(ORGANISER, ru("meeting-cancel"))
     review = await cluster.says(ORGANISER, "нет")
     assert f"Отменить собрание «{TITLE}» со всеми его голосованиями?" in review
-    assert "Получателям придёт уведомление" in review
+    assert ru("record-will-be-recalled") in review
     assert "Причина: нет" in review
     assert cluster.labels(ORGANISER) == [ru("meeting-cancel-yes"), ru("form-back")]
     assert "отменено" not in chat_transcript(cluster, ANNA)

@@ -303,14 +303,12 @@ async def test_a_new_date_is_told_unasked_and_a_new_title_is_not(cluster: World)
     assert "Название" not in correction
 
 
-async def test_a_notice_waits_for_the_morning_and_is_recalled_by_that_time(cluster: World) -> None:
+async def test_a_notice_goes_at_night_and_is_recalled_by_that_time(cluster: World) -> None:
     cluster.clock.tick(hours=13)
     await plan_visit(cluster)
-    assert not texts(cluster, ANNA, "Экскурсия")
-    await wait(cluster, hours=10)
     assert cluster.screen(ANNA) == "Визит: Экскурсия"
     await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
-    assert "направили вам сообщение 3 марта 2026 г., вторник, 09:00" in cluster.screen(ANNA)
+    assert "направили вам сообщение 2 марта 2026 г., понедельник, 23:00" in cluster.screen(ANNA)
 
 
 # Reminders

@@ -12,6 +12,7 @@ from tests.support.steps.announcements import (
     BORIS,
     ORGANISER,
     SECOND_ORGANISER,
+    schedule_announcement,
     set_up_audience,
 )
 from tests.support.steps.records import (
@@ -178,7 +179,9 @@ async def test_widening_sends_only_the_notice_and_only_to_those_added(cluster: W
     assert [len(texts(cluster, person, CHANGED)) for person in (ANNA, BORIS)] == [1, 0]
 
 
-async def test_widening_at_night_waits_for_the_morning(cluster: World) -> None:
+async def test_widening_sends_the_notice_to_some_and_its_correction_to_others(
+    cluster: World,
+) -> None:
     await announce(cluster, *ONLY_ANNA)
     cluster.clock.tick(hours=13)
     await edit(
@@ -189,8 +192,6 @@ async def test_widening_at_night_waits_for_the_morning(cluster: World) -> None:
         text=NEW_TEXT,
     )
     await wait(cluster, minutes=10)
-    assert (texts(cluster, BORIS, NEW_TEXT), texts(cluster, ANNA, CHANGED)) == ([], [])
-    await wait(cluster, hours=10)
     assert cluster.screen(BORIS).startswith(NEW_TEXT)
     assert cluster.screen(ANNA).startswith(CHANGED)
 
@@ -205,7 +206,7 @@ async def test_an_organisation_taken_off_by_mistake_gets_it_again(cluster: World
 async def test_the_only_option_is_saved_when_an_edit_makes_it_apply(cluster: World) -> None:
     await make_former(cluster, BORISS_ORGANISATION)
     cluster.clock.tick(hours=13)
-    await announce(cluster)
+    await schedule_announcement(cluster, "03.03.2026 09:00")
     await open_card(
         cluster,
         ru("record-edit"),

@@ -22,6 +22,7 @@ from tests.support.steps.announcements import (
     ORGANISER,
     SECOND_ORGANISER,
     compose_announcement,
+    schedule_announcement,
     set_up_audience,
 )
 from tests.support.steps.emails import (
@@ -98,12 +99,11 @@ async def test_two_organisers_who_delete_at_once_recall_once(cluster: World) -> 
     assert "Эта запись удалена" in cluster.alert(ORGANISER) + cluster.alert(SECOND_ORGANISER)
 
 
-async def test_at_night_the_copy_goes_at_once_and_the_news_waits(cluster: World) -> None:
+async def test_at_night_the_copy_is_deleted_and_that_is_told_at_once(cluster: World) -> None:
     await announce(cluster)
     cluster.clock.tick(hours=13)
     await delete(cluster)
-    assert (texts(cluster, ANNA, ANNOUNCEMENT_TEXT), texts(cluster, ANNA, RECALLED)) == ([], [])
-    await wait(cluster, hours=10)
+    assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
     assert cluster.screen(ANNA).startswith(RECALLED)
 
 
@@ -251,12 +251,12 @@ async def test_a_copy_edited_on_its_way_ends_up_corrected(
 
 async def test_the_confirmation_is_asked_again_if_it_would_read_differently(cluster: World) -> None:
     cluster.clock.tick(hours=13)
-    await announce(cluster)
+    await schedule_announcement(cluster, "03.03.2026 09:00")
     assert "Восстановить будет нельзя" in await open_card(cluster, ru("record-delete"))
     await wait(cluster, hours=10)
     question = await cluster.presses(ORGANISER, ru("record-delete-yes"))
     assert question.startswith("Пока вы решали, кое-что изменилось")
-    assert "Получателям придёт уведомление" in question
+    assert ru("record-will-be-recalled") in question
     assert cluster.screen(ANNA) == NOTICE
     assert (await cluster.presses(ORGANISER, ru("record-delete-yes"))).startswith("Удалено")
 

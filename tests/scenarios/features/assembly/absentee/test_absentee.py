@@ -367,8 +367,7 @@ async def test_author_who_represents_an_organisation_votes_on_the_card(cluster: 
 @pytest.mark.parametrize("deadline", ["через 2 минуты", "4 марта 18:00", "5 марта 8:59"])
 async def test_ballot_at_night_still_lasts_two_working_days(cluster: World, deadline: str):
     await wait(cluster, hours=17)  # Tuesday, 03:00
-    assert "3 марта 2026 г., вторник, 09:00" in await compose_vote(cluster)
-    await answer(cluster, ru("label-absentee_opens_at"), ru("send-time-now"))
+    await compose_vote(cluster)
     await answer(cluster, ru("label-absentee_open_until"), deadline)
 
     refusal = await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
@@ -589,7 +588,7 @@ async def test_unsent_vote_takes_questions_of_any_kind_and_can_be_sent_now(clust
     )
     assert not texts(cluster, ANNA, QUESTION)
 
-    await cluster.presses(ORGANISER, ru("absentee-send-now"))
+    await cluster.presses(ORGANISER, ru("send-now"))
     await wait(cluster, days=1)
 
     [notice] = texts(cluster, ANNA, QUESTION)

@@ -111,6 +111,7 @@ async def test_a_vote_reaches_those_present_at_night_and_a_latecomer_but_no_resu
     await move(world, "Ввести взносы")
     await world.presses(ORGANISER, ru("hall-vote"))
     assert await list_informed(world) == [*PRESENT]
+    assert not world.messages(VOTER_BASE + PRESENT[0])[-1]["is_silent"]
     await send_callback(world, ORGANISER, callbacks.ShowAttendance(late.id))
     absent_count = len(NUMBERS) - len(PRESENT)
     await world.presses(ORGANISER, ru("attendance-all-everybody", count=absent_count))

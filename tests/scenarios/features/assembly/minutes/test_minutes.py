@@ -37,7 +37,7 @@ from tests.support.steps.minutes import (
     sign_minutes,
 )
 from tests.support.steps.people import add_colleague, as_organiser, list_by_email
-from tests.support.steps.records import file_names, texts, wait
+from tests.support.steps.records import delayed_delivery, file_names, texts, wait
 from tests.support.steps.voters import add_representative
 from tests.support.users import COLLEAGUE, ORGANISER, SECOND_ORGANISER
 from tests.support.web_client import WebSite, telegram_user_browser
@@ -425,10 +425,12 @@ async def test_reissue_keeps_the_name_of_somebody_erased(world: World, meeting: 
     assert "Лугов Евгений Викторович\nДиректор" in " ".join(await read_minutes(world, meeting))
 
 
-async def test_editions_issued_at_night_make_one_message(world: World, meeting: Meeting):
-    world.clock.tick(hours=13)
-    await issue_minutes(world, meeting)
-    await issue_minutes(world, meeting)
+async def test_an_edition_replaces_the_unsent_message_of_the_one_before(
+    world: World, meeting: Meeting
+):
+    with delayed_delivery(world):
+        await issue_minutes(world, meeting)
+        await issue_minutes(world, meeting)
     world.clock.tick(hours=12)
     await world.settle()
     [message] = texts(world, MEMBER, "Протокол № 1")

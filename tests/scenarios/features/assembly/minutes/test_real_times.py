@@ -80,12 +80,12 @@ async def test_meeting_held_before_its_planned_start(world: World) -> None:
     assert facts["Извещение"] == "направлено 02.03.2026, 10:00 (НСК)"
 
 
-async def test_notice_that_waited_for_the_morning_has_that_date(world: World) -> None:
+async def test_notice_sent_at_night_has_that_time(world: World) -> None:
     world.clock.current_time = at(5, "10:00")
     meeting = await hold_meeting(world, called_at=at(2, "23:30"))
     await issue_minutes(world, meeting)
 
-    assert "03.03.2026" in (await read_facts(world, meeting))["Извещение"]
+    assert "02.03.2026, 23:30" in (await read_facts(world, meeting))["Извещение"]
 
 
 async def test_overrun_is_stated_in_minutes_issued_days_later(world: World) -> None:

@@ -319,12 +319,11 @@ async def test_answer_follows_a_merge(cluster: World):
     assert "Ответили: 1 из 3" in card
 
 
-async def test_poll_closes_after_a_week_and_leaves_no_formal_trace(cluster: World):
+async def test_poll_closes_after_five_working_days_and_leaves_no_formal_trace(cluster: World):
     await send_poll(cluster)
     await cluster.presses(FIRST, "В зале")
     world = await cluster.restart()
-    await advance_time(world, days=7, hours=8, minutes=1)
-    await advance_time(world, hours=15)  # that day is a holiday
+    await advance_time(world, days=8, hours=8, minutes=1)  # one of them is a holiday
     assert "Больше всего голосов (1) — за вариант: В зале." in world.screen(SECOND)
     assert not await is_awaited(world, SECOND)
     [(alert, _)] = await dispatch_callbacks(world, SECOND, ["pollans:1:2:1:1"])

@@ -10,6 +10,7 @@ import pytest
 from bot.features.assembly.polls import rules
 from bot.features.assembly.polls.models import NONE_SUITS, Poll, PollAnswer
 from bot.lib.refusal import Refusal
+from bot.lib.work_calendar import WorkCalendar
 
 ZONE = ZoneInfo("Asia/Novosibirsk")
 NOON = datetime(2016, 10, 11, 12, tzinfo=ZONE)
@@ -30,8 +31,12 @@ def test_only_a_poll_on_dates_allows_several_answers_by_default():
 
 
 def test_a_poll_ends_with_its_last_date_or_after_a_week():
-    assert rules.default_deadline(DATE_TITLES, NOON) == datetime(2016, 10, 13, 15, tzinfo=ZONE)
-    assert rules.default_deadline(PLACE_TITLES, NOON) == datetime(2016, 10, 18, 18, tzinfo=ZONE)
+    assert rules.default_deadline(DATE_TITLES, NOON, WorkCalendar("RU", ZONE)) == datetime(
+        2016, 10, 13, 15, tzinfo=ZONE
+    )
+    assert rules.default_deadline(PLACE_TITLES, NOON, WorkCalendar("RU", ZONE)) == datetime(
+        2016, 10, 18, 18, tzinfo=ZONE
+    )
 
 
 def test_a_press_replaces_a_single_answer_and_toggles_one_of_several():

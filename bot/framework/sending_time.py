@@ -1,0 +1,28 @@
+"""Tells a sender when her message will go. `bot.runtime.delivery.timing` has the rule."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from bot.framework import dates
+from bot.framework.request import Context
+from bot.framework.screen import Text
+from bot.lib.address import TELEGRAM
+
+
+def describe(context: Context, at: datetime) -> Text:
+    """Return the line of a review that says when it goes, and whether without a sound."""
+    line = Text("sending-at-once")
+    if at > context.now:
+        line = Text.of("sending-later", when=dates.weekday_and_time(context, at))
+    if context.app.calendar.is_quiet(at) and TELEGRAM in context.app.channels:
+        return Text.of("sending-silently", line=line)
+    return line
+
+
+def label_button(context: Context, at: datetime, usual_label: Text) -> Text:
+    """Return the label of the button that sends: with the time, if the sender chose a later one."""
+    if at <= context.now:
+        return usual_label
+    day = dates.short_day(context, dates.local_day(context, at))
+    return Text.of("send-at", day=day, time=dates.clock_time(context, at))

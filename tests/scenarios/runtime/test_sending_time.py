@@ -1,0 +1,220 @@
+"""What a person sends goes at once; only what the bot starts waits for a working morning."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime
+
+import pytest
+
+from bot.features.roadmap.models import Phase
+from tests.support.labels import has_text, ru
+from tests.support.steps import groups
+from tests.support.steps.absentee import answer, compose_vote, send_vote
+from tests.support.steps.announcements import (
+    compose_announcement,
+    send_announcement,
+)
+from tests.support.steps.meetings import (
+    TITLE,
+    call_meeting,
+    cancel_meeting,
+    edit_meeting,
+    fill_meeting_form,
+)
+from tests.support.steps.people import register_organisers
+from tests.support.steps.polls import send_poll
+from tests.support.steps.records import wait
+from tests.support.steps.roadmap import OTHER, OWNER, OWNER_NAME, add_item
+from tests.support.steps.voters import add_voters
+from tests.support.steps.voting import open_card
+from tests.support.users import ORGANISER
+from tests.support.world import World
+
+FRIDAY_NIGHT = "2026-03-13 22:00"
+MONDAY_MORNING = "2026-03-16 09:00"
+BEFORE_NEW_YEAR = "2026-12-30 20:05"
+PHASE = ru(f"phase-{next(iter(Phase))}")
+
+
+@pytest.fixture
+async def cluster(world: World) -> World:
+    await register_organisers(world)
+    await add_voters(world, 2, 3)
+    return world
+
+
+async def wait_until(world: World, local_time: str, reader: int = OWNER) -> list[dict]:
+    """Let the bot be off until then, and return the messages that the reader gets."""
+    count = len(world.messages(reader))
+    at = datetime.fromisoformat(local_time).replace(tzinfo=world.app.context.zone)
+    world.clock.current_time = at.astimezone(UTC)
+    await world.settle()
+    return world.messages(reader)[count:]
+
+
+@pytest.mark.essential
+@pytest.mark.parametrize("send", [send_announcement, send_poll, send_vote])
+@pytest.mark.parametrize("at", [FRIDAY_NIGHT, MONDAY_MORNING, BEFORE_NEW_YEAR])
+async def test_it_arrives_at_once_and_in_quiet_hours_without_a_sound(cluster: World, send, at: str):
+    await wait_until(cluster, at)
+    count = len(cluster.messages(OWNER))
+    await send(cluster)
+    [notice] = cluster.messages(OWNER)[count:]
+    assert notice["is_silent"] == (at != MONDAY_MORNING)
+
+
+async def test_members_and_the_group_follow_a_meeting_through_the_holidays(cluster: World):
+    group = await groups.connect_group(cluster)
+    await wait_until(cluster, BEFORE_NEW_YEAR)
+    review = await fill_meeting_form(cluster, when="09.01.2027 10:00")
+    assert ru("sending-silently", line=ru("sending-at-once")) in review
+    await cluster.presses(ORGANISER, ru("form-send-meeting"))
+    await wait(cluster)
+    for message in (cluster.messages(OWNER)[-1], groups.list_messages(cluster, group)[-1]):
+        assert TITLE in message["text"]
+        assert message["is_silent"]
+
+    await wait_until(cluster, "2027-01-04 12:00")
+    await edit_meeting(cluster, ru("label-meeting_start"), "15.01.2027 10:00")
+    [correction] = await wait_until(cluster, "2027-01-04 12:10")
+    assert "15 января" in correction["text"]
+    assert len(groups.list_posts(cluster, group, "15 января")) == 2
+
+    await cluster.presses(OWNER, ru("rsvp-coming"))
+    await wait_until(cluster, "2027-01-14 20:05")
+    await cancel_meeting(cluster)
+    assert "Зал занят" in cluster.screen(OWNER)
+
+
+async def test_poll_runs_five_working_days_and_is_reminded_of(cluster: World):
+    await wait_until(cluster, BEFORE_NEW_YEAR)
+    assert "15 января" in await send_poll(cluster)
+    assert await wait_until(cluster, "2027-01-11 09:00") == []
+    [reminder] = await wait_until(cluster, "2027-01-12 09:00")
+    assert has_text(reminder["text"], "reminder-title", title=...)
+
+
+async def test_result_counted_at_night_waits_for_members_and_for_the_group(cluster: World):
+    group = await groups.connect_group(cluster)
+    vote = await send_vote(cluster, fields={ru("label-absentee_open_until"): "13.03.2026 22:00"})
+    await cluster.all_press_keys([OWNER, OTHER], "ballot-choice-for")
+    await wait(cluster)
+    assert await wait_until(cluster, "2026-03-13 22:05") == []
+    assert await wait_until(cluster, "2026-03-16 08:59") == []
+    assert len(groups.list_posts(cluster, group)) == 1
+
+    [result] = await wait_until(cluster, MONDAY_MORNING)
+    assert vote.title in result["text"]
+    assert not result["is_silent"]
+    assert len(groups.list_posts(cluster, group)) == 2
+
+
+@pytest.mark.parametrize(
+    ("deadline", "waits"), [("14.03.2026 12:00", False), ("18.03.2026 12:00", True)]
+)
+async def test_late_reminder_waits_for_the_morning_but_not_past_its_use(
+    cluster: World, deadline: str, waits: bool
+):
+    await send_vote(cluster, fields={ru("label-absentee_open_until"): deadline})
+    arrived = await wait_until(cluster, FRIDAY_NIGHT)
+    if waits:
+        assert arrived == []
+        arrived = await wait_until(cluster, MONDAY_MORNING)
+    [reminder] = arrived
+    assert has_text(reminder["text"], "reminder-title", title=...)
+    assert reminder["is_silent"] != waits
+
+
+async def test_waiting_reminder_never_follows_the_news_of_another_time(cluster: World):
+    await call_meeting(cluster, when="18.03.2026 11:11")
+    assert await wait_until(cluster, FRIDAY_NIGHT) == []
+    await edit_meeting(cluster, ru("label-meeting_start"), "30.03.2026 14:14")
+    await wait(cluster, minutes=10)
+    await wait_until(cluster, MONDAY_MORNING)
+    assert "14:14" in cluster.screen(OWNER)
+
+
+async def test_nobody_is_reminded_of_a_meeting_on_the_day_of_its_notice(cluster: World):
+    await call_meeting(cluster, when="03.03.2026 16:00")
+    await cluster.presses(OWNER, ru("rsvp-coming"))
+    assert await wait_until(cluster, "2026-03-02 15:00") == []
+
+
+async def test_reminder_names_the_question_that_is_still_open(cluster: World):
+    vote = await send_vote(cluster, "1. Утвердить смету\n2. Принять устав")
+    await open_card(cluster, OWNER, vote.ballots[0])
+    await cluster.presses(OWNER, ru("ballot-choice-for"))
+    [reminder] = await wait_until(cluster, "2026-03-05 09:00")
+    opening = ru("absentee-reminder-open-questions", count=1)
+    assert f"{opening}\n2. Принять устав" in reminder["text"]
+    assert not has_text(reminder["text"], "reminder-due", type="absentee_vote", deadline=...)
+    assert has_text(cluster.screen(OTHER), "reminder-due", type="absentee_vote", deadline=...)
+
+
+@pytest.mark.parametrize(
+    ("compose", "field"),
+    [
+        (compose_announcement, "label-announcement_send_at"),
+        (compose_vote, "label-absentee_opens_at"),
+    ],
+)
+async def test_chosen_time_is_on_the_button_and_on_the_card_with_send_now(
+    cluster: World, compose, field: str
+):
+    await compose(cluster, "Особый вопрос")
+    await answer(cluster, ru(field), "16.03.2026 09:00")
+    card = await cluster.presses(ORGANISER, ru("send-at", day="16 марта", time="09:00"))
+    assert "16 мар" in card
+    assert "Особый вопрос" not in cluster.screen(OWNER)
+
+    await cluster.presses(ORGANISER, ru("send-now"))
+    assert "Особый вопрос" in cluster.screen(OWNER)
+    assert ru("send-now") not in await cluster.all_labels(ORGANISER)
+    assert await wait_until(cluster, MONDAY_MORNING) == []
+
+
+async def reach_milestone(world: World, text: str) -> str:
+    await add_item(world, text, OWNER_NAME, "30.04.2026", PHASE)
+    return await world.presses(ORGANISER, ru("action-done"))
+
+
+async def test_reached_milestones_are_told_together_at_the_time_on_their_cards(cluster: World):
+    await wait_until(cluster, FRIDAY_NIGHT)
+    assert ru("action-told-at", time="22:10") in await reach_milestone(cluster, "Устав")
+    await wait(cluster, minutes=5)
+    assert ru("action-told-at", time="22:10") in await reach_milestone(cluster, "Смета")
+    assert await wait_until(cluster, "2026-03-13 22:09", OTHER) == []
+    [news] = await wait_until(cluster, "2026-03-13 22:10", OTHER)
+    assert "Устав" in news["text"]
+    assert "Смета" in news["text"]
+
+
+async def test_tell_them_now_sends_the_news_once(cluster: World):
+    await reach_milestone(cluster, "Устав")
+    await cluster.presses(ORGANISER, ru("action-tell-now"))
+    assert "Устав" in cluster.screen(OTHER)
+    assert ru("action-tell-now") not in await cluster.all_labels(ORGANISER)
+    assert await wait_until(cluster, MONDAY_MORNING, OTHER) == []
+
+
+async def test_new_milestone_is_told_at_once_but_that_it_is_near_only_in_the_morning(
+    cluster: World,
+):
+    await wait_until(cluster, FRIDAY_NIGHT)
+    await add_item(cluster, "Устав", OWNER_NAME, "20.03.2026", PHASE)
+    assert "Устав" in cluster.screen(OWNER)
+    assert "Устав" not in cluster.screen(OTHER)
+    [soon] = await wait_until(cluster, MONDAY_MORNING, OTHER)
+    assert "Устав" in soon["text"]
+    assert soon["is_silent"]
+
+
+async def test_staff_get_a_reply_within_seconds_and_then_what_is_added_to_it(cluster: World):
+    await wait_until(cluster, FRIDAY_NIGHT)
+    await cluster.says(OWNER, "Пришлите, пожалуйста, пропуск на машину")
+    await cluster.presses(OWNER, ru("inbox-send", count=1))
+    await wait(cluster, seconds=3)
+    assert "пропуск на машину" in cluster.screen(ORGANISER)
+    await cluster.says(OWNER, "И на водителя")
+    await wait(cluster, seconds=3)
+    assert "И на водителя" in cluster.screen(ORGANISER)
