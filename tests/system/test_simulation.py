@@ -5,9 +5,12 @@ Every change gets the first part, and the nightly run the others.
 
 from __future__ import annotations
 
+from collections import Counter
+
 import pytest
 
 from tests.support.simulation.machine import simulate
+from tests.support.simulation.timing import simulate_timing
 
 STEPS = 20_000
 PARTS = 4
@@ -47,3 +50,9 @@ def test_rules_hold_in_a_long_simulation(part: int):
             break
         counters += simulate(EXTRA_STEPS, first_seed=part + extra * PARTS)
     assert [name for name in MUST_BE_REACHED if not counters[name]] == []
+
+
+@pytest.mark.parametrize("part", [1, *NIGHTLY_PARTS])
+def test_people_hear_in_time_through_nights_weekends_and_the_new_year(part: int):
+    counters = sum((simulate_timing(10 * part + run) for run in range(5)), Counter())
+    assert counters.keys() == {"by day", "in quiet hours", "reminders", "moved", "cancelled"}

@@ -16,10 +16,14 @@ from bot.features.assembly.models import AbsenteeVote, BallotSubjectKind
 from bot.features.assembly.operations import votes
 from bot.features.people.listings import losses
 from bot.framework.records import responses
+from bot.framework.request import Notification
+from bot.runtime.delivery import timing
 from storage.assembly.minutes import MinutesRepository
+from storage.outbox import OutboxRepository
 from tests.support import button_checks
 from tests.support.simulation.invariants import Invariant, InvariantError
 from tests.support.simulation.machine import simulate
+from tests.support.simulation.timing import simulate_timing
 
 pytestmark = pytest.mark.nightly
 
@@ -165,3 +169,36 @@ def test_planted_fault_breaks_its_invariant(
         simulate(MAX_STEPS, shrinks=False)
     assert failure.value.invariant is FAULTS[plant]
     button_checks.problems.clear()  # a text may name the button that the fault has hidden
+
+
+def hold_every_message(monkeypatch: pytest.MonkeyPatch) -> None:
+    to_message = Notification.to_message
+
+    def as_automatic(notification, body, **_options: object):
+        return to_message(notification, body, is_automatic=True)
+
+    monkeypatch.setattr(Notification, "to_message", as_automatic)
+
+
+def remind_on_the_day_of_the_notice(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(timing, "is_needless_reminder", lambda *_arguments: False)
+
+
+def let_a_correction_overtake_a_reminder(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(OutboxRepository, "release_overtaken", lambda *_arguments: None)
+
+
+TIMING_FAULTS = {
+    hold_every_message: "not on time",
+    remind_on_the_day_of_the_notice: "on the day of its notice",
+    let_a_correction_overtake_a_reminder: "an old time",
+}
+
+
+@pytest.mark.parametrize("plant", TIMING_FAULTS)
+def test_planted_fault_of_timing_is_noticed(
+    plant: Callable[[pytest.MonkeyPatch], None], monkeypatch: pytest.MonkeyPatch
+):
+    plant(monkeypatch)
+    with pytest.raises(AssertionError, match=TIMING_FAULTS[plant]):
+        list(map(simulate_timing, range(8)))

@@ -72,9 +72,12 @@ async def _download(_reference: str) -> bytes:
 class Cluster:
     """A running application with synchronous methods, as Hypothesis needs. Close it after use."""
 
-    def __init__(self, now: datetime, database: bytes | None = None) -> None:
+    def __init__(
+        self, now: datetime, database: bytes | None = None, *, chats: Chats | None = None
+    ) -> None:
         """Start on the contents of a `database` file, or on an empty one."""
-        self.clock, self.chats = Clock(now), Chats()
+        self.clock = Clock(now)
+        self.chats = chats or Chats()
         self._resources = ExitStack()
         self.log = self._resources.enter_context(capture_logs())
         self._run = self._resources.enter_context(asyncio.Runner()).get_loop().run_until_complete
