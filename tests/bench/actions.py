@@ -23,8 +23,6 @@ ANNOUNCEMENT = f"Собрание переносится на 5 июля, 10:00.
 async def start_broadcast(api: StubApi) -> float:
     """Send an announcement to everybody as the organiser; return when it begins to arrive.
 
-    The time is set to "now", because a benchmark may run during quiet hours.
-
     Returns:
         When "Send" was pressed, by `time.perf_counter`.
     """

@@ -357,7 +357,7 @@ def send_held(request: Request, held: InboxItem) -> Screen:
 
 
 def send(request: Request, item: InboxItem) -> InboxItem:
-    """Save an item as open, and tell staff of it: again, if something was added since.
+    """Save an item as open, and tell staff. What is added after that makes one more message.
 
     Raises:
         Refusal: If the item is new and its sender is at their daily limit.
@@ -371,7 +371,8 @@ def send(request: Request, item: InboxItem) -> InboxItem:
     item = request.store.inbox.save(replace(item, state=ItemState.OPEN, changed_at=request.now))
     if is_new:
         request.audit("organisers written to", inbox_item=item.id)
-    request.store.jobs.schedule(NOTIFY_JOB, str(item.id), request.now + PARTS_DELAY)
+    delay = PARTS_DELAY if is_new else JOIN_WINDOW
+    request.store.jobs.schedule_no_later(NOTIFY_JOB, str(item.id), request.now + delay)
     return item
 
 

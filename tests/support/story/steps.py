@@ -312,7 +312,7 @@ async def sign_the_minutes(story: Story) -> None:
 
 
 async def hear_of_the_milestone(story: Story) -> None:
-    """The signed decision completes the milestone, and next morning everybody is told."""
+    """The signed decision completes the milestone, and everybody is told."""
     milestone = story.label("template-legal_form")
     chat = story.director.chat
     with_milestone = chat.page.locator("#messages > li", has_text=milestone)

@@ -143,7 +143,9 @@ async def test_captioned_album_and_text_are_one_item(cluster: World) -> None:
     assert len(texts(cluster, ORGANISER, "Пишет")) == 1
 
 
-async def test_messages_within_two_minutes_are_one_item_and_one_notice(cluster: World) -> None:
+async def test_messages_within_two_minutes_are_one_item_and_the_additions_one_notice(
+    cluster: World,
+) -> None:
     await announce(cluster)
     await reply_to_newest(cluster, ANNA, "Замечания в файле")
     await wait(cluster, seconds=90)
@@ -152,7 +154,8 @@ async def test_messages_within_two_minutes_are_one_item_and_one_notice(cluster: 
     await wait(cluster, seconds=90)
     await cluster.says(ANNA, "И ещё одно")
     await let_staff_hear(cluster)
-    [notice] = [a.text for a in cluster.telegram.accepted_messages if "Пишет" in a.text][::2]
+    first, notice = texts(cluster, ORGANISER, "Пишет")
+    assert "Замечания в файле" in first
     assert "Замечания в файле\n\nИ ещё одно" in notice
     assert file_names(cluster, ORGANISER) == ["Замечания.pdf"]
     await cluster.says(ANNA, "Это уже другое")

@@ -86,7 +86,7 @@ async def test_changes_within_ten_minutes_are_gathered_without_those_undone(clus
 
     [moved] = [text for text in for_owner if text != news]
     assert moved.startswith("Сайт\nСрок мероприятия перенесён")
-    assert "21 апреля 2026 г. вместо 20 апреля 2026 г." in moved
+    assert "21 апреля 2026 г.\nПрежний срок: 20 апреля 2026 г." in moved
     assert "Выставка" not in moved
     assert news.startswith("Каталог\nМероприятие выполнено")
     assert "Сайт" not in news
