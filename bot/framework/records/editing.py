@@ -294,6 +294,7 @@ def tell_changes(job: JobContext) -> None:
         return
     lines = history.describe_net_changes(job, record, changes)
     if not lines:  # the edits have been undone
+        _tell_of_undoing(job, record, changes)
         return
 
     questions = record_type.editing.form.questions
@@ -323,6 +324,30 @@ def tell_changes(job: JobContext) -> None:
         correction = message_for(person_id)
         notifications.append(Notification(addressee, correction, copies.CHANGED, key, about=record))
     job.on_behalf_of(changes[-1].author_id).notify_each(notifications)
+
+
+def _tell_of_undoing(context: Context, record: Record, changes: Sequence[Change]) -> None:
+    """Correct those who were written to, as by a reminder, while a mistaken edit stood."""
+    misled = []
+    for copy in context.store.copies.list_current(Subject.of(record)):
+        if changes[0].at < copy.due_at <= changes[-1].at:
+            misled.append(copy)
+    since = min((copy.due_at for copy in misled), default=changes[0].at)
+    later_changes = [change for change in changes if change.at >= since]
+    lines = history.describe_net_changes(context, record, later_changes)
+    if not lines:
+        return
+    # No changes are passed on: for everybody else there were none, so their answers stand.
+    opening = Text("record-changed-opening")
+    message = build_correction(context, record, (), opening=opening, lines=lines)
+    message_for = copies.fit_to_readers(context, record, message)
+    addressees = copies.list_addressees(context, record)
+    key = str(changes[-1].id)
+    context.notify_each(
+        Notification(copy, message_for(copy.person_id), copies.CHANGED, key, about=record)
+        for copy in misled
+        if copy.person_id in addressees
+    )
 
 
 def _list_already_informed(

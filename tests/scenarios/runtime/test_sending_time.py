@@ -218,3 +218,15 @@ async def test_staff_get_a_reply_within_seconds_and_then_what_is_added_to_it(clu
     await cluster.says(OWNER, "И на водителя")
     await wait(cluster, minutes=2)
     assert "И на водителя" in cluster.screen(ORGANISER)
+
+
+async def test_whoever_was_reminded_of_a_mistyped_time_hears_that_it_is_undone(cluster: World):
+    await call_meeting(cluster, when="05.03.2026 11:11")
+    await cluster.presses(OWNER, ru("rsvp-coming"))
+    await wait_until(cluster, "2026-03-04 14:56")
+    await edit_meeting(cluster, ru("label-meeting_start"), "05.03.2026 16:16")
+    await wait_until(cluster, "2026-03-04 15:00")
+    assert "16:16" in cluster.screen(OWNER)
+    await edit_meeting(cluster, ru("label-meeting_start"), "05.03.2026 11:11")
+    assert await wait_until(cluster, "2026-03-04 15:10", OTHER) == []
+    assert "11:11" in cluster.screen(OWNER)
