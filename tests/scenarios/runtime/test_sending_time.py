@@ -230,3 +230,13 @@ async def test_whoever_was_reminded_of_a_mistyped_time_hears_that_it_is_undone(c
     await edit_meeting(cluster, ru("label-meeting_start"), "05.03.2026 11:11")
     assert await wait_until(cluster, "2026-03-04 15:10", OTHER) == []
     assert "11:11" in cluster.screen(OWNER)
+
+
+async def test_meeting_called_just_before_the_holidays_is_still_reminded_of(cluster: World):
+    await wait_until(cluster, "2026-12-30 10:00")
+    await call_meeting(cluster, when="11.01.2027 16:00")
+    await cluster.presses(OWNER, ru("rsvp-coming"))
+    assert await wait_until(cluster, "2026-12-30 15:00") == []
+    assert await wait_until(cluster, "2027-01-10 15:00") == []
+    [reminder] = await wait_until(cluster, "2027-01-11 09:00")
+    assert ru("reminder-title", title=TITLE) in reminder["text"]

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
-from datetime import date, datetime, time
+from datetime import date, datetime, time, timedelta
 
 from bot.features.assembly.agenda import rules as item_rules
 from bot.features.assembly.agenda import services as item_services
@@ -44,7 +44,7 @@ REMINDER_TIME = time(15)
 def _is_eve(context: Context, _person_id: int, subject: Subject) -> bool:
     """Return False if the meeting has been put off since its reminder was queued."""
     meeting = context.store.meetings.get(subject.id)
-    return _on_day_before(context, meeting, REMINDER_TIME) <= context.now
+    return _reminder_time(context, meeting) <= context.now
 
 
 REMINDER = MessageKind("meeting reminder", before_send=_is_eve, is_bulk=True, is_reminder=True)
@@ -208,7 +208,7 @@ def _save(request: Request, meeting: Meeting, answers: Answers, *, old: Meeting 
     # After an edit it runs at once, since it may have been about to invite a newcomer.
     jobs.schedule(INVITE_JOB, key, request.now if old else meeting.starts_at)
     jobs.schedule(CLOSE_JOB, key, meeting.ends_at + OVERRUN, is_automatic=True)
-    remind_at = _on_day_before(request, meeting, REMINDER_TIME)
+    remind_at = _reminder_time(request, meeting)
     if remind_at > request.now:
         jobs.schedule(REMIND_JOB, key, remind_at, is_automatic=True)
     elif old and old.starts_at != meeting.starts_at:
@@ -334,6 +334,15 @@ def _on_day_before(context: Context, meeting: Meeting, at: time) -> datetime:
     """Return this time on the last working day before the meeting."""
     day = context.app.calendar.add_working_days(_local_day(context, meeting), -1)
     return datetime.combine(day, at, context.app.zone)
+
+
+def _reminder_time(context: Context, meeting: Meeting) -> datetime:
+    """Return the working day before or, if it was not called before that, the very day before."""
+    at = _on_day_before(context, meeting, REMINDER_TIME)
+    if meeting.called_at and at.date() > meeting.called_at.astimezone(context.app.zone).date():
+        return at
+    eve = _local_day(context, meeting) - timedelta(days=1)
+    return datetime.combine(eve, REMINDER_TIME, context.app.zone)
 
 
 def _is_ahead(context: Context, meeting: Meeting) -> bool:
