@@ -27,6 +27,7 @@ from bot.features.assembly.models import ASSEMBLY_ID, AbsenteeVote, Ballot, Meet
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.polls import views as poll_views
 from bot.features.assembly.polls.models import Poll
+from bot.features.assembly.polls.rules import result_useful_until
 from bot.features.groups.models import GroupChat
 from bot.features.roadmap import notices as milestone_notices
 from bot.features.roadmap.models import ActionItem, State
@@ -88,6 +89,8 @@ class Posts(Generic[R]):
     """Whether the record concerns this chat at all."""
     result: Callable[[Context, R], Screen | None] = lambda _context, _record: None
     """Builds a second post, for the chats that have had the card."""
+    useful_until: Callable[[R, datetime], datetime | None] = lambda _record, _local_now: None
+    """Until when a post that is made now is of use, if that is limited."""
     new_date: Callable[[Context, R], Screen | None] = lambda _context, _record: None
     """Builds the short post that says that the card's date has changed."""
     changes_at: Callable[[R], datetime | None] = lambda _record: None
@@ -343,6 +346,7 @@ POSTS: Mapping[str, Posts[Any]] = {
         new_date=_new_poll_deadline,
         is_news=lambda context, poll: poll.is_open(context.now),
         result=_poll_result,
+        useful_until=result_useful_until,
     ),
     "announcement": Posts[Announcement](
         card=_announcement,

@@ -268,4 +268,5 @@ def _post_missing(context: Context, record: Record) -> None:
         if post:
             recipient = Addressee(chat.id, context.app.default_language)
             key = context.app.new_ref()
-            context.notify(recipient, post, kind=kind, key=key, about=record)
+            expires_at = declaration.useful_until(record, context.local_now)
+            context.notify(recipient, post, kind=kind, key=key, about=record, expires_at=expires_at)

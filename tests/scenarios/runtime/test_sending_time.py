@@ -22,7 +22,7 @@ from tests.support.steps.meetings import (
     fill_meeting_form,
 )
 from tests.support.steps.people import register_organisers
-from tests.support.steps.polls import send_poll
+from tests.support.steps.polls import edit_poll, send_poll
 from tests.support.steps.records import wait
 from tests.support.steps.roadmap import OTHER, OWNER, OWNER_NAME, add_item
 from tests.support.steps.voters import add_voters
@@ -240,3 +240,15 @@ async def test_meeting_called_just_before_the_holidays_is_still_reminded_of(clus
     assert await wait_until(cluster, "2027-01-10 15:00") == []
     [reminder] = await wait_until(cluster, "2027-01-11 09:00")
     assert ru("reminder-title", title=TITLE) in reminder["text"]
+
+
+async def test_outcome_of_a_poll_on_the_weekend_does_not_wait_for_monday(cluster: World):
+    group = await groups.connect_group(cluster)
+    await send_poll(cluster, "Когда?\n14 марта 12:00\n15 марта 12:00")
+    await edit_poll(cluster, ru("label-poll_until"), "13.03.2026 21:00")
+    await wait_until(cluster, "2026-03-13 19:00")
+    post_count = len(groups.list_posts(cluster, group))
+    [outcome] = await wait_until(cluster, FRIDAY_NIGHT)
+    assert outcome["is_silent"]
+    await wait(cluster)
+    assert len(groups.list_posts(cluster, group)) == post_count + 1

@@ -228,6 +228,13 @@ def best_date_keys(
     return [key for key in keys if scores[key] == best_score]
 
 
+def result_useful_until(poll: Poll, local_now: datetime) -> datetime | None:
+    """Return the nearest of a poll's dates that is still ahead; None if it has no such date."""
+    days = option_dates(poll).values()
+    starts = [to_instant(day, DEFAULT_MEETING_TIME, local_now.tzinfo) for day in days]
+    return min((start for start in starts if start > local_now), default=None)
+
+
 def best_meeting_starts(
     poll: Poll, voter_counts: Mapping[int, int], *, quorum: int, local_now: datetime
 ) -> dict[int, datetime]:

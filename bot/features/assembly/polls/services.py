@@ -283,4 +283,5 @@ def close(context: Context, poll: Poll) -> None:
         key=context.app.new_ref(),
         about=poll,
         exclude_id=context.actor_id,
+        expires_at=rules.result_useful_until(poll, context.local_now),
     )
