@@ -3,8 +3,12 @@ ALTER TABLE outbox ADD COLUMN is_automatic BIGINT NOT NULL DEFAULT 0 CHECK (is_a
 ALTER TABLE jobs ADD COLUMN is_automatic BIGINT NOT NULL DEFAULT 0 CHECK (is_automatic IN (0, 1));
 CREATE INDEX outbox_automatic ON outbox (due_at) WHERE state = 'ready' AND is_automatic = 1;
 
--- What is already waiting for the morning stays so, and must not be overtaken by newer messages about its record.
-UPDATE outbox SET is_automatic = 1 WHERE state = 'ready' AND due_at > created_at AND subject_type IS NOT NULL;
+UPDATE outbox SET is_automatic = 1 WHERE state = 'ready' AND kind IN (
+    'absentee result', 'absentee vote extended', 'group result', 'meeting reminder', 'minutes reminder', 'poll closed',
+    'power of attorney ends', 'reminder', 'weekly note'
+);
+-- What a person sent stops waiting for the morning.
+UPDATE outbox SET due_at = created_at, not_before = created_at WHERE state = 'ready' AND is_automatic = 0 AND due_at > created_at;
 
 UPDATE jobs SET is_automatic = 1 WHERE kind IN (
     'close meeting', 'close poll', 'notify of review deadline', 'queue weekly notes', 'remind of meeting',

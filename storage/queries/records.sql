@@ -61,9 +61,10 @@ WHERE o.subject_type = :type AND o.subject_id = :id AND o.recalled_at IS NULL AN
     AND (:only_groups = 0 OR o.id IN (SELECT m.id FROM outbox m WHERE m.person_id IN (SELECT id FROM group_chats)))
 ORDER BY o.id;
 
--- name: find_notice_due_time$
--- Return when the first of the notices that were queued at :queued_at was due; NULL if there were none.
-SELECT min(due_at) FROM outbox WHERE subject_type = :type AND subject_id = :id AND kind = 'notice' AND created_at = :queued_at;
+-- name: find_notice_sent_time$
+-- Return when the first of the notices that were queued at :queued_at was sent; NULL if none was.
+SELECT min(finished_at) FROM outbox
+WHERE subject_type = :type AND subject_id = :id AND kind = 'notice' AND created_at = :queued_at AND state = 'sent';
 
 -- name: list_copy_parts
 -- List the chat messages, such as files, that were sent ahead of the messages about a record.

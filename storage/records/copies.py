@@ -86,12 +86,12 @@ class CopyRepository(Repository):
     def find_notice_time(self, subject: Subject, queued_at: datetime) -> datetime:
         """Return when the notice that was queued at this time went out.
 
-        The two differ for notices of versions before 1.2, which waited for the end of quiet hours.
+        The two differ after an outage, and for versions before 1.2, which waited out quiet hours.
         """
-        due_at = self._sql.value(
-            "find_notice_due_time", type=subject.type, id=subject.id, queued_at=queued_at
+        sent_at = self._sql.value(
+            "find_notice_sent_time", type=subject.type, id=subject.id, queued_at=queued_at
         )
-        return from_optional_micros(due_at) or queued_at
+        return from_optional_micros(sent_at) or queued_at
 
     def list_replaced_ids(self, subject: Subject, since: datetime) -> set[int]:
         """Return the people who may have read a notice that has been taken back since then."""

@@ -126,12 +126,13 @@ async def test_notices_that_waited_for_the_morning_go_once_and_keep_their_time(
     with closing(sqlite3.connect(settings.database_path)) as database, database:
         update = "UPDATE outbox SET due_at = :at, not_before = :at WHERE kind = 'notice'"
         database.execute(update, {"at": to_micros(morning)})
+        database.execute("UPDATE outbox SET finished_at = due_at WHERE state = 'sent'")
 
     async with start_cluster(settings, morning - timedelta(hours=2)) as world:
         for _ in range(3):
             await deliver_queue(world)
             world.clock.tick(hours=2)
-        assert sum(QUEUED_TEXT in message["text"] for message in world.messages(CHAIR)) == 1
+            assert sum(QUEUED_TEXT in message["text"] for message in world.messages(CHAIR)) == 1
 
         def read_notice_time(request: Request) -> object:
             return collect(request, request.store.meetings.list_unclosed()[0]).notified_at
