@@ -16,7 +16,7 @@ from bot.framework.forms.questions import list_participants
 from bot.framework.messages import MessageKind
 from bot.framework.records import access, copies, editing, responses
 from bot.framework.records.filing import Filing, Reply
-from bot.framework.records.models import Audience, Response, Subject
+from bot.framework.records.models import CORRECTION_WINDOW, Audience, Response, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Button, Text, screen
 from bot.lib.refusal import Refusal
@@ -317,16 +317,15 @@ def delete_comment(request: Request, comment: Comment) -> None:
 
 
 def answer(request: Request, comment: Comment, conclusion: Conclusion, explanation: str) -> None:
-    """Store the drafter's answer. An organisation is told of the first one of each day."""
+    """Store the drafter's answer. An organisation gets one message for each ten minutes' answers."""
     revision = comment.revision + 1
     answered = replace(comment, conclusion=conclusion, explanation=explanation, revision=revision)
     request.store.reviews.update_comment(answered)
     request.audit("comment answered", comment=comment.id, conclusion=conclusion)
     review = get(request, comment.review_id)
+    period = request.now.timestamp() // CORRECTION_WINDOW.total_seconds()
     text = Text.of("comment-was-answered", title=version_title(review))
-    notify_organisation(
-        request, review, comment.organisation_id, text, key=f"answered:{request.today}"
-    )
+    notify_organisation(request, review, comment.organisation_id, text, key=f"answered:{period}")
 
 
 def filing(find_review: Callable[[Context, R], Review | None]) -> Filing[R]:
