@@ -45,12 +45,9 @@ class JobRepository(Repository):
         self, kind: str, key: str, due_at: datetime, *, is_automatic: bool = False
     ) -> None:
         """Do what `schedule` does, but never postpone a job that is waiting."""
-        waiting_until = self.find_due_time(kind, key) or due_at
-        self.schedule(kind, key, min(due_at, waiting_until), is_automatic=is_automatic)
-
-    def find_due_time(self, kind: str, key: str) -> datetime | None:
-        """Return when a job is due; None unless it is waiting."""
-        return from_optional_micros(self._sql.value("find_waiting_job_time", kind=kind, key=key))
+        earlier = self._sql.value("find_earlier_job_time", kind=kind, key=key, at=due_at)
+        due_at = from_optional_micros(earlier) or due_at
+        self.schedule(kind, key, due_at, is_automatic=is_automatic)
 
     def cancel(self, kind: str, key: str, now: datetime) -> bool:
         """Cancel a job that is waiting or was given up; return False if there is no such job."""

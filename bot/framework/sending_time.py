@@ -26,3 +26,12 @@ def label_button(context: Context, at: datetime, usual_label: Text) -> Text:
         return usual_label
     day = dates.short_day(context, dates.local_day(context, at))
     return Text.of("send-at", day=day, time=dates.clock_time(context, at))
+
+
+def find_for_job(context: Context, kind: str, key: str) -> datetime | None:
+    """Return when the messages of one of `Feature.digest_jobs` will go; None unless it waits."""
+    for job in context.store.jobs.list_waiting(kind):
+        if job.key == key:
+            at = max(job.due_at, context.now)
+            return context.app.calendar.next_working_time(at) if job.is_automatic else at
+    return None

@@ -19,3 +19,8 @@ UPDATE jobs SET is_automatic = 1 WHERE kind IN (
 INSERT INTO jobs (kind, key, due_at, not_before, state, is_automatic)
 SELECT 'remind of milestones', '', due_at, not_before, 'waiting', 1 FROM jobs
 WHERE kind = 'notify of action items' AND key = 'milestones' AND state IN ('waiting', 'failed');
+
+-- So do new items, which the job for other items told too.
+INSERT INTO jobs (kind, key, due_at, not_before, state)
+SELECT kind, 'assigned', due_at, not_before, 'waiting' FROM jobs
+WHERE kind = 'notify of action items' AND key = 'other items' AND state IN ('waiting', 'failed');

@@ -6,9 +6,9 @@ ON CONFLICT (kind, key) DO UPDATE
 SET due_at = excluded.due_at, not_before = excluded.not_before, state = 'waiting', failed_attempts = 0, finished_at = NULL,
     is_automatic = CASE WHEN jobs.state = 'waiting' AND jobs.is_automatic = 0 THEN 0 ELSE excluded.is_automatic END;
 
--- name: find_waiting_job_time$
--- Return when a job is due; no row unless it is waiting.
-SELECT due_at FROM jobs WHERE kind = :kind AND key = :key AND state = 'waiting';
+-- name: find_earlier_job_time$
+-- Return when a job is due, if it is waiting and will run by :at.
+SELECT due_at FROM jobs WHERE kind = :kind AND key = :key AND state = 'waiting' AND not_before <= :at;
 
 -- name: cancel_job!
 -- Cancel a job. No row is affected unless it is waiting or was given up.

@@ -382,7 +382,11 @@ def _waiting_news_callout(request: Request, item: ActionItem) -> Callout | None:
     at = news.find_telling_time(request, item)
     if at is None or not request.actor.is_organiser:
         return None
-    title = Text.of("action-told-at", time=clock_time(request, at))
+    title = Text.of(
+        "action-told-at",
+        day=short_day(request, local_day(request, at)),
+        time=clock_time(request, at),
+    )
     tell = Button(Text("action-tell-now"), callbacks.TellNow(item.id))
     return Callout("neutral", title, buttons=[tell])
 
@@ -498,7 +502,7 @@ FEATURE = routes.feature(
     REPORT,
     hooks=Feature(
         jobs={lifecycle.UPDATE_OWNERS_JOB: lifecycle.update_owners},
-        digest_jobs=(news.REMIND_JOB,),
+        digest_jobs=(news.JOB, news.REMIND_JOB),
         on_members_changed=(lifecycle.schedule_owner_update,),
         tasks=(staff_tasks.list_tasks,),
         overviews=(build_overview,),

@@ -13,10 +13,11 @@ from dataclasses import replace
 from datetime import date, datetime
 from functools import cache, partial
 
-from bot.features.roadmap import notices, rules
+from bot.features.roadmap import forms, notices, rules
 from bot.features.roadmap.models import ActionItem, Stage, State
 from bot.features.roadmap.notices import News
 from bot.features.roadmap.rules import Event
+from bot.framework import dates, sending_time
 from bot.framework.forms.questions import list_participants
 from bot.framework.messages import MessageKind, Sound
 from bot.framework.records import copies, responses
@@ -28,8 +29,10 @@ from bot.lib.work_calendar import QUIET_HOURS_END
 JOB = "notify of action items"
 REACHED = "milestones"
 """The key of the JOB that tells of reached milestones."""
+ASSIGNED = "assigned"
+"""The key of the JOB that tells owners of their new items."""
 OTHER_CHANGES = "other items"
-"""The key of the JOB that tells of new and changed items."""
+"""The key of the JOB that tells of all other changes."""
 REMIND_JOB = "remind of milestones"
 
 NEWS = MessageKind("roadmap news", is_bulk=True, keeps_old_values=True)
@@ -74,13 +77,10 @@ def _list_people_ids(context: Context, organisation_ids: Sequence[int]) -> set[i
 
 
 def schedule(context: Context, item: ActionItem, *, is_new: bool = False) -> None:
-    """Arrange for a change to be told after CORRECTION_WINDOW, and a new item at once."""
-    jobs = context.store.jobs
+    """Arrange for a change to be told within CORRECTION_WINDOW, and a new item at once."""
     at = context.now if is_new else context.now + CORRECTION_WINDOW
-    if _choose_job_key(item) == REACHED:  # the card of an earlier one has promised its time
-        jobs.schedule_no_later(JOB, REACHED, at, is_automatic=context.is_automatic)
-    else:
-        jobs.schedule(JOB, OTHER_CHANGES, at, is_automatic=context.is_automatic)
+    key = _choose_job_key(item)
+    context.store.jobs.schedule_no_later(JOB, key, at, is_automatic=context.is_automatic)
     if item.is_milestone:
         _schedule_reminders(context)
         copies.schedule_posts(context, item)
@@ -89,6 +89,8 @@ def schedule(context: Context, item: ActionItem, *, is_new: bool = False) -> Non
 def _choose_job_key(item: ActionItem) -> str:
     if item.is_milestone and item.state is State.DONE:
         return REACHED
+    if not item.is_assignee_notified:
+        return ASSIGNED
     return OTHER_CHANGES
 
 
@@ -101,11 +103,11 @@ def find_telling_time(context: Context, item: ActionItem) -> datetime | None:
     """Return when everybody will hear that a milestone is reached; None if no such news waits."""
     if rules.find_public_event(item, context.today) is not Event.DONE:
         return None
-    return context.store.jobs.find_due_time(JOB, REACHED)
+    return sending_time.find_for_job(context, JOB, REACHED)
 
 
 def tell_changes(context: Context, job_key: str) -> None:
-    """Send each person one message with what people have done: REACHED or OTHER_CHANGES."""
+    """Send each person one message with what people have done to the items of this job."""
     context.store.jobs.cancel(JOB, job_key, context.now)
     candidates = context.store.action_items.list_to_tell()
     items = [item for item in candidates if _choose_job_key(item) == job_key]
@@ -117,13 +119,12 @@ def tell_changes(context: Context, job_key: str) -> None:
 def remind(job: JobContext) -> None:
     """Tell of near and late milestones, and come back every morning while one is ahead."""
     candidates = job.store.action_items.list_to_tell()
-    milestones = [item for item in candidates if item.is_milestone and item.state is not State.DONE]
-    items = [item for item in milestones if item.published_on != job.today]  # not with its notice
+    items = [item for item in candidates if item.is_milestone and item.state is not State.DONE]
     reminded_ids = {item.id for item in items if _is_reminder_due(job, item)}
     _tell(job, items, events=set(Event), reminded_ids=reminded_ids)
     for item in items:
         _mark_notified(job, item, item.stage(_news_day(job, item)))
-    if any(item.is_open and item.due >= job.today for item in milestones):
+    if any(item.is_open and item.due >= job.today for item in items):
         _schedule_reminders(job)
 
 
@@ -197,9 +198,20 @@ def _collect_news(
                 is_echo = person_id == item.changed_by and event not in _CAUSED_BY_TIME
                 if event in events and not is_echo:
                     events_by_person[person_id] = event
+        new_owner_ids = _list_assigned_today(context, item) if events_by_person else set()
         for person_id, event in events_by_person.items():
-            news[person_id] += ((event, item),)
+            if person_id not in new_owner_ids or event not in {Event.SOON, Event.REMINDER}:
+                news[person_id] += ((event, item),)
     return news
+
+
+def _list_assigned_today(context: Context, item: ActionItem) -> set[int]:
+    """Return the assignees if they got the item today, and so need no word that it is near."""
+    days = {item.published_on}
+    for change in context.store.changes.list_for(Subject.of(item)):
+        if change.field in {forms.ASSIGNEE, forms.ORGANISATION, forms.PERSON}:
+            days.add(dates.local_day(context, change.at))
+    return _list_assignee_ids(context, item) if context.today in days else set()
 
 
 def _list_public_ids(context: Context, event: Event) -> set[int]:

@@ -102,7 +102,7 @@ class Scheduler(SleepingWorker):
 
     def _run_job(self, store: Store, job: Job, now: datetime) -> None:
         working_time = self._app.calendar.next_working_time(now)
-        if job.kind in self._app.features.digest_jobs and working_time > now:
+        if job.is_automatic and job.kind in self._app.features.digest_jobs and working_time > now:
             store.jobs.defer(job, working_time)
             return
         run_id = self._quarantine_id(job)

@@ -14,6 +14,7 @@ from tests.support.steps.announcements import (
     compose_announcement,
     send_announcement,
 )
+from tests.support.steps.cooperation import edit_fields
 from tests.support.steps.meetings import (
     TITLE,
     call_meeting,
@@ -24,7 +25,7 @@ from tests.support.steps.meetings import (
 from tests.support.steps.people import register_organisers
 from tests.support.steps.polls import edit_poll, send_poll
 from tests.support.steps.records import wait
-from tests.support.steps.roadmap import OTHER, OWNER, OWNER_NAME, add_item
+from tests.support.steps.roadmap import OTHER, OTHER_NAME, OWNER, OWNER_NAME, add_item, open_item
 from tests.support.steps.voters import add_voters
 from tests.support.steps.voting import open_card
 from tests.support.users import ORGANISER
@@ -180,9 +181,13 @@ async def reach_milestone(world: World, text: str) -> str:
 
 async def test_reached_milestones_are_told_together_at_the_time_on_their_cards(cluster: World):
     await wait_until(cluster, FRIDAY_NIGHT)
-    assert ru("action-told-at", time="22:10") in await reach_milestone(cluster, "Устав")
+    assert ru("action-told-at", day="13 марта", time="22:10") in await reach_milestone(
+        cluster, "Устав"
+    )
     await wait(cluster, minutes=5)
-    assert ru("action-told-at", time="22:10") in await reach_milestone(cluster, "Смета")
+    assert ru("action-told-at", day="13 марта", time="22:10") in await reach_milestone(
+        cluster, "Смета"
+    )
     assert await wait_until(cluster, "2026-03-13 22:09", OTHER) == []
     [news] = await wait_until(cluster, "2026-03-13 22:10", OTHER)
     assert "Устав" in news["text"]
@@ -252,3 +257,37 @@ async def test_outcome_of_a_poll_on_the_weekend_does_not_wait_for_monday(cluster
     assert outcome["is_silent"]
     await wait(cluster)
     assert len(groups.list_posts(cluster, group)) == post_count + 1
+
+
+async def test_milestone_reached_by_a_count_at_night_shows_when_it_is_told(cluster: World):
+    await add_item(cluster, "Устав", OWNER_NAME, "30.04.2026", PHASE)
+    fields = {
+        ru("label-absentee_open_until"): "13.03.2026 22:00",
+        ru("label-ballot_milestone"): "Устав",
+    }
+    await send_vote(cluster, fields=fields)
+    await cluster.all_press_keys([OWNER, OTHER], "ballot-choice-for")
+    for at in ("2026-03-13 22:05", "2026-03-14 12:00"):
+        assert await wait_until(cluster, at) == []
+        card = await open_item(cluster, ORGANISER, "Устав")
+        assert ru("action-told-at", day="16 марта", time="09:00") in card
+    await cluster.presses(ORGANISER, ru("action-tell-now"))
+    assert "Устав" in cluster.screen(OTHER)
+
+
+async def test_work_on_other_items_neither_hurries_nor_delays_a_correction(cluster: World):
+    await add_item(cluster, "Устав", OWNER_NAME, "30.04.2026", PHASE)
+    await wait_until(cluster, FRIDAY_NIGHT)
+    await edit_fields(cluster, ORGANISER, {ru("label-action_due"): "29.04.2026"})
+    await wait_until(cluster, "2026-03-13 22:09")
+    await add_item(cluster, "Смета", OTHER_NAME, "30.04.2026", PHASE)
+    await edit_fields(cluster, ORGANISER, {ru("label-action_due"): "28.04.2026"})
+    [correction] = await wait_until(cluster, "2026-03-13 22:10")
+    assert "29 апреля" in correction["text"]
+
+
+async def test_owner_who_got_a_milestone_at_dawn_is_not_reminded_that_morning(cluster: World):
+    await wait_until(cluster, "2026-03-16 08:00")
+    await add_item(cluster, "Устав", OWNER_NAME, "19.03.2026", PHASE)
+    assert await wait_until(cluster, MONDAY_MORNING) == []
+    assert "Устав" in cluster.screen(OTHER)
