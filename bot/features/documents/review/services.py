@@ -317,7 +317,7 @@ def delete_comment(request: Request, comment: Comment) -> None:
 
 
 def answer(request: Request, comment: Comment, conclusion: Conclusion, explanation: str) -> None:
-    """Store the drafter's answer. An organisation gets one message for each ten minutes' answers."""
+    """Store the drafter's answer, and tell the organisation at most once in each ten minutes."""
     revision = comment.revision + 1
     answered = replace(comment, conclusion=conclusion, explanation=explanation, revision=revision)
     request.store.reviews.update_comment(answered)
