@@ -29,7 +29,7 @@ def label_button(context: Context, at: datetime, usual_label: Text) -> Text:
 
 
 def find_for_job(context: Context, kind: str, key: str) -> datetime | None:
-    """Return when the messages of one of `Feature.digest_jobs` will go; None unless it waits."""
+    """Return when the news that a job is gathering will go; None unless the job is waiting."""
     for job in context.store.jobs.list_waiting(kind):
         if job.key == key:
             at = max(job.due_at, context.now)

@@ -378,7 +378,7 @@ def show_action_item(request: Request, action_item: ActionItem) -> Screen:
 
 
 def _waiting_news_callout(request: Request, item: ActionItem) -> Callout | None:
-    """Show staff when everybody will hear that a milestone is reached, with "Tell them now"."""
+    """Show staff when everybody will hear a milestone's news, with "Tell them now"."""
     at = news.find_telling_time(request, item)
     if at is None or not request.actor.is_organiser:
         return None
@@ -428,7 +428,7 @@ def set_done(request: Request, action_item: ActionItem, enabled: int, place: Pla
     else:
         lifecycle.reopen(request, action_item)
     item = ACTION_ITEM.get(request, action_item.id)
-    if news.find_telling_time(request, item):
+    if enabled and news.find_telling_time(request, item):
         receipt = [Text("action-will-be-announced")]
         if result := notices.describe_result(request, item):
             receipt.append(Text.of("action-result-will-be-announced", result=result))
@@ -443,10 +443,10 @@ def set_done(request: Request, action_item: ActionItem, enabled: int, place: Pla
 
 @routes.button(callbacks.TellNow, refresh=show_action_item)
 def tell_now(request: Request, action_item: ActionItem) -> Screen:
-    """Send the news of reached milestones. An old button must not hurry that of another one."""
+    """Send a milestone's waiting news. An old button must not hurry that of another one."""
     if not news.find_telling_time(request, action_item):
         return show_action_item(request, action_item).prepend(Text("action-no-news-waits"))
-    news.tell_changes(request, news.REACHED)
+    news.tell_changes(request, news.choose_job_key(action_item))
     return show_action_item(request, action_item).prepend(Text("action-told"))
 
 

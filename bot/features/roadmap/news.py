@@ -79,14 +79,15 @@ def _list_people_ids(context: Context, organisation_ids: Sequence[int]) -> set[i
 def schedule(context: Context, item: ActionItem, *, is_new: bool = False) -> None:
     """Arrange for a change to be told within CORRECTION_WINDOW, and a new item at once."""
     at = context.now if is_new else context.now + CORRECTION_WINDOW
-    key = _choose_job_key(item)
+    key = choose_job_key(item)
     context.store.jobs.schedule_no_later(JOB, key, at, is_automatic=context.is_automatic)
     if item.is_milestone:
         _schedule_reminders(context)
         copies.schedule_posts(context, item)
 
 
-def _choose_job_key(item: ActionItem) -> str:
+def choose_job_key(item: ActionItem) -> str:
+    """Return the key of the JOB that tells of an item as it now stands."""
     if item.is_milestone and item.state is State.DONE:
         return REACHED
     if not item.is_assignee_notified:
@@ -100,17 +101,17 @@ def _schedule_reminders(context: Context) -> None:
 
 
 def find_telling_time(context: Context, item: ActionItem) -> datetime | None:
-    """Return when everybody will hear that a milestone is reached; None if no such news waits."""
-    if rules.find_public_event(item, context.today) is not Event.DONE:
+    """Return when everybody will hear that a milestone is reached or reopened, if they will."""
+    if rules.find_public_event(item, context.today) not in {Event.DONE, Event.REOPENED}:
         return None
-    return sending_time.find_for_job(context, JOB, REACHED)
+    return sending_time.find_for_job(context, JOB, choose_job_key(item))
 
 
 def tell_changes(context: Context, job_key: str) -> None:
     """Send each person one message with what people have done to the items of this job."""
     context.store.jobs.cancel(JOB, job_key, context.now)
     candidates = context.store.action_items.list_to_tell()
-    items = [item for item in candidates if _choose_job_key(item) == job_key]
+    items = [item for item in candidates if choose_job_key(item) == job_key]
     _tell(context, items, events=set(Event) - _CAUSED_BY_TIME)
     for item in items:
         _mark_notified(context, item, rules.stage_after_change(item, _news_day(context, item)))

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from bot.framework import dates, sending_time
 from bot.framework.records import access, callbacks
 from bot.framework.records.declaration import CancelText, type_of
+from bot.framework.records.editing import TELL_CHANGES_JOB
 from bot.framework.records.files import file_table
-from bot.framework.records.models import Record
+from bot.framework.records.models import Record, Subject
 from bot.framework.records.responses import as_text_button, with_progress
 from bot.framework.request import Request
 from bot.framework.screen import Aside, Block, Button, Heading, Screen, Text, screen
@@ -49,6 +51,7 @@ def card(
     all_buttons: list[Button | None] = []
     is_editable = access.may_edit(request, record) and not access.is_cancelled(request, record)
     if is_editable:
+        content = content.append(*_describe_waiting_correction(request, record))
         all_buttons.append(Button(Text("record-edit"), callbacks.EditRecord.of(record)))
     all_buttons += content.buttons  # that of the call list, if there is one
     all_buttons += buttons
@@ -63,6 +66,13 @@ def card(
 
     live = source if is_live else None
     return screen(*content.blocks, buttons=all_buttons, source=source, live=live)
+
+
+def _describe_waiting_correction(request: Request, record: Record) -> list[Text]:
+    at = sending_time.find_for_job(request, TELL_CHANGES_JOB, Subject.of(record).key)
+    if at is None:
+        return []
+    return [Text.of("record-changes-told-at", time=dates.clock_time(request, at))]
 
 
 def _remove_button(request: Request, record: Record) -> Button | None:

@@ -14,13 +14,14 @@ from bot.framework.forms import engine, pickers, text_keys
 from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, Draft, Form, Tell, Widget
 from bot.framework.forms.questions import YES, switch, text_question
 from bot.framework.forms.services import open_form_with_defaults, save_and_show_step
+from bot.framework.forms.text_keys import label_key
 from bot.framework.policies import authorise_callback
 from bot.framework.records import access, callbacks, copies, history, responses
 from bot.framework.records.corrections import build_correction
 from bot.framework.records.declaration import CancelText, RecordType, type_of
 from bot.framework.records.models import CORRECTION_WINDOW, Action, Change, Copy, Record, Subject
 from bot.framework.request import Context, JobContext, Notification, Request
-from bot.framework.screen import Button, Heading, Screen, Text, screen
+from bot.framework.screen import Button, Heading, Screen, Text, joined, screen
 from bot.lib.parsing.text import reason_parser
 from bot.lib.refusal import Refusal
 
@@ -34,9 +35,15 @@ TELL_CHANGES_JOB = "notify of changes"
 
 def edit_form(record_type: RecordType[Any]) -> Form:
     """Build the form that edits a record: its own questions, and whether to tell recipients."""
+    questions = record_type.editing.form.questions
+    tell = switch(TELL_KEY, default=False)
+    labels = [Text(label_key(each.key)) for each in questions if each.tell is Tell.ALWAYS]
+    if labels:
+        note = Text.of("record-always-told", fields=joined(*labels))
+        tell = replace(tell, notes=lambda _answers: [note])
     return Form(
         record_type.edit_form_name,
-        (*record_type.editing.form.questions, switch(TELL_KEY, default=False)),
+        (*questions, tell),
         is_edit=True,
         custom_title=Text.of("record-editing", kind=record_type.label),
         submit_label=Text("record-save"),

@@ -21,6 +21,7 @@ from tests.support.steps.meetings import (
     cancel_meeting,
     edit_meeting,
     fill_meeting_form,
+    open_meeting,
 )
 from tests.support.steps.people import register_organisers
 from tests.support.steps.polls import edit_poll, send_poll
@@ -200,6 +201,9 @@ async def test_tell_them_now_sends_the_news_once(cluster: World):
     assert "Устав" in cluster.screen(OTHER)
     assert ru("action-tell-now") not in await cluster.all_labels(ORGANISER)
     assert await wait_until(cluster, MONDAY_MORNING, OTHER) == []
+    await open_item(cluster, ORGANISER, "Устав")
+    card = await cluster.presses(ORGANISER, ru("action-reopen"))
+    assert ru("action-told-at", day="16 марта", time="09:10") in card
 
 
 async def test_new_milestone_is_told_at_once_but_that_it_is_near_only_in_the_morning(
@@ -291,3 +295,17 @@ async def test_owner_who_got_a_milestone_at_dawn_is_not_reminded_that_morning(cl
     await add_item(cluster, "Устав", OWNER_NAME, "19.03.2026", PHASE)
     assert await wait_until(cluster, MONDAY_MORNING) == []
     assert "Устав" in cluster.screen(OTHER)
+
+
+async def test_secretary_sees_when_a_move_is_told_and_that_its_notice_is_short(cluster: World):
+    await call_meeting(cluster, when="30.03.2026 10:00")
+    await wait_until(cluster, FRIDAY_NIGHT)
+    await open_meeting(cluster, ORGANISER, ru("record-edit"), ru("label-meeting_start"))
+    review = await cluster.says(ORGANISER, "16.03.2026 10:00")
+    assert has_text(review, "record-always-told", fields=...)
+    assert ru("meeting-short-notice", days=3, required=14) in await cluster.presses(
+        ORGANISER, ru("record-save")
+    )
+    assert ru("record-changes-told-at", time="22:10") in await open_meeting(cluster)
+    assert await wait_until(cluster, "2026-03-13 22:10")
+    assert not has_text(await open_meeting(cluster), "record-changes-told-at", time=...)

@@ -16,6 +16,7 @@ from bot.features.assembly.policies import MEETING_POLICY
 from bot.features.home.views import menu_button
 from bot.features.people.reachability import unreachable_lines
 from bot.framework import sending_time
+from bot.framework.dates import local_day
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import Feature, MenuSection
 from bot.framework.forms.engine import Answers, Draft, ParseContext
@@ -30,11 +31,29 @@ from bot.framework.records.declaration import (
     Responding,
 )
 from bot.framework.records.editing import created
-from bot.framework.request import Request
+from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Capitalised, Heading, Screen, Text, screen
 from bot.lib.refusal import Refusal
 from bot.lib.reports.ical import CALENDAR_DOWNLOAD
+
+
+def _warn_of_short_notice(context: Context, meeting: Meeting) -> Text | None:
+    required = context.store.bodies.get(meeting.body_id).notice_days
+    days = (meeting.starts_at.astimezone(context.app.zone).date() - context.today).days
+    if days >= required:
+        return None
+    return Text.of("meeting-short-notice", days=max(days, 0), required=required)
+
+
+def _describe_move(context: Context, old: Meeting, new: Meeting) -> Text | None:
+    """Check the notice of a meeting that is brought forward, while that can still be undone."""
+    if context.now < new.starts_at and local_day(context, new.starts_at) < local_day(
+        context, old.starts_at
+    ):
+        return _warn_of_short_notice(context, new)
+    return None
+
 
 MEETING = RecordType[Meeting](
     model=Meeting,
@@ -51,6 +70,7 @@ MEETING = RecordType[Meeting](
         related_answers=forms.related_answers,
         editable=services.list_editable_keys,
         save=services.save_edit,
+        describe_effect=_describe_move,
     ),
     removal=Removal(
         delete=services.delete,
@@ -127,12 +147,11 @@ def describe_calling(request: Request, answers: Answers) -> Text:
         return Text("meeting-preview-past")
     body = request.store.bodies.get(meeting.body_id)
     member_ids = [member.organisation_id for member in request.store.bodies.list_members(body.id)]
-    days = (meeting.starts_at.astimezone(request.app.zone).date() - request.today).days
     when = Capitalised(views.short_period(request, meeting))
     lines = [Text.of("meeting-preview", when=when, count=len(member_ids))]
     lines.append(sending_time.describe(request, request.now))
-    if days < body.notice_days:
-        lines.append(Text.of("meeting-short-notice", days=max(days, 0), required=body.notice_days))
+    if warning := _warn_of_short_notice(request, meeting):
+        lines.append(warning)
     return Text.of("lines", lines=(*lines, *unreachable_lines(request, member_ids)))
 
 
