@@ -207,6 +207,13 @@ def _vote_card(context: Context, vote: AbsenteeVote) -> Screen | None:
     return post.append_buttons(_open_button(context, vote, "group-vote").as_primary())
 
 
+def _meeting_outcome(context: Context, meeting: Meeting) -> Screen | None:
+    """Return the post with the results or the cancellation: nobody notices an edited card."""
+    if meeting.cancel_reason:
+        return _meeting_card(context, meeting)
+    return _results(context, meeting)
+
+
 def _results(context: Context, meeting: Meeting) -> Screen | None:
     """Return the post with the results of a closed meeting or absentee vote."""
     all_ballots = context.store.ballots.list_for_meeting(meeting.id)
@@ -332,7 +339,7 @@ POSTS: Mapping[str, Posts[Any]] = {
         card=_meeting_card,
         new_date=_new_meeting_date,
         is_news=_is_coming_meeting,
-        result=_results,
+        result=_meeting_outcome,
         changes_at=lambda meeting: meeting.starts_at,
     ),
     "absentee_vote": Posts[AbsenteeVote](

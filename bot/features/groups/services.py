@@ -239,6 +239,8 @@ def post_milestone_news(context: Context, news: News) -> None:
     other stays as it is, since a group must not learn of a new date from an edit.
     """
     kind = copies.NEWS_POST
+    if all(event is Event.SOON for event, _item in news):
+        kind = copies.SILENT_NEWS_POST
     about = None
     if len(news) == 1:
         event, about = news[0]

@@ -14,7 +14,7 @@ from math import ceil
 
 from bot.framework.forms.questions import list_participants
 from bot.framework.i18n import Language
-from bot.framework.messages import MessageKind
+from bot.framework.messages import MessageKind, Sound
 from bot.framework.records import recalls
 from bot.framework.records.access import is_cancelled
 from bot.framework.records.declaration import type_of
@@ -53,6 +53,8 @@ CHANGED = MessageKind(
 RECALLED = MessageKind("notice recalled", is_bulk=True)
 NEWS_POST = MessageKind("group news", is_bulk=True, keeps_old_values=True)
 """A post that says what was so on its day. It is never edited, and goes only with its record."""
+SILENT_NEWS_POST = replace(NEWS_POST, name="silent group news", sound=Sound.NEVER)
+_UNEDITED_KINDS = {NEWS_POST.name, SILENT_NEWS_POST.name}
 
 
 def list_addressees(context: Context, record: Record) -> dict[int, Addressee]:
@@ -245,7 +247,7 @@ def schedule_posts(context: Context, record: Record) -> None:
 
 def update_posts(context: Context, record: Record) -> None:
     """Do what `update_copies` does, for the group chats alone."""
-    posts = [post for post in list_posts(context, record) if post.kind != NEWS_POST.name]
+    posts = [post for post in list_posts(context, record) if post.kind not in _UNEDITED_KINDS]
     being_sent = _update(context, record, posts, partial(_build_post, context, record))
     if being_sent:
         later = context.now + timedelta(seconds=POST_DELAY_SECONDS)
@@ -310,7 +312,7 @@ def _update_copies_of_existing(
     parse = cache(_parse)
 
     def may_need_change(copy: Copy) -> bool:
-        if copy.kind == NEWS_POST.name:
+        if copy.kind in _UNEDITED_KINDS:
             return False
         if copy.is_group or copy.kind == NOTICE.name or copy.person_id in dropped_ids:
             return True

@@ -84,7 +84,12 @@ async def test_members_and_the_group_follow_a_meeting_through_the_holidays(clust
 
     await cluster.presses(OWNER, ru("rsvp-coming"))
     await wait_until(cluster, "2027-01-14 20:05")
+    last_post_id = groups.list_messages(cluster, group)[-1]["message_id"]
     await cancel_meeting(cluster)
+    await wait(cluster)
+    post = groups.list_messages(cluster, group)[-1]
+    assert post["message_id"] > last_post_id
+    assert ru("meeting-cancelled-title", title=TITLE) in post["text"]
     assert "Зал занят" in cluster.screen(OWNER)
 
 
@@ -209,6 +214,7 @@ async def test_tell_them_now_sends_the_news_once(cluster: World):
 async def test_new_milestone_is_told_at_once_but_that_it_is_near_only_in_the_morning(
     cluster: World,
 ):
+    group = await groups.connect_group(cluster)
     await wait_until(cluster, FRIDAY_NIGHT)
     await add_item(cluster, "Устав", OWNER_NAME, "20.03.2026", PHASE)
     assert "Устав" in cluster.screen(OWNER)
@@ -216,6 +222,7 @@ async def test_new_milestone_is_told_at_once_but_that_it_is_near_only_in_the_mor
     [soon] = await wait_until(cluster, MONDAY_MORNING, OTHER)
     assert "Устав" in soon["text"]
     assert soon["is_silent"]
+    assert groups.list_messages(cluster, group)[-1]["is_silent"]
 
 
 async def test_staff_get_a_reply_within_seconds_and_then_what_is_added_to_it(cluster: World):
