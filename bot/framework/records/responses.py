@@ -263,8 +263,12 @@ def reminder_times(context: Context, due_at: datetime) -> dict[str, datetime]:
 
 
 def find_next_reminder_time(context: Context, due_at: datetime) -> datetime | None:
-    """Return the earliest of `reminder_times` that falls on a later day than today, if any."""
-    times = reminder_times(context, due_at).values()
+    """Return the earliest of `reminder_times` that falls on a later day than today, if any.
+
+    If only days off are left, it is the deadline's own morning: waiting would be too late.
+    """
+    last_morning = context.app.calendar.start_of_day(due_at.astimezone(context.app.zone).date())
+    times = [at for at in (*reminder_times(context, due_at).values(), last_morning) if at < due_at]
     later = [at for at in times if at.astimezone(context.app.zone).date() > context.today]
     return min(later, default=None)
 

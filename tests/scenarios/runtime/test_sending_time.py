@@ -316,3 +316,13 @@ async def test_secretary_sees_when_a_move_is_told_and_that_its_notice_is_short(c
     assert ru("record-changes-told-at", time="22:10") in await open_meeting(cluster)
     assert await wait_until(cluster, "2026-03-13 22:10")
     assert not has_text(await open_meeting(cluster), "record-changes-told-at", time=...)
+
+
+async def test_deadline_in_the_holidays_is_reminded_of_on_its_day(cluster: World):
+    await wait_until(cluster, BEFORE_NEW_YEAR)
+    await send_poll(cluster)
+    await edit_poll(cluster, ru("label-poll_until"), "06.01.2027 18:00")
+    await wait(cluster, minutes=10)
+    [reminder] = await wait_until(cluster, "2027-01-06 09:00")
+    assert has_text(reminder["text"], "reminder-title", title=...)
+    assert reminder["is_silent"]
