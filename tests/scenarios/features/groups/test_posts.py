@@ -102,7 +102,8 @@ async def test_a_correction_cancellation_and_deletion_reach_the_card(
     await press_in_group(cluster, group, ANNA, ru("rsvp-coming"))
     await cancel_meeting(cluster)
     await wait(cluster, seconds=10)
-    [card] = list_posts(cluster, group)
+    card, cancellation = list_posts(cluster, group)
+    assert cancellation == card
     assert card.startswith("Собрание отменено")
     assert "Зал занят" not in card
 
