@@ -93,7 +93,7 @@ class Heartbeat(Worker):
 
         certificates = await run_in_thread(_load_certificates)
         async with httpx.AsyncClient(
-            verify=certificates, trust_env=False, follow_redirects=True, timeout=TIMEOUT_SECONDS
+            verify=certificates, trust_env=False, follow_redirects=False, timeout=TIMEOUT_SECONDS
         ) as client:
             await asyncio.gather(*(self._send(client, target) for target in due_targets))
 

@@ -41,6 +41,8 @@ class Monitor:
                 await reader.read()
             elif path.startswith("/broken-"):
                 writer.write(b"HTTP/1.1 500 Error\r\nContent-Length: 0\r\n\r\n")
+            elif path == "/moved":
+                writer.write(b"HTTP/1.1 302 Found\r\nLocation: /other\r\nContent-Length: 0\r\n\r\n")
             else:
                 writer.write(b"HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nOK")
         except (asyncio.IncompleteReadError, ConnectionError):
@@ -194,3 +196,12 @@ def test_address_is_redacted_and_reaches_neither_the_sandbox_nor_a_cluster(tmp_p
     [north] = read_clusters(settings)
     assert north.settings
     assert north.settings.heartbeat_url == SecretStr("")
+
+
+async def test_redirect_is_logged_and_not_followed(monitor: Monitor) -> None:
+    process = settings_with(f"{monitor.url}/moved")
+    with capture_logs() as logs:
+        async with running(process, Cluster(ClusterConfig("default", process))):
+            await monitor.wait_for("/moved", 2)
+    assert set(monitor.paths) == {"/moved"}
+    assert [entry["reason"] for entry in logs] == ["status 302"]
