@@ -6,6 +6,7 @@ POST changes anything.
 
 from __future__ import annotations
 
+import asyncio
 import html
 import secrets
 from collections.abc import Awaitable, Callable
@@ -14,6 +15,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 from http import HTTPStatus
 from urllib.parse import quote
+from weakref import WeakValueDictionary
 
 from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
@@ -30,6 +32,7 @@ from bot.channels.web.cards import (
 )
 from bot.channels.web.double_clicks import new_form_nonce
 from bot.channels.web.files import download_response, failure_text
+from bot.channels.web.limits import QueuedResponse
 from bot.channels.web.login import OLD_LINK_PARAMETER, EmailLogin
 from bot.channels.web.redirects import to_status
 from bot.channels.web.security_headers import SECURITY_HEADERS, redirect
@@ -53,6 +56,8 @@ from storage.database import DatabaseUnavailableError, ReadOnlyError
 
 _GENERATED_FILE = "generated"
 """The parameter `file` for a page's generated file; for a stored one it is the id."""
+MAX_OPEN_DOWNLOADS = 3
+"""How many files all the links of one person can hold in memory. Further downloads wait."""
 
 LinkEndpoint = Callable[[HttpRequest, EmailLink], Awaitable[Response]]
 
@@ -69,6 +74,7 @@ class EmailLinkPages:
         self._app = self.actions.pages.app_context
         self._codec = self._app.renderer.codec
         self._read_as = self.actions.dispatcher.read_as
+        self._download_turns: WeakValueDictionary[int, asyncio.Semaphore] = WeakValueDictionary()
 
     @property
     def routes(self) -> list[Route]:
@@ -136,7 +142,7 @@ class EmailLinkPages:
         data = self._named_data(request)
         session = await self._find_own_session(request, link)
         if "file" in request.query_params or self._is_file(data):
-            return await self._download(request, link, data, session or link.sender)
+            return self._download(request, link, data, session or link.sender)
         if session:
             return redirect(self._ordinary_path(data))
         return await self._show_page(request, link, data)
@@ -163,7 +169,7 @@ class EmailLinkPages:
         if status:
             return await self._render(link, card, status=status)
         if card and card.is_only_file:
-            return await self._download(request, link, data, link.sender)
+            return self._download(request, link, data, link.sender)
         return await self._render(link, card, wanted=data)
 
     async def _press(self, request: HttpRequest, link: EmailLink) -> Response:
@@ -206,7 +212,15 @@ class EmailLinkPages:
             pending_data=pending_data,
         )
 
-    async def _download(
+    def _download(
+        self, request: HttpRequest, link: EmailLink, data: str, sender: Sender
+    ) -> Response:
+        turns = self._download_turns.setdefault(
+            link.recipient.person_id, asyncio.Semaphore(MAX_OPEN_DOWNLOADS)
+        )
+        return QueuedResponse(turns, partial(self._load_file, request, link, data, sender))
+
+    async def _load_file(
         self, request: HttpRequest, link: EmailLink, data: str, sender: Sender
     ) -> Response:
         find = partial(_find_file, link=link, data=data, query=dict(request.query_params))

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import asyncio
 import re
-from collections.abc import Callable, Hashable
+from collections.abc import Awaitable, Callable, Hashable
 from contextlib import suppress
+from functools import partial
 
 from python_multipart.multipart import parse_options_header
 from starlette.exceptions import HTTPException
@@ -107,20 +109,13 @@ class RequestLimits:
         return open_count < MAX_OPEN_REQUESTS and self._sessions.allows(session_key)
 
     async def _serve_session(self, session_key: str, request: Request, send: Send) -> None:
-        async def send_and_drain(message: Message) -> None:
-            """Keep the request open until the client has read the response."""
-            if message.get("body") and not message.get("more_body"):
-                await send({**message, "more_body": True})
-                message = {**message, "body": b""}
-            await send(message)
-
         is_multipart = request.headers.get("content-type", "").startswith("multipart/form-data")
         is_upload = is_multipart and request.scope["path"].startswith("/forms/")
         receive = _limit_body(request, MAX_UPLOAD_BYTES if is_upload else MAX_FORM_BYTES)
         self._sessions.charge(session_key)
         self._open_requests.append(session_key)
         try:
-            await self._app(request.scope, receive, send_and_drain)
+            await self._app(request.scope, receive, partial(_send_and_drain, send))
         finally:
             self._open_requests.remove(session_key)
 
@@ -158,6 +153,28 @@ class RequestLimits:
             )
             self._error_pages[key] = bytes(page.body)
         return HTMLResponse(self._error_pages[key], status, headers=SECURITY_HEADERS)
+
+
+class QueuedResponse(Response):
+    """A large response that is built only in its turn, and keeps the turn until it is read."""
+
+    def __init__(self, turns: asyncio.Semaphore, build: Callable[[], Awaitable[Response]]) -> None:
+        super().__init__()
+        self._turns = turns
+        self._build = build
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        async with self._turns:
+            response = await self._build()
+            await response(scope, receive, partial(_send_and_drain, send))
+
+
+async def _send_and_drain(send: Send, message: Message) -> None:
+    """Keep the request open until the client has read the response."""
+    if message.get("body") and not message.get("more_body"):
+        await send({**message, "more_body": True})
+        message = {**message, "body": b""}
+    await send(message)
 
 
 def _limit_body(request: Request, max_bytes: int) -> Receive:

@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
+import asyncio
 import re
 from collections.abc import AsyncIterator
 from pathlib import Path
 
+import httpx
 import pytest
 
+from bot.channels.web.email_links import MAX_OPEN_DOWNLOADS
 from bot.features.assembly.callbacks import CastVote
 from bot.features.people.privacy.services import erase_person
 from tests.support import users
+from tests.support.bot_process import wait_until
 from tests.support.labels import ru
 from tests.support.steps import absentee, documents, meetings, polls
 from tests.support.steps.announcements import (
@@ -199,3 +203,30 @@ async def test_token_is_sent_to_no_other_site(cluster: EmailWorld, browser: WebC
     assert response.headers["referrer-policy"] == "same-origin"
     assert response.headers["cache-control"] == "no-store"
     assert PUBLIC_URL + "/e/" in email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
+
+
+async def test_unread_downloads_of_one_person_hold_only_a_few_files(cluster: EmailWorld) -> None:
+    await meetings.fill_meeting_form(cluster)
+    await cluster.sends_file(ORGANISER, "Устав.pdf", PDF, mime="application/pdf")
+    await cluster.presses(ORGANISER, ru("form-send-meeting"))
+    site = WebSite(cluster)
+    is_reading = asyncio.Event()
+    held = []
+
+    async def serve_slow_reader(scope, receive, send) -> None:
+        async def send_when_read(message) -> None:
+            if message.get("body") == PDF:
+                held.append(message)
+                await is_reading.wait()
+            await send(message)
+
+        await site.asgi_app(scope, receive, send_when_read)
+
+    site.transport = httpx.ASGITransport(serve_slow_reader)
+    browser = site.new_client()
+    downloads = asyncio.gather(*(browser.client.get(links(cluster)["Устав.pdf"]) for _ in range(9)))
+    await wait_until(lambda: len(held) >= MAX_OPEN_DOWNLOADS)
+    assert meetings.TITLE in await browser.opens(links(cluster)[ru("rsvp-coming")])
+    assert len(held) == MAX_OPEN_DOWNLOADS
+    is_reading.set()
+    assert [response.content for response in await downloads] == [PDF] * 9
