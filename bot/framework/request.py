@@ -334,7 +334,7 @@ class Request(Context):
         return organisation_id in self.list_acting_ids()
 
     def use_daily_quota(self, kind: str, key: str, limit: int) -> None:
-        """Count an action that sends messages to others; refuse it beyond `limit` in 24 hours.
+        """Count an action that writes to others or to a history; allow `limit` in 24 hours.
 
         `key` says what is counted together, such as "<sender's organisation>:<recipient's>".
         Organisers have no limit.

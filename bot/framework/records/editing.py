@@ -19,7 +19,15 @@ from bot.framework.policies import authorise_callback
 from bot.framework.records import access, callbacks, copies, history, responses
 from bot.framework.records.corrections import build_correction
 from bot.framework.records.declaration import CancelText, RecordType, type_of
-from bot.framework.records.models import CORRECTION_WINDOW, Action, Change, Copy, Record, Subject
+from bot.framework.records.models import (
+    CORRECTION_WINDOW,
+    MAX_DAILY_CORRECTIONS,
+    Action,
+    Change,
+    Copy,
+    Record,
+    Subject,
+)
 from bot.framework.request import Context, JobContext, Notification, Request
 from bot.framework.screen import Button, Heading, Screen, Text, joined, screen
 from bot.lib.parsing.text import reason_parser
@@ -181,6 +189,7 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
     if not changed:
         return access.show_card(request, record).prepend(Text("form-unchanged"))
 
+    request.use_daily_quota("edit", f"{subject.key}:{request.actor.id}", MAX_DAILY_CORRECTIONS)
     old_addressees = copies.list_addressees(request, record)
     answers = engine.merge({**current, **changed}, {PRESET_KEY: draft.answers.get(PRESET_KEY)})
     successor_id = record_type.editing.save(request, record, answers)

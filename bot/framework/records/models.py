@@ -9,6 +9,8 @@ from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import NamedTuple, Protocol
 
+MAX_DAILY_CORRECTIONS = 100
+"""How often a member may change one thing in a day. Its history keeps every version."""
 CORRECTION_WINDOW = timedelta(minutes=10)
 """Corrections that follow each other within this time make one message."""
 

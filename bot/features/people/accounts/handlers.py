@@ -26,6 +26,8 @@ from bot.lib.refusal import Refusal
 
 EMAIL_START_CODE = "email"
 """The /start code of the link that leads straight to the question about the email address."""
+MAX_DAILY_NAME_CHANGES = 5
+"""Each is a line in the activity log, which all members read."""
 _ADDRESS = re.compile(r"[\w.+-]{1,64}@[\w.-]+")
 
 routes = Routes(Permission.USE_OWN_DATA, section=callbacks.ShowAccount)
@@ -49,6 +51,9 @@ def show_account(request: Request) -> Screen:
 
 @routes.form(callbacks.EditOwnName, OWN_NAME_FORM, refresh=show_account)
 def save_own_name(request: Request, answers: Answers) -> Screen:
+    if answers["text"] == request.actor.name:
+        return show_account(request).prepend(Text("account-name-saved"))
+    request.use_daily_quota("own name", str(request.actor.id), MAX_DAILY_NAME_CHANGES)
     request.store.people.rename(request.actor.id, answers["text"])
     request.audit("own name changed", person=request.actor.ref)
     for listing in request.store.listings.list_for_person(request.actor.id):

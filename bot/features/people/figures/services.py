@@ -17,7 +17,7 @@ from bot.features.people.figures.models import FigureRequest
 from bot.features.people.figures.policies import list_asked_ids
 from bot.framework.acting import ActingFor
 from bot.framework.records import copies, responses
-from bot.framework.records.models import Audience, Response, Subject
+from bot.framework.records.models import MAX_DAILY_CORRECTIONS, Audience, Response, Subject
 from bot.framework.request import Context, JobContext, Request
 from bot.lib.refusal import Refusal
 
@@ -188,5 +188,6 @@ def answer(
             return False
         # A correction is told like a new entry.
         request.store.responses.clear(Subject.of(figure_request), [organisation_id])
+    request.use_daily_quota("figures", str(organisation_id), MAX_DAILY_CORRECTIONS)
     responses.mark_answered(request, figure_request, acting_for)
     return True
