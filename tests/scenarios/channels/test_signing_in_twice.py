@@ -4,13 +4,18 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import AsyncIterator
+from dataclasses import replace
 from pathlib import Path
 
 import httpx
 import pytest
 
+from bot.features.people.accounts.start import give_consent
 from bot.features.people.callbacks import GiveConsent
 from bot.framework.i18n import Language
+from bot.framework.request import Request, Sender
+from bot.lib.address import Address
+from bot.lib.refusal import Refusal
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.labels import ru
@@ -23,7 +28,12 @@ from tests.support.steps.accounts import (
     website_link,
 )
 from tests.support.steps.invitations import extract_invitation_code
-from tests.support.steps.people import list_by_email, open_organisation, register_organisers
+from tests.support.steps.people import (
+    as_organiser,
+    list_by_email,
+    open_organisation,
+    register_organisers,
+)
 from tests.support.web_client import HtmlForm, WebClient, WebSite
 from tests.support.world import World
 
@@ -220,3 +230,14 @@ async def test_proven_address_that_is_not_listed_is_told_what_to_do(site: WebSit
     browser = await site.new_client().logs_in("home@example.org")
     hint = ru("menu-email-not-listed", email="home@example.org")
     assert hint in await browser.presses(ru("consent-agree"))
+
+
+async def test_consent_from_an_address_without_a_code_signs_nobody_in(world: World) -> None:
+    address = Address("email", "forged@example.org")
+
+    def agree(request: Request) -> None:
+        actor = replace(request.actor, address=address, person_id=None, roles=frozenset())
+        give_consent(replace(request, actor=actor, sender=Sender(address, "")), Language.RU, "")
+
+    with pytest.raises(Refusal, match="button-expired"):
+        await as_organiser(world, agree)

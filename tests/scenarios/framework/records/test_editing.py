@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.sandbox.telegram.faults import Fault
-from tests.support.labels import ru
+from tests.support.labels import has_text, ru
 from tests.support.steps.announcements import (
     ANNA,
     ANNOUNCEMENT_TEXT,
@@ -147,6 +147,7 @@ async def test_at_night_a_notice_with_other_files_is_replaced_at_once(cluster: W
     )
     assert file_names(cluster, ANNA) == []
     assert cluster.screen(ANNA).startswith(ANNOUNCEMENT_TEXT)
+    assert has_text(cluster.screen(ANNA), "announcement-corrected", at=...)
 
 
 # The audience
