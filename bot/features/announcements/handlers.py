@@ -10,14 +10,17 @@ from bot.features.announcements.models import Announcement
 from bot.features.announcements.policies import POLICY
 from bot.features.home.views import menu_button
 from bot.features.inbox.views import write_button
+from bot.features.people.columns.callbacks import WriteToFiltered
+from bot.features.people.organisations import directory
 from bot.features.people.reachability import unreachable_lines
 from bot.framework import dates, sending_time
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import Feature, MenuSection
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.engine import HIDDEN_KEY, Answers
 from bot.framework.forms.pickers import in_words
 from bot.framework.forms.questions import NOW, to_picked
+from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
 from bot.framework.records import copies, responses
@@ -49,6 +52,7 @@ from bot.framework.screen import (
     Text,
     screen,
 )
+from bot.lib.refusal import Refusal
 
 ANNOUNCEMENT = RecordType[Announcement](
     model=Announcement,
@@ -223,6 +227,17 @@ def send_now(request: Request, announcement: Announcement) -> Screen:
     edit_record(request, announcement, {forms.SEND_AT: NOW})
     sent = ANNOUNCEMENT.get(request, announcement.id)
     return show_announcement(request, sent).prepend(Text("announcement-is-sent"))
+
+
+@routes.button(WriteToFiltered, permission=Permission.MANAGE, refresh=directory.show_directory)
+def write_to_filtered(request: Request, callback: WriteToFiltered) -> Screen:
+    """Open the form with the filter's organisations chosen. It offers no group."""
+    recipient_ids = directory.list_filtered_ids(request, callback)
+    if not recipient_ids:
+        raise Refusal("column-filter-empty")
+    answers = {forms.ORGANISATIONS: to_picked(recipient_ids), HIDDEN_KEY: forms.GROUPS}
+    # It opens as for the first of them, so that a draft for everybody is not replaced.
+    return open_form_with_defaults(request, forms.ANNOUNCEMENT_FORM, recipient_ids[0], answers)
 
 
 def offer_to_write(request: Request, organisation_id: int) -> Screen:

@@ -164,6 +164,10 @@ directory-colleagues = also { $names }
 directory-no-main = Not listed
 directory-no-role = No role given
 directory-invite = Invite the rest
+directory-write = { $count ->
+        [1] Write to this one
+       *[other] Write to these { $count }
+    }
 directory-import = Import a list
 directory-export = Download for Excel
 directory-role-changed = { $name } now has the role “{ $value }”.

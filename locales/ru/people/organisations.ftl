@@ -168,6 +168,10 @@ directory-colleagues = также { $names }
 directory-no-main = Не указан
 directory-no-role = Роль не указана
 directory-invite = Подключить остальных
+directory-write = { $count ->
+        [1] Написать этой организации
+       *[other] Написать этим { $count }
+    }
 directory-import = Загрузить список
 directory-export = Скачать в Excel
 directory-role-changed = Теперь у организации { $name } роль «{ $value }».

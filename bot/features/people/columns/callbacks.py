@@ -47,6 +47,15 @@ class Origin(StrEnum):
     COLUMN = "c"
 
 
+class WriteToFiltered(Callback, tag="regw"):
+    """Begin an announcement to those whom a filter shows. For the fields, see `ArrangeRegister`."""
+
+    selection: Selection
+    filtered_by: int = 0
+    cell_filter: CellFilter = CellFilter.ANY
+    year: int = NO_YEAR
+
+
 class EditCell(Callback, tag="ce"):
     """Store `value` in a cell or, without one, ask for it. A typed value goes here too."""
 

@@ -5,9 +5,15 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.features.people.callbacks import ShowDirectory, ShowOrganisation
+from bot.features.people.callbacks import Selection, ShowDirectory, ShowOrganisation
 from bot.features.people.columns import forms, history, labels, rules, services, views
-from bot.features.people.columns.callbacks import EditCell, NewColumn, Origin, ShowColumn
+from bot.features.people.columns.callbacks import (
+    EditCell,
+    NewColumn,
+    Origin,
+    ShowColumn,
+    WriteToFiltered,
+)
 from bot.features.people.columns.models import (
     NO_YEAR,
     CellFilter,
@@ -166,6 +172,10 @@ def show_column(request: Request, register_column: RegisterColumn, callback: Sho
     links = [Button(link.label, link.callback) for link in table.links if not link.is_chosen]
     table = replace(table, in_chat=replace(table, links=links))
     own_views = [button for button in [*table.filters, *links] if not button.is_chosen]
+    if selected and view.cell_filter is not CellFilter.ANY:
+        write = WriteToFiltered(Selection.ALL, column.id, view.cell_filter, shown.year)
+        label = Text.of("directory-write", count=len(selected))
+        own_views.insert(0, Button(label, write).as_primary())
     response = card(
         request,
         column,

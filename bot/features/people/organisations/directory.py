@@ -9,7 +9,7 @@ from bot.features.home.views import menu_button
 from bot.features.people import callbacks
 from bot.features.people.callbacks import Selection
 from bot.features.people.columns import register
-from bot.features.people.columns.callbacks import ArrangeRegister, NewColumn
+from bot.features.people.columns.callbacks import ArrangeRegister, NewColumn, WriteToFiltered
 from bot.features.people.columns.register import OwnColumns
 from bot.features.people.figures.views import list_register_buttons
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
@@ -97,11 +97,14 @@ def _register_screen(request: Request, arrangement: ArrangeRegister) -> Screen:
         figures[1:1] = own_columns.list_figures()  # after the size of the register
         blocks.append(Figures(figures[:_MAX_FIGURES]))
     invite = _find_invite_button(participants, people) if is_staff else None
+    write = None
     if selections[Selection.ALL]:
         table = _table(selections, own_columns, people, is_staff=is_staff)
         if invite and own_columns.shown:  # "Ask for figures" takes its place beside the title
             table = replace(table, links=[invite, *table.links])
             invite = invite.as_rare()
+        if is_staff:
+            write = _find_write_button(own_columns.arrangement, table.items)
         blocks.append(table)
         if not table.items:
             blocks.append(Text("column-filter-empty"))
@@ -111,13 +114,37 @@ def _register_screen(request: Request, arrangement: ArrangeRegister) -> Screen:
     buttons = list_tabs(request, callbacks.ShowDirectory())
     if is_staff:
         buttons.append(_NEW_COLUMN.as_rare())
-        buttons += _staff_buttons(participants, invite)
+        buttons += _staff_buttons(participants, invite, write)
     buttons.append(Button(Text("activity-log"), callbacks.ShowActivity()).as_rare())
     if is_staff:
         buttons += list_register_buttons(request, has_participants=bool(participants))
     buttons += [button.as_rare() for button in own_columns.list_links()]
     buttons.append(menu_button())
     return screen(*blocks, buttons=buttons, source=own_columns.address())
+
+
+def _find_write_button(view: ArrangeRegister, shown: Sequence[Organisation]) -> Button | None:
+    """Return "Write to these N" if a filter is in force and shows any participant."""
+    count = sum(organisation.is_participant for organisation in shown)
+    is_filtered = view.selection is not Selection.ALL or view.filtered_by
+    if not (is_filtered and count):
+        return None
+    write = WriteToFiltered(view.selection, view.filtered_by, view.cell_filter, view.year)
+    return Button(Text.of("directory-write", count=count), write)
+
+
+def list_filtered_ids(request: Request, wanted: WriteToFiltered) -> list[int]:
+    """Return the participants whom a filter shows now; none if its column has been deleted."""
+    people = request.store.listings.list_by_organisation()
+    selections = _select(request.store.organisations.list_all(), people, is_staff=True)
+    participants = [each for each in selections[wanted.selection] if each.is_participant]
+    view = ArrangeRegister(
+        wanted.selection, wanted.filtered_by, wanted.cell_filter, year=wanted.year
+    )
+    own_columns = register.load_own_columns(request, view, participants)
+    if own_columns.arrangement != view:
+        return []
+    return [organisation.id for organisation in own_columns.arrange(participants)]
 
 
 def _select(
@@ -199,7 +226,9 @@ def _find_invite_button(
     return None
 
 
-def _staff_buttons(participants: Sequence[Organisation], invite: Button | None) -> list[Button]:
+def _staff_buttons(
+    participants: Sequence[Organisation], invite: Button | None, write: Button | None
+) -> list[Button]:
     import_list = Button(Text("directory-import"), callbacks.ImportList())
     add = Button(Text("organisation-new"), callbacks.NewOrganisation())
     export = Button(Text("directory-export"), callbacks.ExportParticipants()).as_rare()
@@ -207,6 +236,8 @@ def _staff_buttons(participants: Sequence[Organisation], invite: Button | None) 
         return [import_list.as_primary(), add, export]
 
     buttons = [add.as_primary()]
+    if write:
+        buttons = [write.as_primary(), add.as_rare()]
     if invite:
         buttons.append(invite)
     return [*buttons, import_list.as_rare(), export]

@@ -7,6 +7,7 @@ from decimal import Decimal
 
 import pytest
 
+from bot.features.announcements.callbacks import ShowAnnouncement
 from bot.features.people.callbacks import (
     MergeOrganisations,
     Selection,
@@ -21,6 +22,7 @@ from bot.features.people.columns.callbacks import (
     Origin,
     ShowColumn,
     ShowValueHistory,
+    WriteToFiltered,
 )
 from bot.features.people.columns.models import CellFilter, CellKey, ColumnKind, Order
 from bot.features.people.models import OrganisationStatus
@@ -28,6 +30,7 @@ from bot.framework.records.callbacks import EditRecord, RemoveRecord, ShowHistor
 from tests.support.labels import ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.figures import add_column, ask_for_figures
+from tests.support.steps.groups import connect_group, list_posts
 from tests.support.steps.people import (
     admit_organisation,
     as_organiser,
@@ -36,6 +39,7 @@ from tests.support.steps.people import (
     list_by_email,
     register_organisers,
 )
+from tests.support.steps.records import wait
 from tests.support.steps.staff import add_organiser, remove_organiser
 from tests.support.users import APPLICANT, ORGANISER, participant
 from tests.support.web_client import WebClient, telegram_user_browser
@@ -337,3 +341,32 @@ async def test_former_organiser_sees_and_changes_nothing(cluster: World) -> None
         await page.opens(path)
         shown += page.html
     assert not re.search("Тайная|Заметка|Взнос|рассрочку", shown)
+
+
+@pytest.mark.parametrize(
+    "view",
+    [
+        ArrangeRegister(Selection.ALL, FEE, CellFilter.KNOWN),
+        ShowColumn(FEE, cell_filter=CellFilter.KNOWN),
+    ],
+)
+async def test_staff_write_to_those_whom_a_filter_shows(cluster: World, view) -> None:
+    group = await connect_group(cluster)
+    await press(cluster, ORGANISER, view)
+    await cluster.presses(ORGANISER, ru("directory-write", count=2))
+    review = await cluster.says(ORGANISER, "Спасибо за оплату")
+    assert "Луч" in review
+    assert "Лад" not in review
+    assert ru("label-announcement_groups") not in await cluster.all_labels(ORGANISER)
+    await cluster.presses(ORGANISER, ru("form-send-announcement"))
+    await wait(cluster)
+
+    for seen in (cluster.screen(MEMBER), await press(cluster, MEMBER, ShowAnnouncement(1))):
+        assert "Спасибо за оплату" in seen
+        assert not re.search("Луч|Взнос", seen)
+    assert list_posts(cluster, group) == []
+
+
+async def test_old_button_of_a_deleted_filter_does_not_write_to_everybody(cluster: World) -> None:
+    await press(cluster, ORGANISER, WriteToFiltered(Selection.ALL, NOTE + 1, CellFilter.NO))
+    assert cluster.alert(ORGANISER) == ru("column-filter-empty")
