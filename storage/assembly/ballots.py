@@ -197,12 +197,6 @@ class VoteRepository(Repository):
         params = {"ids": json.dumps(list(ids)), "is_present": int(is_present)}
         self._sql.change("update_roll_presence", ballot_id=ballot_id, **params)
 
-    def rename(self, ballot_id: int, organisation_id: int, name: str) -> None:
-        """Change the name under which an organisation stands on a ballot's roll."""
-        self._sql.change(
-            "update_roll_name", ballot_id=ballot_id, organisation_id=organisation_id, name=name
-        )
-
     def save(self, ballot_id: int, votes: Iterable[Vote]) -> None:
         """Add these votes, each in place of its organisation's earlier one."""
         self._sql.change("upsert_votes", ballot_id=ballot_id, rows=to_json_rows(map(vars, votes)))

@@ -111,10 +111,6 @@ SELECT ballot_id, choices FROM secret_votes WHERE ballot_id IN (SELECT CAST(valu
 UPDATE ballot_rolls SET is_present = :is_present
 WHERE ballot_id = :ballot_id AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
--- name: update_roll_name!
--- Change one organisation's name on a ballot's roll.
-UPDATE ballot_rolls SET name = :name WHERE ballot_id = :ballot_id AND organisation_id = :organisation_id;
-
 -- name: delete_ballot_roll!
 -- Delete a ballot's roll. This fails if the ballot has votes or dissents.
 DELETE FROM ballot_rolls WHERE ballot_id = :ballot_id;

@@ -173,7 +173,7 @@ def cast_vote(
 
     values = {
         "question": views.short_question(ballot),
-        "name": acting_for.name,
+        "name": receipt.name,
         "code": vote.tracking_code,
     }
     if ballot.is_secret:
@@ -189,7 +189,7 @@ def cast_vote(
         key = f"{ballot.id}:{vote.organisation_id}"
         request.queue_receipt(_secret_reminder(ballot), key=key, is_chat_only=True)
         return replace(receipt_screen, has_secret=True)
-    copy = vote_emails.reword_receipt(receipt_screen, ballot, vote, acting_for.name)
+    copy = vote_emails.reword_receipt(receipt_screen, ballot, vote, receipt.name)
     request.queue_receipt(copy, key=str(vote.tracking_code))
     if request.sender.session and not acting_for.is_entered:
         return cards.show_card(request, ballot)  # a page has the receipt under its options
@@ -282,7 +282,9 @@ def tell_entries(job: JobContext) -> None:
     if not entries:
         return
     meeting = store.meetings.get(meeting_id)
-    name = store.organisations.get(organisation_id).name
+    last_ballot, last_vote = max(entries, key=lambda entry: entry[1].at)
+    names = {entry.organisation_id: entry.name for entry in store.votes.list_roll(last_ballot.id)}
+    name = names[organisation_id]
 
     lines = [Text.of("ballot-vote-entered", name=name, count=len(entries))]
     for ballot, vote in entries:
@@ -292,7 +294,6 @@ def tell_entries(job: JobContext) -> None:
             choice=views.choice_text(ballot, vote.choice),
         )
         lines.append(answer)
-    last_ballot, last_vote = max(entries, key=lambda entry: entry[1].at)
     if len(entries) == 1:
         button = views.card_button(last_ballot)
     else:

@@ -15,7 +15,7 @@ from bot.features.assembly.counting.majorities import (
 )
 from bot.features.assembly.models import Ballot, BallotBox, Meeting, Outcome, VotingTerms
 from bot.features.assembly.operations import integrity, times
-from bot.features.assembly.operations.roll import build_roll, take_corrected_names
+from bot.features.assembly.operations.roll import build_roll
 from bot.features.roadmap.lifecycle import close as close_milestone
 from bot.features.roadmap.rules import LEGAL_FORM_CODE
 from bot.framework.feature import BallotSubject
@@ -117,7 +117,6 @@ def close_ballot(context: Context, ballot: Ballot) -> Ballot:
     if meeting.is_remote:  # the closing job may run after the deadline
         closed_at = min(closed_at, meeting.ends_at)
     times.record_business(context, meeting.id)
-    take_corrected_names(context, ballot)
     return _save_count(context, meeting, replace(ballot, closed_at=closed_at))
 
 

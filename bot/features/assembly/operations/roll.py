@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
-from difflib import get_close_matches
 
 from bot.features.assembly.models import Ballot, Meeting, Member, RollEntry, Seat
 from bot.features.assembly.operations.past_members import list_members_at
@@ -73,18 +72,3 @@ def build_roll(context: Context, meeting: Meeting, ballot: Ballot) -> list[RollE
         )
         roll.append(entry)
     return roll
-
-
-def take_corrected_names(context: Context, ballot: Ballot) -> None:
-    """Copy to a ballot's roll the names that were corrected while it was open.
-
-    A new name that is more like another one on the roll is not taken. Otherwise staff could swap
-    two names, and the minutes would give one organisation's vote to the other.
-    """
-    roll = context.store.votes.list_roll(ballot.id)
-    old_names = [entry.name for entry in roll]
-    organisations = context.store.organisations.get_many([entry.organisation_id for entry in roll])
-    for entry in roll:
-        name = organisations[entry.organisation_id].name
-        if name != entry.name and get_close_matches(name, old_names, n=1) in ([], [entry.name]):
-            context.store.votes.rename(ballot.id, entry.organisation_id, name)

@@ -40,6 +40,8 @@ class Receipt:
     """
     previous: Vote | None
     """The organisation's vote until now; `vote` itself if the press changed nothing."""
+    name: str
+    """The organisation's name on the roll, under which the minutes will have the vote."""
 
 
 def is_taking_votes(context: Context, meeting: Meeting, ballot: Ballot) -> bool:
@@ -190,18 +192,16 @@ def cast_vote(request: Request, ballot: Ballot, organisation_id: int, choice: st
         raise explain_refusal(request, ballot, organisation_id, entry.name, has_voted=has_voted)
     if not source.is_pressed:
         ballot = enter_hands(request, ballot, {organisation_id: choice})
-        return Receipt(request.store.votes.load_box(ballot).votes[organisation_id], previous)
+        return Receipt(
+            request.store.votes.load_box(ballot).votes[organisation_id], previous, entry.name
+        )
 
     check_choice(ballot, choice)
     if previous and _is_repeated(previous, request.actor.id, choice, source):
-        return Receipt(previous, previous)
-    # A pressed vote is published under the name that its receipt shows.
-    name = request.store.organisations.get(organisation_id).name
-    if name != entry.name:
-        request.store.votes.rename(ballot.id, organisation_id, name)
+        return Receipt(previous, previous, entry.name)
     vote = _new_vote(request, organisation_id, choice, source)
     _save_pressed_vote(request, meeting, ballot, vote)
-    return Receipt(vote, previous)
+    return Receipt(vote, previous, entry.name)
 
 
 def _is_repeated(previous: Vote, person_id: int, choice: str, source: VoteSource) -> bool:

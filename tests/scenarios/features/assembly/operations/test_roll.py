@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bot.features.assembly.callbacks import CastVote
 from bot.features.assembly.models import Member, Rsvp, Seat
 from bot.features.assembly.operations.roll import list_seats, to_seats
 from bot.features.people.models import ListingRole, OrganisationStatus
@@ -11,6 +12,7 @@ from tests.support import users
 from tests.support.samples import minutes as samples
 from tests.support.samples.minutes import name_of
 from tests.support.steps import assembly as steps
+from tests.support.steps.callbacks import press
 from tests.support.steps.minutes import person_id
 from tests.support.steps.people import add_colleague, as_organiser, change_status
 from tests.support.steps.voters import add_voters
@@ -18,32 +20,18 @@ from tests.support.steps.voting import open_remote_ballot
 from tests.support.world import World
 
 
-async def test_a_mended_name_reaches_the_roll_and_swapped_names_do_not(world: World):
+async def test_the_roll_and_the_receipt_keep_the_names_from_the_opening(world: World):
     await samples.add_members(world)
     ballot = await open_remote_ballot(world)
     mended = name_of(1).replace("«", "«Ново")
-    for organisation_id, name in {1: mended, 2: f"{name_of(3)}.", 3: f"{name_of(2)}."}.items():
+    for organisation_id, name in {1: mended, 2: name_of(3).upper(), 3: name_of(2).upper()}.items():
         sql = "UPDATE organisations SET short_name = :name WHERE id = :id"
         await world.execute(sql, name=name, id=organisation_id)
 
+    receipt = await press(world, 502, CastVote(ballot.id, 2, 0, "against"))
     await steps.close_ballot(world, ballot)
 
-    rows = await world.rows("SELECT name FROM ballot_rolls ORDER BY organisation_id LIMIT 3")
-    assert rows == [(mended,), (name_of(2),), (name_of(3),)]
-
-
-async def test_a_vote_is_published_under_the_name_that_its_voter_saw(world: World):
-    await samples.add_members(world)
-    rename = "UPDATE organisations SET short_name = :name WHERE id = :id"
-    for organisation_id, name in {2: f"{name_of(3)}.", 3: f"{name_of(2)}."}.items():
-        await world.execute(rename, name=name, id=organisation_id)
-    ballot = await open_remote_ballot(world)
-    for organisation_id in (2, 3):
-        await world.execute(rename, name=name_of(organisation_id), id=organisation_id)
-        await steps.cast_vote(world, ballot, 500 + organisation_id, "against")
-
-    await steps.close_ballot(world, ballot)
-
+    assert name_of(2) in receipt
     rows = await world.rows("SELECT name FROM ballot_rolls ORDER BY organisation_id LIMIT 3")
     assert rows == [(name_of(1),), (name_of(2),), (name_of(3),)]
 
