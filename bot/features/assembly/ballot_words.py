@@ -34,6 +34,19 @@ def show_question(question: str, shorten: Callable[[str], str] = str) -> Text:
     return bilingual_text(Bilingual(ru=shorten(words.ru), en=shorten(words.en)))
 
 
+def show_wording(ballot: Ballot, shorten: Callable[[str], str] = str) -> Text:
+    """Return the words that are voted on, with any correction. Each is shortened by itself."""
+    question = show_question(ballot.question, shorten)
+    return with_correction(question, shorten(ballot.correction or ""))
+
+
+def with_correction(words: Text, correction: str | None) -> Text:
+    """Put an editorial correction beside voted or signed words. It never replaces them."""
+    if correction:
+        return Text.of("resolution-corrected", text=words, correction=correction)
+    return words
+
+
 def show_title(option: Option, shorten: Callable[[str], str] = str) -> Text:
     words = title_words(option)
     return bilingual_text(Bilingual(ru=shorten(words.ru), en=shorten(words.en)))

@@ -6,7 +6,7 @@ They are not requests of `bot.framework.records.responses`, because nobody is re
 from __future__ import annotations
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.ballot_words import show_question
+from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.ballots.voters import list_own_voters
 from bot.features.assembly.models import Ballot, Meeting, Rsvp, Seat, Stage
 from bot.features.assembly.operations import votes
@@ -76,7 +76,7 @@ def _check_in_task(meeting: Meeting) -> Task:
 def _vote_task(ballot: Ballot) -> Task:
     return Task(
         None,
-        show_question(ballot.correction or ballot.question, shorten),
+        show_wording(ballot, shorten),
         Button(Text("task-hall-vote-button"), callbacks.ShowBallot(ballot.id)),
         priority=PRIORITY_AT_RISK,
         detail=Text("task-hall-vote"),

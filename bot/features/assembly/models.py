@@ -478,6 +478,11 @@ class Ballot:
     cancel_reason: str | None = None
 
     @property
+    def words_to_reuse(self) -> str:
+        """What a new ballot or a further correction starts from. To show it, see `show_wording`."""
+        return self.correction or self.question
+
+    @property
     def is_open(self) -> bool:
         """Whether it is neither counted nor cancelled yet. Its deadline may have passed."""
         return bool(self.opened_at and not self.closed_at and not self.cancel_reason)
@@ -756,7 +761,7 @@ class Decision:
     text: str | None
     """The words of a typed one, as they were signed."""
     correction: str | None
-    """The editorial correction that stood beside it when it became final, or was signed since."""
+    """The editorial correction that stands beside it in signed minutes."""
     repealed_by_id: int | None
     minutes_number: int | None
     """The number of its minutes. Like their date and the clause, it is None before the issue."""

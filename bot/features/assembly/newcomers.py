@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.models import Ballot, Meeting, Stage
 from bot.features.assembly.operations.absentee import shorten
 from bot.framework.dates import until_time, weekday_and_time
@@ -84,7 +85,7 @@ def _ballot_row(context: Context, ballot: Ballot, vote: Meeting, organisation_id
         if entry.organisation_id == organisation_id and not entry.is_left_out:
             standing = Text("newcomer-on-roll")
     deadline = Capitalised(until_time(context, vote.ends_at))
-    return Row(ballot.question, [deadline, standing], callbacks.ShowBallot(ballot.id))
+    return Row(show_wording(ballot), [deadline, standing], callbacks.ShowBallot(ballot.id))
 
 
 FEATURE = Feature(newcomer_news=(list_news,))

@@ -11,7 +11,7 @@ from datetime import date, datetime
 from bot.features.assembly import callbacks
 from bot.features.assembly.attendance.cards import own_answer
 from bot.features.assembly.attendance.seats import Quorum, count_quorum
-from bot.features.assembly.ballot_words import show_question
+from bot.features.assembly.ballot_words import show_question, show_wording
 from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.decisions.wording import decision_source, decision_title
 from bot.features.assembly.meetings.services import list_upcoming
@@ -162,7 +162,7 @@ def _list_ballot_figures(request: Request, votes: Sequence[Meeting]) -> list[Fig
 
 def _hall_ballot_figure(request: Request, ballot: Ballot) -> Figure:
     voted, eligible = request.store.votes.count_turnout(ballot.id)
-    label = show_question(ballot.correction or ballot.question, shorten)
+    label = show_wording(ballot, shorten)
     figure = _turnout(
         label, Text("overview-voted"), voted, eligible, callbacks.ShowBallot(ballot.id)
     )

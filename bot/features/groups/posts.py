@@ -21,6 +21,7 @@ from bot.features.assembly.attendance.quorum import quorum_sentence
 from bot.features.assembly.attendance.rules import takes_rsvps
 from bot.features.assembly.attendance.seats import count_quorum
 from bot.features.assembly.attendance.views import rsvp_options
+from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.ballots.views import lines, round_note
 from bot.features.assembly.meetings.views import period
 from bot.features.assembly.models import ASSEMBLY_ID, AbsenteeVote, Ballot, Meeting, Stage
@@ -192,7 +193,7 @@ def _vote_card(context: Context, vote: AbsenteeVote) -> Screen | None:
         if ballot.cancel_reason:
             questions.append(Text("group-withdrawn"))
         else:
-            questions.append(_public(ballot.correction or ballot.question))
+            questions.append(show_wording(ballot, _public))
     if len(questions) > 1:
         subject = _numbered(questions)
     else:
@@ -227,7 +228,7 @@ def _results(context: Context, meeting: Meeting) -> Screen | None:
         title = Text.of("group-meeting-results", title=_public(meeting.title))
     blocks: list[Block | None] = [Heading(title)]
     for ballot in published[:MAX_LINES]:
-        question = Text.of("as-is", text=_public(ballot.correction or ballot.question))
+        question = show_wording(ballot, _public)
         outcome = ballots.count(context, ballot)
         result = absentee_views.short_result(_with_public_options(ballot), outcome)
         blocks.append(lines(question, round_note(context, ballot), *result))

@@ -236,7 +236,7 @@ def is_plain_motion(ballot: Ballot) -> bool:
 
 def join_questions(ballots: Sequence[Ballot]) -> str:
     """Return motions as the numbered list that `read_ballots` takes apart."""
-    texts = (ballot.correction or ballot.question for ballot in ballots)
+    texts = (ballot.words_to_reuse for ballot in ballots)
     return "\n".join(f"{number}. {text}" for number, text in enumerate(texts, 1))
 
 

@@ -306,7 +306,7 @@ def propose_corrected(request: Request, ballot: Ballot) -> Screen:
     if len(cancelled_together) > 1 and ballot in cancelled_together:
         question = forms.join_questions(cancelled_together)
     else:
-        question = ballot.correction or ballot.question
+        question = ballot.words_to_reuse
     draft = replace(ballot, question=question, correction=None, opened_at=None)
     draft = fit_to_body(draft, ballots.get_body_terms(request, ballot))
     kept = {forms.FILES: vote.files, forms.COVERING_TEXT: vote.covering_text}

@@ -12,6 +12,7 @@ from bot.features.assembly.absentee import rules, views
 from bot.features.assembly.ballot_words import (
     show_question,
     show_stored_title,
+    show_wording,
 )
 from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.models import Ballot, ClosedBallot, Meeting, Stage
@@ -53,8 +54,7 @@ routes.tab(MenuSection.BALLOTS, callbacks.ShowClosedBallots(), "ballots-tab-clos
 
 
 def _row_title(ballot: Ballot) -> Text:
-    words = ballot.correction or ballot.question
-    return show_question(words, partial(shorten, limit=MAX_ROW_TITLE_CHARS))
+    return show_wording(ballot, partial(shorten, limit=MAX_ROW_TITLE_CHARS))
 
 
 def _to_row(request: Request, item: Meeting | Ballot | Poll) -> Row:
@@ -235,7 +235,7 @@ def _list_staff_tasks(request: Request) -> list[Task]:
     tasks = []
     for ballot in request.store.absentee_votes.list_undecided():
         text = Text("absentee-task-next-round")
-        question = show_question(ballot.question, shorten)
+        question = show_wording(ballot, shorten)
         next_round = Button(Text("ballot-call-next-round"), callbacks.NextRound(ballot.id))
         tasks.append(Task(None, text, next_round, detail=question, icon=Icon.VOTE))
     for vote in request.store.absentee_votes.list_running():

@@ -15,7 +15,7 @@ from bot.features.assembly.agenda.item_state import ItemState, is_on_web, load_i
 from bot.features.assembly.agenda.overview import short_agenda
 from bot.features.assembly.attendance.quorum import quorum_figures, quorum_sentence
 from bot.features.assembly.attendance.seats import count_quorum
-from bot.features.assembly.ballot_words import show_question
+from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.ballots.results import worded_result
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage
@@ -267,5 +267,5 @@ def _action_item_blocks(request: Request, state: ItemState) -> list[Block]:
 
 
 def _wording(ballot: Ballot) -> Text:
-    question = show_question(ballot.correction or ballot.question)
+    question = show_wording(ballot)
     return ballot_views.mark_if_procedural(ballot, question)

@@ -12,7 +12,7 @@ from bot.features.assembly.agenda.hall_views import chat_screen
 from bot.features.assembly.agenda.handlers import show_item, take_note
 from bot.features.assembly.agenda.item_buttons import has_legal_form_ballot
 from bot.features.assembly.agenda.item_state import is_on_web
-from bot.features.assembly.ballot_words import show_question
+from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.ballots import legal_form
 from bot.features.assembly.ballots.forms import (
     BALLOT_FORM,
@@ -296,7 +296,7 @@ def warn_of_closing(request: Request, ballot: Ballot) -> Confirmation | None:
     warning = Text("hall-close-sure")
     if count_box(ballot, hall.box).is_withheld:
         warning = Text.of("hall-close-fails-sure", quorum=hall.quorum)
-    return Confirmation([Heading(show_question(ballot.question)), warning], Text("hall-close"))
+    return Confirmation([Heading(show_wording(ballot)), warning], Text("hall-close"))
 
 
 @routes.button(callbacks.CloseInHall, refresh=show_hands, confirm=warn_of_closing)

@@ -6,7 +6,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.agenda import rules, services
 from bot.features.assembly.agenda.hall import show_hands, show_result
 from bot.features.assembly.ballot_words import (
-    show_question,
+    show_wording,
 )
 from bot.features.assembly.ballots.views import choice_text, key_text
 from bot.features.assembly.models import Ballot, PaperCount
@@ -120,7 +120,7 @@ def _read_count(ballot: Ballot, answers: Answers) -> PaperCount:
 def describe_count(_request: Request, ballot: Ballot, answers: Answers) -> Text:
     """Show the totals as they were understood, and how many papers they leave unaccounted for."""
     count = _read_count(ballot, answers)
-    lines = [Text.of("paper-review", question=show_question(ballot.question))]
+    lines = [Text.of("paper-review", question=show_wording(ballot))]
     for choice, papers in count.totals.items():
         lines.append(Text.of("paper-tally", choice=choice_text(ballot, choice), papers=papers))
     missing = count.issued - count.invalid - sum(count.totals.values())

@@ -6,7 +6,7 @@ from collections.abc import Collection
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import (
-    show_question,
+    show_wording,
 )
 from bot.features.assembly.ballots import downloads, forms, withdrawal
 from bot.features.assembly.ballots.hall import correct_sent_ballot
@@ -115,7 +115,7 @@ BALLOT = RecordType[Ballot](
     model=Ballot,
     load=lambda context, ballot_id: context.store.ballots.find(ballot_id),
     policy=PART_POLICY,
-    title=lambda ballot: show_question(ballot.correction or ballot.question, absentee.shorten),
+    title=lambda ballot: show_wording(ballot, absentee.shorten),
     show=callbacks.ShowBallot,
     show_list=callbacks.ShowBallots(),
     editing=Editing(

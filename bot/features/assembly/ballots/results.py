@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from itertools import chain
 
-from bot.features.assembly.ballot_words import show_question
+from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.ballots import question, views
 from bot.features.assembly.counting.ballot_file import check_code
 from bot.features.assembly.counting.choices import winning_options
@@ -60,7 +60,7 @@ def worded_result(ballot: Ballot, outcome: Outcome) -> tuple[Callout, list[Block
     """
     verdict = verdict_callout(ballot, outcome)
     if verdict.quote is None:
-        wording = show_question(ballot.correction or ballot.question)
+        wording = show_wording(ballot)
         verdict = replace(verdict, quote=wording)
     return verdict, result_blocks(ballot, outcome)[1:]
 

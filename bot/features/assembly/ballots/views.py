@@ -10,6 +10,7 @@ from bot.features.assembly.ballot_words import (
     bilingual_text,
     show_question,
     show_title,
+    show_wording,
 )
 from bot.features.assembly.counting.choices import choice_from_keys, selected_keys
 from bot.features.assembly.counting.majorities import (
@@ -122,7 +123,7 @@ def join_texts(texts: Iterable[Text]) -> Text:
 
 
 def short_question(ballot: Ballot) -> Text:
-    return show_question(" ".join(ballot.question.split()), shorten_label)
+    return show_wording(ballot, lambda words: shorten_label(" ".join(words.split())))
 
 
 def mark_if_procedural(ballot: Ballot, question: Text) -> Text:

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.ballot_words import show_question
+from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.ballots import question
 from bot.features.assembly.models import Ballot, Meeting, Stage
 from bot.features.assembly.operations.absentee import shorten
@@ -48,7 +48,7 @@ def _describe(ballot: Ballot, reason: str | None) -> Text:
     """Name a cancelled question. A deleted one is not quoted: its words may be the mistake."""
     if reason is None:
         return Text("absentee-question-deleted")
-    words = show_question(ballot.correction or ballot.question, shorten)
+    words = show_wording(ballot, shorten)
     return Text.of("absentee-question-cancelled", question=words, reason=reason)
 
 
@@ -58,7 +58,7 @@ def _build_message(
     standing = []
     for number, ballot in enumerate(ballots, 1):
         if not ballot.cancel_reason:
-            words = show_question(ballot.correction or ballot.question, shorten)
+            words = show_wording(ballot, shorten)
             standing.append(Text.of("absentee-numbered", number=number, question=words))
     day = dates.short_day(context, dates.local_day(context, vote.ends_at))
     title = Text.of("absentee-withdrawal-title", day=day)

@@ -230,7 +230,7 @@ def next_round(ballot: Ballot, outcome: Outcome) -> Ballot:
         else:
             max_marks = min(max_marks, seats)
     return Ballot(
-        question=ballot.correction or ballot.question,
+        question=ballot.words_to_reuse,
         kind=ballot.kind,
         options=options,
         resolution=ballot.resolution,

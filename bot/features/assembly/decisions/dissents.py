@@ -7,6 +7,7 @@ from dataclasses import replace
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import (
     show_question,
+    show_wording,
 )
 from bot.features.assembly.decisions.views import dissent_text, list_dissents, list_item_roll_ids
 from bot.features.assembly.models import AgendaItem, Ballot, Dissent, Meeting, VoteSource
@@ -58,9 +59,7 @@ def choose_subject(request: Request, minutes: Meeting) -> Screen:
     rows = []
     for ballot in request.store.ballots.list_for_meeting(minutes.id):
         if ballot.opened_at:
-            rows.append(
-                Row(show_question(ballot.question), link=callbacks.AddDissent(ballot.id, 0))
-            )
+            rows.append(Row(show_wording(ballot), link=callbacks.AddDissent(ballot.id, 0)))
     for item in request.store.agenda.list_for(minutes.id):
         if list_item_roll_ids(request, item):
             title = Text.of("dissent-to-typed", title=item.title)

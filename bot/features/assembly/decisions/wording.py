@@ -11,6 +11,7 @@ from bot.features.assembly.ballot_words import (
     bilingual_text,
     show_question,
     show_titles,
+    with_correction,
 )
 from bot.features.assembly.models import (
     WINNER_PLACE,
@@ -116,19 +117,13 @@ def ordering_resolution(question: str, places: Sequence[str]) -> Text:
 
 def typed_resolution(text: str, correction: str | None) -> Text:
     """Return a resolution that was typed without a ballot, marked so, and with any correction."""
-    return _with_correction(Text.of("resolution-typed", text=_as_sentence(text)), correction)
+    return with_correction(Text.of("resolution-typed", text=_as_sentence(text)), correction)
 
 
 def _as_sentence(text: str) -> str:
     if text.endswith((".", "!", "?", "…")):
         return text
     return f"{text.rstrip(';,:')}."
-
-
-def _with_correction(text: Text, correction: str | None) -> Text:
-    if correction:
-        return Text.of("resolution-corrected", text=text, correction=correction)
-    return text
 
 
 def decision_text(decision: Decision) -> Text:
@@ -138,10 +133,10 @@ def decision_text(decision: Decision) -> Text:
         return typed_resolution(decision.text or "", decision.correction)
     titles = decision.winners.splitlines()
     if ballot.verdict is Verdict.ORDERED:
-        return _with_correction(ordering_resolution(ballot.question, titles), decision.correction)
+        return with_correction(ordering_resolution(ballot.question, titles), decision.correction)
     options = {option.title: option for option in ballot.options}
     winners = [options.get(title, Option("", title)) for title in titles]
-    return _with_correction(voted_resolution(ballot, winners), decision.correction)
+    return with_correction(voted_resolution(ballot, winners), decision.correction)
 
 
 def decision_title(decision: Decision) -> Text:
@@ -149,7 +144,7 @@ def decision_title(decision: Decision) -> Text:
     if decision.ballot:
         return decision_text(decision)
     words = Text.of("as-is", text=_as_sentence(decision.text or ""))
-    return _with_correction(words, decision.correction)
+    return with_correction(words, decision.correction)
 
 
 def outcome_text(ballot: Ballot, outcome: Outcome) -> Text:

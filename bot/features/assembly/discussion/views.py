@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.ballot_words import show_question
+from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.discussion import access
 from bot.features.assembly.discussion.models import BallotComment
 from bot.features.assembly.models import Ballot, Meeting
@@ -99,7 +99,7 @@ def discussion_screen(request: Request, ballot: Ballot) -> Screen:
 
 
 def _question(ballot: Ballot) -> Value:
-    return show_question(ballot.correction or ballot.question, shorten)
+    return show_wording(ballot, shorten)
 
 
 def _previous_round_button(request: Request, ballot: Ballot) -> Button | None:

@@ -32,7 +32,7 @@ def register_typed(context: Context, meeting_id: int, content: Content) -> None:
 def register_corrections(context: Context, content: Content) -> None:
     """Let the voted decisions take the editorial corrections of an edition that has been signed.
 
-    Until then a later correction stands only on its ballot's card, so that the register and the
+    Until then a correction stands only beside its ballot, so that the register and the
     dossier never say more than was signed.
     """
     for result in content.results:

@@ -12,7 +12,7 @@ from bot.features.assembly.ballots.resolutions import is_same_title
 from bot.features.assembly.counting.choices import winning_options
 from bot.features.assembly.decisions.typed import check_keeps_final
 from bot.features.assembly.models import AgendaItem, Ballot, Bilingual, Meeting, Option, Seat
-from bot.features.assembly.operations import ballots
+from bot.features.assembly.operations import absentee, ballots
 from bot.framework.request import Context
 
 T = TypeVar("T", Meeting, AgendaItem, Seat)
@@ -79,7 +79,7 @@ def list_matches(context: Context, meeting: Meeting, wrong: str, right: str = ""
     for record in records:
         texts += _list_fields(record).values()
     for ballot in _list_counted(context, meeting):
-        texts.append(ballot.correction or ballot.question)
+        texts.append(ballot.words_to_reuse)
         texts += [option.title for option in ballot.options]
         texts += _list_resolutions(ballot, _list_winners(context, ballot))
 
@@ -104,7 +104,7 @@ def list_mended_ballots(context: Context, meeting: Meeting, wrong: str, right: s
     fix = partial(_replace_words, wrong, right)
     mended = []
     for ballot in _list_counted(context, meeting):
-        wording = ballot.correction or ballot.question
+        wording = ballot.words_to_reuse
         winners = _list_winners(context, ballot)
         changes = []
         for option in ballot.options:
@@ -161,5 +161,7 @@ def mend(context: Context, meeting: Meeting, wrong: str, right: str) -> Meeting:
     store.seats.save(meeting.id, seats)
     for ballot in list_mended_ballots(context, meeting, wrong, right):
         ballots.save_wording(context, ballot)
+    if meeting.is_remote:  # its title and agenda repeat the words that were voted on
+        absentee.sync_with_ballots(context, meeting)
     context.audit("minutes typo corrected", meeting=meeting.id)
-    return meeting
+    return store.meetings.get(meeting.id)

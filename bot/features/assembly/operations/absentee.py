@@ -25,7 +25,7 @@ def make_title(context: Context, ballots: Sequence[Ballot]) -> str:
     """Name an absentee vote after its first question, in the cluster's language."""
     standing = [ballot for ballot in ballots if not ballot.cancel_reason]
     first, *others = standing or ballots
-    title = shorten(first.correction or first.question)
+    title = shorten(first.question)
     if not others:
         return title
     translated = context.app.in_default_language(Text.of("absentee-and-more", count=len(others)))
@@ -42,7 +42,7 @@ def sync_with_ballots(context: Context, vote: Meeting) -> None:
     ballots = store.ballots.list_for_meeting(vote.id)
     store.meetings.update(replace(vote, title=make_title(context, ballots)))
     for number, ballot in enumerate(ballots, 1):
-        title = shorten(ballot.correction or ballot.question, MAX_ITEM_TITLE_CHARS)
+        title = shorten(ballot.question, MAX_ITEM_TITLE_CHARS)
         if ballot.is_on_legal_form:
             title = context.app.in_default_language(Text("guide-agenda-item"))
         item = store.agenda.get(ballot.agenda_item_id)

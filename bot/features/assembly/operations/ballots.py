@@ -191,8 +191,6 @@ def _register_decision(context: Context, ballot: Ballot, box: BallotBox) -> None
         return
     store = context.store
     decision_id = store.decisions.add(ballot.id, decision_date(context, ballot), winners)
-    if ballot.correction:
-        store.decisions.save_correction(decision_id, ballot.correction)
     integrity.commit_decision(context, ballot)
     milestone_id = ballot.milestone_id
     if milestone_id is None and ballot.previous_id and ballot.is_on_legal_form:

@@ -17,11 +17,12 @@ from bot.features.assembly.models import BallotKind, BallotSubjectKind, Meeting,
 from bot.features.assembly.operations import attendance
 from bot.features.assembly.operations.ballots import save_wording
 from bot.features.assembly.operations.roll import list_seats
+from bot.features.groups.posts import POSTS
 from bot.framework.i18n import Language
 from bot.framework.records.callbacks import EditRecord
 from bot.lib.refusal import Refusal
 from tests.support import engines
-from tests.support.labels import ru, ru_prefix
+from tests.support.labels import has_text, ru, ru_prefix
 from tests.support.samples import minutes as samples
 from tests.support.samples.minutes import CHAIR, hold_meeting, take_notes, vote_by_hands
 from tests.support.snapshots import cached_step
@@ -459,3 +460,18 @@ async def test_altered_typed_decision_is_found(world: World, meeting: Meeting, c
 
     [problem] = verify_journal(world.settings)
     assert problem.text.key == "problem-decisions-altered"
+
+
+async def test_correction_stands_beside_the_voted_words_in_lists_and_posts(world: World):
+    await samples.add_members(world)
+    vote = await samples.absentee_vote(world)
+    [(voted,)] = await world.rows("SELECT question FROM ballots WHERE id = 1")
+    await correct_ballot(world, FEE)
+
+    def read_post(request) -> str:
+        post = POSTS["absentee_vote"].result(request, request.store.meetings.get(vote.id))
+        return request.app.in_default_language(post.blocks[1])
+
+    listed = await press(world, MEMBER, callbacks.ShowClosedBallots())
+    for shown in (listed, await as_organiser(world, read_post)):
+        assert has_text(shown, "resolution-corrected", text=voted, correction=FEE)

@@ -294,11 +294,11 @@ async def test_a_resolution_that_was_changed_in_the_database_is_noticed(world: W
     assert await list_mismatches(world) == ["definition"]
 
 
-async def test_the_decision_has_the_correction_that_stood_beside_the_question(world: World):
+async def test_finality_alone_brings_no_correction_into_the_register(world: World):
     await prepare(world, "counted")
     await edit(world, correction="План на год")
     await change(world, "finalise")
-    assert await world.rows("SELECT correction FROM decisions") == [("План на год",)]
+    assert await world.rows("SELECT correction FROM decisions") == [(None,)]
     assert await list_mismatches(world) == []
 
 
