@@ -174,7 +174,7 @@ minutes-entered-presence = • present, { $name }
 minutes-entered-vote = • { $question } — { $choice }
 minutes-signed = { $title } are signed
 
-minutes-not-issuer = Minutes are issued by an organiser or the secretary.
+minutes-not-issuer = Minutes are issued by an organiser or the secretary. Once they are signed, only an organiser can reissue them.
 minutes-too-early = The minutes can be issued once the meeting has begun.
 minutes-voting-runs = The minutes can be issued once the voting is over.
 minutes-ballot-is-open = First count or cancel the ballot “{ $question }”.

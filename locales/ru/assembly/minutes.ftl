@@ -178,7 +178,7 @@ minutes-entered-presence = • присутствие, { $name }
 minutes-entered-vote = • { $question } — { $choice }
 minutes-signed = { $title } подписан
 
-minutes-not-issuer = Протокол оформляет организатор или секретарь.
+minutes-not-issuer = Протокол оформляет организатор или секретарь. Переиздать подписанный может только организатор.
 minutes-too-early = Протокол можно оформить, когда собрание начнётся.
 minutes-voting-runs = Протокол можно оформить, когда голосование закончится.
 minutes-ballot-is-open = Сначала подведите итог голосования «{ $question }» или отмените его.

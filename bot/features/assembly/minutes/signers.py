@@ -13,12 +13,15 @@ from bot.framework.request import Context, Request
 
 
 def may_issue(request: Request, meeting: Meeting) -> bool:
-    """Return whether the user is staff or the meeting's secretary.
+    """Return whether the user is staff or, until minutes are signed, the meeting's secretary.
 
     Being the chair is not enough: whoever issues minutes cannot sign them.
     """
-    is_secretary = request.actor.person_id == meeting.secretary_id
-    return (request.actor.is_organiser or is_secretary) and runs_meeting(request, meeting)
+    if request.actor.is_organiser:
+        return True
+    if request.actor.person_id != meeting.secretary_id or not runs_meeting(request, meeting):
+        return False
+    return not any(edition.is_signed for edition in request.store.minutes.list_editions(meeting.id))
 
 
 def list_listings(context: Context, organisation_ids: Collection[int]) -> dict[int, list[Listing]]:

@@ -34,6 +34,7 @@ from tests.support.steps.minutes import (
     issue_minutes,
     load_content,
     open_minutes,
+    person_id,
     read_minutes,
     sign_minutes,
 )
@@ -475,3 +476,13 @@ async def test_correction_stands_beside_the_voted_words_in_lists_and_posts(world
     listed = await press(world, MEMBER, callbacks.ShowClosedBallots())
     for shown in (listed, await as_organiser(world, read_post)):
         assert has_text(shown, "resolution-corrected", text=voted, correction=FEE)
+
+
+async def test_only_staff_reissue_signed_minutes(world: World, meeting: Meeting):
+    secretary_id = await person_id(world, MEMBER)
+    await world.execute("UPDATE meetings SET secretary_id = :id", id=secretary_id)
+    await issue_and_sign(world, meeting)
+
+    for start in (callbacks.IssueMinutes, callbacks.FixMinutesTypo):
+        shown = await press(world, MEMBER, start(meeting.id))
+        assert has_text(f"{world.alert(MEMBER)} {shown}", "minutes-not-issuer")
