@@ -162,6 +162,9 @@ minutes-will-scan = <b>Take “{ $name }” as the signed minutes?</b> The resul
 minutes-scan-by = This is the scan of the signed minutes, uploaded by { $name }.
 
 minutes-final-when-signed = The results are final once the minutes are signed.
+minutes-asked-to-sign = Asked to sign: { $name }
+minutes-chair-may-sign = The chair may sign: { $name }
+minutes-present-names = <blockquote expandable>{ $names }</blockquote>
 minutes-you-are-asked = You are asked to sign the minutes
 minutes-you-may-sign = You can sign the minutes
 minutes-sign-effect = By signing you confirm that all this is recorded correctly. The decisions then become final.

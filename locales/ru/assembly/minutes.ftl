@@ -166,6 +166,9 @@ minutes-will-scan = <b>Принять «{ $name }» как подписанны�
 minutes-scan-by = Это скан подписанного протокола. Отправитель — { $name }.
 
 minutes-final-when-signed = Решения окончательны, когда протокол подписан.
+minutes-asked-to-sign = Кто подпишет: { $name }
+minutes-chair-may-sign = Подписать вправе председатель: { $name }
+minutes-present-names = <blockquote expandable>{ $names }</blockquote>
 minutes-you-are-asked = Вас просят подписать протокол
 minutes-you-may-sign = Вы можете подписать протокол
 minutes-sign-effect = Подписью вы подтверждаете, что всё записано верно. После неё решения станут окончательными.

@@ -189,6 +189,8 @@ def fingerprint(content: Content, dissents: Sequence[Dissent]) -> int:
     shown: list[object] = []
     for dissent in dissents:
         shown.append((dissent.ballot_id, dissent.organisation_id, dissent.text))
+        if len(dissent.text) > _OLD_EXCERPT_CHARS:  # version 1.1.0 showed only its beginning
+            shown.append(dissent.text)
     for section in content.sections:
         if section.item.decided:
             shown.append(section.item.decided)

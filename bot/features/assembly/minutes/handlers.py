@@ -238,13 +238,14 @@ def _describe_times(request: Request, content: Content) -> Text:
 def describe_issue(request: Request, minutes: Meeting, answers: Answers) -> Text:
     """Say what the issue will do, and name the gaps that the signer would notice."""
     state = load_state(request, minutes)
+    minutes = replace(minutes, chair_id=_read_chair_id(minutes, answers))
     content = collect(request, _with_times(request, minutes, answers), state.content)
     lines = _describe_effects(request, state, content)
 
     if not minutes.is_remote:
         lines.append(_describe_times(request, content))
         lines.append(Text.of("minutes-turnout", count=content.voter_count, of=len(content.voters)))
-    if _read_chair_id(minutes, answers) is None:
+    if minutes.chair_id is None:
         lines.append(Text("minutes-no-chair"))
     for ballot in state.ballots:
         if ballot.awaits_signature:

@@ -225,6 +225,10 @@ class Content:
         return texts
 
     @property
+    def chair_id(self) -> int | None:
+        return self.chair.person_id if self.chair else None
+
+    @property
     def officer_ids(self) -> set[int | None]:
         return {officer.person_id for officer in (self.chair, self.secretary) if officer}
 

@@ -7,7 +7,7 @@ from functools import cache
 
 from bot.features.assembly.minutes import messages, signers
 from bot.features.assembly.minutes.models import Content, Edition
-from bot.features.assembly.minutes.summary import list_assignments
+from bot.features.assembly.minutes.summary import describe_attendance, list_assignments
 from bot.features.people.models import Listing
 from bot.features.roadmap.news import describe_for_minutes
 from bot.framework.i18n import Language
@@ -60,6 +60,7 @@ def _list_addressees(
 
 
 def _prepare_notices(
+    context: Context,
     edition: Edition,
     content: Content,
     roll_people: Mapping[int, Mapping[int, Listing]],
@@ -69,6 +70,7 @@ def _prepare_notices(
     voter_ids = {voter.organisation_id for voter in content.voters}
     notice = messages.notice(edition, content)
     entered = messages.list_entered(content)
+    signer_lines = signers.name_signers(context, edition, content)
 
     @cache  # there are many recipients and few variants
     def list_buttons(*, language: Language, is_asked: bool, may_dissent: bool) -> list[Button]:
@@ -86,7 +88,9 @@ def _prepare_notices(
                 may_dissent = True
         is_asked = person_id == edition.asked_id and not edition.is_signed
         if is_asked:
-            paragraphs += list_assignments(content)
+            paragraphs += [*list_assignments(content), *describe_attendance(content)]
+        elif edition.awaits_signature:
+            paragraphs = [*signer_lines, *paragraphs]
         if person_id in assigned:
             paragraphs.append(assigned[person_id])
         message = notice.append(*paragraphs)
@@ -128,7 +132,7 @@ def send_issue(
     if not is_for_everybody:
         addressees = [person for person in addressees if person.person_id in concerned_ids]
 
-    build_notice = _prepare_notices(edition, content, roll_people, assigned)
+    build_notice = _prepare_notices(context, edition, content, roll_people, assigned)
     key = str(edition.edition)
     notifications = []
     for person in addressees:
@@ -149,7 +153,7 @@ def show_signature(context: Context, edition: Edition, content: Content) -> None
             latest[copy.person_id] = copy
     roll_people = _list_roll_people(context, content)
     assigned = describe_for_minutes(context, edition.meeting_id)
-    build_notice = _prepare_notices(edition, content, roll_people, assigned)
+    build_notice = _prepare_notices(context, edition, content, roll_people, assigned)
     copies.edit_messages(
         context,
         subject,

@@ -16,7 +16,7 @@ from bot.features.assembly.minutes import signers, views
 from bot.features.assembly.minutes.content import collect, list_dissents
 from bot.features.assembly.minutes.models import FORMAT, Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, load_state
-from bot.features.assembly.minutes.summary import list_assignments, summarise
+from bot.features.assembly.minutes.summary import describe_attendance, list_assignments, summarise
 from bot.features.assembly.models import Dissent, Meeting
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import show_meeting
@@ -124,7 +124,7 @@ def _issued_screen(
         if is_edited:  # the reissue is the main action
             demoted = [replace(button, kind=ButtonKind.SECONDARY) for button in signing.buttons]
             signing = replace(signing, buttons=demoted)
-        blocks.append(signing)
+        blocks += [*describe_attendance(content), signing]
     blocks.append(Aside(Section(Text("minutes-files"), callbacks.ShowMinutesFiles(meeting.id))))
     page = screen(*blocks)
 

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
+from bot.features.assembly.minutes.content import name_person
 from bot.features.assembly.minutes.models import Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, needs_signature
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.policies import runs_meeting
 from bot.features.people.models import Listing
 from bot.framework.request import Context, Request
+from bot.framework.screen import Text
 
 
 def may_issue(request: Request, meeting: Meeting) -> bool:
@@ -52,14 +54,43 @@ def list_signer_ids(context: Context, content: Content) -> set[int]:
     The chair of an absentee vote is whoever the issuer names, and has witnessed nothing.
     """
     ids = {listing.person_id for listing, _name in list_representatives(context, content)}
-    if content.chair and content.chair.person_id and not content.is_remote:
-        ids.add(content.chair.person_id)
+    if content.chair_id and not content.is_remote:
+        ids.add(content.chair_id)
     return ids
 
 
 def may_sign(context: Context, person_id: int | None, edition: Edition, content: Content) -> bool:
     """Return whether a person could sign at the issue, and has not been removed since."""
     return person_id in edition.signer_ids and person_id in list_signer_ids(context, content)
+
+
+def identify(context: Context, person_id: int) -> str:
+    """Return the name under which a signature or a scan is shown, with the person's place.
+
+    The issuer may have typed the name, and may have invited the person as a guest. The place is
+    what lets members see who really signed, and find their listing in the activity log.
+    """
+    places = []
+    for organisation in context.store.organisations.list_for_person(person_id):
+        if organisation.is_participant:
+            places.append(organisation.name)
+    if person_id in context.store.organisers.list_ids():
+        places = [context.app.in_default_language(Text("minutes-signer-is-organiser"))]
+    elif not places:
+        places = [context.app.in_default_language(Text("minutes-signer-is-guest"))]
+    name = name_person(context, person_id).name
+    return ", ".join(part for part in (name, places[0]) if part)
+
+
+def name_signers(context: Context, edition: Edition, content: Content) -> list[Text]:
+    """Say who is asked to sign, and name the chair if they could sign instead."""
+    lines = []
+    if edition.asked_id:
+        lines.append(Text.of("minutes-asked-to-sign", name=identify(context, edition.asked_id)))
+    chair_id = content.chair_id
+    if chair_id in edition.signer_ids and chair_id != edition.asked_id:
+        lines.append(Text.of("minutes-chair-may-sign", name=identify(context, chair_id)))
+    return lines
 
 
 def list_candidates(context: Context, meeting: Meeting, content: Content) -> dict[int, str]:
@@ -118,10 +149,10 @@ def propose(context: Context, state: MinutesState, content: Content) -> int | No
         if state.edition.issued_by and not any(earlier_ids):
             return None
 
-    chair_id = _chair_id(content)
+    chair_id = content.chair_id
     preferred_ids = earlier_ids
     if needs_signature(context, state, content):
-        if chair_id == _chair_id(state.content):
+        if state.content and chair_id == state.content.chair_id:
             preferred_ids = [*earlier_ids, chair_id]
         else:
             preferred_ids = [chair_id, *earlier_ids]
@@ -132,9 +163,3 @@ def propose(context: Context, state: MinutesState, content: Content) -> int | No
         if person_id in candidates:
             return person_id
     return None
-
-
-def _chair_id(content: Content | None) -> int | None:
-    if content is None or content.chair is None:
-        return None
-    return content.chair.person_id

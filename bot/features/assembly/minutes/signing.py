@@ -6,13 +6,12 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bot.features.assembly.minutes import notices, register, signers
-from bot.features.assembly.minutes.content import fingerprint, list_dissents, name_person
+from bot.features.assembly.minutes.content import fingerprint, list_dissents
 from bot.features.assembly.minutes.models import AwaitedScan, Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, load_state
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations import ballots
 from bot.framework.request import Context, JobContext, Request
-from bot.framework.screen import Text
 from bot.lib.refusal import Refusal
 
 SCAN_JOB = "take scan of minutes"
@@ -47,29 +46,11 @@ def sign(request: Request, meeting: Meeting, number: int, seen: int) -> None:
     if fingerprint(content, list_dissents(request, meeting.id, content)) != seen:
         raise Refusal("minutes-have-new-dissent")
     actor = request.actor
-    name = _identify(request, actor.id)
+    name = signers.identify(request, actor.id)
     edition = replace(edition, signed_at=request.now, signed_by=actor.id, signer_name=name)
     request.audit("minutes signed", meeting=meeting.id, edition=number)
     _save_signature(request, state, edition, content)
     notices.tell_issuer(request, edition, content)
-
-
-def _identify(context: Context, person_id: int) -> str:
-    """Return the name under which a signature or a scan is shown, with the person's place.
-
-    The issuer may have typed the name, and may have invited the person as a guest. The place is
-    what lets members see who really signed, and find their listing in the activity log.
-    """
-    places = []
-    for organisation in context.store.organisations.list_for_person(person_id):
-        if organisation.is_participant:
-            places.append(organisation.name)
-    if person_id in context.store.organisers.list_ids():
-        places = [context.app.in_default_language(Text("minutes-signer-is-organiser"))]
-    elif not places:
-        places = [context.app.in_default_language(Text("minutes-signer-is-guest"))]
-    name = name_person(context, person_id).name
-    return ", ".join(part for part in (name, places[0]) if part)
 
 
 def get_scannable(state: MinutesState, number: int) -> tuple[Edition, Content]:
@@ -128,7 +109,7 @@ def _accept_scan(context: Context, state: MinutesState, number: int, scan: Await
         signed_at=edition.signed_at or context.now,
         scan=scan.references,
         scanned_by=scan.sender_id,
-        scanner_name=_identify(context, scan.sender_id),
+        scanner_name=signers.identify(context, scan.sender_id),
     )
     for reference in scan.references.split():
         context.store.files.mark_shared(reference)

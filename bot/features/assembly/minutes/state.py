@@ -75,9 +75,14 @@ class MinutesState:
     def is_news(self, new_content: Content) -> bool:
         """Return whether an edition with this content must go to everybody.
 
-        The first one must, and so must one with other resolutions, results or attendance.
+        The first one must, and so must one with other resolutions, results or attendance. So must
+        one that gives unsigned minutes another chair, who could then make them final unseen.
         """
-        return self.content is None or new_content.differs_in_substance(self.content)
+        if self.edition is None or self.content is None:
+            return True
+        if self.edition.awaits_signature and new_content.chair_id != self.content.chair_id:
+            return True
+        return new_content.differs_in_substance(self.content)
 
     def find_obstacle(self, now: datetime) -> Refusal | None:
         """Return why nobody can issue the minutes now, or None."""

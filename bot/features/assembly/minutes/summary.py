@@ -1,8 +1,8 @@
 """What minutes say, as the blocks of a screen or a message.
 
 A signer reads them above the Sign button. So they have the look CLAUSES, which is never split into
-pages, and no resolution is ever shortened. A chat sends a long text in several messages, with the
-buttons under the last.
+pages, and no resolution or dissent is ever shortened. A chat sends a long text in several messages,
+with the buttons under the last.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from bot.features.assembly.models import Dissent
 from bot.framework.screen import Capitalised, Look, Row, Table, Text, Value
 
 MAX_EXCERPT_CHARS = 200
-"""How much is shown of a dissent, or of a question that decided nothing. The file has it all."""
+"""How much is shown of a question that decided nothing. The file has it all."""
 MAX_REFERENCE_CHARS = 60
 """How much of a question is quoted merely to say which one is meant."""
 
@@ -65,6 +65,16 @@ def list_assignments(content: Content) -> list[Table[Row]]:
             detail = Text.of("minutes-assignment", assignee=assignee, due=assignment.due)
             rows.append(Row(assignment.text, [Capitalised(detail)]))
     return _titled(Text("minutes-assignments"), rows)
+
+
+def describe_attendance(content: Content) -> list[Text]:
+    """Tell a signer how many voters took part, with their names folded, unless that is withheld."""
+    if content.is_turnout_withheld:
+        return []
+    texts = [Text.of("minutes-took-part", count=content.voter_count, of=len(content.voters))]
+    if names := "; ".join(voter.name for voter in content.voters if voter.took_part):
+        texts.append(Text.of("minutes-present-names", names=names))
+    return texts
 
 
 def _titled(caption: Text, rows: list[Row]) -> list[Table[Row]]:
@@ -114,4 +124,4 @@ def _dissent_row(content: Content, dissent: Dissent) -> Row:
     author = Text.of(
         "minutes-dissent-by", name=dissent.organisation, question=show_reference(question)
     )
-    return Row(excerpt(dissent.text), [author])
+    return Row(dissent.text, [author])

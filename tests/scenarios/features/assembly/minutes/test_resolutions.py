@@ -486,3 +486,28 @@ async def test_only_staff_reissue_signed_minutes(world: World, meeting: Meeting)
     for start in (callbacks.IssueMinutes, callbacks.FixMinutesTypo):
         shown = await press(world, MEMBER, start(meeting.id))
         assert has_text(f"{world.alert(MEMBER)} {shown}", "minutes-not-issuer")
+
+
+async def test_members_learn_who_signs_and_of_a_change_of_chair(world: World, meeting: Meeting):
+    await issue_minutes(world, meeting)
+    name = (await load_content(world, meeting)).chair.name
+    assert has_text(world.screen(MEMBER), "minutes-asked-to-sign", name=name)
+
+    await world.execute("UPDATE meetings SET chair_id = :id", id=await person_id(world, MEMBER + 1))
+    await issue_minutes(world, meeting)
+
+    name = (await load_content(world, meeting)).chair.name
+    assert has_text(world.screen(MEMBER), "minutes-asked-to-sign", name=name)
+
+
+async def test_signer_sees_a_whole_dissent_and_who_was_present(world: World, meeting: Meeting):
+    dissent = f"{'Возражаем по многим причинам. ' * 10}Кворума не было."
+    await press(world, MEMBER, callbacks.AddDissent(1, 0))
+    await world.says(MEMBER, dissent)
+    await issue_minutes(world, meeting)
+
+    for shown in (world.screen(CHAIR), await open_minutes(world, meeting, CHAIR)):
+        assert dissent in shown
+        assert has_text(shown, "minutes-took-part", count=7, of=8)
+        assert samples.name_of(7) in shown
+        assert samples.name_of(8) not in shown
