@@ -173,7 +173,7 @@ class Meeting:
     last_business_at: datetime | None = None
     """When it last took a note, went on to an item, or opened or counted a ballot."""
     quorum: QuorumRule | None = None
-    """The body's rule when the meeting was closed; None before."""
+    """The body's rule when its business began, or it was closed; None while the body's applies."""
     cancel_reason: str | None = None
 
     @property

@@ -47,6 +47,7 @@ label-body_notice_days = Days of notice
 question-body_notice_days = <b>How many days ahead should a meeting be called?</b> One can still be called later, after a warning.
 label-body_ballot_days = Days to vote
 question-body_ballot_days = <b>For at least how many working days is an absentee vote open?</b>
+body-name-is-taken = There is already a body called “{ $name }”. Choose another name.
 body-days-shape = Enter a number of days from { $least } to { $most }.
 label-body_legal_force = Status of decisions
 question-body_legal_force = <b>What is the status of its decisions?</b> Choose the charter only if a registered organisation’s charter allows this way of voting. The program gives decisions no legal force.

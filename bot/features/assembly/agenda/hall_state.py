@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from bot.features.assembly.agenda import rules
 from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.models import FOR, Ballot, BallotBox, Meeting, RollEntry, Stage
+from bot.features.assembly.operations.ballots import get_body_terms
 from bot.features.assembly.operations.roll import build_roll
 from bot.framework.request import Context
 
@@ -88,6 +89,6 @@ def load_hall(context: Context, meeting: Meeting, ballot: Ballot) -> Hall:
         terms = ballot.terms
     else:
         box = BallotBox(tuple(build_roll(context, meeting, ballot)), {})
-        terms = context.store.bodies.get(meeting.body_id).terms
+        terms = get_body_terms(context, ballot)
     quorum = quorum_needed(terms.quorum, len(box.voters))
     return Hall(meeting, meeting.stage(context.now), ballot, box, quorum)

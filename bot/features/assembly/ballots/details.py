@@ -23,6 +23,7 @@ from bot.features.assembly.models import (
     VoteSource,
 )
 from bot.features.assembly.operations import integrity
+from bot.features.assembly.operations.ballots import get_body_terms
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import body_name
@@ -84,7 +85,7 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
     box = store.votes.load_box(ballot)
     body = store.bodies.get(meeting.body_id)
     if not ballot.opened_at:
-        ballot = replace(ballot, terms=apply_body_terms(ballot, body.terms))
+        ballot = replace(ballot, terms=apply_body_terms(ballot, get_body_terms(request, ballot)))
         box = replace(box, roll=tuple(build_roll(request, meeting, ballot)))
     heading = Heading(
         Text.of("ballot-details-heading", number=str(ballot.id)),

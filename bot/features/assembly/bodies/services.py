@@ -6,7 +6,9 @@ from collections.abc import Callable, Collection
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.ballot_words import in_both_languages
 from bot.features.assembly.models import Body
+from bot.features.assembly.operations.meetings import keep_quorum_of_begun_meetings
 from bot.features.people import activity
 from bot.features.people.members import members_have_changed
 from bot.features.people.models import Act
@@ -14,6 +16,8 @@ from bot.framework.messages import MessageKind
 from bot.framework.records.models import Audience, Subject
 from bot.framework.request import Context, Notification
 from bot.framework.screen import Button, Facts, Heading, Screen, Text, screen
+from bot.lib.parsing.text_folding import fold_spelling, fold_words
+from bot.lib.refusal import Refusal
 
 BODY_CHANGED = MessageKind("body changed", is_bulk=True)
 
@@ -27,7 +31,23 @@ def audience(context: Context, body: Body) -> Audience:
     return Audience(person_ids=context.store.listings.list_contacted_ids(ids))
 
 
+def _check_name_is_free(context: Context, body: Body) -> None:
+    """Refuse a name under which a body's decisions would pass for those of another."""
+    assembly = in_both_languages("body-assembly")
+    taken = [assembly.ru, assembly.en]
+    for other in context.store.bodies.list_all():
+        if other.name and other.id != body.id and not other.cancel_reason:
+            taken.append(other.name)
+    if _fold_name(str(body.name)) in map(_fold_name, taken):
+        raise Refusal("body-name-is-taken", name=body.name)
+
+
+def _fold_name(name: str) -> list[str]:
+    return fold_words(fold_spelling(name))
+
+
 def add(context: Context, body: Body) -> int:
+    _check_name_is_free(context, body)
     body = replace(body, id=context.store.bodies.add(body.name or ""))
     context.store.bodies.update(body)
     _log(context, Act.BODY_ADDED, body)
@@ -37,7 +57,10 @@ def add(context: Context, body: Body) -> int:
 
 def save(context: Context, old: Body, new: Body) -> None:
     """Store an edit. Elected members who stay on the list still count as elected."""
+    if new.terms.quorum != old.terms.quorum:
+        keep_quorum_of_begun_meetings(context, old)
     if new.name != old.name:
+        _check_name_is_free(context, new)
         _log(context, Act.BODY_RENAMED, new)
     if replace(new, name=old.name, member_ids=old.member_ids) != old:
         act = Act.RULES_CHANGED if new.is_assembly else Act.BODY_RULES_CHANGED

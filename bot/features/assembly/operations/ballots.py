@@ -40,9 +40,10 @@ def find_subject(context: Context, ballot: Ballot) -> BallotSubject | None:
 
 
 def get_body_terms(context: Context, ballot: Ballot) -> VotingTerms:
-    """Return the present rules of the body that votes on a saved ballot."""
+    """Return the present rules of a saved ballot's body, with the quorum of its meeting."""
     meeting = context.store.meetings.get(ballot.meeting_id)
-    return context.store.bodies.get(meeting.body_id).terms
+    terms = context.store.bodies.get(meeting.body_id).terms
+    return replace(terms, quorum=meeting.quorum or terms.quorum)
 
 
 def must_be_edited(context: Context, ballot: Ballot) -> bool:

@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import TypeVar
 from zoneinfo import ZoneInfo
 
-from bot.features.assembly.models import Meeting, Member, Seat
+from bot.features.assembly.models import Body, Meeting, Member, Seat, Stage
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.past_members import list_members_at
 from bot.features.assembly.operations.roll import list_seats, to_seats
@@ -25,7 +25,7 @@ def close_meeting(context: Context, meeting: MeetingT) -> MeetingT:
     store = context.store
     seats = _list_final_seats(context, meeting)
     store.seats.replace_all(meeting.id, seats)
-    quorum = store.bodies.get(meeting.body_id).terms.quorum
+    quorum = meeting.quorum or store.bodies.get(meeting.body_id).terms.quorum
     meeting = replace(meeting, closed_at=context.now, quorum=quorum)
     store.meetings.update(meeting)
     context.audit("meeting closed", meeting=meeting.id)
@@ -37,6 +37,17 @@ def close_meeting(context: Context, meeting: MeetingT) -> MeetingT:
     if context.actor_id or meeting.began_at or any(seat.is_present for seat in seats):
         follow_held_meeting(context, meeting)
     return meeting
+
+
+def keep_quorum_of_begun_meetings(context: Context, body: Body) -> None:
+    """Fix a body's quorum rule, before it changes, for its meetings whose business has begun."""
+    store = context.store
+    for meeting in store.meetings.list_unclosed():
+        if meeting.body_id != body.id or meeting.stage(context.now) is Stage.BEFORE:
+            continue
+        items = store.agenda.list_for(meeting.id)
+        if meeting.began_at or any(item.is_reached or item.decided for item in items):
+            store.meetings.update(replace(meeting, quorum=meeting.quorum or body.terms.quorum))
 
 
 def _list_final_seats(context: Context, meeting: Meeting) -> list[Seat]:

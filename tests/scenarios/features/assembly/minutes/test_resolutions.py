@@ -11,9 +11,19 @@ from bot.app.admin.checks import verify_journal
 from bot.channels.web.cards import ROWS_PER_PAGE
 from bot.channels.web.urls import to_path
 from bot.features.assembly import callbacks
+from bot.features.assembly.bodies import services as bodies
 from bot.features.assembly.decisions.wording import decision_text
 from bot.features.assembly.minutes.content import fingerprint
-from bot.features.assembly.models import BallotKind, BallotSubjectKind, Meeting, Option
+from bot.features.assembly.models import (
+    ASSEMBLY_ID,
+    BallotKind,
+    BallotSubjectKind,
+    Body,
+    Meeting,
+    Option,
+    QuorumRule,
+    VotingTerms,
+)
 from bot.features.assembly.operations import attendance
 from bot.features.assembly.operations.ballots import save_wording
 from bot.features.assembly.operations.roll import list_seats
@@ -511,3 +521,33 @@ async def test_signer_sees_a_whole_dissent_and_who_was_present(world: World, mee
         assert has_text(shown, "minutes-took-part", count=7, of=8)
         assert samples.name_of(7) in shown
         assert samples.name_of(8) not in shown
+
+
+async def test_quorum_rule_is_fixed_once_business_has_begun(world: World):
+    await samples.add_members(world)
+    thin = await hold_meeting(world, present=1)
+    await take_notes(world, thin, 1, decided=FEE)
+
+    def drop_quorum(request) -> None:
+        body = request.store.bodies.get(ASSEMBLY_ID)
+        bodies.save(request, body, replace(body, terms=VotingTerms(QuorumRule.NONE)))
+
+    await as_organiser(world, drop_quorum)
+    await vote_by_hands(world, thin, "Утвердить план", "+")
+    await issue_and_sign(world, thin)
+
+    assert await world.rows("SELECT id FROM decisions") == []
+
+
+@pytest.mark.parametrize(
+    "name", ["Общее собрание", "«OБЩЕЕ собрание».", "General Assembly", "совет"]
+)
+@pytest.mark.usefixtures("meeting")
+async def test_no_body_decides_under_the_name_of_another(world: World, name: str):
+    def rename_group(request) -> None:
+        bodies.add(request, Body(name="Совет"))
+        group = request.store.bodies.get(bodies.add(request, Body(name="Рабочая группа")))
+        bodies.save(request, group, replace(group, name=name))
+
+    with pytest.raises(Refusal, match="body-name-is-taken"):
+        await as_organiser(world, rename_group)
