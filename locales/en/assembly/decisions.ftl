@@ -49,7 +49,7 @@ decision-ballot = See all votes
 decision-extract = Download the extract
 decision-minutes = Open the minutes
 
-decision-typed-is-final = Resolution { $clause } is signed, so it cannot be removed or replaced: “{ $text }” Correct a typo in these words, and the correction will stand beside them. Add a new resolution on a line of its own.
+decision-typed-is-final = Resolution { $clause } is signed, so it cannot be removed: “{ $text }” Correct a typo in these words, and the correction will stand beside them. Add a new resolution on a line of its own, below it.
 decision-repealed = Repealed
 decision-is-repealed = This decision is no longer in force
 decision-repealed-by = A later decision repealed it ({ $source }).

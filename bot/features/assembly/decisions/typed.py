@@ -4,18 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from difflib import SequenceMatcher
 
 from bot.features.assembly.decisions.wording import capitalise, starts_with_verb
 from bot.features.assembly.models import AgendaItem
 from bot.framework.request import Context
+from bot.lib.parsing.edited_lines import match_lines
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary import meetings as vocabulary
-
-MIN_SIMILARITY = 0.6
-"""The share of its letters that a resolution must keep to count as reworded, and not replaced."""
-_MAX_EXACT_CHARS = 2000
-"""Longer texts are compared roughly, because the exact way takes quadratic time."""
 
 _BULLET = r"[-–—•*]\s+"
 _LIST_MARK = re.compile(rf"{_BULLET}|\w{{1,2}}[.)]\s+")
@@ -73,7 +68,7 @@ def _describe_mark(line: str) -> str | None:
 
 
 def match_resolutions(earlier: Mapping[str, str], texts: Sequence[str]) -> dict[int, str]:
-    """Find which of the present texts are earlier resolutions, as they were or reworded.
+    """Find which of the present texts are earlier resolutions, unchanged or rewritten in place.
 
     Args:
         earlier: The earlier words, by the number of their clause.
@@ -81,33 +76,9 @@ def match_resolutions(earlier: Mapping[str, str], texts: Sequence[str]) -> dict[
     Returns:
         {index in `texts`: clause}. A text that is missing from it is a new resolution.
     """
-    clauses: dict[int, str] = {}
-    unmatched = dict(earlier)
-    for clause, words in earlier.items():
-        for index, text in enumerate(texts):
-            if text == words and index not in clauses:
-                clauses[index] = clause
-                del unmatched[clause]
-                break
-
-    pairs = []
-    for clause, words in unmatched.items():
-        for index, text in enumerate(texts):
-            if index not in clauses:
-                pairs.append((_similarity(words, text), index, clause))
-    for similarity, index, clause in sorted(pairs, key=lambda pair: -pair[0]):
-        if similarity >= MIN_SIMILARITY and index not in clauses and clause in unmatched:
-            clauses[index] = clause
-            del unmatched[clause]
-    return clauses
-
-
-def _similarity(old: str, new: str) -> float:
-    """Return a number from 0 to 1. A text that only adds to the old one counts as the same."""
-    if old.rstrip(".") in new:
-        return 1.0
-    is_long = max(len(old), len(new)) > _MAX_EXACT_CHARS
-    return SequenceMatcher(None, old.casefold(), new.casefold(), autojunk=is_long).ratio()
+    clauses = list(earlier)
+    matches = match_lines(list(earlier.values()), texts)
+    return {index: clauses[old_index] for index, old_index in matches.items()}
 
 
 def check_keeps_final(context: Context, item: AgendaItem) -> None:
@@ -115,14 +86,22 @@ def check_keeps_final(context: Context, item: AgendaItem) -> None:
 
     Its words may be mended, and the next edition then prints the correction beside them.
     """
-    final_texts = {}
-    for decision in context.store.decisions.list_typed(item.meeting_id):
-        if decision.agenda_item_id == item.id:
-            final_texts[str(decision.clause)] = str(decision.correction or decision.text)
-    if not final_texts:
+    store = context.store
+    edition = store.minutes.find_latest(item.meeting_id)
+    if edition is None:
         return
-    before = split_resolutions(context.store.agenda.get(item.id))
-    kept_clauses = set(match_resolutions(final_texts, split_resolutions(item)).values())
-    for clause in match_resolutions(final_texts, before).values():
-        if clause not in kept_clauses:
-            raise Refusal("decision-typed-is-final", clause=clause, text=final_texts[clause])
+    issued: dict[str, str] = {}
+    for section in store.minutes.load_content(edition).sections:
+        if section.item.id == item.id:
+            issued = section.typed_texts
+    final_clauses = {decision.clause for decision in store.decisions.list_typed(item.meeting_id)}
+
+    before = split_resolutions(store.agenda.get(item.id))
+    after = split_resolutions(item)
+    new_places = {old: new for new, old in match_lines(before, after).items()}
+    clause_places = {clause: index for index, clause in match_resolutions(issued, after).items()}
+    for index, clause in match_resolutions(issued, before).items():
+        # The next edition must find the clause on the very line that has had it so far.
+        is_followed = index in new_places and new_places[index] == clause_places.get(clause)
+        if clause in final_clauses and not is_followed and issued[clause] not in after:
+            raise Refusal("decision-typed-is-final", clause=clause, text=issued[clause])

@@ -5,15 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
-from difflib import SequenceMatcher
 from typing import NamedTuple
 
 from bot.features.assembly.models import AgendaItem, AgendaLine
-from bot.lib.parsing.text_folding import fold_case
+from bot.lib.parsing.edited_lines import match_lines
+from bot.lib.parsing.text_folding import fold_spelling
 
 DEFAULT_DURATION = timedelta(hours=2)
-_MIN_SIMILARITY = 0.75
-"""How alike two titles must be, by `SequenceMatcher.ratio`, to be wordings of one item."""
 
 
 class GuestLine(NamedTuple):
@@ -58,10 +56,13 @@ def merge_agenda(
 ) -> list[AgendaItem]:
     """Return the agenda that `lines` describe. New items have the id 0.
 
-    A line continues the item with the most similar title or else the one in its place, with that
-    item's id, notes and files. If `is_late`, new items and new subjects are marked so.
+    A line continues the item with the same title or else the one that it was written over, with
+    that item's id, notes and files. If `is_late`, new items are marked so.
     """
-    continued = _find_continued_items(items, lines, is_late=is_late)
+    old_titles = [fold_spelling(item.title) for item in items]
+    new_titles = [fold_spelling(line.title) for line in lines]
+    matches = match_lines(old_titles, new_titles, only_equal_runs=True)
+    continued = {index: items[old_index] for index, old_index in matches.items()}
     merged = []
     for index, line in enumerate(lines):
         item = continued.get(index) or AgendaItem(number=0, title=line.title, is_late=is_late)
@@ -73,35 +74,8 @@ def merge_agenda(
     return merged
 
 
-def _find_continued_items(
-    items: Sequence[AgendaItem], lines: Sequence[AgendaLine], *, is_late: bool
-) -> dict[int, AgendaItem]:
-    """Return the item that each line continues, by the line's index. The best pairs go first."""
-    similarities = {}
-    for index, line in enumerate(lines):
-        for item in items:
-            similarities[index, item] = _similarity(item.title, line.title)
-
-    continued: dict[int, AgendaItem] = {}
-    taken_ids: set[int] = set()
-    for index, item in sorted(similarities, key=lambda pair: similarities[pair], reverse=True):
-        if index in continued or item.id in taken_ids:
-            continue
-        if similarities[index, item] >= _MIN_SIMILARITY:
-            continued[index] = item
-            taken_ids.add(item.id)
-        elif item.number == index + 1:  # a new subject in the place of an old one
-            continued[index] = replace(item, is_late=item.is_late or is_late)
-            taken_ids.add(item.id)
-    return continued
-
-
 def _without_em_dashes(line: AgendaItem | AgendaLine) -> tuple[str, str, int | None]:
     """Return the fields for comparing. The form may have turned their em dashes into en dashes."""
     title = line.title.replace("—", "–")
     speaker = (line.speaker or "").replace("—", "–")
     return title, speaker, line.duration_minutes
-
-
-def _similarity(first: str, second: str) -> float:
-    return SequenceMatcher(None, fold_case(first), fold_case(second)).ratio()

@@ -219,8 +219,8 @@ def _save_agenda(request: Request, meeting: Meeting, stored: str) -> None:
     """Make the meeting's items match the agenda that the form has stored as text.
 
     Raises:
-        Refusal: If an item with notes, ballots or action items would be deleted, or an item of
-            issued minutes would get another number: decisions are cited by it.
+        Refusal: If an item with notes, files, ballots or action items would be deleted, or an item
+            of issued minutes would get another number: decisions are cited by it.
     """
     repository = request.store.agenda
     old_items = repository.list_for(meeting.id)
@@ -235,7 +235,7 @@ def _save_agenda(request: Request, meeting: Meeting, stored: str) -> None:
     for item in removed_items:
         has_notes = item_rules.has_notes(item)
         has_ballots = bool(item_services.list_ballots(request, item))
-        if has_notes or has_ballots or item_services.is_relied_on(request, item):
+        if has_notes or has_ballots or item.files or item_services.is_relied_on(request, item):
             raise Refusal("meeting-agenda-item-in-use", title=item.title)
         editing.delete_record(request, item)
     for item in items:

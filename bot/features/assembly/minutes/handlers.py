@@ -8,7 +8,7 @@ from zlib import crc32
 from zoneinfo import ZoneInfo
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.ballot_words import show_question
+from bot.features.assembly.ballot_words import show_question, with_correction
 from bot.features.assembly.ballots.views import mark_if_procedural, short_question
 from bot.features.assembly.decisions.typed import has_stray_resolution
 from bot.features.assembly.minutes import (
@@ -267,8 +267,11 @@ def describe_issue(request: Request, minutes: Meeting, answers: Answers) -> Text
 def _describe_typed(content: Content) -> list[Text]:
     """Quote the typed resolutions as they will be numbered, and warn of what will not be one."""
     lines = []
-    for clause, text in content.typed_texts.items():
-        lines.append(Text.of("minutes-will-resolve", clause=clause, text=excerpt(text)))
+    for resolution in content.resolutions:
+        if resolution.is_typed:
+            text = excerpt(resolution.text)
+            line = Text.of("minutes-will-resolve", clause=resolution.clause, text=text)
+            lines.append(with_correction(line, excerpt(resolution.correction or "")))
     if not content.has_quorum and any(section.item.decided for section in content.sections):
         lines.append(Text("minutes-will-not-resolve"))
     for section in content.sections:
