@@ -8,6 +8,7 @@ from bot.channels.email.content import Link
 from bot.framework.app_context import AppContext
 from bot.framework.i18n import Language, Translator
 from bot.framework.screen import Text
+from bot.lib.parsing.person_names import split_name_and_position
 from bot.lib.parsing.polite_names import find_polite_name
 
 
@@ -45,7 +46,8 @@ class Frame:
     @property
     def greeting(self) -> str:
         """The first line. It names the reader only in Russian, and only if that is safe."""
-        name = find_polite_name(self.reader_name or "")
+        # A guest's name is typed in one line with their position.
+        name = find_polite_name(split_name_and_position(self.reader_name or "").name)
         if name is None or self.language is not Language.RU:
             return self.translate(Text("email-greeting"))
         return self.translate(Text.of("email-greeting-named", name=name.words, gender=name.gender))

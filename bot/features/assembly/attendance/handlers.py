@@ -191,7 +191,12 @@ def _show_after_check_in(request: Request, meeting: Meeting, seats: Sequence[Sea
 def check_in_all(request: Request, meeting: Meeting, who: Arrivals) -> Screen:
     rules.check_takes_attendance(meeting, request.now)
     seats = list_seats(request, meeting)
-    arrived = seats if who is Arrivals.EVERYBODY else rules.filter_promised(seats)
+    arrived = seats
+    if who is Arrivals.PROMISED:
+        arrived = rules.filter_promised(seats)
+        promised = rules.filter_promised(request.store.meetings.list_guests(meeting.id))
+        guest_ids = [guest.person_id for guest in promised]
+        services.set_guests_present(request, meeting, guest_ids, is_present=True)
     services.enter_arrivals(request, meeting, arrived)
     return _show_after_entry(request, meeting, seats)
 
@@ -202,7 +207,7 @@ def default_ticks(request: Request, meeting: Meeting) -> Answers:
     seats = list_seats(request, meeting)
     rows: list[Seat | Guest] = [*seats, *request.store.meetings.list_guests(meeting.id)]
     present = [row for row in rows if row.is_present]
-    promised = rules.filter_promised(seats) if rules.awaits_entry(meeting, seats) else []
+    promised = rules.filter_promised(rows) if rules.awaits_entry(meeting, seats) else []
     return {
         forms.TICKS: forms.to_ticks([*present, *promised]),
         forms.WERE_PRESENT: forms.to_ticks(present),

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
+from typing import TypeVar
 
 from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
 from bot.features.people.models import Listing
@@ -13,9 +14,11 @@ from bot.lib.refusal import Refusal
 PROMISES = frozenset({Rsvp.COMING, Rsvp.ONLINE, Rsvp.COLLEAGUE})
 """The answers with which an organisation says that somebody will attend for it."""
 
+InviteeT = TypeVar("InviteeT", bound=Seat | Guest)
 
-def filter_promised(seats: Sequence[Seat]) -> list[Seat]:
-    return [seat for seat in seats if seat.rsvp in PROMISES]
+
+def filter_promised(invitees: Sequence[InviteeT]) -> list[InviteeT]:
+    return [invitee for invitee in invitees if invitee.rsvp in PROMISES]
 
 
 def list_modes(meeting: Meeting) -> tuple[Presence, ...]:
