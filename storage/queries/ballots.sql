@@ -18,7 +18,8 @@ UPDATE ballots SET agenda_item_id = :agenda_item_id, question = :question, corre
     left_out_ids = :left_out_ids, left_out_reason = :left_out_reason, subject_kind = :subject_kind, subject_id = :subject_id,
     opened_at = :opened_at, is_pressed = :is_pressed, paper_count = :paper_count, closed_at = :closed_at, verdict = :verdict,
     wording_version = :wording_version, final_at = :final_at, file_sha256 = :file_sha256, cancel_reason = :cancel_reason,
-    milestone_id = :milestone_id, resolution = :resolution, subject_resolution = :subject_resolution
+    milestone_id = :milestone_id, resolution = :resolution, subject_resolution = :subject_resolution,
+    decided_line_count = :decided_line_count
 WHERE id = :id AND final_at IS NULL;
 
 -- name: update_ballot_correction!

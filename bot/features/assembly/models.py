@@ -476,6 +476,8 @@ class Ballot:
     file_sha256: str | None = None
     """The SHA-256 of its ballot file, once it is final."""
     cancel_reason: str | None = None
+    decided_line_count: int = 0
+    """How many lines its item had under "Decided" when it opened. Minutes print those first."""
 
     @property
     def words_to_reuse(self) -> str:

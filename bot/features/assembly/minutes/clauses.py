@@ -31,7 +31,7 @@ def add_resolutions(
         typed_texts = []
         if content.has_quorum and not content.is_remote:
             typed_texts = split_resolutions(section.item)
-        resolutions = _list_voted(section, earlier) + _list_typed(typed_texts, earlier, final_texts)
+        resolutions = _add_voted(section, earlier, _list_typed(typed_texts, earlier, final_texts))
         sections.append(_number_new(section, resolutions, earlier))
     return replace(content, sections=tuple(sections))
 
@@ -61,14 +61,21 @@ def _list_unnumbered(section: Section) -> list[Resolution]:
     return resolutions
 
 
-def _list_voted(section: Section, earlier: Section) -> list[Resolution]:
-    """Return what the section's ballots adopted. A resolution that is new has no number yet."""
+def _add_voted(section: Section, earlier: Section, typed: list[Resolution]) -> list[Resolution]:
+    """Put what each ballot adopted after what was typed before it. A new one has no number yet."""
     clauses = {resolution.ballot_id: resolution.clause for resolution in earlier.resolutions}
+    lines = section.item.decided.splitlines()
     resolutions = []
+    placed_count = 0
     for result in section.results:
+        ballot = result.ballot
+        at_opening = replace(section.item, decided="\n".join(lines[: ballot.decided_line_count]))
+        for resolution in typed[placed_count : len(split_resolutions(at_opening))]:
+            resolutions.append(replace(resolution, next_ballot_id=ballot.id))
+            placed_count += 1
         if is_resolution(result):
-            resolutions.append(Resolution(clauses.get(result.ballot.id, ""), result.ballot.id))
-    return resolutions
+            resolutions.append(Resolution(clauses.get(ballot.id, ""), ballot.id))
+    return resolutions + typed[placed_count:]
 
 
 def _list_typed(
@@ -88,7 +95,7 @@ def _list_typed(
     # No edit of the notes or of the attendance can take a final resolution out of the minutes.
     for resolution in earlier.resolutions:
         if resolution.clause in final_texts and resolution.clause not in clauses.values():
-            resolutions.append(resolution)
+            resolutions.append(replace(resolution, next_ballot_id=None))
     return resolutions
 
 

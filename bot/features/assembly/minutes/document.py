@@ -311,6 +311,7 @@ class MinutesDocument:
         blocks += self._labelled("minutes-doc-heard", item.heard)
         blocks += self._labelled("minutes-doc-spoke", item.spoke)
         for result in section.results:
+            blocks += self._typed_clauses(section, result.ballot.id)
             vote = VotingPart(self.phrases, section, result, self._title(section)).list_blocks()
             resolution = self._voted_resolution(section, result)
             # With a table of options as well, the chain could leave half a page empty.
@@ -367,16 +368,22 @@ class MinutesDocument:
         decided = section.item.decided
         if self.content.format == 1:
             return self._labelled("minutes-doc-agreed", decided)
-        paragraphs = []
-        for resolution in section.resolutions:
-            if resolution.is_typed:
-                paragraphs += self._clause(section, resolution)
-        if paragraphs:
-            return [self._label("minutes-doc-agreed"), *paragraphs]
+        if section.typed_texts:
+            return self._typed_clauses(section, next_ballot_id=None)
         if not decided.strip():
             return []
         note = paragraph(self._translate("minutes-doc-understanding-note"))
         return [*self._labelled("minutes-doc-understanding", decided), note]
+
+    def _typed_clauses(self, section: Section, next_ballot_id: int | None) -> list[Paragraph]:
+        """Return the resolutions that were typed just before a ballot or, for None, after all."""
+        paragraphs = []
+        for resolution in section.resolutions:
+            if resolution.is_typed and resolution.next_ballot_id == next_ballot_id:
+                paragraphs += self._clause(section, resolution)
+        if not paragraphs:
+            return []
+        return [self._label("minutes-doc-agreed"), *paragraphs]
 
     def _clause(self, section: Section, resolution: Resolution) -> list[Paragraph]:
         """Return a numbered resolution, in bold if it is all that an absentee vote was about."""

@@ -126,6 +126,8 @@ class Resolution:
     """The words of a typed one. Once it is final, they are those that were signed."""
     correction: str | None = None
     """An editorial correction, which stands beside a typed one that is final."""
+    next_ballot_id: int | None = None
+    """The ballot before which a typed one was recorded; None if it follows them all."""
 
     @property
     def is_typed(self) -> bool:
@@ -140,7 +142,7 @@ class Section:
     results: tuple[Result, ...] = ()
     assignments: tuple[Assignment, ...] = ()
     resolutions: tuple[Resolution, ...] = ()
-    """The voted ones in the order of voting, and then the typed ones. Format 1 has none."""
+    """The voted and the typed ones, in the order in which they were taken. Format 1 has none."""
     last_clause: int = 0
     """The highest number that any edition has given under this item, so that none is used again."""
 

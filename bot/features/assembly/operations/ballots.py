@@ -91,10 +91,12 @@ def open_ballot(context: Context, ballot: Ballot) -> Ballot:
         raise Refusal("ballot-ranking-must-change")
 
     terms = apply_body_terms(ballot, get_body_terms(context, ballot))
-    ballot = replace(ballot, terms=terms, opened_at=context.now)
+    item = store.agenda.get(ballot.agenda_item_id)
+    line_count = len(item.decided.splitlines())
+    ballot = replace(ballot, terms=terms, opened_at=context.now, decided_line_count=line_count)
     store.ballots.update(ballot)
     store.votes.add_roll(ballot.id, roll)
-    store.agenda.update(replace(store.agenda.get(ballot.agenda_item_id), is_reached=True))
+    store.agenda.update(replace(item, is_reached=True))
     times.record_business(context, meeting.id)
     integrity.commit(context, "ballot opened", ballot, "definition")
     if subject:

@@ -552,3 +552,17 @@ async def test_no_body_decides_under_the_name_of_another(world: World, name: str
 
     with pytest.raises(Refusal, match="body-name-is-taken"):
         await as_organiser(world, rename_group)
+
+
+async def test_resolutions_stand_in_the_order_in_which_they_were_taken(world: World):
+    await samples.add_members(world)
+    held = await hold_meeting(world)
+    await take_notes(world, held, 1, decided="Открыть счёт")
+    await vote_by_hands(world, held, "Утвердить план", "+++++++")
+    await take_notes(world, held, 1, decided="Открыть счёт\nНанять юриста")
+
+    shown = await issue_minutes(world, held)
+
+    order = r"(?s)1\.1\.\sОткрыть счёт.*1\.2\.\sУтвердить план.*1\.3\.\sНанять юриста"
+    assert re.search(order, shown)
+    assert re.search(order, (await read_minutes(world, held)).text)
