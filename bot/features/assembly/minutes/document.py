@@ -452,15 +452,15 @@ class MinutesDocument:
         return paragraph(text)
 
     def _signatures(self) -> list[Paragraph]:
-        """Return the lines to sign on. All minutes have them, since any may be signed on paper."""
+        """Return the lines to sign on. A blank is left for a chair only if a signature is due."""
         content = self.content
         secretary_key = "minutes-doc-secretary"
         if self._is_counted_by_absentee_secretary():
             secretary_key = "minutes-doc-secretary-and-counter"
-        lines = [
-            self._signature_line("minutes-doc-chair", content.chair),
-            self._signature_line(secretary_key, content.secretary),
-        ]
+        lines = []
+        if content.chair or self.edition is None or self.edition.needs_signature:
+            lines.append(self._signature_line("minutes-doc-chair", content.chair))
+        lines.append(self._signature_line(secretary_key, content.secretary))
         if content.counters and content.results:
             role = self._translate("minutes-doc-counters")
             lines.append(layout.signature_line(role, content.counters))
