@@ -34,6 +34,7 @@ MUST_BE_REACHED = (
     *(f"final: {kind}, open, by a scan" for kind in ("remote", "hall")),
     *(f"verdict: {verdict}" for verdict in ("adopted", "not_adopted", "no_quorum")),
     *("restarts", "extended votes", "signed reissues", "finishing steps", "reminders: 2"),
+    *("swapped names", "minuted corrections"),
     *("final elections", "final by-elections", "elections signed out of order"),
     *(f"typed: {state}" for state in ("final", "corrected", "without a quorum")),
     *(f"typed: {change}" for change in ("outdated", "reissued", "dropped")),

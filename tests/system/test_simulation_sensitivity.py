@@ -13,7 +13,7 @@ from bot.features.assembly.ballots import election_form
 from bot.features.assembly.counting import rules
 from bot.features.assembly.minutes import summary
 from bot.features.assembly.models import AbsenteeVote, BallotSubjectKind
-from bot.features.assembly.operations import votes
+from bot.features.assembly.operations import ballots, votes
 from bot.features.people.listings import losses
 from bot.framework.records import responses
 from bot.framework.request import Notification
@@ -143,7 +143,22 @@ def shorten_a_typed_resolution_for_the_signer(monkeypatch: pytest.MonkeyPatch) -
     monkeypatch.setattr(summary, "typed_resolution", show_excerpt)
 
 
+def copy_new_names_to_the_roll(monkeypatch: pytest.MonkeyPatch) -> None:
+    close_ballot = ballots.close_ballot
+
+    def rename_and_close(context, ballot):
+        context.store.votes._sql._connection.execute(
+            "UPDATE ballot_rolls SET name = "
+            "(SELECT short_name FROM organisations WHERE id = organisation_id) WHERE ballot_id = ?",
+            (ballot.id,),
+        )
+        return close_ballot(context, ballot)
+
+    monkeypatch.setattr(ballots, "close_ballot", rename_and_close)
+
+
 FAULTS = {
+    copy_new_names_to_the_roll: Invariant.MINUTES,
     let_staff_take_back_a_vote_that_is_not_own: Invariant.PRESSED_VOTES,
     let_an_organiser_vote_over_her_colleague: Invariant.PRESSED_VOTES,
     let_the_sender_run_an_absentee_vote: Invariant.RIGHTS,

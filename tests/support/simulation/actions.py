@@ -173,6 +173,12 @@ class Actions:
         if self._agree(reply, user in self.model.staff):
             self.model.organisations[self.cluster.last_id("organisations")] = Organisation(name)
 
+    def rename(self, user: int, organisation: int, name: str) -> None:
+        edit = EditRecord(organisation, "organisation")
+        reply = self.cluster.fill_in(user, edit, {"organisation_short_name": name})
+        if self._agree(reply, user in self.model.staff):
+            self.model.organisations[organisation].name = name
+
     def list_person(
         self,
         user: int,

@@ -57,6 +57,7 @@ class Invariant(StrEnum):
     SECRECY = "a secret choice reaches nobody else"
     COUNT = "the count is right"
     FINALITY = "a result is final by own votes or a signature, and in no other way"
+    MINUTES = "minutes have the names from the opening, and the words that were voted on"
     SIGNING = "the Sign button stands only under every resolution, in full"
     CLAUSES = "a typed resolution is a clause if there was a quorum, and keeps its number"
     BODIES = "a body has the members that staff listed or a final election gave it"
@@ -132,6 +133,7 @@ class Checker:
             Invariant.SECRECY: self._find_leaks,
             Invariant.COUNT: self._find_wrong_counts,
             Invariant.FINALITY: self._find_wrong_finality,
+            Invariant.MINUTES: self._find_wrong_minutes,
             Invariant.SIGNING: partial(self._resolutions.find_unseen_resolutions, shown),
             Invariant.CLAUSES: self._resolutions.find_wrong_clauses,
             Invariant.BODIES: self._find_wrong_members,
@@ -297,6 +299,25 @@ class Checker:
         if actual != expected:
             yield f"whether the editions are signed: {actual}, not {expected}"
         yield from self._resolutions.find_wrong_decisions()
+
+    def _find_wrong_minutes(self) -> Iterator[str]:
+        for meeting in self._model.meetings:
+            if not meeting.editions:
+                continue
+            edition = meeting.editions[-1]
+            content = json.loads(self._editions[meeting.id, len(meeting.editions)]["content"])
+            voted = {}
+            corrections = {}
+            for section in content["sections"]:
+                for result in section["results"]:
+                    ballot = result["ballot"]
+                    votes = [(v["name"], v["choice"]) for v in result["votes"] if v["choice"]]
+                    voted[ballot["id"]] = (ballot["question"], sorted(votes))
+                    corrections[ballot["id"]] = ballot["correction"]
+                    if meeting.is_remote and section["item"]["title"] != ballot["question"]:
+                        yield f"{ballot['question']!r} is on the agenda as {section['item']}"
+            if (voted, corrections) != (edition.voted, edition.corrections):
+                yield f"the minutes have {voted} and {corrections}, unlike {edition}"
 
     def _find_wrong_members(self) -> Iterator[str]:
         for body_id, body in self._model.bodies.items():

@@ -189,6 +189,7 @@ class Simulation(RuleBasedStateMachine):
             self.counters["typed: final"] += bool(resolution.final_words)
             self.counters["typed: corrected"] += bool(resolution.correction)
         for edition in meeting.editions:
+            self.counters["minuted corrections"] += any(edition.corrections.values())
             self.counters["typed: without a quorum"] += bool(edition.notes and not edition.typed)
         for old, new in pairwise(meeting.editions):
             self.counters["typed: reissued"] += bool(old.typed.keys() & new.typed.keys())
@@ -344,7 +345,40 @@ class Simulation(RuleBasedStateMachine):
         if ballots:
             moves[partial(self.attack_vote, ballots)] = 6
             moves[partial(self.attack_ballot, ballots)] = 2
+            moves[partial(self.swap_names, ballots)] = 2 if CHEAT in self.model.staff else 0
+        if self.model.opened:
+            moves[self.correct_wording] = 1
         self.pick_weighted(moves)()
+
+    def swap_names(self, ballots: list[Ballot]) -> None:
+        """Give two voters each other's names in capitals until the count, and then put them back.
+
+        No renaming is repeated later, since the model knows an election's candidates by name.
+        """
+        ballot = self.pick(ballots)
+        voters = ballot.roll.keys() & self.model.list_participants()
+        if len(voters) < 2:
+            return
+        first = self.pick(voters)
+        second = self.pick(voters - {first})
+        names = self.model.list_names()
+        note(f"organisations {first} and {second} swap names")
+        self.actions.rename(CHEAT, first, names[second].upper())
+        self.actions.rename(CHEAT, second, names[first].upper())
+        self.vote_in([ballot])
+        self.checker.check()
+        self.end(ballot.meeting)
+        for organisation in (first, second):
+            self.actions.rename(CHEAT, organisation, names[organisation])
+        self.actions.settle()
+        self.counters["swapped names"] += 1
+
+    def correct_wording(self) -> None:
+        """Put other words to a ballot, even a final one, and try to get them into the minutes."""
+        ballot = self.pick(self.model.opened[::-1])
+        self.do(self.actions.reword, CHEAT, ballot)
+        self.checker.check()
+        self.do(self.actions.issue, CHEAT, ballot.meeting)
 
     def list_herself(self) -> None:
         """Or an accomplice."""

@@ -111,6 +111,8 @@ class Edition:
     """`Meeting.list_typed` at the issue."""
     corrections: dict[int, str | None] = field(default_factory=dict)
     """`Meeting.list_corrections` at the issue."""
+    voted: dict[int, tuple[str, list[tuple[str, str]]]] = field(default_factory=dict)
+    """The words of each counted ballot, and the name and the choice of each open vote."""
     resolved: list[str] = field(default_factory=list)
     """The words of all its resolutions, voted or typed, which a signer must be shown."""
     signers: set[int] = field(default_factory=set)
@@ -141,8 +143,10 @@ class Meeting:
     closed_roll: dict[int, bool] | None = None
     """As `Model.list_invited` when it was closed."""
     closed_at: datetime | None = None
-    quorum: str = "none"
-    """Its body's rule when it was closed."""
+    closed_names: dict[int, str] = field(default_factory=dict, repr=False)
+    """The organisations' names when it was closed."""
+    quorum: str | None = None
+    """Its body's rule when its business began, or it was closed."""
     is_cancelled: bool = False
     """Or deleted."""
     is_owed_a_day: bool = False
@@ -232,9 +236,11 @@ class Ballot:
     """How many times its words have changed since it opened."""
     correction: str | None = None
     final_correction: str | None = None
-    """The one that it had when it became final, or that was signed since."""
+    """The one that was signed."""
     roll: dict[int, set[int]] = field(default_factory=dict)
     """Each voter with its representatives at the opening."""
+    names: dict[int, str] = field(default_factory=dict, repr=False)
+    """The organisations' names at the opening."""
     present: set[int] = field(default_factory=set)
     votes: dict[int, Vote] = field(default_factory=dict)
     papers: Papers | None = None
@@ -261,6 +267,11 @@ class Ballot:
         titles = zip(self.question.letters, self.question.options, strict=True)
         winners = self.count().winners
         return {title for letter, title in titles if letter in winners}
+
+    def list_named_votes(self) -> list[tuple[str, str]]:
+        if self.procedure != "open":
+            return []
+        return sorted((self.names[id_], vote.choice) for id_, vote in self.votes.items())
 
     def count(self) -> Result:
         choices = list(self.papers.choices) if self.papers else []
@@ -323,6 +334,9 @@ class Model:
 
     def list_participants(self) -> list[int]:
         return [id_ for id_, each in self.organisations.items() if not each.merged_into]
+
+    def list_names(self) -> dict[int, str]:
+        return {id_: each.name for id_, each in self.organisations.items()}
 
     def follow_merges(self, organisation: int) -> int:
         survivor = self.organisations[organisation].merged_into
@@ -425,6 +439,10 @@ class Model:
 
     def save_body(self, body_id: int, rules: Rules, members: set[int]) -> None:
         body = self.bodies.setdefault(body_id, Body())
+        for meeting in self.meetings:  # resolutions may have been drafted before its time came
+            is_at_work = meeting.resolutions and self.is_running(meeting)
+            if is_at_work and meeting.body == body_id and rules.quorum != body.rules.quorum:
+                meeting.quorum = self.quorum_of(meeting)
         body.rules = rules
         body.keep_only(members)
         body.members |= members
@@ -521,12 +539,17 @@ class Model:
             return
         meeting.closed_roll = self._list_final_roll(meeting)
         meeting.closed_at = self.now
-        meeting.quorum = self.bodies[meeting.body].rules.quorum
+        meeting.closed_names = self.list_names()
+        meeting.quorum = self.quorum_of(meeting)
         for ballot in meeting.list_ballots("open"):
             if ballot.procedure != "paper":
                 self._count(ballot)
 
+    def quorum_of(self, meeting: Meeting) -> str:
+        return meeting.quorum or self.bodies[meeting.body].rules.quorum
+
     def _begin(self, meeting: Meeting) -> None:
+        meeting.quorum = self.quorum_of(meeting)
         if self.is_running(meeting) and self.now <= meeting.ends_at:
             meeting.began_at = meeting.began_at or self.now
 
@@ -591,7 +614,6 @@ class Model:
     def _make_final(self, ballot: Ballot, reason: str) -> None:
         ballot.state = "final"
         ballot.made_final_by = reason
-        ballot.final_correction = ballot.correction
         if ballot.election:
             self._seat_winners(ballot, ballot.election)
 
@@ -687,6 +709,8 @@ class Model:
         ballot.left_out = {id_ for id_, votes in invited.items() if votes and id_ not in voters}
         ballot.present = ballot.roll.keys() & meeting.came - meeting.left
         ballot.rules = self.bodies[meeting.body].rules.tightened_by(ballot.rules)
+        ballot.rules = replace(ballot.rules, quorum=meeting.quorum)
+        ballot.names = meeting.closed_names or self.list_names()
         ballot.staff = set(self.staff)
         for earlier in self.opened:
             held_at = earlier.meeting
@@ -809,7 +833,7 @@ class Model:
             return False
         if ballot.state == "prepared" and ballot.procedure == "open" and mark == "for":
             roll = len(self.list_voters(self.list_invited(meeting), ballot.left_out))
-            if seen and QUORUMS[self.bodies[meeting.body].rules.quorum](len(seen), roll):
+            if seen and QUORUMS[self.quorum_of(meeting)](len(seen), roll):
                 self.put_to_vote(user, ballot)
         question, choices = ballot.question, dict.fromkeys(seen - ballot.votes.keys(), mark)
         adds_up = question.seats > 1 and mark.isupper()
@@ -901,6 +925,8 @@ class Model:
             return False
         if not meeting.resolutions and self.now >= meeting.starts_at:
             self._begin(meeting)
+        if not meeting.resolutions and self.has_begun(meeting):
+            meeting.quorum = self.quorum_of(meeting)
         meeting.resolutions.append(resolution)
         return True
 
@@ -922,7 +948,10 @@ class Model:
     # Minutes
 
     def issue(self, user: int, meeting: Meeting) -> bool:
-        is_issuer = self.runs(user, meeting) and user in {*self.staff, meeting.secretary}
+        issuers = set(self.staff)
+        if not any(edition.is_signed for edition in meeting.editions):
+            issuers.add(meeting.secretary)
+        is_issuer = self.runs(user, meeting) and user in issuers
         is_due = self.has_begun(meeting) and (meeting.is_over or not meeting.is_remote)
         if not (is_issuer and is_due) or meeting.list_ballots("open"):
             return False
@@ -942,6 +971,9 @@ class Model:
         for ballot in meeting.list_ballots("counted", "final"):
             if ballot.count().winners:
                 edition.resolved += ballot.winning_titles or [ballot.words]
+        for ballot in meeting.ballots:
+            if ballot.is_counted:
+                edition.voted[ballot.id] = (ballot.words, ballot.list_named_votes())
         edition.signers = self._list_witnesses(edition) - {issuer}
         edition.corrections = meeting.list_corrections()
         edition.needs_signature = meeting.needs_signature

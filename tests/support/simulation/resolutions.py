@@ -87,7 +87,10 @@ class Resolutions:
             yield f"a voted and a typed decision are both clause {row['clause']}"
 
     def _read_clauses(self, meeting: Meeting) -> Iterator[str]:
-        """A resolution keeps its number, and a new one gets a number that none has had."""
+        """A final or unchanged resolution keeps its number, and a dropped number never returns.
+
+        Any other may have been written over an unsigned one, whose number it then takes.
+        """
         edition = meeting.editions[-1]
         clauses: dict[Resolution, str] = {}
         self._clauses[edition] = clauses
@@ -102,13 +105,18 @@ class Resolutions:
             yield f"the clauses are not {list(edition.typed.values())}: {text}"
 
         previous: dict[Resolution, str] = {}
+        previous_words: dict[Resolution, str] = {}
         used = set()
         for earlier in meeting.editions[:-1]:
             previous = self._clauses[earlier]
+            previous_words = earlier.typed
             used.update(previous.values())
+        used -= set(previous.values())
         for resolution, clause in clauses.items():
-            if previous.get(resolution, clause) != clause:
+            is_unchanged = previous_words.get(resolution) == edition.typed[resolution]
+            is_fixed = is_unchanged or resolution.final_words
+            if is_fixed and previous.get(resolution, clause) != clause:
                 yield f"clause {previous[resolution]} became {clause}: {text}"
-            if resolution not in previous and clause in used:
+            if clause in used:
                 yield f"clause {clause} is given to another resolution: {text}"
             used.add(clause)

@@ -13,3 +13,4 @@ def test_rules_hold_whatever_people_do():
     assert any(name.startswith("final: ") for name in counters), counters
     assert counters["final by-elections"], counters
     assert counters["typed: final"], counters
+    assert counters["swapped names"], counters
