@@ -7,9 +7,11 @@ from pathlib import Path
 
 import pytest
 
+from bot.features.assembly.callbacks import Arrivals, CheckInAll
 from tests.support.labels import ru
 from tests.support.steps import meetings
 from tests.support.steps.assembly import add_body
+from tests.support.steps.callbacks import press
 from tests.support.steps.emails import (
     EmailWorld,
     email_attachments,
@@ -195,3 +197,27 @@ async def test_guest_is_asked_again_after_a_new_date(cluster: EmailWorld) -> Non
     await meetings.edit_meeting(cluster, ru("label-meeting_start"), "17 марта 10:00")
     await wait(cluster, minutes=10)
     assert await list_guest_rsvps(cluster) == [None, None]
+
+
+async def test_all_who_promised_include_a_guest_who_did(cluster: EmailWorld) -> None:
+    await cluster.execute(
+        "UPDATE meeting_guests SET rsvp = 'coming' "
+        "WHERE person_id IN (SELECT id FROM people WHERE name = 'Анна Орлова')"
+    )
+    meeting = await as_organiser(cluster, lambda request: request.store.meetings.get(1))
+    cluster.clock.current_time = meeting.starts_at
+
+    await press(cluster, ORGANISER, CheckInAll(1, Arrivals.PROMISED))
+
+    guests = await as_organiser(cluster, lambda request: request.store.meetings.list_guests(1))
+    assert [guest.name for guest in guests if guest.is_present] == ["Анна Орлова"]
+
+
+@pytest.mark.parametrize(
+    "name",
+    ["Орлов Иван Петрович, заместитель министра", "Заместитель министра Орлов Иван Петрович"],
+)
+async def test_guest_with_a_position_is_greeted_by_name(cluster: EmailWorld, name: str) -> None:
+    await meetings.call_meeting(cluster, guests=f"{name}, orlov@example.org")
+    [notice] = cluster.mail.emails_to("orlov@example.org")
+    assert "Уважаемый Иван Петрович" in email_text(notice)
