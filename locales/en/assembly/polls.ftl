@@ -14,8 +14,8 @@ question-poll_question = <b>Write the question.</b> You can put the options righ
     Thursday 15:00
 field-poll_question = <b>Question</b>
 label-poll_options = Options
-question-poll_options = <b>The options or dates,</b> one per line. A single one is added to those already there; a list replaces them. An option that stays, or has one letter corrected, keeps its answers. Put a number that looks like a date in quotes: “1.05”.
-field-poll_options = <b>Options or dates</b> One per line. When you edit, an option that stays, or has one letter corrected, keeps its answers. Put a number that looks like a date in quotes: “1.05”.
+question-poll_options = <b>The options or dates,</b> one per line. A single one is added to those already there; a list replaces them. An option whose words stay the same keeps its answers. Put a number that looks like a date in quotes: “1.05”.
+field-poll_options = <b>Options or dates</b> One per line. When you edit, an option whose words stay the same keeps its answers. Put a number that looks like a date in quotes: “1.05”.
 label-poll_several = Several answers
 question-poll_several = <b>Several options can be chosen</b> A poll on dates always allows that.
 label-poll_until = Deadline

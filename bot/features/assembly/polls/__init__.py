@@ -5,7 +5,7 @@ in a fixed format, which `rules.read_dates` recognises. Such a poll takes severa
 "None suits", and lets staff call a meeting on the best date.
 
 Unlike a ballot, a poll can be edited after people have answered. An option keeps its marks if it
-stays or only has a typo mended. Marks that an edit removes are remembered (`DroppedAnswer`), and
+has the same words as before. Marks that an edit removes are remembered (`DroppedAnswer`), and
 return if the option does.
 
 `cards` puts a poll's pages together from `views`, which has its head, options and notices, and

@@ -22,11 +22,6 @@ from bot.lib.work_calendar import WorkCalendar
 
 USUAL_WORKING_DAYS = 5
 DEFAULT_MEETING_TIME = time(10)
-MIN_MISTYPED_LETTERS = 5
-"""How long a word must be for one replaced letter to count as a typo.
-
-In a shorter word it changes the meaning, as from «июне» ("June") to «июле» ("July").
-"""
 END_OF_DAY = time(18)
 _END_IN_TITLE = re.compile(r"(?<= \d\d:\d\d)-((?:[01]\d|2[0-3]):[0-5]\d)$")
 
@@ -122,55 +117,15 @@ def updated_marks(
 
 
 def with_options(poll: Poll, titles: Sequence[str]) -> Poll:
-    """Return the poll with these options. One that stays, or has a typo mended, keeps its key."""
-    unmatched_keys = {fold_case(option.title): option.key for option in poll.options}
-    # Match the unchanged titles first, so that none of them is taken for a typo of another.
-    unchanged_keys = [unmatched_keys.pop(fold_case(title), None) for title in titles]
+    """Return the poll with these options. Only one whose words stay keeps its key."""
+    old_keys = {fold_case(option.title): option.key for option in poll.options}
     options = []
     last_key = poll.last_key
-    for title, unchanged_key in zip(titles, unchanged_keys, strict=True):
-        mistyped = [old for old in unmatched_keys if _is_typo(old, fold_case(title))]
-        if unchanged_key is not None:
-            key = unchanged_key
-        elif len(mistyped) == 1:
-            key = unmatched_keys.pop(mistyped[0])
-        else:
-            key = last_key + 1
+    for title in titles:
+        key = old_keys.pop(fold_case(title), last_key + 1)
         last_key = max(last_key, key)
         options.append(PollOption(key, title))
     return replace(poll, options=tuple(options), last_key=last_key)
-
-
-def _is_typo(old: str, new: str) -> bool:
-    """Return whether two titles differ only by a typo in one word that has no digits."""
-    old_words = old.split()
-    new_words = new.split()
-    if len(old_words) != len(new_words):
-        return False
-    changes = []
-    for old_word, new_word in zip(old_words, new_words, strict=True):
-        if old_word != new_word:
-            changes.append((old_word, new_word))
-    if len(changes) != 1:
-        return False
-    [(old_word, new_word)] = changes
-    if any(char.isdigit() for char in old_word + new_word):
-        return False
-    return _differ_by_one_slip(old_word, new_word)
-
-
-def _differ_by_one_slip(old: str, new: str) -> bool:
-    """Return whether one letter was added, removed or replaced, or two neighbours were swapped."""
-    old_rest = old
-    new_rest = new
-    while old_rest and new_rest and old_rest[0] == new_rest[0]:  # skip what they have in common
-        old_rest = old_rest[1:]
-        new_rest = new_rest[1:]
-    is_added = old_rest == new_rest[1:]
-    is_removed = old_rest[1:] == new_rest
-    is_replaced = old_rest[1:] == new_rest[1:] and len(old) >= MIN_MISTYPED_LETTERS
-    is_swapped = old_rest == new_rest[1:2] + new_rest[:1] + new_rest[2:]
-    return is_added or is_removed or is_replaced or is_swapped
 
 
 def surviving_marks(old: Poll, new: Poll, marks: frozenset[int]) -> frozenset[int]:

@@ -182,9 +182,9 @@ async def test_mistyped_date_does_not_turn_the_poll_into_another_kind(cluster: W
     assert "«32 марта» не читается" in await cluster.says(ORGANISER, "32 марта")
 
 
-async def test_mended_option_keeps_its_answers_and_a_replaced_one_asks_again(cluster: World):
-    await send_poll(cluster, "Где встретимся?\nВ зале\nВ праке")
-    await cluster.presses(FIRST, "В праке")
+async def test_unchanged_option_keeps_its_answers_and_a_replaced_one_asks_again(cluster: World):
+    await send_poll(cluster, "Где встретимся?\nВ зале\nВ парке")
+    await cluster.presses(FIRST, "В парке")
     await cluster.presses(SECOND, "В зале")
     card = await edit_poll(cluster, ru("label-poll_options"), "В парке\nНа заводе")
     assert f"В парке: 1\n{FIRST_NAME}" in card

@@ -51,10 +51,10 @@ def test_a_press_replaces_a_single_answer_and_toggles_one_of_several():
 @pytest.mark.parametrize(
     ("old", "new", "is_kept"),
     [
-        ("В праке", "В парке", True),
+        ("В праке", "В парке", False),
         ("в парке", "В Парке", True),
-        ("В зал", "В зале", True),
-        ("Технопорк", "Технопарк", True),
+        ("В Томске", "В Омске", False),
+        ("Надеть", "Надуть", False),
         ("В июне", "В июле", False),
         ("Согласен", "Не согласен", False),
         ("Нужно", "Ненужно", False),
@@ -63,7 +63,7 @@ def test_a_press_replaces_a_single_answer_and_toggles_one_of_several():
         ("10.10.2016 10:00", "10.10.2016 11:00", False),
     ],
 )
-def test_only_a_mended_typo_keeps_its_answers(old: str, new: str, is_kept: bool):
+def test_only_an_unchanged_option_keeps_its_answers(old: str, new: str, is_kept: bool):
     before = poll_of([old, "Другое"])
     after = rules.with_options(before, ["Другое", new])
     assert rules.surviving_marks(before, after, frozenset({1, 2})) == ({1, 2} if is_kept else {2})
