@@ -77,7 +77,7 @@ email-count = { $done } of { $total }
 email-agenda = Agenda
 email-agenda-speaker = Speaker: { $name }
 email-agenda-minutes = { $count } min
-email-agenda-late = added after the notice
+email-agenda-late = added or changed after the notice
 email-questions = Questions
 email-greeting = Hello,
 # Only Russian emails greet by name.

@@ -77,7 +77,7 @@ email-count = { $done } из { $total }
 email-agenda = Повестка дня
 email-agenda-speaker = Докладчик: { $name }
 email-agenda-minutes = { $count } мин
-email-agenda-late = включено после извещения
+email-agenda-late = включено или изменено после извещения
 email-questions = Вопросы
 email-greeting = Здравствуйте!
 # $name is a given name with a patronymic.

@@ -262,7 +262,7 @@ class AgendaItem:
     files: str = ""
     """The references of its files, separated by spaces."""
     is_late: bool = False
-    """Whether it was added after the notice was sent."""
+    """Whether it was added, or retitled in the agenda, after the notice was sent."""
     is_reached: bool = False
     """Whether the meeting considered it."""
     heard: str = ""

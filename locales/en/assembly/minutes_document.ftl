@@ -75,7 +75,7 @@ minutes-doc-without-vote = In attendance without a vote: { $names }.
 minutes-doc-agenda = AGENDA
 minutes-doc-question = Question { $number }
 minutes-doc-item = Item { $number }
-minutes-doc-late = { $title } (added after the notice)
+minutes-doc-late = { $title } (added or changed after the notice)
 
 minutes-doc-not-considered = This item was not considered.
 minutes-doc-heard = HEARD:

@@ -57,7 +57,7 @@ def merge_agenda(
     """Return the agenda that `lines` describe. New items have the id 0.
 
     A line continues the item with the same title or else the one that it was written over, with
-    that item's id, notes and files. If `is_late`, new items are marked so.
+    that item's id, notes and files. If `is_late`, new and retitled items are marked so.
     """
     old_titles = [fold_spelling(item.title) for item in items]
     new_titles = [fold_spelling(line.title) for line in lines]
@@ -66,6 +66,8 @@ def merge_agenda(
     merged = []
     for index, line in enumerate(lines):
         item = continued.get(index) or AgendaItem(number=0, title=line.title, is_late=is_late)
+        if is_late and new_titles[index] not in old_titles:
+            item = replace(item, is_late=True)
         if _without_em_dashes(item) != _without_em_dashes(line):
             item = replace(
                 item, title=line.title, speaker=line.speaker, duration_minutes=line.duration_minutes

@@ -304,7 +304,8 @@ async def test_editing_the_agenda_keeps_ballots_and_marks_late_items(cluster: Wo
     )
     await wait(cluster)
     [notice] = texts(cluster, FIRST, INVITATION)
-    assert "1. Устав (включено после извещения)\n2. Разное\n3. О создании Кластера —" in notice
+    assert "1. Устав (включено или изменено после извещения)" in notice
+    assert "\n2. Разное\n3. О создании Кластера —" in notice
     sql = f"SELECT number FROM agenda_items WHERE id = {ballot.agenda_item_id}"
     assert await cluster.rows(sql) == [(3,)]
 
