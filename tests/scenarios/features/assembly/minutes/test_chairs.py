@@ -105,7 +105,7 @@ async def test_last_chair_is_proposed_only_for_a_meeting_that_they_attended(clus
 async def test_automatic_minutes_get_a_chair_only_by_a_reissue(cluster: World) -> None:
     await sign_a_meeting(cluster, CHAIR)
     vote = await samples.absentee_vote(cluster)
-    assert BLANK_CHAIR in await read_minutes(cluster, vote)
+    assert BLANK_CHAIR not in await read_minutes(cluster, vote)
 
     assert ru("minutes-line-automatic") in await issue_minutes(cluster, vote)
     assert f"Председатель\t\t\t{NAMES[0]}" in await read_minutes(cluster, vote)

@@ -565,4 +565,4 @@ async def test_resolutions_stand_in_the_order_in_which_they_were_taken(world: Wo
 
     order = r"(?s)1\.1\.\sОткрыть счёт.*1\.2\.\sУтвердить план.*1\.3\.\sНанять юриста"
     assert re.search(order, shown)
-    assert re.search(order, (await read_minutes(world, held)).text)
+    assert re.search(order, "\n".join(await read_minutes(world, held)))

@@ -41,7 +41,7 @@ async def cancel(world: World, vote: Meeting, ballot_id: int) -> str:
     return await as_organiser(world, work)
 
 
-async def test_the_title_and_the_agenda_have_the_corrected_question(world: World, vote: Meeting):
+async def test_the_title_and_the_agenda_keep_the_voted_words(world: World, vote: Meeting):
     def correct(request: Request) -> None:
         edited = replace(request.store.ballots.get(1), correction="Утвердить план")
         ballots.save_wording(request, edited)
@@ -50,8 +50,8 @@ async def test_the_title_and_the_agenda_have_the_corrected_question(world: World
     await as_organiser(world, correct)
 
     items = await world.rows("SELECT number, title FROM agenda_items ORDER BY id")
-    assert items == [(1, "Утвердить план"), (2, ru("guide-agenda-item"))]
-    assert await cancel(world, vote, 2) == "Утвердить план"
+    assert items == [(1, "Утвердить плна"), (2, ru("guide-agenda-item"))]
+    assert await cancel(world, vote, 2) == "Утвердить плна"
 
 
 async def test_the_title_names_a_cancelled_question_only_if_none_is_left(world, vote):
