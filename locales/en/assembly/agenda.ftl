@@ -31,7 +31,7 @@ item-minutes = { $count } { $count ->
         [one] minute
        *[other] minutes
     }
-item-late = Added after the agenda was sent
+item-late = Added or changed after the agenda was sent
 item-not-considered = Not considered
 item-is-current = Now
 item-planned-at = At { $time }

@@ -98,7 +98,7 @@ meeting-agenda-line = { $number }. { $title }{ $speaker }{ $minutes ->
        *[other] , { $minutes } min
     }{ $is_late ->
         [0] {""}
-       *[other] {" "}(added after the notice)
+       *[other] {" "}(added or changed after the notice)
     }
 meeting-agenda-speaker = {" "}— <i>speaker:</i> { $name }
 meeting-agenda-more = …and { $count } more.

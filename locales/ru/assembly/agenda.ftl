@@ -32,7 +32,7 @@ item-minutes = { $count } { $count ->
         [few] минуты
        *[other] минут
     }
-item-late = Внесён после рассылки повестки
+item-late = Внесён или изменён после рассылки повестки
 item-not-considered = Не рассматривался
 item-is-current = Сейчас
 item-planned-at = В { $time }

@@ -101,7 +101,7 @@ meeting-agenda-line = { $number }. { $title }{ $speaker }{ $minutes ->
        *[other] , { $minutes } мин
     }{ $is_late ->
         [0] {""}
-       *[other] {" "}(включено после извещения)
+       *[other] {" "}(включено или изменено после извещения)
     }
 meeting-agenda-speaker = {" "}— <i>докладчик:</i> { $name }
 meeting-agenda-more = …и ещё { $count } { $count ->

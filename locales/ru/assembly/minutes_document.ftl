@@ -75,7 +75,7 @@ minutes-doc-without-vote = Без права голоса присутствов
 minutes-doc-agenda = ПОВЕСТКА ДНЯ
 minutes-doc-question = По вопросу { $number }
 minutes-doc-item = По вопросу { $number }
-minutes-doc-late = { $title } (включён в повестку дополнительно)
+minutes-doc-late = { $title } (включён или изменён после извещения)
 
 minutes-doc-not-considered = Вопрос не рассматривался.
 minutes-doc-heard = СЛУШАЛИ:

@@ -177,7 +177,7 @@ async def test_only_adopted_motions_are_resolutions(world: World) -> None:
         "Вопрос не рассматривался.",
         "Решения носят рекомендательный характер.",
     ]
-    assert "3.\tО сайте кластера (включён в повестку дополнительно)." in lines
+    assert "3.\tО сайте кластера (включён или изменён после извещения)." in lines
 
 
 async def test_minutes_explain_every_kind_of_result(world: World) -> None:
