@@ -192,10 +192,7 @@ def _with_voting_organisations(
 
 
 def _find_reader_name(store: Store, person_id: int) -> str | None:
-    """Return the name to greet by. A guest's address may be that of a whole office."""
-    is_guest = store.meetings.list_ids_of_guest(person_id)
-    if is_guest and not store.listings.list_for_person(person_id):
-        return None
+    """Return the name to greet by; None for the address of a whole office."""
     person = store.people.get(person_id)
     if person.is_shared_mailbox:
         return None
