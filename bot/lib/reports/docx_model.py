@@ -117,8 +117,8 @@ class Paragraph:
 class ContentsEntry:
     """A line of the table of contents.
 
-    Its page number is a field that the reader's program fills in. We store no number, because
-    pages break differently in each program: one that cannot compute it shows none.
+    It is a link without a page number: pages break differently in each program, and Word fills
+    in such numbers only after asking the reader.
     """
 
     text: str

@@ -82,8 +82,6 @@ def build_docx(document: Document) -> bytes:
             _add_table(file, block, keep_with_next=keep_with_next)
             gap = paragraph(style=Style.GAP, keep_with_next=keep_with_next)
             _add_paragraph(file, gap)  # Word merges adjacent tables
-    if any(isinstance(block, ContentsEntry) for block in document.blocks):
-        _ask_to_update_fields(file)
     content = BytesIO()
     file.save(content)
     return _reset_zip_timestamps(content)
@@ -163,18 +161,10 @@ def _add_bookmark(docx_paragraph: DocxParagraph, name: str) -> None:
 
 
 def _add_contents_entry(file: DocxFile, entry: ContentsEntry) -> None:
-    """Add a link to a bookmark, with a PAGEREF field whose result is blank."""
+    """Add a link to a bookmark."""
     element = _start_paragraph(file, Style.CONTENTS_ENTRY).paragraph_format.element
     link = SubElement(element, qn("w:hyperlink"), {qn("w:anchor"): entry.bookmark})
-    add_run(link, f"{entry.text}\t")
-    field = SubElement(link, qn("w:fldSimple"), {qn("w:instr"): f"PAGEREF {entry.bookmark} \\h"})
-    add_run(field, " ")
-
-
-def _ask_to_update_fields(file: DocxFile) -> None:
-    """Make Word offer to fill in the page numbers when it opens the file."""
-    compatibility = file.settings.element.find(qn("w:compat"))  # the schema wants this order
-    compatibility.addprevious(Element(qn("w:updateFields"), {qn("w:val"): "true"}))
+    add_run(link, entry.text)
 
 
 def _add_picture(file: DocxFile, block: Picture) -> None:

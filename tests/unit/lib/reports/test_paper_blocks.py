@@ -188,14 +188,9 @@ def test_contents_point_to_bookmarks_and_store_no_page_numbers():
     find = file.element.xpath
     assert find("//w:hyperlink/@w:anchor") == ["first", "second"]
     assert find("//w:bookmarkStart/@w:name") == ["first", "second"]
-    assert find("//w:fldSimple/@w:instr") == [r"PAGEREF first \h", r"PAGEREF second \h"]
-    assert not "".join(find("//w:fldSimple//w:t/text()")).strip()
+    assert not find("//w:fldSimple")
     assert find("//w:bookmarkStart/@w:id") == find("//w:bookmarkEnd/@w:id") == ["0", "1"]
-    assert "updateFields" in file.settings.element.xml
-
-
-def test_word_is_not_asked_to_update_a_file_without_contents():
-    assert "updateFields" not in build_and_parse(paragraph("Текст")).settings.element.xml
+    assert "updateFields" not in file.settings.element.xml
 
 
 def test_a_number_too_long_for_its_tile_gets_smaller_type():
