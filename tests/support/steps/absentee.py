@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from bot.features.assembly.absentee import services
-from bot.features.assembly.callbacks import ShowAbsenteeVote
-from bot.features.assembly.models import CLOSING_GRACE, AbsenteeVote
+from bot.features.assembly.callbacks import NewLegalFormBallot, ShowAbsenteeVote
+from bot.features.assembly.models import CLOSING_GRACE, LEGAL_FORM_KEYS, AbsenteeVote
 from tests.support.labels import ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser
@@ -56,3 +56,15 @@ async def open_vote_card(world: World, vote: AbsenteeVote, person: int = ORGANIS
 async def reach_deadline(world: World, vote: AbsenteeVote) -> None:
     world.clock.current_time = vote.ends_at + CLOSING_GRACE
     await world.settle()
+
+
+async def tick_legal_forms(world: World, person: int = ORGANISER) -> str:
+    """Tick every form in the open question, and return the screen that follows."""
+    await world.presses(person, *(ru(f"guide-option-{key}") for key in LEGAL_FORM_KEYS))
+    return await world.presses_keys(person, "form-complete")
+
+
+async def draft_legal_form_ballot(world: World) -> str:
+    """Return the organiser's review of a ballot that offers every legal form."""
+    await press(world, ORGANISER, NewLegalFormBallot())
+    return await tick_legal_forms(world)

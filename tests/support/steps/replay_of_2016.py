@@ -30,6 +30,7 @@ from tests.support.samples.minutes_of_2016 import (
     enter_reference_notes,
 )
 from tests.support.steps import formalisation_of_2016 as formalisation
+from tests.support.steps.absentee import tick_legal_forms
 from tests.support.steps.cooperation import edit_fields
 from tests.support.steps.documents import last_file
 from tests.support.steps.dossier import Archive, download_dossier
@@ -219,9 +220,9 @@ async def create_assembly_roadmap(world: World) -> None:
 async def hold_first_round(world: World) -> None:
     world.clock.current_time = novosibirsk_time("2016-07-11 09:00")
     await world.says(users.ORGANISER, "/ballots")
-    await world.presses(
-        users.ORGANISER, ru("guide"), ru("guide-put-to-vote"), ru("label-absentee_open_until")
-    )
+    await world.presses(users.ORGANISER, ru("guide"), ru("guide-put-to-vote"))
+    await tick_legal_forms(world)
+    await world.presses(users.ORGANISER, ru("label-absentee_open_until"))
     await world.says(users.ORGANISER, "22.07.2016 18:00")
     await world.presses(users.ORGANISER, ru("form-send-proposal"))
     await _cast_votes(world, LEGAL_FORM_BALLOT.votes())

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.absentee.legal_forms import LegalForm, Suitability, load_guide
+from bot.features.assembly.absentee.legal_forms import LegalForm, load_guide
 from bot.features.assembly.absentee.proposals import propose
 from bot.features.assembly.ballots import legal_form
 from bot.features.assembly.ballots.views import card_button
 from bot.features.assembly.models import Ballot
+from bot.framework.forms.engine import Answers
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
@@ -20,19 +21,11 @@ from bot.framework.screen import (
     Heading,
     Row,
     Screen,
-    Status,
     Table,
     Text,
     screen,
 )
 from bot.lib.refusal import Refusal
-
-_SUITABILITY = {
-    Suitability.HIGH: Status(Text("guide-fit-high"), "good"),
-    Suitability.MEDIUM: Status(Text("guide-fit-medium"), "active"),
-    Suitability.LOW: Status(Text("guide-fit-low")),
-    Suitability.NONE: Status(Text("guide-fit-none")),
-}
 
 routes = Routes(Permission.READ, section=callbacks.ShowBallots)
 
@@ -45,9 +38,8 @@ def show_guide(request: Request) -> Screen:
     def to_row(form: LegalForm) -> Row:
         return Row(
             form.short_name[language],
-            [form.fit_reason[language]],
+            [form.summary[language]],
             link=callbacks.ShowLegalForm(guide.forms.index(form)),
-            status=_SUITABILITY[form.fit],
         )
 
     buttons = []
@@ -80,8 +72,6 @@ def _describe_form(request: Request, index: int) -> list[Block]:
         raise Refusal("button-expired")
     form = guide.forms[index]
     facts = {
-        "guide-pros": form.pros[language],
-        "guide-cons": form.cons[language],
         "guide-founders": form.founders[language],
         "guide-governance": form.governance[language],
         "guide-profit": form.profit[language],
@@ -92,8 +82,7 @@ def _describe_form(request: Request, index: int) -> list[Block]:
     return [
         Heading(
             form.name[language],
-            summary=Text.of("guide-form", reason=form.fit_reason[language]),
-            status=_SUITABILITY[form.fit],
+            summary=Text.of("guide-form", summary=form.summary[language]),
         ),
         Facts(facts),
         Aside(Text.of("as-is", text=guide.disclaimer[language])),
@@ -120,21 +109,20 @@ def compare_forms(request: Request, ballot: Ballot) -> Screen:
         return callbacks.ShowComparedForm(ballot.id, guide.forms.index(form))
 
     def to_page_row(form: LegalForm) -> Row:
-        cells = (form.pros[language], form.cons[language], form.founders[language])
+        cells = (form.summary[language], form.profit[language], form.founders[language])
         more = Button(Text("guide-more"), show_form(form))  # a link would hide cells on a phone
         return Row(form.short_name[language], cells, buttons=[more])
 
     def to_chat_row(form: LegalForm) -> Row:
-        pros = Text.of("guide-labelled", label=Text("guide-pros"), text=form.pros[language])
-        cons = Text.of("guide-labelled", label=Text("guide-cons"), text=form.cons[language])
-        return Row(Text.of("ballot-option-title", option=form.short_name[language]), (pros, cons))
+        title = Text.of("ballot-option-title", option=form.short_name[language])
+        return Row(title, [form.summary[language]])
 
     buttons = []
     if request.sender.session or request.actor.link_subject:
         columns = [
             Column(Text("guide-column-form")),
-            Column(Text("guide-pros"), is_main=False),
-            Column(Text("guide-cons"), is_main=False),
+            Column(Text("guide-summary"), is_main=False),
+            Column(Text("guide-profit"), is_main=False),
             Column(Text("guide-founders"), is_main=False),
         ]
         table = Table(forms, to_page_row, columns)
@@ -167,9 +155,14 @@ def show_compared_form(request: Request, ballot: Ballot, index: int) -> Screen:
     )
 
 
-@routes.button(callbacks.NewLegalFormBallot, permission=Permission.MANAGE, refresh=show_guide)
-def propose_legal_forms(request: Request) -> Screen:
-    return propose(request, legal_form.build_ballot(request))
+@routes.form(
+    callbacks.NewLegalFormBallot,
+    legal_form.ABSENTEE_FORM,
+    permission=Permission.MANAGE,
+    refresh=show_guide,
+)
+def propose_legal_forms(request: Request, answers: Answers) -> Screen:
+    return propose(request, legal_form.build_ballot(request, legal_form.read_keys(answers)))
 
 
 FEATURE = routes.feature()

@@ -5,21 +5,11 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping
 from dataclasses import dataclass
-from enum import StrEnum
 from functools import cache
 from pathlib import Path
 
 Translations = Mapping[str, str]
 """A text by language code, "ru" and "en"."""
-
-
-class Suitability(StrEnum):
-    """How well a form suits a cluster. Unsuitable forms are listed to explain why."""
-
-    HIGH = "high"
-    MEDIUM = "medium"
-    LOW = "low"
-    NONE = "none"
 
 
 @dataclass(frozen=True)
@@ -33,10 +23,7 @@ class LegalForm:
     governance: Translations
     member_liability: Translations
     exit: Translations
-    fit: Suitability
-    fit_reason: Translations
-    pros: Translations
-    cons: Translations
+    summary: Translations
     profit: Translations
     laws: tuple[Translations, ...]
 
@@ -57,7 +44,6 @@ def load_guide() -> Guide:
     data = json.loads(path.read_text(encoding="utf-8"))
     forms = []
     for fields in data["forms"]:
-        fields["fit"] = Suitability(fields["fit"])
         fields["laws"] = tuple(fields["laws"])
         forms.append(LegalForm(**fields))
     return Guide(data["disclaimer"], tuple(forms))

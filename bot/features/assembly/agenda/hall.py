@@ -141,13 +141,23 @@ def submit_ballot(request: Request, agenda_item: AgendaItem, answers: Answers) -
     return _show_new(request, request.store.ballots.add(from_answers(request, answers, blank)))
 
 
-@routes.button(callbacks.AddLegalFormBallot, refresh=show_item)
-def add_legal_form_ballot(request: Request, agenda_item: AgendaItem) -> Screen:
+def check_may_add_legal_forms(request: Request, agenda_item: AgendaItem) -> Answers:
     services.check_is_changeable(request, agenda_item)
     if has_legal_form_ballot(services.list_ballots(request, agenda_item)):
         raise Refusal("button-expired")
+    return {}
+
+
+@routes.form(
+    callbacks.AddLegalFormBallot,
+    legal_form.HALL_FORM,
+    refresh=show_item,
+    initial=check_may_add_legal_forms,
+)
+def add_legal_form_ballot(request: Request, agenda_item: AgendaItem, answers: Answers) -> Screen:
+    check_may_add_legal_forms(request, agenda_item)
     ballot = replace(
-        legal_form.build_ballot(request),
+        legal_form.build_ballot(request, legal_form.read_keys(answers)),
         meeting_id=agenda_item.meeting_id,
         agenda_item_id=agenda_item.id,
     )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -13,8 +14,11 @@ from bot.features.assembly.ballot_words import (
 from bot.features.assembly.ballots.resolutions import find_title
 from bot.features.assembly.models import LEGAL_FORM_KEYS, Ballot, BallotKind, Option
 from bot.features.roadmap.rules import LEGAL_FORM_CODE
+from bot.framework.forms import questions
+from bot.framework.forms.engine import Answers, Form, QuestionNeededError
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text
+from bot.lib.refusal import Refusal
 
 
 class _OptionTexts(NamedTuple):
@@ -44,7 +48,31 @@ _TEXTS = {
 """The words of each of `LEGAL_FORM_KEYS`. The hints follow from the guide to legal forms."""
 
 
-def build_ballot(request: Request) -> Ballot:
+OFFERED = "offered_legal_forms"
+"""The question whose answer is positions in `LEGAL_FORM_KEYS`, counted from 1."""
+
+
+def _list_titles(context: Context) -> dict[int, str]:
+    titles = {}
+    for number, key in enumerate(LEGAL_FORM_KEYS, 1):
+        titles[number] = questions.in_user_language(context, LEGAL_FORM_TITLES[key])
+    return titles
+
+
+_QUESTION = questions.pick(OFFERED, options=_list_titles, many=True)
+ABSENTEE_FORM = Form("legal_forms", (_QUESTION,))
+HALL_FORM = Form("hall_legal_forms", (_QUESTION,))
+
+
+def read_keys(answers: Answers) -> list[str]:
+    """Return the keys of the ticked forms; ask again if they leave nothing to choose from."""
+    numbers = sorted(questions.picked_ids(answers[OFFERED]))
+    if len(numbers) <= 1:
+        raise QuestionNeededError(Refusal("guide-too-few-forms"), {OFFERED: None})
+    return [LEGAL_FORM_KEYS[number - 1] for number in numbers]
+
+
+def build_ballot(request: Request, keys: Sequence[str]) -> Ballot:
     """Return the unsaved ballot, with its question and titles in the cluster's language.
 
     It completes the road map's milestone only if staff prepare it: nobody else closes milestones.
@@ -55,7 +83,7 @@ def build_ballot(request: Request) -> Ballot:
     return Ballot(
         question=request.app.in_default_language(LEGAL_FORM_QUESTION),
         kind=BallotKind.CHOICE,
-        options=tuple(_build_option(request, key) for key in LEGAL_FORM_KEYS),
+        options=tuple(_build_option(request, key) for key in keys),
         milestone_id=milestone_id,
     )
 

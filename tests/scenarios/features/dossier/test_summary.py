@@ -263,7 +263,9 @@ async def test_the_specialised_organisation_goes_from_ballot_to_registration(wor
     await add_voters(world, 2, 3)
     meeting = await assembly.add_meeting(world)
     await assembly.check_in(world, meeting)
-    ready_made = await as_organiser(world, legal_form.build_ballot)
+    ready_made = await as_organiser(
+        world, lambda request: legal_form.build_ballot(request, ["association", "ano"])
+    )
     ballot = await assembly.add_ballot(
         world, meeting, ready_made.question, kind=ready_made.kind, options=ready_made.options
     )

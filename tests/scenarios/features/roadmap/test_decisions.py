@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from bot.features.assembly.callbacks import NewLegalFormBallot
 from bot.features.roadmap.callbacks import (
     ApplyTemplate,
 )
 from tests.support.labels import ru
 from tests.support.steps import absentee, assembly, documents, minutes
+from tests.support.steps.absentee import draft_legal_form_ballot
 from tests.support.steps.callbacks import press
 from tests.support.steps.records import wait
 from tests.support.steps.roadmap import (
@@ -51,7 +51,7 @@ async def hold_vote(world: World, *labels: str) -> None:
 
 @pytest.mark.essential
 async def test_choosing_the_legal_form_completes_its_milestone(planned: World) -> None:
-    review = await press(planned, ORGANISER, NewLegalFormBallot())
+    review = await draft_legal_form_ballot(planned)
     assert "Мероприятие: Опрос об организационно-правовой форме" in review
     await hold_vote(
         planned, ru("guide-option-ano"), ru("guide-option-ano"), ru("guide-option-fund")

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bot.features.assembly.callbacks import NewLegalFormBallot
 from bot.features.roadmap.callbacks import ApplyTemplate
 from tests.support.labels import ru
 from tests.support.steps import absentee, assembly, documents, meetings, minutes
+from tests.support.steps.absentee import draft_legal_form_ballot
 from tests.support.steps.callbacks import press
 from tests.support.steps.cooperation import edit_fields
 from tests.support.steps.records import wait
@@ -41,7 +41,7 @@ async def close_ballot(world: World) -> None:
 
 async def test_what_has_happened_is_done_on_its_day_and_is_no_news(cluster: World) -> None:
     await meetings.call_meeting(cluster, when="10.02.2026 10:00")
-    await press(cluster, ORGANISER, NewLegalFormBallot())
+    await draft_legal_form_ballot(cluster)
     await send_ballot_and_vote(cluster, ru("guide-option-ano"))
     await close_ballot(cluster)
 
@@ -60,7 +60,7 @@ async def test_what_has_happened_is_done_on_its_day_and_is_no_news(cluster: Worl
 
 
 async def test_open_ballot_is_not_late_and_its_result_is_told(cluster: World) -> None:
-    await press(cluster, ORGANISER, NewLegalFormBallot())
+    await draft_legal_form_ballot(cluster)
     await send_ballot_and_vote(cluster, ru("guide-option-ano"))
 
     assert "прош" not in await start_template(cluster, "20.01.2026")
@@ -92,7 +92,7 @@ async def test_step_is_not_late_while_its_ballot_runs_longer_or_awaits_a_signatu
     cluster: World,
 ) -> None:
     await cluster.execute("UPDATE bodies SET legal_force = 'statutory'")
-    await press(cluster, ORGANISER, NewLegalFormBallot())
+    await draft_legal_form_ballot(cluster)
     await cluster.presses(ORGANISER, ru("form-send-proposal"))
     await wait(cluster)
     await start_template(cluster, "20.02.2026")

@@ -34,6 +34,7 @@ from tests.support.steps.absentee import (
     QUESTION,
     answer,
     compose_vote,
+    draft_legal_form_ballot,
     latest_vote,
     open_vote_card,
     reach_deadline,
@@ -682,7 +683,7 @@ async def test_legal_form_ballot_takes_three_actions_and_links_to_the_guide(clus
 
 
 async def test_legal_forms_can_be_ranked_and_narrowed(cluster: World):
-    await press(cluster, ORGANISER, callbacks.NewLegalFormBallot())
+    await draft_legal_form_ballot(cluster)
     await cluster.presses(ORGANISER, ru("label-ballot_kind"), ru("ballot-kind-ranking"))
     options = [ru("guide-option-ano"), ru("guide-option-fund"), "Кооператив"]
     await answer(cluster, ru("label-ballot_options"), "\n".join(options))

@@ -7,7 +7,7 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from bot.features.assembly.callbacks import CastVote, NewLegalFormBallot
+from bot.features.assembly.callbacks import CastVote
 from bot.features.assembly.counting.choices import choice_from_keys
 from bot.features.assembly.models import (
     AbsenteeVote,
@@ -24,7 +24,12 @@ from tests.support.labels import ru
 from tests.support.paths import FIXTURES
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
-from tests.support.steps.absentee import latest_vote, reach_deadline, send_vote
+from tests.support.steps.absentee import (
+    draft_legal_form_ballot,
+    latest_vote,
+    reach_deadline,
+    send_vote,
+)
 from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
@@ -99,7 +104,7 @@ async def test_motion_ends_as_recorded(world: World, name: str):
 async def test_legal_form_is_chosen_in_a_run_off(world: World):
     await set_up(world)
     first, second = RECORDS["ballot-03"]["rounds"]
-    await press(world, ORGANISER, NewLegalFormBallot())
+    await draft_legal_form_ballot(world)
     await world.presses(ORGANISER, ru("form-send-proposal"))
     await hold(world, await latest_vote(world), first)
 

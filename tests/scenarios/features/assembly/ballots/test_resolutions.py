@@ -18,7 +18,14 @@ from tests.support.labels import en, ru
 from tests.support.records.clients import PageClient
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
-from tests.support.steps.absentee import answer, latest_vote, reach_deadline, send_vote
+from tests.support.steps.absentee import (
+    answer,
+    draft_legal_form_ballot,
+    latest_vote,
+    reach_deadline,
+    send_vote,
+    tick_legal_forms,
+)
 from tests.support.steps.agenda import list_items, open_item
 from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser
@@ -46,7 +53,7 @@ async def cluster(world: World) -> World:
 
 
 async def send_legal_forms(world: World, *fields: tuple[str, str]) -> AbsenteeVote:
-    await press(world, ORGANISER, callbacks.NewLegalFormBallot())
+    await draft_legal_form_ballot(world)
     for field, text in fields:
         await answer(world, field, text)
     await world.presses_keys(ORGANISER, "form-send-proposal")
@@ -58,6 +65,7 @@ async def add_in_hall(world: World) -> Ballot:
     await assembly.check_in(world, meeting)
     await open_item(world, meeting)
     await world.presses_keys(ORGANISER, "guide-add-ballot")
+    await tick_legal_forms(world)
     return await assembly.load_ballot(world, 1)
 
 

@@ -8,11 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from bot.features.assembly.callbacks import NewLegalFormBallot
 from bot.features.assembly.models import Procedure
 from bot.features.people.callbacks import WelcomeEverybody
 from tests.support.labels import ru
 from tests.support.steps import absentee, assembly
+from tests.support.steps.absentee import draft_legal_form_ballot
 from tests.support.steps.callbacks import press
 from tests.support.steps.emails import (
     ANNA_EMAIL,
@@ -151,7 +151,7 @@ async def test_review_of_a_secret_ballot_names_those_who_have_only_a_phone(clust
 
 
 async def test_legal_forms_have_hints_and_can_be_compared_without_signing_in(cluster, browser):
-    await press(cluster, ORGANISER, NewLegalFormBallot())
+    await draft_legal_form_ballot(cluster)
     await cluster.presses_keys(ORGANISER, "form-send-proposal")
 
     text = email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])

@@ -8,7 +8,6 @@ import pytest
 
 from bot.features.assembly.callbacks import (
     CastVote,
-    NewLegalFormBallot,
     NextRound,
     RemoveBallotComment,
     ShowBallot,
@@ -25,7 +24,12 @@ from bot.sandbox.demo.cluster import load_participants
 from storage.store import Store
 from tests.support import users
 from tests.support.labels import ru
-from tests.support.steps.absentee import latest_vote, reach_deadline, send_vote
+from tests.support.steps.absentee import (
+    draft_legal_form_ballot,
+    latest_vote,
+    reach_deadline,
+    send_vote,
+)
 from tests.support.steps.assembly import add_body, as_person
 from tests.support.steps.callbacks import press
 from tests.support.steps.emails import ANNA_EMAIL, link_email, open_email_world
@@ -205,7 +209,7 @@ async def test_after_the_close_only_staff_change_anything_and_leave_a_mark(clust
 
 async def test_many_options_do_not_hide_the_discussion_in_the_chat(world: World):
     await add_voters(world, 1, 2, 3)
-    await press(world, ORGANISER, NewLegalFormBallot())
+    await draft_legal_form_ballot(world)
     await world.presses(ORGANISER, ru("form-send-proposal"))
     await write(world, FIRST)
     await press(world, SECOND, ShowBallot(BALLOT))

@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.features.assembly.absentee import rules
-from bot.features.assembly.absentee.legal_forms import Suitability, load_guide
+from bot.features.assembly.absentee.legal_forms import load_guide
 from bot.features.assembly.ballots.forms import parse_options
 from bot.features.assembly.models import LEGAL_FORM_KEYS
 from bot.framework.forms.engine import ParseContext
@@ -167,10 +167,3 @@ def test_every_legal_form_is_described_in_both_languages():
                 assert translations["ru"], (form.id, field.name)
                 assert translations["en"], (form.id, field.name)
         assert all(law["ru"] and law["en"] for law in form.laws)
-
-
-def test_unsuitable_forms_are_listed_with_a_reason():
-    unsuitable = [form for form in load_guide().forms if form.fit is Suitability.NONE]
-
-    assert {form.id for form in unsuitable} >= {"np", "pao", "simple_partnership"}
-    assert all(form.fit_reason["ru"] for form in unsuitable)
