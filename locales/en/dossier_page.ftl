@@ -126,10 +126,9 @@ gap-values-request = Open the request
 gap-values-fill = Type them in
 gap-values-list = Fill the gaps
 
-gap-budgets = { $count } { $count ->
-        [one] budget does
-       *[other] budgets do
-    } not add up with the others
-gap-budgets-effect = There will be no sum. Each must be one number in the same unit, such as “RUB 12 million”.
-gap-budgets-none = no budget given
-gap-budgets-mend = Correct the budget
+gap-contracts = { $count } { $count ->
+        [one] link does
+       *[other] links do
+    } not say whether the contract is signed
+gap-contracts-effect = Until somebody answers, the dossier says “no contract stated”, whatever was typed under “Contract”.
+gap-contracts-mend = Say if it is signed

@@ -26,7 +26,6 @@ summary-between-participants = between participants
 summary-with-contract = { $count } with a contract
 summary-projects = Joint projects
 summary-closed-projects = { $count } closed
-summary-budget = budget of { $budget }
 summary-roadmap = Road map
 summary-part = { $count } of { $total }
 summary-done = { $total ->
@@ -72,7 +71,7 @@ summary-yes-count = { $count } of { $total } { $total ->
 }
 summary-next = Next milestone
 summary-final = Final milestone
-summary-largest-projects = Largest projects
+summary-priority-projects = Priority projects
 summary-proposals = Proposals
 
 ## The register's own columns
@@ -136,10 +135,6 @@ projects-lead-ideas = { $count ->
     [1] One is
    *[other] Of these, { $count } are
 } at the idea stage.
-projects-lead-budget = { $count ->
-    [1] Its stated budget is
-   *[other] The stated budgets of all the projects total
-} { $budget }.
 projects-lead-members = Project work involves { $count } of { $total } { $total ->
     [one] participant
    *[other] participants
@@ -153,8 +148,6 @@ projects-column-project = Project
 projects-column-stage = Stage
 projects-column-stage-and-dates = Stage and dates
 projects-column-budget = Budget
-projects-column-budget-in = Budget,
-    { $unit }
 projects-former-lead = { $name } (has left the cluster)
 projects-members = Lead: { $lead }{ $count ->
     [0] {""}

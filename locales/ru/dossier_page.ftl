@@ -137,11 +137,9 @@ gap-values-request = Открыть запрос
 gap-values-fill = Внести
 gap-values-list = Заполнить пропуски
 
-gap-budgets = У { $count ->
-        [1] одного проекта
-        [one] { $count } проекта
-       *[other] { $count } проектов
-    } бюджет не сложить с остальными
-gap-budgets-effect = Общей суммы не будет. Нужно одно число в одинаковых единицах, например «12 млн руб.».
-gap-budgets-none = бюджет не указан
-gap-budgets-mend = Исправить бюджет
+gap-contracts = У { $count } { $count ->
+        [one] связи
+       *[other] связей
+    } не указано, подписан ли договор
+gap-contracts-effect = Пока ответа нет, в досье будет «договор не указан», что бы ни было написано в поле «Договор».
+gap-contracts-mend = Ответить о договоре

@@ -26,7 +26,6 @@ summary-between-participants = между участниками
 summary-with-contract = с договором — { $count }
 summary-projects = Совместные проекты
 summary-closed-projects = завершённых — { $count }
-summary-budget = бюджет — { $budget }
 summary-roadmap = Дорожная карта
 summary-part = { $count } из { $total }
 summary-done = { $total ->
@@ -73,7 +72,7 @@ summary-yes-count = { $count } из { $total } { $total ->
 }
 summary-next = Ближайшее мероприятие
 summary-final = Завершающее мероприятие
-summary-largest-projects = Крупнейшие проекты
+summary-priority-projects = Приоритетные проекты
 summary-proposals = Предложения
 
 ## The register's own columns
@@ -123,10 +122,6 @@ projects-lead = Совместных проектов — { $count }{ $closed ->
    *[other] , из них завершённых — { $closed }
 }.
 projects-lead-ideas = На стадии идеи — { $count }.
-projects-lead-budget = { $count ->
-    [1] Заявленный
-   *[other] Общий заявленный
-} бюджет — { $budget }.
 projects-lead-members = В проектной работе { $count ->
     [one] занят
    *[other] заняты
@@ -143,8 +138,6 @@ projects-column-project = Проект
 projects-column-stage = Стадия
 projects-column-stage-and-dates = Стадия, сроки
 projects-column-budget = Бюджет
-projects-column-budget-in = Бюджет,
-    { $unit }
 projects-former-lead = { $name } (выбыла из кластера)
 projects-members = Ведущая организация: { $lead }{ $count ->
     [0] {""}

@@ -131,6 +131,7 @@ def _add_cooperation(request: Request, ids: list[int]) -> None:
             kind=LinkKind.SUPPLY,
             subject=f"Комплектующие и расходные материалы, партия {number}",
             is_active=number % 10 > 0,
+            has_contract=bool(number % 2),
             contract=[None, f"№ {number} от 12.01.2026"][number % 2],
             state=LinkState.CONFIRMED,
             is_entered=True,

@@ -8,7 +8,6 @@ not records: they are the lines of the "needs" field of organisations and projec
 * `rules`: the state that a link gets when it is stated or edited, and the figures of connectedness.
 * `connectedness`: those figures in words.
 * `map_by_roles`: the cluster map, which marks contracts only for staff.
-* `budgets`: the sum of the budgets of projects, if they can be added up.
 * `exports`: the spreadsheets of links, and a project's passport in Word.
 
 The other modules are the usual layers of a feature.

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 
 from bot.features.cooperation import connectedness, services, views
-from bot.features.cooperation.labels import LINK_KIND_LABELS
+from bot.features.cooperation.labels import HAS_CONTRACT_LABELS, LINK_KIND_LABELS
 from bot.features.cooperation.models import Link, Project
 from bot.features.people.models import Organisation
 from bot.features.roadmap.lateness import StageFinder
@@ -45,6 +45,7 @@ _LINK_COLUMNS = (
     "label-link_kind",
     "label-link_subject",
     "label-link_status",
+    "label-link_has_contract",
     "label-link_contract",
     "links-export-share",
     "link-confirmation",
@@ -115,6 +116,7 @@ def links_table(context: Context, language: Language) -> Table:
             translate(LINK_KIND_LABELS[link.kind].key),
             link.subject,
             translate("as-is", text=views.link_status(link)),
+            translate(HAS_CONTRACT_LABELS[link.has_contract].key),
             link.contract,
             shares[link.supplier_id],
             translate("as-is", text=views.confirmation_text(link)),

@@ -29,12 +29,16 @@ SUPPLIER = "link_supplier"
 CUSTOMER = "link_customer"
 ACTIVE = "active"
 PLANNED = "planned"
+HAS_CONTRACT = "link_has_contract"
 LEAD = "project_lead"
 PARTICIPANTS = "project_participants"
 STAGE = "project_stage"
 BUDGET = "project_budget"
 END = "project_until"
 PRIORITY = "project_priority"
+
+_HAS_CONTRACT_BY_ANSWER = {"yes": True, "no": False, "unstated": None}
+_ANSWER_BY_HAS_CONTRACT = {True: "yes", False: "no", None: "unstated"}
 
 
 def _list_own_first(context: Context) -> dict[int, str]:
@@ -81,7 +85,7 @@ def _parse_priority(text: str) -> str:
 
 def _offer_contract(answers: Answers) -> list[Text]:
     """Mention the contract in the chat's review, which would otherwise hide the empty field."""
-    if answers.get("link_contract") or answers.get("link_status") == PLANNED:
+    if answers.get("link_contract") or answers.get(HAS_CONTRACT) != "yes":
         return []
     return [Text("link-contract-offer")]
 
@@ -95,6 +99,10 @@ LINK_FORM = Form(
         questions.choice_question("link_kind", tuple(LinkKind)),
         questions.choice_question(
             "link_status", (ACTIVE, PLANNED), default=ACTIVE, tell=Tell.ALWAYS
+        ),
+        replace(
+            questions.choice_question(HAS_CONTRACT, tuple(_HAS_CONTRACT_BY_ANSWER)),
+            preselected="unstated",
         ),
         replace(questions.optional_text("link_contract", line_parser(100)), notes=_offer_contract),
     ),
@@ -129,6 +137,7 @@ def link_to_answers(link: Link) -> Answers:
         "link_subject": link.subject,
         "link_kind": link.kind,
         "link_status": status,
+        HAS_CONTRACT: _ANSWER_BY_HAS_CONTRACT[link.has_contract],
         "link_contract": link.contract or "",
     }
 
@@ -144,6 +153,7 @@ def link_from_answers(answers: Answers, link_id: int = 0) -> Link:
         subject=answers["link_subject"],
         kind=LinkKind(answers["link_kind"]),
         is_active=answers["link_status"] == ACTIVE,
+        has_contract=_HAS_CONTRACT_BY_ANSWER[answers[HAS_CONTRACT]],
         contract=answers["link_contract"] or None,
     )
 

@@ -23,3 +23,9 @@ STAGE_LABELS: dict[Stage, Text] = {
     Stage.PRODUCTION: Text("project-stage-production"),
     Stage.CLOSED: Text("project-stage-closed"),
 }
+
+HAS_CONTRACT_LABELS = {
+    True: Text("link-has-contract-yes"),
+    False: Text("link-has-contract-no"),
+    None: Text("link-has-contract-unstated"),
+}

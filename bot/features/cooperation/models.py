@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date
 from enum import StrEnum
 
 from bot.features.people.models import Disclosure
-from bot.lib.vocabulary.contracts import CONTRACT_NUMBER_PATTERN, NO_CONTRACT_PATTERN
-from bot.lib.vocabulary.quantities import NO_WORDS, UNKNOWN_WORDS
 
 
 class LinkKind(StrEnum):
@@ -49,6 +46,8 @@ class Link:
     """What is supplied."""
     is_active: bool
     """Whether it already works; False for a planned link."""
+    has_contract: bool | None = None
+    """The answer to "Is there a signed contract?"; None if it is not stated."""
     contract: str | None = None
     """The contract's number and date, as typed. Members other than the sides never see it."""
     contract_disclosure: Disclosure | None = None
@@ -58,16 +57,6 @@ class Link:
     """The side that is to answer or has answered; None if staff stated it and nobody objects."""
     is_entered: bool = False
     """Whether staff stated the link, or entered the answer."""
-
-    @property
-    def has_contract(self) -> bool:
-        """Whether a contract is stated. People also type a dash or "not signed yet" there."""
-        words = (self.contract or "").casefold().strip(" .-–—")
-        if not words or words in NO_WORDS or words in UNKNOWN_WORDS:
-            return False
-        if re.search(CONTRACT_NUMBER_PATTERN, words):
-            return True
-        return re.search(NO_CONTRACT_PATTERN, words) is None
 
     @property
     def printed_contract(self) -> str | None:
@@ -124,7 +113,7 @@ class Project:
     """Who does what, as free text."""
     stage: Stage = Stage.IDEA
     budget: str | None = None
-    """The budget as typed, with its currency."""
+    """The budget as typed, with its currency. It is free text, and so is never added up."""
     starts_on: date | None = None
     ends_on: date | None = None
     result: str | None = None

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.cooperation import callbacks
-from bot.features.cooperation.labels import LINK_KIND_LABELS, STAGE_LABELS
+from bot.features.cooperation.labels import HAS_CONTRACT_LABELS, LINK_KIND_LABELS, STAGE_LABELS
 from bot.features.cooperation.models import Link, LinkState, Need, Project
 from bot.features.cooperation.rules import Connectedness
 from bot.features.people.callbacks import ShowOrganisation
@@ -126,6 +126,7 @@ def _stated_as(link: Link) -> Text:
 
 
 def link_facts(link: Link, *, with_contract: bool) -> Facts:
+    has_contract = HAS_CONTRACT_LABELS[link.has_contract] if with_contract else None
     contract: Value = None
     if with_contract and link.contract:
         key = "link-contract-printed"
@@ -136,6 +137,7 @@ def link_facts(link: Link, *, with_contract: bool) -> Facts:
         {
             "label-link_supplier": link.supplier_name,
             "label-link_customer": link.customer_name,
+            "label-link_has_contract": has_contract,
             "label-link_contract": contract,
         }
     )

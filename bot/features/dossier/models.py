@@ -58,7 +58,8 @@ class GapKind(StrEnum):
     """A printed column has too few values for a total."""
     VALUES = "values"
     """A printed column lacks the values of some voters."""
-    BUDGETS = "budgets"
+    CONTRACTS = "contracts"
+    """Something is typed as a link's contract, but nobody has said whether it is signed."""
     ADDRESS = "address"
 
 

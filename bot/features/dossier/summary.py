@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from bot.features.cooperation.budgets import read_budgets
 from bot.features.dossier import column_tables, formalisation
 from bot.features.dossier.contents import Contents
 from bot.features.dossier.formalisation import ChapterNumbers, Fact
@@ -45,13 +44,13 @@ class _Parts:
 def list_blocks(contents: Contents, heading: Paragraph, numbers: ChapterNumbers) -> list[Block]:
     """Return the summary, with as much as fits on a page.
 
-    The secretary's texts are never cut. If they leave too little room, the largest projects are
+    The secretary's texts are never cut. If they leave too little room, the priority projects are
     left out, and then the least important facts; the chapters have them all. If even that does
     not help, the summary is complete and takes a second page.
     """
     figures = _list_key_figures(contents)
     facts = formalisation.list_facts(contents, numbers)
-    complete = _Parts(figures, facts, _list_largest_projects(contents))
+    complete = _Parts(figures, facts, _list_priority_projects(contents))
     attempts = [complete, _Parts(figures, facts, [])]
     by_importance = sorted(facts, key=lambda fact: fact.importance, reverse=True)
     for dropped in reversed(by_importance):
@@ -78,7 +77,7 @@ def _lay_out(contents: Contents, parts: _Parts) -> list[Block]:
     if parts.projects:
         width_mm = max(column_width_mm(budget) for _title, budget in parts.projects)
         columns = (RuledColumn(), RuledColumn("", min(width_mm, MAX_BUDGET_MM), Alignment.RIGHT))
-        blocks.append(paragraph(translate("summary-largest-projects"), style=Style.SUBHEADING))
+        blocks.append(paragraph(translate("summary-priority-projects"), style=Style.SUBHEADING))
         blocks.append(RuledTable(columns, tuple(parts.projects)))
     if proposals := typed_prose(contents.profile.proposals):
         blocks.append(paragraph(translate("summary-proposals"), style=Style.SUBHEADING))
@@ -143,12 +142,10 @@ def _projects_figure(contents: Contents) -> KeyFigure | None:
     if not projects:
         return None
     translate = contents.translate
-    notes = []
+    note = ""
     if closed_count := sum(not project.is_open for project in projects):
-        notes.append(translate("summary-closed-projects", count=closed_count))
-    if budgets := read_budgets(projects):
-        notes.append(translate("summary-budget", budget=budgets.with_unit(budgets.total)))
-    return KeyFigure(translate("summary-projects"), contents.plain(len(projects)), "; ".join(notes))
+        note = translate("summary-closed-projects", count=closed_count)
+    return KeyFigure(translate("summary-projects"), contents.plain(len(projects)), note)
 
 
 def _milestones_figure(contents: Contents) -> KeyFigure | None:
@@ -164,15 +161,11 @@ def _milestones_figure(contents: Contents) -> KeyFigure | None:
     return KeyFigure(label, value, translate("summary-done", total=total))
 
 
-def _list_largest_projects(contents: Contents) -> list[tuple[str, str]]:
-    """Return a row for each of the largest projects; none if there is nothing to compare."""
-    budgets = read_budgets(contents.projects)
-    if budgets is None or len(contents.projects) == 1:
-        return []
-    amounts = budgets.amounts
-    largest = sorted(contents.projects, key=lambda project: amounts[project.id], reverse=True)
-    rows: list[tuple[str, str]] = []
-    for project in largest[:MAX_PROJECTS]:
-        budget = contents.plain(budgets.with_unit(amounts[project.id]))
-        rows.append((shorten_line(project.title, MAX_PROJECT_TITLE_CHARS), budget))
-    return rows
+def _list_priority_projects(contents: Contents) -> list[tuple[str, str]]:
+    """Return the title and the typed budget of the open projects that staff ranked highest."""
+    rows = []
+    for project in contents.projects:
+        if project.priority and project.is_open:
+            title = shorten_line(project.title, MAX_PROJECT_TITLE_CHARS)
+            rows.append((title, project.budget or ""))
+    return rows[:MAX_PROJECTS]

@@ -91,7 +91,12 @@ async def seed_links(driver: ChatDriver, members: Members) -> None:
                     number=contract.number[driver.language],
                     day=supplier.today - timedelta(days=contract.age_days),
                 )
-                stated = replace(stated, contract=text, contract_disclosure=contract.disclosure)
+                stated = replace(
+                    stated,
+                    has_contract=True,
+                    contract=text,
+                    contract_disclosure=contract.disclosure,
+                )
             link = LINK.get(supplier, services.add_link(supplier, stated))
             created(supplier, LINK, link.id)
             acting_for = ActingFor(customer_id, link.customer_name, is_entered=False)

@@ -19,7 +19,7 @@ async def state_link(
     await world.says(person, "/cooperation")
     await world.presses(person, ru("link-new"))
     await world.says(person, supplier, customer, subject)
-    return await world.presses(person, kind, ru("form-send-link"))
+    return await world.presses(person, kind, ru("link-has-contract-unstated"), ru("form-send-link"))
 
 
 async def edit_fields(world: World, person: int, answers: dict[str, str]) -> str:

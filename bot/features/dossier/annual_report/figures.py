@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import Counter
 from decimal import ROUND_HALF_UP, Decimal
 
-from bot.features.cooperation.budgets import read_budgets
 from bot.features.dossier.annual_report.comparison import Comparison
 from bot.features.dossier.annual_report.membership import MoveKind
 from bot.features.dossier.annual_report.report import Report, Standing
@@ -81,10 +80,7 @@ def _decisions(report: Report) -> KeyFigure | None:
 def _projects(report: Report) -> KeyFigure | None:
     if not report.projects:
         return None
-    note = ""
-    if budgets := read_budgets(report.projects):
-        note = report.translate("summary-budget", budget=budgets.with_unit(budgets.total))
-    return KeyFigure(report.translate("annual-tile-projects"), str(len(report.projects)), note)
+    return KeyFigure(report.translate("annual-tile-projects"), str(len(report.projects)), "")
 
 
 def _plan(report: Report) -> KeyFigure | None:

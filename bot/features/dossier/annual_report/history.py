@@ -129,13 +129,6 @@ def find_first_day(project: Project, history: History, zone: tzinfo) -> date | N
     return None
 
 
-def find_budget(project: Project, history: History, end: datetime) -> str | None:
-    """Return the budget at that moment. A project that was entered later has only its present."""
-    if not was_entered(history, end):
-        return project.budget
-    return _find_value(history, cooperation_forms.BUDGET, end, project.budget or "") or None
-
-
 # Milestones
 
 

@@ -64,7 +64,7 @@ class Report:
     comparisons: Sequence[Comparison]
     proceedings: Proceedings
     projects: Sequence[Project]
-    """Those that began in the year, each with that day and with its budget at the year's end."""
+    """Those that began in the year, each with that day."""
     planned: Sequence[ActionItem]
     """The cluster's milestones that were due in the year, as they stood at its end."""
     also_reached: Sequence[ActionItem]
@@ -247,8 +247,7 @@ def _list_begun_projects(context: Context, year: int) -> list[Project]:
         changes = histories.get(project.id, ())
         first_day = history.find_first_day(project, changes, context.app.zone)
         if first_day and first_day.year == year and first_day <= context.today:
-            budget = history.find_budget(project, changes, _end_of(context, year))
-            projects.append(replace(project, starts_on=first_day, budget=budget))
+            projects.append(replace(project, starts_on=first_day))
     return projects
 
 

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from bot.features.cooperation.budgets import Budgets, read_budgets
 from bot.features.cooperation.labels import STAGE_LABELS
 from bot.features.cooperation.models import Project, Stage
 from bot.features.dossier.contents import AnnexKind, Contents
-from bot.features.people.columns.labels import value_text
 from bot.framework.screen import ShortDate
 from bot.lib.reports.docx_model import (
-    Alignment,
     Cell,
     Row,
     RuledColumn,
@@ -25,13 +22,12 @@ def add_chapter(chapters: Chapters, contents: Contents) -> None:
     if not contents.projects:
         return
     title = contents.translate("projects-chapter")
-    budgets = read_budgets(contents.projects)
     chapters.start(title)
-    chapters.add_lead(_describe(contents, budgets))
-    chapters.add_table(title, _table(contents, budgets))
+    chapters.add_lead(_describe(contents))
+    chapters.add_table(title, _table(contents))
 
 
-def _describe(contents: Contents, budgets: Budgets | None) -> str:
+def _describe(contents: Contents) -> str:
     translate = contents.translate
     projects = contents.projects
     closed_count = sum(not project.is_open for project in projects)
@@ -39,9 +35,6 @@ def _describe(contents: Contents, budgets: Budgets | None) -> str:
     idea_count = sum(project.stage is Stage.IDEA for project in projects)
     if 0 < idea_count < len(projects):  # the annual report does not count these as begun
         sentences.append(translate("projects-lead-ideas", count=idea_count))
-    if budgets:
-        total = budgets.with_unit(budgets.total)
-        sentences.append(translate("projects-lead-budget", count=len(projects), budget=total))
 
     member_ids: set[int] = set()
     for project in projects:
@@ -57,8 +50,8 @@ def _describe(contents: Contents, budgets: Budgets | None) -> str:
     return " ".join(sentences)
 
 
-def _table(contents: Contents, budgets: Budgets | None) -> RuledTable:
-    """Return the projects. Budgets that cannot be added up are printed as they were typed."""
+def _table(contents: Contents) -> RuledTable:
+    """Return the projects. Budgets are printed as they were typed."""
     translate = contents.translate
     projects = contents.projects
     has_budgets = any(project.budget for project in projects)
@@ -70,10 +63,7 @@ def _table(contents: Contents, budgets: Budgets | None) -> RuledTable:
         RuledColumn(translate("projects-column-project")),
         RuledColumn(stage_header, 31),
     ]
-    if budgets:
-        header = translate("projects-column-budget-in", unit=budgets.unit)
-        columns.append(RuledColumn(header, 19, Alignment.RIGHT))
-    elif has_budgets:
+    if has_budgets:
         columns.append(RuledColumn(translate("projects-column-budget"), 32))
 
     rows: list[Row] = []
@@ -84,17 +74,10 @@ def _table(contents: Contents, budgets: Budgets | None) -> RuledTable:
             _project_cell(contents, project),
             cell(stage, notes=[_describe_dates(contents, project)]),
         ]
-        if budgets:
-            row.append(contents.plain(value_text(budgets.amounts[project.id])))
-        elif has_budgets:
+        if has_budgets:
             row.append(project.budget or UNKNOWN)
         rows.append(tuple(row))
-
-    if budgets is None or len(projects) == 1:
-        return RuledTable(tuple(columns), tuple(rows))
-    amount = contents.plain(value_text(budgets.total))
-    total = ("", Strong(translate("dossier-total")), "", Strong(amount))
-    return RuledTable(tuple(columns), tuple(rows), total)
+    return RuledTable(tuple(columns), tuple(rows))
 
 
 def _project_cell(contents: Contents, project: Project) -> Cell:

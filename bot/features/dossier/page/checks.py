@@ -7,13 +7,11 @@ from collections.abc import Sequence
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.callbacks import ShowMinutes
 from bot.features.cooperation import forms as cooperation_forms
-from bot.features.cooperation.budgets import list_odd_budgets
 from bot.features.cooperation.callbacks import NewLink, ShowLink
 from bot.features.cooperation.models import LinkState
 from bot.features.documents.callbacks import ShowVersion
 from bot.features.dossier import profile
 from bot.features.dossier.callbacks import EditClusterProfile
-from bot.features.dossier.contents import list_projects
 from bot.features.dossier.models import GapKind
 from bot.features.dossier.page import columns
 from bot.features.dossier.page.columns import ColumnState
@@ -55,7 +53,7 @@ def list_gaps(
         GapKind.LETTERHEAD: _find_bare_letterhead(request),
         GapKind.TEXTS: _find_unanswered(answers, _TEXT_LABELS, Text("gap-texts-mend")),
         GapKind.SIGNER: _find_unanswered(answers, _SIGNER_LABELS, Text("gap-signer-mend")),
-        GapKind.BUDGETS: _list_odd_budgets(request),
+        GapKind.CONTRACTS: _list_unstated_contracts(request),
         **_find_missing_details(request, participants),
         **_find_link_gaps(request, participants),
         **_find_road_map_gaps(request),
@@ -179,12 +177,13 @@ def _find_link_gaps(
     return {}
 
 
-def _list_odd_budgets(request: Request) -> list[GapItem]:
+def _list_unstated_contracts(request: Request) -> list[GapItem]:
     items = []
-    for project in list_odd_budgets(list_projects(request)):
-        edit = EditRecord.at(project, cooperation_forms.BUDGET)
-        budget = project.budget or Text("gap-budgets-none")
-        items.append(_item(project.title, Text("gap-budgets-mend"), edit, budget))
+    for link in request.store.links.list_current():
+        if link.is_confirmed and link.contract and link.has_contract is None:
+            name = Text.of("gap-link", supplier=link.supplier_name, customer=link.customer_name)
+            edit = EditRecord.at(link, cooperation_forms.HAS_CONTRACT)
+            items.append(_item(name, Text("gap-contracts-mend"), edit, link.subject))
     return items
 
 

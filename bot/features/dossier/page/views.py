@@ -77,8 +77,8 @@ _WORDINGS = {
     ),
     GapKind.TOTALS: _Wording("gap-totals", "gap-totals-effect", Icon.INFO, "gap-totals-list"),
     GapKind.VALUES: _Wording("gap-values", "gap-values-effect", Icon.INFO, "gap-values-list"),
-    GapKind.BUDGETS: _Wording(
-        "gap-budgets", "gap-budgets-effect", Icon.COOPERATION, "gap-budgets-mend"
+    GapKind.CONTRACTS: _Wording(
+        "gap-contracts", "gap-contracts-effect", Icon.COOPERATION, "gap-contracts-mend"
     ),
     GapKind.ADDRESS: _Wording("gap-address", "gap-address-effect", Icon.PLACE, "gap-address-mend"),
 }

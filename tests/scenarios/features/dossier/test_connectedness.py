@@ -89,10 +89,17 @@ def read_row(row: GroupRow | tuple[str | Cell, ...]) -> str:
 
 async def test_confirmed_links_of_present_participants_stand_in_three_groups(world: World) -> None:
     await add_makers(world, (0, NEW), (57, OLD), None, None, None)
-    await add_link(world, 1, 2, contract="№ 5", contract_disclosure=NEW)
-    await add_link(world, 1, 3, contract="договор поставки 6", contract_disclosure=NEW)
-    await add_link(world, 2, 1, contract="Тайна", contract_disclosure=OLD)
-    await add_link(world, 2, 3, contract="Нет", contract_disclosure=NEW)
+    await add_link(world, 1, 2, has_contract=True, contract="№ 5", contract_disclosure=NEW)
+    await add_link(
+        world,
+        1,
+        3,
+        has_contract=True,
+        contract="договор от 01.02.2025, будет продлён",
+        contract_disclosure=NEW,
+    )
+    await add_link(world, 2, 1, has_contract=True, contract="Тайна", contract_disclosure=OLD)
+    await add_link(world, 2, 3, contract="ещё не решили", contract_disclosure=NEW)
     await add_link(world, 3, 4, is_active=False)
     await add_link(world, 4, 1, state=LinkState.PROPOSED)
     await add_link(world, 5, 1)
@@ -116,7 +123,7 @@ async def test_confirmed_links_of_present_participants_stand_in_three_groups(wor
     assert lines[-8:] == [
         "Действуют, указан договор — 3",
         "1 | Завод 1 | Завод 2 | Детали | Договор № 5",
-        "2 | Завод 1 | Завод 3 | Детали | Договор поставки 6",
+        "2 | Завод 1 | Завод 3 | Детали | Договор от 01.02.2025, будет продлён",
         "3 | Завод 2 | Завод 1 | Детали | договор указан",
         "Действуют, договор не указан — 1",
         "4 | Завод 2 | Завод 3 | Детали",

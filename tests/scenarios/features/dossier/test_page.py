@@ -260,11 +260,11 @@ CASES = {
         ask_and_get_answers,
         "Штат — нет у 1 из 4",
     ),
-    GapKind.BUDGETS: Case(
-        by_service(lambda request: request.store.projects.add(UNSURE_PROJECT)),
-        "gap-budgets-mend",
-        filling(project_budget="4 млн руб."),
-        "Зонд — 3–4 млн",
+    GapKind.CONTRACTS: Case(
+        by_sql("UPDATE links SET contract = '№ 5'"),
+        "gap-contracts-mend",
+        filling(link_has_contract="yes"),
+        FIRST.short_name,
     ),
     GapKind.ADDRESS: Case(
         clearing("address = NULL"),

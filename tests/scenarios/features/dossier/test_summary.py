@@ -152,7 +152,7 @@ def add_awkward_data(request: Request) -> None:
     store.register_columns.save_cells(cells)
 
     link = Link(supplier_id=1, customer_id=2, kind=LinkKind.SUPPLY, subject="", is_active=True)
-    link = replace(link, state=LinkState.CONFIRMED, contract="№ 1", asked_id=2)
+    link = replace(link, state=LinkState.CONFIRMED, has_contract=True, asked_id=2)
     changes: list[dict[str, Any]] = [
         {},
         {"contract": None},

@@ -67,8 +67,9 @@ def make_cluster(size: int, link_count: int, roles: list, pattern: str) -> rules
     parties = [party(id_, chance.choice(roles), pattern.format(id_)) for id_ in ids]
     links = []
     for number in range(link_count):
-        contract = "№ 1" if number % 2 else None
-        links.append(link(*chance.sample(ids, 2), is_active=number % 4 != 2, contract=contract))
+        links.append(
+            link(*chance.sample(ids, 2), is_active=number % 4 != 2, has_contract=bool(number % 2))
+        )
     return rules.measure(parties, links)
 
 
@@ -165,7 +166,9 @@ def test_nothing_is_red():
 def test_only_the_map_for_staff_depends_on_contracts():
     parties = [party(1), party(2), party(3)]
     without = rules.measure(parties, [link(1, 2), link(2, 3, contract="нет")])
-    with_contract = rules.measure(parties, [link(1, 2), link(2, 3, contract="Д-17")])
+    with_contract = rules.measure(
+        parties, [link(1, 2), link(2, 3, has_contract=True, contract="Д-17")]
+    )
     assert map_for_members(with_contract) == map_for_members(without)
     assert ru("map-contract") in list_texts(draw(with_contract))
     assert ru("map-contract") not in list_texts(draw(without))

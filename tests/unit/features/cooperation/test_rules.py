@@ -148,33 +148,10 @@ def test_chain_of_thousands_is_one_group() -> None:
     assert rules.measure(parties(3000), chain).largest_group_size == 3000
 
 
-@pytest.mark.parametrize(
-    ("text", "is_stated"),
-    [
-        ("№ 5 от 11.05.2026", True),
-        ("Рамочный договор поставки", True),
-        ("Договор от 12.01.2026, интернет-заказы", True),
-        ("№ 7-А, продление на согласовании", True),
-        ("Contract No. 14/26", True),
-        ("Framework agreement of November 2025", True),
-        ("—", False),
-        ("Не заключён", False),
-        ("пока нет", False),
-        ("в процессе согласования", False),
-        ("Планируется к 01.03.2027", False),
-        ("устная договорённость", False),
-        ("No contract", False),
-        ("not signed yet", False),
-    ],
-)
-def test_words_that_deny_a_contract_do_not_count_as_one(text: str, is_stated: bool):
-    assert replace(link(1, 2), contract=text).has_contract is is_stated
-
-
 def test_only_an_active_link_with_a_contract_counts_as_contracted():
-    contracted = replace(link(1, 2), contract="№ 5")
-    planned = replace(link(2, 3, is_active=False), contract="№ 6")
-    without_contract = link(3, 4)
+    contracted = replace(link(1, 2), has_contract=True)
+    planned = replace(link(2, 3, is_active=False), has_contract=True)
+    without_contract = replace(link(3, 4), contract="№ 5 от 11.05.2026")
 
     figures = rules.measure(parties(4), [contracted, planned, without_contract])
 
