@@ -18,6 +18,7 @@ class ActionItemRepository(Repository):
 
     def update(self, item: ActionItem) -> None:
         flags = {
+            "is_unassigned": int(item.is_unassigned),
             "is_for_everybody": int(item.is_for_everybody),
             "is_assignee_notified": int(item.is_assignee_notified),
             "has_owner_left_project": int(item.has_owner_left_project),

@@ -64,6 +64,8 @@ dossier-roadmap-figure = Schedule of milestones
 dossier-roadmap-figure-part = Schedule of milestones { $first }–{ $last }
 dossier-roadmap-table = Milestones of the road map
 dossier-roadmap-column-result = Milestone and result
+dossier-roadmap-expected = Expected: { $result }
+dossier-roadmap-decided = A decision was adopted ({ $source })
 dossier-roadmap-projects = The milestones of joint projects are not counted here: their passports list them.
 dossier-roadmap-estimates = Where only a month is given, the date of completion is approximate.
 

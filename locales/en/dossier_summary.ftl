@@ -155,7 +155,7 @@ projects-members = Lead: { $lead }{ $count ->
    *[other] ; { $count } partners
 }
 projects-goal = Goal: { $goal }
-projects-result = Result: { $result }
+projects-result = Expected result: { $result }
 projects-needs = Needed: { $needs }
 projects-months = { $first }–{ $last }
 projects-from = from { $first }

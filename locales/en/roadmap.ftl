@@ -79,8 +79,10 @@ action-on-paper = { $stage ->
     }
 action-everybody = All participants
 action-staff = The organisers
+action-nobody = Not named
 action-everybody-in-sentence = all participants
 action-staff-in-sentence = the organisers
+action-nobody-in-sentence = not named
 action-in-charge = Assigned to { $who }
 action-person = { $person } ({ $who })
 action-with-assignee = { $who }: { $text } — by { $due }
@@ -99,6 +101,7 @@ action-tell-now = Tell them now
 action-told = The message to the participants has been sent.
 action-no-news-waits = No message about this milestone is waiting any more.
 action-result-will-be-announced = If the result turned out otherwise, press “Edit” before then. It now reads: { $result }
+action-result-may-be-entered = To tell them the result too, press “Edit” and enter it before then.
 action-done-late = It is recorded as done on { $day }. To correct the day, press “Edit” on its card.
 action-is-done = This is already done. If that is a mistake, an organiser can reopen it.
 action-is-cancelled = This is cancelled and needs no report.
@@ -106,6 +109,7 @@ action-not-theirs = Another organisation is responsible for this, so the message
 task-reported = The report has come: read it and mark the item as done
 task-reported-button = Read the report
 task-owner-left = Somebody else must take it over
+task-ask-observer = Ask them yourself: { $name } is an observer, and the bot gives observers no tasks
 task-late-advice = Mark it as done or move the date
 
 ## Its form
@@ -125,6 +129,7 @@ action-for-person = A person
 action-for-everybody = All participants with a vote
 action-corrected-due = It is due on { $due }.
 action-for-staff = The organisers
+action-for-nobody = Nobody yet
 label-action_organisation = Organisation
 question-action_organisation = <b>Which organisation?</b>
 label-action_person = Person
@@ -134,8 +139,10 @@ question-action_due = <b>By when?</b> For example: 11 July. Give a past date wit
 field-action_due = <b>Due</b>
 label-action_done_on = Done on
 question-action_done_on = <b>When was it done?</b> For example: 15 January 2026.
-label-action_result = Result
+label-action_result = Expected result
 question-action_result = <b>What should it produce?</b> For example: minutes, a list of projects.
+label-action_achieved_result = Achieved result
+question-action_achieved_result = <b>What came of it?</b> Participants see a milestone’s result, and the dossier prints it.
 label-action_phase = Phase
 question-action_phase = <b>Which phase is the milestone in?</b> All participants hear of milestones; of an action item, only those responsible.
 phase-none = No phase: an action item
@@ -292,18 +299,15 @@ question-template_date = <b>The date of the general assembly,</b> from which the
 field-template_date = <b>The date of the general assembly</b> The due dates are counted from it. It may be in the past.
 template-meeting-day = The meeting of { $day }
 label-template_host = Anchor organisation
-question-template_host = <b>Who is responsible for the assembly, choosing projects and the founding?</b> Usually the anchor organisation. If you choose nobody, the organisers are.
+question-template_host = <b>Who is responsible for the assembly, choosing projects and the founding?</b> Usually the anchor organisation. If you choose nobody, you can name an owner later.
 label-template_centre = Development centre
 question-template_centre = <b>Who is responsible for the register, cluster map, programme and agreement?</b> Usually the cluster development centre.
 label-template_authority = Public authority
 question-template_authority = <b>Who is responsible for approving the programme and for official registration?</b> Usually a public authority.
 roadmap-redate = Recalculate the dates
 roadmap-has-template = The template has already been applied. You can add milestones one by one.
-roadmap-template-applied = { $past ->
-        [0] The road map is ready.
-        [one] The road map is ready. One milestone’s date has passed: mark it as done or set a new date.
-       *[other] The road map is ready. The dates of { $past } milestones have passed: mark those that are done, and set new dates for the rest.
-    }
+roadmap-template-applied = The road map is ready. Its dates are the template’s proposals: please check them.
+roadmap-template-omitted = It leaves out the preparations whose time has passed. You can add them with their real dates.
 roadmap-template-done = { $count ->
         [one] One milestone has happened already, and is marked as done.
        *[other] { $count } milestones have happened already, and are marked as done.

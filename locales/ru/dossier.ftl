@@ -69,6 +69,8 @@ dossier-roadmap-figure = Сроки мероприятий
 dossier-roadmap-figure-part = Сроки мероприятий { $first }–{ $last }
 dossier-roadmap-table = Мероприятия дорожной карты
 dossier-roadmap-column-result = Мероприятие, результат
+dossier-roadmap-expected = Ожидается: { $result }
+dossier-roadmap-decided = Принято решение ({ $source })
 dossier-roadmap-projects = Мероприятия совместных проектов здесь не учтены: они приведены в паспортах проектов.
 dossier-roadmap-estimates = Где указан только месяц, дата выполнения приблизительная.
 

@@ -144,7 +144,7 @@ projects-members = Ведущая организация: { $lead }{ $count ->
    *[other] ; партнёров{"\u00A0—\u00A0"}{ $count }
 }
 projects-goal = Цель: { $goal }
-projects-result = Результат: { $result }
+projects-result = Ожидаемый результат: { $result }
 projects-needs = Требуется: { $needs }
 projects-months = { $first }–{ $last }
 projects-from = с { $first }

@@ -80,8 +80,10 @@ action-on-paper = { $stage ->
     }
 action-everybody = Все участники
 action-staff = Организаторы
+action-nobody = Не указан
 action-everybody-in-sentence = все участники
 action-staff-in-sentence = организаторы
+action-nobody-in-sentence = не указан
 action-in-charge = Исполнитель — { $who }
 action-person = { $person } ({ $who })
 action-with-assignee = { $who }: { $text } — до { $due }
@@ -100,6 +102,7 @@ action-tell-now = Сообщить сейчас
 action-told = Сообщение участникам отправлено.
 action-no-news-waits = Сообщение об этом мероприятии уже не ждёт отправки.
 action-result-will-be-announced = Если результат вышел иным, исправьте его до отправки кнопкой «Изменить». Сейчас он такой: { $result }
+action-result-may-be-entered = Чтобы сообщить и результат, впишите его до отправки кнопкой «Изменить».
 action-done-late = Дата выполнения — { $day }. Её можно исправить кнопкой «Изменить».
 action-is-done = Это уже выполнено. Если отметка ошибочна, организатор может вернуть это в работу.
 action-is-cancelled = Это отменено, отчёт не нужен.
@@ -107,6 +110,7 @@ action-not-theirs = За это отвечает другая организац
 task-reported = Пришёл отчёт: осталось отметить выполнение
 task-reported-button = Прочитать отчёт
 task-owner-left = Нужно назначить нового ответственного
+task-ask-observer = Договоритесь сами: { $name } — наблюдатель, а им бот поручений не даёт
 task-late-advice = Отметить выполнение или перенести срок
 
 ## Its form
@@ -126,6 +130,7 @@ action-for-person = Человек
 action-for-everybody = Все участники с правом голоса
 action-corrected-due = Срок выполнения — { $due }
 action-for-staff = Организаторы
+action-for-nobody = Пока никто
 label-action_organisation = Организация
 question-action_organisation = <b>Какая организация?</b>
 label-action_person = Ответственный
@@ -135,8 +140,10 @@ question-action_due = <b>До какого числа?</b> Например: 11 
 field-action_due = <b>Срок</b>
 label-action_done_on = Выполнено
 question-action_done_on = <b>Когда это выполнено?</b> Например: 15.01.2026.
-label-action_result = Результат
+label-action_result = Ожидаемый результат
 question-action_result = <b>Какой нужен результат?</b> Например: протокол, перечень проектов.
+label-action_achieved_result = Достигнутый результат
+question-action_achieved_result = <b>Что получилось в итоге?</b> Результат мероприятия увидят участники, и он войдёт в досье.
 label-action_phase = Этап
 question-action_phase = <b>К какому этапу относится мероприятие?</b> О мероприятиях узнают все участники, о поручении — только ответственный.
 phase-none = Без этапа: это поручение
@@ -294,18 +301,15 @@ question-template_date = <b>День общего собрания,</b> от к�
 field-template_date = <b>День общего собрания</b> От него отсчитываются сроки. Он может быть и в прошлом.
 template-meeting-day = Собрание { $day }
 label-template_host = Якорная организация
-question-template_host = <b>Кто отвечает за собрание, отбор проектов и учреждение?</b> Обычно якорная организация. Если никого не выбрать, отвечают организаторы.
+question-template_host = <b>Кто отвечает за собрание, отбор проектов и учреждение?</b> Обычно якорная организация. Если никого не выбрать, ответственного можно назначить позже.
 label-template_centre = Центр развития
 question-template_centre = <b>Кто отвечает за реестр, карту кластера, программу и соглашение?</b> Обычно центр кластерного развития.
 label-template_authority = Орган власти
 question-template_authority = <b>Кто отвечает за утверждение программы и официальное оформление?</b> Обычно орган власти.
 roadmap-redate = Пересчитать сроки
 roadmap-has-template = Дорожная карта по образцу уже составлена. Мероприятия можно добавлять по одному.
-roadmap-template-applied = { $past ->
-        [0] Дорожная карта составлена.
-        [one] Дорожная карта составлена. Срок { $past } мероприятия уже прошёл: отметьте выполнение или назначьте новый.
-       *[other] Дорожная карта составлена. Сроки { $past } мероприятий уже прошли: отметьте выполненные, остальным назначьте новые.
-    }
+roadmap-template-applied = Дорожная карта составлена. Сроки предложены по образцу: проверьте их.
+roadmap-template-omitted = Подготовительные шаги, время которых уже позади, в неё не вошли. Их можно добавить с настоящими датами.
 roadmap-template-done = { $count ->
         [one] { $count } мероприятие уже позади и отмечено как выполненное.
         [few] { $count } мероприятия уже позади и отмечены как выполненные.

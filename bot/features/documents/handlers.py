@@ -23,7 +23,6 @@ from bot.features.documents.review import services as reviews
 from bot.features.documents.word.rules import Readability
 from bot.features.home.views import menu_button
 from bot.features.people.reachability import unreachable_lines
-from bot.features.roadmap.rules import find_document_code
 from bot.framework.confirmation import Confirmation
 from bot.framework.dates import until_day
 from bot.framework.email_preview import EmailPreview
@@ -446,14 +445,11 @@ def publish_version(request: Request, document_version: DocumentVersion) -> Scre
 
 @routes.button(callbacks.PutVersionToBallot, permission=Permission.MANAGE, refresh=show_version)
 def put_to_ballot(request: Request, document_version: DocumentVersion) -> Screen:
-    """Open the form of a ballot on this exact version, with the milestone that asks for it."""
-    code = find_document_code(document_version.title)
-    milestone_id = request.store.action_items.find_id_by_code(code) if code else None
+    """Open the form of a ballot on this exact version."""
     ballot = Ballot(
         question=services.ballot_question(request, document_version),
         subject_kind=BallotSubjectKind.DOCUMENT,
         subject_id=document_version.id,
-        milestone_id=milestone_id,
     )
     return propose(request, ballot)
 

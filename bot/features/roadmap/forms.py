@@ -37,6 +37,7 @@ MAX_SUGGESTED_DAYS = 3
 TEXT = "action_text"
 DUE = "action_due"
 RESULT = "action_result"
+ACHIEVED_RESULT = "action_achieved_result"
 PHASE = "action_phase"
 ASSIGNEE = "action_for"
 ORGANISATION = "action_organisation"
@@ -67,6 +68,7 @@ class AssigneeKind(StrEnum):
     PERSON = "person"
     EVERYBODY = "everybody"
     STAFF = "staff"
+    NOBODY = "nobody"
 
 
 def _list_phases(context: Context) -> dict[int, str]:
@@ -120,6 +122,10 @@ def _is_for_organisation(answers: Answers) -> bool:
     return answers.get(ASSIGNEE) == AssigneeKind.ORGANISATION
 
 
+def _is_done(answers: Answers) -> bool:
+    return bool(answers.get(DONE_ON))
+
+
 def _is_for_person(answers: Answers) -> bool:
     return answers.get(ASSIGNEE) == AssigneeKind.PERSON
 
@@ -127,11 +133,9 @@ def _is_for_person(answers: Answers) -> bool:
 # A new owner or date is always told, but by `bot.features.roadmap.news`, which joins several items.
 DUE_QUESTION = replace(_any_date_question(DUE), tell=Tell.NEVER)
 DONE_ON_QUESTION = questions.past_date_question(DONE_ON)
-_QUESTIONS = (
-    questions.text_question(TEXT, line_parser(MAX_TEXT_CHARS)),
-    questions.choice_question(
-        ASSIGNEE, tuple(kind.value for kind in AssigneeKind), tell=Tell.NEVER
-    ),
+_TEXT_QUESTION = questions.text_question(TEXT, line_parser(MAX_TEXT_CHARS))
+_OWNER_KINDS = tuple(kind.value for kind in AssigneeKind if kind is not AssigneeKind.NOBODY)
+_DETAIL_QUESTIONS = (
     questions.pick_organisation(ORGANISATION, when=_is_for_organisation, tell=Tell.NEVER),
     questions.pick(PERSON, options=_list_people, when=_is_for_person, tell=Tell.NEVER),
     DUE_QUESTION,
@@ -142,16 +146,32 @@ _QUESTIONS = (
         default="",
     ),
 )
+_QUESTIONS = (
+    _TEXT_QUESTION,
+    questions.choice_question(ASSIGNEE, _OWNER_KINDS, tell=Tell.NEVER),
+    *_DETAIL_QUESTIONS,
+)
 
 ITEM_FORM = Form(
     "action_item",
     (
-        *_QUESTIONS,
+        _TEXT_QUESTION,
+        questions.choice_question(
+            ASSIGNEE, (*_OWNER_KINDS, AssigneeKind.NOBODY.value), tell=Tell.NEVER
+        ),
+        *_DETAIL_QUESTIONS,
         questions.pick(PHASE, options=_list_phases),
         DONE_ON_QUESTION,
+        replace(
+            questions.optional_text(
+                ACHIEVED_RESULT, paragraph_parser(MAX_RESULT_CHARS), Widget.TEXTAREA
+            ),
+            when=_is_done,
+            tell=Tell.NEVER,
+        ),
     ),
 )
-"""The form of the road map. Its last question is only for editing an item that is done."""
+"""The form of the road map. Its last two questions are only for editing an item that is done."""
 MEETING_ITEM_FORM = Form("meeting_action_item", _QUESTIONS)
 PROJECT_MILESTONE_FORM = Form("project_milestone", _QUESTIONS)
 REPORT_FORM = Form(
@@ -193,6 +213,8 @@ def _assignee_kind(item: ActionItem) -> AssigneeKind:
         return AssigneeKind.ORGANISATION
     if item.is_for_everybody:
         return AssigneeKind.EVERYBODY
+    if item.is_unassigned:
+        return AssigneeKind.NOBODY
     return AssigneeKind.STAFF
 
 
@@ -213,6 +235,7 @@ def to_answers(item: ActionItem) -> Answers:
     }
     if item.done_on:
         answers[DONE_ON] = item.done_on.isoformat()
+        answers[ACHIEVED_RESULT] = item.achieved_result or ""
     if item.published_on and not item.project_id:
         answers[PHASE] = str(_PHASES.index(item.phase))
     return answers
@@ -246,10 +269,12 @@ def from_answers(context: Context, answers: Answers, old: ActionItem | None = No
         due=due,
         done_on=done_on,
         result=answers.get(RESULT) or None,
+        achieved_result=answers.get(ACHIEVED_RESULT) or None,
         phase=_PHASES[int(answers.get(PHASE, 0))],
         person_id=person_id,
         organisation_id=organisation_id,
         is_for_everybody=kind == AssigneeKind.EVERYBODY,
+        is_unassigned=kind == AssigneeKind.NOBODY,
     )
 
 

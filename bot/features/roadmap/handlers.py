@@ -279,8 +279,9 @@ def submit_template(request: Request, answers: Answers) -> Screen:
         template.create_milestones(request, answers)
     milestones = request.store.action_items.list_milestones()
     items = [item for item in milestones if rules.is_from_template(item)]
-    past_count = sum(item.is_open and item.is_backdated for item in items)
-    receipt = [Text.of("roadmap-template-applied", past=past_count)]
+    receipt = [Text("roadmap-template-applied")]
+    if len(items) < len(rules.TEMPLATE):
+        receipt.append(Text("roadmap-template-omitted"))
     if done_count := sum(not item.is_open for item in items):
         receipt.append(Text.of("roadmap-template-done", count=done_count))
     return show_roadmap(request).prepend(*receipt)
@@ -341,6 +342,11 @@ def show_action_item(request: Request, action_item: ActionItem) -> Screen:
         views.state_callout(request, item, decision),
         _waiting_news_callout(request, item),
     ]
+    if item.achieved_result:
+        blocks += [
+            Heading(Text("label-action_achieved_result")),
+            Text.of("as-is", text=item.achieved_result),
+        ]
     if item.result:
         blocks += [Heading(Text("action-expected")), Text.of("as-is", text=item.result)]
 
@@ -432,6 +438,8 @@ def set_done(request: Request, action_item: ActionItem, enabled: int, place: Pla
         receipt = [Text("action-will-be-announced")]
         if result := notices.describe_result(request, item):
             receipt.append(Text.of("action-result-will-be-announced", result=result))
+        else:
+            receipt.append(Text("action-result-may-be-entered"))
         if notices.quote_report(request, item):
             receipt.append(Text("report-will-be-quoted"))
     else:

@@ -1,4 +1,4 @@
-"""Who may see that a milestone or action item is late: only its owner and the staff.
+"""Who may see that a milestone or action item is late: only staff, and an owner with a vote.
 
 Whatever shows an item's state to a member must take it from here, not from `ActionItem.stage`.
 """
@@ -35,7 +35,9 @@ def visible_stages(request: Request) -> StageFinder:
     def is_owner(item: ActionItem) -> bool:
         if item.is_for_everybody:
             return Subject.of(item) in list_owed()
-        return not item.has_owner_left and item.organisation_id in list_own_ids()
+        if item.has_owner_left or item.is_for_observer:
+            return False
+        return item.organisation_id in list_own_ids()
 
     def find_stage(item: ActionItem) -> Stage:
         stage = item.stage(request.today)

@@ -64,7 +64,8 @@ def reopen(context: Context, item: ActionItem) -> None:
     if item.is_open and not item.is_reported:
         return
     context.store.changes.undo_cancellation(Subject.of(item))
-    item = save(context, replace(item, state=State.OPEN, done_on=None, decision_id=None))
+    reopened = replace(item, state=State.OPEN, done_on=None, decision_id=None, achieved_result=None)
+    item = save(context, reopened)
     if item.is_reported:
         context.store.responses.clear(Subject.of(item), news.list_owner_ids(context, item))
     context.audit("action_item reopened", action_item=item.id)
@@ -75,13 +76,13 @@ def schedule_owner_update(context: Context) -> None:
 
 
 def update_owners(job: JobContext) -> None:
-    """Await reports on the open items for everybody from those who have a vote now.
+    """Await reports on the open items from those of their owners who have a vote now.
 
     Whoever gets the vote after an item's deadline is not asked for it. Reports that were given
     stay, and an ordinary item is closed if the only missing ones are no longer owed.
     """
     for item in job.store.action_items.list_open():
-        if not item.is_for_everybody or item.is_backdated or item.is_reported:
+        if item.has_owner_left or item.is_backdated or item.is_reported:
             continue
         owner_ids = set(news.list_owner_ids(job, item))
         due_at = deadline(job, item)

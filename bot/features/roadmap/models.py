@@ -50,11 +50,15 @@ class ActionItem:
     due: date
     result: str | None = None
     """What is expected, in more words."""
+    achieved_result: str | None = None
+    """What staff entered as the outcome of a milestone that is done."""
     organisation_id: int | None = None
     person_id: int | None = None
     """The assignee. It reads as None once they have left the organisation, which keeps the item."""
     is_for_everybody: bool = False
     """Whether each voter of the meeting's body, or else of the cluster, reports for itself."""
+    is_unassigned: bool = False
+    """Whether it has no owner yet. Staff watch its date, but it is not among their own tasks."""
     phase: Phase | None = None
     project_id: int | None = None
     has_owner_left_project: bool = False
@@ -89,6 +93,8 @@ class ActionItem:
     """Whether all who were asked have reported."""
     has_owner_left: bool = False
     """Whether its organisation has left the cluster or the project."""
+    is_for_observer: bool = False
+    """Whether its organisation is an observer, whom staff approach in place of the bot."""
 
     @property
     def is_milestone(self) -> bool:

@@ -48,9 +48,9 @@ _CAUSED_BY_TIME = {Event.SOON, Event.REMINDER, Event.OVERDUE}
 def list_owner_ids(context: Context, item: ActionItem) -> list[int]:
     """Return the participants that are to report on it; none until it is published.
 
-    An item for everybody is only for those who have a vote.
+    Only those who have a vote are asked.
     """
-    if item.is_for_staff or item.has_owner_left or not item.published_on:
+    if item.is_for_staff or item.is_for_observer or item.has_owner_left or not item.published_on:
         return []
     if item.organisation_id:
         return [item.organisation_id]
@@ -66,7 +66,7 @@ def _list_voter_ids(context: Context) -> list[int]:
 
 
 def _list_assignee_ids(context: Context, item: ActionItem) -> set[int]:
-    if item.person_id:
+    if item.person_id and not item.is_for_observer:
         return {item.person_id}
     return _list_people_ids(context, list_owner_ids(context, item))
 

@@ -155,7 +155,8 @@ def _describe_one(context: Context, event: Event, item: ActionItem) -> list[Bloc
     if _names_old_date(event, item):
         facts["news-fact-old-due"] = item.notified_due
     facts["news-fact-project"] = item.project
-    facts["news-fact-owner"] = assignee_on_paper(item)
+    if not item.is_unassigned:
+        facts["news-fact-owner"] = assignee_on_paper(item)
     if event in {Event.ASSIGNED, Event.SOON, Event.REMINDER}:
         facts["action-expected"] = item.result
     heading = Heading(Capitalised(item.text), eyebrow=caption(event, [item]))
@@ -193,11 +194,13 @@ def _to_row(context: Context, event: Event, item: ActionItem) -> Row:
 def describe_result(context: Context, item: ActionItem) -> Text | None:
     """Say what a milestone that is reached has brought; None if nothing is known.
 
-    That is the decision that completed it, the meeting that it stood for, or else the result that
-    staff described.
+    That is what staff entered, the decision that completed it, or the meeting that it stood for.
+    It is never the expected result.
     """
     if not item.is_milestone:
         return None
+    if item.achieved_result:
+        return Text.of("as-is", text=item.achieved_result)
     if item.decision_id:
         decision = context.app.features.citations["decision"](context, item.decision_id)
         [words] = decision.details
@@ -206,8 +209,6 @@ def describe_result(context: Context, item: ActionItem) -> Text | None:
         attended_count = past_events.count_attendance(context, item.done_on)
         if attended_count:
             return Text.of("news-assembly-held", count=attended_count)
-    if item.result:
-        return Text.of("as-is", text=item.result)
     return None
 
 

@@ -39,9 +39,13 @@ _COLUMNS = (
 
 
 def progress_figure(milestones: Sequence[ActionItem]) -> Figure:
-    """Return how many of these milestones are reached. None of them may be cancelled."""
-    total = len(milestones)
-    done = sum(milestone.state is State.DONE for milestone in milestones)
+    """Return how many milestones are reached. None of them may be cancelled.
+
+    Like the dossier, it counts the cluster's own. Those of projects count only if there are none.
+    """
+    counted = [milestone for milestone in milestones if milestone.phase] or milestones
+    total = len(counted)
+    done = sum(milestone.state is State.DONE for milestone in counted)
     unit = Text.of("roadmap-of-total", total=total)
     return Figure(Text("roadmap-done"), done, unit, done=done, total=total)
 
@@ -171,7 +175,7 @@ def _owner_buttons(item: ActionItem, labels: Mapping[int, Text]) -> list[Button]
         return []
     is_for_person_or_everybody = bool(item.person_id) or item.is_for_everybody
     buttons = []
-    if is_for_person_or_everybody or item.organisation_id is not None:
+    if is_for_person_or_everybody or item.is_unassigned or item.organisation_id is not None:
         buttons.append(Button(Text("action-staff"), callbacks.SetOwner(item.id, option=0)))
     for participant_id, label in labels.items():
         if is_for_person_or_everybody or participant_id != item.organisation_id:

@@ -1,11 +1,11 @@
 """Finds the meetings, ballots and decisions that the steps of the template stand for.
 
-The assembly and the documents import this package, so their records are only read from the store.
+The assembly imports this package, so its records are only read from the store.
 """
 
 from __future__ import annotations
 
-from datetime import date, timedelta
+from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.features.roadmap import rules
@@ -14,9 +14,6 @@ from bot.framework.request import Context
 
 if TYPE_CHECKING:
     from bot.features.assembly.models import Ballot, Meeting
-
-MAX_ASSEMBLY_SHIFT = timedelta(days=31)
-"""How far from the template's day a general meeting can be, and still be the one that is meant."""
 
 
 def meeting_day(context: Context, meeting: Meeting) -> date:
@@ -43,37 +40,29 @@ def list_general_meetings(context: Context) -> list[Meeting]:
 
 
 def find_general_meeting(context: Context, day: date) -> Meeting | None:
-    """Return the general meeting nearest to a day, held or called; None if none is near."""
-
-    def distance(meeting: Meeting) -> timedelta:
-        return abs(meeting_day(context, meeting) - day)
-
-    nearest = min(list_general_meetings(context), key=distance, default=None)
-    if nearest is None or distance(nearest) > MAX_ASSEMBLY_SHIFT:
-        return None
-    return nearest
+    """Return the general meeting of that very day, held or called."""
+    for meeting in list_general_meetings(context):
+        if meeting_day(context, meeting) == day:
+            return meeting
+    return None
 
 
 def count_attendance(context: Context, day: date) -> int:
     """Return how many organisations came to the general meeting of that day; 0 if unknown."""
     meeting = find_general_meeting(context, day)
-    if meeting is None or meeting_day(context, meeting) != day:
+    if meeting is None:
         return 0
     return sum(seat.is_present for seat in context.store.seats.list_for(meeting.id))
 
 
 def find_code(context: Context, ballot: Ballot) -> str | None:
-    """Return the step of the template on which a ballot decides, if it does on any."""
-    if ballot.is_procedural or ballot.is_election:
+    """Return the step for which a ballot is ready-made, if the general assembly votes on it."""
+    if ballot.is_procedural or not ballot.is_on_legal_form:
         return None
-    if ballot.is_on_legal_form:
+    meeting = context.store.meetings.get(ballot.meeting_id)
+    if context.store.bodies.get(meeting.body_id).is_assembly:
         return rules.LEGAL_FORM_CODE
-    if ballot.subject_id is None:
-        return None
-    version = context.store.documents.find_version(ballot.subject_id)
-    if version is None:
-        return None
-    return rules.find_document_code(version.title)
+    return None
 
 
 def find_decisions(context: Context) -> dict[str, rules.StepDate]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -11,7 +10,6 @@ from enum import StrEnum
 from itertools import chain
 
 from bot.features.roadmap.models import SOON, ActionItem, Phase, Stage
-from bot.lib.vocabulary.meetings import MILESTONE_CODES_BY_DOCUMENT_TITLE
 from bot.lib.work_calendar import WorkCalendar
 
 END_OF_DAY = time(23, 59)
@@ -76,15 +74,6 @@ def template_due_date(entry: TemplateEntry, assembly_date: date, calendar: WorkC
     return calendar.working_day_on_or_before(day)
 
 
-PREPARATION_CODES = ("founding_decision", "initiative_group", "register")
-"""The steps that come before any meeting or ballot."""
-_EARLIER_CODES = {
-    "charter": (*PREPARATION_CODES, LEGAL_FORM_CODE),
-    "programme": (*PREPARATION_CODES, "draft_programme"),
-}
-"""The steps without which another cannot have happened. Any other needs only the preparation."""
-
-
 @dataclass(frozen=True)
 class StepDate:
     """When a step of the template is due, or took place."""
@@ -98,21 +87,25 @@ class StepDate:
 def plan_template(
     assembly_date: date, known: Mapping[str, StepDate], today: date, calendar: WorkCalendar
 ) -> dict[str, StepDate]:
-    """Return the date of every step of the template, by its code.
+    """Return the dates of the steps to propose, by their codes. No estimate is in the past.
+
+    A step that prepares the assembly is left out once its day has passed. If the day of a step
+    after the assembly has passed, all of those are counted from today instead.
 
     Args:
-        known: The steps that have happened, or for which a meeting or ballot is under way. What
-            must have come before them counts as done, on its estimated day or else on theirs.
+        known: The steps that have happened, or for which a meeting or ballot is under way.
     """
-    steps = {}
+    steps = dict(known)
+    start = assembly_date
     for entry in TEMPLATE:
-        steps[entry.code] = StepDate(template_due_date(entry, assembly_date, calendar))
-    for code, step in known.items():
-        for earlier_code in _EARLIER_CODES.get(code, PREPARATION_CODES):
-            estimate = steps[earlier_code].day
-            if step.is_done or estimate < today:
-                steps[earlier_code] = StepDate(min(estimate, step.day), is_done=True)
-    return steps | dict(known)
+        if entry.code in known:
+            continue
+        if template_due_date(entry, start, calendar) < today:
+            if entry.offset_days <= 0:
+                continue
+            start = today
+        steps[entry.code] = StepDate(template_due_date(entry, start, calendar))
+    return steps
 
 
 def may_redate(items: Sequence[ActionItem]) -> bool:
@@ -130,7 +123,7 @@ def may_redate(items: Sequence[ActionItem]) -> bool:
 
 
 def has_estimated_day(item: ActionItem) -> bool:
-    """Return whether a late template took a step as done because a later one had happened.
+    """Return whether the template of version 1.1.0 took a step as done without asking.
 
     Its day is then only the template's estimate, until somebody edits the step.
     """
@@ -142,14 +135,6 @@ def has_estimated_day(item: ActionItem) -> bool:
 
 def is_from_template(item: ActionItem) -> bool:
     return any(entry.code == item.code for entry in TEMPLATE)
-
-
-def find_document_code(title: str) -> str | None:
-    """Return the entry of the template that asks for a document whose title starts like this."""
-    for pattern, code in MILESTONE_CODES_BY_DOCUMENT_TITLE.items():
-        if re.match(pattern, title.casefold()):
-            return code
-    return None
 
 
 def deadline(item: ActionItem, zone: tzinfo) -> datetime:

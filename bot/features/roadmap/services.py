@@ -19,8 +19,11 @@ from bot.lib.refusal import Refusal
 
 
 def may_tell_assignees(_request: Request, draft: Draft) -> bool:
-    """Return False for a new item that is for the staff, of which nobody is told."""
-    return draft.answers.get(forms.ASSIGNEE) != forms.AssigneeKind.STAFF
+    """Return False for a new item that is for the staff or has no owner: nobody is told of it."""
+    return draft.answers.get(forms.ASSIGNEE) not in {
+        forms.AssigneeKind.STAFF,
+        forms.AssigneeKind.NOBODY,
+    }
 
 
 EMAIL_PREVIEW = EmailPreview(job=news.JOB, when=may_tell_assignees)
@@ -89,7 +92,9 @@ def delete(request: Request, item: ActionItem) -> None:
 
 
 def cancel(request: Request, item: ActionItem, _reason: str) -> None:
-    lifecycle.save(request, replace(item, state=State.CANCELLED, done_on=None))
+    lifecycle.save(
+        request, replace(item, state=State.CANCELLED, done_on=None, achieved_result=None)
+    )
 
 
 # Reports
@@ -184,7 +189,7 @@ def delete_report(request: Request, report: Report) -> None:
 
     responses.undo_entry(request, item, organisation_id)
     request.store.responses.clear(Subject.of(item), [organisation_id])
-    item = replace(repository.get(item.id), state=State.OPEN, done_on=None)
+    item = replace(repository.get(item.id), state=State.OPEN, done_on=None, achieved_result=None)
     if item.notified_stage in {Stage.REPORTED, Stage.DONE}:
         item = replace(item, notified_stage=item.stage(request.today))
     lifecycle.save(request, item)

@@ -13,7 +13,7 @@ from bot.framework.screen import Button, Icon, Text
 
 
 def list_tasks(request: Request) -> list[Task]:
-    """Return the staff's own items, late ones, and those that they must close or reassign."""
+    """Return the staff's and observers' items, late ones, and those to close or reassign."""
     if not request.actor.is_organiser:
         return []
     tasks = []
@@ -36,7 +36,9 @@ def _find_task(request: Request, item: ActionItem) -> Task | None:
     task = replace(task, deadline=lifecycle.deadline(request, item))
     if item.stage(request.today) is Stage.OVERDUE:
         return _as_late(request, item, task)
-    if item.is_for_staff and item.person_id in {None, request.actor.id}:
+    if item.is_for_observer:
+        return replace(task, detail=Text.of("task-ask-observer", name=item.organisation))
+    if item.is_for_staff and not item.is_unassigned and item.person_id in {None, request.actor.id}:
         return task
     return None
 
@@ -48,7 +50,7 @@ def _as_late(request: Request, item: ActionItem, task: Task) -> Task | None:
         return task
     task = replace(task, detail=views.assignee_text(item))
     is_forgotten = lifecycle.deadline(request, item) < request.now - responses.OVERDUE_TASK_TTL
-    if item.is_backdated or is_forgotten:
+    if item.is_backdated or is_forgotten or item.is_for_observer:
         return task
     if item.is_milestone:
         return replace(task, secondary_button=responses.call_button(item))

@@ -1,7 +1,7 @@
 """Making the road map from the template, and keeping its steps with the meetings and ballots.
 
-A cluster may start the road map months after its first assembly. What has happened by then is
-recorded as done, and nobody is told of it.
+A cluster may start the road map months after its first assembly. That assembly and its decision
+on the legal form are then recorded as done, and nobody is told. No other step is taken as done.
 """
 
 from __future__ import annotations
@@ -41,23 +41,30 @@ _TEXT_KEYS = {
 """The text and the expected result of each entry of `rules.TEMPLATE`, by its code."""
 
 
+def build_milestone(
+    context: Context, entry: rules.TemplateEntry, due: date, answers: Answers
+) -> ActionItem:
+    """Return an unsaved step in the cluster's language, with the owner that staff chose, if any."""
+    text_key, result_key = _TEXT_KEYS[entry.code]
+    owner = answers.get(forms.TEMPLATE_OWNERS[entry.role])
+    owner_id = int(owner) if owner else None
+    return ActionItem(
+        text=context.app.in_default_language(Text(text_key)),
+        result=context.app.in_default_language(Text(result_key)),
+        due=due,
+        organisation_id=owner_id,
+        is_unassigned=owner_id is None,
+        phase=entry.phase,
+        code=entry.code,
+    )
+
+
 def create_milestones(request: Request, answers: Answers) -> None:
-    """Add the template's milestones, worded in the cluster's language."""
+    """Add the template's milestones, except the preparations that it is too late to propose."""
     steps = _plan(request, answers)
-    translate = request.app.in_default_language
     for entry in rules.TEMPLATE:
-        text_key, result_key = _TEXT_KEYS[entry.code]
-        owner = answers.get(forms.TEMPLATE_OWNERS[entry.role])
-        owner_id = int(owner) if owner else None
-        milestone = ActionItem(
-            text=translate(Text(text_key)),
-            result=translate(Text(result_key)),
-            due=steps[entry.code].day,
-            organisation_id=owner_id,
-            phase=entry.phase,
-            code=entry.code,
-        )
-        services.create(request, milestone)
+        if step := steps.get(entry.code):
+            services.create(request, build_milestone(request, entry, step.day, answers))
     _record_what_is_done(request, steps)
     _tie_ballots(request)
 
@@ -66,10 +73,13 @@ def redate(request: Request, items: Sequence[ActionItem], answers: Answers) -> N
     """Count the due dates of the template's milestones anew, as ordinary edits.
 
     Those that were taken as done are looked at again too, since that followed from the old day.
+    A preparation whose new day would be in the past stays as it is.
     """
     steps = _plan(request, answers)
     repository = request.store.action_items
     for item in items:
+        if item.code not in steps:
+            continue
         if not item.is_open:
             reopened = replace(item, state=State.OPEN, done_on=None)
             lifecycle.save(request, replace(reopened, notified_stage=reopened.stage(request.today)))
@@ -93,18 +103,15 @@ def _plan(context: Context, answers: Answers) -> dict[str, StepDate]:
             day = context.today + SOON
         known[code] = StepDate(day)
     known |= past_events.find_decisions(context)
-    if assembly.is_done or past_events.find_general_meeting(context, assembly.day):
-        known[rules.ASSEMBLY_CODE] = assembly
+    known[rules.ASSEMBLY_CODE] = assembly
     return rules.plan_template(assembly.day, known, context.today, context.app.calendar)
 
 
-def _date_assembly(context: Context, typed_day: date) -> StepDate:
-    """Take the general meeting that staff mean. If none is entered, a past day is their word."""
-    meeting = past_events.find_general_meeting(context, typed_day)
-    if meeting is None:
-        return StepDate(typed_day, is_done=typed_day < context.today)
-    day = past_events.meeting_day(context, meeting)
-    return StepDate(day, is_done=bool(meeting.closed_at) or day < context.today)
+def _date_assembly(context: Context, day: date) -> StepDate:
+    """Take a past day as the staff's word that the assembly was held."""
+    meeting = past_events.find_general_meeting(context, day)
+    is_closed = bool(meeting and meeting.closed_at)
+    return StepDate(day, is_done=is_closed or day < context.today)
 
 
 def _record_what_is_done(context: Context, steps: dict[str, StepDate]) -> None:
@@ -173,21 +180,7 @@ def allow_time_to_sign(context: Context, meeting: Meeting) -> None:
 
 
 def follow_held_meeting(context: Context, meeting: Meeting) -> None:
-    """Complete the assembly's milestone if this is the general meeting that it stands for."""
+    """Complete the assembly's milestone if this general meeting was held on its day."""
     item = _find_open_step(context, meeting)
-    if item is None:
-        return
-    nearest = past_events.find_general_meeting(context, item.due)
-    if nearest and nearest.id == meeting.id:
-        day = past_events.meeting_day(context, meeting)
-        lifecycle.close(context, item, day=min(day, context.today))
-        _record_preparation(context, day)
-
-
-def _record_preparation(context: Context, assembly_day: date) -> None:
-    """Close the steps that were past from the start and must have come before the assembly."""
-    steps = {}
-    for item in context.store.action_items.list_open():
-        if item.code in rules.PREPARATION_CODES and item.is_backdated:
-            steps[str(item.code)] = StepDate(min(item.due, assembly_day), is_done=True)
-    _record_what_is_done(context, steps)
+    if item and item.due == past_events.meeting_day(context, meeting):
+        lifecycle.close(context, item, day=min(item.due, context.today))

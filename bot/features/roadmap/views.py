@@ -52,6 +52,8 @@ def assignee_text(item: ActionItem) -> Text:
         return Text.of("as-is", text=name)
     if item.is_for_everybody:
         return Text("action-everybody")
+    if item.is_unassigned:
+        return Text("action-nobody")
     return Text("action-staff")
 
 
@@ -61,6 +63,8 @@ def assignee_in_sentence(item: ActionItem) -> Text:
         return assignee_text(item)
     if item.is_for_everybody:
         return Text("action-everybody-in-sentence")
+    if item.is_unassigned:
+        return Text("action-nobody-in-sentence")
     return Text("action-staff-in-sentence")
 
 

@@ -135,17 +135,6 @@ YEAR = r"г(?:ода|\.)?"
 INFINITIVE_ENDING = "(?:ть|ти|чь)(?:ся|сь)?"
 """The endings of a Russian infinitive, with the optional reflexive suffix."""
 
-# The road map
-
-MILESTONE_CODES_BY_DOCUMENT_TITLE = {
-    r"(проект )?устава?\b|(draft )?charter\b": "charter",  # (draft) charter
-    # (draft) agreement on participation, or of the participants
-    r"(проект )?соглашени[ея] (об участии|участников)": "agreement",
-    r"(cluster )?participation agreement": "agreement",
-    # (draft) programme or strategy of development, or of the cluster
-    r"(проект )?(программ|стратеги)\w .*(развития|кластера)": "programme",
-    r"(cluster )?development (programme|strategy)": "programme",
-}
 """The start of a document's title in small letters, and the milestone that asks for it."""
 
 # Joining a video call

@@ -9,7 +9,12 @@ from bot.features.roadmap import lifecycle, template
 from bot.features.roadmap import services as roadmap
 from bot.features.roadmap.forms import ASSEMBLY_DATE
 from bot.features.roadmap.models import ActionItem, Phase
-from bot.features.roadmap.rules import LEGAL_FORM_CODE, TemplateRole, has_estimated_day
+from bot.features.roadmap.rules import (
+    LEGAL_FORM_CODE,
+    TEMPLATE,
+    TemplateRole,
+    template_due_date,
+)
 from bot.framework.request import Request
 from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.dates import DemoDates
@@ -28,10 +33,14 @@ def seed_roadmap(request: Request, owner_names: Sequence[str], dates: DemoDates)
     for role, name in zip(TemplateRole, owner_names, strict=True):
         answers[f"template_{role}"] = str(ids_by_name[name])
     answers[ASSEMBLY_DATE] = dates.first_assembly.isoformat()
+    for entry in TEMPLATE:
+        if entry.offset_days < 0:  # the organiser enters the cluster's history herself
+            day = template_due_date(entry, dates.first_assembly, request.app.calendar)
+            roadmap.create(request, template.build_milestone(request, entry, day, answers))
     template.create_milestones(request, answers)
     for milestone in request.store.action_items.list_milestones():
-        if has_estimated_day(milestone):
-            lifecycle.save(request, milestone)  # the organiser confirms the template's day
+        if milestone.phase is Phase.INITIATION:
+            lifecycle.close(request, milestone, day=milestone.due)
         elif milestone.code == LEGAL_FORM_CODE and milestone.due != dates.ballot_end:
             lifecycle.save(request, replace(milestone, due=dates.ballot_end))
     text, result = load_content(request.language).overdue_milestone

@@ -152,9 +152,8 @@ async def start_the_road_map(story: Story) -> None:
     await secretary.presses("roadmap-template")
     await secretary.fills(template_date=story.meeting_day.isoformat())
     await secretary.presses("form-send-roadmap_template")
-    for done in ("template-founding_decision", "template-initiative_group", "template-register"):
-        await secretary.presses(done, "action-done")
-        await secretary.opens_section("menu-roadmap")
+    await secretary.presses("template-register", "action-done")
+    await secretary.opens_section("menu-roadmap")
     await secretary.sees(story.label("template-legal_form"))
 
 

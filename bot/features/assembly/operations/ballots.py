@@ -17,7 +17,6 @@ from bot.features.assembly.models import Ballot, BallotBox, Meeting, Outcome, Vo
 from bot.features.assembly.operations import integrity, times
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.roadmap.lifecycle import close as close_milestone
-from bot.features.roadmap.rules import LEGAL_FORM_CODE
 from bot.framework.feature import BallotSubject
 from bot.framework.records import copies
 from bot.framework.request import Context
@@ -195,12 +194,8 @@ def _register_decision(context: Context, ballot: Ballot, box: BallotBox) -> None
     store = context.store
     decision_id = store.decisions.add(ballot.id, decision_date(context, ballot), winners)
     integrity.commit_decision(context, ballot)
-    milestone_id = ballot.milestone_id
-    if milestone_id is None and ballot.previous_id and ballot.is_on_legal_form:
-        # The road map may have been made between the rounds.
-        milestone_id = store.action_items.find_id_by_code(LEGAL_FORM_CODE)
-    if milestone_id is not None:
-        milestone = store.action_items.find(milestone_id)
+    if ballot.milestone_id is not None:
+        milestone = store.action_items.find(ballot.milestone_id)
         if milestone:
             close_milestone(context, milestone, decision_id, day=decision_date(context, ballot))
 

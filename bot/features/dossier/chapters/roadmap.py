@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from itertools import groupby
 
+from bot.features.assembly.decisions.wording import decision_source
 from bot.features.dossier.contents import Contents
 from bot.features.roadmap import gantt, rules, views
 from bot.features.roadmap.models import ActionItem
@@ -75,7 +76,7 @@ def _add_figures(chapters: Chapters, contents: Contents, schedule: gantt.Schedul
 def _table(contents: Contents, schedule: gantt.Schedule) -> RuledTable:
     translate = contents.translate
     subject = translate("gantt-milestone")
-    if any(milestone.result for milestone in schedule.milestones):
+    if any(_describe_result(contents, milestone) for milestone in schedule.milestones):
         subject = translate("dossier-roadmap-column-result")
     columns = (
         number_column(translate, len(schedule.milestones)),
@@ -100,7 +101,19 @@ def _row(contents: Contents, number: int, milestone: ActionItem) -> Row:
         state.append(plain(TableDate(milestone.done_on)))
     return (
         str(number),
-        cell(plain(Capitalised(milestone.text)), notes=[milestone.result]),
+        cell(plain(Capitalised(milestone.text)), notes=[_describe_result(contents, milestone)]),
         plain(views.assignee_on_paper(milestone)),
         cell(plain(gantt.day_text(milestone, milestone.due)), notes=state),
     )
+
+
+def _describe_result(contents: Contents, milestone: ActionItem) -> str | None:
+    """Return what was entered or decided. An expected result is printed only while it is ahead."""
+    if milestone.achieved_result:
+        return contents.translate("news-result", result=milestone.achieved_result)
+    if milestone.decision_id in contents.decisions:
+        source = decision_source(contents.decisions[milestone.decision_id])
+        return contents.translate("dossier-roadmap-decided", source=source)
+    if milestone.is_open and milestone.result:
+        return contents.translate("dossier-roadmap-expected", result=milestone.result)
+    return None

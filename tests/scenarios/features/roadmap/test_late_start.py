@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from bot.features.roadmap.callbacks import ApplyTemplate
 from tests.support.labels import ru
 from tests.support.steps import absentee, assembly, documents, meetings, minutes
@@ -9,11 +11,17 @@ from tests.support.steps.absentee import draft_legal_form_ballot
 from tests.support.steps.callbacks import press
 from tests.support.steps.cooperation import edit_fields
 from tests.support.steps.records import wait
-from tests.support.steps.roadmap import OTHER, OWNER, list_messages_of_days, open_milestone
+from tests.support.steps.roadmap import (
+    OTHER,
+    OWNER,
+    OWNER_NAME,
+    add_item,
+    list_messages_of_days,
+    open_item,
+    open_milestone,
+)
 from tests.support.users import ORGANISER
 from tests.support.world import World
-
-PREPARATION = {"founding_decision", "initiative_group", "register"}
 
 
 async def start_template(world: World, day: str) -> str:
@@ -45,15 +53,15 @@ async def test_what_has_happened_is_done_on_its_day_and_is_no_news(cluster: Worl
     await send_ballot_and_vote(cluster, ru("guide-option-ano"))
     await close_ballot(cluster)
 
-    receipt = await start_template(cluster, "12.02.2026")
+    receipt = await start_template(cluster, "10.02.2026")
 
     [(decided_on,)] = await cluster.rows("SELECT decided_on FROM decisions")
     done = await list_done(cluster)
-    assert set(done) == {*PREPARATION, "assembly", "legal_form"}
+    assert set(done) == {"assembly", "legal_form"}
     assert done["assembly"] == "2026-02-10"
     assert done["legal_form"] == decided_on
     assert "прош" not in receipt
-    assert "Выполнено примерно" in await open_milestone(cluster, OTHER, 1)
+    assert ru("roadmap-template-omitted") in receipt
     assert "Выполнено 10 февраля" in await open_milestone(cluster, OTHER, 4)
     assert "автономной некоммерческой" in await open_milestone(cluster, OTHER, 5)
     assert await list_messages_of_days(cluster, 3, OTHER) == [[]]
@@ -71,13 +79,44 @@ async def test_open_ballot_is_not_late_and_its_result_is_told(cluster: World) ->
     assert "автономной некоммерческой" in news
 
 
-async def test_staff_see_which_result_will_be_announced(cluster: World) -> None:
+@pytest.mark.parametrize("entered", ["", "Собрано 12 анкет"])
+async def test_only_an_entered_result_is_announced(cluster: World, entered: str) -> None:
     await start_template(cluster, "20.05.2026")
     await open_milestone(cluster, ORGANISER, 3)
+    await cluster.presses(ORGANISER, ru("action-done"))
+    if entered:
+        await edit_fields(cluster, ORGANISER, {ru("label-action_achieved_result"): entered})
 
-    receipt = await cluster.presses(ORGANISER, ru("action-done"))
+    [[news]] = await list_messages_of_days(cluster, 1, OTHER)
 
-    assert ru("action-result-will-be-announced", result=ru("template-result-register")) in receipt
+    assert entered in news
+    assert ru("template-result-register") not in news
+    assert ru("action-staff") not in news
+
+
+async def test_step_without_an_owner_is_no_task_even_after_an_edit(cluster: World) -> None:
+    await start_template(cluster, "20.05.2026")
+    await open_milestone(cluster, ORGANISER, 1)
+
+    card = await edit_fields(cluster, ORGANISER, {ru("label-action_due"): "05.03.2026"})
+
+    assert ru("action-nobody-in-sentence") in card
+    assert ru("template-founding_decision") not in await cluster.says(ORGANISER, "/tasks")
+
+
+@pytest.mark.parametrize("phase", ["phase-none", "phase-initiation"])
+async def test_observer_gets_no_order_and_is_not_called_late(cluster: World, phase: str) -> None:
+    await cluster.execute("UPDATE organisations SET status = 'observes'")
+    count = len(cluster.messages(OWNER))
+    await add_item(cluster, "Каталог", OWNER_NAME, "05.03.2026", ru(phase))
+    assert "Каталог" in await cluster.says(ORGANISER, "/tasks")
+
+    await list_messages_of_days(cluster, 5)
+
+    assert len(cluster.messages(OWNER)) == count
+    assert "Каталог" in await cluster.says(ORGANISER, "/tasks")
+    assert "Каталог" not in await cluster.says(OWNER, "/tasks")
+    assert ru("action-status-late") not in await open_item(cluster, OWNER, "Каталог")
 
 
 async def test_form_offers_the_day_of_the_general_meeting(cluster: World) -> None:
@@ -111,7 +150,7 @@ async def test_step_is_not_late_while_its_ballot_runs_longer_or_awaits_a_signatu
     assert not [text for text in for_member if "Мероприятие выполнено" in text]
 
 
-async def test_adopted_programme_has_had_its_draft(cluster: World) -> None:
+async def test_title_of_an_adopted_document_completes_nothing(cluster: World) -> None:
     await documents.add_document(cluster, documents.strategy_file())
     await documents.draft_adoption(cluster)
     await send_ballot_and_vote(cluster, ru("ballot-choice-for"))
@@ -120,13 +159,12 @@ async def test_adopted_programme_has_had_its_draft(cluster: World) -> None:
     await start_template(cluster, "20.01.2026")
 
     done = await list_done(cluster)
-    assert set(done) == {*PREPARATION, "assembly", "draft_programme", "programme"}
-    assert done["draft_programme"] <= done["programme"]
+    assert set(done) == {"assembly"}
 
 
 async def test_called_meeting_gives_the_date_and_takes_it_along(cluster: World) -> None:
     await meetings.call_meeting(cluster, when="23.03.2026 10:00")
-    assert "прош" not in await start_template(cluster, "20.03.2026")
+    assert "прош" not in await start_template(cluster, "23.03.2026")
     assert "23 марта" in await open_milestone(cluster, OTHER, 4)
 
     await meetings.edit_meeting(cluster, ru("label-meeting_start"), "30.03.2026 10:00")
@@ -134,7 +172,7 @@ async def test_called_meeting_gives_the_date_and_takes_it_along(cluster: World) 
     assert "30 марта" in await open_milestone(cluster, OTHER, 4)
 
 
-async def test_held_meeting_completes_its_step_and_those_before_it(cluster: World) -> None:
+async def test_held_meeting_completes_only_its_own_step(cluster: World) -> None:
     await start_template(cluster, "02.03.2026")
     meeting = await assembly.add_meeting(cluster, chair_id=await minutes.person_id(cluster, OWNER))
     await assembly.check_in(cluster, meeting)
@@ -143,5 +181,5 @@ async def test_held_meeting_completes_its_step_and_those_before_it(cluster: Worl
 
     [[news]] = await list_messages_of_days(cluster, 2, OTHER)
 
-    assert set(await list_done(cluster)) == {*PREPARATION, "assembly"}
+    assert set(await list_done(cluster)) == {"assembly"}
     assert "Собрание состоялось. В нём участвовали 3 организации." in news

@@ -119,7 +119,7 @@ async def test_template_takes_a_past_assembly_as_held_and_sends_each_owner_one_m
 ) -> None:
     world.clock.current_time = ASSEMBLY_TIME + timedelta(days=1)
     receipt = await create_roadmap(world)
-    assert "4 мероприятия уже позади" in receipt
+    assert "1 мероприятие уже позади" in receipt
     assert "прош" not in receipt
     assert "Выполнено 5 июля" in await open_milestone(world, ORGANISER, 4)
 
@@ -138,14 +138,14 @@ async def test_template_with_a_wrong_year_is_mended_in_three_actions(world: Worl
     await world.says(ORGANISER, "/roadmap")
     await world.presses(ORGANISER, ru("roadmap-template"))
     await world.says(ORGANISER, "20 июля 2025")
-    assert "уже прошли" in await world.presses(ORGANISER, ru("form-send-roadmap_template"))
+    assert "Выполнено: 1 из 11" in await world.presses(ORGANISER, ru("form-send-roadmap_template"))
 
     await world.presses(ORGANISER, ru("roadmap-redate"))
     await world.says(ORGANISER, "20 июля 2026")
-    assert "уже прошли" not in await world.presses(ORGANISER, ru("form-send-roadmap_template"))
-    assert await world.rows("SELECT count(*) FROM action_items WHERE due > '2026-03-02'") == [(14,)]
+    assert "Выполнено: 0 из 11" in await world.presses(ORGANISER, ru("form-send-roadmap_template"))
+    assert await world.rows("SELECT count(*) FROM action_items WHERE due > '2026-03-02'") == [(11,)]
     assert await world.rows("SELECT state, count(*) FROM action_items GROUP BY state") == [
-        ("open", 14)
+        ("open", 11)
     ]
 
 
@@ -172,7 +172,7 @@ async def test_roadmap_fits_a_phone_on_every_page(world: World) -> None:
             if later not in world.labels(person):
                 break
             pages.append(await world.presses(person, later))
-        assert "".join(pages).count("• ") == 15
+        assert "".join(pages).count("• ") == 12
 
 
 async def test_template_works_in_an_empty_cluster(world: World) -> None:
@@ -213,15 +213,15 @@ async def test_day_of_completion_is_corrected(cluster: World) -> None:
     assert "Выполнено 2 марта" in await cluster.presses(ORGANISER, ru("record-save"))
 
 
-async def test_estimate_of_the_template_is_recent_and_never_the_day_of_completion(
+async def test_estimate_of_the_template_is_never_the_day_of_completion(
     world: World,
 ) -> None:
     world.clock.current_time = ASSEMBLY_TIME
     await create_roadmap(world)
-    assert "3 июня" in await open_milestone(world, ORGANISER, 1)
+    await open_milestone(world, ORGANISER, 5)
     await edit_fields(world, ORGANISER, {ru("label-action_due"): "09.12.2014"})
     assert "Выполнено 9 декабря 2014" in await world.presses(ORGANISER, ru("action-done"))
-    await open_milestone(world, ORGANISER, 2)
+    await open_milestone(world, ORGANISER, 6)
     assert "Выполнено 5 июля" in await world.presses(ORGANISER, ru("action-done"))
 
 

@@ -147,20 +147,15 @@ def test_news_is_the_difference_from_what_was_told(change: dict, days_left: int,
     assert rules.find_event(replace(MILESTONE, **change), DUE - timedelta(days_left)) is event
 
 
-@pytest.mark.parametrize(
-    ("title", "code"),
-    [
-        ("Устав ассоциации", "charter"),
-        ("Проект устава", "charter"),
-        ("Соглашение об участии в кластере", "agreement"),
-        ("Стратегия развития кластера", "programme"),
-        ("Программа (стратегия) развития", "programme"),
-        ("Cluster development strategy", "programme"),
-        ("Изменения в устав", None),
-        ("Уставный капитал", None),
-        ("Соглашение с банком", None),
-        ("Программа конференции", None),
-    ],
-)
-def test_document_is_matched_to_its_milestone_by_its_title(title: str, code: str | None):
-    assert rules.find_document_code(title) == code
+@pytest.mark.parametrize("days_late", [-40, -10, 0, 1, 30, 400])
+def test_template_proposes_nothing_in_the_past_and_takes_nothing_as_done(days_late: int):
+    assembly = date(2026, 7, 6)
+    today = assembly + timedelta(days_late)
+
+    steps = rules.plan_template(assembly, {}, today, CALENDAR)
+
+    days = [step.day for step in steps.values()]
+    assert days == sorted(days)
+    assert days[0] >= today
+    assert not any(step.is_done for step in steps.values())
+    assert {entry.code for entry in rules.TEMPLATE if entry.offset_days > 0} <= set(steps)
