@@ -7,7 +7,7 @@ annual-form-year-prompt = <b>Which year is the report about?</b> That year’s f
 annual-form-results = Results of the year
 annual-form-results-prompt = <b>Results of { $year }.</b> A paragraph or two to open the report: what was achieved, and what remains open.
 annual-form-plans = Plans
-annual-form-plans-prompt = <b>Plans for { $year }.</b> A few sentences. The phases of the road map are added for you.
+annual-form-plans-prompt = <b>Plans for { $year }.</b> A few sentences. Unfinished and coming milestones are added for you.
 annual-ready = The report is ready. It shows things as they stood at the end of the year.
 annual-ready-unfinished = The year is not over yet, so the report is as of { $day }.
 
@@ -108,10 +108,6 @@ annual-project-begun = Project begun: { $title }.
 annual-projects-begun = Projects begun: { $count } in all.
 annual-assembly = { $body }, { $day }: “{ $words }”
 annual-repealed = (later repealed)
-annual-other-decisions = and { $count } more { $count ->
-        [one] decision
-       *[other] decisions
-    }
 
 annual-plan = The plan and its delivery
 annual-plan-table = Milestones of the road map in { $year }
@@ -125,6 +121,5 @@ annual-not-done = not completed
 annual-not-due = not yet due
 
 annual-next = Plans for { $year }
-annual-next-table = Phases of the road map in { $year }
+annual-next-table = Unfinished milestones and those of { $year }
 annual-column-phase = Phase
-annual-column-last-milestone = Final milestone

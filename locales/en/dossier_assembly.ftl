@@ -11,13 +11,11 @@ bodies-lead = { $others ->
 bodies-table = The cluster’s bodies
 bodies-column-body = Body
 bodies-column-members = Members
-bodies-column-chair = Chair
 bodies-all-participants = All participants. Each organisation has one vote
 bodies-observers = Observers take part without a vote
 bodies-elected = Elected: { $sources }
 bodies-elected-by-assembly = Elected by the general assembly: { $sources }
 bodies-partly-elected = Elected members ({ $count } of { $total }): { $sources }. The secretariat added the rest
-bodies-chair-source = The chair is taken from the last signed minutes that name one.
 bodies-rules-of-all = In every body, { $rules }
 bodies-rules = { $quorum ->
        *[gte_half] the quorum is at least half of the voting organisations

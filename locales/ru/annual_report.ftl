@@ -7,7 +7,7 @@ annual-form-year-prompt = <b>За какой год отчёт?</b> Цифры, 
 annual-form-results = Итоги года
 annual-form-results-prompt = <b>Итоги { $year } года.</b> Один-два абзаца, с которых начнётся отчёт: что удалось и что осталось нерешённым.
 annual-form-plans = Планы
-annual-form-plans-prompt = <b>Планы на { $year } год.</b> Несколько предложений. Этапы дорожной карты добавятся к ним сами.
+annual-form-plans-prompt = <b>Планы на { $year } год.</b> Несколько предложений. Незавершённые и предстоящие мероприятия добавятся к ним сами.
 annual-ready = Отчёт готов. В нём показано положение на конец года.
 annual-ready-unfinished = Год ещё не закончился, поэтому отчёт составлен по состоянию на { $day }.
 
@@ -107,11 +107,6 @@ annual-project-begun = Начат проект: { $title }.
 annual-projects-begun = Начаты проекты: всего { $count }.
 annual-assembly = { $body }, { $day }: «{ $words }»
 annual-repealed = (позднее отменено)
-annual-other-decisions = и ещё { $count } { $count ->
-        [one] решение
-        [few] решения
-       *[many] решений
-    }
 
 annual-plan = План и его выполнение
 annual-plan-table = Мероприятия дорожной карты в { $year } году
@@ -125,6 +120,5 @@ annual-not-done = не завершено
 annual-not-due = срок не истёк
 
 annual-next = Задачи на { $year } год
-annual-next-table = Этапы дорожной карты в { $year } году
+annual-next-table = Незавершённые мероприятия и мероприятия { $year } года
 annual-column-phase = Этап
-annual-column-last-milestone = Завершающее мероприятие

@@ -13,13 +13,11 @@ bodies-lead = { $others ->
 bodies-table = Органы кластера
 bodies-column-body = Орган
 bodies-column-members = Состав
-bodies-column-chair = Председатель
 bodies-all-participants = Все участники. Одна организация — один голос
 bodies-observers = Наблюдатели участвуют без права голоса
 bodies-elected = Состав избран: { $sources }
 bodies-elected-by-assembly = Состав избран общим собранием: { $sources }
 bodies-partly-elected = Избрано организаций — { $count } из { $total }: { $sources }. Остальные включены секретариатом
-bodies-chair-source = Председатель указан по последнему подписанному протоколу, в котором он назван.
 bodies-rules-of-all = Во всех органах { $rules }
 bodies-rules = { $quorum ->
        *[gte_half] кворум — не менее половины организаций с правом голоса

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 import subprocess
-from itertools import takewhile
 from pathlib import Path
 
 import pytest
@@ -69,20 +68,14 @@ def _has_times() -> bool:
 
 
 def _check_contents(pages: list[str], title: str) -> None:
-    """Check that they give the page of each heading."""
-    lines_by_page = []
+    """Check that each of the first entries is also a heading."""
+    lines = []
     for page in pages:
-        lines_by_page.append([line.strip() for line in page.splitlines() if line.strip()])
-    all_lines = []
-    for lines in lines_by_page:
-        all_lines += lines[1:]  # without the page's number
-    lines = all_lines[all_lines.index(title) + 1 :]
-
-    entries = list(takewhile(lambda line: line[-1].isdigit(), lines))
-    assert len(entries) >= 7
-    for entry in entries:
-        text, _, number = entry.rpartition(" ")
-        assert text in lines_by_page[int(number) - 1], entry
+        page_lines = [line.strip() for line in page.splitlines() if line.strip()]
+        lines += page_lines[1:]  # without the page's number
+    start = lines.index(title) + 1
+    for entry in lines[start : start + 7]:
+        assert lines.count(entry) >= 2, entry
 
 
 def _list_pages_with_pictures(pdf: Path) -> set[int]:

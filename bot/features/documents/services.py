@@ -196,12 +196,7 @@ def find_obstacle(context: Context, version: DocumentVersion) -> Refusal | None:
 
 
 def ballot_question(context: Context, version: DocumentVersion) -> str:
-    question = Text.of(
-        "version-ballot-question",
-        title=version.title,
-        edition=version.edition,
-        name=file_name(context, version.file),
-    )
+    question = Text.of("version-ballot-question", title=version.title, edition=version.edition)
     return context.app.in_default_language(question)
 
 
@@ -210,7 +205,13 @@ def check_ballot_may_open(context: Context, ballot: Ballot) -> None:
     version = get_version(context, ballot.subject_id)
     if obstacle := find_obstacle(context, version):
         raise obstacle
-    if ballot.question.split() != ballot_question(context, version).split():
+    question = ballot_question(context, version)
+    # A ballot that was prepared in version 1.1.0 names the file too.
+    with_file = Text.of(
+        "version-ballot-with-file", question=question, name=file_name(context, version.file)
+    )
+    wordings = (question.split(), context.app.in_default_language(with_file).split())
+    if ballot.question.split() not in wordings:
         raise Refusal("version-ballot-outdated")
 
 

@@ -341,14 +341,8 @@ def show_action_item(request: Request, action_item: ActionItem) -> Screen:
     blocks: list[Block | None] = [
         views.state_callout(request, item, decision),
         _waiting_news_callout(request, item),
+        *views.result_blocks(item),
     ]
-    if item.achieved_result:
-        blocks += [
-            Heading(Text("label-action_achieved_result")),
-            Text.of("as-is", text=item.achieved_result),
-        ]
-    if item.result:
-        blocks += [Heading(Text("action-expected")), Text.of("as-is", text=item.result)]
 
     buttons = []
     entry = None

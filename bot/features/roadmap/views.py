@@ -16,6 +16,7 @@ from bot.framework.records.models import Response
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Avatar,
+    Block,
     Button,
     Callout,
     Capitalised,
@@ -154,6 +155,15 @@ def item_heading(request: Request, item: ActionItem) -> Heading:
             Meta(Icon.PERSON, Text.of("action-in-charge", who=assignee_in_sentence(item))),
         ],
     )
+
+
+def result_blocks(item: ActionItem) -> list[Block]:
+    results = {"label-action_achieved_result": item.achieved_result, "action-expected": item.result}
+    blocks: list[Block] = []
+    for key, result in results.items():
+        if result:
+            blocks += [Heading(Text(key)), Text.of("as-is", text=result)]
+    return blocks
 
 
 def state_callout(request: Request, item: ActionItem, decision: Row | None) -> Callout | None:

@@ -66,6 +66,7 @@ async def test_chart_is_drawn_and_uploaded_once_for_all_readers(world: World, li
 
 async def test_only_staff_get_a_map_that_marks_contracts(world: World, link, draw: Mock):
     await edit_fields(world, METHODIST, {ru("label-link_contract"): "Д-17"})
+    await world.execute("UPDATE links SET has_contract = 1")
     for reader, sees_contracts in ((HEAD, False), (ORGANISER, True)):
         await show_connectedness(world, reader)
         texts = list_texts(draw.call_args.args[0].lay_out())
@@ -129,7 +130,7 @@ async def test_road_map_is_a_timeline_that_needs_no_picture(world: World, draw: 
     await create_roadmap(world)
     viewer = await sign_in(world, HEAD)
     assert "включение в реестр До 30 декабря" in await viewer.opens("/roadmap")
-    assert viewer.html.count('<svg class="span"') == 14
+    assert viewer.html.count('<svg class="span"') == 11
     assert not draw.called
 
 

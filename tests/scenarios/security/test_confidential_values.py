@@ -242,7 +242,10 @@ def find_markers(text: str) -> list[str]:
 async def test_each_value_is_only_in_the_files_that_may_have_it(world: World) -> None:
     customer = await ChatClient.connect(world, CUSTOMER)
     customer_id = await find_organisation_id(world, CUSTOMER)
-    await edit(customer, LINK, LINK_WITHOUT_CONTRACT, link_contract="NewContract")
+    await edit(
+        customer, LINK, LINK_WITHOUT_CONTRACT, link_has_contract="yes", link_contract="NewContract"
+    )
+    await edit(customer, LINK, 1, link_has_contract="yes")
     await edit(customer, ORGANISATION, customer_id, **{SHARE: "35"})
     await world.execute(
         "UPDATE organisations SET cluster_share = :share WHERE id = :id",

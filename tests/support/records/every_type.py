@@ -27,6 +27,7 @@ from tests.support.world import World
 
 FIXED_FIELDS = {
     "document_file": "It becomes version 1, whose own form replaces it.",
+    "action_achieved_result": "A new item is not done. The road map's scenarios enter it later.",
     "action_done_on": "A new item is not done. The road map's scenarios correct it afterwards.",
     "organisation_same": "It decides whether a record is added at all. A merge corrects it.",
 }

@@ -123,7 +123,12 @@ class Activity:
                 await self._vote(ballot, choices)
                 if question == NEEDS_RUN_OFF:
                     first_rounds.append(ballot)
-        legal_form = await self._send_vote(callbacks.NewLegalFormBallot(), timing)
+        await self._submit(callbacks.NewLegalFormBallot(), {"offered_legal_forms": "1 2 3 7"})
+        await self._submit_open_form(
+            {"absentee_body": str(self.body_id), "absentee_opens_at": NOW, **timing}
+        )
+        await self._settle()
+        legal_form = await self._find_latest_ballot()
         await self._vote(legal_form, "AAAAAB")
         version_id = await self._add_document("Положение о взносах")
         adoption = await self._send_vote(PutVersionToBallot(version_id), timing)

@@ -60,7 +60,7 @@ async def reach_deadline(world: World, vote: AbsenteeVote) -> None:
 
 async def tick_legal_forms(world: World, person: int = ORGANISER) -> str:
     """Tick every form in the open question, and return the screen that follows."""
-    await world.presses(person, *(ru(f"guide-option-{key}") for key in LEGAL_FORM_KEYS))
+    await world.says(person, "\n".join(ru(f"guide-option-{key}") for key in LEGAL_FORM_KEYS))
     return await world.presses_keys(person, "form-complete")
 
 

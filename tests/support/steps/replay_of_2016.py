@@ -31,7 +31,6 @@ from tests.support.samples.minutes_of_2016 import (
 )
 from tests.support.steps import formalisation_of_2016 as formalisation
 from tests.support.steps.absentee import tick_legal_forms
-from tests.support.steps.cooperation import edit_fields
 from tests.support.steps.documents import last_file
 from tests.support.steps.dossier import Archive, download_dossier
 from tests.support.steps.meetings import fill_meeting_form, open_meeting
@@ -39,6 +38,8 @@ from tests.support.steps.people import register_organisers
 from tests.support.steps.roadmap import (
     HEAD,
     METHODIST,
+    STAFF,
+    add_item,
     complete_milestone,
     fill_roadmap_template,
     open_milestone,
@@ -208,13 +209,15 @@ async def create_assembly_roadmap(world: World) -> None:
     world.clock.current_time = novosibirsk_time("2016-07-05 13:00")
     await fill_roadmap_template(world)
     roadmap = await world.presses(users.ORGANISER, ru("form-send-roadmap_template"))
-    assert "4 мероприятия уже позади" in roadmap
+    assert "1 мероприятие уже позади" in roadmap
     assert "30 декабря" in await open_milestone(world, HEAD, 14)
-    for number, day in ((1, "09.12.2014"), (2, "17.06.2016"), (3, "01.07.2016")):
-        await open_milestone(world, users.ORGANISER, number)
-        await edit_fields(
-            world, users.ORGANISER, {ru("label-action_due"): day, ru("label-action_done_on"): day}
-        )
+    for key, day in (
+        ("template-founding_decision", "09.12.2014"),
+        ("template-initiative_group", "17.06.2016"),
+        ("template-register", "01.07.2016"),
+    ):
+        await add_item(world, ru(key), STAFF, day, ru("phase-initiation"))
+        await world.presses(users.ORGANISER, ru("action-done"))
 
 
 async def hold_first_round(world: World) -> None:

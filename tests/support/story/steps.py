@@ -227,6 +227,10 @@ async def prepare_the_ballot(story: Story) -> None:
     await secretary.follows(story.texts.second_item)
     await secretary.opens_other_actions()
     await secretary.presses("guide-add-ballot")
+    for form in ("association", "ano", "ooo", "existing_organisation"):
+        label = story.label(f"guide-option-{form}")
+        await secretary.main.get_by_role("checkbox", name=label).first.check()
+    await secretary.presses("form-send-hall_legal_forms")
     await secretary.sees(story.label("guide-question"))
 
 

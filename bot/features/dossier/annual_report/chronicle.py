@@ -13,7 +13,7 @@ from bot.features.dossier.annual_report.membership import MoveKind
 from bot.features.dossier.annual_report.report import Report
 from bot.framework.screen import Capitalised, ShortDate, Text
 from bot.lib.parsing.text import shorten_line
-from bot.lib.reports.docx_model import Cell, Quiet, Row, RuledColumn, RuledTable, Span, Strong
+from bot.lib.reports.docx_model import Cell, Row, RuledColumn, RuledTable, Span, Strong
 
 MAX_NAMES = 5
 """The most organisations that a line names. More are only counted."""
@@ -87,25 +87,24 @@ def _list_projects(report: Report) -> Iterator[_Line]:
 
 
 def _list_assemblies(report: Report) -> Iterator[_Line]:
+    """Name a meeting by its title. An absentee vote has none, so each decision is quoted."""
     translate = report.translate
     for meeting in report.proceedings.meetings:
         if meeting.body_id != ASSEMBLY_ID or not meeting.decisions:
             continue
         body = translate("body-assembly")
-        if meeting.is_remote:
-            body = translate("proceedings-in-absentia", body=body)
-        first = meeting.decisions[0]
-        words = translate("as-is", text=decision_title(first.decision))
-        spans: list[Span] = [
-            translate(
-                "annual-assembly",
-                body=body,
-                day=report.table_date(meeting.day),
-                words=shorten_line(words, MAX_DECISION_CHARS).removesuffix("."),
+        day = report.table_date(meeting.day)
+        if meeting.minutes and not meeting.is_remote:
+            title = meeting.minutes.content.title
+            yield _Line(
+                meeting.day, (translate("annual-assembly", body=body, day=day, words=title), ".")
             )
-        ]
-        if first.repeal:
-            spans += [" ", translate("annual-repealed")]
-        if other_count := len(meeting.decisions) - 1:
-            spans += [" ", Quiet(translate("annual-other-decisions", count=other_count))]
-        yield _Line(meeting.day, (*spans, "."))
+            continue
+        body = translate("proceedings-in-absentia", body=body)
+        for reported in meeting.decisions:
+            words = translate("as-is", text=decision_title(reported.decision))
+            words = shorten_line(words, MAX_DECISION_CHARS).removesuffix(".")
+            spans: list[Span] = [translate("annual-assembly", body=body, day=day, words=words)]
+            if reported.repeal:
+                spans += [" ", translate("annual-repealed")]
+            yield _Line(meeting.day, (*spans, "."))

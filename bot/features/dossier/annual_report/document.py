@@ -15,9 +15,9 @@ from bot.features.dossier.annual_report.chronicle import chronicle_table
 from bot.features.dossier.annual_report.report import Report
 from bot.features.dossier.proceedings import ReportedMeeting
 from bot.features.roadmap.gantt import day_text
-from bot.features.roadmap.labels import PHASE_LABELS
-from bot.features.roadmap.models import ActionItem, Phase
+from bot.features.roadmap.models import ActionItem
 from bot.features.roadmap.rules import has_estimated_day
+from bot.features.roadmap.views import phase_text
 from bot.lib.reports import render_process
 from bot.lib.reports.docx_model import (
     Alignment,
@@ -169,13 +169,9 @@ def _milestone_row(milestone: ActionItem, report: Report) -> Row:
 def _add_next_year(chapters: Chapters, report: Report) -> None:
     translate = report.translate
     year = str(report.year + 1)
-    last_by_phase: dict[Phase, ActionItem] = {}
-    for milestone in report.next_milestones:
-        if milestone.phase:
-            last_by_phase[milestone.phase] = milestone
     rows: list[Row] = []
-    for phase, milestone in sorted(last_by_phase.items(), key=lambda item: item[1].due):
-        name = translate("as-is", text=PHASE_LABELS[phase])
+    for milestone in report.next_milestones:
+        name = translate("as-is", text=phase_text(milestone))
         rows.append((name, milestone.text, report.table_date(milestone.due)))
 
     plans = typed_prose(report.texts.plans)
@@ -186,7 +182,7 @@ def _add_next_year(chapters: Chapters, report: Report) -> None:
     if rows:
         columns = (
             RuledColumn(translate("annual-column-phase"), 56),
-            RuledColumn(translate("annual-column-last-milestone")),
+            RuledColumn(translate("annual-column-milestone")),
             RuledColumn(translate("annual-column-due"), 25),
         )
         table = RuledTable(columns, tuple(rows))

@@ -70,7 +70,7 @@ class Report:
     also_reached: Sequence[ActionItem]
     """Those that were reached in the year, but due in another."""
     next_milestones: Sequence[ActionItem]
-    """Those that the present road map has for the year after, by due date."""
+    """Those left unfinished, and those that the road map has for the year after, by due date."""
 
     @property
     def is_finished(self) -> bool:
@@ -110,16 +110,13 @@ def load_report(request: Request, year: int) -> Report:
     present_milestones = store.action_items.list_cluster_milestones()
     planned = []
     also_reached = []
-    for milestone in _rewind_milestones(request, present_milestones, year):
+    past_milestones = _rewind_milestones(request, present_milestones, year)
+    for milestone in past_milestones:
         if milestone.due in period:
             planned.append(milestone)
         elif milestone.done_on and milestone.done_on in period:
             also_reached.append(milestone)
-    next_milestones = []
-    for milestone in present_milestones:
-        is_reached = milestone.done_on is not None and milestone.done_on <= period.last
-        if milestone.due.year == year + 1 and not is_reached:
-            next_milestones.append(milestone)
+    last_day = min(period.last, request.today)
 
     proceedings = load_proceedings(request, store.decisions.list_all(), valid_minutes, period)
     return Report(
@@ -139,7 +136,7 @@ def load_report(request: Request, year: int) -> Report:
         projects=_list_begun_projects(request, year),
         planned=planned,
         also_reached=also_reached,
-        next_milestones=next_milestones,
+        next_milestones=_list_next_milestones(past_milestones, present_milestones, last_day),
     )
 
 
@@ -249,6 +246,18 @@ def _list_begun_projects(context: Context, year: int) -> list[Project]:
         if first_day and first_day.year == year and first_day <= context.today:
             projects.append(replace(project, starts_on=first_day))
     return projects
+
+
+def _list_next_milestones(
+    past: Sequence[ActionItem], present: Sequence[ActionItem], last_day: date
+) -> list[ActionItem]:
+    """Return those that were due but unfinished on the report's last day, then next year's."""
+    by_id = {each.id: each for each in past if each.is_open and each.due <= last_day}
+    for milestone in present:
+        is_reached = milestone.done_on is not None and milestone.done_on <= last_day
+        if milestone.due.year == last_day.year + 1 and not is_reached:
+            by_id.setdefault(milestone.id, milestone)
+    return list(by_id.values())
 
 
 def _rewind_milestones(

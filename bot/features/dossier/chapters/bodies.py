@@ -1,4 +1,4 @@
-"""The chapter on the bodies of the cluster: their members, chairs and rules."""
+"""The chapter on the bodies of the cluster: their members and rules."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from bot.features.dossier.contents import Contents
 from bot.features.people.models import Organisation
 from bot.framework.screen import Capitalised, Text
 from bot.lib.reports.docx_model import Cell, Row, RuledColumn, RuledTable, Strong, cell
-from bot.lib.reports.paper import UNKNOWN, Chapters
+from bot.lib.reports.paper import Chapters
 
 MAX_MEMBER_LINES = 15
 """The members of a larger body are run together, or a list of 100 would take three pages."""
@@ -27,15 +27,11 @@ def add_chapter(chapters: Chapters, contents: Contents) -> None:
     for body in contents.bodies:
         if not body.cancel_reason and _list_members(contents, body):
             bodies.append(body)
-    chairs = _find_chairs(contents)
-    has_chairs = any(body.id in chairs for body in bodies)
 
     columns = [
         RuledColumn(translate("bodies-column-body"), 58),
         RuledColumn(translate("bodies-column-members")),
     ]
-    if has_chairs:
-        columns.append(RuledColumn(translate("bodies-column-chair"), 40))
     rows: list[Row] = []
     for body in bodies:
         name = Strong(contents.plain(body_name(body)))
@@ -43,17 +39,12 @@ def add_chapter(chapters: Chapters, contents: Contents) -> None:
             cell(name, notes=[_describe_election(contents, body)]),
             _members_cell(contents, body),
         ]
-        if has_chairs:
-            row.append(cell(chairs.get(body.id, UNKNOWN)))
         rows.append(tuple(row))
 
     chapters.start(translate("bodies-chapter"))
     chapters.add_lead(translate("bodies-lead", others=len(bodies) - 1))
     chapters.add_table(translate("bodies-table"), RuledTable(tuple(columns), tuple(rows)))
-    remarks = []
-    if has_chairs:
-        remarks.append(translate("bodies-chair-source"))
-    remarks += _describe_rules(contents, bodies)
+    remarks = _describe_rules(contents, bodies)
     if dissolved := _list_dissolved_names(contents):
         names = "; ".join(dissolved)
         remarks.append(translate("bodies-dissolved", count=len(dissolved), names=names))
@@ -102,18 +93,6 @@ def _describe_election(contents: Contents, body: Body) -> str | None:
     if any(election.body for election in elections):  # each source then names its body
         return contents.translate("bodies-elected", sources=sources)
     return contents.translate("bodies-elected-by-assembly", sources=sources)
-
-
-def _find_chairs(contents: Contents) -> dict[int, str]:
-    """Return, by body id, the chair in the last signed minutes that name one."""
-    chairs = {}
-    for meeting in contents.proceedings.meetings:
-        if meeting.minutes is None or not meeting.minutes.edition.is_signed:
-            continue
-        chair = meeting.minutes.content.chair
-        if chair and chair.name:
-            chairs[meeting.body_id] = chair.name
-    return chairs
 
 
 def _describe_rules(contents: Contents, bodies: Sequence[Body]) -> list[str]:

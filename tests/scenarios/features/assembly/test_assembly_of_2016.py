@@ -69,7 +69,7 @@ async def cluster(tmp_path: Path) -> AsyncIterator[World]:
 async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Path) -> None:
     dossier = await play_2016(cluster)
 
-    assert re.findall(r"^\d\. ([^\t\n]+)$", dossier.text, re.MULTILINE) == SECTIONS
+    assert re.findall(r"^\d\. ([^\t\n]+)$", dossier.text, re.MULTILINE) == SECTIONS * 2
     register = _read_annex(".xlsx", dossier.annexes["10. Реестр участников.xlsx"])
     for member in members():
         assert member.inn in (dossier.text if member.voting else register)

@@ -213,7 +213,9 @@ async def test_the_review_in_the_chat_asks_for_a_contract_until_it_is_given(clus
     await cluster.says(SUPPLIER, "/cooperation")
     await cluster.presses(SUPPLIER, ru("link-new"))
     await cluster.says(SUPPLIER, SUPPLIER_NAME, CUSTOMER_NAME, SUBJECT)
-    assert ru("link-contract-offer") in await cluster.presses(SUPPLIER, ru("link-kind-supply"))
+    assert ru("link-contract-offer") in await cluster.presses(
+        SUPPLIER, ru("link-kind-supply"), ru("link-has-contract-yes")
+    )
 
     await cluster.presses(SUPPLIER, ru("form-correct"), ru("label-link_contract"))
     assert ru("link-contract-offer") not in await cluster.says(SUPPLIER, "№ 5")
@@ -245,7 +247,7 @@ async def test_contract_and_share_reach_only_the_sides_and_the_organisers(cluste
     shown = await cluster.presses(ORGANISER, ru("directory-export"), ru("table-links"))
     assert "конфиденциально" in shown
     row = read_xlsx(last_file(cluster, ORGANISER))[1]
-    assert (row[0], row[5], row[6]) == (SUPPLIER_NAME, "Д-17", "66")
+    assert (row[0], *row[5:8]) == (SUPPLIER_NAME, "Не указано", "Д-17", "66")
 
 
 async def test_matrix_of_a_large_cluster_lists_pairs(cluster: World) -> None:
@@ -287,7 +289,9 @@ async def test_stating_a_link_answers_the_survey(cluster: World) -> None:
     await start_link_survey(cluster, "12.03.2026")
     await cluster.presses(SUPPLIER, ru("record-open"), ru("link-new"))
     await cluster.says(SUPPLIER, SUPPLIER_NAME, CUSTOMER_NAME, SUBJECT)
-    await cluster.presses(SUPPLIER, ru("link-kind-supply"), ru("form-send-link"))
+    await cluster.presses(
+        SUPPLIER, ru("link-kind-supply"), ru("link-has-contract-no"), ru("form-send-link")
+    )
     assert "уже указана" in await propose(cluster, CUSTOMER)
 
     messages = await list_messages_of_days(cluster, 11, SUPPLIER, CUSTOMER, THIRD)

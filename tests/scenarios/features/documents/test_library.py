@@ -249,7 +249,8 @@ async def test_the_ballot_adopts_its_own_version_whatever_came_later(cluster: Wo
     await write_comment(cluster, MEMBER, "Сократить")
     preview = await draft_adoption(cluster)
     assert "1 замечание осталось без ответа" in preview
-    assert f"в редакции 1 (файл «{STRATEGY_TITLE}.docx»)" in preview
+    assert f"«{STRATEGY_TITLE}» в редакции 1" in preview
+    assert "(файл" not in preview
     await cluster.presses(ORGANISER, ru("form-send-proposal"))
     await add_version(cluster, strategy_file(75))
 

@@ -148,11 +148,10 @@ async def test_a_meeting_without_a_quorum_has_no_decisions_and_no_empty_table(cl
     assert "Ввести взнос" not in text
 
 
-async def test_the_chair_is_named_only_once_minutes_are_signed(cluster: World):
+async def test_the_chair_of_a_meeting_is_not_taken_for_that_of_its_body(cluster: World):
     meeting = await begin_meeting(cluster)
     await count_hands(cluster, meeting, "Утвердить смету", FOR, FOR, FOR)
     await minutes.issue_minutes(cluster, meeting)
-    assert ru("bodies-column-chair") not in await read(cluster)
 
     await minutes.sign_minutes(cluster, meeting, FIRST)
     await assembly.add_body(cluster, "Совет", [1])
@@ -160,8 +159,8 @@ async def test_the_chair_is_named_only_once_minutes_are_signed(cluster: World):
     chair = (await minutes.load_content(cluster, meeting)).chair
     text = await read(cluster)
     assert chair
-    assert f"{ru('bodies-all-participants')}\n{chair.name}" in text
-    assert f"Совет\n{participant(2).short_name}\n—" in text
+    assert f"{ru('bodies-all-participants')}\n{chair.name}" not in text
+    assert f"Совет\n{participant(2).short_name}\n—" not in text
 
 
 async def test_rules_are_stated_once_unless_they_differ(cluster: World):

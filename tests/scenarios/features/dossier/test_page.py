@@ -180,7 +180,6 @@ class Case:
 
 
 PROPOSED_LINK = replace(LINK, subject="Винты", asked_id=2)
-UNSURE_PROJECT = Project(title="Зонд", goal="Выпуск", lead_id=2, budget="3–4 млн")
 CASES = {
     GapKind.PARTICIPANTS: Case(
         by_sql("UPDATE organisations SET status = 'former'"),

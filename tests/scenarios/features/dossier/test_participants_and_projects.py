@@ -77,20 +77,21 @@ async def test_every_printed_column_appears_and_no_other(world: World):
     assert "Взнос" not in dossier.text
 
 
-async def test_budgets_are_added_up_only_while_they_have_one_unit(world: World):
+async def test_budgets_are_printed_as_typed_and_never_added_up(world: World):
     await fill_tiny(world)
     await add_project(world, "Протез", budget="9,5 млн руб.", starts_on=date(2026, 9, 1))
     await add_project(world, "Томограф", budget="112 млн рублей", ticked={2: ""})
 
     dossier = await download_dossier(world)
     [rows] = find_tables(dossier.summary, f"— {ru('projects-chapter')}")
-    assert [row[-1] for row in rows] == ["Бюджет,\nмлн руб.", "9,5", "112", "121,5"]
+    assert [row[-1] for row in rows] == ["Бюджет", "9,5 млн руб.", "112 млн рублей"]
     assert rows[1][2] == "Идея\nс 09.2026"
-    assert "бюджет — 121,5 млн руб. В проектной работе заняты 2 из 3 участников." in dossier.text
+    assert "121,5" not in dossier.text
+    assert "В проектной работе заняты 2 из 3 участников." in dossier.text
 
     await add_project(world, "Тренажёр", budget="около 5 млн руб.")
     dossier = await download_dossier(world)
     [rows] = find_tables(dossier.summary, f"— {ru('projects-chapter')}")
     assert [row[-1] for row in rows[1:]] == ["9,5 млн руб.", "112 млн рублей", "около 5 млн руб."]
-    assert ru("summary-largest-projects") not in dossier.text
+    assert ru("summary-priority-projects") not in dossier.text
     assert read_tiles(dossier.summary)[ru("summary-projects")] == ("3", "")

@@ -72,10 +72,9 @@ async def check_tiles(world: World, file: bytes, years: dict[str, int]) -> None:
         expected[label] = [sum(map(Decimal, values)), year, len(values)]
     expected["Действующие связи"] = [
         await count(world, ACTIVE_LINKS),
-        await count(world, f"{ACTIVE_LINKS} AND l.contract <> 'нет'"),
+        await count(world, f"{ACTIVE_LINKS} AND l.has_contract = 1"),
     ]
-    budgets = list_numbers(*(text for (text,) in await world.rows(f"SELECT budget {PROJECTS}")))
-    expected["Совместные проекты"] = [len(budgets), sum(budgets)]
+    expected["Совместные проекты"] = [await count(world, PROJECTS)]
     if closed := await count(world, f"FROM (SELECT stage {PROJECTS}) p WHERE stage = 'closed'"):
         expected["Совместные проекты"].insert(1, closed)
     expected["Дорожная карта"] = [
@@ -88,7 +87,7 @@ async def check_tiles(world: World, file: bytes, years: dict[str, int]) -> None:
 async def check_tables(world: World, file: bytes) -> None:
     facts = read_pairs(file, ru("summary-formalisation"))
     has_contract = (
-        f"EXISTS (SELECT 1 {ACTIVE_LINKS} AND l.contract <> 'нет'"
+        f"EXISTS (SELECT 1 {ACTIVE_LINKS} AND l.has_contract = 1"
         " AND o.id IN (l.supplier_id, l.customer_id))"
     )
     with_contract, industrial, chapter = list_numbers(facts[ru("summary-contracts")])
@@ -108,9 +107,11 @@ async def check_tables(world: World, file: bytes) -> None:
     assert facts[ru("summary-next")] == min(coming)[1]
     assert facts[ru("summary-final")] == max(coming)[1]
 
-    projects = await world.rows(f"SELECT title, budget {PROJECTS}")
-    projects.sort(key=lambda project: list_numbers(project[1]), reverse=True)
-    assert list(read_pairs(file, ru("summary-largest-projects")).items()) == projects[:3]
+    projects = await world.rows(
+        f"SELECT title, budget FROM (SELECT * {PROJECTS}) p"
+        " WHERE priority IS NOT NULL AND stage <> 'closed' ORDER BY priority, id"
+    )
+    assert list(read_pairs(file, ru("summary-priority-projects")).items()) == projects[:3]
 
 
 async def test_every_figure_of_the_demo_agrees_with_the_database(tmp_path: Path):
@@ -155,8 +156,8 @@ def add_awkward_data(request: Request) -> None:
     link = replace(link, state=LinkState.CONFIRMED, has_contract=True, asked_id=2)
     changes: list[dict[str, Any]] = [
         {},
-        {"contract": None},
-        {"supplier_id": 4, "contract": "нет"},
+        {"has_contract": None, "contract": "№ 1"},
+        {"supplier_id": 4, "has_contract": False},
         {"supplier_id": 8},
     ]
     changes += [{"supplier_id": 9}, {"supplier_id": 4, "is_active": False}]
@@ -171,7 +172,7 @@ def add_awkward_data(request: Request) -> None:
         ("20", Stage.CLOSED, [2]),
         ("7 000", Stage.CLOSED, []),
     ):
-        project = Project(title=f"Проект {budget}", goal="Рост", lead_id=1, stage=stage)
+        project = Project(title=f"Проект {budget}", goal="Рост", lead_id=1, stage=stage, priority=1)
         ticked = dict.fromkeys(partner_ids, "")
         store.projects.add(replace(project, budget=f"{budget} млн руб.", ticked=ticked))
 

@@ -81,7 +81,9 @@ async def test_only_adopting_a_document_completes_its_milestone(
     planned: World, votes: tuple[str, ...], done: list[tuple[str]]
 ) -> None:
     await documents.add_document(planned, documents.strategy_file())
-    assert "Мероприятие: Утверждение программы" in await documents.draft_adoption(planned)
+    assert "Мероприятие: Утверждение программы" not in await documents.draft_adoption(planned)
+    await planned.presses(ORGANISER, ru("label-ballot_milestone"))
+    await planned.says(ORGANISER, "Утверждение программы")
     await hold_vote(planned, *votes)
     assert await planned.rows(DONE) == done
 
@@ -90,7 +92,7 @@ async def test_result_of_a_show_of_hands_waits_for_the_signature(planned: World)
     chair_id = await minutes.person_id(planned, OWNER)
     meeting = await assembly.add_meeting(planned, "Об уставе", chair_id=chair_id)
     await assembly.check_in(planned, meeting)
-    ballot = await assembly.add_ballot(planned, meeting, "Утвердить устав", milestone_id=9)
+    ballot = await assembly.add_ballot(planned, meeting, "Утвердить устав", milestone_id=6)
     await assembly.enter_hands(planned, ballot, dict.fromkeys((1, 2, 3), "for"))
     await assembly.close_ballot(planned, ballot)
     await minutes.issue_minutes(planned, meeting)

@@ -101,7 +101,7 @@ async def test_step_without_an_owner_is_no_task_even_after_an_edit(cluster: Worl
     card = await edit_fields(cluster, ORGANISER, {ru("label-action_due"): "05.03.2026"})
 
     assert ru("action-nobody-in-sentence") in card
-    assert ru("template-founding_decision") not in await cluster.says(ORGANISER, "/tasks")
+    assert ru("template-founding_decision") not in await cluster.says(ORGANISER, "/desk")
 
 
 @pytest.mark.parametrize("phase", ["phase-none", "phase-initiation"])
@@ -109,13 +109,13 @@ async def test_observer_gets_no_order_and_is_not_called_late(cluster: World, pha
     await cluster.execute("UPDATE organisations SET status = 'observes'")
     count = len(cluster.messages(OWNER))
     await add_item(cluster, "Каталог", OWNER_NAME, "05.03.2026", ru(phase))
-    assert "Каталог" in await cluster.says(ORGANISER, "/tasks")
+    assert "Каталог" in await cluster.says(ORGANISER, "/desk")
 
     await list_messages_of_days(cluster, 5)
 
     assert len(cluster.messages(OWNER)) == count
-    assert "Каталог" in await cluster.says(ORGANISER, "/tasks")
-    assert "Каталог" not in await cluster.says(OWNER, "/tasks")
+    assert "Каталог" in await cluster.says(ORGANISER, "/desk")
+    assert "Каталог" not in await cluster.says(OWNER, "/desk")
     assert ru("action-status-late") not in await open_item(cluster, OWNER, "Каталог")
 
 

@@ -158,8 +158,10 @@ async def test_milestone_entered_days_before_its_date_is_still_announced(cluster
 async def test_reached_milestone_is_told_with_its_result_and_the_next_one(late: World) -> None:
     await add_item(late, "Выставка", OWNER_NAME, "20.05.2026", PHASE)
     await add_item(late, "Сайт", OWNER_NAME, "20.04.2026", PHASE)
-    await edit_fields(late, ORGANISER, {ru("label-action_result"): "Открыт cluster.example"})
     await late.presses(ORGANISER, ru("action-done"))
+    await edit_fields(
+        late, ORGANISER, {ru("label-action_achieved_result"): "Открыт cluster.example"}
+    )
 
     [[news]] = await list_messages_of_days(late, 2, OTHER)
 

@@ -123,7 +123,8 @@ async def test_template_takes_a_past_assembly_as_held_and_sends_each_owner_one_m
     assert "прош" not in receipt
     assert "Выполнено 5 июля" in await open_milestone(world, ORGANISER, 4)
 
-    for owner in (HEAD, METHODIST, OFFICIAL):
+    assert not texts(world, OFFICIAL, "Вы отвечаете"), "the ministry is an observer"
+    for owner in (HEAD, METHODIST):
         [message] = texts(world, owner, "Вы отвечаете за мероприяти")
         assert "Общее собрание" not in message
     assert await list_messages_of_days(world, 7, HEAD, METHODIST, OFFICIAL) == [[], [], []]

@@ -179,7 +179,7 @@ async def test_a_name_typed_into_a_picker_stays_in_the_form(cluster: World) -> N
         assert "Поиск:" not in await cluster.says(MEMBER, text)
     await cluster.says(MEMBER, "СтериУпак", "Обь-Имплант", "Пакеты")
     assert STERILISER_NAME in await cluster.presses(
-        MEMBER, ru("link-kind-supply"), ru("form-send-link")
+        MEMBER, ru("link-kind-supply"), ru("link-has-contract-no"), ru("form-send-link")
     )
 
 

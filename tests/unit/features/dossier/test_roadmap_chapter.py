@@ -43,6 +43,7 @@ def write(
     contents = SimpleNamespace(
         milestones=milestones,
         has_project_milestones=has_project_milestones,
+        decisions={},
         today=TODAY,
         translate=translate,
         plain=lambda value: translate("as-is", text=value),
@@ -149,7 +150,7 @@ def test_row_has_the_result_and_the_organisation_but_no_person():
     _, row = find_table(write([late])).rows
 
     assert row[1:] == (
-        Cell((("Устав",),), ("Проект устава",)),
+        Cell((("Устав",),), ("Ожидается: Проект устава",)),
         "ЦКР",
         Cell((("25.12.2026",),), ("срок прошёл",)),
     )
@@ -167,3 +168,11 @@ def test_remark_says_where_the_milestones_of_projects_are():
     chapters = write([DONE], Language.EN, has_project_milestones=True)
 
     assert "passports" in list_texts(chapters, Style.REMARK)[0]
+
+
+def test_expected_result_is_never_printed_as_achieved():
+    done = replace(DONE, result="Анкеты")
+
+    _, *rows = find_table(write([done, replace(done, achieved_result="Реестр")])).rows
+
+    assert [row[1].notes for row in rows] == [(), ("Результат: Реестр",)]

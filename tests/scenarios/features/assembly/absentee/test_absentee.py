@@ -21,7 +21,7 @@ from bot.features.assembly.models import (
 from bot.features.assembly.operations import votes
 from bot.features.people.listings.services import add_listing, set_role
 from bot.features.people.models import ListingDetails, ListingRole
-from bot.framework.forms.callbacks import ResumeForm, SubmitForm
+from bot.framework.forms.callbacks import ResumeForm
 from bot.framework.request import Request
 from bot.runtime.delivery.channel import SendFailure, SendOutcome
 from tests.support import users
@@ -47,6 +47,7 @@ from tests.support.steps.records import add_organisations, attach, texts, wait
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
 from tests.support.steps.voting import enter_vote, open_card
 from tests.support.users import ORGANISER, SECOND_ORGANISER
+from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 NUMBERS = (2, 3, 4, 5)
@@ -281,13 +282,15 @@ async def test_ballot_is_sent_and_voted_on_the_website(cluster: World):
 
 
 async def test_prefilled_form_is_sent_unchanged_from_the_website(cluster: World):
-    staff = await PageClient.connect(cluster, ORGANISER)
-    await staff.send(callbacks.ShowGuide())
-    await staff.press(callbacks.NewLegalFormBallot)
-    assert ru("form-correct") in staff.text
-    await staff.press(SubmitForm)
+    page = await telegram_user_browser(cluster, ORGANISER)
+    await page.opens("/legal-forms")
+    await page.presses(ru("guide-put-to-vote"))
+    assert ru("guide-too-few-forms") in await page.fills(offered_legal_forms=["2"])
+    assert ru("form-correct") in await page.fills(offered_legal_forms=["2", "7"])
+    await page.presses(ru("form-send-proposal"))
 
-    assert (await latest_vote(cluster)).ballots[0].is_on_legal_form
+    [ballot] = (await latest_vote(cluster)).ballots
+    assert [option.key for option in ballot.options] == ["ano", "existing_organisation"]
 
 
 # Who votes
@@ -670,13 +673,15 @@ async def test_single_candidate_is_voted_for_or_against(cluster: World):
     ]
 
 
-async def test_legal_form_ballot_takes_three_actions_and_links_to_the_guide(cluster: World):
+async def test_legal_form_ballot_offers_the_ticked_forms_and_links_to_the_guide(cluster: World):
     await cluster.says(ORGANISER, "/ballots")
     staff = CountedChat(cluster, ORGANISER)
 
-    await staff.presses(ru("guide"), ru("guide-put-to-vote"), ru("form-send-proposal"))
+    await staff.presses(ru("guide"), ru("guide-put-to-vote"))
+    await staff.presses(*(ru(f"guide-option-{key}") for key in ("association", "ano", "fund")))
+    await staff.presses(ru("form-complete"), ru("form-send-proposal"))
 
-    assert staff.actions == 3
+    assert ru("guide-option-ooo") not in cluster.labels(ANNA)
     assert cluster.labels(ANNA)[:2] == [ru("guide-option-association"), ru("guide-option-ano")]
     assert "Учредители" in await cluster.presses(ANNA, ru("guide-compare"), ru("guide-option-fund"))
     assert ru("guide-put-to-vote") not in cluster.labels(ANNA)

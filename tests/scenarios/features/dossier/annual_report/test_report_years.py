@@ -67,7 +67,9 @@ async def merge(world: World, duplicate_id: int, survivor_id: int) -> None:
 
 async def decide(world: World, present_ids: list[int], *questions: str, **fields: object) -> None:
     chair_id = await minutes.person_id(world, CHAIR)
-    meeting = await assembly.add_meeting(world, chair_id=chair_id, **fields)
+    meeting = await assembly.add_meeting(
+        world, chair_id=chair_id, title="О взносах и смете", **fields
+    )
     await assembly.check_in(world, meeting, present_ids)
     for question in questions:
         ballot = await assembly.add_ballot(world, meeting, question)
@@ -210,12 +212,13 @@ async def test_the_report_on_a_year_stays_the_same_in_later_years(world: World):
         "Подтверждённых связей, включая планируемые, — 2.",
         "Участники | 5 | выбывших нет",
         "Принятые решения | 2 | протоколов — 1",
-        "Начатые проекты | 1 | бюджет — 10 млн руб.",
+        "Начатые проекты | 1",
         "План года | 1 из 4",
         "Изменение | Штат | по 3 участникам из 5 | 100 | 125 | +25 % | В суммах",
         "Общее собрание | 1 | 2 | 75 %",
         "Декабрь | В реестр внесён участник: Канун.",
-        "Общее собрание, 02.03.2026: «Утвердить взнос» и ещё 1 решение.",
+        "Общее собрание, 02.03.2026: «О взносах и смете».",
+        "Инициирование | Реестр | 01.12.2026",
         "Устав | 01.12.2026 | 02.03.2026 | Реестр | 01.12.2026 | не завершено",
     )
     assert not re.search("Полночь|Дубль|Замысел|Совет|Тайна|(?i:отмен)", first)
@@ -225,7 +228,7 @@ async def test_the_report_on_a_year_stays_the_same_in_later_years(world: World):
         second,
         "Новые участники | 2 | выбывших — 1",
         "Принятые решения | 2 | протоколов — 2",
-        "Начатые проекты | 1 | бюджет — 7 млн руб.",
+        "Начатые проекты | 1",
         "Участники на конец года | 5 | 5 | 0 | Наблюдатели на конец года | 1 | 0 | −1",
         "Подтверждённые связи на конец года | 2 | 1 | −1",
         "Штат | по 3 участникам из 5 | 90 | 81 | −10 %",
@@ -253,6 +256,7 @@ async def test_the_report_on_a_year_stays_the_same_in_later_years(world: World):
         "1. Год в цифрах",
         "2. Хроника года",
         "3. План и его выполнение",
+        "4. Задачи на 2029 год",
     ]
     assert "Приложение" not in third
 
