@@ -88,7 +88,7 @@ def _amend_correction(
 
 
 def _audience(context: Context, item: ActionItem) -> Audience:
-    return Audience(news.list_owner_ids(context, item))
+    return Audience(news.list_asked_ids(context, item))
 
 
 def _show_parent(item: ActionItem) -> callbacks.ShowActionItems | callbacks.ShowRoadmap:

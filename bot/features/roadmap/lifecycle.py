@@ -34,7 +34,7 @@ def save(context: Context, item: ActionItem, *, is_new: bool = False) -> ActionI
     repository.update(replace(item, changed_by=author_id or None))
     item = repository.get(item.id)
     if item.is_open and not item.is_backdated:
-        responses.ask(context, item, news.list_owner_ids(context, item), deadline(context, item))
+        responses.ask(context, item, news.list_asked_ids(context, item), deadline(context, item))
     else:
         responses.stop_asking(context, item)
     if item.published_on:
@@ -68,6 +68,8 @@ def reopen(context: Context, item: ActionItem) -> None:
     item = save(context, reopened)
     if item.is_reported:
         context.store.responses.clear(Subject.of(item), news.list_owner_ids(context, item))
+    if item.is_for_observer:
+        responses.stop_asking(context, item)
     context.audit("action_item reopened", action_item=item.id)
 
 
@@ -84,7 +86,7 @@ def update_owners(job: JobContext) -> None:
     for item in job.store.action_items.list_open():
         if item.has_owner_left or item.is_backdated or item.is_reported:
             continue
-        owner_ids = set(news.list_owner_ids(job, item))
+        owner_ids = set(news.list_asked_ids(job, item))
         due_at = deadline(job, item)
         if due_at <= job.now:
             owner_ids &= {response.organisation_id for response in responses.list_for(job, item)}

@@ -46,11 +46,11 @@ _CAUSED_BY_TIME = {Event.SOON, Event.REMINDER, Event.OVERDUE}
 
 
 def list_owner_ids(context: Context, item: ActionItem) -> list[int]:
-    """Return the participants that are to report on it; none until it is published.
+    """Return the participants that may report on it; none until it is published.
 
-    Only those who have a vote are asked.
+    An item for everybody is only for those who have a vote.
     """
-    if item.is_for_staff or item.is_for_observer or item.has_owner_left or not item.published_on:
+    if item.is_for_staff or item.has_owner_left or not item.published_on:
         return []
     if item.organisation_id:
         return [item.organisation_id]
@@ -58,6 +58,13 @@ def list_owner_ids(context: Context, item: ActionItem) -> list[int]:
         members = context.store.bodies.list_members(item.body_id)
         return [member.organisation_id for member in members if member.votes]
     return _list_voter_ids(context)
+
+
+def list_asked_ids(context: Context, item: ActionItem) -> list[int]:
+    """Return the owners whom the bot asks and reminds. An observer may report, but is not asked."""
+    if item.is_for_observer:
+        return []
+    return list_owner_ids(context, item)
 
 
 def _list_voter_ids(context: Context) -> list[int]:
@@ -68,7 +75,7 @@ def _list_voter_ids(context: Context) -> list[int]:
 def _list_assignee_ids(context: Context, item: ActionItem) -> set[int]:
     if item.person_id and not item.is_for_observer:
         return {item.person_id}
-    return _list_people_ids(context, list_owner_ids(context, item))
+    return _list_people_ids(context, list_asked_ids(context, item))
 
 
 def _list_people_ids(context: Context, organisation_ids: Sequence[int]) -> set[int]:

@@ -130,6 +130,9 @@ def mark_reported(request: Request, item: ActionItem, acting_for: ActingFor) -> 
     The last missing report closes an ordinary item. A milestone waits for staff to confirm it.
     """
     repository = request.store.action_items
+    if item.is_for_observer:  # it was not asked, so no response awaits this answer
+        due_at = lifecycle.deadline(request, item)
+        request.store.responses.add_all(Subject.of(item), [acting_for.organisation_id], due_at)
     responses.mark_answered(request, item, acting_for)
     item = repository.get(item.id)
     if item.is_reported:

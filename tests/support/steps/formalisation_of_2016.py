@@ -11,7 +11,7 @@ from tests.support.steps.absentee import latest_vote, reach_deadline
 from tests.support.steps.bodies import create_body
 from tests.support.steps.cooperation import show_connectedness, start_link_survey, state_link
 from tests.support.steps.dossier import open_dossier
-from tests.support.steps.roadmap import HEAD, complete_milestone, open_milestone
+from tests.support.steps.roadmap import HEAD, OFFICIAL, complete_milestone, open_milestone
 from tests.support.steps.voting import CONFIRM
 from tests.support.users import ORGANISER
 from tests.support.world import World
@@ -109,8 +109,7 @@ async def elect_council_and_fill_in_profile(world: World) -> None:
         ru("ballot-procedure-secret"),
     )
     await _open_and_vote(world, ru("ballot-go-vote"), *COUNCIL, CONFIRM)
-    await open_milestone(world, ORGANISER, 13)
-    await world.presses(ORGANISER, ru("action-done"))
+    await complete_milestone(world, OFFICIAL, 13)
 
     await open_dossier(world)
     await world.presses_keys(

@@ -285,7 +285,7 @@ async def check_september_roadmap(world: World) -> None:
         await complete_milestone(world, person, number)
     world.clock.current_time = novosibirsk_time("2016-09-10 11:00")
     await world.settle()
-    roadmap = await world.says(METHODIST, "/roadmap")
+    roadmap = await world.says(users.ORGANISER, "/roadmap")
     assert "У одного прошёл срок" in roadmap
     assert "Устав и пакет учредительных документов" in roadmap
     assert re.search(r"развития кластера\W+Срок прошёл · До 9 сентября", roadmap)

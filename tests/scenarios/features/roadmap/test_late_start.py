@@ -19,6 +19,7 @@ from tests.support.steps.roadmap import (
     list_messages_of_days,
     open_item,
     open_milestone,
+    send_report,
 )
 from tests.support.users import ORGANISER
 from tests.support.world import World
@@ -117,6 +118,11 @@ async def test_observer_gets_no_order_and_is_not_called_late(cluster: World, pha
     assert "Каталог" in await cluster.says(ORGANISER, "/desk")
     assert "Каталог" not in await cluster.says(OWNER, "/desk")
     assert ru("action-status-late") not in await open_item(cluster, OWNER, "Каталог")
+
+    await send_report(cluster, OWNER)
+    await open_item(cluster, ORGANISER, "Каталог")
+    await cluster.presses(ORGANISER, ru("action-reopen"))
+    assert "Каталог" not in await cluster.says(OWNER, "/desk")
 
 
 async def test_form_offers_the_day_of_the_general_meeting(cluster: World) -> None:
