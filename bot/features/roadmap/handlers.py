@@ -291,7 +291,7 @@ def submit_template(request: Request, answers: Answers) -> Screen:
     callbacks.NewRoadmapItem,
     forms.ITEM_FORM,
     refresh=show_roadmap,
-    initial=lambda _request: {HIDDEN_KEY: forms.DONE_ON},
+    initial=lambda _request: {HIDDEN_KEY: f"{forms.DONE_ON} {forms.ACHIEVED_RESULT}"},
     email_preview=services.EMAIL_PREVIEW,
 )
 def submit_item(request: Request, answers: Answers) -> Screen:
