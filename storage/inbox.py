@@ -76,12 +76,5 @@ class InboxRepository(Repository):
     def find_answer(self, answer_id: int) -> InboxAnswer | None:
         return self._sql.find("find_inbox_answer", InboxAnswer, id=answer_id)
 
-    def find_latest_answer(self, person_id: int) -> InboxAnswer | None:
-        """Return the last answer that a person wrote or received."""
-        answer_id = self._sql.value("find_latest_inbox_answer_id", person_id=person_id)
-        if answer_id is None:
-            return None
-        return self.find_answer(answer_id)
-
     def list_answers(self, item_id: int) -> list[InboxAnswer]:
         return self._sql.list_of("list_inbox_answers", InboxAnswer, item_id=item_id)

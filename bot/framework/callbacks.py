@@ -20,7 +20,8 @@ from typing import (
 
 MAX_CALLBACK_BYTES = 64
 _PERMANENT_PREFIX = "="
-_PROTECTED_PREFIX = "#"
+_OLD_PERMANENT_PREFIX = "#"
+"""What version 1.1.0 put on the buttons under a typed message."""
 _BASE36_DIGITS = "0123456789abcdefghijklmnopqrstuvwxyz"
 _MAX_INT = 36**12 - 1
 
@@ -139,17 +140,7 @@ def mark_permanent(data: str) -> str:
 
 def is_marked_permanent(data: str) -> bool:
     """Return whether the callback data belongs to a message that must not be replaced."""
-    return data.startswith((_PERMANENT_PREFIX, _PROTECTED_PREFIX))
-
-
-def mark_protected(data: str) -> str:
-    """Prefix callback data so that pressing the button changes nothing in its message."""
-    return _PROTECTED_PREFIX + _without_mark(data)
-
-
-def is_marked_protected(data: str) -> bool:
-    """Return whether the callback data belongs to a message that must not even be updated."""
-    return data.startswith(_PROTECTED_PREFIX)
+    return data.startswith((_PERMANENT_PREFIX, _OLD_PERMANENT_PREFIX))
 
 
 def _without_mark(data: str) -> str:

@@ -387,9 +387,6 @@ class Feature:
     anything.
     """
 
-    reply_hints: tuple[Callable[[Request, FreeMessage], Screen], ...] = ()
-    """Give blocks and buttons for the receipt of a chat message that went straight to the inbox."""
-
     deep_links: tuple[DeepLinkHandler, ...] = ()
     """Handle the payload of a `?start=` link. The first to return a screen wins."""
 

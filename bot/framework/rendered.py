@@ -8,12 +8,12 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from itertools import takewhile
 from typing import Any, Literal, NamedTuple
 
-from bot.framework.callbacks import mark_permanent, mark_protected
+from bot.framework.callbacks import mark_permanent
 from bot.framework.screen import ButtonKind, Look
 from bot.lib.charts.chart import Chart
 from bot.lib.charts.stored import load_chart
@@ -304,15 +304,8 @@ class RenderedScreen:
 
     def as_permanent(self) -> RenderedScreen:
         """Return a copy whose buttons respond with a new message instead of replacing this one."""
-        return self._with_mark(mark_permanent)
-
-    def as_protected(self) -> RenderedScreen:
-        """Return a permanent copy that its buttons do not update either."""
-        return self._with_mark(mark_protected)
-
-    def _with_mark(self, mark: Callable[[str], str]) -> RenderedScreen:
-        rows = [tuple(_mark_button(button, mark) for button in row) for row in self.buttons]
-        live = mark(self.live) if self.live else ""
+        rows = [tuple(_mark_button(button) for button in row) for row in self.buttons]
+        live = mark_permanent(self.live) if self.live else ""
         return replace(self, buttons=tuple(rows), live=live)
 
     def to_json(self) -> str:
@@ -337,10 +330,10 @@ class RenderedScreen:
         return cls(**fields).as_permanent()
 
 
-def _mark_button(button: RenderedButton, mark: Callable[[str], str]) -> RenderedButton:
+def _mark_button(button: RenderedButton) -> RenderedButton:
     if not button.data:  # it opens a URL
         return button
-    return button._replace(data=mark(button.data))
+    return button._replace(data=mark_permanent(button.data))
 
 
 def _load_block(fields: dict[str, Any]) -> RenderedBlock:

@@ -269,6 +269,8 @@ class Request(Context):
     sender: Sender
     last_action_at: datetime | None = None
     """When the user last pressed a button or sent a command; None if unknown to this process."""
+    first_part_at: datetime | None = None
+    """For a later part of an album or a long paste, when its first part was handled."""
     query: str = ""
     """What was typed into the website's search box."""
     receipt_ids: list[int] = field(default_factory=list)

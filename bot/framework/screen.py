@@ -703,11 +703,6 @@ class Screen:
     """
     permanent: bool = False
     """Whether to send it as a new message that later screens do not replace."""
-    is_protected: bool = False
-    """Whether this permanent message stays as it is, whichever of its buttons is pressed.
-
-    That is for a screen that borrows buttons. Those of a poll would turn it into the poll.
-    """
     has_secret: bool = False
     """Whether this is the receipt of a secret vote.
 

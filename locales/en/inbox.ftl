@@ -11,20 +11,17 @@ label-inbox_text = Text
 question-inbox_files = <b>Files</b>
 label-inbox_files = Files
 inbox-empty-message = Write a text or attach a file.
-inbox-offer = This message has not gone to anybody yet.
-inbox-offer-content = { $files ->
-        [0] These messages will go together:
-       *[other] The attachments ({ $files }) and these messages will go together:
-    }
-    <blockquote>{ $text }</blockquote>
-inbox-still-unsent = What you wrote above has not gone to anybody yet. The button that sends it is still there.
-inbox-not-sent = All right, it is not sent.
-inbox-send = { $count ->
-        [1] Send to the organisers
-       *[other] Send to the organisers ({ $count })
-    }
-inbox-sent = <b>Sent to the organisers.</b>
-inbox-added = Added to your message to the organisers.
+inbox-offer = ✉️ <b>Send this to the organisers?</b>
+    So far nobody has received it.
+inbox-offer-tasks = To vote or to answer an invitation, use its buttons: they are in “My tasks”.
+inbox-offer-staff = To write to a person, reply to their message.
+inbox-unsent = This message has not gone to anybody yet.
+inbox-send = Send to the organisers
+inbox-search = Search for it
+inbox-tasks = My tasks · { $count }
+inbox-sent = ✉️ <b>The organisers have your message</b>
+    Their answer will come here.
+inbox-sent-from-page = <b>Sent to the organisers.</b>
 inbox-not-a-vote = <b>This is not a vote:</b> words cannot cast one. Open the ballot and choose an option.
 inbox-to-ballot = Open the ballot
 inbox-not-figures = <b>Figures in a message do not reach the register by themselves.</b> To give them, press “Answer”.
@@ -114,10 +111,6 @@ question-inbox_answer_text = <b>What do you want to write for the organisers?</b
 label-inbox_answer_text = Text
 question-inbox_answer_files = <b>Files</b>
 label-inbox_answer_files = Files
-inbox-offer-staff = This message has not gone to anybody. To write to a person, reply to their message.
-inbox-send-staff = Save to the inbox
-inbox-offer-answer = This message has not gone to anybody yet. Send it after your answer, to { $to }?
-inbox-send-answer = Send after the answer
 inbox-answer-sent = Sent.
 inbox-invitation-by-email = The answer was not sent: it would go by email, and the bot never emails an invitation. Remove the link and pass it on yourself, from your own mailbox or in a messenger.
 inbox-unverified-answer = Your answer was not sent: the sender of the email is not verified. Open the message in the inbox and press “Reply”.

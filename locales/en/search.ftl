@@ -15,24 +15,6 @@ search-minutes = Minutes No. { $number } of { $day }
 search-former-name = Formerly:
 search-needs = Needs:
 
-## Under the offer to send a typed message to the organisers
-
-search-not-a-vote = <b>This is not a vote:</b> only a pressed button counts in a ballot.
-search-votes-take-buttons = Words cast no vote; only a button does.
-search-ballot-is-open-too = A ballot is open too. Only a button casts a vote; words do not.
-search-awaited = Your answer is awaited: <b>{ $title }</b>
-search-changeable = You can still change your answer: <b>{ $title }</b>
-search-under-way = Now under way: <b>{ $title }</b>
-search-found-too = Your words found { $count ->
-        [one] { $count } result
-       *[other] { $count } results
-    }
-search-show-results = Show what was found
-search-may-be-comment = If this is a comment on the ballot, you can add it to the discussion.
-search-as-comment = Add to the discussion
-search-these-words = Search for these words
-search-none-either = If you were looking for something, try other words.
-
 ## Kinds of results
 
 search-kind-section = Sections
@@ -66,14 +48,11 @@ search-words-label-meeting_agenda = materials papers slides presentations discus
 search-words-minutes-all = last latest
 search-words-search-kind-decision = decided
 search-words-menu-decisions = decided resolutions adopted register
-search-words-menu-button = start main hi hiya hello hey good morning afternoon evening
+search-words-menu-button = start main
 search-words-menu-tasks = todo action items what i we need have should to do
 search-words-menu-meetings = list
 search-words-meetings-past = previous
 search-words-menu-ballots = vote change absentee results election won second round run off end close deadline
-search-words-record-name-meeting = come attend late join
-search-words-record-name-poll = monday tuesday wednesday thursday friday saturday sunday date suit
-search-words-record-name-ballot = vote abstain against
 search-words-menu-announcements = news new latest
 search-words-menu-participants = list members cluster organisations directory add import
 search-words-tables = export download excel xlsx table

@@ -15,25 +15,6 @@ search-minutes = Протокол № { $number } от { $day }
 search-former-name = Ранее:
 search-needs = Ищет:
 
-## Under the offer to send a typed message to the organisers
-
-search-not-a-vote = <b>Это не голос:</b> в голосовании учитываются только нажатые кнопки.
-search-votes-take-buttons = Словами голосовать нельзя, только кнопкой.
-search-ballot-is-open-too = Ещё идёт голосование. Голос подаётся только кнопкой, а не словами.
-search-awaited = Ждём вашего ответа: <b>{ $title }</b>
-search-changeable = Ответ ещё можно изменить: <b>{ $title }</b>
-search-under-way = Сейчас идёт: <b>{ $title }</b>
-search-found-too = По вашим словам { $count ->
-        [one] нашёлся { $count } результат
-        [few] нашлось { $count } результата
-       *[many] нашлось { $count } результатов
-    }
-search-show-results = Показать найденное
-search-may-be-comment = Если это комментарий к голосованию, его можно добавить в обсуждение.
-search-as-comment = Добавить в обсуждение
-search-these-words = Искать по этим словам
-search-none-either = Если вы что-то искали, попробуйте другие слова.
-
 ## Kinds of results
 
 search-kind-section = Разделы
@@ -68,16 +49,13 @@ search-words-label-meeting_agenda = повестка дня материалы �
 search-words-minutes-all = последний прошлый
 search-words-search-kind-decision = решили решено
 search-words-menu-decisions = решили решено принятые реестр
-search-words-menu-button = начать старт главное привет здравствуйте здрасте приветствую добрый доброе день утро вечер
+search-words-menu-button = начать старт главное
 search-words-menu-tasks = задания поручения дела что мне нам от меня нас нужно надо делать сделать требуется ждут
 search-words-menu-meetings = список
 search-words-meetings-past = прошлые
 search-words-menu-ballots =
     голос голосовать проголосовать переголосовать изменить бюллетень заочное итоги результаты выборы победил второй тур
     закончилось заканчивается срок числа
-search-words-record-name-meeting = приду придём приеду приедем буду будем быть участвую участвуем участие опоздаю опаздываю присутствовать
-search-words-record-name-poll = понедельник вторник среда четверг пятница суббота воскресенье дата удобно подходит
-search-words-record-name-ballot = голос голосовать голосую голосуем проголосовать проголосовали переголосовать воздержаться против
 search-words-menu-announcements = новости нового рассылка последние
 search-words-menu-participants = список члены кластера организации справочник добавить загрузить
 search-words-tables = выгрузить выгрузка экспорт скачать эксель xlsx

@@ -79,11 +79,6 @@ SELECT a.*, i.person_id AS recipient_id, p.name AS author_name
 FROM inbox_answers a JOIN inbox_items i ON i.id = a.item_id JOIN people p ON p.id = a.author_id
 WHERE a.id = :id;
 
--- name: find_latest_inbox_answer_id$
--- Return the id of the last answer that a person wrote or received.
-SELECT max(id) FROM inbox_answers
-WHERE author_id = :person_id OR item_id IN (SELECT id FROM inbox_items WHERE person_id = :person_id);
-
 -- name: list_inbox_answers
 -- List the answers to an inbox item, oldest first.
 SELECT a.*, i.person_id AS recipient_id, p.name AS author_name

@@ -183,7 +183,6 @@ def list_synonym_keys() -> set[str]:
     """Return the keys of synonyms for the menu's entries and the messages that the search names."""
     searched_keys = {entry.label for entry in ALL_FEATURES.menu}
     searched_keys |= {label.key for label in SECTION_LABELS.values()}
-    searched_keys |= {record_type.label.key for record_type in ALL_FEATURES.record_types.values()}
     for path, node in product_nodes():
         if path.startswith("bot/features/search/") and isinstance(node, ast.Constant):
             searched_keys.add(node.value)

@@ -17,6 +17,8 @@ CHART_FIELDS_OF_1_0 = tuple(
     for name in ("arcs", "bars", "grid", "is_wide", "legend", "marker", "nodes", "title")
 )
 """The only fields that are gone. test_upgrade.py checks that such a message is still sent."""
+RETIRED_BUTTONS = {"button talkheld"}
+"""A press on one of these is answered as outdated."""
 
 
 def list_current() -> set[str]:
@@ -48,7 +50,7 @@ def list_current() -> set[str]:
 
 def list_released() -> set[str]:
     lines = RELEASED_NAMES.read_text(encoding="utf-8").splitlines()
-    return {line for line in lines if not line.startswith(CHART_FIELDS_OF_1_0)}
+    return {line for line in lines if not line.startswith(CHART_FIELDS_OF_1_0)} - RETIRED_BUTTONS
 
 
 if __name__ == "__main__":

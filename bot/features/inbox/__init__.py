@@ -3,18 +3,15 @@
 Typed text first goes to the open form or picker, or to a screen that takes text. What is left
 reaches the inbox in one of two ways.
 
-Some messages are clearly meant for the organisers, and `services.receive` takes them at once: a
-reply to a notice, an email, and whatever follows one of these or the organisers' answer within two
-minutes. The item takes its subject from the `about=` of the notice.
+A reply to a notice and an email are meant for the organisers, and `services.receive` takes them at
+once. The item takes its subject from the `about=` of the notice.
 
-Any other message goes to `Feature.message_handlers`, of which the search is the last, and is only
-offered to the inbox. `services.hold` stores it as a held item, which staff cannot see. Only its
-sender can send it, and it is deleted after a week. Two cases follow how people really write:
+Any other message that no feature recognises by its form, as a code or an INN is, gets the same
+offer: send it, search for it, or open "My tasks". `services.hold` stores it as a held item, which
+staff cannot see. Only its sender can send it, and it is deleted after a week.
 
-* Somebody sends a photo, and then replies to a notice with "here is the scan". The reply sends the
-  held photo too.
-* An organiser answers an item, and then types one more sentence. That is held for the same
-  recipient, not for the organisers.
+Each message is an item of its own. Only what Telegram has cut up is put together again, and gets
+one answer: the files of an album, and the parts of a long paste (`Request.first_part_at`).
 
 Staff can file an item as its sender's answer to a request, such as an RSVP. It imports no feature
 for that: `choices` finds the possible answers through `Responding.filing` of each record type.

@@ -68,6 +68,12 @@ def find_guest_options(context: Context, item: InboxItem) -> Options | None:
     return filing.guest_options(context, record, item.person_id, item.written_at)
 
 
+def takes_answer_from_sender(context: Context, item: InboxItem) -> bool:
+    """Return whether an item's subject is a request that its sender can still answer."""
+    subjects = {Subject.of(choice.record) for choice in list_choices(context, item)}
+    return item.subject in subjects or find_guest_options(context, item) is not None
+
+
 def _list_sender_requests(
     context: Context, item: InboxItem, organisations: list[ActingFor]
 ) -> list[Subject]:

@@ -272,21 +272,24 @@ def submit_message(request: Request, topic: Topic, topic_number: int, answers: A
     if request.actor.is_organiser:
         request.store.changes.add(Subject.of(item), Action.CREATED, request.actor.id, request.now)
         return show_item(request, item)
-    return show_offer(request, item)
+    return views.receipt(request, item).append_buttons(menu_button())
 
 
 def show_offer(request: Request, inbox_item: InboxItem) -> Screen:
     """Ask whether to send a held item, or say that it has been sent."""
     if inbox_item.state is ItemState.HELD:
-        return services.with_offer(request, screen(), inbox_item)
-    return views.receipt(request, inbox_item).append_buttons(menu_button())
+        shown = views.offer(request, inbox_item)
+    else:
+        shown = views.receipt(request, inbox_item).append_buttons(menu_button())
+    return replace(shown, edit_in_place=True)
 
 
 @routes.button(callbacks.SendToOrganisers, permission=_ANYBODY, refresh=show_offer)
 def send_held(request: Request, inbox_item: InboxItem) -> Screen:
     if inbox_item.state is ItemState.HELD:
         receipt = services.send_held(request, inbox_item)
-        return _above_open_form(request, receipt) or receipt.append_buttons(menu_button())
+        redrawn = replace(receipt.append_buttons(menu_button()), edit_in_place=True)
+        return _above_open_form(request, receipt) or redrawn
     return show_offer(request, inbox_item)
 
 
@@ -312,16 +315,10 @@ routes.menu_entry(
 
 
 def take_reply(request: Request, message: FreeMessage) -> Screen | None:
-    """Put a reply to a notice, or a follow-up, in the inbox; return None for any other message."""
-    if not (message.quote or services.is_follow_up(request, message)):
+    """Put a reply to a notice in the inbox; return None for any other message."""
+    if message.quote is None:
         return None
-    receipt = services.receive(request, message)
-    if receipt is None or receipt.buttons or message.forwarded_from:
-        return receipt
-    for build_hint in request.app.features.reply_hints:
-        hint = build_hint(request, message)
-        receipt = receipt.append(*hint.blocks).append_buttons(*hint.buttons)
-    return receipt
+    return services.receive(request, message)
 
 
 FEATURE = routes.feature(

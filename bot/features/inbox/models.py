@@ -9,8 +9,6 @@ from enum import StrEnum
 
 from bot.framework.records.models import Subject
 
-JOIN_WINDOW = timedelta(minutes=2)
-"""The time within which a further message joins the same item."""
 HELD_TTL = timedelta(days=7)
 """How long "Send to the organisers" works."""
 MAX_TEXT_CHARS = 20_000
@@ -25,7 +23,7 @@ class ItemState(StrEnum):
 
 @dataclass(frozen=True, kw_only=True)
 class InboxItem:
-    """Messages that one person sent in a row. It has none if staff wrote first."""
+    """A message, or the several that make an album or a long paste; none if staff wrote first."""
 
     id: int = 0
     person_id: int
@@ -67,7 +65,7 @@ class InboxItem:
 
     @property
     def answered_item_id(self) -> int | None:
-        """The item that an organiser had just answered when she typed this one, if any."""
+        """The item to whose sender version 1.1.0 offered to send this held one, if any."""
         return self.subject_id if self.subject_type == "inbox_item" else None
 
 

@@ -6,15 +6,13 @@ The two ways in, `receive` and `hold`, are described in the package's docstring.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import timedelta
 from html import escape
 
 from bot.features.inbox import figures, filing, views
-from bot.features.inbox.callbacks import SendToOrganisers
 from bot.features.inbox.choices import list_choices
-from bot.features.inbox.models import JOIN_WINDOW, MAX_TEXT_CHARS, InboxAnswer, InboxItem, ItemState
+from bot.features.inbox.models import MAX_TEXT_CHARS, InboxAnswer, InboxItem, ItemState
 from bot.framework.feature import FreeMessage, Quote, SourceEmail
 from bot.framework.forms.questions import MAX_FILES
 from bot.framework.invitation_links import has_invitation
@@ -28,22 +26,20 @@ from bot.framework.request import Context, JobContext, Request
 from bot.framework.screen import Screen, Text, screen
 from bot.lib.address import EMAIL, TELEGRAM
 from bot.lib.parsing.rich_text import RichText, sanitise_html, strip_html
-from bot.lib.parsing.text_folding import fold_words
 from bot.lib.refusal import Refusal
-from bot.lib.vocabulary import messages as vocabulary
 
 NOTIFY_JOB = "notify of inbox item"
 DAILY_ITEMS = 30
 """The most items from one address in a day. The limit stops a loop with an autoresponder."""
 STRANGER_DAILY_ITEMS = 5
 """The same for a stranger, and for unverified emails in a member's name, which count apart."""
+DAILY_HELD_MESSAGES = 200
+"""The most messages from one address in a day that are stored until their sender decides."""
 STRANGER_DAILY_HELD_MESSAGES = 50
-MAX_JOINED_MESSAGES = 20
-MAX_BARE_ANSWER_WORDS = 3
 PARTS_DELAY = timedelta(seconds=3)
 """How long it takes for all parts of an album or a long paste to arrive."""
-OFFER_WINDOW = timedelta(hours=1)
-"""For how long a typed "yes" answers the offer to send a message."""
+EMAIL_RECEIPT_PAUSE = timedelta(minutes=2)
+"""The least time between two emailed receipts on one subject. It ends a loop with a robot."""
 
 
 def _current_notice(context: Context, _person_id: int, subject: Subject) -> Screen | bool:
@@ -90,12 +86,8 @@ def new_item(context: Context, person_id: int, subject: Subject | None = None) -
         written_at=context.now,
         changed_at=context.now,
     )
-    return _with_subject(item, subject)
-
-
-def _with_subject(item: InboxItem, subject: Subject | None) -> InboxItem:
     if subject is None:
-        return replace(item, subject_type=None, subject_id=None)
+        return item
     return replace(item, subject_type=subject.type, subject_id=subject.id)
 
 
@@ -135,216 +127,57 @@ def _with_content(request: Request, item: InboxItem, content: RichText) -> Inbox
     )
 
 
-def _is_just_before(
-    request: Request, at: datetime, message: FreeMessage, window: timedelta = JOIN_WINDOW
-) -> bool:
-    """Return whether a message comes within `window` after `at`, with no action in between.
-
-    An action is a pressed button or a command. Nothing on the website follows on in this way.
-    """
-    if request.sender.session:
-        return False
-    last_action_at = None if message.email else request.last_action_at
-    if last_action_at is not None and last_action_at > at:
-        return False
-    return request.now - at <= window
-
-
-def _find_previous(
-    request: Request, message: FreeMessage, window: timedelta = JOIN_WINDOW
-) -> InboxItem | None:
-    """Return the user's unclosed item that came the same way just before a message."""
+def find_earlier_parts(request: Request, message: FreeMessage) -> InboxItem | None:
+    """Return the item with the start of this album or long paste, if it has room for the rest."""
+    if request.first_part_at is None:
+        return None
     item = request.store.inbox.find_latest(request.actor.id)
-    if item is None or item.state is ItemState.CLOSED:
+    if item is None or item.written_at < request.first_part_at:  # the start went elsewhere
         return None
-    if not _came_same_way(item, message):
+    if item.state is ItemState.CLOSED or item.email_ids:
         return None
-    if not _is_just_before(request, item.changed_at, message, window):
+    if len(item.files.split()) + len(message.content.files) > MAX_FILES:
+        return None
+    if len(strip_html(item.html + message.content.html)) >= MAX_TEXT_CHARS:
         return None
     return item
 
 
-def _came_same_way(item: InboxItem, message: FreeMessage) -> bool:
-    """Return whether neither is an email, or both are emails and equally trusted."""
-    if message.email is None:
-        return not item.email_ids
-    return bool(item.email_ids) and item.is_unverified == message.email.is_unverified
+def add_part(request: Request, message: FreeMessage) -> None:
+    """Add a later part of an album or a long paste to the item of its start, held or sent."""
+    item = find_earlier_parts(request, message)
+    if item is None or item.state is ItemState.HELD:
+        hold(request, message)
+    else:
+        send(request, _with_content(request, item, _content_of(request, message)))
 
 
-def _find_still_offered(request: Request, message: FreeMessage) -> InboxItem | None:
-    """Return a held item of the last hour that a text may be about.
-
-    Any text may be about held files, as "this is the signed scan" is. Only a "yes" is taken to be
-    about a held text.
-    """
-    if message.content.file:
-        return None
-    item = _find_previous(request, message, OFFER_WINDOW)
-    if item is None or item.state is not ItemState.HELD:
-        return None
-    if item.files or _read_yes_or_no(message):
-        return item
-    return None
-
-
-def _find_recent(request: Request, message: FreeMessage) -> InboxItem | None:
-    """Return the item that a message joins or, if that is full, a new unsaved one like it."""
-    item = _find_previous(request, message) or _find_still_offered(request, message)
-    if item is None:
-        return None
-    has_room = (
-        item.message_count < MAX_JOINED_MESSAGES
-        and len(item.files.split()) + len(message.content.files) <= MAX_FILES
-        and len(strip_html(item.html + message.content.html)) < MAX_TEXT_CHARS
-    )
-    if has_room:
-        return item
-    return replace(new_item(request, item.person_id, item.subject), state=item.state)
-
-
-def _find_offered(request: Request, message: FreeMessage) -> InboxItem | None:
-    """Return the held item that a message sends or declines to send.
-
-    Held files go with the next message: a photo followed by a reply to a notice makes one item.
-    A held text may have been only a search, so it goes only if the message says "send".
-    """
-    yes_or_no = _read_yes_or_no(message)
-    window = JOIN_WINDOW if yes_or_no is None else OFFER_WINDOW
-    item = _find_previous(request, message, window)
-    if item is None or item.state is not ItemState.HELD:
-        return None
-    says_send = yes_or_no is True and not vocabulary.SEND_WORDS.isdisjoint(_read_words(message))
-    if item.files or says_send:
-        return item
-    return None
-
-
-def _find_recent_answer(request: Request, message: FreeMessage) -> InboxAnswer | None:
-    """Return the answer that the user wrote or received just before a chat message."""
-    if message.email:
-        return None
-    latest = request.store.inbox.find_latest_answer(request.actor.id)
-    if latest is not None and _is_just_before(request, latest.sent_at, message):
-        return latest
-    return None
-
-
-def _quote_received_answer(request: Request, message: FreeMessage) -> Quote | None:
-    """Quote an answer that the user has just received, so that the message is a reply to it."""
-    received = _find_recent_answer(request, message)
-    if received is None or received.recipient_id != request.actor.id:
-        return None
-    return Quote(strip_html(received.html), Subject.of(received))
-
-
-def _read_words(message: FreeMessage) -> set[str]:
-    return set(fold_words(strip_html(message.content.html))) - vocabulary.FILLER_WORDS
-
-
-def _read_yes_or_no(message: FreeMessage) -> bool | None:
-    """Return True for a plain "yes" or "send it", False for "no" or "don't send it", else None."""
-    words = _read_words(message)
-    if message.content.file or message.forwarded_from or not words:
-        return None
-    if words <= vocabulary.YES_WORDS:
-        return True
-    has_negation = not words.isdisjoint(vocabulary.NO_WORDS)
-    if has_negation and words <= vocabulary.NO_WORDS | vocabulary.WORDS_BESIDE_NO:
-        return False
-    return None
-
-
-def is_follow_up(request: Request, message: FreeMessage) -> bool:
-    """Return whether a message continues a conversation, or answers the offer to send one."""
-    item = _find_previous(request, message)
-    if item and item.state is ItemState.OPEN:
-        return True
-    if _read_yes_or_no(message) is not None and _find_offered(request, message):
-        return True
-    return _quote_received_answer(request, message) is not None
-
-
-def hold(
-    request: Request, message: FreeMessage, may_follow: Callable[[str], bool] = lambda _text: True
-) -> InboxItem:
-    """Keep a message, after those just before it, until its sender agrees to send it.
-
-    An organiser's message right after her answer is kept for the same recipient. Each such text
-    is kept apart, so that a button never sends what she searched for later.
-
-    Args:
-        may_follow: Tells whether it belongs with a held text. One search does not continue another.
+def hold(request: Request, message: FreeMessage) -> InboxItem:
+    """Keep a message until its sender agrees to send it.
 
     Raises:
-        Refusal: If a stranger sends a file or is at their daily limit.
+        Refusal: If the sender is at their daily limit, or is a stranger and sends a file.
     """
-    if is_stranger(request):
-        _use_quota(request, "held message", STRANGER_DAILY_HELD_MESSAGES)
-    subject = None
-    if request.actor.is_organiser:
-        recent_answer = _find_recent_answer(request, message)
-        if recent_answer is not None:
-            subject = Subject("inbox_item", recent_answer.item_id)
-    item = _find_recent(request, message)
-    if item is not None and not (item.files or may_follow(strip_html(item.html))):
-        item = None
-    if item is None or not _may_join_held(item, message, subject):
-        item = new_item(request, request.actor.id, subject)
+    limit = STRANGER_DAILY_HELD_MESSAGES if is_stranger(request) else DAILY_HELD_MESSAGES
+    _use_quota(request, "held message", limit)
+    item = find_earlier_parts(request, message) or new_item(request, request.actor.id)
     return request.store.inbox.save(_with_content(request, item, _content_of(request, message)))
 
 
-def _may_join_held(item: InboxItem, message: FreeMessage, subject: Subject | None) -> bool:
-    if item.state is not ItemState.HELD or item.subject != subject:
-        return False
-    if subject is None:
-        return True
-    # After an organiser's answer, only files join files.
-    return bool(item.files and message.content.file)
-
-
-def with_offer(request: Request, shown: Screen, held: InboxItem) -> Screen:
-    """Add to the end of a screen the question whether to send a held item, and its button."""
-    question = _build_offer(request, held)
-    [send_button] = question.buttons
-    return shown.append(*question.blocks).append_buttons(send_button.as_fallback())
-
-
-def with_offer_first(request: Request, shown: Screen, held: InboxItem) -> Screen:
-    """Put the question whether to send a held item, and its button, above all else on a screen.
-
-    The button stays when another is pressed, since somebody may both answer and explain.
-    """
-    question = _build_offer(request, held)
-    [send_button] = question.buttons
-    shown = shown.prepend(*question.blocks).prepend_buttons(send_button.as_leading())
-    return replace(shown, permanent=True, is_protected=True)
-
-
-def remind_of_unsent(request: Request, response: Screen) -> Screen:
-    """Say that a held message is still unsent, after its sender pressed an answer under it.
-
-    Otherwise "Ivanov will come instead" and a press on "Send colleague" would look like one
-    act. A word or two, such as "will come", say no more than the answer did.
-    """
-    held = request.store.inbox.find_latest(request.actor.id)
-    if held is None or held.state is not ItemState.HELD or not response.blocks:
-        return response
-    has_offer = any(isinstance(button.callback, SendToOrganisers) for button in response.buttons)
-    if has_offer or len(fold_words(strip_html(held.html))) <= MAX_BARE_ANSWER_WORDS:
-        return response
-    return response.append(Text("inbox-still-unsent"))
-
-
-def _build_offer(request: Request, held: InboxItem) -> Screen:
-    answered = None
-    if held.answered_item_id is not None:
-        answered = request.store.inbox.find(held.answered_item_id)
-    return views.offer(held, answered, is_staff=request.actor.is_organiser)
-
-
 def offer(request: Request, message: FreeMessage) -> Screen:
-    """Answer a message that no feature has taken."""
-    return with_offer(request, screen(), hold(request, message))
+    """Answer a message that no feature has taken.
+
+    The offer stays in the chat, so that one can answer an invitation first and send it afterwards.
+    """
+    shown = views.offer(request, hold(request, message))
+    return replace(shown, permanent=True)
+
+
+def offer_in_form(request: Request, message: FreeMessage) -> Screen:
+    """Return what a form's step adds to offer a message that cannot be its answer."""
+    return screen(
+        Text("inbox-unsent"), buttons=[views.send_button(hold(request, message)).as_fallback()]
+    )
 
 
 def send_held(request: Request, held: InboxItem) -> Screen:
@@ -357,7 +190,7 @@ def send_held(request: Request, held: InboxItem) -> Screen:
 
 
 def send(request: Request, item: InboxItem) -> InboxItem:
-    """Save an item as open, and tell staff. What is added after that makes one more message.
+    """Save an item as open, and tell staff as soon as all its parts can have arrived.
 
     Raises:
         Refusal: If the item is new and its sender is at their daily limit.
@@ -371,8 +204,7 @@ def send(request: Request, item: InboxItem) -> InboxItem:
     item = request.store.inbox.save(replace(item, state=ItemState.OPEN, changed_at=request.now))
     if is_new:
         request.audit("organisers written to", inbox_item=item.id)
-    delay = PARTS_DELAY if is_new else JOIN_WINDOW
-    request.store.jobs.schedule_no_later(NOTIFY_JOB, str(item.id), request.now + delay)
+    request.store.jobs.schedule_no_later(NOTIFY_JOB, str(item.id), request.now + PARTS_DELAY)
     return item
 
 
@@ -399,87 +231,44 @@ def notify_staff(job: JobContext) -> None:
 
 
 def receive(request: Request, message: FreeMessage) -> Screen | None:
-    """Take a reply, an email or a follow-up into the inbox at once, and return the receipt.
+    """Take a reply or an email into the inbox at once, and return the receipt.
 
-    There are three special cases:
+    There are two special cases:
 
     * An organiser's reply to somebody else's item is sent to that person as the answer.
-    * A plain "yes" or "no" to the offer "Send to the organisers?" sends or discards the held item.
-    * Any other reply to that offer sends the held item together with the reply. So does a message
-      that comes right after held files.
+    * The offer "Send this to the organisers?" is no notice, so a reply to it gets its own offer.
 
     An email gets its receipt through the outbox, so that a reply to the receipt finds the subject.
     The result is then None.
     """
-    quote = message.quote
-    previous = _find_previous(request, message)
-    continues_open_item = previous is not None and previous.state is ItemState.OPEN
-    if quote is None and not continues_open_item:
-        quote = _quote_received_answer(request, message)
-
-    quoted_item = _find_item(request, quote.subject) if quote else None
+    quote = message.quote or Quote("", None)
+    quoted_item = _find_item(request, quote.subject)
     if quoted_item is not None:
+        if quoted_item.state is ItemState.HELD:
+            return offer(request, message)
         if request.actor.is_organiser and quoted_item.person_id != request.actor.id:
             return _answer_by_reply(request, quoted_item, message)
-        if quoted_item.state is ItemState.HELD:
-            return _reply_to_offer(request, message, quoted_item)
 
-    held = _find_offered(request, message)
-    if held is not None and quote is None:
-        return _reply_to_offer(request, message, held)
-    if held is not None and held.answered_item_id is not None:
-        held = None  # it is meant for a member, so it must not go along to the organisers
-    return _take(request, message, quote, held)
-
-
-def _reply_to_offer(request: Request, message: FreeMessage, held: InboxItem) -> Screen | None:
-    yes_or_no = _read_yes_or_no(message)
-    if yes_or_no is True:
-        return send_held(request, held)
-    if yes_or_no is False:
-        return _discard(request, held)
-    if held.answered_item_id is not None:
-        return offer(request, message)
-    return _take(request, message, None, held)
-
-
-def _discard(request: Request, held: InboxItem) -> Screen:
-    request.store.inbox.delete(held.id)
-    request.store.files.delete_unused(held.files.split())
-    return screen(Text("inbox-not-sent"))
-
-
-def _take(
-    request: Request, message: FreeMessage, quote: Quote | None, held: InboxItem | None
-) -> Screen | None:
-    """Add a message to the user's open item or to a new one, after sending `held` if given."""
-    quoted_subject = quote.subject if quote else None
-    quoted_item = _find_item(request, quoted_subject)
-    # If the subject has a card, staff see what the message is about without a quotation.
-    has_subject_card = (
-        quoted_item is None and views.find_subject_link(request, quoted_subject) is not None
-    )
-    if has_subject_card:
-        subject = quoted_subject
-    elif quoted_item is not None:
-        subject = quoted_item.subject
-    else:
-        subject = None
-
-    if held is not None:
-        send(request, _with_subject(held, subject))
-    item = _find_recent(request, message)
-    if item is None or item.state is ItemState.HELD or subject not in {None, item.subject}:
-        item = new_item(request, request.actor.id, subject)
-    if quote and not item.quoted and (quote.is_excerpt or not has_subject_card):
-        limit = MAX_TEXT_CHARS if quote.is_excerpt else views.MAX_QUOTE_CHARS
-        item = replace(item, quoted=views.shorten(quote.text, limit))
-
+    item = _new_reply(request, quote, quoted_item)
     if message.email:
         _receive_email(request, item, message.content, message.email)
         return None
     saved = send(request, _with_content(request, item, _content_of(request, message)))
-    return views.receipt(request, saved, is_addition=bool(item.id) and held is None)
+    return views.reply_receipt(request, saved)
+
+
+def _new_reply(request: Request, quote: Quote, quoted_item: InboxItem | None) -> InboxItem:
+    """Return an unsaved item with the subject or the words of the notice that it replies to."""
+    subject = None
+    quoted = views.shorten(quote.text, views.MAX_QUOTE_CHARS)
+    if quoted_item is not None:
+        subject = quoted_item.subject
+    elif views.find_subject_link(request, quote.subject) is not None:
+        subject = quote.subject
+        quoted = ""  # the link to the subject's card tells staff what the message is about
+    if quote.is_excerpt:
+        quoted = views.shorten(quote.text, MAX_TEXT_CHARS)
+    return replace(new_item(request, request.actor.id, subject), quoted=quoted)
 
 
 def _find_item(context: Context, subject: Subject | None) -> InboxItem | None:
@@ -498,7 +287,7 @@ def _find_item(context: Context, subject: Subject | None) -> InboxItem | None:
 def _receive_email(
     request: Request, item: InboxItem, content: RichText, email: SourceEmail
 ) -> None:
-    """Add an email to an item, and queue the receipt.
+    """Send an email as a new item, and queue the receipt.
 
     If some of its files are not taken, the item names them to staff and the receipt says why.
     """
@@ -512,20 +301,22 @@ def _receive_email(
     if refused_files:
         note = request.app.in_default_language(Text.of("email-files-refused", names=names))
         content = replace(content, html=f"{content.html}\n\n{escape(note, quote=False)}")
-    if item.email_ids and email.subject not in f"Re: {item.email_subject}":
-        content = replace(content, html=f"{escape(email.subject, quote=False)}\n{content.html}")
     emailed = replace(
         _with_content(request, item, content),
-        email_ids=f"{item.email_ids} {email.message_id or '-'}".strip(),
-        email_subject=item.email_subject or email.subject,
+        email_ids=email.message_id or "-",
+        email_subject=email.subject,
         is_unverified=email.is_unverified,
     )
     saved = send(request, emailed)
     if content.file:  # staff will see them, and no search finds a code in a screenshot
         request.store.accounts.delete_codes_sent_to(request.actor.address.value)
-    if item.id and not refused_files:  # one receipt for an item ends a loop with an autoresponder
+    rate_limits = request.store.rate_limits
+    address_hash = request.app.hash_address(request.actor.address.value)
+    pause_key = f"{address_hash}:{item.subject_type}:{item.subject_id}:{email.is_unverified}"
+    if rate_limits.count("inbox receipt", pause_key, request.now) and not refused_files:
         return
-    receipt = views.receipt(request, saved, is_addition=bool(item.id))
+    rate_limits.add("inbox receipt", pause_key, request.now + EMAIL_RECEIPT_PAUSE)
+    receipt = views.receipt(request, saved)
     if refused_files:
         files = len(refused_files) if email.is_unverified else names
         receipt = receipt.append(Text.of(reason_key, files=files))

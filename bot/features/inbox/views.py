@@ -5,23 +5,33 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
+from bot.features.home.callbacks import ShowTasks
+from bot.features.home.my_tasks import count_tasks
+from bot.features.home.views import menu_button
 from bot.features.inbox import callbacks, figures
 from bot.features.inbox.callbacks import Topic
-from bot.features.inbox.choices import VOTING_TYPES, FilingChoice, find_guest_options
+from bot.features.inbox.choices import (
+    VOTING_TYPES,
+    FilingChoice,
+    find_guest_options,
+    takes_answer_from_sender,
+)
 from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.framework.callbacks import Callback
 from bot.framework.chat_layout import wrap_buttons
+from bot.framework.permissions import Permission
 from bot.framework.records import access, copies
 from bot.framework.records.declaration import type_of
-from bot.framework.records.models import Subject
+from bot.framework.records.models import Record, Subject
 from bot.framework.records.reminder_text import repeat_question
 from bot.framework.rendered import RenderedButton
-from bot.framework.request import Context
+from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Attachments,
     Avatar,
     Block,
     Button,
+    ButtonKind,
     Callout,
     Facts,
     Heading,
@@ -45,7 +55,6 @@ from bot.lib.parsing.rich_text import strip_html
 
 MAX_TITLE_CHARS = 80
 MAX_QUOTE_CHARS = 300
-MAX_OFFER_CHARS = 1000
 MAX_NOTICE_CHARS = 3000
 MAX_CHOICE_ROWS = 4
 
@@ -297,46 +306,44 @@ def notice_without_words(context: Context, item: InboxItem) -> Screen:
     return screen(heading, Text("inbox-words-withheld"), buttons=[show])
 
 
-def offer(held: InboxItem, answered: InboxItem | None, *, is_staff: bool) -> Screen:
-    """Ask whether to send a held item, and quote it if it has several messages.
+def send_button(held: InboxItem) -> Button:
+    return Button(Text("inbox-send"), callbacks.SendToOrganisers(held.id))
 
-    Args:
-        answered: The item to whose sender it would go, if not to the organisers.
-    """
-    if answered:
-        question = Text.of("inbox-offer-answer", to=sender(answered))
-        label = Text("inbox-send-answer")
-    elif is_staff:
-        question = Text("inbox-offer-staff")
-        label = Text("inbox-send-staff")
+
+def offer(request: Request, held: InboxItem) -> Screen:
+    """Ask whether to send a held item. What its words mean makes no difference."""
+    blocks = [Text("inbox-offer")]
+    buttons = [send_button(held).as_primary()]
+    if held.html:
+        search = callbacks.SearchForItem(held.id, index=0, count=len(held.html))
+        buttons.append(Button(Text("inbox-search"), search).as_fallback())
+
+    task_count = count_tasks(request) if request.has_permission(Permission.READ) else 0
+    if task_count:
+        buttons.append(Button(Text.of("inbox-tasks", count=task_count), ShowTasks()).as_fallback())
     else:
-        question = Text("inbox-offer")
-        label = Text.of("inbox-send", count=held.message_count)
-
-    blocks = [question]
-    paragraphs = strip_html(held.html).split("\n\n")
-    beginnings = [shorten(paragraph, MAX_TITLE_CHARS) for paragraph in paragraphs if paragraph]
-    if beginnings and held.message_count > 1:
-        text = shorten("\n".join(beginnings), MAX_OFFER_CHARS)
-        blocks.append(Text.of("inbox-offer-content", text=text, files=len(held.files.split())))
-    send = Button(label, callbacks.SendToOrganisers(held.id))
-    return screen(*blocks, buttons=[send])
+        buttons.append(menu_button())
+    if request.actor.is_organiser:
+        blocks.append(Text("inbox-offer-staff"))
+    elif task_count:
+        blocks.append(Text("inbox-offer-tasks"))
+    return screen(*blocks, buttons=buttons)
 
 
-def receipt(context: Context, item: InboxItem, *, is_addition: bool = False) -> Screen:
+def receipt(request: Request, item: InboxItem) -> Screen:
     """Tell the sender that the message has arrived, and that it casts no vote or gives no figures.
 
     The receipt repeats nothing of the message, which may be a forged email.
     """
-    headline = Text("inbox-added") if is_addition else Text("inbox-sent")
+    headline = Text("inbox-sent-from-page") if request.sender.session else Text("inbox-sent")
     blocks = [headline]
     buttons = []
     if item.subject_type in VOTING_TYPES:
-        link = find_subject_link(context, item.subject)
+        link = find_subject_link(request, item.subject)
         if link is not None:
             blocks.append(Text("inbox-not-a-vote"))
             buttons.append(Button(Text("inbox-to-ballot"), link.show).as_primary())
-    if figure_buttons := _list_figure_buttons(context, item):
+    if figure_buttons := _list_figure_buttons(request, item):
         blocks.append(Text("inbox-not-figures"))
         buttons += figure_buttons
     if item.is_unverified:
@@ -345,14 +352,27 @@ def receipt(context: Context, item: InboxItem, *, is_addition: bool = False) -> 
     return screen(*blocks, buttons=buttons).reworded_for_email(heading, *blocks[1:])
 
 
+def reply_receipt(request: Request, item: InboxItem) -> Screen:
+    """Return the receipt of a reply in the chat, with the notice's answers while it takes any."""
+    shown = receipt(request, item)
+    if item.subject is not None and takes_answer_from_sender(request, item):
+        record = access.load(request, item.subject)
+        shown = shown.append_buttons(*_list_answer_buttons(request, record, item.person_id))
+    return shown.append_buttons(menu_button())
+
+
 def _list_figure_buttons(context: Context, item: InboxItem) -> Sequence[Button]:
     """Return "Answer" if an item replies to a request for figures that its sender can answer."""
     figure_request = figures.find_request(context, item)
     if figure_request is None or access.is_cancelled(context, figure_request):
         return ()
-    question = repeat_question(context, figure_request)
-    fit_to_reader = copies.fit_to_readers(context, figure_request, question)
-    return fit_to_reader(item.person_id).buttons
+    return _list_answer_buttons(context, figure_request, item.person_id)
+
+
+def _list_answer_buttons(context: Context, record: Record, person_id: int) -> list[Button]:
+    fit_to_reader = copies.fit_to_readers(context, record, repeat_question(context, record))
+    buttons = fit_to_reader(person_id).buttons
+    return [button for button in buttons if button.kind is not ButtonKind.FALLBACK]
 
 
 def answer_notice(context: Context, item: InboxItem, answer: InboxAnswer) -> Screen:

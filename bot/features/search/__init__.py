@@ -1,15 +1,6 @@
 """One search over what the cluster shares, and over the sections of the menu.
 
-It serves the website's search box, and any text in the chat that no form, screen or other feature
-takes: it is the last of `Feature.message_handlers`. In the chat the text is always offered to the
-inbox too, and that offer comes first if the text reads as a message:
-
-* `shapes`: whether a text is a phrase, a question or a statement, by its grammar alone.
-* `open_questions`: the invitations, polls and ballots that the text may be an answer to.
-* `typed_text`: decides from both, and from how well the search matches, and answers a message.
-* `typed_comments`: offers to make a comment of a message that was typed under a discussion.
-
-The search itself:
+It serves the website's search box, and "Search for it" under a text that was typed in the chat.
 
 * `sections`: the screens that a text such as "when is the meeting?" opens at once. They are found
   by their labels and by the synonyms in `locales/*/search.ftl`.

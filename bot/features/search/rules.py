@@ -168,7 +168,7 @@ def _list_named_kinds(word: str, kind_names: Mapping[Kind, str]) -> set[Kind]:
     return {kind for kind, names in kind_names.items() if term.occurs_in(fold_spelling(names))}
 
 
-def count_known(words: Sequence[str], text: str) -> int:
+def _count_known(words: Sequence[str], text: str) -> int:
     """Count the words that occur in a text in any grammatical form."""
     known_forms: set[str] = set()
     for word in list_words(text):
@@ -186,5 +186,5 @@ def asks_for(text: str, names: str, details: str = "") -> bool:
     """
     words = list_words(text)
     keywords = list_keywords(text) or words
-    is_covered = count_known(keywords, f"{names} {details}") == len(keywords)
-    return is_covered and count_known(words, names) > 0
+    is_covered = _count_known(keywords, f"{names} {details}") == len(keywords)
+    return is_covered and _count_known(words, names) > 0

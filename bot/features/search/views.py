@@ -112,7 +112,7 @@ def results_screen(text: str, results: Results, sections: Sequence[Section]) -> 
     if not results.hits:
         return screen(heading, if_empty, buttons=[menu_button()])
 
-    to_row = partial(hit_row, results=results, sections=sections)
+    to_row = partial(_hit_row, results=results, sections=sections)
     best_word_count = results.hits[0].word_count
     best = [hit for hit in results.hits if hit.word_count == best_word_count]
     others = [hit for hit in results.hits[len(best) :] if hit.entry.kind is not Kind.SECTION]
@@ -134,7 +134,7 @@ def results_screen(text: str, results: Results, sections: Sequence[Section]) -> 
     return screen(*blocks, buttons=[menu_button()])
 
 
-def hit_row(hit: Hit, results: Results, sections: Sequence[Section]) -> Row:
+def _hit_row(hit: Hit, results: Results, sections: Sequence[Section]) -> Row:
     """Return a hit as the screen of results shows it."""
     if hit.entry.kind is Kind.SECTION:
         section = sections[hit.entry.id]

@@ -1,4 +1,4 @@
-"""The words that are recognised in ballots, typed votes, resolutions and polls.
+"""The words that are recognised in ballots, resolutions and polls.
 
 A name that ends in `_PATTERN` is the source of a regular expression, and `_PATTERNS` several.
 """
@@ -28,17 +28,6 @@ QUESTION_LABEL_PATTERN = r"(?:вопрос|question|item) (?:№ ?)?"
 """What may stand before the number of a question. «Вопрос» is "question"."""
 QUESTIONS_HEADING_PATTERN = r"(?:вопросы|повестка|на голосование|questions|agenda|motions)"
 """The first words of a heading above the list: "questions", "agenda", "to be voted on"."""
-
-# Typed votes, in lower case
-
-VOTE_OPENING_PATTERN = (
-    r"(?:я|мы|мой|наш|голос(?:у\w+)?|проголосовал\w*|i|we|my|our|vote[ds]?|is|are)"
-)
-"""A word that may precede the choice: "I", "we", "my", "our" and the forms of "vote"."""
-VOTE_CHOICE_PATTERN = r"(?:за|против(?: всех)?|воздерж\w+|for|against(?: all)?|abstain)"
-"""A whole choice: "for", "against", "against all", the forms of "abstain"."""
-FOR_OR_AGAINST_PATTERN = r"(?:за|против|выбор|выбира\w+|for|against|choice|choose)"
-"""The word before the name of a candidate: "for", "against", "choice" or "choose"."""
 
 # Tracking codes
 

@@ -11,8 +11,8 @@ A typed text goes to the first of these that takes it:
 1. `Feature.confidential_message_handlers`, for what must not be stored, such as a sign-in code.
 2. The open form, unless the text is a reply to a notice.
 3. The last screen that was shown in the chat, if it has a `TextInput`; again, unless it is a reply.
-4. `Feature.message_handlers`. The inbox comes first, and takes replies and their follow-ups. The
-   search is the last domain. What nobody has taken is offered to the inbox.
+4. `Feature.message_handlers`. The inbox comes first, and takes replies. Others recognise a text by
+   its form, such as an INN. What nobody has taken is offered to the inbox.
 
 The modules:
 

@@ -14,7 +14,7 @@ import structlog
 from bot.features.groups import events as groups
 from bot.features.groups.models import GroupCommand, GroupEvent, GroupPress
 from bot.framework.app_context import AppContext
-from bot.framework.callbacks import is_marked_permanent, is_marked_protected
+from bot.framework.callbacks import is_marked_permanent
 from bot.framework.email_links import load_link_actor
 from bot.framework.feature import Command
 from bot.framework.forms.engine import Draft
@@ -36,7 +36,7 @@ from bot.runtime.inbound.events import (
     max_text_length,
     text_length,
 )
-from bot.runtime.inbound.free_messages import PasteTracker
+from bot.runtime.inbound.free_messages import FirstPartTracker, PasteTracker
 from bot.runtime.inbound.recent_dict import RecentDict
 from bot.runtime.inbound.reply import Reply, is_permanent_reply, track_live_cards, track_text_target
 from bot.runtime.inbound.router import MAX_ALERT_CHARS, Router
@@ -77,6 +77,7 @@ class Dispatcher:
         self._now = now
         self._throttle = throttle
         self._pastes = PasteTracker()
+        self._first_parts = FirstPartTracker()
         self._double_tap_guard = DoubleTapGuard(app_context.renderer.codec)
         self._viewports = ViewportTracker()
         self._last_pressed_at: RecentDict[Address, datetime] = RecentDict()
@@ -216,6 +217,9 @@ class Dispatcher:
         address = incoming.sender.address
         if is_new and not incoming.is_from_web:
             incoming = self._pastes.follow(incoming, draft)
+            request = replace(
+                request, first_part_at=self._first_parts.follow(incoming, request.now)
+            )
         costs_token = self._costs_token(
             incoming, draft, is_new=is_new, is_member=request.has_permission(Permission.READ)
         )
@@ -225,7 +229,7 @@ class Dispatcher:
             case ThrottleDecision.WARN:
                 warning = _alert_or_message(Text("flood-warning"), incoming.event)
                 return self._build_reply(request, warning, incoming.event)
-        if _starts_something_else(incoming.event):
+        if isinstance(incoming.event, ButtonPress | Command):
             self._last_pressed_at[address] = request.now
         limit = max_text_length(incoming.event)
         if text_length(incoming.event) > limit:
@@ -355,9 +359,7 @@ class Dispatcher:
         viewport = self._viewports.follow(request, event, response)
         rendered = request.render(response, language, viewport)
         permanent = is_permanent_reply(request, response, rendered, event)
-        if response.is_protected:
-            rendered = rendered.as_protected()
-        elif permanent:
+        if permanent:
             rendered = rendered.as_permanent()
         return Reply(
             rendered=rendered,
@@ -433,13 +435,3 @@ def _save_reachability(request: Request, change: ReachabilityChange) -> None:
         reopen_address(request, person_id, request.sender.address.channel)
     else:
         request.store.people.mark_unreachable(person_id, request.now)
-
-
-def _starts_something_else(event: InboundEvent) -> bool:
-    """Return whether the next message no longer continues the one before this event.
-
-    It still does after an answer that was pressed under it, such as "Send colleague".
-    """
-    if isinstance(event, ButtonPress):
-        return not is_marked_protected(event.data)
-    return isinstance(event, Command)

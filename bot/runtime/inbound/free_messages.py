@@ -5,7 +5,7 @@ from __future__ import annotations
 import html
 from collections.abc import Iterable
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from bot.framework.callbacks import Callback
 from bot.framework.email_links import subject_of
@@ -135,6 +135,24 @@ def _join_to_paste(event: TextMessage, previous: TextMessage, paste: Paste) -> T
         draft=paste.draft,
     )
     return replace(event, paste=joined, replied_to=event.replied_to or previous.replied_to)
+
+
+class FirstPartTracker:
+    """Remembers when each user's latest album or long paste began."""
+
+    def __init__(self) -> None:
+        self._first_parts: RecentDict[Address, tuple[str, datetime]] = RecentDict()
+
+    def follow(self, incoming: IncomingUpdate, now: datetime) -> datetime | None:
+        """Return the time of the first part if this is a later one. Call after `PasteTracker`."""
+        address = incoming.sender.address
+        album, first_part_at = self._first_parts.get(address, ("", now))
+        if incoming.album and incoming.album == album:
+            return first_part_at
+        if isinstance(incoming.event, TextMessage) and incoming.event.paste:
+            return first_part_at
+        self._first_parts[address] = (incoming.album, now)
+        return None
 
 
 def rewind(

@@ -9,7 +9,7 @@ from dataclasses import replace
 from bot.features.inbox import services as inbox
 from bot.features.people.accounts.start import answer_before_consent
 from bot.framework.app_context import AppContext
-from bot.framework.callbacks import Callback, is_marked_protected
+from bot.framework.callbacks import Callback
 from bot.framework.feature import Command, FreeMessage, Handler, Route
 from bot.framework.forms.engine import Draft, Form, InputKind
 from bot.framework.forms.services import fit_to_form, load_route, save_and_show_step, show_step
@@ -82,8 +82,6 @@ class Router:
         response = self._handle_callback(request, press.data, is_new=is_new)
         if is_new:
             form_input.leave_abandoned_prompt(request, draft, press.data, response)
-        if is_marked_protected(press.data):
-            return _without_edit(inbox.remind_of_unsent(request, response))
         return response
 
     def _route_input(
@@ -282,9 +280,12 @@ class Router:
             return self._app.show_home(request, None)
         if message is None:
             return replace(answer_before_consent(request), send_as_new=True, is_refusal=True)
+        if inbox.find_earlier_parts(request, message):
+            return _add_part(request, event, message)
         response = _first_response(request, self._try_handlers(request, event, message))
         is_album = isinstance(event, FileMessage) and bool(event.album) and not message.quote
-        if response is None or is_album:  # the files of an album share one reply
+        # The files of an album share one reply, unless that must stay as it is.
+        if response is None or (is_album and not response.permanent):
             return response
         return replace(response, send_as_new=True)  # the screen above keeps its buttons
 
@@ -294,8 +295,9 @@ class Router:
         """Yield the response of the screen's text handler, then of each message handler."""
         _queue_downloads(request, event, message)
         if isinstance(event, OtherContent):  # its description is nobody's words
-            is_for_inbox = message.quote or inbox.is_follow_up(request, message)
-            yield inbox.receive(request, message) if is_for_inbox else inbox.offer(request, message)
+            yield (
+                inbox.receive(request, message) if message.quote else inbox.offer(request, message)
+            )
         if isinstance(event, TextMessage) and not message.quote:
             target = request.store.drafts.find_text_target(request.actor.id)
             if target:
@@ -336,13 +338,6 @@ class Router:
                 yield decode_and_authorise(request, data)
 
 
-def _without_edit(response: Screen) -> Screen:
-    """Return a response that leaves the pressed message as it is."""
-    if not response.blocks:  # it would replace the buttons, so only its pop-up remains
-        return replace(response, buttons=())
-    return replace(response, edit_in_place=False)
-
-
 def _with_author_of_forward(request: Request, event: InboundEvent, form: Form) -> InboundEvent:
     """Name the author in a forward that becomes a member's message or comment.
 
@@ -374,6 +369,17 @@ def _queue_downloads(request: Request, event: InboundEvent, message: FreeMessage
         form_input.queue_download(request, capped, owner_id=request.actor.id)
 
 
+def _add_part(request: Request, event: InboundEvent, message: FreeMessage) -> Screen | None:
+    """Add to an album or a long paste. The answer to its first part stands, unless this fails."""
+    try:
+        with request.savepoint():
+            _queue_downloads(request, event, message)
+            inbox.add_part(request, message)
+    except Refusal as refusal:
+        return _refusal_screen(refusal)
+    return None
+
+
 def _refuse_form_input(
     request: Request,
     event: InboundEvent,
@@ -385,7 +391,7 @@ def _refuse_form_input(
     if message is not None and isinstance(refusal, form_input.WrongKindError):
         with suppress(Refusal), request.savepoint():  # a stranger, for one, cannot send files
             _queue_downloads(request, event, message)
-            offer = inbox.offer(request, message)
+            offer = inbox.offer_in_form(request, message)
             step = show_step(request, draft).prepend(refusal_text(refusal), *offer.blocks)
             return replace(step.append_buttons(*offer.buttons), is_refusal=True)
     return show_step(request, draft, refusal=refusal)

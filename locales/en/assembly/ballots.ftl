@@ -179,7 +179,6 @@ ballot-vote-taken-back = An organiser has removed the vote on “{ $question }�
 
 # Typed votes and codes.
 
-ballot-secret-not-by-text = <b>The ballot is secret, and words cast no vote.</b> Your message was not counted, stored or passed on. If it said anything else, send that again without your choice.
 ballot-code-found = The vote under this code on “{ $question }”:
 ballot-code-not-published = No counted ballot has this code. Check it, or try again after the close. Replaced votes are not published. Your message was not stored.
 

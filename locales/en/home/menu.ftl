@@ -22,7 +22,8 @@ language-ru = Русский
 language-en = English
 language-switched = The website and your messages are now in English.
 
-help = You can simply ask: “when is the meeting?”, “agenda”, “who does sterilisation?”
+help = To find something, type a few words: “when is the meeting?”, “agenda”, “who does sterilisation?”
+    The bot will offer to search for them.
 
     Press the buttons under the messages. Questions come one at a time: answer with a message or a button. If you break off, your answers are saved as a draft.
 

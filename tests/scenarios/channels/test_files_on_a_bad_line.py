@@ -252,7 +252,7 @@ async def test_sender_is_told_that_a_file_is_too_large_to_keep(
     cluster.telegram.send_voice(ANNA, kind="video")
     await wait(cluster)
     assert "больше 20 МБ" in cluster.screen(ANNA)
-    await cluster.presses(ANNA, ru("inbox-send", count=1))
+    await cluster.presses(ANNA, ru("inbox-send"))
     await wait(cluster, minutes=5)
     assert any(message.get("video") for message in cluster.messages(ORGANISER))
 

@@ -144,7 +144,8 @@ async def test_email_cannot_vote_or_run_commands(cluster: EmailWorld, inbox: Ima
     assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(0,)]
     assert await cluster.rows("SELECT COUNT(*) FROM people WHERE erased_at > 0") == [(0,)]
     assert await cluster.rows("SELECT html FROM inbox_items ORDER BY id") == [
-        (f"{ru('ballot-choice-for')}\n\n/forget",)
+        (ru("ballot-choice-for"),),
+        ("/forget",),
     ]
     assert "К голосованию: http" in email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
 
@@ -492,7 +493,7 @@ async def test_strangers_attachment_is_left_out_and_both_sides_are_told(
     assert await cluster.rows("SELECT 1 FROM files") == []
 
 
-async def test_joined_emails_keep_both_subjects(cluster: EmailWorld, inbox: ImapInbox) -> None:
+async def test_emails_in_a_row_are_an_item_each(cluster: EmailWorld, inbox: ImapInbox) -> None:
     await set_up_audience(cluster)
     await link_email(cluster, ANNA)
     for subject in ("Счёт за март", "Акт сверки"):
@@ -500,6 +501,5 @@ async def test_joined_emails_keep_both_subjects(cluster: EmailWorld, inbox: Imap
         email.replace_header("Subject", subject)
         await inbox.deliver(email)
         await poll_inbox(cluster)
-    notice = await let_staff_hear(cluster)
-    assert "Счёт за март" in notice
-    assert "Акт сверки" in notice
+    subjects = await cluster.rows("SELECT email_subject FROM inbox_items ORDER BY id")
+    assert subjects == [("Счёт за март",), ("Акт сверки",)]

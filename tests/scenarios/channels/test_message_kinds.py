@@ -99,7 +99,6 @@ async def test_every_field_of_a_message_gets_an_answer(cluster: World, is_in_for
     samples["hologram"] = {"depth": 3}
     assert "rich_message" in samples
     person = ORGANISER if is_in_form else ANNA
-    offer = ru("inbox-send-staff") if is_in_form else SEND
     if is_in_form:
         await cluster.says(ORGANISER, "/poll")  # this form takes no files
         del samples["text"], samples["rich_message"]  # they answer the question
@@ -111,9 +110,9 @@ async def test_every_field_of_a_message_gets_an_answer(cluster: World, is_in_for
         if name in SERVICE_FIELDS:
             assert await cluster.rows(HANDLED) == handled, name
         else:
-            assert offer in str(cluster.messages(person)[count:]), name
+            assert SEND in str(cluster.messages(person)[count:]), name
     if is_in_form:
-        await cluster.presses(ORGANISER, offer)
+        await cluster.presses(ORGANISER, SEND)
         assert ru("inbox-sent") in cluster.screen(ORGANISER)
         await cluster.says(ORGANISER, "Где встретимся?")
         assert "Где встретимся?" in str(await cluster.rows("SELECT * FROM drafts"))
@@ -288,7 +287,7 @@ async def test_a_forward_is_never_obeyed(cluster: World, text: str) -> None:
     cluster.telegram.forward(ANNA, text, author="Ян")
     await cluster.settle()
     assert cluster.screen(ANNA).startswith(ru("inbox-offer"))
-    assert await cluster.rows("SELECT state FROM inbox_items") == [("held",)]
+    assert await cluster.rows("SELECT state FROM inbox_items") == [("held",), ("held",)]
 
 
 @pytest.mark.parametrize("text", ["/cancel", "/menu", "Отмена"])

@@ -123,7 +123,7 @@ async def test_chat_message_does_not_answer_a_web_form(world: World) -> None:
     anna = await telegram_user_browser(world, ANNA)
     await anna.opens("/c/help")
     await anna.presses(ru("inbox-write"))
-    assert "никому не отправлено" in await world.says(ANNA, "Петя, я обедаю")
+    assert "никому не ушло" in await world.says(ANNA, "Петя, я обедаю")
     assert await world.rows("SELECT COUNT(*) FROM inbox_items WHERE state = 'open'") == [(0,)]
 
 

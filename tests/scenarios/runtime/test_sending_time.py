@@ -225,14 +225,15 @@ async def test_new_milestone_is_told_at_once_but_that_it_is_near_only_in_the_mor
     assert groups.list_messages(cluster, group)[-1]["is_silent"]
 
 
-async def test_staff_get_a_reply_within_seconds_and_then_what_is_added_to_it(cluster: World):
+async def test_staff_get_each_message_within_seconds(cluster: World):
     await wait_until(cluster, FRIDAY_NIGHT)
     await cluster.says(OWNER, "Пришлите, пожалуйста, пропуск на машину")
-    await cluster.presses(OWNER, ru("inbox-send", count=1))
+    await cluster.presses(OWNER, ru("inbox-send"))
     await wait(cluster, seconds=3)
     assert "пропуск на машину" in cluster.screen(ORGANISER)
     await cluster.says(OWNER, "И на водителя")
-    await wait(cluster, minutes=2)
+    await cluster.presses(OWNER, ru("inbox-send"))
+    await wait(cluster, seconds=3)
     assert "И на водителя" in cluster.screen(ORGANISER)
 
 

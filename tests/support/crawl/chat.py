@@ -19,8 +19,7 @@ from bot.app.registry import ALL_FEATURES
 from bot.features.assembly.callbacks import ShowHands, ShowMeeting
 from bot.features.home import my_tasks
 from bot.features.home.my_tasks import count_tasks
-from bot.features.inbox.callbacks import SetItemClosed, ShowInboxItem
-from bot.features.search.callbacks import ShowResults
+from bot.features.inbox.callbacks import SearchForItem, SetItemClosed, ShowInboxItem
 from bot.framework.acting import PickOrganisation
 from bot.framework.callbacks import Callback, ShowMoreButtons, ShowPage
 from bot.framework.confirmation import Confirm
@@ -58,8 +57,6 @@ _MAX_FORM_STEPS = 20
 _MAX_SUBJECTS_PER_FORM = 3
 _WORDS_PER_SEARCH = 3
 """Typos are not corrected in a longer text."""
-_CLOSE_INBOX = "UPDATE inbox_items SET state = 'closed' WHERE state = 'open'"
-"""A text typed just after a message to the organisers would continue it, and not be searched."""
 _WRAPPED = (ShowMeeting, ShowHands, ShowInboxItem, SetItemClosed)
 _FORWARD_BUTTONS = (forms.SubmitForm, forms.SkipQuestion, forms.ChooseAnswer)
 _TEXT_WIDGETS = {Widget.LINE, Widget.TEXTAREA}
@@ -138,13 +135,10 @@ class ChatCrawler:
             for start in range(0, len(words), _WORDS_PER_SEARCH):
                 text = " ".join(words[start : start + _WORDS_PER_SEARCH])
                 with self._rolled_back():
-                    self._cluster.copy.execute(_CLOSE_INBOX)
-                    self._take_changes()
                     visits = [self._send(role, text, "search")]
-                    # A text that is taken for a message has its results one press further.
                     for data in visits[0].buttons:
                         callback = self._app.renderer.codec.find(data)
-                        if isinstance(callback, ShowResults):
+                        if isinstance(callback, SearchForItem):
                             visits.append(self._send(role, callback, "search"))
                 yield from visits
 

@@ -14,7 +14,6 @@ from bot.features.home.places import option_id
 from bot.features.people import callbacks as people
 from bot.features.people.columns import callbacks as columns
 from bot.features.people.columns.models import CellFilter, Order
-from bot.features.search.callbacks import CommentWithMessage
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
 from bot.framework.email_preview import PreviewEmail
@@ -150,10 +149,6 @@ STATES = (
     ),
     State([assembly.CloseEarly(OPEN_VOTE)], _ALL_VOTE),
     State([Confirm], [*_ALL_VOTE, assembly.CloseEarly(OPEN_VOTE)]),
-    State(
-        [CommentWithMessage(REMOTE_BALLOT)],
-        [Role.MAIN, assembly.ShowDiscussion(REMOTE_BALLOT), "Мы хотели бы сначала увидеть смету."],
-    ),
     # Documents
     State([documents.AnswerComment(1, 0, Conclusion.ACCEPTED)]),
     State([documents.ExplainAnswer(1, 0, Conclusion.REJECTED)]),

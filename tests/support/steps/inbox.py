@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 from tests.support.labels import ru
 from tests.support.steps.records import wait
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
-WRITE, SEND = ru("inbox-write"), ru("inbox-send", count=1)
+WRITE, SEND = ru("inbox-write"), ru("inbox-send")
 
 
 async def let_staff_hear(world: World, organiser: int = ORGANISER) -> str:
-    """Wait until no further message can join an item; return the organiser's newest text."""
+    """Wait until staff have been told of an item; return the organiser's newest text."""
     await wait(world, minutes=2, seconds=1)
     return world.screen(organiser)
 
@@ -39,3 +41,11 @@ async def answer_item(world: World, text: str, organiser: int = ORGANISER) -> st
 async def open_inbox(world: World, *labels: str) -> str:
     await world.says(ORGANISER, "/menu")
     return await world.presses(ORGANISER, ru("menu-messages"), ru("menu-inbox"), *labels)
+
+
+async def search_in_chat(
+    world: World, person: int, text: str, label: Callable[[str], str] = ru
+) -> str:
+    """Type a text, and press "Search for it" under it."""
+    await world.says(person, text)
+    return await world.presses(person, label("inbox-search"))

@@ -53,9 +53,8 @@ def show_ballot_subject(request: Request, ballot: Ballot) -> Screen:
 
 
 _HOOKS = Feature(
-    confidential_message_handlers=(typed.look_up_tracking_code, typed.keep_vote_secret),
+    confidential_message_handlers=(typed.look_up_tracking_code,),
     text_handlers={callbacks.ShowBallotDetails: typed.refuse_other_than_code},
-    message_handlers=(typed.refuse_typed_secret_vote,),
     exports={"votes": details.export_votes},
     problems=(verification.find_altered_results,),
     integrity_checks=(verification.find_altered_ballots, verification.find_altered_typed_decisions),

@@ -24,6 +24,7 @@ from tests.support.steps.emails import (
     link_email,
     open_email_world,
 )
+from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.people import open_organisation
 from tests.support.steps.records import announce, delete, open_card, texts, wait
 
@@ -65,7 +66,7 @@ async def test_subject_heads_the_email_the_chat_the_list_and_search(cluster: Ema
     assert cluster.screen(BORIS) == f"{SUBJECT}\nОбъявление № 1\n\n{ANNOUNCEMENT_TEXT}"
     await cluster.says(BORIS, "/menu")
     assert SUBJECT in await cluster.presses(BORIS, ru("menu-messages"))
-    assert SUBJECT in await cluster.says(BORIS, "дата совета")
+    assert SUBJECT in await search_in_chat(cluster, BORIS, "дата совета")
 
 
 async def test_recall_has_the_subject_that_each_reader_has(cluster: EmailWorld) -> None:

@@ -183,7 +183,7 @@ async def test_a_comment_that_was_never_sent_stops_taking_messages_and_is_kept(c
 
     await wait(cluster, days=1)
     assert "Взнос велик" not in await cluster.says(FIRST, "Опаздываю на полчаса")
-    assert ru("inbox-send", count=1) in cluster.labels(FIRST)
+    assert ru("inbox-send") in cluster.labels(FIRST)
 
     await cluster.says(FIRST, "/menu")
     card = await cluster.presses(FIRST, ru("form-resume"), ru("form-send-comment"))

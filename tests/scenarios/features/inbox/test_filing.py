@@ -7,7 +7,13 @@ import pytest
 from tests.support.labels import ru
 from tests.support.steps import absentee, documents
 from tests.support.steps.announcements import ANNA, ORGANISER, set_up_audience
-from tests.support.steps.inbox import SEND, let_staff_hear, open_inbox, reply_to_newest
+from tests.support.steps.inbox import (
+    SEND,
+    let_staff_hear,
+    open_inbox,
+    reply_to_newest,
+    search_in_chat,
+)
 from tests.support.steps.meetings import call_meeting
 from tests.support.steps.polls import send_poll
 from tests.support.steps.records import BORISS_ORGANISATION, announce, list_person, pdf, texts, wait
@@ -142,7 +148,7 @@ async def test_item_answers_two_requests_and_undoing_takes_both_back(cluster: Wo
     assert "Ждём вашего ответа" in cluster.screen(ANNA)
     assert {"В парке", ru("rsvp-not_coming")} <= {*cluster.labels(ORGANISER)}
     await cluster.presses(ANNA, ru("record-open"))
-    await cluster.says(ANNA, "опросы")
+    await search_in_chat(cluster, ANNA, "опросы")
     await cluster.presses(ANNA, "Где встретимся")
     assert "В парке" in cluster.labels(ANNA), "it is not ticked"
 
@@ -186,9 +192,12 @@ async def test_filed_comment_is_never_doubled_and_goes_with_its_item(cluster: Wo
     await documents.add_document(cluster, documents.strategy_file(100))
     await documents.open_review(cluster)
     await wait(cluster)
-    await reply_to_newest(cluster, ANNA, "Замечания в файле")
     file = pdf("Договор.pdf")
-    await cluster.sends_file(ANNA, file.name, file.content, mime=file.mime)
+    notice_id = cluster.messages(ANNA)[-1]["message_id"]
+    cluster.telegram.send_file(
+        ANNA, file.name, file.content, mime=file.mime, caption="Замечания", reply_to=notice_id
+    )
+    await cluster.settle()
     assert "Обсуждение: Стратегия" in await let_staff_hear(cluster)
     await cluster.presses(ORGANISER, ru("review-no-comments"), UNDO)
     assert await cluster.rows(RESPONSES) == []

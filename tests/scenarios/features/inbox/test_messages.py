@@ -34,7 +34,7 @@ from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 QUESTION = "Можно ли прийти вдвоём?"
-SENT = "Отправлено организаторам."
+SENT = ru("inbox-sent")
 HEAD, TAIL = ("Первый. " * 439).strip(), ("Хвост. " * 252).strip()
 
 
@@ -132,45 +132,34 @@ async def test_voice_plays_on_the_page_for_staff_only(cluster: World) -> None:
     assert (await other.client.get(url)).status_code in {403, 404}
 
 
-async def test_captioned_album_and_text_are_one_item(cluster: World) -> None:
-    photos = [Upload(f"{n}.jpg", b"\xff\xd8\xff" + bytes([n]), "image/jpeg") for n in range(3)]
-    cluster.telegram.send_album(ANNA, photos, caption="Наш новый цех")
+def photos(count: int) -> list[Upload]:
+    return [Upload(f"{n}.jpg", b"\xff\xd8\xff" + bytes([n]), "image/jpeg") for n in range(count)]
+
+
+@pytest.mark.parametrize("way", ["alone", "form"])
+async def test_captioned_album_is_one_item_with_one_answer(cluster: World, way: str) -> None:
+    await announce(cluster)
+    if way == "form":
+        await cluster.presses(ANNA, WRITE)
+    before = len(texts(cluster, ANNA))
+    cluster.telegram.send_album(ANNA, photos(3), caption="Наш новый цех")
     await cluster.settle()
-    await cluster.says(ANNA, "Поставьте в рассылку")
-    await cluster.presses(ANNA, ru("inbox-send", count=4))
-    assert "Наш новый цех\n\nПоставьте в рассылку" in await let_staff_hear(cluster)
+    if way == "alone":
+        await cluster.presses(ANNA, SEND)
+    assert texts(cluster, ANNA)[before:] == [SENT]
+    assert "Наш новый цех" in await let_staff_hear(cluster)
     assert sum(bool(each.get("photo")) for each in cluster.messages(ORGANISER)) == 3
     assert len(texts(cluster, ORGANISER, "Пишет")) == 1
 
 
-async def test_messages_within_two_minutes_are_one_item_and_the_additions_one_notice(
-    cluster: World,
-) -> None:
-    await announce(cluster)
-    await reply_to_newest(cluster, ANNA, "Замечания в файле")
-    await wait(cluster, seconds=90)
-    file = pdf("Замечания.pdf")
-    assert "Добавлено" in await cluster.sends_file(ANNA, file.name, file.content, mime=file.mime)
-    await wait(cluster, seconds=90)
-    await cluster.says(ANNA, "И ещё одно")
-    await let_staff_hear(cluster)
-    first, notice = texts(cluster, ORGANISER, "Пишет")
-    assert "Замечания в файле" in first
-    assert "Замечания в файле\n\nИ ещё одно" in notice
-    assert file_names(cluster, ORGANISER) == ["Замечания.pdf"]
-    await cluster.says(ANNA, "Это уже другое")
-    assert SEND in cluster.labels(ANNA)
-
-
-async def test_files_beyond_ten_go_on_in_a_second_item(cluster: World) -> None:
-    await announce(cluster)
-    await reply_to_newest(cluster, ANNA, "Высылаю")
-    for file in (pdf(f"{number}.pdf") for number in range(12)):
-        await cluster.sends_file(ANNA, file.name, file.content, mime=file.mime)
-    await let_staff_hear(cluster)
-    await wait(cluster, seconds=30)
-    assert len(file_names(cluster, ORGANISER)) == 12
-    assert len(texts(cluster, ORGANISER, "Объявление «")) == 2
+async def test_two_albums_in_a_row_have_an_offer_each(cluster: World) -> None:
+    cluster.telegram.send_album(ANNA, photos(10))
+    cluster.telegram.send_album(ANNA, photos(2))
+    await cluster.settle()
+    for total in (2, 12):
+        await cluster.presses(ANNA, SEND)
+        await let_staff_hear(cluster)
+        assert sum(bool(each.get("photo")) for each in cluster.messages(ORGANISER)) == total
 
 
 @pytest.mark.parametrize("way", ["reply", "alone", "form"])
@@ -182,7 +171,7 @@ async def test_paste_that_the_client_cuts_arrives_whole(cluster: World, way: str
     cluster.telegram.say(ANNA, HEAD, reply_to=notice_id if way == "reply" else None)
     await cluster.says(ANNA, TAIL)
     if way == "alone":
-        await cluster.presses(ANNA, ru("inbox-send", count=2))
+        await cluster.presses(ANNA, ru("inbox-send"))
     assert "Это начало. Чтобы прочитать всё" in await let_staff_hear(cluster)
     await cluster.presses(ORGANISER, ru("record-open"))
     await wait(cluster)
@@ -243,26 +232,17 @@ async def test_reply_to_a_notice_does_not_answer_the_open_form(cluster: World) -
     assert len(await cluster.rows("SELECT 1 FROM inbox_items")) == 2
 
 
-@pytest.mark.parametrize("starts_with_file", [False, True])
-async def test_a_written_message_is_sent_at_once_and_what_follows_joins_it(
-    cluster: World, *, starts_with_file: bool
+async def test_a_written_message_is_sent_at_once_and_what_follows_is_offered(
+    cluster: World,
 ) -> None:
     await announce(cluster)
     await cluster.presses(ANNA, WRITE)
+    assert await cluster.says(ANNA, QUESTION) == SENT
     file = pdf("Список.pdf")
-    steps = [
-        lambda: cluster.says(ANNA, QUESTION),
-        lambda: cluster.sends_file(ANNA, file.name, file.content, mime=file.mime),
-    ]
-    for step in reversed(steps) if starts_with_file else steps:
-        await step()
-    assert texts(cluster, ANNA, SENT) == [SENT]
-
-    await let_staff_hear(cluster)
-
-    [notice] = texts(cluster, ORGANISER, "Объявление «")
-    assert QUESTION in notice
-    assert file_names(cluster, ORGANISER) == [file.name]
+    await cluster.sends_file(ANNA, file.name, file.content, mime=file.mime)
+    assert cluster.labels(ANNA) == [SEND, ru("menu-button")]
+    assert QUESTION in await let_staff_hear(cluster)
+    assert file_names(cluster, ORGANISER) == []
 
 
 async def test_deleting_an_item_recalls_its_file_but_not_the_answer(cluster: World) -> None:
@@ -360,98 +340,40 @@ async def test_member_writes_on_the_website(cluster: World) -> None:
     await browser.presses(WRITE)
     form = browser.input_form
     response = await browser.client.post(form.action, data={**form.fields, "inbox_text": QUESTION})
-    assert SENT in response.text
+    assert ru("inbox-sent-from-page") in response.text
     assert QUESTION in await let_staff_hear(cluster)
 
 
-@pytest.mark.parametrize(
-    ("way", "text"),
-    [
-        ("typed", "да"),
-        ("typed", "Да, отправьте"),
-        ("to offer", "Да!"),
-        ("to offer", "Срочно"),
-        ("to notice", "См. выше"),
-    ],
-)
-async def test_held_voice_goes_with_a_yes_or_a_reply(cluster: World, way: str, text: str) -> None:
-    await announce(cluster)
-    ids = {"to notice": cluster.messages(ANNA)[-1]["message_id"]}
-    cluster.telegram.send_voice(ANNA)
-    await cluster.settle()
-    ids["to offer"] = cluster.messages(ANNA)[-1]["message_id"]
-    cluster.clock.tick(minutes=1 if way == "to notice" else 10)
-    cluster.telegram.say(ANNA, text, reply_to=ids.get(way))
-    await cluster.settle()
-    assert cluster.screen(ANNA) == SENT
-    notice = await let_staff_hear(cluster)
-    assert ("Объявление" in notice) is (way == "to notice")
-    assert (text in notice) is (text in {"Срочно", "См. выше"})
-    assert sum(bool(each.get("voice")) for each in cluster.messages(ORGANISER)) == 1
-    assert len(texts(cluster, ORGANISER, "Пишет")) == 1
-
-
-async def test_held_text_goes_for_the_word_send_but_not_for_a_yes(cluster: World) -> None:
-    await cluster.says(ANNA, "долги соседа", "когда собрание", "да")
-    assert "Новых сообщений нет" in await open_inbox(cluster)
-    await wait(cluster)
-    assert await cluster.says(ANNA, QUESTION, "Да, отправьте, пожалуйста") == SENT
-    notice = await let_staff_hear(cluster)
-    assert QUESTION in notice
-    assert "отправьте" not in notice
-
-
-async def test_no_to_the_offer_sends_nothing(cluster: World) -> None:
-    cluster.telegram.send_voice(ANNA)
-    await cluster.settle()
-    assert "не отправляем" in await reply_to_newest(cluster, ANNA, "Нет")
-    assert "Новых сообщений нет" in await open_inbox(cluster)
-
-
-@pytest.mark.parametrize(
-    "refusal", ["нет", "Не надо", "Нет, не отправляйте", "нет, спасибо", "Don't send it"]
-)
-async def test_refused_voice_does_not_go_with_the_next(cluster: World, refusal: str) -> None:
-    for answer in (refusal, "да"):
-        cluster.telegram.send_voice(ANNA)
-        await cluster.settle()
-        await cluster.says(ANNA, answer)
-    await let_staff_hear(cluster)
-    assert sum(bool(each.get("voice")) for each in cluster.messages(ORGANISER)) == 1
-
-
-async def test_other_words_minutes_after_a_voice_are_offered_with_it(cluster: World) -> None:
-    cluster.telegram.send_voice(ANNA)
-    await cluster.settle()
-    cluster.clock.tick(minutes=20)
-    assert "вложения (1)" in await cluster.says(ANNA, "Да, конечно")
-    await cluster.presses(ANNA, SEND)
-    await let_staff_hear(cluster)
-    assert sum(bool(each.get("voice")) for each in cluster.messages(ORGANISER)) == 1
-
-
-async def test_earlier_searches_never_go_unseen(cluster: World) -> None:
+async def test_no_words_send_a_held_voice(cluster: World) -> None:
     await announce(cluster)
     notice_id = cluster.messages(ANNA)[-1]["message_id"]
-    offer = await cluster.says(ANNA, "долги соседа", "Пришлите счёт")
-    assert "долги соседа\nПришлите счёт" in offer
+    cluster.telegram.send_voice(ANNA)
+    await cluster.settle()
+    assert await reply_to_newest(cluster, ANNA, "Нет") == ru("inbox-offer")
+    assert await cluster.says(ANNA, "Да, отправьте") == ru("inbox-offer")
     cluster.telegram.say(ANNA, QUESTION, reply_to=notice_id)
     await cluster.settle()
-    assert "долги" not in await let_staff_hear(cluster)
+    assert QUESTION in await let_staff_hear(cluster)
+    assert len(texts(cluster, ORGANISER, "Пишет")) == 1
+    assert not any(each.get("voice") for each in cluster.messages(ORGANISER))
 
 
-async def test_both_sides_can_go_on_right_after_an_answer(cluster: World) -> None:
+async def test_a_member_cannot_store_texts_without_end(
+    cluster: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(services, "DAILY_HELD_MESSAGES", 2)
+    assert await cluster.says(ANNA, "Раз", "Два", "Три") == ru("inbox-enough")
+    assert await cluster.rows("SELECT count(*) FROM inbox_items") == [(2,)]
+    assert await write_to_organisers(cluster, ANNA, QUESTION) == SENT
+    cluster.clock.tick(days=1)
+    assert await cluster.says(ANNA, "Три") == ru("inbox-offer")
+
+
+async def test_a_text_right_after_an_answer_is_only_offered(cluster: World) -> None:
     await write_to_organisers(cluster, ANNA, QUESTION)
     await let_staff_hear(cluster)
     await reply_to_newest(cluster, ORGANISER, "Можно.")
-    offer = await cluster.says(ORGANISER, "долги соседа", "И пропуск закажем")
-    assert "Получит Борис Заречный" in offer
-    assert "пропуск" not in cluster.screen(ANNA)
-    await cluster.presses(ORGANISER, ru("inbox-send-answer"))
-    assert cluster.screen(ANNA).startswith("Ответ организаторов\n\nИ пропуск закажем")
+    assert ru("inbox-offer-staff") in await cluster.says(ORGANISER, "долги соседа")
+    assert await cluster.says(ANNA, "банкротство") == ru("inbox-offer")
+    assert "банкротство" not in await let_staff_hear(cluster)
     assert not texts(cluster, ANNA, "долги")
-
-    assert await cluster.says(ANNA, "Спасибо, а акт?") == SENT
-    assert "Спасибо, а акт?" in await let_staff_hear(cluster)
-    assert "ответьте на его сообщение" in await cluster.says(ORGANISER, "Акт завтра")
-    assert SEND not in cluster.labels(ORGANISER)

@@ -300,5 +300,5 @@ async def test_reply_to_an_earlier_message_leaves_the_phone_question_open(world:
     await fill_application_until(world, "phone")
     world.telegram.say(APPLICANT, "Спасибо", reply_to=answer_id)
     await world.settle()
-    assert "Отправлено организаторам" in world.screen(APPLICANT)
+    assert ru("inbox-sent") in world.screen(APPLICANT)
     assert await current_question(world, APPLICANT) == "phone"

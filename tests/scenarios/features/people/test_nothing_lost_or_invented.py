@@ -9,6 +9,7 @@ import pytest
 from bot.framework.request import Request
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support.labels import ru
+from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.people import as_organiser, register_organisers
 from tests.support.steps.spreadsheets import import_list, make_xlsx, paste_list, upload_spreadsheet
 from tests.support.users import APPLICANT, ORGANISER
@@ -56,7 +57,7 @@ async def test_the_search_finds_an_organisation_by_its_former_name(cluster: Worl
     await cluster.says(ORGANISER, "/participants")
     await cluster.presses(ORGANISER, "Луч")
     await edit(cluster, "label-organisation_short_name", "Заря")
-    assert "Заря\nРанее: АО «Луч»" in await cluster.says(ORGANISER, "луч")
+    assert "Заря\nРанее: АО «Луч»" in await search_in_chat(cluster, ORGANISER, "луч")
 
 
 @pytest.mark.parametrize("is_page", [False, True])

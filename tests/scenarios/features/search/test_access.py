@@ -8,9 +8,9 @@ from dataclasses import replace
 import pytest
 
 from bot.features.assembly.models import FOR
+from bot.features.inbox.callbacks import SearchForItem
 from bot.features.people.models import ListingRole, OrganisationStatus
 from bot.features.roadmap.models import ActionItem
-from bot.features.search.callbacks import ShowResults
 from bot.framework.request import Request
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support.labels import ru
@@ -18,6 +18,7 @@ from tests.support.samples.word import word_file
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly, documents
 from tests.support.steps.announcements import schedule_announcement, send_announcement
+from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.minutes import issue_minutes, person_id
 from tests.support.steps.people import (
     as_organiser,
@@ -121,10 +122,8 @@ async def test_the_chat_finds_only_what_the_person_may_open(cluster: World, pers
     found = set()
     for word in READERS:
         cluster.clock.tick(minutes=3)
-        results = await cluster.says(person, word)
+        results = await search_in_chat(cluster, person, word)
         is_found = re.search(r"(?m) \(\d+\)$", results) is not None
-        is_staff_search = is_found and person == ORGANISER
-        assert ("никому не отправлено" in results) != is_staff_search
         if is_found:
             found.add(word)
         else:
@@ -150,7 +149,7 @@ async def test_every_result_on_the_website_opens(cluster: World, person: int) ->
 @pytest.mark.parametrize("person", [FORMER, APPLICANT, STRANGER])
 async def test_an_outsider_opens_no_section_of_the_members(cluster: World, person: int) -> None:
     for text in ("когда собрание?", "повестка", "участники", "протоколы", "решения", "проекты"):
-        assert "никому не отправлено" in await cluster.says(person, text)
+        assert ru("search-none") in await search_in_chat(cluster, person, text)
     browser = await telegram_user_browser(cluster, person)
     await browser.opens("/")
     assert not [form for form in browser.forms if "q" in form.inputs]
@@ -160,7 +159,7 @@ async def test_an_outsider_opens_no_section_of_the_members(cluster: World, perso
 async def test_a_forged_button_does_not_read_what_another_person_typed(cluster: World) -> None:
     await cluster.says(MEMBER, "Личное дело")
     [(item_id,)] = await cluster.rows("SELECT max(id) FROM inbox_items")
-    button = ShowResults(item_id, 0, 100)
+    button = SearchForItem(item_id, 0, 100)
     assert "Личное дело" in await documents.press_old(cluster, MEMBER, button)
     for person in (OTHER_MEMBER, ORGANISER):
         assert "Личное" not in await documents.press_old(cluster, person, button)

@@ -13,6 +13,7 @@ from tests.support.demo import open_demo
 from tests.support.labels import en, ru
 from tests.support.paths import ROOT
 from tests.support.samples.search_queries import DEMO_EN, DEMO_FRAGMENTS, DEMO_RU
+from tests.support.steps.inbox import search_in_chat
 from tests.support.web_client import telegram_user_browser
 
 LABELS = {Language.RU: ru, Language.EN: en}
@@ -52,7 +53,10 @@ async def test_every_example_finds_something(tmp_path: Path, language: Language)
             await browser.opens("/")
             for text in texts:
                 world.clock.tick(minutes=3)
-                for answer in (await world.says(person, text), await browser.searches(text)):
+                for answer in (
+                    await search_in_chat(world, person, text, label),
+                    await browser.searches(text),
+                ):
                     assert label("search-none") not in answer, text
                     assert label("search-partial") not in answer, text
 
@@ -64,7 +68,7 @@ async def test_a_part_of_a_name_finds_the_participant(tmp_path: Path, language: 
         await browser.opens("/")
         for text, name in QUERIES[language]:
             world.clock.tick(minutes=3)
-            assert name in await world.says(MEMBER, text), text
+            assert name in await search_in_chat(world, MEMBER, text, LABELS[language]), text
             page = await browser.searches(text)
             assert any(name in link.label for link in browser.links), text
             assert LABELS[language]("search-partial") not in page, text

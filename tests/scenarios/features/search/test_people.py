@@ -7,6 +7,7 @@ import pytest
 from bot.features.people.models import ListingRole, OrganisationStatus
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
+from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.minutes import person_id
 from tests.support.steps.people import change_status, list_by_email
 from tests.support.steps.voters import add_voters
@@ -47,7 +48,7 @@ async def test_only_staff_find_a_person_by_any_detail(cluster: World) -> None:
     await staff.opens("/")
     await member.opens("/")
     for text in DETAILS:
-        assert NAME in await cluster.says(ORGANISER, text), text
+        assert NAME in await search_in_chat(cluster, ORGANISER, text), text
         page = await staff.searches(text)
         assert f"{ru('search-kind-person')} (1)" in page, text
         assert ru("search-partial") not in page, text
@@ -57,7 +58,7 @@ async def test_only_staff_find_a_person_by_any_detail(cluster: World) -> None:
 
 
 async def test_a_result_opens_the_card_of_the_person(cluster: World) -> None:
-    assert ORGANISATION in await cluster.says(ORGANISER, EMAIL)
+    assert ORGANISATION in await search_in_chat(cluster, ORGANISER, EMAIL)
     assert "+7 913 555-01-47" in await cluster.presses(ORGANISER, NAME)
 
 
@@ -66,11 +67,11 @@ async def test_an_organiser_is_found_by_the_name_in_the_minutes(cluster: World) 
         "UPDATE people SET full_name = 'Укропова Вера' WHERE id = :id",
         id=await person_id(cluster, ORGANISER),
     )
-    assert "Укропова Вера" in await cluster.says(ORGANISER, "укропова")
-    assert ru("search-none") in await cluster.says(MEMBER, "укроповой")
+    assert "Укропова Вера" in await search_in_chat(cluster, ORGANISER, "укропова")
+    assert ru("search-none") in await search_in_chat(cluster, MEMBER, "укроповой")
 
 
 async def test_a_person_whose_organisation_left_is_marked(cluster: World) -> None:
-    assert ru("search-void-left") not in await cluster.says(ORGANISER, EMAIL)
+    assert ru("search-void-left") not in await search_in_chat(cluster, ORGANISER, EMAIL)
     await change_status(cluster, "СтериУпак", OrganisationStatus.FORMER, "Переезд")
-    assert ru("search-void-left") in await cluster.says(ORGANISER, EMAIL)
+    assert ru("search-void-left") in await search_in_chat(cluster, ORGANISER, EMAIL)

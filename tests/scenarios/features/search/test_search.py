@@ -15,7 +15,7 @@ from tests.support.snapshots import cached_step
 from tests.support.steps import assembly, documents
 from tests.support.steps.announcements import send_announcement
 from tests.support.steps.cooperation import create_project
-from tests.support.steps.inbox import SEND, let_staff_hear
+from tests.support.steps.inbox import SEND, let_staff_hear, search_in_chat
 from tests.support.steps.meetings import PLACE, TITLE, call_meeting
 from tests.support.steps.minutes import issue_minutes
 from tests.support.steps.polls import send_poll
@@ -70,7 +70,7 @@ async def read_all_pages(world: World, person: int) -> str:
 
 @pytest.mark.parametrize("text", ["томограф", "томографе", "ТОМОГРАФЫ", "тамограф", "томографов?"])
 async def test_any_form_of_a_word_finds_every_decision(cluster: World, text: str) -> None:
-    await cluster.says(MEMBER, text)
+    await search_in_chat(cluster, MEMBER, text)
     browser = await telegram_user_browser(cluster, MEMBER)
     await browser.opens("/meetings")
     for results in (await read_all_pages(cluster, MEMBER), await browser.searches(text)):
@@ -92,13 +92,13 @@ async def test_any_form_of_a_word_finds_every_decision(cluster: World, text: str
 async def test_minutes_are_found_by_number_and_year(
     cluster: World, text: str, found: list[str]
 ) -> None:
-    results = " ".join((await cluster.says(MEMBER, text)).split())
+    results = " ".join((await search_in_chat(cluster, MEMBER, text)).split())
     assert re.findall(r"Протокол № (\d+ от \d+ \w+ \d+)", results) == found
     assert found[0] in " ".join((await cluster.presses(MEMBER, "Протокол")).split())
 
 
 async def test_missing_minutes_are_not_passed_off_as_found(cluster: World) -> None:
-    results = await cluster.says(MEMBER, "протокол № 8 за 2021 год")
+    results = await search_in_chat(cluster, MEMBER, "протокол № 8 за 2021 год")
     assert "Всех слов сразу нигде нет" in results
 
 
@@ -112,7 +112,7 @@ async def test_missing_minutes_are_not_passed_off_as_found(cluster: World) -> No
 async def test_a_question_about_the_next_meeting_opens_it(cluster: World, text: str) -> None:
     browser = await telegram_user_browser(cluster, MEMBER)
     await browser.opens("/")
-    for card in (await cluster.says(MEMBER, text), await browser.searches(text)):
+    for card in (await search_in_chat(cluster, MEMBER, text), await browser.searches(text)):
         assert TITLE in card
         assert PLACE in card
         assert "Поиск:" not in card
@@ -136,7 +136,7 @@ async def test_a_question_about_the_next_meeting_opens_it(cluster: World, text: 
 async def test_a_section_opens_by_its_name_or_a_synonym(
     cluster: World, text: str, start: str
 ) -> None:
-    assert (await cluster.says(MEMBER, text)).startswith(start)
+    assert (await search_in_chat(cluster, MEMBER, text)).startswith(start)
 
 
 async def test_the_word_cluster_is_searched_for_and_opens_no_section(cluster: World) -> None:
@@ -147,36 +147,18 @@ async def test_the_word_cluster_is_searched_for_and_opens_no_section(cluster: Wo
 
 
 async def test_a_section_and_its_later_tab_open_by_their_names(cluster: World) -> None:
-    assert (await cluster.says(MEMBER, "сообщения")).startswith(ru("menu-messages"))
+    assert (await search_in_chat(cluster, MEMBER, "сообщения")).startswith(ru("menu-messages"))
     cluster.clock.tick(minutes=3)
-    await cluster.says(MEMBER, "прошедшие собрания")
+    await search_in_chat(cluster, MEMBER, "прошедшие собрания")
     assert ru("meetings-past") not in cluster.labels(MEMBER), "it is the current tab"
     assert ru("meetings-upcoming") in cluster.labels(MEMBER)
-
-
-@pytest.mark.parametrize(
-    "text",
-    [
-        "I have a question about the budget for the next meeting",
-        "У меня вопрос по бюджету к следующему собранию",
-        "На собрании нужен проектор",
-        "Когда пришлют счёт?",
-        "Спасибо",
-        "Добрый день!\n\nМы <b>не</b> согласны & просим отсрочку",
-    ],
-)
-async def test_any_other_text_can_be_sent_to_the_organisers(cluster: World, text: str) -> None:
-    assert "никому не отправлено" in await cluster.says(MEMBER, text)
-    assert cluster.labels(MEMBER)[0] == SEND
-    await cluster.presses(MEMBER, SEND)
-    assert text in await let_staff_hear(cluster)
 
 
 async def test_a_name_typed_into_a_picker_stays_in_the_form(cluster: World) -> None:
     await cluster.says(MEMBER, "/cooperation")
     await cluster.presses(MEMBER, ru("link-new"))
     for text in ("Участники", "томограф", "когда собрание?"):
-        assert "Поиск:" not in await cluster.says(MEMBER, text)
+        assert ru("inbox-offer") not in await cluster.says(MEMBER, text)
     await cluster.says(MEMBER, "СтериУпак", "Обь-Имплант", "Пакеты")
     assert STERILISER_NAME in await cluster.presses(
         MEMBER, ru("link-kind-supply"), ru("link-has-contract-no"), ru("form-send-link")
@@ -186,12 +168,11 @@ async def test_a_name_typed_into_a_picker_stays_in_the_form(cluster: World) -> N
 async def test_results_are_grouped_by_kind_and_quote_the_passage(cluster: World) -> None:
     await send_announcement(cluster, "Новости недели\nЗаявки на выставку принимаем до среды.")
     await send_poll(cluster, "Куда поедем?\n1. На выставку\n2. На завод")
-    await cluster.presses(MEMBER, "На завод")  # or the word would be taken for an answer
     await create_project(cluster, MEMBER, "Общий стенд на выставке")
     content = word_file("Общие положения.", "Расходы на выставки делятся поровну.")
     await documents.add_document(cluster, content, name="Положение.docx")
     await cluster.presses(ORGANISER, ru("version-publish"), ru("version-publish-yes"))
-    await cluster.says(MEMBER, "выставка")
+    await search_in_chat(cluster, MEMBER, "выставка")
     results = await read_all_pages(cluster, MEMBER)
     for group, passage in {
         "Документы (1)": "Положение\nРасходы на выставки делятся поровну.",
@@ -201,11 +182,12 @@ async def test_results_are_grouped_by_kind_and_quote_the_passage(cluster: World)
         "Объявления (1)": "Заявки на выставку принимаем до среды.",
     }.items():
         assert passage in results.partition(f"{group}\n• ")[2].partition("\n\n")[0]
-    assert "Протоколы (9)" in await cluster.says(MEMBER, "отчёты комиссий")
+    assert "Протоколы (9)" in await search_in_chat(cluster, MEMBER, "отчёты комиссий")
 
 
 async def test_results_stay_and_keep_their_own_words(cluster: World) -> None:
-    await cluster.says(MEMBER, "томограф", "стерилизация")
+    await search_in_chat(cluster, MEMBER, "томограф")
+    await search_in_chat(cluster, MEMBER, "стерилизация")
     cluster = await cluster.restart()
     count = len(cluster.messages(MEMBER))
     await cluster.presses(MEMBER, "→")
@@ -224,13 +206,13 @@ async def test_results_stay_and_keep_their_own_words(cluster: World) -> None:
     ],
 )
 async def test_a_participant_is_found_by_its_card(cluster: World, text: str) -> None:
-    assert STERILISER_NAME in await cluster.says(OBSERVER, text)
+    assert STERILISER_NAME in await search_in_chat(cluster, OBSERVER, text)
 
 
 async def test_a_very_long_query_is_searched_for_by_its_first_words(cluster: World) -> None:
     numbers = [sha256(bytes([n])).hexdigest() for n in range(60)]
-    await cluster.says(OBSERVER, " ".join(["бердск", *numbers]))
-    assert STERILISER_NAME in await cluster.presses(OBSERVER, ru("search-these-words"))
+    await search_in_chat(cluster, OBSERVER, " ".join(["бердск", *numbers]))
+    assert STERILISER_NAME in cluster.screen(OBSERVER)
 
 
 async def test_search_follows_a_correction(cluster: World) -> None:
@@ -238,17 +220,17 @@ async def test_search_follows_a_correction(cluster: World) -> None:
     await cluster.presses(ORGANISER, ru("record-edit"), ru("label-announcement_text"))
     await cluster.says(ORGANISER, "Привезли жёлтые шезлонги")
     await cluster.presses(ORGANISER, ru("record-save"))
-    assert "Объявления" not in await cluster.says(ORGANISER, "тренажёры")
-    assert "Объявления (1)" in await cluster.says(ORGANISER, "желтый шезлонг")
+    assert "Объявления" not in await search_in_chat(cluster, ORGANISER, "тренажёры")
+    assert "Объявления (1)" in await search_in_chat(cluster, ORGANISER, "желтый шезлонг")
 
 
 async def test_english_words_are_stemmed_too(cluster: World) -> None:
     await send_announcement(cluster, "Two companies are voting on deliveries")
     await cluster.says(MEMBER, "/language")
     await cluster.presses(MEMBER, ru("language-en"))
-    results = await cluster.says(MEMBER, "company delivery")
+    results = await search_in_chat(cluster, MEMBER, "company delivery", en)
     assert "Announcements (1)" in results
-    assert en("inbox-send", count=1) in cluster.labels(MEMBER)
+    assert en("inbox-send") in cluster.labels(MEMBER)
 
 
 @pytest.mark.parametrize(
@@ -263,36 +245,33 @@ async def test_odd_text_finds_nothing(cluster: World, text: str) -> None:
 
 
 async def test_a_corrected_typo_is_named(cluster: World) -> None:
-    assert "вы имели в виду «томограф" in await cluster.says(MEMBER, "тамограф")
-    assert "вы имели в виду" not in await cluster.says(MEMBER, "томографы")
+    assert "вы имели в виду «томограф" in await search_in_chat(cluster, MEMBER, "тамограф")
+    assert "вы имели в виду" not in await search_in_chat(cluster, MEMBER, "томографы")
 
 
 async def test_a_long_document_is_quoted_at_the_rarest_word(cluster: World) -> None:
     filler = ["Томограф стоит в общем центре."] * 400
     await documents.add_document(cluster, word_file(*filler, "Гелий для томографа покупает центр."))
-    assert "Гелий для томографа покупает центр." in await cluster.says(ORGANISER, "томограф гелий")
+    assert "Гелий для томографа покупает центр." in await search_in_chat(
+        cluster, ORGANISER, "томограф гелий"
+    )
 
 
-@pytest.mark.parametrize("text", ["Меня не будет на собрании", "I will be at the meeting"])
-async def test_a_statement_that_opens_the_meeting_can_be_sent(cluster: World, text: str) -> None:
-    await cluster.says(MEMBER, "когда собрание?")
-    assert SEND not in cluster.labels(MEMBER)
-    assert PLACE in await cluster.says(MEMBER, text)
-    assert len(cluster.messages(MEMBER)[-1]["buttons"]) <= 6
+async def test_a_text_that_opened_the_meeting_can_still_be_sent(cluster: World) -> None:
+    assert PLACE in await search_in_chat(cluster, MEMBER, "когда собрание?")
     await cluster.presses(MEMBER, SEND)
-    assert text in await let_staff_hear(cluster)
-    assert ru("rsvp-not_coming") in cluster.labels(ORGANISER)
+    assert "когда собрание?" in await let_staff_hear(cluster)
 
 
 async def test_a_sum_is_found_with_or_without_spaces(cluster: World) -> None:
     for text in ("Взнос 120 000 рублей", "Аренда 120000 рублей", "Зал на 120 мест"):
         await send_announcement(cluster, text)
     for text in ("120000", "120 000"):
-        assert "Объявления (2)" in await cluster.says(MEMBER, text)
+        assert "Объявления (2)" in await search_in_chat(cluster, MEMBER, text)
 
 
 async def test_asking_what_was_decided_finds_decisions(cluster: World) -> None:
-    results = await cluster.says(MEMBER, "что решили по томографу")
+    results = await search_in_chat(cluster, MEMBER, "что решили по томографу")
     assert "Решения (5)" in results
     assert "Всех слов сразу" not in results
 
@@ -300,4 +279,4 @@ async def test_asking_what_was_decided_finds_decisions(cluster: World) -> None:
 async def test_a_word_in_any_spelling_is_a_query(cluster: World) -> None:
     await send_announcement(cluster, "По\u00adстав\u00adка йода")
     for text in ("по\u00adставка", "поста\u0301вка", "и\u0306од", "пocтaвкa"):
-        assert "Объявления (1)" in await cluster.says(MEMBER, text), text
+        assert "Объявления (1)" in await search_in_chat(cluster, MEMBER, text), text

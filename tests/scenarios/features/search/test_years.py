@@ -8,6 +8,7 @@ from contextlib import AbstractContextManager
 
 import pytest
 
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.statements import count_rows, count_statements
 from tests.support.steps.voters import add_voters
@@ -47,6 +48,8 @@ async def measure(
             await world.settle()
             with counting() as counts[f"{person} types {text}"]:
                 await world.says(person, text)
+                if not text.startswith("/"):
+                    await world.presses(person, ru("inbox-search"))
     return counts
 
 

@@ -37,7 +37,7 @@ async def test_cancelling_a_meeting_needs_confirmation(cluster: World) -> None:
     assert "отменено" not in chat_transcript(cluster, ANNA)
     assert TITLE in await cluster.presses(ORGANISER, ru("form-back"))
     assert await cluster.rows("SELECT cancel_reason FROM meetings") == [(None,)]
-    assert "никому не отправлено" in await cluster.says(ORGANISER, "да")
+    assert "никому не ушло" in await cluster.says(ORGANISER, "да")
 
 
 async def test_cancellation_reason_can_be_retyped_before_confirming(cluster: World) -> None:

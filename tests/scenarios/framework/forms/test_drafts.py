@@ -29,7 +29,7 @@ async def start_meeting_form(world: World) -> str:
 async def test_draft_can_be_resumed_after_any_command(world: World, command: str) -> None:
     prompt = await fill_application_until(world, "name")
     await world.says(APPLICANT, command)
-    assert "никому не отправлено" in await world.says(APPLICANT, "630000")
+    assert "никому не ушло" in await world.says(APPLICANT, "630000")
     menu = await world.says(APPLICANT, "/menu")
     assert "Остался черновик\nЗаявка организации" in menu
     assert await world.presses(APPLICANT, ru("form-resume")) == prompt
@@ -255,7 +255,7 @@ async def test_late_rejection_reason_shows_the_decision(world: World) -> None:
     late_reply = await world.presses(users.ORGANISER, ru("form-send-application_refusal"))
     assert "заявка уже принята" in late_reply
     assert ru("application-status-accepted") in late_reply
-    assert "никому не отправлено" in await world.says(users.ORGANISER, "а всё же")
+    assert "никому не ушло" in await world.says(users.ORGANISER, "а всё же")
     assert "отклонена" not in world.screen(APPLICANT)
 
 
@@ -265,7 +265,7 @@ async def test_cancelled_prompt_returns_to_the_card(world: World) -> None:
     await world.presses(APPLICANT, ru("form-send-application"))
     await world.presses(users.ORGANISER, ru("application-write"))
     assert "Заявка № 1" in await world.presses(users.ORGANISER, ru("form-cancel"))
-    assert "никому не отправлено" in await world.says(users.ORGANISER, "без причины")
+    assert "никому не ушло" in await world.says(users.ORGANISER, "без причины")
 
 
 async def test_saved_draft_can_be_deleted(world: World) -> None:

@@ -209,7 +209,7 @@ async def test_opening_a_page_leaves_the_chat_question_waiting(
     assert "Кто закажет зал?" in await world.says(users.ORGANISER, "Кто закажет зал?")
     await world.presses(users.ORGANISER, ru("form-send-announcement"))
     assert await world.rows("SELECT COUNT(*) FROM announcements") == [(1,)]
-    assert "никому не отправлено" in await world.says(users.ORGANISER, "Я обедаю")
+    assert "никому не ушло" in await world.says(users.ORGANISER, "Я обедаю")
 
 
 async def test_a_phone_extension_is_shown_in_words_and_survives_saving(world: World) -> None:

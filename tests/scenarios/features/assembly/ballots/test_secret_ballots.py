@@ -264,17 +264,17 @@ async def test_the_page_shows_the_code_once_and_forgets_the_choice(cluster: Worl
 
 
 @pytest.mark.parametrize("text", ["мы против", "Борис", "Голосую за Анну"])
-async def test_a_typed_choice_is_not_stored(cluster: World, text: str) -> None:
+async def test_a_typed_choice_is_an_ordinary_message(cluster: World, text: str) -> None:
     options = assembly.options("Анна", "Борис")
     fields = {"kind": BallotKind.CHOICE, "options": options, "procedure": Procedure.SECRET}
     ballot = await open_remote_ballot(cluster, **fields)
     await open_card(cluster, VOTER_2, ballot)
     cluster.telegram.say(VOTER_2, text, reply_to=cluster.messages(VOTER_2)[-1]["message_id"])
     await cluster.settle()
-    assert "не сохранено" in cluster.screen(VOTER_2)
+    assert ru("inbox-not-a-vote") in cluster.screen(VOTER_2)
     await vote(cluster, VOTER_2, ballot, "Анна")
-    assert "не сохранено" in await cluster.says(VOTER_2, text)
-    assert await cluster.rows("SELECT 1 FROM inbox_items") == []
+    assert ru("inbox-offer") in await cluster.says(VOTER_2, text)
+    assert await cluster.rows("SELECT state FROM inbox_items ORDER BY id") == [("open",), ("held",)]
 
 
 async def test_staff_cannot_enter_or_remove_a_secret_vote(cluster: World) -> None:

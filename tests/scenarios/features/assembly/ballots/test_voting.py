@@ -293,14 +293,9 @@ async def test_a_latecomer_votes_in_the_hall_with_the_same_press(cluster):
 
 
 @pytest.mark.parametrize("text", ["за", "Мы против!", "голосую за", "abstain"])
-async def test_typed_words_show_the_buttons_and_cast_no_vote(cluster, text):
+async def test_typed_words_cast_no_vote(cluster, text):
     await open_remote_ballot(cluster)
-    assert "Это не голос" in await cluster.says(FIRST, text)
-    assert cluster.labels(FIRST)[1:4] == [
-        ru("ballot-choice-for"),
-        ru("ballot-choice-against"),
-        ru("ballot-choice-abstain"),
-    ]
+    assert ru("inbox-offer") in await cluster.says(FIRST, text)
     assert await list_votes(cluster) == []
 
 

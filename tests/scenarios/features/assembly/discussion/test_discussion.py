@@ -114,28 +114,6 @@ async def test_chat_text_is_never_published_without_a_press_after_it(cluster: Wo
     assert await list_texts(cluster) == []
 
 
-async def test_text_typed_under_the_thread_need_not_be_typed_again(cluster: World):
-    text = "Я считаю, что смету надо пересчитать"
-    await press(cluster, FIRST, ShowDiscussion(BALLOT))
-    await cluster.says(FIRST, text)
-    assert cluster.labels(FIRST)[1] == ru("search-as-comment")
-    assert text in await cluster.presses(FIRST, ru("search-as-comment"))
-    assert await list_texts(cluster) == []
-
-    assert NOT_A_VOTE in await cluster.presses(FIRST, ru("form-send-ballot_comment"))
-
-    assert cluster.labels(FIRST)[0] == ru("discussion-go-vote")
-    assert await list_texts(cluster) == [text]
-    assert await cluster.rows("SELECT id FROM inbox_items") == []
-
-
-async def test_typed_text_is_not_offered_as_a_comment_after_the_close(cluster: World):
-    await press(cluster, FIRST, ShowDiscussion(BALLOT))
-    await reach_deadline(cluster, await latest_vote(cluster))
-    await cluster.says(FIRST, "Я считаю, что смету надо пересчитать")
-    assert ru("search-as-comment") not in cluster.labels(FIRST)
-
-
 @pytest.mark.parametrize("procedure", ["ballot-procedure-open", "ballot-procedure-secret"])
 async def test_only_the_receipt_says_whether_the_author_has_voted(world: World, procedure: str):
     await add_voters(world, 1, 2, 3, OBSERVING)

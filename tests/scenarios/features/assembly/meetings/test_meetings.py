@@ -14,6 +14,7 @@ from tests.support.labels import has_text, ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.callbacks import press
+from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.meetings import (
     LINK,
     PLACE,
@@ -532,7 +533,7 @@ PHRASES = {
     "О создании кластера": (
         "что в повестке|покажи повестку|what's on the agenda?|где материалы|where are the slides?"
     ),
-    "никому не отправлено": "Когда платить взнос?|где взять счёт|where can I park?",
+    "Поиск:": "Когда платить взнос?|где взять счёт|where can I park?",
 }
 
 
@@ -541,20 +542,20 @@ async def test_everyday_phrases_are_answered(cluster: World, answer: str) -> Non
     await call_meeting(cluster)
     for phrase in PHRASES[answer].split("|"):
         cluster.clock.tick(minutes=3)
-        assert answer in await cluster.says(FIRST, phrase), phrase
+        assert answer in await search_in_chat(cluster, FIRST, phrase), phrase
     assert not await cluster.rows("SELECT 1 FROM seats")
 
 
 async def test_next_meeting_is_ones_own_and_offers_rsvps_until_the_reply(cluster: World) -> None:
-    assert "пока не назначено" in await cluster.says(FIRST, "когда собрание?")
+    assert "пока не назначено" in await search_in_chat(cluster, FIRST, "когда собрание?")
     assert ru("meeting-new") not in cluster.labels(FIRST)
     await call_meeting(cluster)
     await call_meeting(cluster, title="Заседание", body=COUNCIL, when="10 марта 10:00")
-    assert "Заседание" in await cluster.says(FIRST, "когда собрание?")
-    assert TITLE in await cluster.says(FIRST, "когда общее собрание?")
-    assert TITLE in await cluster.says(THIRD, "когда собрание?")
+    assert "Заседание" in await search_in_chat(cluster, FIRST, "когда собрание?")
+    assert TITLE in await search_in_chat(cluster, FIRST, "когда общее собрание?")
+    assert TITLE in await search_in_chat(cluster, THIRD, "когда собрание?")
     await cluster.presses(THIRD, ru("rsvp-coming"))
-    assert "Буду очно" in await cluster.says(THIRD, "когда собрание?")
+    assert "Буду очно" in await search_in_chat(cluster, THIRD, "когда собрание?")
     assert ru("rsvp-not_coming") not in cluster.labels(THIRD)
     assert TITLE in await (await telegram_user_browser(cluster, THIRD)).opens("/")
 

@@ -40,6 +40,7 @@ from tests.support.steps import assembly as steps
 from tests.support.steps.agenda import list_items, open_item
 from tests.support.steps.callbacks import press
 from tests.support.steps.dossier import download_dossier
+from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.minutes import (
     issue_minutes,
     load_content,
@@ -107,7 +108,7 @@ async def test_typed_resolution_is_shown_to_all_and_final_once_signed(
 
     assert f"{FEE}.\n{LISTED_FEE}" in await read_register(world)
     assert "Утвердить план.\nПротокол № 1 от 02.03.2026, п. 1.1" in await read_register(world)
-    assert f"{MARKED_FEE}\n{CITED_FEE}" in await world.says(MEMBER, "взносы")
+    assert f"{MARKED_FEE}\n{CITED_FEE}" in await search_in_chat(world, MEMBER, "взносы")
     dossier = await download_dossier(world)
     assert "протокол № 1 от 02.03.2026" in dossier.text
     number, words, votes = dossier.lines[dossier.lines.index("2.1") :][:3]

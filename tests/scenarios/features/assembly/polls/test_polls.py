@@ -14,6 +14,7 @@ from tests.support.labels import ru
 from tests.support.steps.assembly import add_body
 from tests.support.steps.callbacks import dispatch_callbacks, press
 from tests.support.steps.emails import ANNA_EMAIL, email_text, link_email, open_email_world
+from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.live_cards import advance_time
 from tests.support.steps.people import open_organisation
 from tests.support.steps.polls import DATES, PLACES, edit_poll, send_poll
@@ -164,7 +165,7 @@ async def test_running_poll_gets_another_date_and_keeps_its_answers(cluster: Wor
     await cluster.presses(SECOND, ru("poll-none-suits"))
     await advance_time(cluster, days=2)  # the first date has passed
 
-    await cluster.says(ORGANISER, "опрос")
+    await search_in_chat(cluster, ORGANISER, "опрос")
     card = await edit_poll(cluster, ru("label-poll_options"), "12 марта в 16:00")
     assert "ср, 11 марта: 1" in card
     assert "чт, 12 марта, 16:00: 0" in card
@@ -250,7 +251,7 @@ async def test_answer_returns_with_its_option_after_a_merge(cluster: World, pers
     await cluster.presses(person, "На заводе")
     await edit_poll(cluster, ru("label-poll_options"), "В зале\nВ парке")
     await open_organisation(cluster, FIRST_NAME, ru("merge-button"), SECOND_NAME, ru("merge-yes"))
-    await cluster.says(ORGANISER, "опрос")
+    await search_in_chat(cluster, ORGANISER, "опрос")
     await cluster.presses(ORGANISER, "Где встретимся")
     assert "На заводе: 1" in await edit_poll(cluster, ru("label-poll_options"), "В зале\nНа заводе")
 
@@ -276,7 +277,7 @@ async def test_poll_of_a_body_asks_and_counts_only_its_members(cluster: World):
     assert "Для кворума этого достаточно" in card
     assert "Ответили: 1 из 2" in card
     assert card.count("Ответили") == 1
-    await cluster.says(THIRD, "опрос")
+    await search_in_chat(cluster, THIRD, "опрос")
     assert "Выбор даты · Совет" in await cluster.presses(THIRD, "Какой день")
     assert "11 марта" not in cluster.labels(THIRD)
     [(alert, _)] = await dispatch_callbacks(cluster, THIRD, ["pollans:1:0:1:1"])
@@ -292,7 +293,7 @@ async def test_staff_enter_an_answer_but_never_over_an_own_one(cluster: World):
     assert f"В парке: 1\n{FIRST_NAME}" in await cluster.presses(FIRST, ru("record-open"), "В парке")
     [(alert, _)] = await dispatch_callbacks(cluster, ORGANISER, ["pollans:1:1:1:1"])
     assert "уже ответила сама" in alert
-    await cluster.says(ORGANISER, "опрос")
+    await search_in_chat(cluster, ORGANISER, "опрос")
     assert "внесено" not in await cluster.presses(ORGANISER, "Где встретимся", ru("poll-enter"))
     assert FIRST_NAME not in cluster.labels(ORGANISER)
 
@@ -313,7 +314,7 @@ async def test_answer_follows_a_merge(cluster: World):
     await send_poll(cluster)
     await cluster.presses(FIRST, "В зале")
     await open_organisation(cluster, FIRST_NAME, ru("merge-button"), SECOND_NAME, ru("merge-yes"))
-    await cluster.says(SECOND, "опрос")
+    await search_in_chat(cluster, SECOND, "опрос")
     card = await cluster.presses(SECOND, "Где встретимся")
     assert f"В зале: 1\n{SECOND_NAME}" in card
     assert "Ответили: 1 из 3" in card

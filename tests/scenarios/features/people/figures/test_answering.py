@@ -284,7 +284,7 @@ async def test_a_reply_to_the_notice_goes_to_the_inbox_with_its_subject(cluster:
     items = await cluster.rows("SELECT subject_type, subject_id, html FROM inbox_items")
     assert items == [("figure_request", 1, "Бухгалтер в отпуске")]
     assert ru("inbox-not-figures") in cluster.screen(FIRST)
-    assert cluster.labels(FIRST) == [ru("figures-answer")]
+    assert cluster.labels(FIRST) == [ru("figures-answer"), ru("menu-button")]
 
     cluster.clock.tick(minutes=3)
     await cluster.settle()

@@ -122,8 +122,14 @@ async def test_figures_in_a_message_to_staff_reach_no_email(tmp_path: Path, *, i
         await ask_for_figures(world)
         await link_email(world, SECOND_ORGANISER, "staff@example.org")
         notice_id = world.messages(FIRST)[-1]["message_id"]
-        await world.sends_file(FIRST, "report.pdf", ANSWERED.encode(), mime="application/pdf")
-        world.telegram.say(FIRST, f"У нас {ANSWERED}", reply_to=notice_id if is_reply else None)
+        world.telegram.send_file(
+            FIRST,
+            "report.pdf",
+            ANSWERED.encode(),
+            mime="application/pdf",
+            caption=f"У нас {ANSWERED}",
+            reply_to=notice_id if is_reply else None,
+        )
         await world.settle()
         if not is_reply:
             await world.presses(FIRST, "Отправить организаторам")
