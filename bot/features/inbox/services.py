@@ -58,7 +58,9 @@ def _emailed_notice(context: Context, person_id: int, subject: Subject) -> Scree
     return _current_notice(context, person_id, subject)
 
 
-NEW_ITEM = MessageKind("inbox item", before_send=_current_notice, before_email=_emailed_notice)
+NEW_ITEM = MessageKind(
+    "inbox item", before_send=_current_notice, before_email=_emailed_notice, keeps_old_values=True
+)
 EMAIL_RECEIPT = MessageKind("inbox receipt")
 
 
