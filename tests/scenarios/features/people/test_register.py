@@ -6,6 +6,7 @@ import pytest
 
 from bot.features.people.models import OrganisationStatus
 from tests.support.labels import ru
+from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.people import (
     add_colleague,
     admit_organisation,
@@ -70,8 +71,8 @@ async def test_the_search_finds_an_inn_and_only_for_staff_a_colleague(cluster: W
 
 @pytest.mark.parametrize("words", ["таблицы excel", "выгрузить"])
 async def test_the_exports_are_found_by_staff(cluster: World, words: str) -> None:
-    assert ru("tables-details") in await cluster.says(ORGANISER, words)
-    assert ru("tables-details") not in await cluster.says(BORIS, words)
+    assert ru("tables-details") in await search_in_chat(cluster, ORGANISER, words)
+    assert ru("tables-details") not in await search_in_chat(cluster, BORIS, words)
 
 
 async def test_insiders_see_participation_in_counted_ballots_only(cluster: World) -> None:
