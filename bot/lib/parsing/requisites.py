@@ -26,6 +26,7 @@ from bot.lib.parsing.tax_numbers import is_valid_inn, is_valid_kpp, is_valid_ogr
 from bot.lib.parsing.text import count_letters, normalise_text
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.alphabet import CYRILLIC_UPPER
 from bot.lib.vocabulary.organisations import (
     BEFORE_SHORT_NAME,
     FOREIGN_LEGAL_FORMS,
@@ -43,6 +44,7 @@ _MAX_NAME_LINES = 6
 _MAX_BARE_NAME_WORDS = 8
 
 _NUMBER = re.compile(r"(?<![\w.+])[0-9]+(?:[  \u2009][0-9]+)*(?!\w)")
+_CYRILLIC = re.compile(f"[{CYRILLIC_UPPER}]", re.IGNORECASE)
 _KPP = re.compile(r"(?<!\w)[0-9]{4}[0-9A-Z]{2}[0-9]{3}(?!\w)")
 _EMAIL = re.compile(r"(?<![\w.+-])[\w.+-]+@[\w-]+(?:\.[\w-]+)+")
 _PHONE = re.compile(
@@ -244,6 +246,12 @@ def _find_names(sections: Sequence[Section]) -> tuple[str, str]:
     short_name, _ = _find_labelled_names(sections, Label.SHORT_NAME)
     short_name = short_name or second_name
 
+    # A name in Latin letters beside a Russian one is its translation.
+    original_names = list(filter(_CYRILLIC.search, _find_unlabelled_names(sections[:1])))
+    if original_names and not _CYRILLIC.search(full_name + short_name):
+        full_name = ""
+        short_name = ""
+
     names = [name for name in (full_name, short_name) if name]
     if not names:
         names = _find_unlabelled_names(sections) or _find_name_before_number(sections)
@@ -264,7 +272,7 @@ def _find_names(sections: Sequence[Section]) -> tuple[str, str]:
 
 def _find_labelled_names(sections: Sequence[Section], label: Label) -> tuple[str, str]:
     """Return the name under a label and its short spelling if one follows; "" for a missing one."""
-    for value in _list_values(sections, label):
+    for value in sorted(_list_values(sections, label), key=lambda name: not _CYRILLIC.search(name)):
         before_address = _ADDRESS_WITH_POSTCODE.split(value)[0].rstrip(" ,;")
         name, second = _split_two_names(before_address)
         if count_letters(name) > 1 and len(name) <= MAX_FULL_NAME_CHARS:

@@ -410,3 +410,16 @@ def test_a_name_on_one_line_with_its_number(text: str, name: str):
 )
 def test_an_address_without_a_label_is_known_by_its_street(text: str, address: str) -> None:
     assert extract_requisites(text).address == address
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Общество с ограниченной ответственностью «Лад»\nCompany Name Lad LLC",
+        "Company name: Lad LLC\nНаименование: ООО «Лад»",
+    ],
+)
+def test_translated_name_does_not_replace_the_registered_one(text: str):
+    requisites = extract_requisites(text)
+    assert requisites.full_name == "Общество с ограниченной ответственностью «Лад»"
+    assert requisites.short_name == "ООО «Лад»"
