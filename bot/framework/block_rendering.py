@@ -232,6 +232,7 @@ class BlockRenderer:
                 field_target=self.encode(value.field.target),
                 field_label=self.plain_text(value.field.label),
                 field_text=value.field.text,
+                field_hint=self.plain_text(value.field.hint),
             )
         return style._replace(options=self.buttons(value.options), anchor=value.anchor)
 

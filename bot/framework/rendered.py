@@ -65,6 +65,7 @@ class Style(NamedTuple):
     field_text: str = ""
     anchor: str = ""
     """See `Choice.anchor`."""
+    field_hint: str = ""
 
 
 class RenderedLead(NamedTuple):

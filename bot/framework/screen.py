@@ -142,6 +142,8 @@ class ChoiceField:
     label: Value
     text: str = ""
     """What the field opens with."""
+    hint: Value = ""
+    """A line under the field."""
 
 
 @dataclass(frozen=True)

@@ -12,7 +12,7 @@ dossier-page-column = { $name }: { $printing }
 dossier-page-not-printed = not printed
 dossier-page-total-only = total only
 dossier-page-by-organisation = by organisation
-dossier-page-no-total = Texts, percentages and averages have no total, so the column is left out.
+dossier-page-no-total = This column is not added up, so it is left out.
 dossier-page-promised = { $count } { $count ->
         [one] answer is
        *[other] answers are
@@ -111,9 +111,10 @@ gap-unconfirmed-list = Open the links
 gap-totals = { $count } { $count ->
         [one] column has
        *[other] columns have
-    } too few values for a total
-gap-totals-effect = A total is printed once there are at least three.
-gap-totals-promised = the request promised not to print the answers
+    } no total
+gap-totals-effect = A total leaves no value out, and needs at least three. If some are printed without names, three of those must be other than zero.
+gap-totals-promised = the total would give away answers that were promised “total only”: choose “Total only” for the column, or ask again
+gap-totals-withheld = answers that were promised not to be printed: { $count }. Ask again: it is enough to confirm them
 gap-totals-list = Collect the figures
 
 gap-values = { $count } { $count ->

@@ -36,6 +36,16 @@ class FigureRequestRepository(Repository):
         found = self._to_requests(self._sql.all("list_running_figure_requests", now=now))
         return [figure_request for figure_request in found if figure_request.takes_answers]
 
+    def load_asked_ids(self) -> dict[tuple[int, int], set[int]]:
+        """Map (column id, year) to the organisations that were asked for it, and so can see it."""
+        columns = {each.id: each.asked_columns for each in self.list_all() if each.takes_answers}
+        asked_ids: dict[tuple[int, int], set[int]] = {}
+        for row in self._sql.all("list_organisations_asked_for_figures"):
+            for asked in columns.get(row["id"], ()):
+                place = (asked.column.id, asked.year)
+                asked_ids.setdefault(place, set()).add(row["organisation_id"])
+        return asked_ids
+
     def list_asked_of(self, organisation_ids: Collection[int]) -> list[FigureRequest]:
         """Return those that take an answer from any of these organisations, latest first."""
         found = self._to_requests(

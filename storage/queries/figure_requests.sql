@@ -55,3 +55,7 @@ GROUP BY s.subject_id ORDER BY s.subject_id;
 -- List who gave or entered each answer to a request for figures.
 SELECT s.organisation_id, p.name FROM responses s JOIN people p ON p.id = s.answered_by
 WHERE s.subject_type = 'figure_request' AND s.subject_id = :id ORDER BY s.organisation_id;
+
+-- name: list_organisations_asked_for_figures
+-- List the organisations that each request for figures asks.
+SELECT subject_id AS id, organisation_id FROM responses WHERE subject_type = 'figure_request' ORDER BY subject_id, organisation_id;

@@ -1,12 +1,13 @@
 -- name: insert_register_column$
 -- Add a column to the register and return its id.
-INSERT INTO register_columns (name, kind, unit, is_yearly, printing)
-VALUES (:name, :kind, :unit, CAST(:is_yearly AS INTEGER), :printing) RETURNING id;
+INSERT INTO register_columns (name, kind, unit, is_yearly, printing, is_summed)
+VALUES (:name, :kind, :unit, CAST(:is_yearly AS INTEGER), :printing, CAST(:is_summed AS INTEGER)) RETURNING id;
 
 -- name: update_register_column!
 -- Overwrite the definition of a column.
 UPDATE register_columns
-SET name = :name, kind = :kind, unit = :unit, is_yearly = CAST(:is_yearly AS INTEGER), printing = :printing
+SET name = :name, kind = :kind, unit = :unit, is_yearly = CAST(:is_yearly AS INTEGER), printing = :printing,
+    is_summed = CAST(:is_summed AS INTEGER)
 WHERE id = :id;
 
 -- name: delete_register_column!

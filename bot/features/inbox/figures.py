@@ -5,8 +5,7 @@ Those are confidential, so no email or emailed link shows the words or files of 
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from bot.features.inbox.models import InboxItem
 from bot.framework.records import responses
@@ -19,7 +18,7 @@ from bot.lib.parsing.rich_text import strip_html
 FIGURE_REQUEST = "figure_request"
 """The record type of a request for figures."""
 LATE_ANSWER_PERIOD = timedelta(days=30)
-"""For how long after a request's deadline a number in a message may still be an answer to it."""
+"""For how long after a request's deadline staff are offered to enter a message as its answer."""
 
 
 def may_have_figures(context: Context, item: InboxItem) -> bool:
@@ -27,8 +26,8 @@ def may_have_figures(context: Context, item: InboxItem) -> bool:
     return item.subject_type == FIGURE_REQUEST or bool(_list_possible_requests(context, item))
 
 
-def _list_possible_requests(context: Context, item: InboxItem) -> Sequence[Record]:
-    """Return the requests that an item may answer, although it is no reply to one.
+def _list_possible_requests(context: Context, item: InboxItem) -> list[tuple[Record, datetime]]:
+    """Return the requests that an item may answer without replying to one, with their deadlines.
 
     It may if it has a digit or a file, is about nothing else, and its sender has been asked.
     """
@@ -38,7 +37,7 @@ def _list_possible_requests(context: Context, item: InboxItem) -> Sequence[Recor
     if not item.files and not any(character.isdigit() for character in words):
         return []
     figure_requests = context.store.figure_requests.list_asked_of(_list_sender_ids(context, item))
-    return [each for each in figure_requests if item.written_at < each.due_at + LATE_ANSWER_PERIOD]
+    return [(each, each.due_at) for each in figure_requests]
 
 
 def find_request(context: Context, item: InboxItem) -> Record | None:
@@ -56,7 +55,9 @@ def find_entry_button(context: Context, item: InboxItem) -> Button | None:
     """
     figure_request = find_request(context, item)
     if item.subject_type != FIGURE_REQUEST:
-        candidates = _list_possible_requests(context, item)
+        since = item.written_at - LATE_ANSWER_PERIOD
+        possible = _list_possible_requests(context, item)
+        candidates = [each for each, due_at in possible if due_at > since]
         if len(candidates) == 1:
             figure_request = candidates[0]
     if figure_request is None:

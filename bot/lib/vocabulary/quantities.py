@@ -36,13 +36,3 @@ YES_WORDS = frozenset({"да", "есть", "истина", "yes", "y", "true", "
 """Yes, "there is", and TRUE as a Russian spreadsheet writes it."""
 NO_WORDS = frozenset({"нет", "ложь", "no", "n", "false", "0", "❌"})
 """No, and FALSE as a Russian spreadsheet writes it."""
-
-NOT_ADDITIVE_NAME_PATTERN = (
-    # An average (but not "average headcount", which adds up), a year of something, a rating, a
-    # place in a ranking, an age, a share, a coefficient, a figure "per one" of something.
-    r"\bсредн(?!\w* (?:\w+ )?численност|еспис)|^год\b(?! ?\d)|^рейтинг|^место\b|^возраст|^доля\b"
-    r"|коэффициент|\bна (?:одного|одну|1) "
-    r"|\b(?:average|mean|median)\b(?! headcount| number of)|^year\b(?!-| ?\d)|^founding year"
-    r"|^founded|^rating|^rank|^age\b|^share of|\bratio\b|\bper (?:employee|person)"
-)
-"""Finds the name of a figure whose sum over organisations would mean nothing."""

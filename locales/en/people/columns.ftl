@@ -54,6 +54,8 @@ column-content-text = Text
 column-content-text-by-year = Text by year
 label-column_unit = Unit
 question-column_unit = <b>Unit</b> For example: roubles, million roubles, people. If you change it, the numbers already entered are not converted.
+label-column_summed = Add up
+question-column_summed = <b>Add the numbers up</b> Turn this off for averages, years and ratings. Percentages are never added up.
 label-column_printing = In papers
 question-column_printing = <b>How is the column printed in papers?</b> An organisation’s answer is never printed more openly than the request said.
 column-printing-not_printed = Not printed
@@ -115,6 +117,9 @@ cell-answer-yes = Yes
 cell-answer-no = No
 cell-clear = Clear
 cell-accept = Save { $value }
+cell-far-off = { $number } is hundreds of times off the other values of “{ $name }”, or more. Check the number and its unit.
+cell-seen = { $text } (the organisation sees it)
+cell-seen-hint = The organisation will see this value.
 cell-saved = Saved: { $organisation } · { $column } — { $value }
 cell-cleared = The value has been cleared: { $organisation } · { $column }
 
@@ -130,6 +135,7 @@ column-merge-conflicts = The two differ in your columns. The values that are dro
     { $lines }
 column-merge-conflict = • { $column }: { $kept } stays, not { $dropped }
 column-merge-kept = Where the merged record had other values, they are kept in the value history.
+column-merge-seen = These columns were asked for, so the representatives of both records will see the values that stay: { $names }.
 column-loss-with-organisation = { $count ->
         [one] { $count } value of this organisation will be deleted from your columns.
        *[other] { $count } values of this organisation will be deleted from your columns.

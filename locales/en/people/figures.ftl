@@ -102,6 +102,10 @@ figures-question = <b>{ $label }</b>
        *[yes_no] {""}
     }{ $promise }
 figures-one-at-a-time = Write only this one number for now. We will ask for the rest next.
+figures-far-off = Not sent yet. Check the number and its unit: “{ $figures }” is hundreds of times off the usual values, or more. If it is right, send the answer again.
+figures-staff-values = What the organisers filled in, and you leave unchanged, stays their own data and may be printed.
+label-figure_in_total = Total may be printed
+question-figure_in_total = <b>The total may be printed</b> For numbers that are not printed now. If you turn this off, the answers will keep their column’s total out of every paper.
 figures-zero-or-unknown = If there is none, write 0. If you do not know, write a dash.
 figures-thanks = Thank you, the figures have been saved.
 figures-enter = Enter an answer

@@ -54,6 +54,8 @@ column-content-text = Текст
 column-content-text-by-year = Текст по годам
 label-column_unit = Единица измерения
 question-column_unit = <b>Единица измерения</b> Например: руб., млн руб., чел. Если её сменить, уже внесённые числа не пересчитываются.
+label-column_summed = Считать сумму
+question-column_summed = <b>Считать сумму</b> Отключите для средних величин, годов и рейтингов. Проценты не складываются никогда.
 label-column_printing = В документах
 question-column_printing = <b>Как печатать столбец в документах?</b> Ответ организации не печатается подробнее, чем было сказано в запросе.
 column-printing-not_printed = Не печатать
@@ -116,6 +118,9 @@ cell-answer-yes = Да
 cell-answer-no = Нет
 cell-clear = Очистить
 cell-accept = Записать { $value }
+cell-far-off = { $number } отличается от других значений столбца «{ $name }» в сотни раз или больше. Проверьте число и единицу измерения.
+cell-seen = { $text } (видно организации)
+cell-seen-hint = Организация увидит это значение.
 cell-saved = Сохранено: { $organisation } · { $column } — { $value }
 cell-cleared = Значение очищено: { $organisation } · { $column }
 
@@ -131,6 +136,7 @@ column-merge-conflicts = В ваших столбцах значения рас�
     { $lines }
 column-merge-conflict = • { $column }: останется { $kept }, а не { $dropped }
 column-merge-kept = Значения исчезнувшей записи, которые расходились с этими, сохранены в истории значений.
+column-merge-seen = Эти столбцы запрашивались, поэтому оставшиеся в них значения увидят представители обеих записей: { $names }.
 column-loss-with-organisation = { $count ->
         [one] Из ваших столбцов удалится { $count } значение этой организации.
         [few] Из ваших столбцов удалятся { $count } значения этой организации.

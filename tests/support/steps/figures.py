@@ -44,7 +44,9 @@ async def set_up_figures(world: World) -> None:
     await add_yearly_columns(world)
 
 
-async def ask_for_figures(world: World, *names: str, organisations: str = "") -> str:
+async def ask_for_figures(
+    world: World, *names: str, organisations: str = "", allows_total: bool = True
+) -> str:
     """Ask for these columns, or else the two yearly ones. `organisations` are typed names."""
     await press(world, ORGANISER, AskForFigures())
     await world.says(ORGANISER, ", ".join(names or (REVENUE, EMPLOYEES)))
@@ -53,6 +55,8 @@ async def ask_for_figures(world: World, *names: str, organisations: str = "") ->
         await world.presses(ORGANISER, ru("label-figure_audience"), ru("figure-audience-ticked"))
         await world.says(ORGANISER, organisations)
         await world.presses(ORGANISER, ru("form-complete"))
+    if not allows_total:
+        await world.presses(ORGANISER, ru("label-figure_in_total"))
     return await world.presses(ORGANISER, ru("form-send-figure_request"))
 
 

@@ -7,12 +7,13 @@ the same year over other organisations, and the difference of two totals must no
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from decimal import Decimal
 
 from bot.features.people.columns.models import Cell, Printing, RegisterColumn
 from bot.features.people.columns.rules import (
     MIN_VALUES_IN_PRINTED_TOTAL,
+    is_zero,
     printable_total,
     printing_of,
 )
@@ -39,6 +40,11 @@ class _HiddenValues:
 
     ids: set[int]
     is_summed_elsewhere: bool
+    zero_ids: set[int] = field(default_factory=set)
+
+    def would_expose(self, ids: set[int]) -> bool:
+        """Return whether the sum of these would give a value away. Zeros hide nothing."""
+        return bool(ids) and len(ids - self.zero_ids) < MIN_VALUES_IN_PRINTED_TOTAL
 
 
 def compare(
@@ -54,13 +60,12 @@ def compare(
             year's report adapts to the one before, with which it has a year in common.
         dossier_ids: Whose values today's dossier adds up, by the year that it prints.
     """
-    printed = (Printing.TOTAL_ONLY, Printing.BY_ORGANISATION)
     answered_ids: set[int] = set()
     compared_ids: set[int] = set()
     for year in sorted(participant_ids):
         answered_ids = set(participant_ids[year])
-        answered_ids &= _select_ids(column, cells.get(year - 1, {}), printed)
-        answered_ids &= _select_ids(column, cells.get(year, {}), printed)
+        answered_ids &= set(cells.get(year - 1, {}))
+        answered_ids &= set(cells.get(year, {}))
         summed_ids = dossier_ids.get(year, ())
         groups = _group_hidden(column, cells.get(year, {}), [summed_ids])
         summed_ids = dossier_ids.get(year - 1, ())
@@ -78,21 +83,19 @@ def compare(
     return Comparison(column, amounts[0], amounts[1], len(compared_ids), is_reduced)
 
 
-def _select_ids(
-    column: RegisterColumn, cells: Mapping[int, Cell], printings: Collection[Printing]
-) -> set[int]:
-    return {each_id for each_id, cell in cells.items() if printing_of(column, cell) in printings}
-
-
 def _group_hidden(
     column: RegisterColumn, cells: Mapping[int, Cell], other_totals: Sequence[Collection[int]]
 ) -> list[_HiddenValues]:
     """Group a year's hidden values by which of the other papers' totals they are in."""
     groups: dict[tuple[bool, ...], _HiddenValues] = {}
-    for organisation_id in sorted(_select_ids(column, cells, [Printing.TOTAL_ONLY])):
+    for organisation_id, cell in sorted(cells.items()):
+        if printing_of(column, cell) is not Printing.TOTAL_ONLY:
+            continue
         is_in_totals = tuple(organisation_id in ids for ids in other_totals)
         group = groups.setdefault(is_in_totals, _HiddenValues(set(), any(is_in_totals)))
         group.ids.add(organisation_id)
+        if is_zero(cell.value):
+            group.zero_ids.add(organisation_id)
     return list(groups.values())
 
 
@@ -109,14 +112,10 @@ def _protect(answered_ids: set[int], groups: Sequence[_HiddenValues]) -> set[int
         for group in groups:
             inside = group.ids & kept_ids
             outside = group.ids - kept_ids
-            is_remainder_exposed = group.is_summed_elsewhere and _is_too_few(outside)
-            if inside and (_is_too_few(inside) or is_remainder_exposed):
+            is_remainder_exposed = group.is_summed_elsewhere and group.would_expose(outside)
+            if inside and (group.would_expose(inside) or is_remainder_exposed):
                 kept_ids.remove(max(inside))
                 is_settled = False
-    if _is_too_few(kept_ids):
+    if len(kept_ids) < MIN_VALUES_IN_PRINTED_TOTAL:
         return set()
     return kept_ids
-
-
-def _is_too_few(ids: Collection[int]) -> bool:
-    return 0 < len(ids) < MIN_VALUES_IN_PRINTED_TOTAL

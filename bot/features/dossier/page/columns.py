@@ -12,14 +12,13 @@ from bot.features.people.callbacks import AskForFigures, ShowFigureRequest
 from bot.features.people.columns import rules
 from bot.features.people.columns.callbacks import ShowColumn
 from bot.features.people.columns.models import (
-    NO_YEAR,
     PRINTING_KEY,
     Cell,
     CellFilter,
     Printing,
     RegisterColumn,
 )
-from bot.features.people.columns.printed import select_printed
+from bot.features.people.columns.printed import select_year
 from bot.features.people.columns.views import name_with_year
 from bot.features.people.figures.models import FigureRequest
 from bot.features.people.models import Organisation
@@ -34,7 +33,7 @@ class ColumnState:
 
     column: RegisterColumn
     year: int
-    """The year that is printed or, if none can be, the latest one with a value; else NO_YEAR."""
+    """The year that the dossier is about; NO_YEAR if the column has no years or no values."""
     cells: Sequence[Cell]
     """The voters' cells of that year that have a value; none if it is not printed."""
     has_total: bool
@@ -71,14 +70,9 @@ def load_states(request: Request, participants: Sequence[Organisation]) -> list[
 
     states = []
     for column in columns:
-        cells = cells_by_column[column.id]
-        year = max((cell.key.year for cell in cells), default=NO_YEAR)
-        has_total = False
-        if printed := select_printed(column, cells, request.today.year):
-            year = printed.year
-            has_total = printed.total is not None
-        cells_of_year = [cell for cell in cells if cell.key.year == year]
-        states.append(ColumnState(column, year, cells_of_year, has_total))
+        year, cells = select_year(cells_by_column[column.id], request.today.year)
+        has_total = rules.printable_total(column, cells) is not None
+        states.append(ColumnState(column, year, cells, has_total))
     return states
 
 
@@ -101,7 +95,9 @@ def find_gaps(
         if unknown_ids:
             note = Text.of("gap-values-unknown", count=len(unknown_ids), total=len(voter_ids))
         if rules.is_additive(state.column) and are_enough_for_total and not state.has_total:
-            if state.promised_count:
+            if withheld_count := rules.count_withheld(state.column, state.cells):
+                note = Text.of("gap-totals-withheld", count=withheld_count)
+            elif state.promised_count:
                 note = Text("gap-totals-promised")
             without_total.append(GapItem(name, buttons, note))
         elif unknown_ids:

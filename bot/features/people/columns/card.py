@@ -32,7 +32,7 @@ def staff_blocks(request: Request, organisation: Organisation) -> list[Block]:
     for shown in services.load_values(request, columns):
         label = views.name_with_year(shown.column, shown.year)
         choice = views.cell_choice(shown, organisation, request.language, with_unit=True)
-        pairs.append((label, choice))
+        pairs.append((views.mark_if_seen(label, shown, organisation.id), choice))
         edit = EditCell(*shown.key(organisation.id), Origin.ORGANISATION)
         name = short_names.get(shown.column.id, shown.column.name)
         edit_buttons.append(Button(Text.of("cell-edit", name=name), edit))
@@ -65,6 +65,24 @@ def describe_loss(context: Context, organisation: Organisation) -> Text | None:
     if not count:
         return None
     return Text.of("column-loss-with-organisation", count=count)
+
+
+def describe_seen_values(
+    context: Context, duplicate: Organisation, survivor: Organisation
+) -> Text | None:
+    """Name the columns whose values the people of both would see after a merge; None if none."""
+    ids = {duplicate.id, survivor.id}
+    asked_by_place = context.store.figure_requests.load_asked_ids()
+    column_ids = set()
+    for key, cell in context.store.register_columns.load_cells_of_organisations(ids).items():
+        asked_ids = asked_by_place.get((key.column_id, key.year), set())
+        if cell.value is not None and ids & asked_ids:
+            column_ids.add(key.column_id)
+    if not column_ids:
+        return None
+    columns = context.store.register_columns.list_all()
+    names = [column.name for column in columns if column.id in column_ids]
+    return Text.of("column-merge-seen", names="; ".join(names))
 
 
 def describe_conflicts(

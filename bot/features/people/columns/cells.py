@@ -68,6 +68,7 @@ def take_typed_value(request: Request, edit: EditCell, message: FreeMessage) -> 
     _check_year(request, column, edit)
     try:
         value = rules.parse_value(strip_html(message.content.html), column)
+        _check_size(request, column, edit, value)
     except Refusal as refusal:
         response = screen()
         if edit.origin is not Origin.PAGE:
@@ -75,6 +76,15 @@ def take_typed_value(request: Request, edit: EditCell, message: FreeMessage) -> 
         response = response.prepend_buttons(*_list_readings(column, edit, refusal))
         return replace(response.prepend(refusal_text(refusal)), is_refusal=True)
     return _save(request, column, organisation, edit, value)
+
+
+def _check_size(
+    request: Request, column: RegisterColumn, edit: EditCell, value: CellValue | None
+) -> None:
+    """Refuse a number that is far off the others, with itself as the suggestion that saves it."""
+    typed = views.to_typed(value, request.language)
+    if len(typed) <= MAX_VALUE_BYTES and services.is_far_off(request, edit.key, value):
+        raise Refusal("cell-far-off", suggestion=typed, number=typed, name=column.name)
 
 
 def _check_year(request: Request, column: RegisterColumn, edit: EditCell) -> None:
@@ -108,8 +118,9 @@ def _question_screen(
     back = Button(Text("form-back"), ShowOrganisation(organisation.id))
     if edit.origin is Origin.COLUMN:
         back = replace(back, callback=_column_view(edit))
+    title = views.mark_if_seen(labels.column_label(column, edit.year), shown, organisation.id)
     return screen(
-        Heading(labels.column_label(column, edit.year), summary=organisation.name),
+        Heading(title, summary=organisation.name),
         Facts({"cell-now": labels.value_text(value, column.unit)}),
         _PROMPTS[column.kind],
         buttons=[*buttons, back.as_back()],

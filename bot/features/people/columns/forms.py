@@ -18,6 +18,7 @@ NAME = "column_name"
 CONTENT = "column_content"
 UNIT = "column_unit"
 PRINTING = PRINTING_KEY
+SUMMED = "column_summed"
 
 _CONTENTS = {
     "number": (ColumnKind.NUMBER, False),
@@ -30,8 +31,8 @@ _CONTENTS = {
 """(the kind, whether it is by year) for each answer to CONTENT."""
 
 
-def _may_have_unit(answers: Answers) -> bool:
-    """Where the kind can no longer be changed, the record type hides the unit if there is none."""
+def _holds_numbers(answers: Answers) -> bool:
+    """Where the kind can no longer be changed, the record type hides what does not apply."""
     if CONTENT in list_hidden_keys(answers):
         return True
     return answers.get(CONTENT) in {"number", "number-by-year"}
@@ -44,8 +45,9 @@ COLUMN_FORM = Form(
         replace(questions.choice_question(CONTENT, tuple(_CONTENTS)), preselected="number"),
         replace(
             questions.optional_text(UNIT, lambda text: rules.parse_unit(text) or ""),
-            when=_may_have_unit,
+            when=_holds_numbers,
         ),
+        replace(questions.switch(SUMMED, default=True), when=_holds_numbers),
         replace(
             questions.choice_question(PRINTING, tuple(Printing), default=Printing.NOT_PRINTED),
             choice_hints={
@@ -63,14 +65,22 @@ def to_answers(column: RegisterColumn) -> Answers:
     """Return the answers that can be changed whatever the column holds."""
     answers = {NAME: column.name, PRINTING: column.printing.value}
     if column.kind is ColumnKind.NUMBER:
-        answers[UNIT] = column.unit or ""
+        answers |= _to_number_answers(column)
     return answers
+
+
+def _to_number_answers(column: RegisterColumn) -> dict[str, str]:
+    summed = questions.YES if column.is_summed else questions.NO
+    return {UNIT: column.unit or "", SUMMED: summed}
 
 
 def to_answers_while_empty(column: RegisterColumn) -> Answers:
     """Return the further answers that can be changed while the column has no values."""
     answers_by_content = {content: answer for answer, content in _CONTENTS.items()}
-    return {CONTENT: answers_by_content[column.kind, column.is_yearly], UNIT: column.unit or ""}
+    return {
+        CONTENT: answers_by_content[column.kind, column.is_yearly],
+        **_to_number_answers(column),
+    }
 
 
 def apply_answers(old: RegisterColumn, answers: Answers) -> RegisterColumn:
@@ -80,7 +90,8 @@ def apply_answers(old: RegisterColumn, answers: Answers) -> RegisterColumn:
         kind, is_yearly = _CONTENTS[answers[CONTENT]]
         column = replace(column, kind=kind, is_yearly=is_yearly)
     if column.kind is ColumnKind.NUMBER:
-        column = replace(column, unit=answers.get(UNIT) or None)
+        is_summed = answers.get(SUMMED) != questions.NO
+        column = replace(column, unit=answers.get(UNIT) or None, is_summed=is_summed)
     return column
 
 

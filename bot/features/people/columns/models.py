@@ -61,6 +61,8 @@ class RegisterColumn:
     is_yearly: bool = False
     """Whether an organisation has one value for each year."""
     printing: Printing = Printing.NOT_PRINTED
+    is_summed: bool = True
+    """Whether its numbers are added up. Staff turn that off for averages, years and the like."""
 
 
 class CellKey(NamedTuple):
@@ -79,8 +81,8 @@ class Cell:
     printing_limit: Printing | None = None
     """How openly the request that the organisation answered said that it would be printed.
 
-    It is None if the organisation has given no answer. It stays when staff correct or clear the
-    value, so that retyping an answer does not publish it.
+    It is None if the organisation has given no value of its own. It stays when staff correct or
+    clear the value, so that retyping an answer does not publish it.
     """
 
 
@@ -91,7 +93,7 @@ class Total:
     amount: Decimal | None
     """The sum of the numbers, or how many said "yes".
 
-    It is None for texts and percentages, and if nothing is known.
+    It is None for a column that is not added up, and if nothing is known.
     """
     known_count: int
     """How many organisations have a value."""
@@ -106,6 +108,8 @@ class ColumnValues:
     """NO_YEAR if the column is not by year."""
     values: Mapping[int, CellValue]
     """The known values, by organisation id."""
+    asked_ids: frozenset[int] = frozenset()
+    """The organisations that were asked for this value, and whose representatives so see it."""
 
     def key(self, organisation_id: int) -> CellKey:
         return CellKey(self.column.id, organisation_id, self.year)

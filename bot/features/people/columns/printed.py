@@ -2,12 +2,19 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
 from bot.features.people.columns import rules
-from bot.features.people.columns.models import Cell, CellValue, Printing, RegisterColumn, Total
+from bot.features.people.columns.models import (
+    NO_YEAR,
+    Cell,
+    CellValue,
+    Printing,
+    RegisterColumn,
+    Total,
+)
 from bot.framework.request import Context
 
 COMPARED_YEAR_COUNT = 2
@@ -52,23 +59,17 @@ def select_printed(
     column: RegisterColumn, cells: Sequence[Cell], this_year: int
 ) -> PrintedColumn | None:
     """Return what may be printed of a column's cells, which are of any years; None if nothing."""
-    cells_by_year: dict[int, list[Cell]] = defaultdict(list)
-    for cell in cells:
-        cells_by_year[cell.key.year].append(cell)
+    printed = _select_in_year(column, *select_year(cells, this_year))
+    if printed.values or printed.total:
+        return printed
+    return None
 
-    printed_by_year = {}
-    counts = {}
-    for year, year_cells in cells_by_year.items():
-        printed = _select_in_year(column, year, year_cells)
-        count = len(printed.values)
-        if printed.total is not None:
-            count = printed.total.known_count
-        if count:
-            printed_by_year[year] = printed
-            counts[year] = count
-    if not counts:
-        return None
-    return printed_by_year[choose_year(counts, this_year)]
+
+def select_year(cells: Sequence[Cell], this_year: int) -> tuple[int, list[Cell]]:
+    """Return the year that papers are about, and its cells that have a value."""
+    known = [cell for cell in cells if cell.value is not None]
+    year = choose_year(Counter(cell.key.year for cell in known), this_year)
+    return year, [cell for cell in known if cell.key.year == year]
 
 
 def _select_in_year(column: RegisterColumn, year: int, cells: Sequence[Cell]) -> PrintedColumn:
@@ -94,7 +95,7 @@ def choose_year(counts: Mapping[int, int], this_year: int) -> int:
     """
     years = sorted((year for year in counts if year <= this_year), reverse=True)
     if not years:
-        return min(counts)
+        return min(counts, default=NO_YEAR)
     for index, year in enumerate(years[:-1]):
         earlier_years = years[index + 1 : index + 1 + COMPARED_YEAR_COUNT]
         usual_count = max(counts[earlier] for earlier in earlier_years)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from decimal import Decimal, localcontext
+from statistics import median_low
 
 from bot.features.people.columns.models import (
     NO_YEAR,
@@ -23,12 +24,7 @@ from bot.lib.parsing import quantities
 from bot.lib.parsing.text import normalise_text, parse_line
 from bot.lib.parsing.text_folding import fold_case, fold_spelling
 from bot.lib.refusal import Refusal
-from bot.lib.vocabulary.quantities import (
-    NO_WORDS,
-    NOT_ADDITIVE_NAME_PATTERN,
-    UNKNOWN_WORDS,
-    YES_WORDS,
-)
+from bot.lib.vocabulary.quantities import NO_WORDS, UNKNOWN_WORDS, YES_WORDS
 
 MAX_NAME_CHARS = 80
 MAX_UNIT_CHARS = 30
@@ -44,6 +40,7 @@ _STORED_NO = "no"
 _DASHES = frozenset({"", "-", "–", "—", "−"})
 _HISTORY_FIELD_PREFIX = "cell"
 _SUM_PRECISION_DIGITS = 60
+_FAR_OFF_DIGITS = 3
 
 
 def parse_name(text: str) -> str:
@@ -248,14 +245,30 @@ def merge_cells(cells: Mapping[CellKey, Cell], duplicate_id: int, survivor_id: i
 def is_additive(column: RegisterColumn) -> bool:
     """Return whether the sum of a column's values, or its count of "yes", means something.
 
-    That of percentages does not, since each is a share of another whole. Nor does that of averages
-    or years, which only the column's name reveals.
+    That of percentages does not, since each is a share of another whole.
     """
     if column.kind is not ColumnKind.NUMBER:
         return column.kind is ColumnKind.YES_NO
-    if quantities.is_same_unit(column.unit, "%"):
+    return column.is_summed and not quantities.is_same_unit(column.unit, "%")
+
+
+def find_usual_magnitude(values: Iterable[CellValue | None]) -> int | None:
+    """Return the median power of ten of the numbers other than zero; None if there are none."""
+    magnitudes = [value.adjusted() for value in values if isinstance(value, Decimal) and value]
+    if not magnitudes:
+        return None
+    return median_low(magnitudes)
+
+
+def is_far_off(value: CellValue | None, usual_magnitude: int | None) -> bool:
+    """Return whether a number is about a thousand times off, as roubles among thousands are.
+
+    Only powers of ten are compared, so that trying numbers out reveals nobody's figure.
+    """
+    magnitude = find_usual_magnitude([value])
+    if magnitude is None or usual_magnitude is None:
         return False
-    return re.search(NOT_ADDITIVE_NAME_PATTERN, fold_case(column.name)) is None
+    return abs(magnitude - usual_magnitude) >= _FAR_OFF_DIGITS
 
 
 def add_up(values: Iterable[CellValue | None], column: RegisterColumn) -> Total:
@@ -282,27 +295,32 @@ def printing_of(column: RegisterColumn, cell: Cell) -> Printing:
     return least_open(column.printing, cell.printing_limit)
 
 
-def printable_total(column: RegisterColumn, cells: Sequence[Cell]) -> Total | None:
-    """Return the total that a paper may print for one year of a column, or None.
+def is_zero(value: CellValue | None) -> bool:
+    """Return whether a value is the number 0, which hides no other in a total. "No" is not."""
+    return isinstance(value, Decimal) and value == 0
 
-    A paper shows some values by name beside the total. If fewer than three others were in the
-    total too, subtracting would give them away, so they are then left out of it.
+
+def count_withheld(column: RegisterColumn, cells: Sequence[Cell]) -> int:
+    """Count the values that may not be printed even within a total."""
+    printings = [printing_of(column, cell) for cell in cells if cell.value is not None]
+    return printings.count(Printing.NOT_PRINTED)
+
+
+def printable_total(column: RegisterColumn, cells: Sequence[Cell]) -> Total | None:
+    """Return the total of all these cells, which are of one year; None if it may not be printed.
+
+    No value is ever left out of it. Those that are not printed by name must be none, or at least
+    three other than zero: subtracting the named ones would give fewer away.
     """
-    named = []
+    if count_withheld(column, cells):
+        return None
     unnamed = []
     for cell in cells:
-        if cell.value is None:
-            continue
-        printing = printing_of(column, cell)
-        if printing is Printing.BY_ORGANISATION:
-            named.append(cell.value)
-        elif printing is Printing.TOTAL_ONLY:
+        if cell.value is not None and printing_of(column, cell) is Printing.TOTAL_ONLY:
             unnamed.append(cell.value)
-
-    values = named
-    if len(unnamed) >= MIN_VALUES_IN_PRINTED_TOTAL:
-        values = named + unnamed
-    total = add_up(values, column)
+    if unnamed and sum(not is_zero(value) for value in unnamed) < MIN_VALUES_IN_PRINTED_TOTAL:
+        return None
+    total = add_up([cell.value for cell in cells], column)
     if total.amount is None or total.known_count < MIN_VALUES_IN_PRINTED_TOTAL:
         return None
     return total

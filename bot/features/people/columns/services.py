@@ -59,7 +59,27 @@ def load_values(
     for key, cell in context.store.register_columns.load_cells_of_years(years).items():
         if cell.value is not None:
             values[key.column_id][key.organisation_id] = cell.value
-    return [ColumnValues(column, years[column.id], values[column.id]) for column in columns]
+    asked_by_place = context.store.figure_requests.load_asked_ids()
+    loaded = []
+    for column in columns:
+        year = years[column.id]
+        asked_ids = frozenset(asked_by_place.get((column.id, year), ()))
+        loaded.append(ColumnValues(column, year, values[column.id], asked_ids))
+    return loaded
+
+
+def is_far_off(request: Request, key: CellKey, value: CellValue | None) -> bool:
+    """Return whether a typed number is so unlike its column's values that it is asked back.
+
+    While fewer than three other organisations have one, a member's number is compared only with
+    their own, since the question would tell them the size of somebody's figure.
+    """
+    cells = request.store.register_columns.load_cells_of_columns([key.column_id])
+    known = [cell for cell in cells.values() if cell.value and cell.key != key]
+    other_ids = {cell.key.organisation_id for cell in known} - {key.organisation_id}
+    if len(other_ids) < rules.MIN_VALUES_IN_PRINTED_TOTAL and not request.actor.is_organiser:
+        known = [cell for cell in known if cell.key.organisation_id == key.organisation_id]
+    return rules.is_far_off(value, rules.find_usual_magnitude(cell.value for cell in known))
 
 
 def set_values(

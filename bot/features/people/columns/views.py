@@ -55,6 +55,13 @@ def name_with_year(column: RegisterColumn, year: int) -> Text:
     return labels.column_label(replace(column, unit=None), year)
 
 
+def mark_if_seen(text: Text, shown: ColumnValues, organisation_id: int) -> Text:
+    """Add to a text about a cell that the organisation sees its value, if it does."""
+    if organisation_id in shown.asked_ids:
+        return Text.of("cell-seen", text=text)
+    return text
+
+
 def year_label(year: int) -> Text:
     return Text.of("column-year", year=str(year))
 
@@ -143,12 +150,14 @@ def cell_choice(
     field = None
     if column.kind is not ColumnKind.YES_NO:
         label = Text.of("cell-field", column=column.name, organisation=organisation.name)
-        field = ChoiceField(edit, label, _to_typed(value, language))
+        field = ChoiceField(edit, label, to_typed(value, language))
+        if organisation.id in shown.asked_ids:
+            field = replace(field, hint=Text("cell-seen-hint"))
     anchor = f"value{column.id}-{organisation.id}"
     return Choice(text, value_buttons(column, value, edit), field=field, anchor=anchor)
 
 
-def _to_typed(value: CellValue | None, language: Language) -> str:
+def to_typed(value: CellValue | None, language: Language) -> str:
     if isinstance(value, Decimal):
         return quantities.to_typed(value, get_decimal_symbol(language))
     return rules.to_stored(value) or ""

@@ -8,7 +8,7 @@ from dataclasses import replace
 from decimal import Decimal
 from zlib import crc32
 
-from bot.features.people.columns import rules
+from bot.features.people.columns import rules, services
 from bot.features.people.columns.labels import value_text
 from bot.features.people.columns.models import Cell, CellKey, CellValue, ColumnKind
 from bot.features.people.figures.models import AskedColumn, FigureRequest
@@ -19,7 +19,14 @@ from bot.features.people.figures.wording import (
     value_label,
 )
 from bot.framework.dates import until_time
-from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Widget
+from bot.framework.forms.engine import (
+    Answers,
+    Form,
+    ParseContext,
+    Question,
+    QuestionNeededError,
+    Widget,
+)
 from bot.framework.forms.questions import NO, YES
 from bot.framework.forms.subjects import unpack_ids
 from bot.framework.i18n import Language
@@ -117,10 +124,23 @@ def _build_form(request: Request, subject: int) -> Form:
             Text.of("figures-form-own", name=name),
             _describe_deadline(request, figure_request),
             Text("figures-confidential"),
+            _describe_staff_values(request, figure_request, organisation_id),
         )
         return replace(form, summary=summary)
     summary = Text.of("figures-form-entered", name=name)
     return replace(form, summary=summary, submit_label=Text("figures-enter"))
+
+
+def _describe_staff_values(
+    context: Context, figure_request: FigureRequest, organisation_id: int
+) -> Text | None:
+    """Say that the promises do not cover what staff have filled in; None if there is nothing."""
+    cells = context.store.register_columns.load_cells_of_organisations([organisation_id])
+    for asked in figure_request.asked_columns:
+        key = asked.cell_of(organisation_id)
+        if find_value(cells, key) is not None and cells[key].printing_limit is None:
+            return Text("figures-staff-values")
+    return None
 
 
 def _describe_deadline(context: Context, figure_request: FigureRequest) -> Text:
@@ -169,6 +189,32 @@ def read_values(
         answer = answers.get(question_key(asked), "")
         values[asked.cell_of(organisation_id)] = rules.parse_value(answer, asked.column)
     return values
+
+
+def check_sizes(
+    request: Request,
+    figure_request: FigureRequest,
+    changes: Mapping[CellKey, CellValue | None],
+    draft_answers: Answers,
+) -> None:
+    """Ask back once about numbers that are far off their columns; the draft remembers which.
+
+    Raises:
+        QuestionNeededError: If there is one that has not been asked about yet.
+    """
+    columns = {column.id: column for column in figure_request.columns}
+    doubted = {}
+    descriptions = []
+    for key, value in changes.items():
+        entry = f"doubted_{key.column_id}"
+        typed = _to_answer(value, request.language)
+        if draft_answers.get(entry) != typed and services.is_far_off(request, key, value):
+            column = columns[key.column_id]
+            doubted[entry] = typed
+            descriptions.append(f"{column.name} — {typed} {column.unit or ''}".strip())
+    if doubted:
+        reason = Refusal("figures-far-off", figures="; ".join(descriptions))
+        raise QuestionNeededError(reason, doubted)
 
 
 def find_value(cells: Mapping[CellKey, Cell], key: CellKey) -> CellValue | None:

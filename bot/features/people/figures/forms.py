@@ -5,8 +5,10 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 from datetime import UTC, datetime
+from functools import partial
 
-from bot.features.people.columns.models import ColumnKind, RegisterColumn
+from bot.features.people.columns.models import ColumnKind, Printing, RegisterColumn
+from bot.features.people.columns.rules import is_additive
 from bot.features.people.figures.models import COLUMNS_KEY, FigureRequest
 from bot.features.people.figures.policies import list_asked_ids
 from bot.framework.forms import questions
@@ -21,6 +23,7 @@ AUDIENCE = "figure_audience"
 ORGANISATIONS = "figure_organisations"
 DEADLINE = "figure_until"
 TEXT = "figure_text"
+IN_TOTAL = "figure_in_total"
 
 EVERYBODY = "everybody"
 TICKED = "ticked"
@@ -31,6 +34,8 @@ MAX_YEARS_AHEAD = 10
 
 _YEARLY_IDS = "figure_yearly_ids"
 """The entry of the answers that lists the register's columns that are by year."""
+_UNPRINTED_IDS = "figure_unprinted_ids"
+"""The same for the columns of numbers that are not printed now, but could have a total."""
 _YEAR = re.compile(r"\D{0,10}([0-9]{4})\D{0,10}")
 
 
@@ -49,12 +54,29 @@ def _look_up_yearly_ids(context: Context) -> Answers:
     return {_YEARLY_IDS: to_picked(column.id for column in columns if column.is_yearly)}
 
 
-def _needs_year(answers: Answers) -> bool:
-    """Return whether a ticked column is by year or, while none is ticked, whether one could be."""
-    yearly_ids = set(picked_ids(answers.get(_YEARLY_IDS, "")))
+def _is_unprinted_sum(column: RegisterColumn) -> bool:
+    is_sum = column.kind is ColumnKind.NUMBER and is_additive(column)
+    return is_sum and column.printing is Printing.NOT_PRINTED
+
+
+def _look_up_unprinted_ids(context: Context) -> Answers:
+    columns = filter(_is_unprinted_sum, context.store.register_columns.list_all())
+    return {_UNPRINTED_IDS: to_picked(column.id for column in columns)}
+
+
+def _has_ticked(ids_key: str, answers: Answers) -> bool:
+    """Return whether a column in that entry is ticked or, while none is, whether one could be."""
+    ids = set(picked_ids(answers.get(ids_key, "")))
     if not answers.get(COLUMNS):
-        return bool(yearly_ids)
-    return not yearly_ids.isdisjoint(picked_ids(answers[COLUMNS]))
+        return bool(ids)
+    return not ids.isdisjoint(picked_ids(answers[COLUMNS]))
+
+
+def _choose_promise(column: RegisterColumn, answers: Answers) -> Printing:
+    """Keep a total possible for a column that is not printed yet, unless staff have declined."""
+    if _is_unprinted_sum(column) and answers.get(IN_TOTAL) != questions.NO:
+        return Printing.TOTAL_ONLY
+    return column.printing
 
 
 def _parse_year(text: str, context: ParseContext) -> str:
@@ -72,7 +94,7 @@ REQUEST_FORM = Form(
         Question(
             YEAR,
             _parse_year,
-            when=_needs_year,
+            when=partial(_has_ticked, _YEARLY_IDS),
             look_up=_look_up_yearly_ids,
             default="",
             tell=Tell.ALWAYS,
@@ -95,6 +117,11 @@ REQUEST_FORM = Form(
             tell=Tell.ALWAYS,
         ),
         questions.covering_text(TEXT),
+        replace(
+            questions.switch(IN_TOTAL, default=True),
+            when=partial(_has_ticked, _UNPRINTED_IDS),
+            look_up=_look_up_unprinted_ids,
+        ),
     ),
 )
 
@@ -146,7 +173,7 @@ def from_answers(
     columns = [each for each in context.store.register_columns.list_all() if each.id in ticked_ids]
     figure_request = FigureRequest(
         columns=tuple(columns),
-        promises={column.id: column.printing for column in columns},
+        promises={column.id: _choose_promise(column, answers) for column in columns},
         year=_read_year(context, answers, old),
         is_for_everybody=answers[AUDIENCE] == EVERYBODY,
         due_at=datetime.fromisoformat(answers[DEADLINE]),

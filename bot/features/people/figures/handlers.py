@@ -145,6 +145,8 @@ def submit_answer(
 
     given = answer_form.read_values(figure_request, organisation_id, answers)
     changes = {key: value for key, value in given.items() if value != seen[key]}
+    if draft:
+        answer_form.check_sizes(request, figure_request, changes, draft.answers)
     is_answered = services.answer(request, figure_request, acting_for, changes)
 
     if not acting_for.is_entered:

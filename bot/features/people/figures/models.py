@@ -33,7 +33,7 @@ class FigureRequest:
     columns: tuple[RegisterColumn, ...]
     """The columns as they are now, without those that have been deleted."""
     promises: Mapping[int, Printing]
-    """How each column was printed when the request first asked for it, by the column's id.
+    """What the request promised for each column when it first asked for it, by the column's id.
 
     It keeps the columns that an edit has taken out, so that putting one back promises the same.
     """

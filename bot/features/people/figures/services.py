@@ -152,8 +152,9 @@ def answer(
     """Store an organisation's answer; return False if it takes back one that staff had entered.
 
     Staff do that by clearing all its values. Cells that are not in `changes` keep their values,
-    which a colleague may have given meanwhile, and become part of the answer. An answer that staff
-    correct, even the organisation's own, counts as entered from then on, and is told to it.
+    which a colleague may have given meanwhile. One that staff had put into the register does not
+    become confidential by that. An answer that staff correct, even the organisation's own, counts
+    as entered from then on, and is told to it.
 
     Raises:
         Refusal: If staff enter an answer without any value.
@@ -168,13 +169,15 @@ def answer(
         key = asked.cell_of(organisation_id)
         old = cells.get(key, Cell(key, None))
         value = changes.get(key, old.value)
+        has_values = has_values or value is not None
+        if old.printing_limit is None and key not in changes:
+            continue
         # A value becomes more open only when the organisation itself gives it to this request.
         is_given_now = not acting_for.is_entered and (key in changes or not is_correction)
         limit = asked.printing
         if old.printing_limit and not is_given_now:
             limit = least_open(limit, old.printing_limit)
         values_by_limit.setdefault(limit, {})[key] = value
-        has_values = has_values or value is not None
 
     changed_count = 0
     for limit, values in values_by_limit.items():

@@ -209,7 +209,8 @@ def warn_of_merge(
         status=STATUS_LABELS[survivor.status],
     )
     conflicts = column_parts.describe_conflicts(request, organisation, survivor)
-    return Confirmation([Heading(Text("merge-sure")), body, conflicts], Text("merge-yes"))
+    seen = column_parts.describe_seen_values(request, organisation, survivor)
+    return Confirmation([Heading(Text("merge-sure")), body, conflicts, seen], Text("merge-yes"))
 
 
 @routes.button(callbacks.MergeOrganisations, refresh=show_organisation, confirm=warn_of_merge)

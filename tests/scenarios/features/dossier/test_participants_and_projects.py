@@ -50,8 +50,8 @@ async def test_an_answer_given_for_a_total_is_neither_named_nor_left_to_subtract
 
     [rows] = find_tables(dossier.summary, ru("participants-table-by-role"))
     assert sorted(row[-1] for row in rows if row[0].isdigit()) == ["0", "10", "20", "—"]
-    assert (rows[-1][1], rows[-1][-1]) == ("Всего\nпо 3 участникам", "30")
-    assert read_tiles(dossier.summary)["Работники"] == ("30", "по 3 участникам")
+    assert ru("dossier-total") not in rows[-1][1]
+    assert "Работники" not in read_tiles(dossier.summary)
     assert ru("participants-dash-or-withheld") in dossier.text
 
 

@@ -27,7 +27,7 @@ from bot.features.people.columns.callbacks import (
 from bot.features.people.columns.models import CellFilter, CellKey, ColumnKind, Order
 from bot.features.people.models import OrganisationStatus
 from bot.framework.records.callbacks import EditRecord, RemoveRecord, ShowHistory
-from tests.support.labels import ru
+from tests.support.labels import has_text, ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.figures import add_column, ask_for_figures
 from tests.support.steps.groups import connect_group, list_posts
@@ -137,6 +137,7 @@ async def test_column_is_added_in_four_actions_on_a_page_but_not_twice(cluster: 
 async def test_cell_is_changed_in_two_actions_from_the_card_in_the_chat(
     cluster: World, typed: str, value: str | None
 ) -> None:
+    await cluster.execute(f"DELETE FROM register_cells WHERE organisation_id <> {IMPLANT}")
     await press(cluster, ORGANISER, ShowOrganisation(IMPLANT))
     assert ru("cell-edit", name="Взнос") in cluster.labels(ORGANISER)
     await cluster.presses(ORGANISER, ru("cell-edit", name="Взнос"))
@@ -370,3 +371,23 @@ async def test_staff_write_to_those_whom_a_filter_shows(cluster: World, view) ->
 async def test_old_button_of_a_deleted_filter_does_not_write_to_everybody(cluster: World) -> None:
     await press(cluster, ORGANISER, WriteToFiltered(Selection.ALL, NOTE + 1, CellFilter.NO))
     assert cluster.alert(ORGANISER) == ru("column-filter-empty")
+
+
+async def test_number_far_off_the_others_is_saved_only_by_its_button(cluster: World) -> None:
+    await press(cluster, ORGANISER, ShowOrganisation(IMPLANT))
+    await cluster.presses(ORGANISER, ru("cell-edit", name="Взнос"))
+    await cluster.says(ORGANISER, "12500000")
+    assert await stored(cluster, FEE, IMPLANT) != "12500000"
+
+    await cluster.presses(ORGANISER, ru("cell-accept", value="12 500 000 руб."))
+    assert await stored(cluster, FEE, IMPLANT) == "12500000"
+
+
+async def test_staff_turn_the_sum_of_a_column_off(cluster: World) -> None:
+    await press(cluster, ORGANISER, ShowColumn(FEE))
+    await cluster.presses(
+        ORGANISER, ru("record-edit"), ru("label-column_summed"), ru("record-save")
+    )
+    card = await press(cluster, ORGANISER, ShowColumn(FEE))
+    assert has_text(card, "column-total-texts", known=..., count=...)
+    assert not has_text(card, "column-total-sum", amount=..., known=..., count=...)

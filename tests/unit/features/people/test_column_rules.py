@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from decimal import Decimal
 
 import pytest
@@ -43,37 +44,13 @@ def number_column(name: str) -> RegisterColumn:
     return RegisterColumn(name=name, kind=ColumnKind.NUMBER)
 
 
-@pytest.mark.parametrize(
-    "name",
-    [
-        "Средняя зарплата",
-        "Зарплата среднемесячная",
-        "Год основания",
-        "Доля экспорта",
-        "Выработка на одного работника",
-        "Average salary",
-        "Year founded",
-        "Revenue per employee",
-    ],
-)
-def test_averages_shares_and_years_are_counted_but_not_added_up(name: str) -> None:
-    assert rules.add_up([Decimal(2005), Decimal(1998)], number_column(name)) == Total(None, 2)
+@pytest.mark.parametrize("name", ["Средняя зарплата", "Доля в капитале", "Выручка"])
+def test_staff_and_not_the_name_decide_whether_a_column_is_added_up(name: str) -> None:
+    column = number_column(name)
+    values = [Decimal(1), Decimal(2)]
 
-
-@pytest.mark.parametrize(
-    "name",
-    [
-        "Среднесписочная численность",
-        "Средняя численность работников",
-        "Годовая выручка",
-        "Выручка за год",
-        "Собственные средства",
-        "Average headcount",
-        "Year-end staff",
-    ],
-)
-def test_amounts_with_similar_names_are_added_up(name: str) -> None:
-    assert rules.add_up([Decimal(1), Decimal(2)], number_column(name)) == Total(Decimal(3), 2)
+    assert rules.add_up(values, column) == Total(Decimal(3), 2)
+    assert rules.add_up(values, replace(column, is_summed=False)) == Total(None, 2)
 
 
 def test_a_total_is_exact_and_counts_zeros_but_not_unknowns() -> None:
@@ -92,15 +69,20 @@ def test_a_printed_total_needs_three_values() -> None:
     assert rules.printable_total(column, cells_of(None, 1, 2, 4)) == Total(Decimal(7), 3)
 
 
-def test_a_printed_total_gives_away_no_answer_that_was_promised_more_privacy() -> None:
+@pytest.mark.parametrize(
+    ("others", "total"),
+    [
+        (cells_of(Printing.TOTAL_ONLY, 100), None),
+        (cells_of(Printing.TOTAL_ONLY, 100, 0, 0), None),
+        (cells_of(Printing.TOTAL_ONLY, 0), None),
+        (cells_of(Printing.NOT_PRINTED, 10, 20, 30), None),
+        (cells_of(Printing.TOTAL_ONLY, 10, 20, 30, 0), Total(Decimal(67), 7)),
+    ],
+)
+def test_a_printed_total_is_whole_and_gives_away_no_answer(others: list[Cell], total: Total | None):
     column = column_of(ColumnKind.NUMBER, Printing.BY_ORGANISATION)
-    cells = [
-        *cells_of(None, 1, 2, 4),
-        *cells_of(Printing.TOTAL_ONLY, 100),
-        *cells_of(Printing.NOT_PRINTED, 1000),
-    ]
 
-    assert rules.printable_total(column, cells) == Total(Decimal(7), 3)
+    assert rules.printable_total(column, [*cells_of(None, 1, 2, 4), *others]) == total
 
 
 @pytest.mark.parametrize(

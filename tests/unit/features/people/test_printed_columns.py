@@ -39,9 +39,9 @@ def test_the_latest_year_is_neither_half_filled_nor_a_plan(counts: dict[int, int
 
 @pytest.mark.parametrize(
     ("withheld_count", "total"),
-    [(1, Total(Decimal(3), 3)), (2, Total(Decimal(3), 3)), (3, Total(Decimal(303), 6))],
+    [(1, None), (2, None), (3, Total(Decimal(303), 6))],
 )
-def test_a_withheld_value_cannot_be_found_by_subtracting(withheld_count: int, total: Total):
+def test_a_withheld_value_cannot_be_found_by_subtracting(withheld_count: int, total: Total | None):
     column = RegisterColumn(name="Staff", kind=ColumnKind.NUMBER, printing=Printing.BY_ORGANISATION)
     cells = [Cell(CellKey(0, number), Decimal(1)) for number in range(3)]
     for number in range(withheld_count):

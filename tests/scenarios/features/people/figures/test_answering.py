@@ -10,13 +10,14 @@ from bot.features.people.callbacks import GiveFigures, ShowFigureRequest, ShowOr
 from bot.features.people.columns.models import CellKey, ColumnKind
 from bot.features.people.columns.services import set_values
 from bot.framework.records.callbacks import ShowCallList
-from tests.support.labels import ru
+from tests.support.labels import has_text, ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.figures import (
     EMPLOYEES,
     FIRST,
     PARTICIPANTS,
     REVENUE,
+    SECOND,
     add_column,
     ask_for_figures,
     give_figures,
@@ -59,7 +60,7 @@ async def test_four_actions_answer_with_two_figures_even_across_a_restart(cluste
     assert ru("figures-thanks") in await cluster.presses(FIRST, SEND)
     assert await read_cells(cluster, 1) == {
         REVENUE: ("1250.5", "total_only"),
-        EMPLOYEES: ("0", "not_printed"),
+        EMPLOYEES: ("0", "total_only"),
     }
     assert "Сведения" not in await cluster.says(FIRST, "/desk")
 
@@ -79,17 +80,19 @@ async def test_a_doubtful_number_is_asked_about_and_an_unknown_one_is_left_out(c
     assert "1250" in await cluster.says(FIRST, "1,250")
     await cluster.says(FIRST, "1,5 млрд")
     await cluster.presses(FIRST, "Да, 1500", ru("form-skip"), SEND)
-    assert await read_values(cluster) == {REVENUE: "1500", EMPLOYEES: None}
+    assert await read_values(cluster) == {REVENUE: "1500"}
 
 
-async def test_a_value_that_staff_typed_is_shown_and_confirmed_with_the_promise(cluster: World):
+async def test_a_value_that_staff_typed_does_not_become_confidential_by_being_confirmed(
+    cluster: World,
+):
     values = {CellKey(1, 1, 2025): Decimal("1.125")}
     await as_organiser(cluster, lambda request: set_values(request, values))
     await ask_for_figures(cluster, REVENUE)
 
     assert "1,125 млн руб." in await cluster.presses(FIRST, ru("figures-answer"))
     await cluster.presses(FIRST, SEND)
-    assert await read_cells(cluster, 1) == {REVENUE: ("1.125", "total_only")}
+    assert await read_cells(cluster, 1) == {REVENUE: ("1.125", None)}
 
 
 async def test_an_answer_is_corrected_from_the_request_and_from_the_own_card(cluster: World):
@@ -243,10 +246,10 @@ async def test_the_form_says_what_to_do_about_two_numbers_or_a_no(cluster: World
 
 
 async def test_correcting_an_older_answer_opens_no_value_of_a_later_one(cluster: World):
-    await ask_for_figures(cluster)
+    await ask_for_figures(cluster, allows_total=False)
     await give_figures(cluster, FIRST, "5", "6")
     await cluster.execute("UPDATE register_columns SET printing = 'not_printed'")
-    await ask_for_figures(cluster, REVENUE)
+    await ask_for_figures(cluster, REVENUE, allows_total=False)
     await give_figures(cluster, FIRST, request_id=2)
 
     await press(cluster, FIRST, GiveFigures(1, 0))
@@ -289,3 +292,32 @@ async def test_a_reply_to_the_notice_goes_to_the_inbox_with_its_subject(cluster:
     cluster.clock.tick(minutes=3)
     await cluster.settle()
     assert PARTICIPANTS[0].short_name in await cluster.presses(ORGANISER, ru("figures-enter"))
+
+
+async def ask_with_last_years_revenue(world: World) -> None:
+    values = {CellKey(1, 1, 2024): Decimal(2100)}
+    await as_organiser(world, lambda request: set_values(request, values))
+    await ask_for_figures(world, REVENUE)
+
+
+async def test_a_number_far_off_is_asked_back_once_in_the_chat(cluster: World):
+    await ask_with_last_years_revenue(cluster)
+
+    reply = await give_figures(cluster, FIRST, "2400000000")
+    assert has_text(reply, "figures-far-off", figures=...)
+    assert await read_values(cluster) == {REVENUE: "2100"}
+    assert ru("figures-thanks") in await cluster.presses(FIRST, SEND)
+
+
+async def test_a_number_far_off_is_asked_back_once_on_the_page(cluster: World):
+    await ask_with_last_years_revenue(cluster)
+    page = await open_form_page(cluster)
+    [field] = list_fields(page)
+
+    assert has_text(await page.fills(**{field: "2400000000"}), "figures-far-off", figures=...)
+    assert ru("figures-thanks") in await page.fills(**{field: "2400000000"})
+
+
+async def test_asking_back_does_not_tell_the_size_of_one_other_answer(cluster: World):
+    await ask_with_last_years_revenue(cluster)
+    assert ru("figures-thanks") in await give_figures(cluster, SECOND, "2400000000")

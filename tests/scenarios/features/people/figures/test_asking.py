@@ -77,7 +77,7 @@ async def test_six_presses_in_the_chat_ask_all_voters_for_two_figures(cluster: W
     notice = cluster.screen(FIRST)
     assert TITLE in notice
     assert f"Выручка за 2025 год, млн руб.\n{ru('figures-promise-total')}" in notice
-    assert f"Численность за 2025 год\n{ru('figures-promise-none')}" in notice
+    assert f"Численность за 2025 год\n{ru('figures-promise-total')}" in notice
     assert TITLE in await cluster.says(SECOND, "/desk")
     assert count_messages(cluster, OBSERVER) == 0
 
@@ -157,7 +157,7 @@ async def test_a_running_request_follows_those_who_join_leave_and_merge(cluster:
 
 
 async def test_no_change_of_a_column_or_of_the_request_widens_its_promise(cluster: World):
-    await ask_for_figures(cluster)
+    await ask_for_figures(cluster, allows_total=False)
     await give_figures(cluster, FIRST, "5", "6")
     await cluster.execute("UPDATE register_columns SET printing = 'by_organisation'")
     await toggle_columns(cluster, REVENUE)

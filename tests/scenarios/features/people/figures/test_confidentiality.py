@@ -11,14 +11,19 @@ import pytest
 
 from bot.features.home.weekly_note import ensure_scheduled
 from bot.features.inbox.callbacks import AnswerItem
-from bot.features.people.callbacks import GiveFigures, ShowFigureRequest, ShowOrganisation
+from bot.features.people.callbacks import (
+    GiveFigures,
+    MergeOrganisations,
+    ShowFigureRequest,
+    ShowOrganisation,
+)
 from bot.features.people.columns.models import CellKey
 from bot.features.people.columns.services import set_values
 from bot.features.people.listings.services import end_listing
 from bot.features.people.models import ListingRole
 from bot.framework.confirmation import Confirm
 from bot.framework.records.callbacks import GetStoredFile, RemindByHand, RemoveRecord
-from tests.support.labels import ru
+from tests.support.labels import has_text, ru
 from tests.support.records.clients import ChatClient
 from tests.support.steps.callbacks import press
 from tests.support.steps.emails import email_links, email_text, link_email, open_email_world
@@ -122,6 +127,8 @@ async def test_figures_in_a_message_to_staff_reach_no_email(tmp_path: Path, *, i
         await ask_for_figures(world)
         await link_email(world, SECOND_ORGANISER, "staff@example.org")
         notice_id = world.messages(FIRST)[-1]["message_id"]
+        world.clock.tick(days=63)  # long after the deadline
+        await world.settle()
         world.telegram.send_file(
             FIRST,
             "report.pdf",
@@ -202,3 +209,16 @@ async def test_deleting_the_request_hides_the_values_again(cluster: World):
     await cluster.settle()
     [(quoted,)] = await cluster.rows("SELECT quoted FROM inbox_items")
     assert not find_planted(quoted)
+
+
+async def test_staff_are_told_which_values_the_organisation_will_see(cluster: World):
+    await plant_values(cluster)
+    assert not has_text(await press(cluster, ORGANISER, ShowOrganisation(1)), "cell-seen", text=...)
+    await ask_for_figures(cluster, organisations=PARTICIPANTS[0].short_name)
+
+    assert has_text(await press(cluster, ORGANISER, ShowOrganisation(1)), "cell-seen", text=...)
+    assert not has_text(await press(cluster, ORGANISER, ShowOrganisation(2)), "cell-seen", text=...)
+    page = await telegram_user_browser(cluster, ORGANISER)
+    assert has_text((await page.client.get("/participants")).text, "cell-seen-hint")
+    question = await press(cluster, ORGANISER, MergeOrganisations(2, 1))
+    assert has_text(question, "column-merge-seen", names=...)

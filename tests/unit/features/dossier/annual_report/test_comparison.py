@@ -50,9 +50,14 @@ def test_nothing_is_compared_without_a_printable_total(column: RegisterColumn, i
     assert compare(column, cells, {2026: EVERYBODY}, {}) is None
 
 
+def test_an_answer_that_may_not_be_printed_leaves_no_total():
+    later = answers([1, 2, 3]) | answers([5], Printing.NOT_PRINTED)
+
+    assert compare(NAMED, {2025: answers(range(6)), 2026: later}, {2026: EVERYBODY}, {}) is None
+
+
 def test_an_answer_that_was_promised_less_is_left_out_of_both_years():
     later = answers([1, 2, 3]) | answers([4], Printing.TOTAL_ONLY)
-    later |= answers([5], Printing.NOT_PRINTED)
 
     comparison = compare(NAMED, {2025: answers(range(6)), 2026: later}, {2026: EVERYBODY}, {})
 
