@@ -31,6 +31,7 @@ _SPELLINGS = (
 )
 _AMBIGUOUS = re.compile(r"-?[1-9]\d{0,2}(?P<mark>[.,])\d{3}")
 """Such as "1,250", where the mark may stand after the thousands or before a fraction."""
+_LOSS = re.compile(r"^\( ?([$€£₽]? ?[0-9][^()]*)\)(\D*)$")
 _UNIT_WORD = re.compile(r"[$€£₽%]|[^\s.$€£₽%]+")
 
 
@@ -51,7 +52,7 @@ def parse_quantity(text: str, unit: str | None) -> Decimal:
             names another unit. If only the multiplier differs, or no unit is wanted, its
             `suggestion` is the number as it should probably be typed.
     """
-    figure = _FIGURE.fullmatch(fold_case(normalise_text(text)))
+    figure = _FIGURE.fullmatch(fold_case(brackets_to_minus(normalise_text(text))))
     if figure is None:
         raise Refusal("quantity-invalid")
     sign = "-" if figure["minus"] else ""
@@ -65,6 +66,11 @@ def parse_quantity(text: str, unit: str | None) -> Decimal:
     if typed_words.strip(" ."):
         _check_unit(number, typed, wanted, unit)
     return number
+
+
+def brackets_to_minus(text: str) -> str:
+    """Return "-1 250" for "(1 250)", which is how accounts write a loss."""
+    return _LOSS.sub(r"-\1\2", text)
 
 
 def _parse_digits(sign: str, digits: str) -> Decimal:

@@ -24,6 +24,7 @@ _WRAPPED_NUMBER = re.compile(r'^="([^"]*)"$|^(\d{8,})[.,]0+$')
 """How exports write identifiers and phones: `="0549900018"` or `5499000018.0`."""
 _VALUE_SEPARATOR = re.compile(r"[,;/\n]|\s{2,}")
 _NUMBER_BOUNDARY = re.compile(r"(?<=\d) *[\r\n]+(?= *[\d+(])|(?<=\d-\d\d-\d\d) +(?=[\d+(])")
+_EMAIL_BOUNDARY = re.compile(rf"(@[\w.-]+)\s(?:(?:{AND}) )?(?=[\w.+'-]+@)")
 _WHOLE_NAME = re.compile(rf"\s*(?:[A-Z{CYRILLIC_UPPER}][\w.-]*+,?\s*){{1,3}}")
 CONTACT_PATTERNS = {
     "phone": re.compile(r"(?<![\w@.+-])\+?\(?\d(?:[ ()-]{0,2}\d){9,11}(?![\w@])"),
@@ -92,7 +93,7 @@ def list_people(cell: str) -> list[str]:
 
 def list_contacts(cell: str) -> list[str]:
     """Return the parts of a cell that are meant as addresses or telephones, valid or not."""
-    parts = _VALUE_SEPARATOR.split(separate_phones(cell))
+    parts = _VALUE_SEPARATOR.split(separate_emails(separate_phones(cell)))
     return [part.strip() for part in parts if re.search(r"@|\d(?:[ ()-]{0,2}\d){4}", part)]
 
 
@@ -143,6 +144,11 @@ def split_inn_and_kpp(cell: str) -> tuple[str, str]:
 def separate_phones(cell: str) -> str:
     """Put a semicolon between adjacent numbers, or «4-45-67 4-45-68» would be read as one."""
     return _NUMBER_BOUNDARY.sub(";", cell)
+
+
+def separate_emails(cell: str) -> str:
+    """Put a semicolon between two addresses that only a space divides."""
+    return _EMAIL_BOUNDARY.sub(r"\1;", cell)
 
 
 def split_first_person(cell: str) -> tuple[str, str]:

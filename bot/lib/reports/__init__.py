@@ -9,6 +9,6 @@ keeps the recent pictures.
 `paper` has the parts of what goes on the cluster's letterhead, and `page_fit` estimates how much of
 a page they fill.
 
-`spreadsheet_reader` reads uploaded files, with `spreadsheet_percents` for their formats.
+`spreadsheet_reader` reads uploaded files, with `spreadsheet_styles` and `spreadsheet_numbers`.
 `spreadsheet_writer`, `ical`, `html_page` and `qr` write the other formats in the calling process.
 """

@@ -1,4 +1,4 @@
-"""Reads uploaded XLSX, XLS, ODS and CSV files as rows of text.
+"""Reads uploaded XLSX, XLS, ODS and CSV files as rows of the text that they show.
 
 A crafted file can exhaust memory or CPU time, so use this only in a child process with limits.
 """
@@ -13,17 +13,18 @@ import zipfile
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, datetime
-from decimal import Decimal
 from enum import StrEnum
 
 import python_calamine as calamine
 
-from bot.lib.parsing.quantities import MAX_DIGITS, to_plain_digits
 from bot.lib.parsing.spreadsheet_cells import unwrap_cell
-from bot.lib.reports.spreadsheet_percents import Places, find_percent_cells
+from bot.lib.reports.spreadsheet_numbers import format_number
+from bot.lib.reports.spreadsheet_styles import PLAIN, Place, SheetStyles, read_styles
 from bot.lib.vocabulary.alphabet import CYRILLIC_BASIC_LETTERS
 
 MAX_UNPACKED_BYTES = 256 * 1024 * 1024
+UNCALCULATED = "#FORMULA?"
+"""Stands for a formula without a stored result. It has the form of a formula's error."""
 
 _ZIP_MAGIC = b"PK\x03\x04"
 _OLE_MAGIC = b"\xd0\xcf\x11\xe0"
@@ -43,7 +44,7 @@ Row = tuple[int, tuple[str, ...]]
 
 
 class NumberCell(str):
-    """The text of a cell that holds a real number: "1.125", or "15%" in a percent format.
+    """The text of a cell that holds a real number: "1.125", "15%" or "$1200".
 
     Unlike a typed "1.125", it can be read in only one way.
     """
@@ -55,6 +56,19 @@ class NumberCellWithoutFormat(NumberCell):
     """A number from a file whose formats cannot be read, so that "0.15" may be shown as 15%."""
 
     __slots__ = ()
+
+
+class CoveredCell(str):
+    """An empty cell over which a merged cell on its left extends."""
+
+    __slots__ = ()
+
+
+class ExcludedCell(str):  # noqa: SLOT000 - it has an attribute
+    """A cell that is struck out, or in a hidden row. It reads as empty."""
+
+    text: str
+    """What it holds, by which the user knows the row that was left out."""
 
 
 class UnreadableReason(StrEnum):
@@ -82,7 +96,7 @@ def read_sheets(content: bytes) -> dict[str, list[Row]]:
     if content.startswith((_ZIP_MAGIC, _OLE_MAGIC)):
         sheets = dict(_read_workbook(content))
     else:
-        sheets = {"": list(_non_empty_rows(_read_csv(content)))}
+        sheets = {"": _list_shown_rows(_read_csv(content), SheetStyles())}
     return {name: rows for name, rows in sheets.items() if rows}
 
 
@@ -90,17 +104,15 @@ def _read_workbook(content: bytes) -> Iterator[tuple[str, list[Row]]]:
     _check_unpacked_size(content)
     try:
         book = calamine.CalamineWorkbook.from_filelike(io.BytesIO(content))
-        percent_cells = find_percent_cells(content)
+        styles_by_sheet = read_styles(content)
         for sheet in book.sheets_metadata:
             if sheet.visible is calamine.SheetVisibleEnum.Visible:
                 cells = book.get_sheet_by_name(sheet.name)
-                rows = cells.iter_rows() if cells.height else ()
-                percents = None
-                if percent_cells is not None and cells.start:
-                    first_column = cells.start[1]  # the rows lack the empty columns before it
-                    places = percent_cells.get(sheet.name, ())
-                    percents = {(row, column - first_column) for row, column in places}
-                yield sheet.name, list(_non_empty_rows(rows, percents))
+                if cells.start is None:
+                    continue
+                styles = styles_by_sheet.get(sheet.name, SheetStyles(is_known=False))
+                styles.merged += cells.merged_cell_ranges or ()
+                yield sheet.name, _list_shown_rows(cells.iter_rows(), styles, cells.start[1])
     except calamine.PasswordError:
         raise UnreadableSpreadsheetError(UnreadableReason.PROTECTED) from None
     except calamine.CalamineError:
@@ -121,39 +133,65 @@ def _check_unpacked_size(content: bytes) -> None:
         raise UnreadableSpreadsheetError(UnreadableReason.TOO_LARGE)
 
 
-def _non_empty_rows(
-    rows: Iterable[Sequence[object]], percents: Places | None = None
-) -> Iterator[Row]:
-    """Yield rows of text. `percents` are the cells in a percent format; None if that is unknown."""
-    for number, row in enumerate(rows, start=1):
-        if row.count("") == len(row):  # one stray cell can bring a million such rows
+def _list_shown_rows(
+    rows: Iterable[Sequence[object]], styles: SheetStyles, first_column: int = 0
+) -> list[Row]:
+    """Return the rows that are not empty, without the hidden columns.
+
+    Args:
+        first_column: How many empty columns `rows` lack at their start.
+    """
+    grid: dict[int, dict[int, str]] = {}
+    for row, values in enumerate(rows):
+        if values.count("") == len(values):  # one stray cell can bring a million such rows
             continue
-        cells = []
-        for column, cell in enumerate(row):
-            if isinstance(cell, bool) or not isinstance(cell, int | float):
-                cells.append(_cell_text(cell))
-            elif not math.isfinite(cell):
-                cells.append(str(cell))
-            elif percents is None:
-                cells.append(NumberCellWithoutFormat(_number_text(cell)))
-            elif (number - 1, column) in percents:
-                cells.append(NumberCell(f"{_number_text(cell, factor=100)}%"))
-            else:
-                cells.append(NumberCell(_number_text(cell)))
-        if any(map(str.strip, cells)):
-            yield number, tuple(cells)
+        grid[row] = {}
+        for column, value in enumerate(values, first_column):
+            grid[row][column] = _cell_text(value, (row, column), styles)
+    for row, column in styles.uncalculated:
+        if column in grid.get(row, ()):
+            grid[row][column] = UNCALCULATED
+    for first, last in styles.merged:
+        _spread_merged_cell(grid, first, last, styles)
+
+    shown_rows = []
+    for row, texts in grid.items():
+        visible = [column for column in texts if column not in styles.hidden_columns]
+        if any(texts[column].strip() for column in visible):
+            cells = [_unless_excluded(texts[column], (row, column), styles) for column in visible]
+            shown_rows.append((row + 1, tuple(cells)))
+    return shown_rows
 
 
-def _number_text(number: float, factor: int = 1) -> str:
-    """Return the digits that Excel keeps, without the noise of 0.30000000000000004."""
-    exact = Decimal(f"{number:.{MAX_DIGITS}g}") * factor
-    if abs(exact) < 1:
-        exact = round(exact, MAX_DIGITS)
-    return to_plain_digits(exact + 0)  # adding turns -0 into 0
+def _spread_merged_cell(
+    grid: dict[int, dict[int, str]], first: Place, last: Place, styles: SheetStyles
+) -> None:
+    """Repeat a merged cell in each of its rows, in the first of its columns that is visible."""
+    top, left = first
+    bottom, right = last
+    top_row = grid.get(top, {})
+    text = top_row.get(left, "")
+    columns = sorted((top_row.keys() & range(left, right + 1)) - styles.hidden_columns)
+    for row in grid.keys() & range(top, bottom + 1):
+        for column in columns:
+            grid[row][column] = text if column == columns[0] else CoveredCell()
+            styles.cells[row, column] = styles.cells.get(first, PLAIN)
 
 
-def _cell_text(cell: object) -> str:
-    """Format a cell that is no number as Excel displays it."""
+def _unless_excluded(text: str, place: Place, styles: SheetStyles) -> str:
+    is_excluded = place[0] in styles.hidden_rows or styles.cells.get(place, PLAIN).is_struck_out
+    if not (text and is_excluded):
+        return text
+    excluded = ExcludedCell()
+    excluded.text = text
+    return excluded
+
+
+def _cell_text(cell: object, place: Place, styles: SheetStyles) -> str:
+    """Format a cell as Excel displays it."""
+    if isinstance(cell, int | float) and not isinstance(cell, bool) and math.isfinite(cell):
+        text = unwrap_cell(format_number(cell, styles.cells.get(place, PLAIN).number_format))
+        return NumberCell(text) if styles.is_known else NumberCellWithoutFormat(text)
     if isinstance(cell, datetime) and (cell.hour or cell.minute):
         return f"{cell:%d.%m.%Y %H:%M}"
     if isinstance(cell, date):

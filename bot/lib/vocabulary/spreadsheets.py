@@ -67,8 +67,10 @@ HEADING_SYNONYMS = {key: tuple(words.split(", ")) for key, words in _HEADING_PHR
 
 NAME_HEADING_WORDS = "наименование|название|name"
 """A pattern for the words that mean the name of a thing, not of a person."""
-NAME_PART_HEADINGS = frozenset({"имя", "отчество", "last name", "surname"})
-"""The headings of columns that continue a person's name: given name, patronymic, surname."""
+NAME_PART_HEADINGS = (
+    "фамилия|имя|отчество|(?:first|given|middle|last|family) name|surname|patronymic"
+)
+"""A pattern for the parts of a person's name: surname, given name, patronymic."""
 ORGANISATION_HEADINGS = "(organi[sz]ation|company|institution|affiliation)( name)?"
 """A pattern for the English headings beside which "Name" means the person's name."""
 OTHER_THINGS_IN_HEADINGS = (
@@ -137,7 +139,8 @@ FORMULA_ERRORS = r"#[A-ZА-Я/0]{3,}[!?]?|(?:Err|Ошибка):[0-9]{3}"
 """A pattern for a failed formula, in its own case: "#REF!", «#Н/Д» (N/A), «Ошибка:502» (error)."""
 TOTAL_LABELS = (
     # "In total", "in all"; alone in its cell, "(grand) total", "sum" or "average".
-    r"(итого|всего)\b|((общий )?итог|сумма|среднее|sum|average)$|(grand |sub ?)?total[\d ]*$"
+    r"(итого|всего)\b|((общий )?итог|сумма|среднее|в среднем|sum|average)$"
+    r"|(grand |sub ?)?total[\d ]*$"
 )
 """A pattern for the start of a row of totals."""
 

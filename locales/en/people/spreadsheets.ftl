@@ -74,9 +74,11 @@ import-what-follows = Nothing is saved yet. Importing sends nothing to anybody.
 import-nothing-new = There is nothing new to import.
 import-sheet = Sheet
 import-columns = Columns
-import-unused = Not imported
+import-unused = not imported
 import-column = { $title } → { $meaning }
-import-column-lines = { "\u000A" }{ $lines }
+import-first-values = First values
+import-far-off = Unlike the other values
+import-far-off-count = Numbers that are hundreds of times off the others in their column: { $count }. Check their units.
 import-doubtful-count = { $count } { $count ->
         [one] row looks
        *[other] rows look
@@ -256,7 +258,7 @@ import-note-value = “{ $cell }” in the column “{ $title }” { $outcome }:
         [unit] the unit here is “{ $unit }”
         [yes_no] “yes” or “no” is needed
         [length] the text is too long
-        [formula] it is a formula error
+        [formula] it is a formula error, or a formula saved without its result
         [shifted] the row has more cells than there are headings
         [differs] the rows of one organisation have different values
        *[number] one number in digits is needed

@@ -76,9 +76,11 @@ import-what-follows = Пока ничего не сохранено. При за
 import-nothing-new = Загружать нечего: в списке нет ничего нового.
 import-sheet = Лист
 import-columns = Столбцы
-import-unused = Не загружаются
+import-unused = не загружается
 import-column = { $title } → { $meaning }
-import-column-lines = { "\u000A" }{ $lines }
+import-first-values = Первые значения
+import-far-off = Не похожи на остальные значения
+import-far-off-count = Чисел, которые в сотни раз отличаются от остальных в столбце: { $count }. Проверьте единицы измерения.
 import-doubtful-count = { $count } { $count ->
         [one] строка похожа
         [few] строки похожи
@@ -268,7 +270,7 @@ import-note-value = «{ $cell }» в столбце «{ $title }» { $outcome }:
         [unit] единица измерения здесь — «{ $unit }»
         [yes_no] нужно «да» или «нет»
         [length] текст слишком длинный
-        [formula] вместо значения ошибка формулы
+        [formula] вместо значения ошибка формулы или формула без сохранённого результата
         [shifted] в строке больше ячеек, чем заголовков
         [differs] в строках одной организации разные значения
        *[number] нужно одно число цифрами

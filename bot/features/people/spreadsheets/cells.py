@@ -211,7 +211,7 @@ class RowParser:
                 return parse(cell), False
             with suppress(Refusal):
                 return parse(cell), False
-            return repairs.parse_first_valid(cell, parse), True
+            return repairs.parse_first_valid(repairs.separate_emails(cell), parse), True
         restored = repairs.restore_leading_zero(cell, _IDENTIFIER_LENGTHS.get(column, ()))
         value = parse(restored)
         if column == "ogrn":

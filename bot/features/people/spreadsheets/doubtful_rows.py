@@ -28,7 +28,7 @@ def find_doubtful_names(entries: Sequence[Entry]) -> set[str]:
     A bare name has no list number, nothing beside it and no sign of an organisation. Such names
     are not doubtful if they outnumber the others. A row with people or numbers counts twice, since
     it shows more clearly what the list's rows look like. A cell in another column, such as a fee,
-    speaks for its own row and against no other.
+    speaks for its own row and against no other. A bare name below the totals is always doubtful.
     """
     names = set()
     detailed = set()
@@ -55,6 +55,7 @@ def find_doubtful_names(entries: Sequence[Entry]) -> set[str]:
             doubtful.add(name)
         elif is_alone and name not in numbered and not _has_sign_of_organisation(name):
             bare.add(name)
+    doubtful |= bare & {entry.values["short_name"] for entry in entries if entry.is_below_total}
     if len(bare) > len(names - bare - doubtful) + len(detailed):
         return doubtful
     return doubtful | (bare - with_other_cells)

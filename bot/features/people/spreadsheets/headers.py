@@ -24,7 +24,7 @@ from bot.lib.parsing.spreadsheet_cells import normalise_heading
 from bot.lib.parsing.tax_numbers import is_valid_inn, is_valid_ogrn
 from bot.lib.parsing.text import has_letters
 from bot.lib.parsing.text_folding import fold_words
-from bot.lib.reports.spreadsheet_reader import Row
+from bot.lib.reports.spreadsheet_reader import CoveredCell, Row
 from bot.lib.vocabulary.alphabet import CYRILLIC_TOP_LEVEL_DOMAIN
 from bot.lib.vocabulary.people import HEAD_WORDS
 from bot.lib.vocabulary.spreadsheets import (
@@ -45,8 +45,11 @@ MAX_COLUMNS = 200
 _SAMPLE_ROWS = 30
 """How many rows are searched for the header, and how many below it are compared with it."""
 _SAMPLE_CHARS = 200
+_MAX_HEADER_ROWS = 4
 
 _NAME_WORD = re.compile(rf"\b({NAME_HEADING_WORDS})\b", re.IGNORECASE)
+_NAME_PART = re.compile(rf"\b(?:{NAME_PART_HEADINGS})\b")
+_FIGURE = re.compile(r"[-($€£]*\d")
 _ORGANISATION_HEADING = re.compile(ORGANISATION_HEADINGS)
 _OTHER_THING = re.compile(rf"\b(?:{OTHER_THINGS_IN_HEADINGS})")
 _OTHER_ORGANISATION = re.compile(rf"\b(?:{OTHER_ORGANISATIONS_IN_HEADINGS})")
@@ -78,7 +81,7 @@ class Header:
     """The headings of a list's columns. It is empty if the list has none."""
 
     rows: tuple[int, ...] = ()
-    """The numbers of the rows that it takes: none, one or two."""
+    """The numbers of the rows that it takes."""
     titles: Sequence[str] = ()
     """The headings as they are shown to the user."""
     headings: Sequence[str] = ()
@@ -118,7 +121,8 @@ def find_header(rows: Sequence[Row], row_number: int | None = None) -> Header:
     top = rows[:_SAMPLE_ROWS]
     headers = [_header_at(top, number) for number, cells in top if has_known_headings(cells)]
     if headers:
-        return max(headers, key=lambda header: _count_known(header.headings))
+        best = max(headers, key=lambda header: _count_known(header.headings))
+        return _with_row_above(top, best)
     number, cells = max(top, key=lambda row: sum(map(bool, row[1])))
     if any(_NAME_WORD.search(normalise_heading(cell[:_SAMPLE_CHARS])) for cell in cells):
         return _header_at(top, number)
@@ -148,45 +152,93 @@ def is_column_of_people(heading: str, cells: Sequence[str]) -> bool:
     return _best_key(heading) == "name" and _is_mostly(samples, repairs.names_a_person)
 
 
+def _with_row_above(rows: Sequence[Row], header: Header) -> Header:
+    """Begin a row higher if that groups some columns, as a year merged over two headings does."""
+    number = header.rows[0] - 1
+    above = dict(rows).get(number, ())
+    has_groups = any(isinstance(cell, CoveredCell) or _YEAR.fullmatch(cell) for cell in above)
+    if not has_groups or any(above[: _find_name_index(header) + 1]):  # a title starts on the left
+        return header
+    taller = _header_at(rows, number)
+    return taller if header.rows[-1] in taller.rows else header
+
+
 def _header_at(rows: Sequence[Row], number: int) -> Header:
-    """Read the headings of a row, and of the next if it subdivides merged headings."""
+    """Read the headings of a row, together with the rows below that continue them."""
     by_number = dict(rows)
     upper = by_number.get(number, ())
-    lower = by_number.get(number + 1, ())
     if not upper:
         return Header()
-    pairs = list(zip_longest(upper, lower, fillvalue=""))
-    is_subdivided = any(below and not above for above, below in pairs)
-    has_name_below = any(below and _best_key(above) in NAME_COLUMNS for above, below in pairs)
-    is_data = any(map(_looks_like_data, lower)) or (has_name_below and _count_known(lower) <= 1)
-    has_only_years = all(_YEAR.fullmatch(cell.strip()) for cell in lower if cell)
-    if is_data or not is_subdivided or not (has_only_years or has_known_headings(lower)):
-        return Header((number,), upper, upper)
+    header = Header((number,), upper, upper)
+    for lower_number in range(number + 1, number + _MAX_HEADER_ROWS):
+        row = by_number.get(lower_number, ())
+        lower = []
+        for above, below in zip_longest(upper, row, fillvalue=""):
+            is_merged_down = below and below == above
+            lower.append("" if is_merged_down else below)
+        if not _continues_header(header, lower):
+            break
+        header = _add_row(header, upper, lower)
+        upper = row
+    return header
 
+
+def _find_name_index(header: Header) -> int:
+    """Return the index of the first heading that may stand over names; 0 if there is none."""
+    for index, heading in enumerate(header.headings):
+        if _best_key(heading) in NAME_COLUMNS:
+            return index
+    return 0
+
+
+def _continues_header(header: Header, lower: Sequence[str]) -> bool:
+    """Return whether a row has more of the headings: units, years, or the parts of merged ones."""
+    pairs = list(zip_longest(header.headings, lower, fillvalue=""))
+    if not any(lower) or any(map(_looks_like_data, lower)):
+        return False
+    name_index = _find_name_index(header)
+    if any(below and not above for above, below in pairs) and has_known_headings(lower):
+        has_name = any(below and _best_key(above) in NAME_COLUMNS for above, below in pairs)
+        return not has_name or _count_known(lower) > 1
+    if any(lower[: name_index + 1]):
+        return False
+    if any(_FIGURE.match(cell) and not _YEAR.match(cell) for cell in lower):
+        return False
+    return any(below and not is_built_in_heading(above) for above, below in pairs)
+
+
+def _add_row(header: Header, upper: Sequence[str], lower: Sequence[str]) -> Header:
+    """Join the headings with the row below. `upper` is the last row that they have so far.
+
+    Where a list does not say which cells are merged, a heading extends over the empty ones beside.
+    """
+    knows_merges = any(isinstance(cell, CoveredCell) for cell in upper)
     titles = []
     headings = []
-    merged_heading = ""
-    for above, below in pairs:
-        merged_heading = above or merged_heading
-        title = f"{merged_heading} {below}" if below else above
-        titles.append(title)
-        headings.append(_pick_heading(above, below))
-    return Header((number, number + 1), titles, headings)
+    merged_title = ""
+    for title, heading, above, below in zip_longest(
+        header.titles, header.headings, upper, lower, fillvalue=""
+    ):
+        if title or (knows_merges and not isinstance(above, CoveredCell)):
+            merged_title = title
+        titles.append(f"{merged_title} {below}".strip() if below else title)
+        headings.append(_pick_heading(heading, below))
+    return Header((*header.rows, header.rows[-1] + 1), titles, headings)
 
 
 def _pick_heading(above: str, below: str) -> str:
     """Choose the lower heading, unless it only repeats the upper: "Full name" under "Director"."""
     if _best_key(above) == _best_key(below) == "name":
-        return above
+        return f"{above} {_find_name_part(below)}".strip()
     if _best_key(below):
         return below
-    return f"{above} {below}"
+    return f"{above} {below}".strip()
 
 
 def match_columns(rows: Sequence[Row], header: Header, parser: RowParser) -> dict[int, str]:
     """Return column keys by column number, from 1, going by the headings and the cells.
 
-    "Given name" and "Patronymic" that follow the column of a person's name share its key.
+    The columns with the parts of one person's name share a key.
     """
     body = [cells for number, cells in rows if number > max(header.rows, default=0)][:_SAMPLE_ROWS]
     table = islice(zip_longest(header.headings, *body, fillvalue=""), MAX_COLUMNS)
@@ -205,15 +257,36 @@ def match_columns(rows: Sequence[Row], header: Header, parser: RowParser) -> dic
         if match := _find_fitting_match(heading, samples[number], parser):
             matches[number] = match
     keys = _assign_keys(matches, headings, samples)
-    for number, heading in headings.items():
-        if keys.get(number - 1) == "name" and normalise_heading(heading) in NAME_PART_HEADINGS:
-            keys[number] = "name"
+    keys |= dict.fromkeys(_list_name_parts(keys, headings), "name")
 
     keys = _with_names_by_cells(keys, matches, headings, samples)
 
     recognised = {*matches, *keys}
     unknown = {number: cells for number, cells in samples.items() if number not in recognised}
     return _with_guesses(keys, unknown, headings, parser)
+
+
+def _find_name_part(heading: str) -> str:
+    """Return the one part of a person's name that a heading is about; "" for none or several."""
+    parts: list[str] = _NAME_PART.findall(normalise_heading(heading[:_SAMPLE_CHARS]))
+    return parts[0] if len(parts) == 1 else ""
+
+
+def _list_name_parts(keys: Mapping[int, str], headings: Mapping[int, str]) -> list[int]:
+    """Return the adjacent columns "Surname", "Given name" and so on of the imported person."""
+    run: dict[str, int] = {}
+    runs = [run]
+    for number, heading in headings.items():
+        word = _find_name_part(heading)
+        if not word or word in run:  # a repeated part is the next person's
+            run = {}
+            runs.append(run)
+        if word:
+            run[word] = number
+    for run in runs:
+        if "name" in map(keys.get, run.values()):
+            return list(run.values())
+    return []
 
 
 def _with_names_by_cells(
@@ -338,6 +411,8 @@ def _assign_keys(
 
     ranked = sorted(matches, key=preference)
     people = [number for number in ranked if matches[number].key == "name"]
+    parts = _list_name_parts(dict.fromkeys(people[:1], "name"), headings)
+    people[1:] = [number for number in people[1:] if number not in parts]
     keys: dict[int, str] = {}
     name_column = None
     for number in ranked:

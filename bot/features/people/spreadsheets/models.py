@@ -153,7 +153,7 @@ class Note:
 class CellType(StrEnum):
     TEXT = "text"
     NUMBER = "number"
-    """A real number of a workbook, written with a full stop and perhaps a percent sign."""
+    """A real number of a workbook, written with a full stop and perhaps a unit."""
     NUMBER_WITHOUT_FORMAT = "number_without_format"
     """The same from an XLS file, where 0.15 may be shown as 15%."""
     SHIFTED = "shifted"
@@ -198,6 +198,8 @@ class Entry:
     is_numbered: bool = False
     """Whether the row has its own number in the list, which a subheading seldom has."""
     other_cells: Sequence[OtherCell] = field(default_factory=list)
+    is_below_total: bool = False
+    """Whether it comes after the last row of totals, as an average or a signature does."""
 
     @classmethod
     def from_fields(cls, fields: dict[str, Any]) -> Entry:
@@ -244,6 +246,10 @@ class Column:
     """The start of its heading, or else of its first value."""
     key: str | None
     """One of COLUMNS; None if the column is left out."""
+    heading: str = ""
+    """Its whole heading, from all the rows of the header."""
+    first_values: str = ""
+    """The starts of its first filled cells, as one line."""
 
 
 @dataclass(frozen=True)

@@ -34,7 +34,7 @@ from bot.lib.parsing.text_folding import fold_spelling
 from bot.lib.reports.spreadsheet_reader import NumberCell, NumberCellWithoutFormat, Row
 from bot.lib.vocabulary.spreadsheets import ROW_NUMBER_HEADINGS
 
-_MAX_TITLE_CHARS = 300
+MAX_TITLE_CHARS = 300
 _MAX_HEADER_ROW = 10
 _GLANCED_ROWS = 60
 _FIGURE = re.compile(r"-?(?:\d{1,8}|\d{1,3}(?:\s\d{3})+)(?:[.,]\d+)?%?")
@@ -48,7 +48,7 @@ def find_header_with_own(rows: Sequence[Row], finder: ColumnFinder) -> Header:
     for number, cells in rows[:_MAX_HEADER_ROW]:
         if number in header.rows:
             break
-        filled = [cell[:_MAX_TITLE_CHARS] for cell in cells[:MAX_COLUMNS] if cell]
+        filled = [cell[:MAX_TITLE_CHARS] for cell in cells[:MAX_COLUMNS] if cell]
         others = [cell for cell in filled if not finder.is_own(cell)]
         if 0 < len(others) < len(filled) and (not header.rows or has_known_headings(others)):
             return find_header(rows, number)
@@ -76,7 +76,7 @@ def find_own_numbers(header: Header, layout: Layout, finder: ColumnFinder) -> se
     """Return the numbers of the columns that are staff's own for certain."""
     numbers = {number for number, key in dict(layout.columns).items() if key == OWN_COLUMN}
     for number, title in enumerate(header.titles[:MAX_COLUMNS], start=1):
-        if title and finder.is_own(title[:_MAX_TITLE_CHARS]):
+        if title and finder.is_own(title[:MAX_TITLE_CHARS]):
             numbers.add(number)
     return numbers
 
@@ -110,7 +110,7 @@ def list_other_columns(
     for number in sorted({*titles, *own_numbers}):
         if number in keys or corrections.get(number) == "":
             continue
-        title = normalise_text(titles.get(number, "")[:_MAX_TITLE_CHARS])
+        title = normalise_text(titles.get(number, "")[:MAX_TITLE_CHARS])
         has_people = False
         if number not in own_numbers:
             if _ROW_NUMBER_HEADING.fullmatch(normalise_heading(title)):

@@ -37,11 +37,12 @@ from bot.lib.parsing.spreadsheet_cells import (
     split_inn_and_kpp,
 )
 from bot.lib.parsing.tax_numbers import is_valid_inn
-from bot.lib.reports.spreadsheet_reader import Row, UnreadableReason
+from bot.lib.reports.spreadsheet_reader import ExcludedCell, Row, UnreadableReason
 from bot.lib.vocabulary.spreadsheets import DITTO_MARKS, DITTO_WORDS, TOTAL_LABELS
 
 MAX_ROWS = 5000
 _HEADER_CHOICES = 10
+_SHOWN_VALUES = 3
 _GLANCED_ROWS = 60
 """How much of an unread sheet or column shows whether it has participants or people."""
 _TOTAL_LABEL = re.compile(TOTAL_LABELS)
@@ -97,9 +98,12 @@ def parse_sheets(
     elif not body:
         fault = Fault.EMPTY
     else:
+        totals = [number for number, cells in skipped if _is_total(cells, keys)]
+        last_total = max(totals, default=0)
         for entry, (_, cells) in zip(_parse_rows(keys, body, parser), body, strict=True):
             other_cells = other_columns.list_other_cells(cells, others, header)
-            entries.append(replace(entry, other_cells=other_cells))
+            is_below_total = body[0][0] < last_total < entry.row
+            entries.append(replace(entry, other_cells=other_cells, is_below_total=is_below_total))
         if known_keys and pasted.REST_COLUMN not in dict(layout.columns):
             entries = list(map(_with_unrecognised_text, entries, body))
     return ParsedList(
@@ -205,15 +209,26 @@ def _score(rows: Sequence[Row], parser: RowParser) -> tuple[bool, bool]:
 
 
 def _is_organisation_row(cells: Sequence[str], keys: Mapping[int, str], header: Header) -> bool:
-    """Rule out column numbers, a repeated header, totals and remarks."""
+    """Rule out column numbers, a repeated header, totals, remarks, and what is struck out."""
     filled = [cell.strip() for cell in cells if cell.strip()]
     if all(re.fullmatch(r"\d{1,2}", cell) for cell in filled) or cells == header.titles:
         return False
     values = _extract_values(keys, cells)
-    labels = (filled[0], values.get("short_name") or values.get("full_name", ""))
-    if any(_TOTAL_LABEL.match(normalise_heading(label)) for label in labels):
+    excluded = {
+        keys.get(number) for number, cell in enumerate(cells, 1) if isinstance(cell, ExcludedCell)
+    }
+    if excluded & NAME_COLUMNS:
+        return False
+    if _is_total(cells, keys):
         return is_valid_inn(values.get("inn", ""))
     return bool(values or not keys)
+
+
+def _is_total(cells: Sequence[str], keys: Mapping[int, str]) -> bool:
+    values = _extract_values(keys, cells)
+    first = next(filter(str.strip, cells), "")
+    labels = (first, values.get("short_name") or values.get("full_name", ""))
+    return any(_TOTAL_LABEL.match(normalise_heading(label)) for label in labels)
 
 
 def _parse_rows(keys: Mapping[int, str], body: Sequence[Row], parser: RowParser) -> Iterator[Entry]:
@@ -280,16 +295,17 @@ def _describe_columns(
 ) -> Iterator[Column]:
     """Yield the columns that have a heading or a value."""
     table = zip_longest(header.titles, *(cells for _, cells in body), fillvalue="")
-    for number, cells in enumerate(islice(table, MAX_COLUMNS), start=1):
-        for cell in cells:
-            if title := excerpt(cell):
-                yield Column(number, title, keys.get(number))
-                break
+    for number, (heading, *cells) in enumerate(islice(table, MAX_COLUMNS), start=1):
+        values = list(islice(filter(None, map(excerpt, cells)), _SHOWN_VALUES))
+        if title := excerpt(heading) or next(iter(values), ""):
+            whole_heading = excerpt(heading, other_columns.MAX_TITLE_CHARS)
+            yield Column(number, title, keys.get(number), whole_heading, "; ".join(values))
 
 
 def _summarise(rows: Iterable[Row]) -> list[tuple[int, str]]:
     summaries = []
     for number, cells in rows:
-        text = "; ".join(cell for cell in cells if cell)
+        texts = [cell.text if isinstance(cell, ExcludedCell) else cell for cell in cells]
+        text = "; ".join(filter(None, texts))
         summaries.append((number, excerpt(text)))
     return summaries

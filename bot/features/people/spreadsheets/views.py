@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import TypeVar
 
@@ -30,10 +30,10 @@ from bot.features.people.spreadsheets.rules import (
 )
 from bot.framework.phones import phone_text
 from bot.framework.screen import (
-    Aside,
     Block,
     Button,
     Callout,
+    Column,
     Facts,
     Figure,
     Figures,
@@ -43,7 +43,6 @@ from bot.framework.screen import (
     Table,
     Text,
     TextInput,
-    Value,
     lines,
     screen,
 )
@@ -52,7 +51,7 @@ from bot.lib.reports.spreadsheet_reader import UnreadableReason
 T = TypeVar("T")
 
 _MAX_LISTED = 5
-"""How many names at one address, or columns that are left out, are shown."""
+"""How many names at one address are shown."""
 
 _FAULT_TEXT_KEYS: dict[str, tuple[str, str]] = {
     UnreadableReason.BROKEN: ("import-unreadable-broken", "import-unreadable-broken-body"),
@@ -137,7 +136,7 @@ def unreadable_screen(pending: Import, parsed: ParsedList) -> Screen:
     return screen(
         Heading(Text("import-preview")),
         Callout("bad", Text(fault_key), text=Text(advice_key)),
-        _describe_layout(parsed),
+        *_describe_layout(parsed, {}),
         buttons=buttons,
         source=callbacks.ShowImport(pending.id),
         text_input=_more_lines(pending),
@@ -180,8 +179,7 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
     if callout := column_views.new_columns_callout(plan.columns, import_without):
         blocks.append(callout)
     if pending.file or parsed.header_row:
-        layout = _describe_layout(parsed, plan.columns.offered_numbers)
-        blocks.append(Aside(Heading(Text("import-layout")), layout))
+        blocks += _describe_layout(parsed, column_views.describe_sources(plan.columns))
     blocks += [
         _questions_table(
             plan.doubtful_rows, partial(_doubtful_row, pending), Text("import-doubtful")
@@ -256,6 +254,8 @@ def _list_warnings(plan: Plan) -> list[Text]:
     warnings += [note_text(0, note) for note in plan.left_out[:_MAX_LISTED]]
     if plan.columns.unanswered:
         warnings.append(Text.of("import-column-questions", count=len(plan.columns.unanswered)))
+    if plan.columns.far_off:
+        warnings.append(Text.of("import-far-off-count", count=len(plan.columns.far_off)))
     if plan.columns.kept_count:
         warnings.append(Text.of("import-values-kept", count=plan.columns.kept_count))
     if plan.sameness_questions:
@@ -265,25 +265,25 @@ def _list_warnings(plan: Plan) -> list[Text]:
     return warnings
 
 
-def _describe_layout(parsed: ParsedList, offered_numbers: Collection[int] = ()) -> Facts:
-    """List the built-in columns, and the others unless they are among `offered_numbers`."""
-    used = tuple(
-        Text.of("import-column", title=column.title, meaning=heading(column.key))
-        for column in parsed.columns
-        if column.key
-    )
-    unused = []
+def _describe_layout(parsed: ParsedList, own_labels: Mapping[int, Text]) -> list[Block]:
+    """List each column's heading, what it was taken for and its first values.
+
+    Args:
+        own_labels: Where those go that are none of the built-in ones, by their number.
+    """
+    rows = []
     for column in parsed.columns:
-        if not column.key and column.number not in offered_numbers:
-            unused.append(column.title)
-    facts: dict[str, Value] = {}
+        meaning = own_labels.get(column.number, Text("import-unused"))
+        if column.key:
+            meaning = heading(column.key)
+        title = Text.of("import-column", title=column.heading or column.title, meaning=meaning)
+        rows.append(Row(title, [column.first_values]))
+    heads = [Column(Text("import-columns")), Column(Text("import-first-values"))]
+    blocks: list[Block] = []
     if parsed.sheet and len(parsed.sheet_names) > 1:
-        facts["import-sheet"] = parsed.sheet_names[parsed.sheet - 1]
-    if used:
-        facts["import-columns"] = Text.of("import-column-lines", lines=used)
-    if unused:
-        facts["import-unused"] = _join_first(unused)
-    return Facts(facts)
+        blocks.append(Facts({"import-sheet": parsed.sheet_names[parsed.sheet - 1]}))
+    blocks.append(Table(rows, lambda row: row, heads, caption=Text("import-layout")))
+    return blocks
 
 
 def _join_first(texts: Sequence[str]) -> str:

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from decimal import Decimal
 from functools import cache
+from io import BytesIO
 from zoneinfo import ZoneInfo
 
 import pytest
+from xlsxwriter import Workbook
 
 from bot.features.people.columns.models import NO_YEAR, ColumnKind, RegisterColumn
 from bot.features.people.spreadsheets.cells import RowParser, list_choice_spellings
@@ -22,7 +24,7 @@ from bot.features.people.spreadsheets.own_columns.planning import plan_values
 from bot.features.people.spreadsheets.parser import parse_pasted, parse_sheets
 from bot.features.people.spreadsheets.rules import Register, plan_import
 from bot.framework.i18n import Translator
-from bot.lib.reports.spreadsheet_reader import NumberCell, NumberCellWithoutFormat
+from bot.lib.reports.spreadsheet_reader import NumberCell, NumberCellWithoutFormat, read_sheets
 
 NUMBER = ColumnKind.NUMBER
 TEXT = ColumnKind.TEXT
@@ -213,3 +215,70 @@ def test_words_above_figures_are_headings_even_if_none_is_known():
 def test_a_year_that_no_column_can_have_stays_in_the_name():
     [column] = plan_column("Выручка 2050, млн руб.", "1").new_columns
     assert (column.name, column.is_yearly) == ("Выручка 2050", False)
+
+
+@pytest.mark.parametrize(
+    ("header", "titles"),
+    [
+        (["Название;Выручка 2025;Штат", ";тыс. руб.;"], ["Выручка 2025 тыс. руб.", "Штат"]),
+        (["Название;Штат;", ";план;факт"], ["Штат план", "Штат факт"]),
+        (["Название;2025 год;", ";Доход;Штат"], ["2025 год Доход", "2025 год Штат"]),
+        ([";2025 год;", "Название;Доход;Штат"], ["2025 год Доход", "2025 год Штат"]),
+        (["Название;Штат;", ";2024;2025", ";чел.;чел."], ["Штат 2024 чел.", "Штат 2025 чел."]),
+        (["Название;Доход;Штат", "Производители;;"], ["Доход", "Штат"]),
+    ],
+)
+def test_heading_is_read_from_all_its_rows(header: list[str], titles: list[str]):
+    parsed = parse_rows(*(tuple(line.split(";")) for line in [*header, "ООО «Лад»;9000;12"]))
+
+    assert [column.title for column in parsed.other_columns] == titles
+    assert [column.heading for column in parsed.columns[1:]] == titles
+    assert [column.first_values for column in parsed.columns[1:]] == ["9000", "12"]
+
+
+def make_styled_workbook() -> bytes:
+    buffer = BytesIO()
+    with Workbook(buffer, {"in_memory": True}) as book:
+        sheet = book.add_worksheet()
+        sheet.merge_range("B1:B2", "Название")
+        sheet.merge_range("C1:C2", "Участие")
+        sheet.merge_range("D1:F1", "2025 год")
+        sheet.write_row("D2", ["Черновик", "Экспорт", "Прибыль", "Штат"])
+        sheet.set_column("D:D", options={"hidden": True})
+        sheet.write_column("B3", ["ООО «Лад»", "ООО «Обь»", "ООО «Скрытое»"])
+        sheet.set_row(4, options={"hidden": True})
+        sheet.write("B6", "ООО «Бывшее»", book.add_format({"font_strikeout": True}))
+        sheet.write_column("B7", ["Итого", "На одного"])
+        sheet.merge_range("C3:C4", "наблюдатель")
+        sheet.write_column("D3", [1] * 6)
+        sheet.write_column("E3", [1200] * 6, book.add_format({"num_format": '"$"#,##0'}))
+        sheet.write("F3", "(1 250)")
+        sheet.write("G3", 5)
+        sheet.write_formula("G4", "=G3*2", None, "")
+    return buffer.getvalue()
+
+
+def test_workbook_is_read_as_it_looks():
+    parsed = parse_sheets(read_sheets(make_styled_workbook()), Layout(), row_parser())
+    planned = plan_import(parsed.entries, Register(), {}).organisations
+    plan = make_plan(parsed)
+
+    votes = {each.organisation.name: each.organisation.votes for each in planned}
+    assert votes == {"ООО «Лад»": False, "ООО «Обь»": False}
+    assert [text.split(";")[0] for _, text in parsed.skipped] == [
+        "ООО «Скрытое»",
+        "ООО «Бывшее»",
+        "Итого",
+    ]
+    assert [(each.name, each.unit, each.is_yearly) for each in plan.new_columns] == [
+        ("Экспорт", "$", True),
+        ("Прибыль", None, True),
+        ("Штат", None, False),
+    ]
+    assert [change.new for change in plan.changes] == [1200, -1250, 5, 1200]
+    assert [each.note.values["problem"] for each in plan.unread] == ["formula"]
+
+
+def test_number_far_off_the_others_is_pointed_out():
+    plan = plan_column("Выручка 2025", "120", "0", "900", "2400000000")
+    assert [change.new for change in plan.far_off] == [2_400_000_000]

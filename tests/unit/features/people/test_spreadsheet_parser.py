@@ -537,3 +537,24 @@ def test_what_is_not_understood_in_a_line_is_noted(person: str, rest: str):
 @pytest.mark.parametrize("label", ["INN", "TIN:", "Tax ID"])
 def test_english_labels_in_a_pasted_line(label: str):
     assert values(paste(f"Daisy LLC, {label} {INN}")) == [{"short_name": "Daisy LLC", "inn": INN}]
+
+
+@pytest.mark.parametrize(
+    ("headings", "cells"),
+    [
+        ("Фамилия представителя;Имя представителя;Отчество представителя", "Орлова;Анна;Ильинична"),
+        ("Представитель: фамилия;Представитель: имя", "Орлова;Анна"),
+        ("Имя;Отчество;Фамилия", "Анна;Ильинична;Орлова"),
+        ("Contact first name;Contact last name", "Anna;Orlova"),
+    ],
+)
+def test_parts_of_a_name_make_one_person(headings: str, cells: str):
+    [entry] = values(parse_lines(f"Название;{headings};Почта", f"ООО «Лад»;{cells};a@lad.example"))
+    assert entry["name"] == cells.replace(";", " ")
+    assert entry["email"] == "a@lad.example"
+
+
+def test_first_of_two_emails_divided_by_a_space_is_taken_and_the_other_noted():
+    entry = parse_cells(email="a@lad.example b@lad.example")
+    assert entry.values["email"] == "a@lad.example"
+    assert entry.notes[-1].values["cell"] == "b@lad.example"

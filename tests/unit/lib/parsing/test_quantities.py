@@ -77,7 +77,7 @@ def test_another_multiplier_is_asked_about(text: str, unit: str | None, suggesti
     "text",
     [
         *("", "нет", "около 30", "30-40", "30–40", ">100", "100+", "12 50", "1.2.2026", "1e5"),
-        *("5 долларов", "$5", "5%", "(5)", "5 (план)", "NaN", "1" * 16, "31, 40", "٣"),
+        *("5 долларов", "$5", "5%", "(-5)", "5 (план)", "NaN", "1" * 16, "31, 40", "٣"),
     ],
 )
 def test_anything_else_is_refused_without_a_guess(text: str) -> None:

@@ -169,4 +169,29 @@ def test_a_percent_format_is_read_as_it_is_shown():
         sheet = xlsx.add_worksheet()
         for column, number_format in enumerate((9, "0.0%", '0.00"%"', "0.00"), start=26):
             sheet.write_number(2, column, 0.07, xlsx.add_format({"num_format": number_format}))
-    assert read_first_sheet(buffer.getvalue()) == [(3, ("7%", "7%", "0.07", "0.07"))]
+    assert read_first_sheet(buffer.getvalue()) == [(3, ("7%", "7.0%", "0.07%", "0.07"))]
+
+
+@pytest.mark.parametrize(
+    ("number", "number_format", "shown"),
+    [
+        (1200, '"$"#,##0', "$1200"),
+        (-1200, "[$$-409]#,##0.00;[Red]([$$-409]#,##0.00)", "-$1200.00"),
+        (1200, r'_-* #,##0\ "₽"_-;\-* #,##0\ "₽"_-;_-* "-"\ "₽"_-;_-@_-', "1200 ₽"),
+        (2_450_000, '0.0,," млн"', "2.5 млн"),
+        (1 / 3, "0.0%", "33.3%"),
+        (1234567, "00000000", "01234567"),
+        (32.5, "0.00", "32.50"),
+        (32.5, "0.##", "32.5"),
+        (1.125, "@", "1.125"),
+        (12, 'General" чел."', "12 чел."),
+        (5499000018, "#,##0.00", "5499000018"),
+        (5499000018, "0.00E+00", "5499000018"),
+        (3830000001, "[<=9999999]###-####;(###) ###-####", "3830000001"),
+    ],
+)
+def test_a_number_is_read_as_its_format_shows_it(number: float, number_format: str, shown: str):
+    buffer = BytesIO()
+    with Workbook(buffer, {"in_memory": True}) as xlsx:
+        xlsx.add_worksheet().write(0, 0, number, xlsx.add_format({"num_format": number_format}))
+    assert read_first_sheet(buffer.getvalue()) == [(1, (shown,))]

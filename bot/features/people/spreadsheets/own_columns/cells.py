@@ -93,7 +93,7 @@ def find_common_unit(cells: Sequence[OtherCell]) -> str | None:
     units = []
     for cell in cells:
         unit = _find_unit(cell.text)
-        if unit is not None and cell.text != "0":
+        if unit is not None and cell.text.strip("0."):
             units.append(unit)
     if units and all(quantities.is_same_unit(unit, units[0]) for unit in units):
         return units[0] or None
@@ -106,7 +106,7 @@ def _fold(cell: OtherCell) -> str:
 
 def _find_unit(text: str) -> str | None:
     """Return the unit of a figure, "" for a bare number, and None if the text is no figure."""
-    figure = _FIGURE.fullmatch(text)
+    figure = _FIGURE.fullmatch(quantities.brackets_to_minus(text))
     if figure is None:
         return None
     try:
@@ -148,18 +148,17 @@ def read_cell(cell: OtherCell, column: RegisterColumn) -> CellValue | None:
         raise UnreadableCellError("shifted")
     if is_formula_error(cell.text):
         raise UnreadableCellError("formula")
-    is_long = len(cell.text) > quantities.MAX_DIGITS and cell.text.isdecimal()
+    is_long = len(cell.text.lstrip("0")) > quantities.MAX_DIGITS and cell.text.isdecimal()
     if is_long and cell.type != CellType.TEXT:
         raise UnreadableCellError("rounded")
     if column.kind is not ColumnKind.NUMBER or cell.type == CellType.TEXT:
         return _read_text(cell.text, column)
 
-    digits = cell.text.removesuffix("%")
-    exact_text = quantities.to_typed(Decimal(digits), ".") + cell.text.removeprefix(digits)
+    exact_text = _TWO_READINGS.sub(r"\g<0>0", cell.text)  # its full stop is a decimal point
     number = _read_text(exact_text, column)
     may_be_share = cell.type == CellType.NUMBER_WITHOUT_FORMAT
     if may_be_share and quantities.is_same_unit(column.unit, "%"):
-        share = Decimal(digits)
+        share = Decimal(cell.text)
         if 0 < abs(share) < _MAX_SHARE:
             raise UnreadableCellError("ambiguous", (share * 100, share), spelling="%")
     return number
@@ -172,7 +171,7 @@ def _read_text(text: str, column: RegisterColumn) -> CellValue | None:
         problem = _PROBLEM_BY_REFUSAL.get(refusal.key, "number")
         converted = refusal.suggestion
     if converted and column.kind is ColumnKind.NUMBER:
-        unit_words = re.sub(r"[-−–\d .,'’]", "", fold_case(text))
+        unit_words = re.sub(r"[-−–\d .,'’()]", "", fold_case(text))
         raise UnreadableCellError(problem, [_read_converted(converted)], spelling=unit_words)
     digits = _TWO_READINGS.search(text)
     if problem != "ambiguous" or digits is None:

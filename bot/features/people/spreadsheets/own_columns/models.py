@@ -118,6 +118,8 @@ class ColumnsPlan:
     unread: Sequence[UnreadValue] = ()
     kept_count: int = 0
     """How many stored values stay although the sheet's cells for them are empty."""
+    far_off: Sequence[ValueChange] = ()
+    """The changes that are about a thousand times off the other values of their columns."""
 
     @property
     def new_columns(self) -> list[RegisterColumn]:
@@ -134,14 +136,6 @@ class ColumnsPlan:
     @property
     def replaced(self) -> list[ValueChange]:
         return [change for change in self.changes if change.old is not None]
-
-    @property
-    def offered_numbers(self) -> set[int]:
-        """The positions of the sheet's columns that the offers are about."""
-        numbers = set()
-        for offer in self.offers:
-            numbers |= {source.number for source in offer.sources}
-        return numbers
 
     @property
     def imported_titles(self) -> set[str]:

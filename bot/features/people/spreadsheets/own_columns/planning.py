@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from bot.features.people.columns.models import Cell, CellKey, CellValue, RegisterColumn
+from bot.features.people.columns.rules import find_usual_magnitude, is_far_off
 from bot.features.people.models import Organisation
 from bot.features.people.spreadsheets.cells import MAX_UNREAD_CHARS, excerpt
 from bot.features.people.spreadsheets.models import Note, NoteKind, OtherCell
@@ -67,7 +68,27 @@ def plan_values(
         for key, found in _collect_cells(plan, offers).items():
             planner.add(key, found, namesake_ids)
     questions = list(planner.questions.values())
-    return ColumnsPlan(offers, questions, planner.changes, planner.unread, planner.kept_count)
+    far_off = _list_far_off(planner.changes, stored)
+    return ColumnsPlan(
+        offers, questions, planner.changes, planner.unread, planner.kept_count, far_off
+    )
+
+
+def _list_far_off(
+    changes: Sequence[ValueChange], stored: Mapping[CellKey, Cell]
+) -> list[ValueChange]:
+    """Compare new numbers with those that their column has or, if it has none, with one another."""
+    new_values: dict[int, list[CellValue]] = defaultdict(list)
+    for change in changes:
+        new_values[change.key.column_id].append(change.new)
+    old_values: dict[int, list[CellValue]] = defaultdict(list)
+    for key, cell in stored.items():
+        if cell.value:
+            old_values[key.column_id].append(cell.value)
+    usual = {}
+    for column_id, values in (new_values | old_values).items():
+        usual[column_id] = find_usual_magnitude(values)
+    return [change for change in changes if is_far_off(change.new, usual[change.key.column_id])]
 
 
 def _collect_cells(plan: OrganisationPlan, offers: Sequence[Offer]) -> dict[CellKey, list[_Found]]:

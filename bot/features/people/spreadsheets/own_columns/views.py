@@ -61,6 +61,16 @@ def new_columns_callout(plan: ColumnsPlan, import_without: Button | None) -> Cal
     )
 
 
+def describe_sources(plan: ColumnsPlan) -> dict[int, Text]:
+    """Return the register's column that each of the sheet's goes into, by the latter's number."""
+    labels = {}
+    for offer in plan.offers:
+        for source in offer.sources:
+            if offer.column:
+                labels[source.number] = column_label(offer.column, source.year)
+    return labels
+
+
 def list_tables(import_id: int, plan: ColumnsPlan, names: Mapping[int, str]) -> list[Block]:
     """Return the questions, the columns and the replaced values, given organisations' names by id.
 
@@ -89,6 +99,7 @@ def list_tables(import_id: int, plan: ColumnsPlan, names: Mapping[int, str]) -> 
             is_numbered=len(offers) > 1,
             min_chat_rows=_MIN_CHAT_ROWS,
         ),
+        Table(plan.far_off, partial(_replaced_row, columns, names), caption=Text("import-far-off")),
         Table(
             plan.replaced, partial(_replaced_row, columns, names), caption=Text("import-replaced")
         ),
