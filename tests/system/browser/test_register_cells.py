@@ -58,8 +58,8 @@ async def check_filling_down(page: Page) -> None:
     """Type a column as in a spreadsheet, without waiting for the server."""
     fees = page.locator("tbody tr > :nth-child(3) summary")
     await fees.first.press("ArrowDown")
-    await page.keyboard.type("11\n22,5\n33\n")
-    for position, text in enumerate(["11", "22,5", "33"], 1):
+    await page.keyboard.type("11000\n22000,5\n33000\n")
+    for position, text in enumerate(["11\xa0000", "22\xa0000,5", "33\xa0000"], 1):
         await expect(fees.nth(position)).to_have_text(text, timeout=20_000)
     await expect(fees.nth(4)).to_be_focused()
     await expect(fees.nth(4)).to_be_in_viewport()
