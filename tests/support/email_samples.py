@@ -54,12 +54,13 @@ from bot.framework.records.models import Action, Record, Subject
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import JobContext, Request
 from bot.framework.screen import Attachments, Heading, Screen, Text, screen
-from bot.lib.address import email_address
+from bot.lib.address import email_address, telegram_address
 from bot.lib.parsing.rich_text import RichText
 from bot.lib.refusal import Refusal
 from bot.runtime import file_notices
 from bot.sandbox.demo.cluster import ORGANISERS
 from storage.store import Store
+from tests.support.users import STRANGER
 from tests.support.world import World
 
 NEVER_EMAILED = {
@@ -426,7 +427,7 @@ def _report_files(request: Request) -> None:
     [reference] = documents.VERSION.files(version)
     file = request.store.files.find(reference, channel="")
     file_notices.report_waiting_for_space(_job(request), replace(file, sender_id=READER_ID))
-    file_notices.report_not_sent(_job(request), None, reference)
+    file_notices.report_not_sent(_job(request), telegram_address(STRANGER), reference)
     message = screen(Text.of("as-is", text=file.name), Attachments(reference))
     message = message.reworded_for_email(Heading(file.name), Text("email-file"))
     _queue(request, message, files.FILE, version)

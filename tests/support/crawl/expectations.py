@@ -128,6 +128,7 @@ _PUBLICATIONS = {
         (["ConfirmLink"], "ProposedLink", INSIDERS),
         (["form announcement_edit"], "SentNews SentEnclosure", {Role.OBSERVER}),  # newly ticked
         (["form figure_request_edit"], "FiguresPurpose", INSIDERS),
+        (["SendAnnouncementNow"], "ScheduledNews ScheduledEnclosure", OWN_PEOPLE),
         (["SendNow"], "PendingQuestion PendingEnclosure", INSIDERS),
         (["form minutes_issue"], "SharedNote DraftTask", INSIDERS | GUESTS),
         (_SENDING_A_VERSION, "PrivateDocument PrivateWording", INSIDERS),
