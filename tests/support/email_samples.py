@@ -70,6 +70,7 @@ NEVER_EMAILED = {
     "group news",
     "group result",
     "notice replacement",
+    "silent group news",
     "text removal",
 }
 """The kinds that go to a group, or that change a message in a chat."""

@@ -132,7 +132,7 @@ async def test_choices_under_more_answer_the_question(world: World) -> None:
     hidden_choice = world.labels(MEMBER)[0]
 
     assert hidden_choice not in first_choices
-    assert hidden_choice in await world.presses(MEMBER, hidden_choice)
+    assert hidden_choice in await world.presses(MEMBER, hidden_choice, ru("link-has-contract-no"))
 
 
 async def test_primary_and_destructive_buttons_are_coloured(world: World) -> None:

@@ -459,7 +459,9 @@ async def _add_cooperation(cluster: Cluster) -> None:
     await act(Role.ORGANISER, cooperation.NewProjectMilestone(1), *milestone)
     await act(Role.EMAIL_MEMBER, cooperation.ConfirmLink(1, 0))
     names = [_PARTICIPANTS[id_].short_name for id_ in (OWN, NEIGHBOUR)]
-    await act(Role.EMAIL_MEMBER, cooperation.NewLink(), *names, "ProposedLink", "rnd", SubmitForm)
+    await act(
+        Role.EMAIL_MEMBER, cooperation.NewLink(), *names, "ProposedLink", "rnd", "no", SubmitForm
+    )
     cluster.clock.tick(minutes=2)
     await cluster.settle()
 

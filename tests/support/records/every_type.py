@@ -29,6 +29,7 @@ FIXED_FIELDS = {
     "document_file": "It becomes version 1, whose own form replaces it.",
     "action_achieved_result": "A new item is not done. The road map's scenarios enter it later.",
     "action_done_on": "A new item is not done. The road map's scenarios correct it afterwards.",
+    "figure_in_total": "An answer is never printed more openly than its request first promised.",
     "organisation_same": "It decides whether a record is added at all. A merge corrects it.",
 }
 """Question key -> the product's rule by which no state of the record lets it be edited."""
