@@ -16,6 +16,7 @@ from itertools import chain, islice, product
 import pytest
 
 from bot.app.registry import ALL_FEATURES
+from bot.features.assembly.ballots.legal_form import OFFERED
 from bot.features.assembly.callbacks import ShowHands, ShowMeeting
 from bot.features.home import my_tasks
 from bot.features.home.my_tasks import count_tasks
@@ -312,7 +313,10 @@ class ChatCrawler:
         for _ in range(_MAX_FORM_STEPS):
             if (draft := self._open_draft(visit.role)) is None:
                 return
-            visit = self._send(visit.role, self._next_input(draft, visit), f"form {draft.form}")
+            action = self._next_input(draft, visit)
+            if draft.answers.get(OFFERED) == "1":  # a ballot needs a second option
+                action = forms.PickOption(draft.version, 2, 1)
+            visit = self._send(visit.role, action, f"form {draft.form}")
             yield visit
             if not visit.is_accepted or self._history[-2].text == visit.text:
                 return

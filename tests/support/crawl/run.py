@@ -65,6 +65,8 @@ async def assert_crawl_finds_nothing(
             is_form = visit.route.startswith("form ")
             has_file = bool(visit.reply and visit.reply.file)
             is_submitted = has_file or any(change.table != "drafts" for change in visit.changes)
+            if visit.draft and visit.route != f"form {visit.draft.form}":
+                is_submitted = True  # it has led to another form
             is_accepted = visit.is_accepted if channel == "chat" else is_form
             if is_accepted and (is_submitted or not is_form):
                 accepted.add(visit.route)

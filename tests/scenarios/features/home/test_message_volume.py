@@ -174,7 +174,8 @@ async def test_a_director_gets_few_messages_and_the_secretary_no_echo(world: Wor
     director = Chat(world, DIRECTOR)
     await live_until(world, LAST_DEADLINE + timedelta(days=1))  # it is told as overdue
     assert {text.splitlines()[1] for text in director.take_unasked()} == {SOON}
-    assert {text.splitlines()[1] for text in secretary.take_unasked()} == {SOON, LATE}
+    for_observer = "Напоминание о мероприятии"  # staff get it in the observer's place
+    assert {text.splitlines()[1] for text in secretary.take_unasked()} == {SOON, LATE, for_observer}
 
     await live_until(world, date(2027, 2, 25))
     assert director.take_unasked() == []

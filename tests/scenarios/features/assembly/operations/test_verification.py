@@ -51,6 +51,7 @@ UNCHECKED = {
         "agenda_item_id",
         "correction",
         "cancel_reason",
+        "decided_line_count",  # it only orders the minutes
         "is_pressed",
         "left_out_ids",
         "milestone_id",
