@@ -45,11 +45,12 @@ ANSWERS = (
 )
 EXACT_ANSWERS = {
     "minutes_wrong": "Разное",
+    "offered_legal_forms": "1 2",
     "paper_issued": "2",
     "paper_invalid": "0",
     "paper_totals": "2 0 0",
 }
-"""For the fields that are checked against the meeting."""
+"""For the fields that are checked against the meeting, or need several ticks."""
 EDITED_FIELDS = {
     *("text", "meeting_place", "body_name", "project_goal"),
     *("organisation_offers", "listing_name", "inbox_text", "comment_text"),

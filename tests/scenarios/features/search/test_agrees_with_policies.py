@@ -26,6 +26,7 @@ from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
 from storage.store import Store
 from tests.support.labels import ru
 from tests.support.search_cluster import GUESTS, KEYWORD, Reader, Records, build_cluster
+from tests.support.steps.inbox import search_in_chat
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
@@ -266,7 +267,7 @@ async def test_the_void_of_every_kind_are_marked_and_come_last(
     page = await browser.searches(KEYWORD)
     while later := [link for link in browser.links if link.label == ru("page-later")]:
         page += await browser.opens(later[0].action)
-    chat = await world.says(Reader.ORGANISER.value, KEYWORD)
+    chat = await search_in_chat(world, Reader.ORGANISER.value, KEYWORD)
     while "→" in world.labels(Reader.ORGANISER.value):
         await world.presses(Reader.ORGANISER.value, "→")
         chat += world.screen(Reader.ORGANISER.value)
