@@ -174,6 +174,8 @@ async def test_deleting_recalls_every_copy_and_file(
         assert len(await list_holders()) >= len(audience.organisation_ids) + len(others) > 0
 
     await author.delete(record_type, record_id)
+    world.clock.tick(seconds=10)  # a live card is redrawn only every few seconds
+    await world.settle()
 
     assert await list_holders() == set()
     bodies = await world.rows(f"SELECT body FROM outbox WHERE kind NOT IN {RECALL_KINDS}")
