@@ -1,7 +1,7 @@
 # The dossier and the report: the page, its forms, and the summary in Word.
 
 dossier = Dossier
-dossier-archive = The archive has the dossier in Word, and its annexes. Word will ask once whether to update fields: “Yes” fills in the page numbers of the contents.
+dossier-archive = The archive has the dossier in Word, and its annexes.
 
 form-name-cluster_profile = texts for the dossier
 form-send-cluster_profile = Save

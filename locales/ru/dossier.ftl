@@ -1,7 +1,7 @@
 # The dossier and the report: the page, its forms, and the summary in Word.
 
 dossier = Досье
-dossier-archive = В архиве — досье в Word и приложения к нему. Word один раз предложит обновить поля: ответьте «Да», и в содержании появятся номера страниц.
+dossier-archive = В архиве — досье в Word и приложения к нему.
 
 form-name-cluster_profile = тексты для досье
 form-send-cluster_profile = Сохранить
