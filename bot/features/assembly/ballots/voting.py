@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import timedelta
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import (
@@ -34,8 +33,6 @@ VOTE_ENTERED = MessageKind("vote entered")
 VOTE_REPLACED = MessageKind("vote replaced")
 VOTING_CANCELLED = MessageKind("voting cancelled")
 TELL_ENTRIES_JOB = "notify of entered votes"
-NEXT_ENTRY_WAIT = timedelta(minutes=10)
-"""How long the message about a phoned vote waits for the answers to the remaining questions."""
 
 routes = Routes(Permission.VOTE, section=callbacks.ShowBallots)
 
@@ -265,10 +262,8 @@ def _tell_others(
     vote = receipt.vote
     previous = receipt.previous
     if acting_for.is_entered and meeting.is_remote:
-        has_more = _find_unanswered(request, meeting, acting_for) is not None
-        due_at = request.now + NEXT_ENTRY_WAIT if has_more else request.now
         key = f"{meeting.id}:{acting_for.organisation_id}"
-        request.store.jobs.schedule(TELL_ENTRIES_JOB, key, due_at)
+        request.store.jobs.schedule(TELL_ENTRIES_JOB, key, request.now)
     elif previous and previous.source.is_pressed and previous.person_id != vote.person_id:
         _tell_colleague(request, ballot, previous, vote)
 

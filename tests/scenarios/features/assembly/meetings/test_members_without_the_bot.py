@@ -87,14 +87,14 @@ async def test_a_deleted_meeting_is_named_by_its_date_and_leaves_the_calendar(cl
 
 
 @pytest.mark.parametrize("answer_count", [2, 3])
-async def test_one_call_about_several_questions_makes_one_email(cluster, answer_count):
+async def test_each_phoned_answer_is_told_at_once_with_the_earlier_ones(cluster, answer_count):
     vote = await absentee.send_vote(
         cluster, "1. Утвердить смету\n2. Принять устав\n3. Открыть счёт"
     )
     for ballot in vote.ballots[:answer_count]:
         await enter_vote(cluster, ballot, "Лад", ru("ballot-choice-against"))
-    if answer_count < len(vote.ballots):
-        await wait(cluster, minutes=10)
-    _notice, email = cluster.mail.emails_to(ANNA_EMAIL)
+    _notice, *emails = cluster.mail.emails_to(ANNA_EMAIL)
+    assert len(emails) == answer_count
+    email = emails[-1]
     assert "Утвердить смету" in email["Subject"]
     assert email_text(email).count(": Против") == answer_count
