@@ -92,10 +92,16 @@ JOB_TITLE_HEADINGS = ("директор", "director", "ceo")
 
 # Cells
 
-VOTING_SYNONYMS = ("да", "yes", "голосует", "votes")
-"""What people write for an organisation that votes."""
-OBSERVING_SYNONYMS = ("нет", "no", "без права голоса", "наблюдает", "observes")
-"""What they write for an observer. The long phrase is "without the right to vote"."""
+VOTING_SYNONYMS = (
+    *("да", "голосует", "голосующий", "участник", "участник кластера", "член", "член кластера"),
+    *("yes", "votes", "voting", "participant", "member", "full member", "voting member"),
+)
+"""What people write for an organisation that votes: "yes", "votes", "participant", "member"."""
+OBSERVING_SYNONYMS = (
+    *("нет", "без права голоса", "без голоса", "не голосует", "наблюдает"),
+    *("no", "without a vote", "non-voting", "observes"),
+)
+"""What they write for an observer: "no", "without a vote", "does not vote", "observes"."""
 CORE_MANUFACTURER_SYNONYMS = ("ядро", "производитель", "core", "manufacturer")
 MAIN_REPRESENTATIVE_SYNONYMS = ("основной", "главный", "главный представитель", "main")
 """Two words for "main", and "main representative"."""

@@ -148,7 +148,9 @@ import-note-ended = { $cell } is not added: this person or address was removed f
 import-note-no-name = { $cell }: the organisation has no name
 import-note-former = { $cell } is a former participant. You can bring it back on its card
 import-note-repeated = { $cell } has the same INN or OGRN as { $name }. Correct the number or the name
-import-note-as-is = { $cell }
+import-note-as-is = { $cell } — looks like a heading, a total or a remark
+import-note-hidden = { $cell } — hidden or struck out in the sheet
+import-note-excluded = { $cell } — you chose to leave it out
 
 import-confirm = Import
 import-change-layout = Read differently

@@ -151,7 +151,9 @@ import-note-ended = { $cell } не добавится: этого человек
 import-note-no-name = { $cell } — нет названия организации
 import-note-former = { $cell } — бывший участник. Вернуть его можно в карточке
 import-note-repeated = { $cell } — тот же ИНН или ОГРН, что у другой организации ({ $name }). Исправьте номер или название
-import-note-as-is = { $cell }
+import-note-as-is = { $cell } — похоже на заголовок, итог или примечание
+import-note-hidden = { $cell } — скрыта или зачёркнута в таблице
+import-note-excluded = { $cell } — вы решили её пропустить
 
 import-confirm = Загрузить
 import-change-layout = Прочитать иначе

@@ -246,9 +246,6 @@ def add_from_answers(request: Request, answers: Answers) -> Screen:
             services.record_share_disclosure(request, same, answers)
         return show_by_id(request, same.id).prepend(Text("organisation-completed"))
 
-    inferred = rules.with_inferred_kind(details)
-    if inferred.cluster_role == "authority":
-        details = inferred
     status_of_role = rules.default_status(details.cluster_role)
     organisation_id = services.add_organisation(request, details, status_of_role)
     if details.cluster_share:

@@ -84,17 +84,14 @@ def default_status(cluster_role: str | None) -> OrganisationStatus:
     return OrganisationStatus.VOTES
 
 
-def with_inferred_kind(details: OrganisationDetails) -> OrganisationDetails:
-    """Fill in the legal form that the INN or a name shows, and the role of an authority."""
+def with_inferred_legal_form(details: OrganisationDetails) -> OrganisationDetails:
+    """Fill in the legal form that the INN or a name shows. Show it before saving it."""
     form = details.legal_form
     if not form and is_entrepreneur_inn(details.inn):
         form = ENTREPRENEUR
     if not form:
         form = find_legal_form(details.short_name) or find_legal_form(details.full_name) or None
-    role = details.cluster_role
-    if not role and form == "authority":
-        role = "authority"
-    return replace(details, legal_form=form, cluster_role=role)
+    return replace(details, legal_form=form)
 
 
 def split_words(name: str) -> list[str]:

@@ -113,6 +113,10 @@ class NoteKind(StrEnum):
     DOUBTFUL = "doubtful"
     """Bare words among fuller rows: probably a subheading or a signature."""
     NOT_AN_ORGANISATION = "as-is"
+    HIDDEN = "hidden"
+    """The sheet hides the row, or strikes it out."""
+    EXCLUDED = "excluded"
+    """Staff asked to leave the row out."""
 
 
 UNREAD_KINDS = frozenset(
@@ -271,6 +275,8 @@ class ParsedList:
     left_out: Sequence[Note] = ()
     """The other sheets with participants, and the other columns with people."""
     other_columns: Sequence[OtherColumn] = ()
+    hidden_rows: Sequence[int] = ()
+    """The numbers of the `skipped` rows that are hidden or struck out."""
 
     def to_json(self) -> str:
         return json.dumps(asdict(self), ensure_ascii=False)

@@ -120,6 +120,7 @@ def parse_sheets(
             *_note_other_people(header, {*keys, *dict(layout.columns), *own_numbers}, body),
         ],
         other_columns=others,
+        hidden_rows=[number for number, cells in skipped if _is_hidden(cells, keys)],
     )
 
 
@@ -214,14 +215,19 @@ def _is_organisation_row(cells: Sequence[str], keys: Mapping[int, str], header: 
     if all(re.fullmatch(r"\d{1,2}", cell) for cell in filled) or cells == header.titles:
         return False
     values = _extract_values(keys, cells)
-    excluded = {
-        keys.get(number) for number, cell in enumerate(cells, 1) if isinstance(cell, ExcludedCell)
-    }
-    if excluded & NAME_COLUMNS:
+    if _is_hidden(cells, keys):
         return False
     if _is_total(cells, keys):
         return is_valid_inn(values.get("inn", ""))
     return bool(values or not keys)
+
+
+def _is_hidden(cells: Sequence[str], keys: Mapping[int, str]) -> bool:
+    """Return whether a row's name, or all that it has, is hidden or struck out."""
+    excluded = {
+        keys.get(number) for number, cell in enumerate(cells, 1) if isinstance(cell, ExcludedCell)
+    }
+    return bool(excluded & NAME_COLUMNS) or not any(cells)
 
 
 def _is_total(cells: Sequence[str], keys: Mapping[int, str]) -> bool:

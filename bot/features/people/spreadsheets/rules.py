@@ -569,8 +569,8 @@ def _add_row(plan: OrganisationPlan, entry: Entry, details: OrganisationDetails)
 
 
 def _apply_defaults(plan: OrganisationPlan) -> None:
-    """Infer a new organisation's legal form, and from that its role and status, unless given."""
-    details = organisation_rules.with_inferred_kind(plan.organisation.details)
+    """Give a new organisation the legal form and status that the preview shows for it."""
+    details = organisation_rules.with_inferred_legal_form(plan.organisation.details)
     status = organisation_rules.default_status(details.cluster_role)
     for row in plan.rows:
         if "status" in row.values:

@@ -20,6 +20,7 @@ from bot.features.people.spreadsheets.models import (
 )
 from bot.features.people.spreadsheets.own_columns import views as column_views
 from bot.features.people.spreadsheets.own_columns.models import UnreadValue
+from bot.features.people.spreadsheets.pasted import join_messages, split_table
 from bot.features.people.spreadsheets.rules import (
     AddressQuestion,
     DoubtfulRow,
@@ -85,6 +86,8 @@ _NOTE_TEXT_KEYS = {
     NoteKind.FORMER: "import-note-former",
     NoteKind.REPEATED: "import-note-repeated",
     NoteKind.NOT_AN_ORGANISATION: "import-note-as-is",
+    NoteKind.HIDDEN: "import-note-hidden",
+    NoteKind.EXCLUDED: "import-note-excluded",
 }
 
 
@@ -145,10 +148,7 @@ def unreadable_screen(pending: Import, parsed: ParsedList) -> Screen:
 
 def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
     """Show how the list was read, and what importing it adds, completes and leaves out."""
-    skipped = list(plan.skipped)
-    for row, text in parsed.skipped:
-        skipped.append((row, Note(NoteKind.NOT_AN_ORGANISATION, values={"cell": text})))
-    skipped.sort(key=lambda pair: pair[0])
+    skipped = _list_skipped(pending, parsed, plan)
     skipped_unasked = [pair for pair in skipped if pair[1].key is not NoteKind.DOUBTFUL]
     unchanged_with_notes = [planned for planned in plan.unchanged if planned.notes]
     new_with_notes_first = sorted(plan.new, key=lambda planned: not planned.notes)
@@ -173,13 +173,14 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
         Figure(Text("import-count-unchanged"), plan.unchanged_count),
         Figure(Text("import-count-skipped"), len(skipped)),
     ]
-    blocks: list[Block] = [Heading(Text("import-preview"), summary=summary), _drop_zeros(figures)]
+    blocks: list[Block] = [Heading(Text("import-preview"), summary=summary)]
+    if pending.file or split_table(join_messages(pending.messages)):  # plain lines have no columns
+        blocks += _describe_layout(parsed, column_views.describe_sources(plan.columns))
+    blocks.append(_drop_zeros(figures))
     if warnings := _list_warnings(plan):
         blocks.append(Callout("warning", Text("import-warnings"), text=lines(*warnings)))
     if callout := column_views.new_columns_callout(plan.columns, import_without):
         blocks.append(callout)
-    if pending.file or parsed.header_row:
-        blocks += _describe_layout(parsed, column_views.describe_sources(plan.columns))
     blocks += [
         _questions_table(
             plan.doubtful_rows, partial(_doubtful_row, pending), Text("import-doubtful")
@@ -201,6 +202,17 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
         source=callbacks.ShowImport(pending.id),
         text_input=_more_lines(pending),
     )
+
+
+def _list_skipped(pending: Import, parsed: ParsedList, plan: Plan) -> list[tuple[int, Note]]:
+    """Return the number of each row that is left out, with the reason."""
+    reasons = dict.fromkeys(parsed.hidden_rows, NoteKind.HIDDEN)
+    reasons |= dict.fromkeys(pending.layout.excluded_rows, NoteKind.EXCLUDED)
+    skipped = list(plan.skipped)
+    for row, text in parsed.skipped:
+        reason = reasons.get(row, NoteKind.NOT_AN_ORGANISATION)
+        skipped.append((row, Note(reason, values={"cell": text})))
+    return sorted(skipped, key=lambda pair: pair[0])
 
 
 def _import_without_columns_button(pending: Import, plan: Plan) -> Button | None:
@@ -369,7 +381,10 @@ def _organisation_row(plan: OrganisationPlan) -> Row:
 
 
 def _describe_changes(plan: OrganisationPlan) -> Iterator[Text]:
-    for column in plan.filled:
+    columns = plan.filled
+    if plan.stored is None and plan.organisation.details.legal_form:
+        columns = ["legal_form"]  # it may have been read from the name
+    for column in columns:
         value = _value_text(column, getattr(plan.organisation.details, column))
         yield Text.of("import-filled", column=heading(column), value=value)
     for person in plan.people:

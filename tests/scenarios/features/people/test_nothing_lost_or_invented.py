@@ -138,7 +138,7 @@ async def test_each_of_many_doubtful_rows_can_be_answered_in_the_chat(cluster: W
 
 async def test_an_unanswered_match_observes_until_its_task_is_done(cluster: World) -> None:
     preview = await paste_list(cluster, "АО «Вектор-Бест»\nВектор\nМинпромторг НСО")
-    assert "1 с правом голоса и 2 наблюдателя" in preview
+    assert "2 с правом голоса и 1 наблюдатель" in preview
     await cluster.presses(ORGANISER, ru("import-confirm"))
     assert "возможно, одна организация" in await cluster.presses(ORGANISER, ru("task-heading"))
     await cluster.presses(ORGANISER, ru("import-task-open"), ru("merge-button"), "Вектор-Бест")

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator
+from io import BytesIO
 from pathlib import Path
 
 import pytest
+from xlsxwriter import Workbook
 
 from bot.features.people.listings.services import end_listing
 from bot.features.people.models import OrganisationStatus
@@ -133,7 +135,7 @@ async def test_statuses_roles_and_bad_rows(cluster: World) -> None:
     await cluster.presses(ORGANISER, ru("import-confirm"))
     assert cluster.labels(ORGANISER)[0] == ru("not-joined")
     statuses = await cluster.rows("SELECT status FROM organisations ORDER BY id")
-    assert statuses == [("votes",), ("observes",), ("observes",)]
+    assert statuses == [("votes",), ("votes",), ("observes",)]
     assert [(name, role) for _, name, _, role in await cluster.rows(PEOPLE)] == [
         ("Ли Ян", "main"),
         ("Цой Ян", "representative"),
@@ -209,7 +211,7 @@ async def test_export_round_trips_without_changes(cluster: World) -> None:
     await admit_organisation(cluster, users.participant(2))
     await import_list(cluster, f"{SHARED}\nМинистерство науки, a@example.org")
     await import_list(cluster, make_xlsx(("Название",), (formula,)))
-    await change_status(cluster, "Министерство", OrganisationStatus.VOTES)
+    await change_status(cluster, "Министерство", OrganisationStatus.OBSERVES)
     await cluster.says(ORGANISER, "/participants")
     await cluster.presses(ORGANISER, ru("directory-export"), ru("table-participants"))
     exported = last_file(cluster, ORGANISER)
@@ -234,7 +236,9 @@ async def test_layout_is_corrected_without_resending_the_file(cluster: World) ->
     await cluster.says(ORGANISER, ru("sheet-heading-address"))
     await cluster.presses(ORGANISER, ru("label-import_excluded"))
     await cluster.says(ORGANISER, "2")
-    assert "Строка 2: Вузы" in await cluster.presses(ORGANISER, read)
+    assert ru("import-note-excluded", cell="Строка 2: Вузы") in await cluster.presses(
+        ORGANISER, read
+    )
     await cluster.presses(ORGANISER, ru("import-confirm"))
     stored = await cluster.rows("SELECT short_name, address FROM organisations")
     assert stored == [("АО «Обь»", "Омск")]
@@ -303,3 +307,40 @@ async def test_erasure_of_the_sender_deletes_a_waiting_list(cluster: World) -> N
     await cluster.says(ORGANISER, "/forget")
     await cluster.presses(ORGANISER, ru("erase-yes"))
     assert await cluster.rows(waiting) == []
+
+
+@pytest.mark.parametrize(
+    ("heading", "voter", "observer"),
+    [("Статус", "участник", "наблюдатель"), ("Status", "Member", "Observer")],
+)
+async def test_the_status_column_decides_who_votes(
+    mailing: World, heading: str, voter: str, observer: str
+) -> None:
+    browser = await telegram_user_browser(mailing, ORGANISER)
+    await browser.opens("/participants")
+    await browser.presses(ru("directory-import"))
+    await browser.fills(
+        import_source=f"Организация\t{heading}\nООО «Лад»\t{observer}\n"
+        f"Департамент здравоохранения\t{voter}\nЛуч\t{voter}"
+    )
+    await browser.presses(ru("import-confirm"))
+
+    stored = await mailing.rows("SELECT status, cluster_role FROM organisations ORDER BY id")
+    assert stored == [("observes", None), ("votes", None), ("votes", None)]
+    assert await mailing.rows("SELECT id FROM register_columns") == []
+
+
+async def test_the_preview_opens_with_the_columns_and_explains_the_rest(cluster: World) -> None:
+    buffer = BytesIO()
+    with Workbook(buffer, {"in_memory": True}) as book:
+        sheet = book.add_worksheet()
+        sheet.write_column("A1", ["Организация", "Министерство науки", "АО «Луч»"])
+        sheet.set_row(2, options={"hidden": True})
+        sheet.write("A4", "АО «Обь»", book.add_format({"font_strikeout": True}))
+
+    preview = await upload_spreadsheet(cluster, buffer.getvalue())
+
+    assert preview.index("Организация →") < preview.index(ru("import-count-new"))
+    assert ru("legal-form-authority") in preview
+    for name in ("АО «Луч»", "АО «Обь»"):
+        assert ru("import-note-hidden", cell=name) in preview

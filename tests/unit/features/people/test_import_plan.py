@@ -78,7 +78,7 @@ def test_rows_of_one_organisation_make_one_with_one_main_representative() -> Non
 
 def test_an_authority_observes_unless_the_list_says_otherwise() -> None:
     result = plan(
-        row("А", legal_form="authority"), row("Б", cluster_role="authority", status="votes")
+        row("А", cluster_role="authority"), row("Б", cluster_role="authority", status="votes")
     )
     assert [each.organisation.status for each in result.new] == ["observes", "votes"]
 
@@ -154,20 +154,22 @@ def test_an_organisers_address_is_never_shared() -> None:
 
 
 @pytest.mark.parametrize(
-    ("name", "status"),
+    ("name", "is_authority"),
     [
-        ("Минпромторг НСО", "observes"),
-        ("МИНОБРНАУКИ", "observes"),
-        ("Новосибирский Минздрав", "observes"),
-        ("мэрия г. Бердска", "observes"),
-        ("Росздравнадзор", "observes"),
-        ("ООО «Минпромторг-сервис»", "votes"),
-        ("НИИТО Минздрава России", "votes"),
-        ("Минерал", "votes"),
+        ("Минпромторг НСО", True),
+        ("МИНОБРНАУКИ", True),
+        ("Новосибирский Минздрав", True),
+        ("мэрия г. Бердска", True),
+        ("Росздравнадзор", True),
+        ("ООО «Минпромторг-сервис»", False),
+        ("НИИТО Минздрава России", False),
+        ("Минерал", False),
     ],
 )
-def test_an_authority_is_known_by_its_short_name(name: str, status: str) -> None:
-    assert plan(row(name)).new[0].organisation.status == status
+def test_a_name_gives_a_legal_form_but_no_role_or_status(name: str, is_authority: bool) -> None:
+    added = plan(row(name)).new[0].organisation
+    assert (added.details.legal_form == "authority") is is_authority
+    assert (added.details.cluster_role, added.status) == (None, "votes")
 
 
 def unread(column: str, **values: str) -> Note:
