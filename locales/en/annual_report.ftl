@@ -10,6 +10,7 @@ annual-form-plans = Plans
 annual-form-plans-prompt = <b>Plans for { $year }.</b> A few sentences. Unfinished and coming milestones are added for you.
 annual-ready = The report is ready. It shows things as they stood at the end of the year.
 annual-ready-unfinished = The year is not over yet, so the report is as of { $day }.
+annual-not-compared = Not compared with the year before: { $names }. Too few answered for both years, or the totals would give away a confidential answer. Ask for the figures again, also for earlier years, so that the same participants, at least three, answer for each year.
 
 ## The paper
 
@@ -67,7 +68,6 @@ annual-percent = { $number }%
 annual-coverage = for { $count } of { $total } participants
 annual-comparison-unfinished = Membership is shown as of { $day } for { $year }, and at year end for the previous year.
 annual-comparison-basis = The totals cover only participants that gave figures for both years.
-annual-comparison-reduced = Some answers are left out, so that no organisation’s figure can be worked out from the totals.
 
 annual-bodies = Work of the bodies
 annual-bodies-table = Meetings and decisions of the year

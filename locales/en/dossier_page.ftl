@@ -115,6 +115,7 @@ gap-totals = { $count } { $count ->
 gap-totals-effect = A total leaves no value out, and needs at least three. If some are printed without names, three of those must be other than zero.
 gap-totals-promised = the total would give away answers that were promised “total only”: choose “Total only” for the column, or ask again
 gap-totals-withheld = answers that were promised not to be printed: { $count }. Ask again: it is enough to confirm them
+gap-totals-not-printed = asked for as “total only”, but set to “Not printed”: choose “Total only” for the column
 gap-totals-list = Collect the figures
 
 gap-values = { $count } { $count ->

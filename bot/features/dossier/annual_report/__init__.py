@@ -5,7 +5,7 @@ the activity log, the histories of records and the minutes. What they cannot tel
 
 * `membership` finds the participants at a year's end, and who came and went.
 * `history` does the same for links, projects and milestones.
-* `comparison` chooses whose figures may be added up for two years.
+* `comparison` decides whether a column may be added up for two years.
 * `report` reads all of it within the request.
 * `document` lays it out afterwards, with `figures` and `chronicle` for those two chapters.
 * `forms` and `handlers` ask for the year and for its two texts, which are stored. The file is not.

@@ -2,6 +2,7 @@
 
 A value that may be printed only within a total is called hidden here. Other papers print totals of
 the same year over other organisations, and the difference of two totals must not give one away.
+No value is left out to prevent that: the comparison is printed whole, or not at all.
 """
 
 from __future__ import annotations
@@ -30,8 +31,6 @@ class Comparison:
     after: Decimal
     """The total of the report's year."""
     organisation_count: int
-    is_reduced: bool
-    """Whether some that answered for both years are left out, to protect a hidden value."""
 
 
 @dataclass(frozen=True)
@@ -42,7 +41,14 @@ class _HiddenValues:
     is_summed_elsewhere: bool
     zero_ids: set[int] = field(default_factory=set)
 
-    def would_expose(self, ids: set[int]) -> bool:
+    def is_exposed_by(self, total_ids: set[int]) -> bool:
+        """Return whether a total gives a value away, alone or subtracted from another paper's."""
+        inside = self.ids & total_ids
+        if inside and self.is_summed_elsewhere and self._are_too_few(self.ids - inside):
+            return True
+        return self._are_too_few(inside)
+
+    def _are_too_few(self, ids: set[int]) -> bool:
         """Return whether the sum of these would give a value away. Zeros hide nothing."""
         return bool(ids) and len(ids - self.zero_ids) < MIN_VALUES_IN_PRINTED_TOTAL
 
@@ -60,7 +66,6 @@ def compare(
             year's report adapts to the one before, with which it has a year in common.
         dossier_ids: Whose values today's dossier adds up, by the year that it prints.
     """
-    answered_ids: set[int] = set()
     compared_ids: set[int] = set()
     for year in sorted(participant_ids):
         answered_ids = set(participant_ids[year])
@@ -70,7 +75,9 @@ def compare(
         groups = _group_hidden(column, cells.get(year, {}), [summed_ids])
         summed_ids = dossier_ids.get(year - 1, ())
         groups += _group_hidden(column, cells.get(year - 1, {}), [summed_ids, compared_ids])
-        compared_ids = _protect(answered_ids, groups)
+        compared_ids = answered_ids
+        if any(group.is_exposed_by(answered_ids) for group in groups):
+            compared_ids = set()
 
     report_year = max(participant_ids)
     amounts = []
@@ -79,8 +86,7 @@ def compare(
         if total is None or total.amount is None:
             return None
         amounts.append(total.amount)
-    is_reduced = compared_ids != answered_ids
-    return Comparison(column, amounts[0], amounts[1], len(compared_ids), is_reduced)
+    return Comparison(column, amounts[0], amounts[1], len(compared_ids))
 
 
 def _group_hidden(
@@ -97,25 +103,3 @@ def _group_hidden(
         if is_zero(cell.value):
             group.zero_ids.add(organisation_id)
     return list(groups.values())
-
-
-def _protect(answered_ids: set[int], groups: Sequence[_HiddenValues]) -> set[int]:
-    """Leave organisations out until no sum of one or two hidden values can be worked out.
-
-    The total must hold none of a group, or at least three. If the group is summed elsewhere, the
-    same goes for its remainder. Those who were entered last are left out first.
-    """
-    kept_ids = set(answered_ids)
-    is_settled = False
-    while not is_settled:
-        is_settled = True
-        for group in groups:
-            inside = group.ids & kept_ids
-            outside = group.ids - kept_ids
-            is_remainder_exposed = group.is_summed_elsewhere and group.would_expose(outside)
-            if inside and (group.would_expose(inside) or is_remainder_exposed):
-                kept_ids.remove(max(inside))
-                is_settled = False
-    if len(kept_ids) < MIN_VALUES_IN_PRINTED_TOTAL:
-        return set()
-    return kept_ids

@@ -121,8 +121,6 @@ def _add_comparison(chapters: Chapters, report: Report, standing: Standing) -> N
         remarks.append(translate("annual-comparison-unfinished", year=str(report.year), day=day))
     if report.comparisons:
         remarks.append(translate("annual-comparison-basis"))
-    if any(comparison.is_reduced for comparison in report.comparisons):
-        remarks.append(translate("annual-comparison-reduced"))
     if remarks:
         chapters.add_remark(" ".join(remarks))
 

@@ -23,7 +23,10 @@ def make_report(request: Request, answers: Answers, initial_answers: Answers) ->
         summary = Text.of("annual-ready-unfinished", day=report.last_day)
     back = Button(Text("form-back"), callbacks.ShowDossier()).as_back()
     file = LazyFile(file_name(name, ".docx"), lambda: document.render(report))
-    return replace(screen(Heading(name), summary, file, buttons=[back]), permanent=True)
+    gap = None
+    if report.uncompared_names:
+        gap = Text.of("annual-not-compared", names="; ".join(report.uncompared_names))
+    return replace(screen(Heading(name), summary, gap, file, buttons=[back]), permanent=True)
 
 
 def _save_texts(request: Request, answers: Answers, initial_answers: Answers) -> None:

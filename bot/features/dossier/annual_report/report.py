@@ -16,8 +16,9 @@ from bot.features.dossier.annual_report.membership import Move, Statuses, select
 from bot.features.dossier.annual_report.models import YearTexts
 from bot.features.dossier.models import ClusterProfile, Period
 from bot.features.dossier.proceedings import Proceedings, load_proceedings
-from bot.features.people.columns.models import Cell, ColumnKind
+from bot.features.people.columns.models import Cell, ColumnKind, Printing
 from bot.features.people.columns.printed import load_printed_columns
+from bot.features.people.columns.rules import is_additive
 from bot.features.people.models import MembershipChange, OrganisationStatus
 from bot.features.roadmap.models import ActionItem
 from bot.framework.letterhead import cluster_letterhead
@@ -62,6 +63,8 @@ class Report:
     names: Mapping[int, str]
     """The present names of the organisations in `moves`, by id."""
     comparisons: Sequence[Comparison]
+    uncompared_names: Sequence[str]
+    """The printed columns that have both years but no totals. Only the preparer is told."""
     proceedings: Proceedings
     projects: Sequence[Project]
     """Those that began in the year, each with that day."""
@@ -119,6 +122,7 @@ def load_report(request: Request, year: int) -> Report:
     last_day = min(period.last, request.today)
 
     proceedings = load_proceedings(request, store.decisions.list_all(), valid_minutes, period)
+    comparisons, uncompared_names = _load_comparisons(request, participant_ids)
     return Report(
         year=year,
         today=request.today,
@@ -131,7 +135,8 @@ def load_report(request: Request, year: int) -> Report:
         previous_standing=standings.get(year - 1),
         moves=moves,
         names={organisation.id: organisation.name for organisation in moved.values()},
-        comparisons=_load_comparisons(request, participant_ids),
+        comparisons=comparisons,
+        uncompared_names=uncompared_names,
         proceedings=_without_later_repeals(proceedings, year),
         projects=_list_begun_projects(request, year),
         planned=planned,
@@ -197,11 +202,12 @@ def _read_roll(minutes: IssuedMinutes) -> Statuses:
 
 def _load_comparisons(
     context: Context, participant_ids: Mapping[int, set[int]]
-) -> list[Comparison]:
+) -> tuple[list[Comparison], list[str]]:
+    """Return the comparisons, and the names of the columns whose totals may not be printed."""
     store = context.store
     columns = []
     for column in store.register_columns.list_all():
-        if column.is_yearly and column.kind is ColumnKind.NUMBER:
+        if column.is_yearly and column.kind is ColumnKind.NUMBER and is_additive(column):
             columns.append(column)
     cells: dict[int, dict[int, dict[int, Cell]]] = defaultdict(dict)
     column_ids = [column.id for column in columns]
@@ -215,12 +221,17 @@ def _load_comparisons(
         if printed.total is not None:
             dossier_ids[printed.column.id] = {printed.year: voter_ids}
 
+    year = max(participant_ids)
     comparisons = []
+    uncompared_names = []
     for column in columns:
+        has_both_years = cells[column.id].keys() >= {year - 1, year}
         in_dossier = dossier_ids.get(column.id, {})
         if comparison := compare(column, cells[column.id], participant_ids, in_dossier):
             comparisons.append(comparison)
-    return comparisons
+        elif column.printing is not Printing.NOT_PRINTED and has_both_years:
+            uncompared_names.append(column.name)
+    return comparisons, uncompared_names
 
 
 def _without_later_repeals(proceedings: Proceedings, year: int) -> Proceedings:

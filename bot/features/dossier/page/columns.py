@@ -79,11 +79,11 @@ def load_states(request: Request, participants: Sequence[Organisation]) -> list[
 def find_gaps(
     request: Request, participants: Sequence[Organisation], states: Sequence[ColumnState]
 ) -> dict[GapKind, list[GapItem]]:
-    """Return the printed columns that get no total, and those that lack some voter's value."""
+    """Return the columns that get no total, and those that lack some voter's value."""
     voter_ids = {participant.id for participant in participants if participant.votes}
     are_enough_for_total = len(voter_ids) >= rules.MIN_VALUES_IN_PRINTED_TOTAL
     running = request.store.figure_requests.list_running(request.now)
-    without_total = []
+    without_total = _list_unprinted_totals(request, states)
     incomplete = []
     for state in states:
         if state.prints_nothing or not voter_ids:
@@ -103,6 +103,21 @@ def find_gaps(
         elif unknown_ids:
             incomplete.append(GapItem(name, buttons, note))
     return {GapKind.TOTALS: without_total, GapKind.VALUES: incomplete}
+
+
+def _list_unprinted_totals(request: Request, states: Sequence[ColumnState]) -> list[GapItem]:
+    """Return the columns that were asked for as "total only", but are set not to be printed."""
+    promises: set[tuple[int, Printing]] = set()
+    for figure_request in request.store.figure_requests.list_all():
+        if figure_request.takes_answers:
+            promises.update(figure_request.promises.items())
+    items = []
+    for state in states:
+        column = state.column
+        if column.printing is Printing.NOT_PRINTED and (column.id, Printing.TOTAL_ONLY) in promises:
+            edit = Button(Text("record-edit"), state.edit_printing)
+            items.append(GapItem(column.name, [edit], Text("gap-totals-not-printed")))
+    return items
 
 
 def _list_buttons(state: ColumnState, running: Sequence[FigureRequest]) -> list[Button]:

@@ -26,7 +26,7 @@ from bot.framework.request import Request
 from tests.support import paper_clusters
 from tests.support.labels import ru
 from tests.support.statements import count_statements
-from tests.support.steps import assembly, minutes
+from tests.support.steps import assembly, figures, minutes
 from tests.support.steps.callbacks import press, send_callback
 from tests.support.steps.dossier import download_dossier, open_dossier
 from tests.support.steps.people import as_organiser, register_organisers
@@ -380,3 +380,15 @@ async def test_statements_do_not_grow_with_the_register(cluster: World):
     before = await count()
     await paper_clusters.fill_huge(cluster)
     assert await count() == before
+
+
+@pytest.mark.parametrize("allows_total", [True, False])
+async def test_a_total_that_was_asked_for_but_is_not_printed_is_a_gap(
+    world: World, allows_total: bool
+):
+    await figures.set_up_figures(world)
+    await figures.ask_for_figures(world, allows_total=allows_total)
+
+    await press(world, ORGANISER, ShowDossierGap(GapKind.TOTALS))
+
+    assert (ru("gap-totals-not-printed") in world.screen(ORGANISER)) is allows_total

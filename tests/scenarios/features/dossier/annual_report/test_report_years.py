@@ -261,6 +261,16 @@ async def test_the_report_on_a_year_stays_the_same_in_later_years(world: World):
     assert "Приложение" not in third
 
 
+async def test_a_total_that_would_give_a_value_away_is_explained_not_reduced(world: World):
+    await add_voters(world, 2)
+    ids = [await admit(world, f"Завод {number}") for number in range(7)]
+    await add_headcount(world, {2025: dict.fromkeys(ids[1:], 10), 2026: dict.fromkeys(ids, 20)})
+    await world.execute("UPDATE register_columns SET printing = 'total_only' WHERE name = 'Штат'")
+
+    assert "Штат" not in await download_report(world, 2026)
+    assert world.find_messages(ORGANISER, "annual-not-compared", names="Штат")
+
+
 async def test_a_year_before_the_register_has_the_roll_of_its_minutes(world: World):
     await add_voters(world, 2, 3)
     await decide(world, [1, 2], "Создать кластер", starts_at=datetime(2025, 12, 1, 10, tzinfo=ZONE))

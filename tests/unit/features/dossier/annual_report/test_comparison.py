@@ -34,7 +34,6 @@ def test_only_participants_that_answered_for_both_years_are_compared():
     comparison = compare(NAMED, cells, {2026: EVERYBODY - {5}}, {2026: EVERYBODY})
 
     assert read_ids(comparison.before) == read_ids(comparison.after) == {1, 2, 3}
-    assert not comparison.is_reduced
 
 
 @pytest.mark.parametrize(
@@ -56,13 +55,10 @@ def test_an_answer_that_may_not_be_printed_leaves_no_total():
     assert compare(NAMED, {2025: answers(range(6)), 2026: later}, {2026: EVERYBODY}, {}) is None
 
 
-def test_an_answer_that_was_promised_less_is_left_out_of_both_years():
+def test_an_answer_that_was_promised_less_leaves_no_total():
     later = answers([1, 2, 3]) | answers([4], Printing.TOTAL_ONLY)
 
-    comparison = compare(NAMED, {2025: answers(range(6)), 2026: later}, {2026: EVERYBODY}, {})
-
-    assert read_ids(comparison.before) == read_ids(comparison.after) == {1, 2, 3}
-    assert comparison.is_reduced
+    assert compare(NAMED, {2025: answers(range(6)), 2026: later}, {2026: EVERYBODY}, {}) is None
 
 
 def test_no_two_papers_differ_by_one_or_two_hidden_values():
@@ -76,10 +72,11 @@ def test_no_two_papers_differ_by_one_or_two_hidden_values():
 
         totals_of_2026 = [set(range(second))]
         if earlier:
+            assert read_ids(earlier.after) == set(range(min(first, second)))
             totals_of_2026.append(read_ids(earlier.after))
         if later:
             totals_of_2026.append(read_ids(later.before))
             printed_count += 1
         for one, other in product(totals_of_2026, repeat=2):
             assert len(one ^ other) not in {1, 2}
-    assert printed_count > 300
+    assert printed_count > 100
