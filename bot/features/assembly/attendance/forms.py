@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
+from bot.features.assembly.attendance.seats import name_expected
 from bot.features.assembly.models import Guest, Seat
 from bot.features.assembly.operations.meetings import list_later_seats
 from bot.features.assembly.operations.roll import list_seats
@@ -45,12 +46,21 @@ def to_ticks(rows: Iterable[Seat | Guest]) -> str:
 
 def _list_invited(context: Context, meeting_id: int) -> dict[int, str]:
     meeting = context.store.meetings.get(meeting_id)
-    options = {option_id(seat): seat.name for seat in list_seats(context, meeting)}
+    seats = list_seats(context, meeting)
+    later_seats = list_later_seats(context, meeting)
+    names = name_expected(context, [*seats, *later_seats])
+
+    def describe(seat: Seat) -> str:
+        if seat.organisation_id in names:
+            return f"{seat.name}, {names[seat.organisation_id]}"
+        return seat.name
+
+    options = {option_id(seat): describe(seat) for seat in seats}
     for guest in context.store.meetings.list_guests(meeting_id):
         label = Text.of("attendance-guest", name=guest.name)
         options[option_id(guest)] = context.app.in_default_language(label)
-    for seat in list_later_seats(context, meeting):
-        label = Text.of("attendance-entered-later", name=seat.name)
+    for seat in later_seats:
+        label = Text.of("attendance-entered-later", name=describe(seat))
         options[option_id(seat)] = questions.in_user_language(context, label)
     return options
 

@@ -197,7 +197,7 @@ def check_in_all(request: Request, meeting: Meeting, who: Arrivals) -> Screen:
         promised = rules.filter_promised(request.store.meetings.list_guests(meeting.id))
         guest_ids = [guest.person_id for guest in promised]
         services.set_guests_present(request, meeting, guest_ids, is_present=True)
-    services.enter_arrivals(request, meeting, arrived)
+    services.enter_all(request, meeting, arrived)
     return _show_after_entry(request, meeting, seats)
 
 

@@ -121,7 +121,7 @@ def expected_attendee(seat: Seat, listings: Sequence[Listing]) -> Listing | None
     """Return the representative who said that they would come, else the main or the only one.
 
     After "a colleague will come" or "cannot come" nobody is assumed: the minutes must not name
-    somebody who was away.
+    somebody who was away. Whatever saves this person must first show their name.
     """
     if seat.rsvp in {Rsvp.COLLEAGUE, Rsvp.NOT_COMING}:
         return None

@@ -11,6 +11,7 @@ from bot.features.assembly.models import Guest, Meeting, Rsvp, Seat, Stage
 from bot.features.assembly.operations.roll import has_reached_end, list_seats
 from bot.framework.records import responses
 from bot.framework.request import Context
+from bot.lib.parsing.person_names import surname_with_initials
 from bot.lib.refusal import Refusal
 
 
@@ -83,6 +84,17 @@ def name_attendees(context: Context, meeting: Meeting, seats: Sequence[Seat]) ->
         name = seat.attendee_name or known_names.get(seat.organisation_id)
         if name:
             names[seat.organisation_id] = name
+    return names
+
+
+def name_expected(context: Context, seats: Sequence[Seat]) -> Mapping[int, str]:
+    """Return whom a tick would name for each absent organisation, by its id."""
+    listings = context.store.listings.list_by_organisation()
+    names = {}
+    for seat in seats:
+        attendee = rules.expected_attendee(seat, listings.get(seat.organisation_id, ()))
+        if attendee and attendee.name and not seat.is_present:
+            names[seat.organisation_id] = surname_with_initials(attendee.name)
     return names
 
 

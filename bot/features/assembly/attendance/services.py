@@ -88,6 +88,21 @@ def enter_arrivals(request: Request, meeting: Meeting, seats: Sequence[Seat]) ->
     _enter(request, meeting, arrived)
 
 
+def enter_all(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> None:
+    """Check in many seats whose names staff may not have seen.
+
+    Only a person who promised to come themselves is named as the attendee.
+    """
+    listings = request.store.listings.list_by_organisation()
+    arrived = []
+    for seat in seats:
+        if not seat.is_present:
+            listed = listings.get(seat.organisation_id, ())
+            answered = [listing for listing in listed if listing.person_id == seat.rsvp_by]
+            arrived.append(rules.as_entered(meeting, seat, answered))
+    _enter(request, meeting, arrived)
+
+
 def _enter(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> None:
     """Check in these seats, and send them any ballot that is open.
 

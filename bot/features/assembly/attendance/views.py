@@ -14,6 +14,7 @@ from bot.features.assembly.attendance.seats import (
     count_quorum,
     list_entered_rsvp_ids,
     name_attendees,
+    name_expected,
     rsvp_version,
 )
 from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
@@ -208,11 +209,19 @@ def list_screen(request: Request, meeting: Meeting) -> Screen:
     return screen(*blocks, buttons=buttons, source=source, text_input=name_search)
 
 
+def _name_people(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> dict[int, str]:
+    """Return who came and, for a user who can check others in, whom that would name."""
+    names = dict(name_attendees(request, meeting, seats))
+    if rules.takes_attendance(meeting, request.now) and runs_meeting(request, meeting):
+        names.update(name_expected(request, seats))
+    return names
+
+
 def _seat_table(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> Table[Seat]:
     stage = meeting.stage(request.now)
     is_runner = runs_meeting(request, meeting)
     is_editable = may_edit_rows(request, meeting)
-    names = name_attendees(request, meeting, seats)
+    names = _name_people(request, meeting, seats)
     entered_ids = list_entered_rsvp_ids(request, meeting)
 
     def to_row(invitee: Seat) -> Row:
@@ -361,7 +370,7 @@ def seat_picker_screen(
 
 def seat_screen(request: Request, meeting: Meeting, seat: Seat) -> Screen:
     invitee = seat.organisation_id
-    attendee: Value = name_attendees(request, meeting, [seat]).get(invitee)
+    attendee: Value = _name_people(request, meeting, [seat]).get(invitee)
     if attendee is None and seat.is_present:
         attendee = Text("attendance-no-name")
     heading = Heading(

@@ -164,10 +164,17 @@ async def test_who_came_takes_two_actions_or_three_with_ticks_and_sends_nothing(
 
 
 @pytest.mark.parametrize(
-    "who", [ru("attendance-all-promised", count=2), ru("attendance-all-everybody", count=4)]
+    ("who", "silent"),
+    [
+        (ru("attendance-all-promised", count=2), ""),
+        (
+            ru("attendance-all-everybody", count=4),
+            "АО «Обской медтехнопарк», ООО «КардиоПротез-Н», ",
+        ),
+    ],
 )
 async def test_director_who_sends_a_colleague_is_never_recorded(
-    world: World, meeting: Meeting, who: str
+    world: World, meeting: Meeting, who: str, silent: str
 ) -> None:
     await add_colleague(world, users.participant(3))
     await open_card(world, meeting, COLLEAGUE)
@@ -175,7 +182,8 @@ async def test_director_who_sends_a_colleague_is_never_recorded(
     await world.presses(IMPLANT, ru("rsvp-colleague"))
     world.clock.tick(hours=2)
     await open_list(world, meeting)
-    assert "Не указано, кто пришёл: ООО «Обь-Имплант»." in await world.presses(ORGANISER, who)
+    receipt = await world.presses(ORGANISER, who)
+    assert f"Не указано, кто пришёл: {silent}ООО «Обь-Имплант»." in receipt
     shown = await open_list(world, meeting)
     assert "Человек 502" not in shown
     assert "биокерамика» — Очно\nИгорь Напарник" in shown
@@ -310,3 +318,11 @@ async def test_sign_in_sheet_names_the_expected_people(world: World, meeting: Me
 
     await press(world, CARDIO, GetGeneratedFile.of(meeting, "sheet"))
     assert "устарела" in world.alert(CARDIO)
+
+
+async def test_list_shows_the_name_that_a_check_in_records(world: World, running: Meeting):
+    await world.execute("UPDATE people SET name = 'Орлова Анна Павловна'")
+    assert "Орлова А." in await press(world, ORGANISER, callbacks.ShowAttendance(running.id))
+    assert "Орлова А." in await press(world, ORGANISER, callbacks.ShowSeat(running.id, 1))
+    picker = await press(world, ORGANISER, callbacks.TickAttendance(running.id))
+    assert "Орлова А." in " ".join([picker, *world.labels(ORGANISER)])
