@@ -79,8 +79,8 @@ def follow_options(text: str, old_titles: Collection[str], titles: Collection[st
     typed = read_resolutions(text, old_titles)
     by_title = {}
     for old_title, resolution in typed.by_title.items():
-        title = find_title(old_title, titles)
-        if title is not None and find_title(title, old_titles) == old_title:
+        title = _find_mended_title(old_title, titles)
+        if title is not None and _find_mended_title(title, old_titles) == old_title:
             by_title[title] = resolution
     return Resolutions(typed.common, by_title).to_text()
 
@@ -103,7 +103,13 @@ def _mark_place(text: str) -> str:
 
 
 def find_title(typed: str, titles: Collection[str]) -> str | None:
-    """Return the title that was meant: the same one, or else the only one that is a typo away."""
+    """Return the title that was meant: the same one, but for case and punctuation."""
+    same_words = [title for title in titles if fold_words(title) == fold_words(typed)]
+    return _find_mended_title(typed, same_words)
+
+
+def _find_mended_title(typed: str, titles: Collection[str]) -> str | None:
+    """Return the same title, or else the only one that is a typo away."""
     if typed in titles:
         return typed
     matches = [title for title in titles if is_same_title(typed, title)]

@@ -199,7 +199,7 @@ async def test_it_is_offered_once_under_an_item_and_sent_to_the_hall(cluster: Wo
 
 @pytest.mark.parametrize("stage", ["draft", "prepared", "open"])
 async def test_words_follow_a_moved_or_mended_option_but_not_a_reworded_one(cluster, stage):
-    titles = "Фонд\nАсоциация\nАО (публичное)\nКооператив\nООО\nАНО\nПАО\nДругая форма"
+    titles = "Фонд\nассоциация\nАО (публичное)\nКооператив\nООО\nАНО\nПАО\nДругая форма"
     if stage == "draft":
         [ballot] = (await send_legal_forms(cluster, (OPTIONS, titles))).ballots
     else:
