@@ -457,16 +457,24 @@ class MinutesDocument:
         secretary_key = "minutes-doc-secretary"
         if self._is_counted_by_absentee_secretary():
             secretary_key = "minutes-doc-secretary-and-counter"
-        lines = []
-        if content.chair or self.edition is None or self.edition.needs_signature:
-            lines.append(self._signature_line("minutes-doc-chair", content.chair))
-        lines.append(self._signature_line(secretary_key, content.secretary))
+        signers = {secretary_key: self.phrases.name(content.secretary) or BLANK}
         if content.counters and content.results:
-            role = self._translate("minutes-doc-counters")
-            lines.append(layout.signature_line(role, content.counters))
+            signers["minutes-doc-counters"] = content.counters
         if content.signer_name:
             signer = Participant(None, content.signer_name)
-            lines.append(self._signature_line("minutes-doc-signer", signer))
+            signers["minutes-doc-signer"] = self.phrases.name(signer) or BLANK
+
+        chair = self.phrases.name(content.chair)
+        chair_role = self._translate("minutes-doc-chair")
+        lines = []
+        for role_key, name in signers.items():
+            role = self._translate(role_key)
+            if name == chair:  # the chair signs once, for all their roles
+                chair_role += f", {role.lower()}"
+            else:
+                lines.append(layout.signature_line(role, name))
+        if content.chair or self.edition is None or self.edition.needs_signature:
+            lines.insert(0, layout.signature_line(chair_role, chair or BLANK))
         return [*lines, paragraph(style=Style.GAP)]
 
     def _signature_line(self, role_key: str, person: Participant | None) -> Paragraph:

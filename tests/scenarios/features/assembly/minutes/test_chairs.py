@@ -156,3 +156,13 @@ async def test_full_name_is_asked_once_and_shown_on_the_screens(cluster: World) 
         assert full_name in screen
         assert "Катя" not in screen
     assert f"Председатель\t\t\t{full_name}" in await read_minutes(world, meeting)
+
+
+async def test_chair_who_is_also_the_secretary_signs_on_one_line(cluster: World) -> None:
+    meeting = await hold_meeting(cluster)
+    await cluster.execute("UPDATE meetings SET secretary_id = chair_id")
+    await issue_minutes(cluster, meeting)
+
+    lines = [line for line in await read_minutes(cluster, meeting) if "\t\t\t" in line]
+
+    assert lines == [f"Председатель, секретарь\t\t\t{NAMES[0]}"]
