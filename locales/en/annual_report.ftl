@@ -122,4 +122,5 @@ annual-not-due = not yet due
 
 annual-next = Plans for { $year }
 annual-next-table = Unfinished milestones and those of { $year }
+annual-no-new-date = not set
 annual-column-phase = Phase

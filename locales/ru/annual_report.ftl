@@ -121,4 +121,5 @@ annual-not-due = срок не истёк
 
 annual-next = Задачи на { $year } год
 annual-next-table = Незавершённые мероприятия и мероприятия { $year } года
+annual-no-new-date = не назначен
 annual-column-phase = Этап

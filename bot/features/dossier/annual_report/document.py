@@ -172,7 +172,10 @@ def _add_next_year(chapters: Chapters, report: Report) -> None:
     rows: list[Row] = []
     for milestone in report.next_milestones:
         name = translate("as-is", text=phase_text(milestone))
-        rows.append((name, milestone.text, report.table_date(milestone.due)))
+        due = translate("annual-no-new-date")
+        if milestone.due.year > report.year:
+            due = report.table_date(milestone.due)
+        rows.append((name, milestone.text, due))
 
     plans = typed_prose(report.texts.plans)
     if not rows and not plans:
