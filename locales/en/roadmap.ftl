@@ -82,7 +82,6 @@ action-staff = The organisers
 action-nobody = Not named
 action-everybody-in-sentence = all participants
 action-staff-in-sentence = the organisers
-action-nobody-in-sentence = not named
 action-in-charge = Assigned to { $who }
 action-person = { $person } ({ $who })
 action-with-assignee = { $who }: { $text } — by { $due }
@@ -184,6 +183,11 @@ news-paragraph = <b>{ $heading }</b>
     { $lines }
 news-several = News of the road map
 news-line = • { $text }. { $details }
+news-details-no-owner = { $event ->
+        [done] Done on { $day }
+        [moved] Now due on { $day }
+       *[other] Due date: { $day }
+    }
 news-details = { $event ->
         [assigned] Due on { $due }
         [moved] Now due on { $due }
@@ -295,9 +299,12 @@ news-milestone-deleted = This milestone, which was due on { $due }, has been del
 form-name-roadmap_template = road map from the template
 form-send-roadmap_template = Create the road map
 label-template_date = Assembly date
-question-template_date = <b>The date of the general assembly,</b> from which the due dates are counted. If it is past, give the year too: 5 July 2016.
-field-template_date = <b>The date of the general assembly</b> The due dates are counted from it. It may be in the past.
+question-template_date = <b>The date of the general assembly,</b> from which the due dates are counted. If it is past, give the year too: 5 July 2016. The assembly’s milestone is marked as done once that day’s general meeting is held, or at once if the day is past.
+field-template_date = <b>The date of the general assembly</b> The due dates are counted from it. It may be in the past. The assembly’s milestone is marked as done once that day’s general meeting is held, or at once if the day is past.
 template-meeting-day = The meeting of { $day }
+template-ballot = { $day }: { $question }
+label-template_ballot = Legal form ballot
+question-template_ballot = <b>Which ballot settles the legal form?</b> Its final decision completes that milestone.
 label-template_host = Anchor organisation
 question-template_host = <b>Who is responsible for the assembly, choosing projects and the founding?</b> Usually the anchor organisation. If you choose nobody, you can name an owner later.
 label-template_centre = Development centre

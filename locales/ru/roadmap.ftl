@@ -83,7 +83,6 @@ action-staff = Организаторы
 action-nobody = Не указан
 action-everybody-in-sentence = все участники
 action-staff-in-sentence = организаторы
-action-nobody-in-sentence = не указан
 action-in-charge = Исполнитель — { $who }
 action-person = { $person } ({ $who })
 action-with-assignee = { $who }: { $text } — до { $due }
@@ -185,6 +184,11 @@ news-paragraph = <b>{ $heading }</b>
     { $lines }
 news-several = Новости дорожной карты
 news-line = • { $text }. { $details }
+news-details-no-owner = { $event ->
+        [done] Выполнено { $day }
+        [moved] Новый срок — { $day }
+       *[other] Срок — { $day }
+    }
 news-details = { $event ->
         [assigned] Срок — { $due }
         [moved] Новый срок — { $due }
@@ -297,9 +301,12 @@ news-milestone-deleted = Мероприятие со сроком { $due } уд�
 form-name-roadmap_template = дорожная карта по образцу
 form-send-roadmap_template = Составить
 label-template_date = День собрания
-question-template_date = <b>День общего собрания,</b> от которого отсчитываются сроки. Если оно уже прошло, укажите и год: 05.07.2016.
-field-template_date = <b>День общего собрания</b> От него отсчитываются сроки. Он может быть и в прошлом.
+question-template_date = <b>День общего собрания,</b> от которого отсчитываются сроки. Если оно уже прошло, укажите и год: 05.07.2016. Мероприятие о собрании будет отмечено выполненным, когда общее собрание этого дня состоится, а если день уже позади — сразу.
+field-template_date = <b>День общего собрания</b> От него отсчитываются сроки. Он может быть и в прошлом. Мероприятие о собрании будет отмечено выполненным, когда общее собрание этого дня состоится, а если день уже позади — сразу.
 template-meeting-day = Собрание { $day }
+template-ballot = { $day }: { $question }
+label-template_ballot = Выбор формы
+question-template_ballot = <b>Какое голосование завершает выбор правовой формы?</b> Его окончательное решение закроет это мероприятие.
 label-template_host = Якорная организация
 question-template_host = <b>Кто отвечает за собрание, отбор проектов и учреждение?</b> Обычно якорная организация. Если никого не выбрать, ответственного можно назначить позже.
 label-template_centre = Центр развития

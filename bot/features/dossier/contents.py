@@ -19,6 +19,7 @@ from bot.features.dossier.proceedings import Proceedings, load_proceedings
 from bot.features.dossier.register import register_table
 from bot.features.people.columns.printed import PrintedColumn, load_printed_columns
 from bot.features.people.models import Organisation
+from bot.features.roadmap.lateness import stage_on_paper
 from bot.features.roadmap.models import ActionItem
 from bot.framework.i18n import Language
 from bot.framework.letterhead import cluster_letterhead
@@ -162,7 +163,7 @@ def load_contents(context: Context, language: Language) -> Contents:
         matrix_file = AnnexFile(".xlsx", partial(render_xlsx, matrix))
         annexes.append(Annex(AnnexKind.MATRIX, matrix.title, [matrix_file]))
     passports = exports.passport_files(
-        context, projects, language, lambda milestone: milestone.stage(context.today)
+        context, projects, language, lambda milestone: stage_on_paper(milestone, context.today)
     )
     for project, file in zip(projects, passports, strict=True):
         title = translate("dossier-annex-passport", title=project.title)

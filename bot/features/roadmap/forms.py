@@ -47,6 +47,7 @@ DONE_ON = "action_done_on"
 REPORT_TEXT = "report_text"
 REPORT_FILES = "report_files"
 ASSEMBLY_DATE = "template_date"
+LEGAL_FORM_BALLOT = "template_ballot"
 TEMPLATE_OWNERS = {
     TemplateRole.HOST: "template_host",
     TemplateRole.CENTRE: "template_centre",
@@ -116,6 +117,16 @@ def _suggest_meeting_days(answers: Answers) -> Suggestions:
         label = Text.of("template-meeting-day", day=date.fromisoformat(day))
         suggested.append((label, day))
     return Suggestions(tuple(suggested))
+
+
+def _list_legal_form_ballots(context: Context) -> dict[int, str]:
+    options = {}
+    for ballot_id in past_events.list_legal_form_ballots(context):
+        ballot = context.store.ballots.get(ballot_id)
+        day = past_events.meeting_day(context, context.store.meetings.get(ballot.meeting_id))
+        label = Text.of("template-ballot", day=day, question=ballot.question)
+        options[ballot_id] = in_user_language(context, label)
+    return options
 
 
 def _is_for_organisation(answers: Answers) -> bool:
@@ -190,6 +201,7 @@ TEMPLATE_FORM = Form(
             replace(questions.pick_organisation(key, optional=True), default=None)
             for key in TEMPLATE_OWNERS.values()
         ),
+        questions.pick(LEGAL_FORM_BALLOT, options=_list_legal_form_ballots, optional=True),
     ),
 )
 

@@ -8,7 +8,7 @@ from datetime import date
 from functools import partial
 
 from bot.features.roadmap import callbacks, rules, views
-from bot.features.roadmap.lateness import visible_stages
+from bot.features.roadmap.lateness import stage_on_paper, visible_stages
 from bot.features.roadmap.models import ActionItem, Stage
 from bot.framework.request import Request
 from bot.framework.screen import Button, Heading, Screen, ShortDate, TableDate, Text, Value, screen
@@ -33,7 +33,7 @@ MARK_LABELS = {
 
 def mark_on_paper(milestone: ActionItem, today: date) -> Mark:
     """Return the mark for a paper of the staff. It says what is late, and not what is in hand."""
-    stage = milestone.stage(today)
+    stage = stage_on_paper(milestone, today)
     if stage is Stage.SOON:
         return Mark.AHEAD
     return _MARKS[stage]

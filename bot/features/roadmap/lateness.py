@@ -6,6 +6,7 @@ Whatever shows an item's state to a member must take it from here, not from `Act
 from __future__ import annotations
 
 from collections.abc import Callable
+from datetime import date
 from functools import cache
 
 from bot.features.roadmap.models import ActionItem, Stage
@@ -13,6 +14,14 @@ from bot.framework.records.models import Subject
 from bot.framework.request import Request
 
 StageFinder = Callable[[ActionItem], Stage]
+
+
+def stage_on_paper(item: ActionItem, today: date) -> Stage:
+    """Return the stage for a paper of the staff, which never calls an observer late."""
+    stage = item.stage(today)
+    if stage is Stage.OVERDUE and item.is_for_observer:
+        return Stage.PLANNED
+    return stage
 
 
 def visible_stages(request: Request) -> StageFinder:

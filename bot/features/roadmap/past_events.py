@@ -1,4 +1,4 @@
-"""Finds the meetings, ballots and decisions that the steps of the template stand for.
+"""Finds the meetings, ballots and decisions that the steps of the template may stand for.
 
 The assembly imports this package, so its records are only read from the store.
 """
@@ -9,6 +9,7 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from bot.features.roadmap import rules
+from bot.features.roadmap.models import SOON
 from bot.framework.dates import local_day
 from bot.framework.request import Context
 
@@ -55,29 +56,33 @@ def count_attendance(context: Context, day: date) -> int:
     return sum(seat.is_present for seat in context.store.seats.list_for(meeting.id))
 
 
-def find_code(context: Context, ballot: Ballot) -> str | None:
-    """Return the step for which a ballot is ready-made, if the general assembly votes on it."""
+def _is_on_legal_form(context: Context, ballot: Ballot) -> bool:
+    """Return whether the general assembly chooses among legal forms in this ballot."""
     if ballot.is_procedural or not ballot.is_on_legal_form:
-        return None
+        return False
     meeting = context.store.meetings.get(ballot.meeting_id)
-    if context.store.bodies.get(meeting.body_id).is_assembly:
-        return rules.LEGAL_FORM_CODE
-    return None
+    return context.store.bodies.get(meeting.body_id).is_assembly
 
 
-def find_decisions(context: Context) -> dict[str, rules.StepDate]:
-    """Return the earliest decision in force on each step of the template, by its code."""
+def list_legal_form_ballots(context: Context) -> dict[int, rules.StepDate]:
+    """Return the ballots that staff may pick for the legal form's step, by id, with its date."""
     steps = {}
-    for decision in context.store.decisions.list_all():  # the latest comes first
+    for ballot in _list_pending_ballots(context):
+        day = meeting_day(context, context.store.meetings.get(ballot.meeting_id))
+        if ballot.verdict or day < context.today:  # it awaits a signature or another round
+            day = context.today + SOON
+        steps[ballot.id] = rules.StepDate(day)
+    for decision in context.store.decisions.list_all():
         if decision.ballot is None or decision.repealed_by_id:
             continue
-        if code := find_code(context, decision.ballot):
-            steps[code] = rules.StepDate(decision.decided_on, is_done=True, decision_id=decision.id)
+        if _is_on_legal_form(context, decision.ballot):
+            step = rules.StepDate(decision.decided_on, is_done=True, decision_id=decision.id)
+            steps[decision.ballot.id] = step
     return steps
 
 
-def list_pending_ballots(context: Context) -> list[tuple[str, Ballot]]:
-    """Return (code, ballot) for the ballots on steps that are still to bring a decision."""
+def _list_pending_ballots(context: Context) -> list[Ballot]:
+    """Return the ballots on the legal form that are still to bring a decision."""
     opened = [
         *context.store.ballots.list_unfinished(),
         *context.store.absentee_votes.list_undecided(),
@@ -88,8 +93,4 @@ def list_pending_ballots(context: Context) -> list[tuple[str, Ballot]]:
         for ballot in context.store.ballots.list_for_meeting(meeting.id):
             if not ballot.final_at and not ballot.cancel_reason:
                 ballots[ballot.id] = ballot
-    pending = []
-    for ballot in ballots.values():
-        if code := find_code(context, ballot):
-            pending.append((code, ballot))
-    return pending
+    return [ballot for ballot in ballots.values() if _is_on_legal_form(context, ballot)]

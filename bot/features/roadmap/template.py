@@ -1,7 +1,8 @@
 """Making the road map from the template, and keeping its steps with the meetings and ballots.
 
-A cluster may start the road map months after its first assembly. That assembly and its decision
-on the legal form are then recorded as done, and nobody is told. No other step is taken as done.
+A cluster may start the road map months after its first assembly. That assembly, as the form
+says, and the decision on the legal form that staff pick there are then recorded as done, and
+nobody is told. No other step is taken as done.
 """
 
 from __future__ import annotations
@@ -15,6 +16,7 @@ from bot.features.roadmap import forms, lifecycle, past_events, rules, services
 from bot.features.roadmap.models import SOON, ActionItem, Stage, State
 from bot.features.roadmap.rules import StepDate
 from bot.framework.forms.engine import Answers
+from bot.framework.forms.questions import picked_ids
 from bot.framework.records import editing
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text
@@ -66,19 +68,19 @@ def create_milestones(request: Request, answers: Answers) -> None:
         if step := steps.get(entry.code):
             services.create(request, build_milestone(request, entry, step.day, answers))
     _record_what_is_done(request, steps)
-    _tie_ballots(request)
+    _tie_ballot(request, answers)
 
 
 def redate(request: Request, items: Sequence[ActionItem], answers: Answers) -> None:
     """Count the due dates of the template's milestones anew, as ordinary edits.
 
     Those that were taken as done are looked at again too, since that followed from the old day.
-    A preparation whose new day would be in the past stays as it is.
+    A preparation whose new day would be in the past stays as it is, and so does a decided step.
     """
     steps = _plan(request, answers)
     repository = request.store.action_items
     for item in items:
-        if item.code not in steps:
+        if item.code not in steps or item.decision_id:
             continue
         if not item.is_open:
             reopened = replace(item, state=State.OPEN, done_on=None)
@@ -90,19 +92,15 @@ def redate(request: Request, items: Sequence[ActionItem], answers: Answers) -> N
             stage = rules.stage_to_remember(moved, request.today)
             repository.update(replace(moved, notified_due=due, notified_stage=stage))
     _record_what_is_done(request, steps)
-    _tie_ballots(request)
+    _tie_ballot(request, answers)
 
 
 def _plan(context: Context, answers: Answers) -> dict[str, StepDate]:
     """Return the date of each step by its code. Real events replace the template's estimates."""
     assembly = _date_assembly(context, date.fromisoformat(answers[forms.ASSEMBLY_DATE]))
     known = {}
-    for code, ballot in past_events.list_pending_ballots(context):
-        day = past_events.meeting_day(context, context.store.meetings.get(ballot.meeting_id))
-        if ballot.verdict or day < context.today:  # it awaits a signature or another round
-            day = context.today + SOON
-        known[code] = StepDate(day)
-    known |= past_events.find_decisions(context)
+    for ballot_id in picked_ids(answers.get(forms.LEGAL_FORM_BALLOT, "")):
+        known[rules.LEGAL_FORM_CODE] = past_events.list_legal_form_ballots(context)[ballot_id]
     known[rules.ASSEMBLY_CODE] = assembly
     return rules.plan_template(assembly.day, known, context.today, context.app.calendar)
 
@@ -125,13 +123,12 @@ def _record_what_is_done(context: Context, steps: dict[str, StepDate]) -> None:
             repository.update(replace(repository.get(item.id), changed_by=None))
 
 
-def _tie_ballots(context: Context) -> None:
-    """Let each ballot that is under way complete its step, unless it has another milestone."""
-    repository = context.store.action_items
-    for code, ballot in past_events.list_pending_ballots(context):
-        has_milestone = ballot.milestone_id and repository.find(ballot.milestone_id)
-        if not has_milestone and not ballot.final_at:
-            milestone_id = repository.find_id_by_code(code)
+def _tie_ballot(context: Context, answers: Answers) -> None:
+    """Let the ballot that staff picked complete the legal form's step, if it is under way."""
+    for ballot_id in picked_ids(answers.get(forms.LEGAL_FORM_BALLOT, "")):
+        ballot = context.store.ballots.get(ballot_id)
+        if not ballot.final_at:
+            milestone_id = context.store.action_items.find_id_by_code(rules.LEGAL_FORM_CODE)
             context.store.ballots.update(replace(ballot, milestone_id=milestone_id))
 
 

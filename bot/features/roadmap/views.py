@@ -64,8 +64,6 @@ def assignee_in_sentence(item: ActionItem) -> Text:
         return assignee_text(item)
     if item.is_for_everybody:
         return Text("action-everybody-in-sentence")
-    if item.is_unassigned:
-        return Text("action-nobody-in-sentence")
     return Text("action-staff-in-sentence")
 
 
@@ -146,14 +144,14 @@ def item_heading(request: Request, item: ActionItem) -> Heading:
     if item.is_milestone:
         milestones = request.store.action_items.list_milestones()
     stage = shown_stage(item, visible_stages(request)(item), milestones, request.today)
+    meta = [Meta(Icon.CLOCK, Capitalised(until_day(request, item.due)))]
+    if not item.is_unassigned:
+        meta.append(Meta(Icon.PERSON, Text.of("action-in-charge", who=assignee_in_sentence(item))))
     return Heading(
         Capitalised(item.text),
         eyebrow=phase_text(item) or Text("action-item"),
         status=status(stage),
-        meta=[
-            Meta(Icon.CLOCK, Capitalised(until_day(request, item.due))),
-            Meta(Icon.PERSON, Text.of("action-in-charge", who=assignee_in_sentence(item))),
-        ],
+        meta=meta,
     )
 
 

@@ -61,7 +61,8 @@ def _list_titles(context: Context) -> dict[int, str]:
 
 _QUESTION = questions.pick(OFFERED, options=_list_titles, many=True)
 ABSENTEE_FORM = Form("legal_forms", (_QUESTION,))
-HALL_FORM = Form("hall_legal_forms", (_QUESTION,))
+HALL_FORM = Form("hall_legal_forms", (replace(_QUESTION, prompt=Text("guide-forms-in-hall")),))
+"""Its question names the milestone, because no review follows in the hall."""
 
 
 def read_keys(answers: Answers) -> list[str]:

@@ -10,6 +10,7 @@ from tests.support.steps import absentee, assembly, documents, meetings, minutes
 from tests.support.steps.absentee import draft_legal_form_ballot
 from tests.support.steps.callbacks import press
 from tests.support.steps.cooperation import edit_fields
+from tests.support.steps.dossier import download_dossier
 from tests.support.steps.records import wait
 from tests.support.steps.roadmap import (
     OTHER,
@@ -25,10 +26,13 @@ from tests.support.users import ORGANISER
 from tests.support.world import World
 
 
-async def start_template(world: World, day: str) -> str:
+async def start_template(world: World, day: str, *, picks_ballot: bool = False) -> str:
     await press(world, ORGANISER, ApplyTemplate())
     await world.says(ORGANISER, day)
-    return await world.presses(ORGANISER, *[ru("pick-none")] * 3, ru("form-send-roadmap_template"))
+    await world.presses(ORGANISER, *[ru("pick-none")] * 3)
+    if picks_ballot:
+        await world.presses(ORGANISER, ru("label-template_ballot"), "марта")
+    return await world.presses(ORGANISER, ru("form-send-roadmap_template"))
 
 
 async def list_done(world: World) -> dict[str, str]:
@@ -54,7 +58,7 @@ async def test_what_has_happened_is_done_on_its_day_and_is_no_news(cluster: Worl
     await send_ballot_and_vote(cluster, ru("guide-option-ano"))
     await close_ballot(cluster)
 
-    receipt = await start_template(cluster, "10.02.2026")
+    receipt = await start_template(cluster, "10.02.2026", picks_ballot=True)
 
     [(decided_on,)] = await cluster.rows("SELECT decided_on FROM decisions")
     done = await list_done(cluster)
@@ -68,11 +72,21 @@ async def test_what_has_happened_is_done_on_its_day_and_is_no_news(cluster: Worl
     assert await list_messages_of_days(cluster, 3, OTHER) == [[]]
 
 
+async def test_ballot_that_nobody_picked_completes_nothing(cluster: World) -> None:
+    await draft_legal_form_ballot(cluster)
+    await send_ballot_and_vote(cluster, ru("guide-option-ano"))
+    await start_template(cluster, "20.01.2026")
+
+    await close_ballot(cluster)
+
+    assert set(await list_done(cluster)) == {"assembly"}
+
+
 async def test_open_ballot_is_not_late_and_its_result_is_told(cluster: World) -> None:
     await draft_legal_form_ballot(cluster)
     await send_ballot_and_vote(cluster, ru("guide-option-ano"))
 
-    assert "прош" not in await start_template(cluster, "20.01.2026")
+    assert "прош" not in await start_template(cluster, "20.01.2026", picks_ballot=True)
     await close_ballot(cluster)
 
     assert "legal_form" in await list_done(cluster)
@@ -101,7 +115,7 @@ async def test_step_without_an_owner_is_no_task_even_after_an_edit(cluster: Worl
 
     card = await edit_fields(cluster, ORGANISER, {ru("label-action_due"): "05.03.2026"})
 
-    assert ru("action-nobody-in-sentence") in card
+    assert "Исполнитель" not in card
     assert ru("template-founding_decision") not in await cluster.says(ORGANISER, "/desk")
 
 
@@ -140,7 +154,7 @@ async def test_step_is_not_late_while_its_ballot_runs_longer_or_awaits_a_signatu
     await draft_legal_form_ballot(cluster)
     await cluster.presses(ORGANISER, ru("form-send-proposal"))
     await wait(cluster)
-    await start_template(cluster, "20.02.2026")
+    await start_template(cluster, "20.02.2026", picks_ballot=True)
     vote = await absentee.latest_vote(cluster)
     await absentee.open_vote_card(cluster, vote)
     await edit_fields(cluster, ORGANISER, {ru("label-absentee_open_until"): "17.03.2026 18:00"})
@@ -189,3 +203,15 @@ async def test_held_meeting_completes_only_its_own_step(cluster: World) -> None:
 
     assert set(await list_done(cluster)) == {"assembly"}
     assert "Собрание состоялось. В нём участвовали 3 организации." in news
+
+
+async def test_dossier_does_not_call_an_observer_late(cluster: World) -> None:
+    await add_item(cluster, "Каталог", OWNER_NAME, "05.02.2026", ru("phase-initiation"))
+    assert ru("action-stage-overdue") in (await download_dossier(cluster)).text
+
+    await cluster.execute(
+        "UPDATE organisations SET status = 'observes'"
+        " WHERE id IN (SELECT organisation_id FROM action_items)"
+    )
+
+    assert ru("action-stage-overdue") not in (await download_dossier(cluster)).text
