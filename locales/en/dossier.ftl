@@ -44,7 +44,7 @@ dossier-roadmap = Road map
 dossier-roadmap-lead = The road map has { $total } milestones: { $parts }.
 dossier-roadmap-done = { $count } done
 dossier-roadmap-reported = { $count } reported as done
-dossier-roadmap-ahead = { $count } upcoming
+dossier-roadmap-ahead = { $count } planned
 dossier-roadmap-late = { $count } overdue
 dossier-roadmap-all-alike = The road map has { $total ->
         [1] one milestone, which is

@@ -45,20 +45,20 @@ dossier-roadmap = Дорожная карта
 dossier-roadmap-lead = Мероприятий в дорожной карте — { $total }: { $parts }.
 dossier-roadmap-done = выполненных — { $count }
 dossier-roadmap-reported = с представленным отчётом — { $count }
-dossier-roadmap-ahead = предстоящих — { $count }
+dossier-roadmap-ahead = в плане — { $count }
 dossier-roadmap-late = с прошедшим сроком — { $count }
 dossier-roadmap-all-alike = { $total ->
         [1] В дорожной карте одно мероприятие, { $state ->
             [done] и оно выполнено
             [reported] и по нему представлен отчёт
             [late] и его срок прошёл
-           *[ahead] и оно ещё предстоит
+           *[ahead] и оно в плане
         }.
        *[other] Мероприятий в дорожной карте — { $total }, { $state ->
             [done] все они выполнены
             [reported] по всем представлены отчёты
             [late] сроки всех прошли
-           *[ahead] все они ещё предстоят
+           *[ahead] все они в плане
         }.
     }
 dossier-roadmap-last = { $total ->

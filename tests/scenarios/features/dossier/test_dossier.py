@@ -199,7 +199,7 @@ async def test_the_road_map_is_a_table_and_a_chart_as_wide_as_the_text(cluster: 
 
     assert f"1\nУстав\n{participant(2).short_name}\n01.12.2026\nвыполнено" in dossier.text
     assert "выполнено\n02.03.2026" in dossier.text
-    assert "2\nРеестр\nОрганизаторы\n01.03.2027\nпредстоит" in dossier.text
+    assert "2\nРеестр\nОрганизаторы\n01.03.2027\nв плане" in dossier.text
     assert "пропуска" not in dossier.text
     summary = docx.Document(BytesIO(dossier.summary))
     [chart] = summary.inline_shapes

@@ -137,8 +137,8 @@ def test_axis_does_not_stretch_to_a_distant_today(first: int):
 
 
 def test_legend_explains_only_what_is_drawn():
-    words = {"выполнено", "предстоит", "срок прошёл", "в работе", "есть отчёт"}
-    assert words & set(list_texts(draw(milestones_in([3, 60])))) == {"предстоит"}
+    words = {"выполнено", "в плане", "срок прошёл", "в работе", "есть отчёт"}
+    assert words & set(list_texts(draw(milestones_in([3, 60])))) == {"в плане"}
 
     [item] = milestones_in([60])
     drawing = draw([replace(item, state=State.DONE, done_on=TODAY)])
