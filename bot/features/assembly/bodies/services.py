@@ -34,7 +34,8 @@ def audience(context: Context, body: Body) -> Audience:
 def _check_name_is_free(context: Context, body: Body) -> None:
     """Refuse a name under which a body's decisions would pass for those of another."""
     assembly = in_both_languages("body-assembly")
-    taken = [assembly.ru, assembly.en]
+    in_minutes = in_both_languages("minutes-doc-assembly")
+    taken = [assembly.ru, assembly.en, in_minutes.ru, in_minutes.en]
     for other in context.store.bodies.list_all():
         if other.name and other.id != body.id and not other.cancel_reason:
             taken.append(other.name)
