@@ -1,0 +1,282 @@
+"""The parts of a screen, and the groups that say where a channel puts them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from bot.framework.callbacks import Callback
+from bot.framework.screen.buttons import Button, ButtonKind
+from bot.framework.screen.tables import Table
+from bot.framework.screen.values import (
+    Icon,
+    Lead,
+    Status,
+    StatusTone,
+    Text,
+    Value,
+)
+from bot.lib.charts.chart import Chart
+
+_MAX_FACT_BUTTONS = 10
+"""Two rows of numbers. The buttons of further facts go under "More", with their names."""
+
+
+@dataclass(frozen=True)
+class Meta:
+    """A short fact under a title, such as the deadline. It must make sense without its icon."""
+
+    icon: Icon
+    text: Value
+    """None leaves the fact out."""
+    label: Value = None
+    """What an email, which has no icons, writes above it, such as "When"."""
+    note: Value = None
+    """What an email adds below it in small type. It needs a `label`."""
+    email_text: Value = None
+    """Replaces `text` in an email, if that does not read well after the label."""
+
+
+@dataclass(frozen=True)
+class Heading:
+    """A title. The first one names the page or email, and text above it reports what was done.
+
+    A later one is the caption of the blocks after it, and has only `text` and `link`.
+    """
+
+    text: Value
+    """The subject itself, such as a ballot's question."""
+    eyebrow: Value = None
+    """What kind of thing the subject is. A page puts it above the title, after the way back."""
+    summary: Value = None
+    """One or two sentences under the title."""
+    status: Status | None = None
+    meta: Sequence[Meta] = ()
+    lead: Lead = None
+    link: Button | None = None
+    """A small action beside a caption, such as "Add", or beside the `status` that it changes."""
+    is_excerpt: bool = False
+    """Whether the title only repeats the first words of the text.
+
+    A chat then begins with the text, and has only the eyebrow, at the end.
+    """
+
+
+@dataclass(frozen=True)
+class Options:
+    """What the reader must answer. One press saves, and a page has at most one such panel."""
+
+    prompt: Value
+    buttons: Sequence[Button]
+    """The answers. Those in force have `is_chosen`."""
+    note: Value = None
+    """A line under the prompt, such as the deadline."""
+    receipt: Value = None
+    """Confirms the answer in force."""
+    is_multiple: bool = False
+    """Whether several answers can be in force together."""
+    is_ballot: bool = False
+    """Whether they are those of a ballot or poll, which a chat shows beyond its six rows."""
+
+    @property
+    def actions(self) -> list[Button]:
+        return [
+            replace(button, kind=ButtonKind.OPTION, is_ballot_option=self.is_ballot)
+            for button in self.buttons
+        ]
+
+
+@dataclass(frozen=True)
+class Callout:
+    """Something to notice: a verdict, a motion, a warning, or what to do about an empty list."""
+
+    tone: StatusTone
+    title: Value
+    quote: Value = None
+    """The words of a resolution or motion."""
+    text: Value = None
+    buttons: Sequence[Button] = ()
+
+
+@dataclass(frozen=True)
+class Mark:
+    """A threshold on a figure's meter, such as the quorum."""
+
+    position: int
+    """In the units of `Figure.total`."""
+    label: Value
+
+
+@dataclass(frozen=True)
+class Figure:
+    """A number to see at a glance. A chat writes it as "Label: 17 of 27"."""
+
+    label: Value
+    number: Value
+    unit: Value = None
+    """The words after the number, such as "of 27 organisations"."""
+    note: Value = None
+    """A sentence below, such as what is still missing."""
+    done: int = 0
+    total: int = 0
+    """With a total, a page draws a meter that is filled up to `done`."""
+    mark: Mark | None = None
+    """Only a page draws it, so the unit or the note must say what matters about it."""
+    tone: StatusTone = "good"
+    link: Callback | None = None
+    """The page that the label leads to. A chat has no button for it."""
+    without_total: Value = None
+    """The number in words that name no total, for the weekly email, which has its own beside it."""
+
+
+@dataclass(frozen=True)
+class Figures:
+    """Numbers side by side or, with `as_bars`, shares to compare. An email draws no bars."""
+
+    items: Sequence[Figure]
+    as_bars: bool = False
+
+
+@dataclass(frozen=True)
+class Facts:
+    """Labelled values. A value of None is left out, and a page lists one of several lines."""
+
+    values: Mapping[str, Value] | Sequence[tuple[Value, Value]]
+    """{locale key of the label: value}, or (label, value) pairs if the labels are data."""
+    edit_buttons: Sequence[Button] = ()
+    """One for each value, with which a chat changes it. A page uses a `Choice` instead."""
+    is_numbered: bool = False
+    """Whether a chat numbers the facts, and labels their buttons with the numbers."""
+
+    @property
+    def actions(self) -> list[Button]:
+        actions = []
+        for number, button in enumerate(self.edit_buttons, 1):
+            if number > _MAX_FACT_BUTTONS:
+                actions.append(button.as_rare())
+            elif self.is_numbered:
+                label = Text.of("fact-edit-number", number=number)
+                actions.append(replace(button, label=label, kind=ButtonKind.FACT))
+            else:
+                actions.append(replace(button, kind=ButtonKind.FACT))
+        return actions
+
+    @property
+    def pairs(self) -> Sequence[tuple[Value, Value]]:
+        if isinstance(self.values, Mapping):
+            return [(Text(key), value) for key, value in self.values.items()]
+        return self.values
+
+
+@dataclass(frozen=True)
+class Section:
+    """Another read-only screen as a part of this one: in place on a page, a button in a chat.
+
+    A page takes its title as the caption, and leaves it out if it is refused or has no blocks. It
+    has its own paging, buttons and `TextInput`. Its `Aside` goes to the top of the page's.
+    """
+
+    label: Text
+    """That of the chat's button."""
+    callback: Callback
+    max_rows: int | None = None
+    """How many rows a page shows before it links to the whole list; None pages them in place."""
+
+    @property
+    def button(self) -> Button:
+        return Button(self.label, self.callback, kind=ButtonKind.SECTION)
+
+
+@dataclass(frozen=True, init=False)
+class Aside:
+    """Background to the main blocks: the right column of a wide page, and in place elsewhere.
+
+    An email prints its texts in small type.
+    If a screen is put together from parts that each have one, a page joins them at the first.
+    """
+
+    blocks: tuple[Block, ...]
+
+    def __init__(self, *blocks: Block | None) -> None:
+        """Take the blocks that are not None."""
+        object.__setattr__(self, "blocks", tuple(block for block in blocks if block))
+
+
+@dataclass(frozen=True)
+class Attachments:
+    """Uploaded files. In a chat a single one gets the text as its caption."""
+
+    references: str
+    """The files, separated by spaces, each "document:<file id>" or "photo:<file id>"."""
+
+
+@dataclass(frozen=True)
+class EmailBody:
+    """An email to look at: in a frame on a page, and as its words in a chat."""
+
+    html: str
+    """The whole HTML document."""
+    text: str
+    """Its plain-text part."""
+
+
+@dataclass(frozen=True)
+class TextFile:
+    """A small generated text file."""
+
+    name: str
+    content: str
+
+
+@dataclass(frozen=True)
+class LazyFile:
+    """A file that is slow to generate and is therefore rendered after the transaction."""
+
+    name: str
+    render: Callable[[], bytes]
+    """Returns the content. Runs in a thread and must not use the store."""
+    if_too_large: Text | None = None
+    """What to do if the file is more than Telegram takes, in place of the general advice."""
+
+
+Block = (
+    Heading
+    | Text
+    | Options
+    | Callout
+    | Figures
+    | Facts
+    | Table[Any]
+    | Section
+    | Aside
+    | Chart[Value]
+    | Attachments
+    | EmailBody
+    | TextFile
+    | LazyFile
+)
+
+
+def list_block_buttons(block: Block) -> Sequence[Button]:  # noqa: PLR0911 - one case per block
+    """Return a block's own buttons, each with the kind that the block gives it."""
+    match block:
+        case Heading(link=Button() as link):
+            return [link]
+        case Options():
+            return block.actions
+        case Callout():
+            return block.buttons
+        case Section():
+            return [block.button]
+        case Facts():
+            return block.actions
+        case Table():
+            return [*map(_as_filter, block.filters), *block.links]
+    return []
+
+
+def _as_filter(button: Button) -> Button:
+    if button.kind is ButtonKind.RARE:
+        return button
+    return button.as_tab(is_chosen=button.is_chosen)

@@ -1,0 +1,83 @@
+"""Buttons, marked by purpose. Each channel derives their places and looks from it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from enum import StrEnum
+
+from bot.framework.callbacks import Callback
+from bot.framework.screen.values import (
+    Text,
+)
+
+
+class ButtonKind(StrEnum):
+    """The purpose of a button, from which each channel derives its place and look."""
+
+    LEADING = "leading"
+    """A primary button that a chat puts even above the options, which belong to something else."""
+    OPTION = "option"
+    """One of several equal answers. A chat moves it under "More" only if there are many.
+
+    `Options` gives its buttons this kind. Outside that block it is for what only a chat shows: a
+    step of a form, or a new keyboard under an old text.
+    """
+    FACT = "fact"
+    """Changes one of `Facts`, which gives its buttons this kind. It never goes under "More"."""
+    PRIMARY = "primary"
+    """The most likely next step; at most one per screen."""
+    SECONDARY = "secondary"
+    """A page shows the first one beside the primary button, and the others under "…"."""
+    SECTION = "section"
+    """The button that a chat shows for a `Section`."""
+    TAB = "tab"
+    """Opens a sibling list. A chat leaves out the current one, and an email all of them."""
+    RARE = "rare"
+    """Seldom needed, such as "Merge" or "History": always under "More" or "…"."""
+    DESTRUCTIVE = "destructive"
+    FALLBACK = "fallback"
+    """Helps whoever finds no answer on this screen. Last, but never under "More"."""
+    BACK = "back"
+    """Leaves the screen: to its parent, or to the menu."""
+
+
+@dataclass(frozen=True)
+class Button:
+    """An action that either sends `callback` or opens `url`."""
+
+    label: Text
+    callback: Callback | None = None
+    url: str = ""
+    kind: ButtonKind = ButtonKind.SECONDARY
+    is_chosen: bool = False
+    """Whether this option is the answer in force, such as the vote already cast."""
+    is_ballot_option: bool = False
+    """Views leave it alone: `Options.actions` copies it from `Options.is_ballot`."""
+    hint: Text | None = None
+    """A line that explains an option: inside its button on a page, above the buttons elsewhere."""
+    count: int = 0
+    """How many items are behind a tab or a filter. It follows the label unless it is 0."""
+
+    def as_option(self, *, is_chosen: bool = False) -> Button:
+        return replace(self, kind=ButtonKind.OPTION, is_chosen=is_chosen)
+
+    def as_primary(self) -> Button:
+        return replace(self, kind=ButtonKind.PRIMARY)
+
+    def as_leading(self) -> Button:
+        return replace(self, kind=ButtonKind.LEADING)
+
+    def as_tab(self, *, is_chosen: bool = False) -> Button:
+        return replace(self, kind=ButtonKind.TAB, is_chosen=is_chosen)
+
+    def as_rare(self) -> Button:
+        return replace(self, kind=ButtonKind.RARE)
+
+    def as_destructive(self) -> Button:
+        return replace(self, kind=ButtonKind.DESTRUCTIVE)
+
+    def as_fallback(self) -> Button:
+        return replace(self, kind=ButtonKind.FALLBACK)
+
+    def as_back(self) -> Button:
+        return replace(self, kind=ButtonKind.BACK)

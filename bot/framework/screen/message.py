@@ -1,0 +1,296 @@
+"""A whole message or page: its blocks, its buttons and how to display it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from bot.framework.callbacks import Callback
+from bot.framework.screen.blocks import (
+    Aside,
+    Block,
+    Callout,
+    Facts,
+    Heading,
+    LazyFile,
+    Options,
+    TextFile,
+    list_block_buttons,
+)
+from bot.framework.screen.buttons import Button, ButtonKind
+from bot.framework.screen.tables import Table
+from bot.framework.screen.values import (
+    Text,
+    Value,
+    lines,
+)
+from bot.lib.refusal import Refusal
+
+
+@dataclass(frozen=True)
+class TextInput:
+    """Where text typed on a screen goes. In a chat that holds until the next screen is shown."""
+
+    target: Callback
+    """Selects a handler in `Feature.text_handlers`, and is authorised like a button."""
+    label: Text | None = None
+    """Names the field on a web page; None for no field.
+
+    Every action of the page submits the field first, unless that belongs to a `Section`.
+    """
+    submit_label: Text | None = None
+    """That of the field's button, unless the screen has a button for `target` itself."""
+    is_in_aside: bool = False
+    """Whether a page puts the field at the end of the `Aside`, not of the main blocks."""
+
+
+@dataclass(frozen=True)
+class Screen:
+    """One message to a user: its content and how to display it.
+
+    By default, the response to a button replaces the message with that button. A permanent message
+    is not replaced: the response appears below it. Outbox messages and receipts are permanent.
+    """
+
+    blocks: tuple[Block, ...]
+    """The content. If empty, only the buttons of the pressed message change."""
+    buttons: tuple[Button, ...] = ()
+    """The actions besides those of the blocks, most useful first.
+
+    A chat moves those that do not fit under "More". A page puts them beside the title or, if there
+    is no `source`, below the blocks.
+    """
+    source: Callback | None = None
+    """The read-only callback that shows this screen, and so its address on the web.
+
+    Without it, as in a notice, there is no paging and no "More": everything is shown at once, and
+    a chat has to squeeze the buttons of a list; see `chat_layout.lay_out_blocks`.
+    """
+    text_input: TextInput | None = None
+    alert: Text | None = None
+    """A pop-up shown in response to the button press."""
+    send_as_new: bool = False
+    """Whether to send a new message and leave the previous one unchanged, with its buttons."""
+    is_refusal: bool = False
+    """Whether the screen explains why the user's input was rejected."""
+    field_errors: Mapping[str, Refusal] = field(default_factory=dict)
+    """Why fields of a posted form were rejected, by question key."""
+    language: str = ""
+    """The language that the user has just switched to; "" keeps that of the request."""
+    live: Callback | None = None
+    """The callback that rebuilds this screen, which makes it a live card.
+
+    A card sent as a direct reply is refreshed periodically; one sent through the outbox is
+    refreshed on `Context.refresh_live_cards`. Only the first page of a list is live.
+    """
+    permanent: bool = False
+    """Whether to send it as a new message that later screens do not replace."""
+    has_secret: bool = False
+    """Whether this is the receipt of a secret vote.
+
+    The database's write-ahead log is emptied before it is sent, and a page shows it only once.
+    """
+    edit_in_place: bool = False
+    """Whether this is the pressed card, updated, and so replaces even a permanent message."""
+    more_label: Text | None = None
+    """Replaces "More" in a chat, where the buttons under it have one purpose."""
+    calendar: str = ""
+    """An .ics file for an email to attach, where no button can lead to it any more."""
+    email_subject: Value = None
+    """The subject of its email, if the eyebrow and the title do not make a good one."""
+    email_heading: Heading | None = None
+    """Replaces the first heading in an email, or heads the email of a message that has none."""
+    email_body: tuple[Block, ...] | None = None
+    """Replaces all the other blocks in an email, except `Options`. It needs `email_heading`."""
+    is_email_signed: bool = True
+    """False if its email must have no signature, because the reader is the secretariat."""
+    is_resent: bool = False
+    """Whether it replaces a message that went out. Its email says so: the old one stays."""
+    is_checklist: bool = False
+    """Whether it lists things to mend, so that the site returns to it after each edit begun here.
+
+    A chat needs no such return: it sends an edit's form as a new message, and the list stays.
+    """
+    task_count: int | None = None
+    """How many tasks the user has, if the screen lists them: the site's menu takes this count."""
+
+    def prepend(self, *blocks: Block) -> Screen:
+        """Return a copy with these blocks first. A reworded email gets them too."""
+        extended = replace(self, blocks=(*blocks, *self.blocks))
+        if self.email_body is None:
+            return extended
+        return replace(extended, email_body=(*blocks, *self.email_body))
+
+    def append(self, *blocks: Block) -> Screen:
+        """Return a copy with these blocks last. A reworded email gets them too."""
+        extended = replace(self, blocks=(*self.blocks, *blocks))
+        if self.email_body is None:
+            return extended
+        return replace(extended, email_body=(*self.email_body, *blocks))
+
+    def amend_heading(self, **changes: Any) -> Screen:  # noqa: ANN401 - fields of `Heading`
+        """Return a copy in which these fields of the first heading are replaced."""
+        blocks: list[Block] = []
+        for block in self.blocks:
+            if isinstance(block, Heading) and block is self.heading:
+                blocks.append(replace(block, **changes))
+            else:
+                blocks.append(block)
+        return replace(self, blocks=tuple(blocks))
+
+    def amend_options(self, **changes: Any) -> Screen:  # noqa: ANN401 - fields of `Options`
+        """Return a copy in which these fields of its options, if it has any, are replaced."""
+        blocks: list[Block] = []
+        for block in self.blocks:
+            if isinstance(block, Options):
+                blocks.append(replace(block, **changes))
+            else:
+                blocks.append(block)
+        return replace(self, blocks=tuple(blocks))
+
+    def titled_for_email(self, title: Value, *, kind: Value = None) -> Screen:
+        """Return a copy with a title that only its email has. A chat's short message needs none."""
+        return replace(self, email_heading=Heading(title, eyebrow=kind))
+
+    def introduced_for_email(self, opening: Text | None = None, *, kind: Value = None) -> Screen:
+        """Return a copy whose email keeps the title, but has a first sentence or a kind of its own.
+
+        Such a kind stays out of the subject.
+        """
+        heading = self.heading or Heading(None)
+        heading = replace(heading, summary=lines(opening, heading.summary))
+        if kind is None:
+            return replace(self, email_heading=heading)
+        heading = replace(heading, eyebrow=kind)
+        return replace(self, email_heading=heading, email_subject=heading.text)
+
+    def reworded_for_email(
+        self, heading: Heading, *body: Block | None, subject: Value = None
+    ) -> Screen:
+        """Return a copy whose email has other blocks. The options and buttons stay."""
+        blocks = tuple(block for block in body if block)
+        return replace(self, email_heading=heading, email_body=blocks, email_subject=subject)
+
+    def prepend_buttons(self, *buttons: Button) -> Screen:
+        return replace(self, buttons=(*buttons, *self.buttons))
+
+    def append_buttons(self, *buttons: Button) -> Screen:
+        return replace(self, buttons=(*self.buttons, *buttons))
+
+    def keep_buttons(self, is_kept: Callable[[Button], bool]) -> Screen:
+        """Return a copy with only those of the `actions` for which `is_kept` is true."""
+        blocks = tuple(_keep_buttons(self.blocks, is_kept))
+        return replace(self, blocks=blocks, buttons=tuple(filter(is_kept, self.buttons)))
+
+    @property
+    def flat_blocks(self) -> list[Block]:
+        """The blocks, with those of an `Aside` in its place."""
+        blocks: list[Block] = []
+        for block in self.blocks:
+            if isinstance(block, Aside):
+                blocks += block.blocks
+            else:
+                blocks.append(block)
+        return blocks
+
+    @property
+    def heading(self) -> Heading | None:
+        """The first heading, which names the screen."""
+        for block in self.blocks:
+            if isinstance(block, Heading):
+                return block
+        return None
+
+    @property
+    def block_buttons(self) -> list[Button]:
+        """The buttons of the blocks, without those of a table's rows."""
+        buttons: list[Button] = []
+        for block in self.flat_blocks:
+            buttons += list_block_buttons(block)
+        return buttons
+
+    @property
+    def actions(self) -> list[Button]:
+        """All buttons but those of rows, in the order in which a chat offers them.
+
+        Those of options and callouts come first, then `buttons`, then links, sections and filters.
+        To move a block's button in the chat, repeat it in `buttons`; a page still shows it once.
+        """
+        first: list[Button] = []
+        last: list[Button] = []
+        own_targets = []
+        for button in self.buttons:
+            if button.kind is not ButtonKind.TAB:  # the filter "All" leads where its tab does
+                own_targets.append((button.callback, button.url))
+        for block in self.flat_blocks:
+            for button in list_block_buttons(block):
+                if (button.callback, button.url) in own_targets:
+                    continue
+                if isinstance(block, Options | Callout):
+                    first.append(button)
+                else:
+                    last.append(button)
+        return [*first, *self.buttons, *last]
+
+    @property
+    def section_callbacks(self) -> list[Callback | None]:
+        """Those of the sections, even if `buttons` repeats one as another kind for the chat."""
+        buttons = [*self.block_buttons, *self.buttons]
+        callbacks = []
+        for button in buttons:
+            if button.kind is ButtonKind.SECTION and button.callback not in callbacks:
+                callbacks.append(button.callback)
+        return callbacks
+
+    @property
+    def primary_button(self) -> Button | None:
+        for button in self.actions:
+            if button.kind is ButtonKind.PRIMARY:
+                return button
+        return None
+
+    @property
+    def file(self) -> TextFile | LazyFile | None:
+        for block in self.blocks:
+            if isinstance(block, TextFile | LazyFile):
+                return block
+        return None
+
+
+def _keep_buttons(blocks: Sequence[Block], is_kept: Callable[[Button], bool]) -> Iterator[Block]:
+    """Yield the blocks with only the kept buttons. Options or a section without any are dropped."""
+    for block in blocks:
+        buttons = list_block_buttons(block)
+        kept = [button for button in buttons if is_kept(button)]
+        if isinstance(block, Aside):
+            yield Aside(*_keep_buttons(block.blocks, is_kept))
+        elif len(kept) == len(buttons):
+            yield block
+        elif isinstance(block, Heading):
+            yield replace(block, link=None)
+        elif isinstance(block, Table):
+            links = [button for button in kept if button in block.links]
+            filters = [button for button in kept if button not in block.links]
+            yield replace(block, filters=filters, links=links)
+        elif isinstance(block, Facts):
+            yield replace(block, edit_buttons=(), is_numbered=False)
+        elif isinstance(block, Callout) or (isinstance(block, Options) and kept):
+            yield replace(block, buttons=kept)
+
+
+def screen(
+    *blocks: Block | None,
+    buttons: Sequence[Button | None] = (),
+    source: Callback | None = None,
+    live: Callback | None = None,
+    text_input: TextInput | None = None,
+) -> Screen:
+    """Build a screen, leaving out the blocks and buttons that are None."""
+    return Screen(
+        blocks=tuple(block for block in blocks if block),
+        buttons=tuple(button for button in buttons if button),
+        source=source,
+        live=live,
+        text_input=text_input,
+    )
