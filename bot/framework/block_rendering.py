@@ -19,12 +19,15 @@ from bot.framework.rendered import (
     RenderedFigure,
     RenderedLead,
     RenderedRow,
+    RenderedScreen,
     Style,
 )
 from bot.framework.screen import (
+    Attachments,
     Avatar,
     Block,
     Button,
+    ButtonKind,
     Callout,
     Choice,
     Column,
@@ -37,6 +40,7 @@ from bot.framework.screen import (
     Lead,
     Options,
     Row,
+    Screen,
     Section,
     ShortTime,
     Status,
@@ -62,11 +66,35 @@ class BlockRenderer:
     language: Language
     is_available: Callable[[Callback], bool]
 
+    def frame(self, screen: Screen) -> RenderedScreen:
+        """Translate everything of a screen but its blocks."""
+        files = [block.references for block in screen.flat_blocks if isinstance(block, Attachments)]
+        return RenderedScreen(
+            html="",
+            alert=self.plain_text(screen.alert),
+            document=" ".join(files),
+            live=self.encode(screen.live),
+            actions=self._actions(screen),
+            source=self.encode(screen.source),
+            calendar=screen.calendar,
+        )
+
+    def _actions(self, screen: Screen) -> tuple[RenderedButton, ...]:
+        block_targets = [(button.callback, button.url) for button in screen.block_buttons]
+        actions = []
+        for button in screen.actions:
+            is_in_block = (button.callback, button.url) in block_targets
+            if button.kind is ButtonKind.TAB and button in screen.buttons:
+                is_in_block = False  # a tab stays one, though a filter leads to the same list
+            for action in self.buttons([button]):
+                actions.append(action._replace(is_in_block=is_in_block))
+        return tuple(actions)
+
     def block(self, block: Block) -> RenderedBlock | None:  # noqa: PLR0911 - one case per block
-        """Translate any block but a table or an aside. A file has no block, and gives None."""
+        """Translate any block but a table or a group. A file has no block, and gives None."""
         match block:
-            case Text():
-                return RenderedBlock("text", self.html(block))
+            case Text() if html := self.html(block):
+                return RenderedBlock("text", html)
             case Heading():
                 return self._heading(block)
             case Options():
@@ -88,9 +116,9 @@ class BlockRenderer:
     def _heading(self, heading: Heading) -> RenderedBlock:
         meta = []
         for fact in heading.meta:
-            if not fact.text:
-                continue
             row = self._cells(fact.text)
+            if not row.cells[0]:
+                continue
             if fact.label:
                 row = self._cells(fact.text, fact.label, fact.note)
             meta.append(replace(row, lead=self._lead(fact.icon)))
@@ -209,6 +237,7 @@ class BlockRenderer:
             chat_link=self._link(row.chat_link),
             detail_links=tuple(map(self._link, row.detail_links)),
             email_label=self._email_label(row),
+            is_chosen=row.is_chosen,
         )
 
     def _email_label(self, row: Row) -> str:
@@ -268,6 +297,8 @@ class BlockRenderer:
             button.is_ballot_option,
             self.plain_text(button.hint),
             button.count,
+            row=button.row,
+            is_confirmation=button.is_confirmation,
         )
 
     def _link(self, callback: Callback | None) -> str:

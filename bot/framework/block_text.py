@@ -2,21 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from dataclasses import replace
 
 from bot.framework.i18n import escape_user_text
-from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedFigure, RenderedRow
+from bot.framework.rendered import RenderedBlock, RenderedFigure, RenderedRow
 from bot.framework.screen import Look
 
-BAR_CHARS = 8
-"""The length of a bar that is drawn with characters."""
-MAX_UNCUT_OPTION_CHARS = 34
-"""The longest label that a phone shows in full on a button, beside a tick."""
-MAX_QUOTED_EMAIL_CHARS = 3400
-"""A longer email may need two chat messages, and a quotation cannot be divided between them."""
 
-
-def list_lines(block: RenderedBlock, *, has_bars: bool = True) -> list[str]:
+def list_lines(block: RenderedBlock) -> list[str]:
     """Return the lines of any block but a list, whose rows each channel marks in its own way."""
     match block.kind:
         case "table":  # of the look CLAUSES
@@ -24,15 +17,13 @@ def list_lines(block: RenderedBlock, *, has_bars: bool = True) -> list[str]:
         case "heading":
             lines = _list_heading_lines(block)
         case "options":
-            lines = [bold(block.html), block.text, lay_out_hints(block.buttons), block.status]
+            lines = [bold(block.html), block.text, block.status]
         case "callout":
             lines = [bold(block.html), _quotation(block.quote), block.text]
         case "figures":
-            lines = [_figure_text(block, figure, has_bars=has_bars) for figure in block.figures]
+            lines = [figure_text(block, figure) for figure in block.figures]
         case "facts":
-            lines = _list_fact_lines(block)
-        case "email" if len(block.html) <= MAX_QUOTED_EMAIL_CHARS:
-            lines = [_quotation(block.html)]
+            lines = [f"<b>{row.cells[0]}:</b> {row.cells[1]}" for row in block.rows]
         case "bars":  # queued by version 1.0, whose chat messages are laid out already
             lines = [f"• {row.cells[0]}" for row in block.rows]
         case _:
@@ -48,13 +39,6 @@ def _list_heading_lines(heading: RenderedBlock) -> list[str]:
     return [bold(heading.html), heading.eyebrow, heading.text, heading.status, *meta]
 
 
-def _list_fact_lines(facts: RenderedBlock) -> list[str]:
-    lines = [f"<b>{row.cells[0]}:</b> {row.cells[1]}" for row in facts.rows]
-    if facts.is_numbered:
-        return [f"{number}. {line}" for number, line in enumerate(lines, 1)]
-    return lines
-
-
 def bold(html: str) -> str:
     if not html:
         return ""
@@ -67,23 +51,9 @@ def _quotation(html: str) -> str:
     return f"<blockquote>{html}</blockquote>"
 
 
-def lay_out_hints(buttons: Sequence[RenderedButton]) -> str:
-    """Return a line for each hint, and for each option of a ballot that a phone may cut."""
-    lines = []
-    for button in buttons:
-        label = escape_user_text(button.label)
-        if button.hint:
-            lines.append(f"• <b>{label}</b> — {escape_user_text(button.hint)}")
-        elif button.is_ballot_option and len(button.label) > MAX_UNCUT_OPTION_CHARS:
-            lines.append(f"• {label}")
-    return "\n".join(lines)
-
-
-def _figure_text(block: RenderedBlock, figure: RenderedFigure, *, has_bars: bool) -> str:
+def figure_text(block: RenderedBlock, figure: RenderedFigure) -> str:
     """Write a figure. Among several, its note stays on its line, or it would read as another."""
-    text = f"{figure.label}: {figure.number} {figure.unit}".rstrip()
-    if has_bars and block.look == "bars":
-        text = f"{_text_bar(figure.done, figure.total)} {text}"
+    text = f"{figure.label}: {figure.number} {figure.unit}".rstrip(": ")
     if figure.note and len(block.figures) > 1 and block.look != "bars":
         text += f" · {figure.note}"
     elif figure.note:
@@ -91,31 +61,37 @@ def _figure_text(block: RenderedBlock, figure: RenderedFigure, *, has_bars: bool
     return text
 
 
-def _text_bar(done: int, total: int) -> str:
-    """Draw a share as "■■■□□□□□". Rounding never makes a bar empty or full."""
-    filled = round(BAR_CHARS * done / max(total, done, 1))
-    if 0 < done < total:
-        filled = min(max(filled, 1), BAR_CHARS - 1)
-    return "■" * filled + "□" * (BAR_CHARS - filled)
-
-
-def row_text(table: RenderedBlock, row: RenderedRow, *, has_all_columns: bool = False) -> str:
-    """Return a row's day, title and status, and then its details or the cells of main columns."""
-    title, *details = row.cells
-    if table.look == Look.THREAD:
-        title = bold(title)
+def row_title(row: RenderedRow) -> str:
+    """Return a row's day, title and status."""
+    title = row.cells[0]
     if row.lead and row.lead.kind == "day":
         title = f"{row.lead.text} {row.lead.month} · {title}"
     if row.status:
         title += f" — {row.status}"
-    if not table.columns:
-        return "\n".join(line for line in [title, *details] if line)
+    return title
+
+
+def list_row_details(
+    table: RenderedBlock, row: RenderedRow, *, has_all_columns: bool = False
+) -> list[str]:
+    """Return a list item's details, or the cells of a table's main columns; no empty ones."""
+    details = list(row.cells[1:])
     if table.look == Look.GRID:
         details = _list_grid_cells(table, row)
-    elif not has_all_columns:
-        details = _list_main_cells(table, row)
-    line = " · ".join(cell.replace("\n", " · ") for cell in [title, *details] if cell)
-    return "\n".join([line, *_list_locked_cells(table, row)])
+    elif table.columns and not has_all_columns:
+        details = _list_main_cells(table, row) + _list_locked_cells(table, row)
+    return list(filter(None, details))
+
+
+def row_text(table: RenderedBlock, row: RenderedRow, *, has_all_columns: bool = False) -> str:
+    """Return a row's title and details: on one line in a table, each on its own in a list."""
+    if table.look == Look.THREAD:
+        row = replace(row, cells=(bold(row.cells[0]), *row.cells[1:]))
+    details = list_row_details(table, row, has_all_columns=has_all_columns)
+    text = "\n".join(filter(None, [row_title(row), *details]))
+    if table.columns:
+        return text.replace("\n", " · ")
+    return text
 
 
 def _list_main_cells(table: RenderedBlock, row: RenderedRow) -> list[str]:
@@ -154,26 +130,3 @@ def _column_name(table: RenderedBlock, index: int) -> str:
     if lead and lead.kind == "day":
         return f"{lead.text} {lead.month}, {name}".removesuffix(", ")
     return name
-
-
-def list_table_lines(table: RenderedBlock, items: Sequence[str]) -> list[str]:
-    """Return a table's caption, then the text of each row under its group, then the totals."""
-    lines = [bold(table.html)]
-    group = ""
-    for row, item in zip(table.rows, items, strict=True):
-        if row.group != group:
-            group = row.group
-            lines.append(bold(group))
-        if table.look == Look.THREAD and row is not table.rows[0]:
-            lines.append(f"\n{item}")
-        else:
-            lines.append(item)
-    if table.totals and _has_figures_to_show(table, table.totals):
-        lines.append(bold(row_text(table, table.totals)))
-    return [line for line in lines if line]
-
-
-def _has_figures_to_show(table: RenderedBlock, totals: RenderedRow) -> bool:
-    """Return False for the totals of locked columns, none of which is shown."""
-    has_locked = any(column.is_locked for column in table.column_styles)
-    return not has_locked or bool(_list_locked_cells(table, totals))

@@ -15,7 +15,7 @@ from bot.framework.callbacks import Callback
 from bot.framework.email_preview import preview_button
 from bot.framework.feature import Route
 from bot.framework.request import Request
-from bot.framework.screen import Block, Button, Screen, Text, screen
+from bot.framework.screen import Block, Button, Screen, Text, Unfolded, screen
 
 
 @dataclass(frozen=True)
@@ -45,15 +45,15 @@ def run_if_agreed(
     confirmation = warn(request, callback)
     if confirmation is None:
         return route.handler(request, callback)
-    question = screen(*confirmation.blocks)
+    question = screen(Unfolded(*confirmation.blocks)).marked(route.marker)
     renderer = request.app.renderer
-    digest = crc32(renderer.render(question, request.app.default_language).html.encode())
+    digest = crc32(renderer.render_page(question, request.app.default_language).html.encode())
     if digest == agreed_digest:
         return route.handler(request, callback)
     if agreed_digest is not None:
         question = question.prepend(Text("confirm-changed"))
     yes = Confirm(digest, renderer.codec.encode(callback))
-    question = question.append_buttons(Button(confirmation.yes, yes).as_destructive())
+    question = question.append_buttons(Button(confirmation.yes, yes).as_confirmation())
     if route.email_preview:
         question = question.append_buttons(preview_button(renderer.codec, yes))
     if origin := route.read_only_handler(request, callback).source:

@@ -10,7 +10,7 @@ from __future__ import annotations
 from datetime import date, datetime
 
 from bot.framework.request import Context
-from bot.framework.screen import Capitalised, Deadline, Icon, Meta, ShortDate, Text
+from bot.framework.screen import Capitalised, Deadline, Icon, Meta, ShortDate, Text, by_channel
 
 
 def short_day(context: Context, day: date) -> ShortDate:
@@ -42,8 +42,17 @@ def weekday_and_time(context: Context, instant: datetime) -> Deadline:
 
 
 def until_day(context: Context, day: date) -> Text:
-    """Return «до пятницы, 19 марта» or "until Friday 19 March"."""
-    return Text.of("until-day", weekday=day.isoweekday(), day=short_day(context, day))
+    """Return «до пятницы, 19 марта» or "until Friday 19 March". A chat omits the weekday."""
+    words = short_day(context, day)
+    return by_channel(
+        chat=Text.of("until-date", day=words),
+        elsewhere=Text.of("until-day", weekday=day.isoweekday(), day=words),
+    )
+
+
+def by_time(instant: datetime) -> Deadline:
+    """Return «до 19 марта, 18:00» or "by 19 March, 18:00", for a request in a chat."""
+    return Deadline(instant, Text.of("by-date", day=instant))
 
 
 def until_time(context: Context, instant: datetime) -> Deadline:

@@ -18,7 +18,18 @@ from bot.framework.policies import ObjectIds, Policy
 from bot.framework.problems import Problem
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, JobContext, Request
-from bot.framework.screen import Block, Button, Figure, Icon, Options, Row, Screen, Text, Value
+from bot.framework.screen import (
+    Block,
+    Button,
+    Figure,
+    Icon,
+    Marker,
+    Options,
+    Row,
+    Screen,
+    Text,
+    Value,
+)
 from bot.lib.parsing.rich_text import RichText
 
 if TYPE_CHECKING:
@@ -154,6 +165,10 @@ class Route:
     """
     email_preview: EmailPreview | None = None
     """Set if staff may see the button's email first. Its screen adds `preview_button`."""
+    marker: Marker | None = None
+    """Opens the chat message of a page."""
+    is_answer: bool = False
+    """Whether a press redraws its message, even a notice, and even if it is refused."""
 
     @property
     def read_only_handler(self) -> Handler:

@@ -18,6 +18,7 @@ from babel.numbers import get_decimal_symbol, get_group_symbol
 from fluent.runtime import FluentBundle, FluentResource
 
 from bot.framework.screen import (
+    ByChannel,
     Capitalised,
     Choice,
     Deadline,
@@ -41,6 +42,9 @@ _MAX_INLINE_VALUE_CHARS = 1000
 
 A longer one is replaced with a placeholder, and put in after formatting.
 """
+
+_DAYS_WITHOUT_YEAR = 182
+"""A chat omits the year of a day that is at most this far from today."""
 
 _WORD_JOINER = "\u2060"
 _AUTOLINK_POSITION = re.compile(
@@ -95,6 +99,15 @@ class Translator:
             for language in Language
         }
         self.has_full_dates = False
+        self.is_for_chat = False
+        self.today: date | None = None
+
+    def for_chat(self, today: date | None) -> Translator:
+        """Return a translator with the chat's wording: no zone, and no year near `today`."""
+        translator = copy.copy(self)
+        translator.is_for_chat = True
+        translator.today = today
+        return translator
 
     def with_full_dates(self) -> Translator:
         """Return a translator that writes every day with its year, and a time with its zone."""
@@ -186,6 +199,13 @@ class Translator:
                 return html.escape(value.text, quote=False)
             case Status():
                 return self._format_value(value.text, language)
+            case ByChannel():
+                wording = value.chat if self.is_for_chat else value.elsewhere
+                return "" if wording is None else self._format_value(wording, language)
+            case ShortDate(day, "d MMMM" | "d MMMM y") if self.today:
+                return self._format_date(day, language)
+            case ShortTime() if self.is_for_chat:
+                return self._format_value(value.at, language)
             case Capitalised():
                 line = str(self._format_value(value.text, language))
                 return _FIRST_LETTER.sub(lambda match: match[1] + match[2].upper(), line)
@@ -217,18 +237,23 @@ class Translator:
             case LocalTime():
                 return value.text
             case tuple():
-                return "\n".join(self._format(line, language) for line in value)
+                return "\n".join(filter(None, (self._format(line, language) for line in value)))
             case Hours():
                 hours = self.format_time_range(value.starts_at, value.ends_at, language)
                 return f"{self._format_day(value.starts_at, language)}, {hours}"
-            case datetime() if self.has_full_dates:  # a weekday would break an email's sentence
-                day = format_long_date(value.astimezone(self._zone).date(), language)
-                return f"{day}, {self.format_time_range(value, None, language)}"
+            case datetime() if self.has_full_dates or self.is_for_chat:  # without a weekday
+                words = self._format_date(value.astimezone(self._zone).date(), language)
+                return f"{words}, {self.format_time_range(value, None, language)}"
             case datetime():
                 return self.format_datetime(value, language)
             case date():
-                return format_long_date(value, language)
+                return self._format_date(value, language)
         return self._format_value(str(value), language)
+
+    def _format_date(self, day: date, language: Language) -> str:
+        if self.today and abs(day.toordinal() - self.today.toordinal()) <= _DAYS_WITHOUT_YEAR:
+            return format_date(day, "d MMMM", language)
+        return format_long_date(day, language)
 
     def _short_time_text(self, time: ShortTime, language: Language) -> Text:
         local = time.at.astimezone(self._zone)
@@ -246,7 +271,9 @@ class Translator:
     def _format_day(self, instant: datetime, language: Language) -> str:
         local = instant.astimezone(self._zone)
         weekday = format_date(local, "EEEE", locale=language)
-        day = format_long_date(local.date(), language)
+        day = self._format_date(local.date(), language)
+        if self.is_for_chat:
+            return self._format(Text.of("weekday-and-day", weekday=weekday, day=day), language)
         if language is Language.RU:
             return f"{day}, {weekday}"
         return f"{weekday} {day}"
@@ -261,6 +288,8 @@ class Translator:
             end = ends_at.astimezone(self._zone)
             if start < end and start.date() == end.date():
                 times += f"–{end:%H:%M}"
+        if self.is_for_chat:
+            return times
         return f"{times} ({self._zone_label(start, language)})"
 
     def _zone_label(self, local: datetime, language: Language) -> str:

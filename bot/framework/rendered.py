@@ -14,7 +14,7 @@ from itertools import takewhile
 from typing import Any, Literal, NamedTuple
 
 from bot.framework.callbacks import mark_permanent
-from bot.framework.screen import ButtonKind, Look
+from bot.framework.screen import ButtonKind, Look, Placement
 from bot.lib.charts.chart import Chart
 from bot.lib.charts.stored import load_chart
 
@@ -37,6 +37,8 @@ class RenderedButton(NamedTuple):
     """See `Button.count`."""
     is_in_block: bool = False
     """Whether one of the blocks has it, where a page shows it."""
+    row: int = 0
+    is_confirmation: bool = False
 
     @property
     def target(self) -> str:
@@ -136,6 +138,7 @@ class RenderedRow:
     """Encoded callback data for each cell after the title, or none."""
     email_label: str = ""
     """The HTML of `Row.email_label`, or the complete date that leads a row of an email."""
+    is_chosen: bool | None = None
 
 
 BlockKind = Literal[
@@ -193,6 +196,9 @@ class RenderedBlock:
     """Whether it is part of the `Aside`."""
     is_excerpt: bool = False
     """See `Heading.is_excerpt`."""
+    placement: str = Placement.ORDINARY
+    is_quoted: bool = False
+    """These two are for the layout of a chat; see `Group`."""
 
 
 @dataclass(frozen=True)
@@ -290,6 +296,11 @@ class RenderedScreen:
     def has_only_buttons(self) -> bool:
         """Whether there are buttons but no text, so that the pressed message keeps its text."""
         return bool(self.buttons) and not self.html
+
+    def on_page(self, page: int, page_count: int, row_count: int) -> RenderedScreen:
+        """Return a copy at this page. Only the first is live, since a refresh returns to it."""
+        live = "" if page else self.live
+        return replace(self, page=page, page_count=page_count, row_count=row_count, live=live)
 
     def without_actions(self, targets: Collection[str]) -> RenderedScreen:
         """Return a copy without the actions whose callback data or URL is among `targets`.

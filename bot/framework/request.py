@@ -16,7 +16,7 @@ from bot.framework.records.models import Record, Subject
 from bot.framework.rendered import RenderedScreen
 from bot.framework.rendering import FIRST_PAGE, Viewport
 from bot.framework.screen import Screen
-from bot.lib.address import EMAIL, Address
+from bot.lib.address import EMAIL, TELEGRAM, Address
 from bot.lib.refusal import Refusal
 
 if TYPE_CHECKING:
@@ -202,7 +202,7 @@ class Context:
             key = (id(notification.screen), language)
             if key not in bodies:
                 rendered = self.app.renderer.render_message(
-                    notification.screen, language, sender_id=self.sender_id
+                    notification.screen, language, today=self.today, sender_id=self.sender_id
                 )
                 bodies[key] = rendered.to_json()
             messages.append(notification.to_message(bodies[key], is_automatic=self.is_automatic))
@@ -350,8 +350,23 @@ class Request(Context):
     def render(
         self, screen: Screen, language: Language, viewport: Viewport = FIRST_PAGE
     ) -> RenderedScreen:
-        """Render a screen, without the buttons for channels that are not configured."""
-        return self.app.renderer.render(screen, language, viewport, self._is_available)
+        """Render a screen for the user's channel, without buttons for unconfigured channels."""
+        if self.is_in_chat:
+            return self.render_for_chat(screen, language, viewport)
+        return self.app.renderer.render_page(screen, language, viewport, self._is_available)
+
+    def render_for_chat(
+        self, screen: Screen, language: Language, viewport: Viewport = FIRST_PAGE
+    ) -> RenderedScreen:
+        if screen.source and not screen.marker:
+            screen = screen.marked(self.app.routes[type(screen.source)].marker)
+        return self.app.renderer.render(screen, language, viewport, self._is_available, self.today)
+
+    @property
+    def is_in_chat(self) -> bool:
+        """Whether the reply is a chat message, not a page or an email."""
+        sender = self.sender
+        return sender.address.channel == TELEGRAM and not (sender.session or sender.link_subject)
 
     def _is_available(self, callback: Callback) -> bool:
         channel = self.app.routes[type(callback)].required_channel
@@ -367,10 +382,10 @@ class Request(Context):
         if self.actor.link_subject is not None:  # the page is the receipt
             return screen
         if is_chat_only or EMAIL not in self.app.channels:
-            rendered = self.render(screen, self.language)
+            rendered = self.render_for_chat(screen, self.language)
         else:
             rendered = self.app.renderer.render_message(
-                screen, self.language, is_available=self._is_available
+                screen, self.language, today=self.today, is_available=self._is_available
             )
         delivery_id = self.store.outbox.enqueue(
             self.actor.id,

@@ -46,7 +46,7 @@ from bot.framework.records import access, editing, email_previews
 from bot.framework.records.declaration import RecordType
 from bot.framework.records.models import Subject
 from bot.framework.request import Request
-from bot.framework.screen import Screen, Text
+from bot.framework.screen import Marker, Screen, Text
 from bot.lib.refusal import Refusal
 
 H = TypeVar("H", bound=Callable[..., Screen])
@@ -56,15 +56,23 @@ T = TypeVar("T")
 class Routes:
     """Collects the routes and jobs of a feature."""
 
-    def __init__(self, permission: Permission, *, section: type[Callback] | None = None) -> None:
+    def __init__(
+        self,
+        permission: Permission,
+        *,
+        section: type[Callback] | None = None,
+        marker: Marker | None = None,
+    ) -> None:
         """Start an empty collection.
 
         Args:
             permission: What its routes need, unless they name another permission.
             section: The page of the menu under which its routes belong; see `Route.section`.
+            marker: What opens their screens in a chat.
         """
         self._permission = permission
         self._section = section
+        self._marker = marker
         self._parts: list[Feature] = []
 
     def page(  # noqa: PLR0913 - named options
@@ -115,6 +123,7 @@ class Routes:
                 required_channel=required_channel,
                 path=path,
                 section=self._section,
+                marker=self._marker,
                 functions=(handler,),
                 allows_email_link=allows_email_link,
                 authorise=_bind_optional(authorise),
@@ -197,6 +206,7 @@ class Routes:
         allows_email_link: bool = False,
         authorise: Callable[..., object] | None = None,
         email_preview: EmailPreview | None = None,
+        is_answer: bool = False,
     ) -> Callable[[H], H]:
         """Declare a handler that changes something.
 
@@ -208,6 +218,7 @@ class Routes:
             allows_email_link: See `Route.allows_email_link`.
             authorise: See `Route.authorise`.
             email_preview: See `Route.email_preview`.
+            is_answer: See `Route.is_answer`. `refresh` must then return the card.
         """
 
         def register(handler: H) -> H:
@@ -218,10 +229,12 @@ class Routes:
                 refresh=_bind(refresh),
                 required_channel=required_channel,
                 section=self._section,
+                marker=self._marker,
                 functions=_without_none(handler, refresh, confirm),
                 allows_email_link=allows_email_link,
                 authorise=_bind_optional(authorise),
                 email_preview=email_preview,
+                is_answer=is_answer,
             )
             if confirm:
                 ask_first = partial(run_if_agreed, route, _bind(confirm))
@@ -276,6 +289,7 @@ class Routes:
                     permission,
                     refresh=_bind(refresh),
                     section=self._section,
+                    marker=self._marker,
                     opens_form=form,
                     functions=_without_none(handler, refresh, initial, preview),
                 )

@@ -46,7 +46,8 @@ page-older = Older
 page-earlier-arrow = ←
 page-later-arrow = →
 page-position = Page { $page } of { $total }
-page-whole-list = whole list on the website
+page-items = { $first }–{ $last } of { $total }
+fold-caption = Details
 more-button = More…
 short-time = { $days_ahead ->
         [-1] yesterday
@@ -62,6 +63,8 @@ zone-europe-moscow = { "" }
 day-and-weekday = { $weekday } { $day }
 weekday-and-day = { $weekday } { $day }
 day-and-time = { $day }, { $time }
+until-date = until { $day }
+by-date = by { $day }
 # $weekday is the ISO number, from 1 for Monday.
 until-day = until { $weekday ->
         [1] Monday

@@ -47,7 +47,8 @@ page-older = Более ранние
 page-earlier-arrow = ←
 page-later-arrow = →
 page-position = Страница { $page } из { $total }
-page-whole-list = весь список на сайте
+page-items = { $first }–{ $last } из { $total }
+fold-caption = Подробности
 more-button = Ещё…
 short-time = { $days_ahead ->
         [-1] вчера
@@ -62,6 +63,8 @@ zone-europe-moscow = МСК
 day-and-weekday = { $day }, { $weekday }
 weekday-and-day = { $weekday }, { $day }
 day-and-time = { $day }, { $time }
+until-date = до { $day }
+by-date = до { $day }
 # $weekday is the ISO number, from 1 for Monday.
 until-day = до { $weekday ->
         [1] понедельника

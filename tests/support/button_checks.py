@@ -4,11 +4,20 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 
-from bot.framework.chat_layout import MAX_ROWS, label_width, max_label_width
+from bot.framework.chat_layout import sizes
+from bot.framework.chat_layout.message import ChatMessage
+from bot.framework.chat_layout.sizes import label_width, max_label_width
 from bot.framework.rendered import RenderedScreen
-from bot.framework.rendering import _Rendering
-from bot.framework.screen import Capitalised, LocalTime, Screen, Text
+from bot.framework.screen import (
+    ButtonKind,
+    ByChannel,
+    Capitalised,
+    LocalTime,
+    Text,
+)
+from bot.sandbox.telegram.text import plain_spaces
 
 problems: set[str] = set()
 """Problems found since the current test began."""
@@ -24,45 +33,52 @@ _BUTTON_MENTION = re.compile(
 def _has_user_text(value: object) -> bool:
     if isinstance(value, Text):
         return any(map(_has_user_text, value.values.values()))
+    if isinstance(value, ByChannel):
+        return _has_user_text(value.chat)
     if isinstance(value, Capitalised):
         return _has_user_text(value.text)
     return isinstance(value, str | LocalTime)  # the hours that staff typed for a poll
 
 
-def _find_overlong_labels(rendering: _Rendering, screen: Screen) -> Iterator[str]:
+def _find_overlong_labels(message: ChatMessage) -> Iterator[str]:
     """Report labels that a phone would truncate, unless they contain user-supplied text."""
-    for button in screen.actions:
-        label = rendering.parts.plain_text(button.label)
+    for button in message._screen.actions:
+        label = message._parts.plain_text(button.label)
         if label_width(label) > _MAX_OWN_LABEL_WIDTH and not _has_user_text(button.label):
             yield f"{button.label.key}: {label!r} has {label_width(label)}"
 
 
 def find_misfits(rendered: RenderedScreen) -> Iterator[str]:
-    """Report a keyboard that is too high for a phone, and labels that are too wide for it."""
+    """Report a second blue button, and labels that are too wide for a phone."""
     labels = [[button.label for button in row] for row in rendered.buttons]
-    if sum(not all(each.is_ballot_option for each in row) for row in rendered.buttons) > MAX_ROWS:
-        yield f"too many rows: {rendered.html[:80]!r} {labels}"
+    if sum(each.kind == ButtonKind.PRIMARY for row in rendered.buttons for each in row) > 1:
+        yield f"several blue buttons: {labels}"
     for row in labels:
         if max(map(label_width, row)) > max_label_width(len(row)):
             yield f"too wide: {row}"
 
 
+def measure_height(rendered: RenderedScreen) -> int:
+    """Return the lines of a chat message with its keyboard."""
+    return sizes.count_lines(rendered.html) + sizes.LINES_PER_KEYBOARD_ROW * len(rendered.buttons)
+
+
 def _find_missing_buttons(rendered: RenderedScreen) -> Iterator[str]:
-    labels = [button.label for row in rendered.buttons for button in row]
-    for other_screen, name in _BUTTON_MENTION.findall(rendered.html):
-        if not other_screen and not any(label.startswith(name) for label in labels):
+    labels = [plain_spaces(button.label) for row in rendered.buttons for button in row]
+    for other_screen, name in _BUTTON_MENTION.findall(plain_spaces(rendered.html)):
+        if not other_screen and not any(name in label for label in labels):
             yield f"no button {name!r}: {rendered.html[:300]!r} {labels}"
 
 
 def install() -> None:
     """Patch the renderer to check every screen for the rest of the process."""
-    render = _Rendering.render
+    render = ChatMessage.render
 
-    def render_and_check(self: _Rendering, screen: Screen) -> RenderedScreen:
-        rendered = render(self, screen)
-        problems.update(_find_overlong_labels(self, screen), _find_missing_buttons(rendered))
-        if not self.viewport.rows_per_page:  # a web page has its own layout
-            problems.update(find_misfits(rendered))
+    def render_and_check(self: ChatMessage, wanted_page: int) -> RenderedScreen:
+        rendered = render(self, wanted_page)
+        under_more = replace(rendered, buttons=tuple((each,) for each in self._keyboard.hidden))
+        problems.update(_find_overlong_labels(self), _find_missing_buttons(rendered))
+        problems.update(find_misfits(rendered), find_misfits(under_more))
         return rendered
 
-    _Rendering.render = render_and_check  # type: ignore[method-assign]
+    ChatMessage.render = render_and_check  # type: ignore[method-assign]

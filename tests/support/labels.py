@@ -43,7 +43,7 @@ def ru_prefix(key: str, *variables: str) -> str:
 
 
 def ticked(label: str) -> str:
-    """Return a label as the chat shows the option that is chosen."""
+    """Return a label as the harness reads a green button."""
     return f"✓ {label}"
 
 

@@ -17,14 +17,16 @@ from bot.app.composition import build_app
 from bot.channels.email.channel import Mailer
 from bot.channels.telegram.client import create_client
 from bot.config.settings import Settings
+from bot.framework.i18n import restore_links
 from bot.framework.request import Context
 from bot.lib.address import telegram_address
 from bot.runtime.delivery.rate_limit import RateLimiter
 from bot.runtime.file_store import FILES_FOLDER
-from bot.sandbox.demo.driver import ChatDriver, InstantClock
+from bot.sandbox.demo.driver import ChatDriver, InstantClock, name_buttons
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.in_process import InProcessRequest
 from bot.sandbox.telegram.models import Json
+from bot.sandbox.telegram.text import plain_spaces
 from storage.database import Database
 from storage.store import Store
 from tests.support import engines
@@ -171,10 +173,25 @@ class World(ChatDriver):
         self.clock.current_time = snapshot.current_time
         _write_stored_files(self.settings.data_dir, snapshot.files)
 
+    def keyboard(self, user_id: int) -> list[list[str]]:
+        """Return the rows of the newest message's buttons, with numbers as numbers."""
+        rows = next(self._newest_first(user_id))["buttons"]
+        return [[button["text"] for button in row] for row in rows]
+
+    def unfolded(self, user_id: int, position: int = -1) -> str:
+        """Return one of `messages` without its fold: what the user was certainly shown."""
+        message = self.telegram.data.messages[self.messages(user_id)[position]["message_id"]]
+        units = message.text.encode("utf-16-le")
+        for entity in reversed(message.entities):
+            if entity["type"] == "expandable_blockquote":
+                end = entity["offset"] + entity["length"]
+                units = units[: 2 * entity["offset"]] + units[2 * end :]
+        return plain_spaces(restore_links(units.decode("utf-16-le")))
+
     async def all_labels(self, user_id: int) -> list[str]:
         """Return `labels` and those under "More" and on the other pages."""
         hidden = await self._hidden_parts(user_id, next(self._newest_first(user_id))["message_id"])
-        labels = [label for _text, buttons in hidden for label, _data in buttons]
+        labels = [label for part in hidden for label, _data in name_buttons(*part)]
         return list(dict.fromkeys([*self.labels(user_id), *labels]))
 
     async def rows(self, sql: str) -> list[tuple[object, ...]]:

@@ -131,7 +131,7 @@ class ContentBuilder:
             elif block.is_aside:
                 parts.append(Part("note", block.html))
             else:
-                parts.append(_text_part("\n".join(list_lines(block, has_bars=False))))
+                parts.append(_text_part("\n".join(list_lines(block))))
         return parts
 
     def _list_table_parts(self, table: RenderedBlock) -> list[Part]:
@@ -189,7 +189,7 @@ class ContentBuilder:
                 question.append(Part("caption", escape(self.translate(Text("email-options")))))
             options = Part("list", items=self._list_options(answers))
             return [*self._button_and_links(others), *question, options]
-        has_main = bool(others) and others[0].kind in {ButtonKind.LEADING, ButtonKind.PRIMARY}
+        has_main = bool(others) and others[0].kind == ButtonKind.PRIMARY
         if has_main and others[0].is_in_block:
             return [*question, *self._button_and_links([others[0], *answers, *others[1:]])]
         if has_main:  # the question is about something else

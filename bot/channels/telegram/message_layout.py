@@ -19,10 +19,6 @@ from bot.lib.parsing.rich_text import fits_in_message, strip_html
 from bot.lib.parsing.text import utf16_length
 
 _SAFE_CHUNK_CHARS = MessageLimit.MAX_TEXT_LENGTH // 2  # a character is one or two UTF-16 units
-_STYLE_BY_KIND: dict[str, str] = {
-    ButtonKind.PRIMARY: KeyboardButtonStyle.PRIMARY,
-    ButtonKind.DESTRUCTIVE: KeyboardButtonStyle.DANGER,
-}
 
 
 @dataclass(frozen=True)
@@ -104,8 +100,18 @@ def inline_keyboard(rendered: RenderedScreen) -> InlineKeyboardMarkup | None:
     return InlineKeyboardMarkup(rows) if rows else None
 
 
+def _choose_style(button: RenderedButton) -> str | None:
+    if button.is_chosen:
+        return KeyboardButtonStyle.SUCCESS
+    if button.is_confirmation:
+        return KeyboardButtonStyle.DANGER
+    if button.kind == ButtonKind.PRIMARY:
+        return KeyboardButtonStyle.PRIMARY
+    return None
+
+
 def _inline_button(button: RenderedButton) -> InlineKeyboardButton:
-    style = _STYLE_BY_KIND.get(button.kind)
+    style = _choose_style(button)
     if button.url:
         return InlineKeyboardButton(button.label, url=button.url, style=style)
     return InlineKeyboardButton(button.label, callback_data=button.data, style=style)

@@ -39,6 +39,8 @@ UPLOAD_STATUS_DELAY_SECONDS = 1.0
 UPLOAD_STATUS_INTERVAL_SECONDS = 4.0
 MIN_BACKOFF_SECONDS = 1
 MAX_BACKOFF_SECONDS = 60
+MAX_TOAST_CHARS = 80
+"""A longer text cannot be read before a toast fades, so it is a pop-up that waits for "OK"."""
 MAX_SHORT_ALERT_CHARS = 100
 """A length that fits a pop-up even if every character takes two UTF-16 units."""
 _MAX_TRACKED_CHATS = 10_000
@@ -115,7 +117,7 @@ class ReplySender:
     async def _answer_private_press(self, pending: PendingReply, query_id: str) -> None:
         rendered = pending.reply.rendered
         alert = rendered.alert
-        show_alert = bool(alert) and not rendered.has_only_buttons
+        show_alert = len(alert) > MAX_TOAST_CHARS
         answer = partial(self.sender.answer_callback, query_id, alert, show_alert=show_alert)
         try:
             is_shown = await self._retry(pending, answer)
@@ -333,7 +335,8 @@ class ReplySender:
     def _remember_message(self, pending: PendingReply, message_id: int) -> None:
         chat_id = pending.incoming.chat_id
         self.throttle.grant_free_press(chat_id, message_id)
-        if pending.reply.rendered.buttons:
+        is_redrawn_notice = pending.reply.permanent and pending.reply.edit_in_place
+        if pending.reply.rendered.buttons and not is_redrawn_notice:
             self._keyboard_messages[chat_id] = KeyboardMessage(message_id, pending.album)
 
     async def _retry(self, pending: PendingReply, call: Callable[[], Awaitable[T]]) -> T:

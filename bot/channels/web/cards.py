@@ -129,7 +129,7 @@ def load_card(request: Request, path: str, query: Mapping[str, str]) -> Card:
 
     codec = request.app.renderer.codec
     row_limits = {}
-    for block in screen.flat_blocks:
+    for block in screen.for_page().flat_blocks:
         if isinstance(block, Section):
             row_limits[codec.encode(block.callback)] = block.max_rows
     for button in card.rendered.actions:

@@ -129,7 +129,7 @@ def arrange_actions(rendered: RenderedScreen) -> Actions:
                 buttons.append(button)
         return buttons
 
-    primary = of_kind(ButtonKind.LEADING, ButtonKind.PRIMARY)
+    primary = of_kind(ButtonKind.PRIMARY)
     secondary = of_kind(ButtonKind.SECONDARY)
     rare = [*of_kind(ButtonKind.RARE), *of_kind(ButtonKind.DESTRUCTIVE)]
     fallbacks = of_kind(ButtonKind.FALLBACK)

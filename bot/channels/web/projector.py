@@ -53,7 +53,7 @@ class ProjectorPage:
                 return None
             content = projector.projector_screen(context, meeting)
             link = projector.check_in_link(context, meeting)
-            return app.renderer.render(content, app.default_language), link
+            return app.renderer.render_page(content, app.default_language), link
 
         loaded = await self.database.read(load)
         qr_svg = None
@@ -63,7 +63,7 @@ class ProjectorPage:
                 qr_svg = _render_check_in_code(check_in_link)
         else:
             ended = screen(Heading(Text("projector-ended")))
-            rendered = app.renderer.render(ended, app.default_language)
+            rendered = app.renderer.render_page(ended, app.default_language)
         response = self.pages.render_template(
             "projector.html",
             app.default_language,

@@ -96,7 +96,7 @@ class PublicPages:
     def _render(self, request: Request, content: Screen, *, is_cover: bool = False) -> Response:
         language = self.pages.browser_language(request)
         viewport = Viewport(rows_per_page=ROWS_PER_PAGE)
-        rendered = self.pages.app_context.renderer.render(content, language, viewport)
+        rendered = self.pages.app_context.renderer.render_page(content, language, viewport)
         return self.pages.render_template(
             "public_screen.html",
             language,

@@ -45,6 +45,7 @@ from bot.framework.screen import (
     Capitalised,
     Heading,
     Icon,
+    Marker,
     Markup,
     Meta,
     Screen,
@@ -88,7 +89,7 @@ ANNOUNCEMENT = RecordType[Announcement](
 _ASKED_ORGANISATION = Acting(among=services.list_asked_ids, by_contacts=True)
 """The source of a handler's `acting_for`: an organisation that is asked to confirm reading."""
 
-routes = Routes(Permission.READ, section=callbacks.ShowAnnouncements)
+routes = Routes(Permission.READ, section=callbacks.ShowAnnouncements, marker=Marker.ANNOUNCEMENT)
 routes.tab(MenuSection.MESSAGES, callbacks.ShowAnnouncements(), "menu-announcements", 1)
 
 

@@ -56,6 +56,7 @@ from bot.framework.screen import (
     Heading,
     Icon,
     LazyFile,
+    Marker,
     Row,
     Screen,
     Section,
@@ -143,7 +144,7 @@ PROJECT = RecordType[Project](
     downloads={"passport": _passport},
 )
 
-routes = Routes(Permission.READ, section=callbacks.ShowCooperation)
+routes = Routes(Permission.READ, section=callbacks.ShowCooperation, marker=Marker.ORGANISATION)
 routes.tab(MenuSection.PARTICIPANTS, callbacks.ShowCooperation(), "menu-cooperation", 4)
 
 

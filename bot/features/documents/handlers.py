@@ -55,6 +55,7 @@ from bot.framework.screen import (
     Facts,
     Heading,
     Icon,
+    Marker,
     Meta,
     Row,
     Screen,
@@ -160,7 +161,7 @@ VERSION = RecordType[DocumentVersion](
     downloads={"changes": services.changes_file},
 )
 
-routes = Routes(Permission.READ, section=callbacks.ShowDocuments)
+routes = Routes(Permission.READ, section=callbacks.ShowDocuments, marker=Marker.DOCUMENT)
 routes.tab(MenuSection.DOCUMENTS, callbacks.ShowDocuments(), "menu-documents", 1)
 
 
@@ -225,7 +226,7 @@ def show_document(request: Request, document: Document) -> Screen:
 
     blocks.append(Heading(Text("document-versions"), link=upload))
     if versions:
-        blocks.append(Table(versions, partial(views.version_row, request), min_chat_rows=2))
+        blocks.append(Table(versions, partial(views.version_row, request)))
     else:
         blocks.append(Text("document-no-versions"))
     if steps:

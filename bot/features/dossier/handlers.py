@@ -25,13 +25,14 @@ from bot.framework.screen import (
     Button,
     Heading,
     LazyFile,
+    Marker,
     Screen,
     Text,
     screen,
 )
 from bot.lib.archives import file_name
 
-routes = Routes(Permission.MANAGE, section=callbacks.ShowDossier)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowDossier, marker=Marker.DOCUMENT)
 routes.tab(MenuSection.DOCUMENTS, callbacks.ShowDossier(), "dossier", 2)
 
 

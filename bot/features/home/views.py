@@ -64,7 +64,7 @@ def settings_screen(entries: Sequence[MenuEntry]) -> Screen:
 
 def draft_callout(request: Request, draft: Draft) -> Callout:
     """Name an unfinished form, with the buttons to resume or delete it."""
-    buttons = [resume_draft_button(draft).as_leading(), delete_draft_button(draft).as_destructive()]
+    buttons = [resume_draft_button(draft).as_primary(), delete_draft_button(draft).as_destructive()]
     form_title = Capitalised(request.app.forms[draft.form].form.title)
     return Callout("neutral", Text("task-draft"), text=form_title, buttons=buttons)
 

@@ -81,7 +81,7 @@ def build_note(request: Request) -> Screen | None:
         Callout("neutral", first.title, text=lines(*first.details)),
         _build_table(request, tasks, events, running.list_figures(request, overviews)),
         Aside(Text("note-why")),
-        buttons=[main_button.as_leading(), _all_tasks_button()],
+        buttons=[main_button.as_primary(), _all_tasks_button()],
     )
     return replace(note, email_subject=subject, is_email_signed=False)
 

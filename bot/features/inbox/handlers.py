@@ -37,6 +37,7 @@ from bot.framework.screen import (
     Capitalised,
     Heading,
     Icon,
+    Marker,
     Meta,
     Row,
     Screen,
@@ -107,7 +108,7 @@ ANSWER = RecordType[InboxAnswer](
     files=lambda answer: answer.files.split(),
 )
 
-routes = Routes(Permission.MANAGE, section=callbacks.ShowInbox)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowInbox, marker=Marker.MESSAGE)
 routes.tab(
     MenuSection.MESSAGES,
     callbacks.ShowInbox(),

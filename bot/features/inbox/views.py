@@ -18,7 +18,7 @@ from bot.features.inbox.choices import (
 )
 from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.framework.callbacks import Callback
-from bot.framework.chat_layout import wrap_buttons
+from bot.framework.chat_layout.keyboard import fill_rows
 from bot.framework.permissions import Permission
 from bot.framework.records import access, copies
 from bot.framework.records.declaration import type_of
@@ -228,7 +228,7 @@ def describe_choice(context: Context, choice: FilingChoice) -> Text:
 def _fit_as_buttons(context: Context, choices: Sequence[FilingChoice]) -> bool:
     """Return whether the options' own labels tell them apart, and leave room for the actions."""
     labels = [context.app.in_default_language(choice.label) for choice in choices]
-    rows = list(wrap_buttons([RenderedButton(label, "") for label in labels]))
+    rows = list(fill_rows([RenderedButton(label, "") for label in labels]))
     return len(set(labels)) == len(labels) and 0 < len(rows) <= MAX_CHOICE_ROWS
 
 

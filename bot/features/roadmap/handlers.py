@@ -56,6 +56,7 @@ from bot.framework.screen import (
     Figures,
     Heading,
     Icon,
+    Marker,
     Markup,
     Meta,
     Screen,
@@ -153,7 +154,7 @@ _EXPORT_COLUMNS = (
     Text("label-action_done_on"),
 )
 
-routes = Routes(Permission.MANAGE, section=callbacks.ShowRoadmap)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowRoadmap, marker=Marker.MILESTONE)
 routes.tab(
     MenuSection.ROADMAP, callbacks.ShowRoadmap(), "menu-roadmap", 1, permission=Permission.READ
 )

@@ -9,7 +9,7 @@ from datetime import date
 from bot.features.roadmap import callbacks, rules, views
 from bot.features.roadmap.lateness import visible_stages
 from bot.features.roadmap.models import ActionItem, Stage, State
-from bot.framework.chat_layout import shorten_label
+from bot.framework.chat_layout.sizes import MAX_LABEL_WIDTH
 from bot.framework.forms.questions import list_participants
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Request
@@ -27,6 +27,7 @@ from bot.framework.screen import (
     Text,
     Value,
 )
+from bot.lib.parsing.text import shorten_line
 
 MAX_OWNERS_IN_ROW = 40
 """How many owners a row offers. The others are found by Edit, whose picker can be searched."""
@@ -152,7 +153,9 @@ def _list_owner_labels(request: Request, items: Sequence[ActionItem]) -> dict[in
     owners_first = sorted(participants, key=lambda participant_id: participant_id not in owner_ids)
     labels = {}
     for participant_id in owners_first[:MAX_OWNERS_IN_ROW]:
-        labels[participant_id] = Text.of("as-is", text=shorten_label(participants[participant_id]))
+        labels[participant_id] = Text.of(
+            "as-is", text=shorten_line(participants[participant_id], MAX_LABEL_WIDTH)
+        )
     return labels
 
 

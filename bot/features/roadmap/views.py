@@ -233,4 +233,4 @@ def report_table(context: Context, reports: Sequence[Report]) -> Table[Report]:
             status=short_day(context, local_day(context, report.at)),
         )
 
-    return Table(reports, to_row, min_chat_rows=2)
+    return Table(reports, to_row)

@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from bot.framework.chat_layout import wrap_buttons
+from bot.framework.chat_layout.keyboard import fill_rows
 from bot.framework.forms import callbacks, text_keys
 from bot.framework.forms.engine import (
     Answers,
@@ -250,7 +250,7 @@ def _split_into_pages(options: Mapping[int, str]) -> list[list[int]]:
     """
     buttons = [RenderedButton(f"✓ {label}", str(option_id)) for option_id, label in options.items()]
     pages: list[list[int]] = []
-    for position, row in enumerate(wrap_buttons(buttons)):
+    for position, row in enumerate(fill_rows(buttons)):
         if position % OPTION_ROWS_PER_PAGE == 0:
             pages.append([])
         pages[-1] += [int(button.data) for button in row]

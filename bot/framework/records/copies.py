@@ -395,7 +395,7 @@ def _plan_update(
     def render(identity: int, language: str, sender_id: int, *, is_resent: bool) -> str:
         message = replace(by_identity[identity], is_resent=is_resent)
         rendered = context.app.renderer.render_message(
-            message, Language(language), sender_id=sender_id
+            message, Language(language), today=context.today, sender_id=sender_id
         )
         return rendered.to_json()
 

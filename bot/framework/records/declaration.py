@@ -22,7 +22,7 @@ from bot.framework.records.models import (
     Subject,
     type_name,
 )
-from bot.framework.screen import Button, LazyFile, Screen, Text, TextFile
+from bot.framework.screen import Button, LazyFile, Marker, Screen, Text, TextFile
 from bot.lib.refusal import Refusal
 
 if TYPE_CHECKING:
@@ -263,6 +263,11 @@ class RecordType(Generic[R]):
         if deletion is None:
             raise Refusal("button-expired")
         raise Refusal("record-is-deleted", kind=self.label, at=deletion.at)
+
+
+def marker_of(context: Context, record_type: RecordType[Any]) -> Marker | None:
+    """Return what opens the chat's messages about such a record: the marker of its card."""
+    return context.app.routes[type(record_type.show(0))].marker
 
 
 def type_of(context: Context, record: Record) -> RecordType[Any]:

@@ -531,7 +531,7 @@ def show_as_text(request: Request, callback: callbacks.CopyAsText) -> Screen:
     if record_type.messages.notice is None or access.is_cancelled(request, record):
         raise Refusal("record-is-cancelled")
     notice = record_type.messages.notice(request, record)
-    rendered = request.render(notice, request.app.default_language)
+    rendered = request.app.renderer.render_page(notice, request.app.default_language)
     text = restore_links(html_to_text_with_urls(rendered.html))
     for button in rendered.actions:
         if button.kind == ButtonKind.OPTION and not button.hint:  # the text lists those with one

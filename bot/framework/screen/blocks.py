@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
+from enum import StrEnum
+from typing import Any, ClassVar
 
 from bot.framework.callbacks import Callback
 from bot.framework.screen.buttons import Button, ButtonKind
@@ -18,9 +19,6 @@ from bot.framework.screen.values import (
     Value,
 )
 from bot.lib.charts.chart import Chart
-
-_MAX_FACT_BUTTONS = 10
-"""Two rows of numbers. The buttons of further facts go under "More", with their names."""
 
 
 @dataclass(frozen=True)
@@ -48,7 +46,7 @@ class Heading:
     text: Value
     """The subject itself, such as a ballot's question."""
     eyebrow: Value = None
-    """What kind of thing the subject is. A page puts it above the title, after the way back."""
+    """What kind of thing the subject is. A page puts it above the title; a chat leaves it out."""
     summary: Value = None
     """One or two sentences under the title."""
     status: Status | None = None
@@ -57,10 +55,7 @@ class Heading:
     link: Button | None = None
     """A small action beside a caption, such as "Add", or beside the `status` that it changes."""
     is_excerpt: bool = False
-    """Whether the title only repeats the first words of the text.
-
-    A chat then begins with the text, and has only the eyebrow, at the end.
-    """
+    """Whether the title only repeats the first words of the text, so a chat leaves it out."""
 
 
 @dataclass(frozen=True)
@@ -73,11 +68,11 @@ class Options:
     note: Value = None
     """A line under the prompt, such as the deadline."""
     receipt: Value = None
-    """Confirms the answer in force."""
+    """Confirms the answer in force. In a chat it replaces the prompt, its first line in bold."""
     is_multiple: bool = False
     """Whether several answers can be in force together."""
     is_ballot: bool = False
-    """Whether they are those of a ballot or poll, which a chat shows beyond its six rows."""
+    """Whether they are those of a ballot or poll, which an email lists."""
 
     @property
     def actions(self) -> list[Button]:
@@ -120,7 +115,7 @@ class Figure:
     """A sentence below, such as what is still missing."""
     done: int = 0
     total: int = 0
-    """With a total, a page draws a meter that is filled up to `done`."""
+    """With a total, a page and a chat draw a meter that is filled up to `done`."""
     mark: Mark | None = None
     """Only a page draws it, so the unit or the note must say what matters about it."""
     tone: StatusTone = "good"
@@ -153,9 +148,7 @@ class Facts:
     def actions(self) -> list[Button]:
         actions = []
         for number, button in enumerate(self.edit_buttons, 1):
-            if number > _MAX_FACT_BUTTONS:
-                actions.append(button.as_rare())
-            elif self.is_numbered:
+            if self.is_numbered:
                 label = Text.of("fact-edit-number", number=number)
                 actions.append(replace(button, label=label, kind=ButtonKind.FACT))
             else:
@@ -188,13 +181,21 @@ class Section:
         return Button(self.label, self.callback, kind=ButtonKind.SECTION)
 
 
-@dataclass(frozen=True, init=False)
-class Aside:
-    """Background to the main blocks: the right column of a wide page, and in place elsewhere.
+class Placement(StrEnum):
+    """Where a chat message has a block."""
 
-    An email prints its texts in small type.
-    If a screen is put together from parts that each have one, a page joins them at the first.
-    """
+    ORDINARY = ""
+    """In view, unless the message would be taller than a phone."""
+    FOLDED = "folded"
+    UNFOLDED = "unfolded"
+    CLOSING = "closing"
+
+
+@dataclass(frozen=True, init=False)
+class Group:
+    """Blocks that a channel places together. Pages and emails show most groups in place."""
+
+    PLACEMENT: ClassVar[Placement] = Placement.ORDINARY
 
     blocks: tuple[Block, ...]
 
@@ -203,9 +204,47 @@ class Aside:
         object.__setattr__(self, "blocks", tuple(block for block in blocks if block))
 
 
+class Aside(Group):
+    """Background: the right column of a wide page, small type in an email, folded in a chat.
+
+    A callout in it, or a list with buttons, stays in a chat's view.
+    If a screen is put together from parts that each have one, a page joins them at the first.
+    """
+
+
+class Folded(Group):
+    """What a chat puts into the message's one expandable quotation. Open it with a caption."""
+
+    PLACEMENT = Placement.FOLDED
+
+
+class Unfolded(Group):
+    """What people answer for, such as an announcement or a warning. A chat never folds it."""
+
+    PLACEMENT = Placement.UNFOLDED
+
+
+class Closing(Group):
+    """A prompt or a receipt, which a chat puts last, next to the buttons, and never folds."""
+
+    PLACEMENT = Placement.CLOSING
+
+
+class Quoted(Group):
+    """Somebody's words, or a message under review, which a chat shows as one quotation."""
+
+
+class ChatOnly(Group):
+    """Blocks that pages and emails leave out, with their buttons."""
+
+
+class NotInChat(Group):
+    """Blocks that a chat leaves out, with their buttons."""
+
+
 @dataclass(frozen=True)
 class Attachments:
-    """Uploaded files. In a chat a single one gets the text as its caption."""
+    """Uploaded files. A chat gets them first, silently."""
 
     references: str
     """The files, separated by spaces, each "document:<file id>" or "photo:<file id>"."""
@@ -249,13 +288,52 @@ Block = (
     | Facts
     | Table[Any]
     | Section
-    | Aside
+    | Group
     | Chart[Value]
     | Attachments
     | EmailBody
     | TextFile
     | LazyFile
 )
+
+
+def flatten_blocks(blocks: Sequence[Block]) -> Iterator[Block]:
+    """Yield the blocks, with those of each group in its place."""
+    for block in blocks:
+        if isinstance(block, Group):
+            yield from flatten_blocks(block.blocks)
+        else:
+            yield block
+
+
+def select_for_chat(blocks: Sequence[Block]) -> Iterator[Block]:
+    """Yield the blocks that a chat shows."""
+    for block in blocks:
+        match block:
+            case NotInChat():
+                continue
+            case ChatOnly():
+                yield from select_for_chat(block.blocks)
+            case Group():
+                yield type(block)(*select_for_chat(block.blocks))
+            case Table(in_chat=Table() as table):
+                yield table
+            case _:
+                yield block
+
+
+def select_for_page(blocks: Sequence[Block]) -> Iterator[Block]:
+    """Yield the blocks that a page or an email shows. No group but `Aside` is left."""
+    for block in blocks:
+        match block:
+            case ChatOnly():
+                continue
+            case Aside():
+                yield Aside(*select_for_page(block.blocks))
+            case Group():
+                yield from select_for_page(block.blocks)
+            case _:
+                yield block
 
 
 def list_block_buttons(block: Block) -> Sequence[Button]:  # noqa: PLR0911 - one case per block

@@ -14,10 +14,8 @@ from bot.framework.screen.values import (
 class ButtonKind(StrEnum):
     """The purpose of a button, from which each channel derives its place and look."""
 
-    LEADING = "leading"
-    """A primary button that a chat puts even above the options, which belong to something else."""
     OPTION = "option"
-    """One of several equal answers. A chat moves it under "More" only if there are many.
+    """One of several equal answers. A chat never moves or hides it.
 
     `Options` gives its buttons this kind. Outside that block it is for what only a chat shows: a
     step of a form, or a new keyboard under an old text.
@@ -35,6 +33,7 @@ class ButtonKind(StrEnum):
     RARE = "rare"
     """Seldom needed, such as "Merge" or "History": always under "More" or "…"."""
     DESTRUCTIVE = "destructive"
+    """A chat keeps it under "More", unless it is a confirmation."""
     FALLBACK = "fallback"
     """Helps whoever finds no answer on this screen. Last, but never under "More"."""
     BACK = "back"
@@ -57,15 +56,35 @@ class Button:
     """A line that explains an option: inside its button on a page, above the buttons elsewhere."""
     count: int = 0
     """How many items are behind a tab or a filter. It follows the label unless it is 0."""
+    row: int = 0
+    """Fixes its row in a chat, counted from 1. Equal numbers share a row, unless it is too wide.
+
+    Once one button has a number, the ordinary ones without one go under "More". Among options,
+    another number only starts a new row, as "Abstain" does.
+    """
+    is_confirmation: bool = False
+    """Whether it answers "Are you sure?". Only such a button is red in a chat."""
+    is_in_chat: bool = True
+    is_elsewhere: bool = True
+    """Whether pages and emails show it."""
+
+    def in_row(self, row: int) -> Button:
+        return replace(self, row=row)
+
+    def chat_only(self) -> Button:
+        return replace(self, is_elsewhere=False)
+
+    def not_in_chat(self) -> Button:
+        return replace(self, is_in_chat=False)
+
+    def as_confirmation(self) -> Button:
+        return replace(self, kind=ButtonKind.DESTRUCTIVE, is_confirmation=True)
 
     def as_option(self, *, is_chosen: bool = False) -> Button:
         return replace(self, kind=ButtonKind.OPTION, is_chosen=is_chosen)
 
     def as_primary(self) -> Button:
         return replace(self, kind=ButtonKind.PRIMARY)
-
-    def as_leading(self) -> Button:
-        return replace(self, kind=ButtonKind.LEADING)
 
     def as_tab(self, *, is_chosen: bool = False) -> Button:
         return replace(self, kind=ButtonKind.TAB, is_chosen=is_chosen)

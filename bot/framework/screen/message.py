@@ -8,21 +8,26 @@ from typing import Any
 
 from bot.framework.callbacks import Callback
 from bot.framework.screen.blocks import (
-    Aside,
     Block,
     Callout,
     Facts,
+    Group,
     Heading,
     LazyFile,
     Options,
     TextFile,
+    flatten_blocks,
     list_block_buttons,
+    select_for_chat,
+    select_for_page,
 )
 from bot.framework.screen.buttons import Button, ButtonKind
 from bot.framework.screen.tables import Table
 from bot.framework.screen.values import (
+    Marker,
     Text,
     Value,
+    by_channel,
     lines,
 )
 from bot.lib.refusal import Refusal
@@ -64,12 +69,13 @@ class Screen:
     source: Callback | None = None
     """The read-only callback that shows this screen, and so its address on the web.
 
-    Without it, as in a notice, there is no paging and no "More": everything is shown at once, and
-    a chat has to squeeze the buttons of a list; see `chat_layout.lay_out_blocks`.
+    Without it, as in a notice, there is no paging and no "More": everything is shown at once.
     """
     text_input: TextInput | None = None
     alert: Text | None = None
-    """A pop-up shown in response to the button press."""
+    """A toast shown in response to the button press."""
+    marker: Marker | None = None
+    """Opens a chat message. A reply has that of its source's route by default."""
     send_as_new: bool = False
     """Whether to send a new message and leave the previous one unchanged, with its buttons."""
     is_refusal: bool = False
@@ -129,6 +135,23 @@ class Screen:
             return extended
         return replace(extended, email_body=(*self.email_body, *blocks))
 
+    def marked(self, marker: Marker | None) -> Screen:
+        return replace(self, marker=marker)
+
+    def with_toast(self, toast: Text) -> Screen:
+        """Return a copy that confirms a press in a chat. A page has the receipt alone."""
+        return replace(self, alert=by_channel(chat=toast))
+
+    def for_chat(self) -> Screen:
+        """Return a copy with only the blocks and buttons that a chat shows."""
+        selected = replace(self, blocks=tuple(select_for_chat(self.blocks)))
+        return selected.keep_buttons(lambda button: button.is_in_chat)
+
+    def for_page(self) -> Screen:
+        """Return a copy with only the blocks and buttons that a page or an email shows."""
+        selected = replace(self, blocks=tuple(select_for_page(self.blocks)))
+        return selected.keep_buttons(lambda button: button.is_elsewhere)
+
     def amend_heading(self, **changes: Any) -> Screen:  # noqa: ANN401 - fields of `Heading`
         """Return a copy in which these fields of the first heading are replaced."""
         blocks: list[Block] = []
@@ -185,19 +208,13 @@ class Screen:
 
     @property
     def flat_blocks(self) -> list[Block]:
-        """The blocks, with those of an `Aside` in its place."""
-        blocks: list[Block] = []
-        for block in self.blocks:
-            if isinstance(block, Aside):
-                blocks += block.blocks
-            else:
-                blocks.append(block)
-        return blocks
+        """The blocks of all channels, with those of each group in its place."""
+        return list(flatten_blocks(self.blocks))
 
     @property
     def heading(self) -> Heading | None:
-        """The first heading, which names the screen."""
-        for block in self.blocks:
+        """The first heading, which names the page."""
+        for block in select_for_page(self.blocks):
             if isinstance(block, Heading):
                 return block
         return None
@@ -263,8 +280,8 @@ def _keep_buttons(blocks: Sequence[Block], is_kept: Callable[[Button], bool]) ->
     for block in blocks:
         buttons = list_block_buttons(block)
         kept = [button for button in buttons if is_kept(button)]
-        if isinstance(block, Aside):
-            yield Aside(*_keep_buttons(block.blocks, is_kept))
+        if isinstance(block, Group):
+            yield type(block)(*_keep_buttons(block.blocks, is_kept))
         elif len(kept) == len(buttons):
             yield block
         elif isinstance(block, Heading):

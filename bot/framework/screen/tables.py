@@ -49,8 +49,11 @@ class Row:
     """One for each detail of a list item that stands for several records. Only a page has them."""
     email_label: Value = None
     """A short count for the left column of an email's list, where a date or number would be."""
-    has_short_buttons: bool = False
-    """Whether its buttons fit one row of a chat in every language, so that it needs no more."""
+    is_chosen: bool | None = None
+    """Whether its number is green in a chat. None in a list whose numbers set no marks.
+
+    The `status` of such a row is its mark: it is bold, and never moves an item to another page.
+    """
 
 
 SortOrder = Literal["", "ascending", "descending"]
@@ -112,14 +115,12 @@ class Table(Generic[T]):
     """A title that is shown above the rows, unless there are none."""
     is_numbered: bool = False
     """Whether the positions mean something, as in an agenda."""
-    min_chat_rows: int = 3
-    """The keyboard rows that a chat keeps for the list, moving other buttons under "More"."""
     look: Look = Look.PLAIN
     totals: Row | None = None
     filters: Sequence[Button] = ()
     """They show other selections of the items. The current one has `is_chosen`.
 
-    A chat keeps those that are marked as rare under "More".
+    A chat keeps them under "More".
     """
     links: Sequence[Button] = ()
     """Small actions on the table itself, which a page puts beside the search and the filters.

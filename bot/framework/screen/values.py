@@ -55,7 +55,7 @@ class Markup:
 class ShortTime:
     """A time that is short near today: "tomorrow, 11:00" or "5 July, 11:00".
 
-    Do not use it in notices, which are still read days later. An email writes it in full.
+    That is for pages. A chat message or an email is still read days later, and names the day.
     """
 
     at: datetime
@@ -110,6 +110,14 @@ class Capitalised:
     """A value that starts a line, and so gets a capital: «До пятницы» from «до пятницы»."""
 
     text: Value
+
+
+@dataclass(frozen=True)
+class ByChannel:
+    """A value that a chat words in its own way; see `by_channel`."""
+
+    chat: Value
+    elsewhere: Value
 
 
 StatusTone = Literal["neutral", "active", "good", "warning", "bad"]
@@ -167,6 +175,7 @@ Value = (
     | ShortDate
     | TableDate
     | Capitalised
+    | ByChannel
     | Status
     | Choice
     | str
@@ -176,6 +185,20 @@ Value = (
     | None
 )
 """The content of a heading, fact or cell, formatted like a variable of a `Text`."""
+
+
+class Marker(StrEnum):
+    """What opens a chat message, to show the type of its subject. There are no other emoji."""
+
+    ANNOUNCEMENT = "📣"
+    MEETING = "🗓️"
+    POLL = "📊"
+    BALLOT = "🗳️"
+    DOCUMENT = "📝"
+    MILESTONE = "🎯"
+    ORGANISATION = "🏢"
+    MESSAGE = "✉️"
+    ERROR = "⚠️"
 
 
 class Icon(StrEnum):
@@ -213,6 +236,14 @@ class Avatar:
 
 Lead = Icon | Avatar | date | None
 """What stands before a title on the web. A chat and an email show only a row's date."""
+
+
+def by_channel(*, chat: Value = None, elsewhere: Value = None) -> Text:
+    """Return a text with one wording for the chat, and another for pages and emails.
+
+    Where it has none, its line, fact or block is left out.
+    """
+    return Text.of("as-is", text=ByChannel(chat, elsewhere))
 
 
 def lines(*values: Value) -> Text:

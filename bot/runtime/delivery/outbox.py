@@ -439,7 +439,7 @@ def prepare_message(
             if isinstance(decision, Screen):
                 sender_id = RenderedScreen.from_json(message.body).sender_id
                 rendered = context.app.renderer.render_message(
-                    decision, Language(message.language), sender_id=sender_id
+                    decision, Language(message.language), today=context.today, sender_id=sender_id
                 )
                 return rendered.to_json()
     except Refusal:  # what the message is about has been deleted

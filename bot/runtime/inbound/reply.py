@@ -71,7 +71,8 @@ class Reply:
         if press.is_on_permanent and not self.edit_in_place:
             return False
         rendered = self.rendered
-        has_file = rendered.document or self.file or press.is_on_file
+        has_new_files = rendered.document and not self.edit_in_place
+        has_file = has_new_files or self.file or press.is_on_file
         return not (self.send_as_new or has_file or exceeds_message_limit(rendered))
 
 
@@ -80,10 +81,12 @@ def is_permanent_reply(
 ) -> bool:
     """Return whether later screens must not overwrite the message showing `response`.
 
-    That holds for screens marked permanent and for receipts other than live cards. A permanent
+    That holds for screens marked permanent and for receipts that are not cards. A permanent
     message also stays so when it is refreshed or only its buttons change.
     """
-    if response.permanent or (request.receipt_ids and not response.live):
+    if response.permanent or (
+        request.receipt_ids and not (response.live or response.edit_in_place)
+    ):
         return True
     updates_same_message = response.edit_in_place or not rendered.html
     return updates_same_message and isinstance(event, ButtonPress) and event.is_on_permanent

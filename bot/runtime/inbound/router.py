@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 
+from bot.features.home.callbacks import ShowMenu
 from bot.features.inbox import services as inbox
 from bot.features.people.accounts.start import answer_before_consent
 from bot.framework.app_context import AppContext
@@ -133,7 +134,12 @@ class Router:
             callback = decode_and_authorise(request, data)
         except Refusal as refusal:
             return self._with_refusal(request, self._app.show_home(request, None), refusal)
-        return self._run_route(request, self._app.routes[type(callback)], callback, is_new=is_new)
+        route = self._app.routes[type(callback)]
+        response = self._run_route(request, route, callback, is_new=is_new)
+        # The menu, which stands in for a card that is gone, must not take a notice's place.
+        if route.is_answer and response.source != ShowMenu():
+            return replace(response, edit_in_place=True)
+        return response
 
     def _run_route(
         self, request: Request, route: Route, callback: Callback, *, is_new: bool

@@ -26,8 +26,10 @@ class ViewportTracker:
         """Record a turned page, and return the part of `response` to show after `event`."""
         address = request.sender.address
         callback = None
+        is_notice = False
         if isinstance(event, ButtonPress):
             callback = request.app.renderer.codec.find(event.data)
+            is_notice = event.is_on_permanent and response.edit_in_place
         if isinstance(callback, ShowPage):
             self._pages[address] = (response.source, callback.page)
         elif isinstance(event, Command) or isinstance(callback, ShowMenu):
@@ -38,4 +40,4 @@ class ViewportTracker:
             page = 0
         if isinstance(callback, ShowMoreButtons):
             return Viewport(page, more_count=callback.count)
-        return Viewport(page)
+        return Viewport(page, is_notice=is_notice)

@@ -13,12 +13,11 @@ from telegram import Message, Update
 from bot.app.composition import App
 from bot.channels.telegram.updates import ALLOWED_UPDATES
 from bot.framework.callbacks import Callback, ShowMoreButtons, ShowPage, is_marked_permanent
-from bot.framework.chat_layout import MAX_ROWS, shorten_label
 from bot.framework.i18n import Language, html_to_plain_text, restore_links
 from bot.framework.permissions import load_actor
 from bot.framework.rendering import Viewport
 from bot.framework.request import Request, Sender
-from bot.framework.screen import Screen, Text
+from bot.framework.screen import Marker, Screen, Text
 from bot.lib.address import telegram_address
 from bot.runtime.delivery.outbox import MAX_DATETIME
 from bot.runtime.inbound.reply import Reply
@@ -30,6 +29,8 @@ from storage.store import Store
 
 Buttons = list[tuple[str, str]]
 """(label, callback data) pairs."""
+_MARKER = re.compile(f"^(?:{'|'.join(Marker)}) ")
+_NUMBERED_ITEM = re.compile(r"^(\d+)\. (.*(?:\n(?!\d+\. ).+)*)", re.MULTILINE)
 
 
 class InstantClock:
@@ -60,7 +61,8 @@ class ChatDriver:
 
     Each action calls `settle` and returns the text of the bot's newest message to that user. The
     driver runs the workers itself, so nothing else may be serving the app. Texts and labels are
-    read and compared with ordinary spaces in place of no-break ones.
+    read and compared with ordinary spaces in place of no-break ones, and a text without its
+    marker. A green button is read with "✓" before its label.
     """
 
     def __init__(self, app: App, telegram: FakeTelegram, language: Language = Language.RU) -> None:
@@ -148,9 +150,10 @@ class ChatDriver:
         return list(self._newest_first(user_id))[::-1]
 
     def labels(self, user_id: int) -> list[str]:
-        """Return the button labels of the bot's newest message to the user."""
+        """Return what the newest message's buttons offer; see `name_buttons`."""
         newest = next(self._newest_first(user_id))
-        return [button["text"] for row in newest["buttons"] for button in row]
+        buttons = name_buttons(newest["text"], self._buttons(newest["message_id"]))
+        return [label for label, _data in buttons]
 
     def alert(self, user_id: int) -> str:
         """Return the text of the last callback alert or toast that the user saw, or ""."""
@@ -242,7 +245,7 @@ class ChatDriver:
     def _buttons(self, message_id: int) -> Buttons:
         rows = self.telegram.data.messages[message_id].inline_keyboard or []
         return [
-            (plain_spaces(button["text"]), button.get("callback_data", ""))
+            (_read_button(button), button.get("callback_data", ""))
             for row in rows
             for button in row
         ]
@@ -256,15 +259,19 @@ class ChatDriver:
 
         def render(request: Request) -> Iterator[tuple[str, Buttons]]:
             screen = Router(request.app).refresh_screen(request, links[0]) or Screen(())
-            pages = range(request.render(screen, request.language).page_count)
-            counts = range(len(screen.buttons), 0, 1 - MAX_ROWS)  # "More" can lead to another
-            more = (Viewport(more_count=count) for count in counts)
-            for viewport in (*more, *map(Viewport, pages)):
+            viewports = [Viewport()]
+            for viewport in viewports:  # it grows: "More" can lead to another, a page to the next
                 part = request.render(screen, request.language, viewport)
                 part = part.as_permanent() if is_marked_permanent(links[0]) else part
-                buttons = [
-                    (plain_spaces(each.label), each.data) for row in part.buttons for each in row
-                ]
+                buttons = []
+                for button in chain(*part.buttons):
+                    label = _read_label(button.label, is_green=button.is_chosen)
+                    buttons.append((label, button.data))
+                    callback = request.app.renderer.codec.find(button.data)
+                    if isinstance(callback, ShowMoreButtons) and viewport.page == 0:
+                        viewports.append(Viewport(more_count=callback.count))
+                if part.page + 1 < part.page_count:
+                    viewports.append(Viewport(part.page + 1))
                 yield plain_spaces(html_to_plain_text(part.html)), buttons
 
         sender = Sender(telegram_address(user_id), "")
@@ -301,22 +308,50 @@ def _describe(update: Update) -> str:
 
 
 def as_read(message: Json) -> Json:
-    """Return a message of the fake Telegram without invisible joiners or no-break spaces."""
+    """Return a message of the fake Telegram as `ChatDriver` reads it."""
     rows = []
     for row in message["buttons"]:
-        rows.append([button | {"text": plain_spaces(button["text"])} for button in row])
-    return message | {"text": plain_spaces(restore_links(message["text"])), "buttons": rows}
+        rows.append([button | {"text": _read_button(button)} for button in row])
+    text = _MARKER.sub("", plain_spaces(restore_links(message["text"])))
+    return message | {"text": text, "buttons": rows}
+
+
+def _read_button(button: Json) -> str:
+    return _read_label(button["text"], is_green=button.get("style") == "success")
+
+
+def _read_label(label: str, *, is_green: bool) -> str:
+    return plain_spaces(f"✓ {label}" if is_green else label)
+
+
+def name_buttons(text: str, buttons: Buttons, *, has_details: bool = False) -> Buttons:
+    """Put the list items of `text` in place of the numbers on buttons.
+
+    Under the line "2. Anna", the button "2" becomes "Anna", and "2. Remove" "Remove: Anna".
+    """
+    items = dict(reversed(_NUMBERED_ITEM.findall(text)))
+    named = []
+    for label, data in buttons:
+        match = re.fullmatch(r"(✓ |)(\d+)(?:\. (.+))?", label)
+        if match is None or match[2] not in items:
+            named.append((label, data))
+            continue
+        item = _MARKER.sub("", items[match[2]])
+        if not has_details:
+            item = item.partition("\n")[0]
+        named.append((match[1] + ": ".join(filter(None, [match[3], item])), data))
+    return named
 
 
 def _match_button(wanted: str, parts: list[tuple[str, Buttons]]) -> str | None:
     """Return the data of the button with this label, part of a label, or part of a list item."""
-    buttons = [button for _text, part_buttons in parts for button in part_buttons]
-    items = [item for text, _ in parts for item in re.split(r"(?m)^(?:• |(?=\d+\. ))", text)[1:]]
-    matches = [data for label, data in buttons if label == shorten_label(wanted)]
-    matches += [data for label, data in buttons if wanted in label]
-    for item in (item for item in items if wanted in item):
-        title = re.sub(r"^(\d+\. )?\d+ \w+ · ", r"\1", item)  # a button has no "5 July · "
-        matches += [data for label, data in buttons if title.startswith(label.partition("…")[0])]
+    buttons: Buttons = []
+    items: Buttons = []
+    for text, part_buttons in parts:
+        buttons += [*name_buttons(text, part_buttons), *part_buttons]
+        items += name_buttons(text, part_buttons, has_details=True)
+    matches = [data for label, data in buttons if label.removeprefix("✓ ") == wanted]
+    matches += [data for label, data in buttons + items if wanted in label]
     return next(iter(matches), None)
 
 

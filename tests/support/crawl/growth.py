@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator
 from graphlib import TopologicalSorter
 from sqlite3 import Connection
 
-from bot.framework.chat_layout import MAX_ITEMS_PER_PAGE
+from bot.framework.chat_layout.pages import MEASURED_ITEMS
 from bot.runtime.inbound.reply import Reply
 from tests.support.crawl.cluster import Cluster, ignore_journal_mismatches
 from tests.support.statements import count_statements
@@ -60,8 +60,8 @@ class GrowthCheck:
         if not self._count_enlarged(send, copies=1) - counts:
             return
         # A list may load the rows of one page one by one, so compare clusters whose pages are full.
-        smaller = self._count_enlarged(send, copies=MAX_ITEMS_PER_PAGE)
-        extra = self._count_enlarged(send, copies=MAX_ITEMS_PER_PAGE + 1) - smaller
+        smaller = self._count_enlarged(send, copies=MEASURED_ITEMS)
+        extra = self._count_enlarged(send, copies=MEASURED_ITEMS + 1) - smaller
         # A request that is journalled for each organisation is that many actions.
         if extra and _JOURNAL_ENTRY not in extra:
             self.findings[route] = ", ".join(f"{name} +{count}" for name, count in extra.items())

@@ -8,7 +8,7 @@ from dataclasses import astuple, dataclass
 
 from bot.features.home.callbacks import ShowMenu
 from bot.framework.callbacks import ShowMoreButtons
-from bot.framework.chat_layout import label_width
+from bot.framework.chat_layout.sizes import label_width
 from bot.framework.i18n import html_to_plain_text
 from bot.framework.rendered import RenderedBlock, RenderedScreen
 from tests.support.crawl.visits import Visit

@@ -341,7 +341,7 @@ class TelegramTest:
         buttons = [menu.as_primary()]
         if with_links:
             buttons.append(
-                Button(Text("smoke-test-link-button"), url=self._bot_link).as_destructive()
+                Button(Text("smoke-test-link-button"), url=self._bot_link).as_confirmation()
             )
         return self._render(screen(text, buttons=buttons))
 

@@ -19,6 +19,7 @@ from bot.framework.screen import (
     Column,
     Facts,
     Heading,
+    Marker,
     Row,
     Screen,
     Table,
@@ -27,7 +28,7 @@ from bot.framework.screen import (
 )
 from bot.lib.refusal import Refusal
 
-routes = Routes(Permission.READ, section=callbacks.ShowBallots)
+routes = Routes(Permission.READ, section=callbacks.ShowBallots, marker=Marker.BALLOT)
 
 
 @routes.page(callbacks.ShowGuide, path="/legal-forms")

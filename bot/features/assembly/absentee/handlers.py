@@ -47,6 +47,7 @@ from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
     Button,
+    Marker,
     Screen,
     Text,
     screen,
@@ -120,7 +121,7 @@ ABSENTEE_VOTE = RecordType[AbsenteeVote](
     files=lambda vote: vote.files.split(),
 )
 
-routes = Routes(Permission.MANAGE, section=callbacks.ShowBallots)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowBallots, marker=Marker.BALLOT)
 
 
 # The card

@@ -37,6 +37,7 @@ from bot.framework.screen import (
     Callout,
     Heading,
     Icon,
+    Marker,
     Row,
     Screen,
     Status,
@@ -48,7 +49,7 @@ from bot.framework.screen import (
 
 MAX_ROW_TITLE_CHARS = 140
 
-routes = Routes(Permission.READ, section=callbacks.ShowBallots)
+routes = Routes(Permission.READ, section=callbacks.ShowBallots, marker=Marker.BALLOT)
 routes.tab(MenuSection.BALLOTS, callbacks.ShowBallots(), "ballots-tab-open", 1)
 routes.tab(MenuSection.BALLOTS, callbacks.ShowClosedBallots(), "ballots-tab-closed", 2)
 

@@ -26,11 +26,22 @@ from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Callout, Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Callout,
+    Heading,
+    Marker,
+    Row,
+    Screen,
+    Table,
+    Text,
+    screen,
+)
 from bot.lib.batches import load_in_batches
 from bot.lib.refusal import Refusal
 
-routes = Routes(Permission.RUN_MEETING)
+routes = Routes(Permission.RUN_MEETING, marker=Marker.MILESTONE)
 routes.tab(
     MenuSection.DECISIONS,
     callbacks.ShowAllActionItems(),

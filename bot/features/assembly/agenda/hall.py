@@ -42,7 +42,7 @@ from bot.framework.records import access
 from bot.framework.records.editing import created
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Heading, Screen, Text, screen
+from bot.framework.screen import Heading, Marker, Screen, Text, screen
 from bot.lib.parsing.rich_text import html_to_text_with_urls
 from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
@@ -65,7 +65,7 @@ _WORDING_QUESTION = text_question("text", parse_question, Widget.TEXTAREA)
 MOTION_FORM = Form("motion", (replace(_WORDING_QUESTION, suggest=_suggest_title),))
 AMENDMENT_FORM = Form("amendment", (_WORDING_QUESTION,))
 
-routes = Routes(Permission.RUN_MEETING, section=callbacks.ShowMeetings)
+routes = Routes(Permission.RUN_MEETING, section=callbacks.ShowMeetings, marker=Marker.BALLOT)
 
 
 @routes.page(callbacks.ShowHands, path="/ballots/{}/hands")

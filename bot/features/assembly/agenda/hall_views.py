@@ -76,7 +76,7 @@ def chat_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[in
         buttons = list_hand_buttons(hall, entry, row_marks)
         return Row(entry.name, [describe_vote(hall, entry)], buttons=buttons)
 
-    blocks.append(Table(entries, to_row, COLUMNS, min_chat_rows=page_rows))
+    blocks.append(Table(entries, to_row, COLUMNS))
     if hall.has_table and ballot.opened_at and len(row_marks) == 1:
         blocks.append(_mark_options(ballot, chosen_mark=mark))
 

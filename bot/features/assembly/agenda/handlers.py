@@ -30,7 +30,7 @@ from bot.framework.records.declaration import (
 from bot.framework.records.editing import created
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Heading, Screen, Text
+from bot.framework.screen import Block, Button, Heading, Marker, Screen, Text
 from bot.lib.parsing.rich_text import html_to_text_with_urls
 from bot.lib.parsing.text import paragraph_parser
 from bot.lib.refusal import Refusal
@@ -57,7 +57,7 @@ AGENDA_ITEM = RecordType[AgendaItem](
 
 _parse_note = paragraph_parser(rules.MAX_NOTES_CHARS)
 
-routes = Routes(Permission.RUN_MEETING, section=callbacks.ShowMeetings)
+routes = Routes(Permission.RUN_MEETING, section=callbacks.ShowMeetings, marker=Marker.MEETING)
 
 
 @routes.page(callbacks.ShowAgendaItem, permission=Permission.SEE_MEETINGS, path="/agenda/{}")

@@ -14,10 +14,11 @@ from bot.features.assembly.models import AgendaItem, Ballot, Meeting
 from bot.features.assembly.operations.ballots import count
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.roadmap.callbacks import ShowActionItems
-from bot.framework.chat_layout import shorten_label
+from bot.framework.chat_layout.sizes import MAX_LABEL_WIDTH
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.framework.request import Context, Request
 from bot.framework.screen import Button, Text
+from bot.lib.parsing.text import shorten_line
 
 
 def finish_button(meeting: Meeting) -> Button:
@@ -165,6 +166,6 @@ def ballot_buttons(state: ItemState) -> list[Button]:
 
 def _ballot_button(ballot: Ballot, prefix: str) -> Button:
     def to_label(question: str) -> str:
-        return shorten_label(prefix + " ".join(question.split()))
+        return shorten_line(prefix + " ".join(question.split()), MAX_LABEL_WIDTH)
 
     return Button(show_question(ballot.question, to_label), callbacks.ShowBallot(ballot.id))

@@ -24,7 +24,7 @@ from bot.framework.forms.questions import text_question
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Screen, Text
+from bot.framework.screen import Marker, Screen, Text
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS, paragraph_parser
 from bot.lib.refusal import Refusal
 
@@ -71,7 +71,7 @@ PAPER_COUNT_FORM = Form(
     ),
 )
 
-routes = Routes(Permission.RUN_MEETING)
+routes = Routes(Permission.RUN_MEETING, marker=Marker.BALLOT)
 
 
 def start_count(request: Request, ballot: Ballot) -> Answers:

@@ -32,7 +32,7 @@ from bot.framework.policies import authorise_callback
 from bot.framework.records import responses
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Callout, Heading, Linkified, Screen, Text, screen
+from bot.framework.screen import Button, Callout, Heading, Linkified, Marker, Screen, Text, screen
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
@@ -42,7 +42,7 @@ MAX_MATCHES = 5
 MAX_UNNAMED_LISTED = 3
 """How many of the organisations whose attendee is unknown a receipt names."""
 
-routes = Routes(Permission.RUN_MEETING, section=callbacks.ShowMeetings)
+routes = Routes(Permission.RUN_MEETING, section=callbacks.ShowMeetings, marker=Marker.MEETING)
 
 
 def _show_page(request: Request, callback: Callback) -> Screen:

@@ -172,7 +172,7 @@ def _materials(request: Request, meeting: Meeting, ballot: Ballot) -> Table[Row]
     if meeting.is_remote and meeting.files:
         files = file_table(request, meeting)
         rows += map(files.to_row, files.items)
-    return Table(rows, lambda row: row, caption=Text("ballot-materials"), min_chat_rows=2)
+    return Table(rows, lambda row: row, caption=Text("ballot-materials"))
 
 
 def _dissent_blocks(request: Request, ballot: Ballot, buttons: Sequence[Button]) -> list[Block]:

@@ -18,10 +18,10 @@ from bot.framework.feature import Feature, merge_features
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Screen
+from bot.framework.screen import Marker, Screen
 from bot.lib.refusal import Refusal
 
-routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowBallots)
+routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowBallots, marker=Marker.BALLOT)
 
 
 @routes.page(callbacks.ShowBallot, path="/ballots/{}", allows_email_link=True)

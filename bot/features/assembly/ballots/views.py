@@ -40,7 +40,7 @@ from bot.features.assembly.models import (
 from bot.features.assembly.operations.ballots import count, get_body_terms, must_be_edited
 from bot.features.assembly.operations.roll import build_roll
 from bot.framework.callbacks import Callback
-from bot.framework.chat_layout import shorten_label
+from bot.framework.chat_layout.sizes import MAX_LABEL_WIDTH
 from bot.framework.records.models import Response
 from bot.framework.request import Context
 from bot.framework.screen import (
@@ -53,6 +53,7 @@ from bot.framework.screen import (
     StatusTone,
     Text,
 )
+from bot.lib.parsing.text import shorten_line
 
 _SUBJECT_LABELS = {
     BallotSubjectKind.BODY: Text("ballot-subject-body"),
@@ -123,7 +124,9 @@ def join_texts(texts: Iterable[Text]) -> Text:
 
 
 def short_question(ballot: Ballot) -> Text:
-    return show_wording(ballot, lambda words: shorten_label(" ".join(words.split())))
+    return show_wording(
+        ballot, lambda words: shorten_line(" ".join(words.split()), MAX_LABEL_WIDTH)
+    )
 
 
 def mark_if_procedural(ballot: Ballot, question: Text) -> Text:

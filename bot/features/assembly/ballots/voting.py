@@ -26,7 +26,7 @@ from bot.framework.records.callbacks import ShowCallList
 from bot.framework.records.models import Audience
 from bot.framework.request import JobContext, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Callout, Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import Button, Callout, Heading, Marker, Row, Screen, Table, Text, screen
 from bot.lib.refusal import Refusal
 
 VOTE_ENTERED = MessageKind("vote entered")
@@ -34,7 +34,7 @@ VOTE_REPLACED = MessageKind("vote replaced")
 VOTING_CANCELLED = MessageKind("voting cancelled")
 TELL_ENTRIES_JOB = "notify of entered votes"
 
-routes = Routes(Permission.VOTE, section=callbacks.ShowBallots)
+routes = Routes(Permission.VOTE, section=callbacks.ShowBallots, marker=Marker.BALLOT)
 
 
 def _list_voter_ids(request: Request, ballot: Ballot) -> list[int]:

@@ -40,6 +40,7 @@ from bot.framework.screen import (
     Callout,
     Capitalised,
     Heading,
+    Marker,
     Row,
     Screen,
     Section,
@@ -80,7 +81,7 @@ BODY = RecordType[Body](
     messages=Messages(audience=services.audience),
 )
 
-routes = Routes(Permission.READ, section=callbacks.ShowBodies)
+routes = Routes(Permission.READ, section=callbacks.ShowBodies, marker=Marker.ORGANISATION)
 routes.tab(MenuSection.PARTICIPANTS, callbacks.ShowBodies(), "bodies", 3)
 
 

@@ -23,7 +23,18 @@ from bot.framework.records import access
 from bot.framework.records.models import Audience, Subject
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Callout, Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Callout,
+    Heading,
+    Marker,
+    Row,
+    Screen,
+    Table,
+    Text,
+    screen,
+)
 from bot.lib.parsing.text import paragraph_parser
 from bot.lib.refusal import Refusal
 
@@ -39,7 +50,7 @@ def _has_dissent(context: Context, _person_id: int, subject: Subject) -> bool:
 
 DISSENT = MessageKind("dissent", before_send=_has_dissent)
 
-routes = Routes(Permission.REPRESENT, section=callbacks.ShowDecisions)
+routes = Routes(Permission.REPRESENT, section=callbacks.ShowDecisions, marker=Marker.DOCUMENT)
 
 
 def _list_roll_ids(request: Request, ballot: Ballot) -> list[int]:

@@ -23,6 +23,7 @@ from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
     Button,
+    Marker,
     Row,
     Screen,
     Text,
@@ -39,7 +40,7 @@ _EXPORT_COLUMNS = (
     Text("table-decision-repealed-by"),
 )
 
-routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowDecisions)
+routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowDecisions, marker=Marker.DOCUMENT)
 routes.tab(
     MenuSection.DECISIONS,
     callbacks.ShowDecisions(),

@@ -20,7 +20,7 @@ from bot.framework.permissions import Permission
 from bot.framework.policies import Condition, Policy
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Screen, Text
+from bot.framework.screen import Button, Heading, Marker, Screen, Text
 from bot.lib.parsing.rich_text import html_to_text_with_urls
 from bot.lib.parsing.text import paragraph_parser
 from bot.lib.refusal import Refusal
@@ -28,7 +28,7 @@ from bot.lib.refusal import Refusal
 parse_comment = paragraph_parser(services.MAX_COMMENT_CHARS)
 COMMENT_FORM = single_question_form("ballot_comment", parse_comment, is_irreversible=True)
 
-routes = Routes(Permission.READ, section=callbacks.ShowBallots)
+routes = Routes(Permission.READ, section=callbacks.ShowBallots, marker=Marker.BALLOT)
 
 
 def _load_comment(request: Request, comment_id: int) -> BallotComment:
@@ -104,7 +104,7 @@ def _publish(request: Request, ballot: Ballot, text: str) -> Screen:
     thread = show_discussion(request, ballot)
     if not services.owes_vote(request, ballot):
         return thread.prepend(Text("discussion-published"))
-    vote = Button(Text("discussion-go-vote"), callbacks.ShowBallot(ballot.id)).as_leading()
+    vote = Button(Text("discussion-go-vote"), callbacks.ShowBallot(ballot.id)).as_primary()
     return thread.prepend(Text("discussion-published-is-no-vote")).prepend_buttons(vote)
 
 

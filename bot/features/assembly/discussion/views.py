@@ -76,7 +76,7 @@ def discussion_screen(request: Request, ballot: Ballot) -> Screen:
 
     blocks: list[Block] = [
         Heading(Text("discussion"), summary=_question(ballot)),
-        Table(comments, to_row, look=Look.THREAD, min_chat_rows=4),
+        Table(comments, to_row, look=Look.THREAD),
     ]
     if not is_open:
         blocks.append(Text("discussion-is-closed"))

@@ -33,7 +33,7 @@ from bot.framework.records.declaration import (
 from bot.framework.records.editing import created
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Capitalised, Heading, Screen, Text, screen
+from bot.framework.screen import Capitalised, Heading, Marker, Screen, Text, screen
 from bot.lib.refusal import Refusal
 from bot.lib.reports.ical import CALENDAR_DOWNLOAD
 
@@ -94,7 +94,7 @@ MEETING = RecordType[Meeting](
     downloads={CALENDAR_DOWNLOAD: views.calendar_file, **papers.DOWNLOADS, **attendance.DOWNLOADS},
 )
 
-routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowMeetings)
+routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowMeetings, marker=Marker.MEETING)
 routes.tab(MenuSection.MEETINGS, callbacks.ShowMeetings(), "meetings-upcoming", 1)
 routes.tab(MenuSection.MEETINGS, callbacks.ShowPastMeetings(), "meetings-past", 2)
 routes.job(services.INVITE_JOB)(services.update_invitations)

@@ -52,7 +52,7 @@ def download_table(request: Request, meeting: Meeting) -> Table[Row] | None:
         rows.append(Row(Text("papers-all"), [size, warning], link=get_archive, lead=Icon.FILE))
         buttons = [Button(label, get_word_file), Button(Text("papers-all-short"), get_archive)]
         words = Text.of("papers-chat", paper=label)
-        chat_row = Row(words, [warning], buttons=buttons, has_short_buttons=True)
+        chat_row = Row(words, [warning], buttons=buttons)
     in_chat = Table([chat_row], lambda row: row)
     return Table(rows, lambda row: row, caption=Text("papers"), in_chat=in_chat)
 
@@ -70,7 +70,7 @@ def beside_calendar(request: Request, meeting: Meeting) -> Table[Row]:
         words = Text.of("papers-archive-size", paper=label, count=len(materials))
         download = Button(Text("papers-all-short"), GetGeneratedFile.of(meeting, ARCHIVE))
     buttons = [download, calendar_button(meeting)]
-    chat_row = Row(words, [_warn_of_missing(materials)], buttons=buttons, has_short_buttons=True)
+    chat_row = Row(words, [_warn_of_missing(materials)], buttons=buttons)
     return Table([], lambda row: row, in_chat=Table([chat_row], lambda row: row))
 
 

@@ -53,6 +53,7 @@ from bot.framework.screen import (
     Button,
     Icon,
     LazyFile,
+    Marker,
     Screen,
     Text,
     joined,
@@ -63,7 +64,7 @@ from bot.lib.refusal import Refusal
 MAX_PREVIEWED_PLACES = 10
 """How many of the places with a typo the review quotes."""
 
-routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowAllMinutes)
+routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowAllMinutes, marker=Marker.DOCUMENT)
 routes.tab(
     MenuSection.DECISIONS, callbacks.ShowAllMinutes(), "minutes-all", 2, permission=Permission.READ
 )

@@ -28,7 +28,7 @@ from bot.framework.records.editing import created
 from bot.framework.records.filing import Filing
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Screen, Text
+from bot.framework.screen import Marker, Screen, Text
 from bot.lib.refusal import Refusal
 
 
@@ -82,7 +82,7 @@ POLL = RecordType[Poll](
     rescheduling=Rescheduling(list_scheduled_ids=_list_scheduled_ids),
 )
 
-routes = Routes(Permission.READ, section=callbacks.ShowBallots)
+routes = Routes(Permission.READ, section=callbacks.ShowBallots, marker=Marker.POLL)
 
 
 @routes.page(callbacks.ShowPolls, path="/polls")

@@ -34,6 +34,7 @@ from bot.framework.screen import (
     Heading,
     Icon,
     LazyFile,
+    Marker,
     Meta,
     Options,
     Screen,
@@ -132,7 +133,7 @@ def list_answering_ids(context: Context, review: Review) -> Collection[int]:
 
 _ASKED = Acting(among=list_answering_ids)
 
-routes = Routes(Permission.READ, section=callbacks.ShowDocuments)
+routes = Routes(Permission.READ, section=callbacks.ShowDocuments, marker=Marker.DOCUMENT)
 
 
 @routes.page(callbacks.ShowReview, path="/reviews/{}", allows_email_link=True)

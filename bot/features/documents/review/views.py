@@ -231,7 +231,7 @@ def comments_table(comments: Sequence[Comment]) -> Table[Comment]:
             status=status,
         )
 
-    return Table(comments, to_row, min_chat_rows=2)
+    return Table(comments, to_row)
 
 
 def table_file(

@@ -33,6 +33,7 @@ from bot.framework.screen import (
     Callout,
     Heading,
     Icon,
+    Marker,
     Screen,
     Table,
     Text,
@@ -43,7 +44,7 @@ from bot.lib.parsing.requisites import extract_requisites
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.refusal import Refusal
 
-routes = Routes(Permission.MANAGE, section=callbacks.ShowApplications)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowApplications, marker=Marker.ORGANISATION)
 
 
 @routes.page(

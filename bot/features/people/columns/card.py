@@ -9,7 +9,7 @@ from bot.features.people.columns import labels, services, views
 from bot.features.people.columns.callbacks import EditCell, Origin, ShowValueHistory
 from bot.features.people.columns.models import RegisterColumn
 from bot.features.people.models import Organisation
-from bot.framework.chat_layout import max_label_width
+from bot.framework.chat_layout.sizes import max_label_width
 from bot.framework.request import Context, Request
 from bot.framework.screen import Block, Button, Facts, Heading, Text, Value
 

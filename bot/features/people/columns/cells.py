@@ -16,7 +16,7 @@ from bot.framework.i18n import refusal_text
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Facts, Heading, Screen, Text, TextInput, screen
+from bot.framework.screen import Button, Facts, Heading, Marker, Screen, Text, TextInput, screen
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.refusal import Refusal
 
@@ -26,7 +26,7 @@ _PROMPTS = {
     ColumnKind.TEXT: Text("cell-ask-text"),
 }
 
-routes = Routes(Permission.MANAGE, section=ShowDirectory)
+routes = Routes(Permission.MANAGE, section=ShowDirectory, marker=Marker.ORGANISATION)
 
 
 def show_origin(

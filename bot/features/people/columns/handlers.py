@@ -27,7 +27,7 @@ from bot.features.people.figures.services import follow_column
 from bot.features.people.models import Organisation
 from bot.features.people.organisations.directory import show_directory
 from bot.features.people.organisations.views import avatar
-from bot.framework.chat_layout import shorten_label
+from bot.framework.chat_layout.sizes import MAX_LABEL_WIDTH
 from bot.framework.forms.engine import Answers, QuestionNeededError
 from bot.framework.permissions import Permission
 from bot.framework.policies import Policy
@@ -40,6 +40,7 @@ from bot.framework.screen import (
     Column,
     Heading,
     Icon,
+    Marker,
     Meta,
     Row,
     Screen,
@@ -48,6 +49,7 @@ from bot.framework.screen import (
     lines,
 )
 from bot.lib.parsing.quantities import changes_meaning, is_same_unit
+from bot.lib.parsing.text import shorten_line
 from bot.lib.refusal import Refusal
 
 _PRINTING_FACTS = {
@@ -134,7 +136,7 @@ REGISTER_COLUMN = RecordType[RegisterColumn](
     ),
 )
 
-routes = Routes(Permission.MANAGE, section=ShowDirectory)
+routes = Routes(Permission.MANAGE, section=ShowDirectory, marker=Marker.ORGANISATION)
 
 
 @routes.form(NewColumn, forms.COLUMN_FORM, refresh=show_directory)
@@ -243,7 +245,9 @@ def _list_tabs(context: Context, current: RegisterColumn) -> list[Button]:
         return []
     tabs = []
     for column in columns:
-        tab = Button(Text.of("as-is", text=shorten_label(column.name)), ShowColumn(column.id))
+        tab = Button(
+            Text.of("as-is", text=shorten_line(column.name, MAX_LABEL_WIDTH)), ShowColumn(column.id)
+        )
         tabs.append(tab.as_tab(is_chosen=column.id == current.id))
     return tabs
 

@@ -20,6 +20,7 @@ from bot.framework.screen import (
     Callout,
     Facts,
     Heading,
+    Marker,
     Row,
     Screen,
     Table,
@@ -29,7 +30,7 @@ from bot.framework.screen import (
     screen,
 )
 
-routes = Routes(Permission.MANAGE, section=ShowDirectory)
+routes = Routes(Permission.MANAGE, section=ShowDirectory, marker=Marker.ORGANISATION)
 
 
 def describe_cells(context: Context, column: RegisterColumn) -> Callable[[Change], Text | None]:

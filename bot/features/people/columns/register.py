@@ -11,10 +11,11 @@ from bot.features.people.columns.callbacks import ArrangeRegister, ShowColumn
 from bot.features.people.columns.models import NO_YEAR, CellFilter, ColumnKind, ColumnValues, Order
 from bot.features.people.models import Organisation
 from bot.framework.callbacks import Callback
-from bot.framework.chat_layout import shorten_label
+from bot.framework.chat_layout.sizes import MAX_LABEL_WIDTH
 from bot.framework.i18n import Language
 from bot.framework.request import Request
 from bot.framework.screen import Button, Column, Figure, SortOrder, Text, Value, lines
+from bot.lib.parsing.text import shorten_line
 
 _MAIN_COLUMN_COUNT = 6
 """How many columns a phone shows, in two lines. The others are on the cards."""
@@ -110,7 +111,10 @@ class OwnColumns:
             if self._is_filtered_by(shown) and self.arrangement.cell_filter not in cell_filters:
                 cell_filters.append(self.arrangement.cell_filter)
             for cell_filter in cell_filters:
-                label = Text.of(_CHIP_TEXT_KEYS[cell_filter], name=shorten_label(shown.column.name))
+                label = Text.of(
+                    _CHIP_TEXT_KEYS[cell_filter],
+                    name=shorten_line(shown.column.name, MAX_LABEL_WIDTH),
+                )
                 button = self._filter_button(shown, cell_filter)
                 chips.append(replace(button, label=label).as_rare())
         return chips

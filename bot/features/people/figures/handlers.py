@@ -24,7 +24,7 @@ from bot.framework.records.declaration import (
 from bot.framework.records.editing import created
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Screen, Text, screen
+from bot.framework.screen import Marker, Screen, Text, screen
 from bot.lib.refusal import Refusal
 
 
@@ -69,7 +69,7 @@ FIGURE_REQUEST = RecordType[FigureRequest](
     rescheduling=Rescheduling(list_scheduled_ids=_list_running_ids),
 )
 
-routes = Routes(Permission.READ, section=callbacks.ShowDirectory)
+routes = Routes(Permission.READ, section=callbacks.ShowDirectory, marker=Marker.DOCUMENT)
 
 
 @routes.page(callbacks.ShowFigureRequests, path="/figures")

@@ -32,6 +32,7 @@ from bot.framework.screen import (
     Block,
     Button,
     Heading,
+    Marker,
     Row,
     Screen,
     Table,
@@ -152,7 +153,9 @@ LISTING = RecordType[Listing](
     files=lambda listing: listing.scans,
 )
 
-routes = Routes(Permission.MANAGE_PEOPLE, section=callbacks.ShowDirectory)
+routes = Routes(
+    Permission.MANAGE_PEOPLE, section=callbacks.ShowDirectory, marker=Marker.ORGANISATION
+)
 
 
 @routes.page(callbacks.ShowListing, permission=Permission.READ, path="/people/{}")

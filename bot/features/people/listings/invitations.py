@@ -19,13 +19,23 @@ from bot.framework.i18n import refusal_text
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, Heading, Linkified, Screen, Text, joined, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Heading,
+    Linkified,
+    Marker,
+    Screen,
+    Text,
+    joined,
+    screen,
+)
 from bot.lib.address import EMAIL
 from bot.lib.refusal import Refusal
 
 LIFETIME = timedelta(days=30)
 
-routes = Routes(Permission.MANAGE_PEOPLE)
+routes = Routes(Permission.MANAGE_PEOPLE, marker=Marker.ORGANISATION)
 
 
 def make_invitations(request: Request, listings: Sequence[Listing]) -> list[Text]:

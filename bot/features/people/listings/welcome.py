@@ -28,6 +28,7 @@ from bot.framework.screen import (
     Callout,
     Column,
     Heading,
+    Marker,
     Row,
     Screen,
     ShortTime,
@@ -56,7 +57,7 @@ def _has_not_joined(context: Context, person_id: int, _subject: Subject) -> bool
 
 WELCOME = MessageKind("welcome", before_send=_has_not_joined, is_bulk=True)
 
-routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory, marker=Marker.ORGANISATION)
 
 
 def list_not_joined(context: Context) -> list[Listing]:

@@ -30,6 +30,7 @@ from bot.framework.screen import (
     Callout,
     Figures,
     Heading,
+    Marker,
     Row,
     Screen,
     Table,
@@ -47,7 +48,7 @@ _FILTER_LABELS = {
 _MAX_FIGURES = 4
 _NEW_COLUMN = Button(Text("column-new"), NewColumn())
 
-routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory, marker=Marker.ORGANISATION)
 routes.tab(
     MenuSection.PARTICIPANTS,
     callbacks.ShowDirectory(),

@@ -11,7 +11,7 @@ from bot.features.people.listings.views import describe_phone
 from bot.features.people.models import Listing, Organisation, OrganisationStatus
 from bot.features.people.organisations import views
 from bot.features.people.organisations.rules import CLUSTER_ROLES
-from bot.framework.chat_layout import shorten_label
+from bot.framework.chat_layout.sizes import MAX_LABEL_WIDTH
 from bot.framework.screen import (
     Button,
     Choice,
@@ -24,6 +24,7 @@ from bot.framework.screen import (
     joined,
     lines,
 )
+from bot.lib.parsing.text import shorten_line
 
 _NAME_COLUMN = Column(Text("directory-organisation"))
 _MAIN_PERSON_COLUMN = Column(Text("listing-role-main"), is_main=False)
@@ -202,7 +203,7 @@ def _main_choice(organisation: Organisation, people: Sequence[Listing]) -> Choic
     for listing in people:
         if listing.name and not listing.is_main:
             colleague_names.append(listing.name)
-            label = Text.of("as-is", text=shorten_label(listing.name))
+            label = Text.of("as-is", text=shorten_line(listing.name, MAX_LABEL_WIDTH))
             options.append(Button(label, callbacks.MakeMain(listing.id, callbacks.Place.TABLE)))
     options.append(Button(Text("listing-add"), callbacks.NewListing(organisation.id)))
 

@@ -33,6 +33,7 @@ from bot.framework.screen import (
     Block,
     Button,
     Heading,
+    Marker,
     Row,
     Screen,
     Table,
@@ -87,7 +88,7 @@ ORGANISATION = RecordType[Organisation](
     messages=Messages(audience=lambda _context, organisation: Audience([organisation.id])),
 )
 
-routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory, marker=Marker.ORGANISATION)
 
 
 @routes.page(callbacks.ShowOrganisation, permission=Permission.READ, path="/participants/{}")

@@ -51,7 +51,7 @@ def ask_to_erase_my_data(request: Request) -> Screen:
         Text("erase-what-goes"),
         Text("data-what-remains"),
         buttons=[
-            Button(Text("erase-yes"), callbacks.EraseMyData()).as_destructive(),
+            Button(Text("erase-yes"), callbacks.EraseMyData()).as_confirmation(),
             menu_button(),
         ],
     )

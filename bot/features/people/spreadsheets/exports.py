@@ -22,12 +22,23 @@ from bot.framework.permissions import Permission
 from bot.framework.records.responses import list_organisation_tasks
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Icon, LazyFile, Row, Screen, Table, Text, screen
+from bot.framework.screen import (
+    Button,
+    Heading,
+    Icon,
+    LazyFile,
+    Marker,
+    Row,
+    Screen,
+    Table,
+    Text,
+    screen,
+)
 from bot.lib.refusal import Refusal
 from bot.lib.reports.spreadsheet_writer import Table as Sheet
 from bot.lib.reports.spreadsheet_writer import render_xlsx
 
-routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory, marker=Marker.ORGANISATION)
 
 Translate = Callable[[Text], str]
 _CONTACT_COLUMNS = ("name", "position", "phone", "email")

@@ -19,13 +19,13 @@ from bot.framework.permissions import Permission
 from bot.framework.policies import Condition, Policy
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Screen, Text
+from bot.framework.screen import Marker, Screen, Text
 from bot.lib.parsing.rich_text import RichText, strip_html
 from bot.lib.parsing.spreadsheet_cells import looks_like_organisation
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.lib.refusal import Refusal
 
-routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory, marker=Marker.ORGANISATION)
 
 
 def _load(request: Request, import_id: int) -> Import:

@@ -90,14 +90,12 @@ def list_tables(import_id: int, plan: ColumnsPlan, names: Mapping[int, str]) -> 
             partial(_reading_row, import_id),
             caption=Text("import-readings"),
             is_numbered=len(plan.questions) > 1,
-            min_chat_rows=_MIN_CHAT_ROWS,
         ),
         Table(
             offers,
             partial(_offer_row, import_id, plan),
             caption=Text("import-other-columns"),
             is_numbered=len(offers) > 1,
-            min_chat_rows=_MIN_CHAT_ROWS,
         ),
         Table(plan.far_off, partial(_replaced_row, columns, names), caption=Text("import-far-off")),
         Table(

@@ -1,0 +1,91 @@
+"""Writes a list as numbered lines above a grid of numbers."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.framework.block_text import bold, list_row_details, row_text, row_title
+from bot.framework.chat_layout.keyboard import fill_rows, number_grid
+from bot.framework.chat_layout.sizes import LINES_PER_KEYBOARD_ROW, count_lines
+from bot.framework.rendered import ButtonRow, RenderedBlock, RenderedButton, RenderedRow
+from bot.framework.screen import Look
+
+MAX_ITEMS_WITH_BUTTONS = 25
+"""For a list without pages. Telegram takes no more than 100 buttons."""
+_ROOM_FOR_MARK = "x" * 8
+
+
+def has_buttons(row: RenderedRow) -> bool:
+    return bool(row.chat_link or row.link or row.buttons)
+
+
+def list_text(table: RenderedBlock) -> str:
+    """Return the caption, each item under its group, and the totals."""
+    if not table.rows:
+        return ""
+    is_numbered = table.is_numbered or any(map(has_buttons, table.rows))
+    separator = "\n"
+    items = []
+    group = ""
+    for row in table.rows:
+        text = _item_text(table, row)
+        if "\n" in text:
+            separator = "\n\n"
+        text = f"<b>{row.number}.</b> {text}" if is_numbered else f"• {text}"
+        if row.group != group:
+            group = row.group
+            text = f"{bold(group)}\n{text}"
+        items.append(text)
+    if table.totals and list_row_details(table, table.totals):
+        items.append(bold(row_text(table, table.totals)))
+    return f"{bold(table.html)}\n{separator.join(items)}".lstrip("\n")
+
+
+def _item_text(table: RenderedBlock, row: RenderedRow) -> str:
+    """Return the title and, below it, all details as one italic line."""
+    if table.look == Look.THREAD:
+        return row_text(table, row)
+    if row.is_chosen is not None:
+        row = replace(row, status=bold(row.status))
+    title, *details = row_title(row).split("\n")
+    details += list_row_details(table, row)
+    if not details:
+        return title
+    detail = " · ".join(details).replace("\n", " · ")
+    return f"{title}\n<i>{detail}</i>"
+
+
+def list_keyboard(tables: Sequence[RenderedBlock]) -> list[ButtonRow]:
+    """Return a number for each item that opens, and the actions of the others, as "2. Remove"."""
+    rows: list[RenderedRow] = []
+    for table in tables:
+        rows += filter(has_buttons, table.rows)
+    numbers = []
+    actions = []
+    for row in rows[:MAX_ITEMS_WITH_BUTTONS]:
+        if link := row.chat_link or row.link:
+            numbers.append(RenderedButton(str(row.number), link, is_chosen=bool(row.is_chosen)))
+            continue
+        prefix = f"{row.number}. " if len(rows) > 1 else ""
+        for button in row.buttons:
+            label = prefix + button.label
+            actions.append(
+                RenderedButton(label, button.data, button.url, is_chosen=button.is_chosen)
+            )
+    return number_grid(numbers) + fill_rows(actions)
+
+
+def measure_lists(tables: Sequence[RenderedBlock]) -> int:
+    """Return the lines that lists take with their buttons, the same with and without marks."""
+    height = LINES_PER_KEYBOARD_ROW * len(list_keyboard(tables))
+    for table in tables:
+        rows = tuple(map(_with_room_for_mark, table.rows))
+        height += 1 + count_lines(list_text(replace(table, rows=rows)))
+    return height
+
+
+def _with_room_for_mark(row: RenderedRow) -> RenderedRow:
+    if row.is_chosen is None:
+        return row
+    return replace(row, status=_ROOM_FOR_MARK)

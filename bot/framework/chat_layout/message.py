@@ -1,0 +1,211 @@
+"""Puts the text, the page of a list and the keyboard together as one chat message."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from html import escape
+from typing import Any
+
+from bot.framework.block_rendering import BlockRenderer
+from bot.framework.callbacks import Callback, ShowMoreButtons, ShowPage
+from bot.framework.chat_layout.keyboard import compose_keyboard, fill_rows
+from bot.framework.chat_layout.lists import has_buttons, list_keyboard
+from bot.framework.chat_layout.pages import MEASURED_ITEMS, Item, PagedLists
+from bot.framework.chat_layout.paragraphs import Paragraph, describe_options, list_paragraphs
+from bot.framework.chat_layout.sizes import LINES_PER_KEYBOARD_ROW, MAX_LINES, count_lines
+from bot.framework.chat_layout.text import add_no_break_spaces, fit_text
+from bot.framework.i18n import html_to_plain_text
+from bot.framework.rendered import ButtonRow, RenderedBlock, RenderedButton, RenderedScreen
+from bot.framework.screen import (
+    Aside,
+    Block,
+    Button,
+    ButtonKind,
+    Group,
+    Look,
+    Marker,
+    Placement,
+    Quoted,
+    Screen,
+    Table,
+    Text,
+)
+
+_MIN_LIST_LINES = 10
+"""Other blocks are folded to leave a list this much room."""
+_MAX_ROWS_UNDER_MORE = 8
+_TOP_LEVEL = RenderedBlock("text")
+
+
+class ChatMessage:
+    """The layout of one screen in one language."""
+
+    def __init__(self, parts: BlockRenderer, screen: Screen, *, is_notice: bool) -> None:
+        """Translate all but the rows of its lists. For `is_notice`, see `Viewport`."""
+        self._parts = parts
+        self._screen = screen.for_chat()
+        self._frame = parts.frame(self._screen)
+        self._keyboard = compose_keyboard(
+            self._frame.actions,
+            can_hide=screen.source is not None,
+            is_notice=is_notice and screen.live is None,
+        )
+        self._lists = self._translate_blocks()
+
+    def _translate_blocks(self) -> PagedLists:
+        blocks: list[RenderedBlock] = []
+        tables: dict[int, Table[Any]] = {}
+        for block, place in _walk(self._screen.blocks, _TOP_LEVEL):
+            if not isinstance(block, Table):
+                rendered = self._parts.block(block)
+            elif self._is_paged(block, place):
+                tables[len(blocks)] = block
+                rendered = self._parts.table(block, ())
+            else:
+                rendered = self._parts.table(block, range(len(block.items)))
+            if rendered is not None:
+                blocks.append(
+                    replace(
+                        rendered,
+                        placement=place.placement,
+                        is_aside=place.is_aside,
+                        is_quoted=place.is_quoted,
+                    )
+                )
+        return PagedLists(self._parts, self._name_current_tab(blocks), tables)
+
+    def _is_paged(self, table: Table[Any], place: RenderedBlock) -> bool:
+        if not table.items or table.look is Look.CLAUSES:
+            return False
+        return place == _TOP_LEVEL or has_buttons(self._parts.row(table.to_row(table.items[0])))
+
+    def _name_current_tab(self, blocks: list[RenderedBlock]) -> list[RenderedBlock]:
+        """Add the tab to the title, as in "Decisions · Minutes". The first tab needs no name."""
+        heading = replace(self._frame, blocks=tuple(blocks)).heading
+        tabs = [button for button in self._screen.buttons if button.kind is ButtonKind.TAB]
+        for tab in self._parts.buttons(tabs[1:]):
+            if heading and tab.is_chosen and tab.label not in html_to_plain_text(heading.html):
+                title = f"{heading.html} · {escape(tab.label, quote=False)}"
+                blocks[blocks.index(heading)] = replace(heading, html=title)
+        return blocks
+
+    def render(self, wanted_page: int) -> RenderedScreen:
+        """Lay out a page, counted from 0. One past the end means the last."""
+        pages = self._split_into_pages(wanted_page)
+        page = min(wanted_page, len(pages) - 1)
+        blocks = tuple(self._lists.list_blocks(pages[page]))
+        rows = self._list_rows(blocks, page, len(pages))
+        max_lines = MAX_LINES - LINES_PER_KEYBOARD_ROW * len(rows)
+        html = self._write(blocks, self._describe_page(pages, page), max_lines)
+        return replace(
+            self._frame.on_page(page, len(pages), len(self._lists.items)),
+            html=add_no_break_spaces(html),
+            buttons=tuple(rows),
+            blocks=blocks,
+        )
+
+    def render_more(self, page: int, count: int) -> RenderedScreen:
+        """Return the last `count` buttons under "More"; the page itself if there are none now."""
+        hidden = self._keyboard.hidden[-count:]
+        if not hidden:
+            return self.render(page)
+        rows = fill_rows(hidden)[:_MAX_ROWS_UNDER_MORE]
+        back = self._button(Text("form-back"), ShowPage(page, self._frame.source))
+        more = self._more_button(len(hidden) - sum(map(len, rows)), None)
+        return RenderedScreen("", (*rows, (*back, *more)))
+
+    def _split_into_pages(self, wanted_page: int) -> list[list[Item]]:
+        items = self._lists.items
+        if len(items) <= 1 or not self._frame.source:
+            return [items]
+        if self._lists.fits(items, self._count_free_lines(0, 1, "")):
+            return [items]
+        longest_position = Text.of("page-position", page=len(items), total=len(items))
+        free_lines = self._count_free_lines(1, 3, self._parts.html(longest_position))
+        return self._lists.split(max(free_lines, _MIN_LIST_LINES // 2), wanted_page)
+
+    def _count_free_lines(self, page: int, page_count: int, position: str) -> int:
+        """Return the room that everything else on such a page leaves for its items."""
+        blocks = tuple(self._lists.list_blocks(()))
+        rows = self._list_rows(blocks, page, page_count)
+        max_lines = MAX_LINES - LINES_PER_KEYBOARD_ROW * len(rows)
+        return max_lines - count_lines(self._write(blocks, position, max_lines - _MIN_LIST_LINES))
+
+    def _describe_page(self, pages: Sequence[Sequence[Item]], page: int) -> str:
+        """Return "Page 2 of 3" or, in a long list, "11–20 of 300"; "" for the only page."""
+        if len(pages) == 1:
+            return ""
+        total = len(self._lists.items)
+        before = sum(map(len, pages[:page]))
+        number = page + 1
+        if self._lists.is_thread:
+            before = total - before - len(pages[page])
+            number = len(pages) - page
+        if total <= MEASURED_ITEMS:
+            return self._parts.html(Text.of("page-position", page=number, total=len(pages)))
+        last = before + len(pages[page])
+        return self._parts.html(Text.of("page-items", first=before + 1, last=last, total=total))
+
+    def _write(self, blocks: Sequence[RenderedBlock], position: str, max_lines: int) -> str:
+        paragraphs = list_paragraphs(blocks)
+        if not paragraphs:  # only the pressed message's buttons change
+            return ""
+        marker = self._screen.marker
+        if self._screen.is_refusal and not self._screen.alert:
+            marker = Marker.ERROR
+        if marker:
+            paragraphs[0] = replace(paragraphs[0], html=f"{marker} {paragraphs[0].html}")
+        if position and paragraphs[-1].placement == Placement.CLOSING:
+            prompt = paragraphs.pop().html
+            position = f"{prompt} {position}." if "<b>" in prompt else f"{position}. {prompt}"
+        paragraphs.append(Paragraph(position, Placement.CLOSING))
+        paragraphs += describe_options(self._frame.actions, self._keyboard.numbered_labels)
+        return fit_text(paragraphs, max_lines, self._parts.html(Text("fold-caption")))
+
+    def _list_rows(
+        self, blocks: Sequence[RenderedBlock], page: int, page_count: int
+    ) -> list[ButtonRow]:
+        """Return the keyboard. A list's numbers come first, unless it is only background."""
+        step = -1 if self._lists.is_thread else 1
+        navigation = (
+            *self._page_button(Text("page-earlier-arrow"), page - step, page_count),
+            *self._keyboard.exits,
+            *self._more_button(len(self._keyboard.hidden), self._screen.more_label),
+            *self._page_button(Text("page-later-arrow"), page + step, page_count),
+        )
+        last_rows = self._keyboard.list_last_rows(navigation)
+        tables = [block for block in blocks if any(map(has_buttons, block.rows))]
+        if all(table.is_aside for table in tables):
+            return [*self._keyboard.main_rows, *list_keyboard(tables), *last_rows]
+        return [*list_keyboard(tables), *self._keyboard.main_rows, *last_rows]
+
+    def _more_button(self, count: int, label: Text | None) -> ButtonRow:
+        if count == 0:
+            return ()
+        return self._button(
+            label or Text("more-button"), ShowMoreButtons(count, self._frame.source)
+        )
+
+    def _page_button(self, label: Text, page: int, page_count: int) -> ButtonRow:
+        if not 0 <= page < page_count:
+            return ()
+        return self._button(label, ShowPage(page, self._frame.source))
+
+    def _button(self, label: Text, callback: Callback) -> tuple[RenderedButton, ...]:
+        return self._parts.buttons([Button(label, callback).as_back()])
+
+
+def _walk(blocks: Sequence[Block], place: RenderedBlock) -> Iterator[tuple[Block, RenderedBlock]]:
+    """Yield each block, and an empty one with the flags that its groups give it."""
+    for block in blocks:
+        if not isinstance(block, Group):
+            yield block, place
+            continue
+        inner_place = replace(
+            place,
+            placement=block.PLACEMENT or place.placement,
+            is_aside=place.is_aside or isinstance(block, Aside),
+            is_quoted=place.is_quoted or isinstance(block, Quoted),
+        )
+        yield from _walk(block.blocks, inner_place)

@@ -1,0 +1,170 @@
+"""Writes blocks as the paragraphs of a chat message, each with its place."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from bot.framework.block_text import bold, figure_text, list_lines
+from bot.framework.chat_layout.lists import has_buttons, list_text
+from bot.framework.chat_layout.sizes import count_lines
+from bot.framework.i18n import escape_user_text
+from bot.framework.rendered import RenderedBlock, RenderedButton
+from bot.framework.screen import Look, Placement
+
+BAR_CHARS = 8
+"""The length of a bar that is drawn with characters."""
+_MAX_OPENING_LINES = 2
+"""The longest news that is set in bold, and the longest summary that stays in view."""
+
+
+@dataclass(frozen=True)
+class Paragraph:
+    html: str
+    placement: str = Placement.ORDINARY
+    is_quoted: bool = False
+    is_attached: bool = False
+    """Whether it follows the one before without an empty line."""
+    has_buttons: bool = False
+    """Whether it is a list that the keyboard refers to, and so the last thing to be folded."""
+
+
+def list_paragraphs(blocks: Sequence[RenderedBlock]) -> list[Paragraph]:
+    """Return the paragraphs in order. The first two lines are the phone's notification."""
+    paragraphs: list[Paragraph] = []
+    has_title = False
+    is_after_bare_title = False
+    caption = ""
+    for block in blocks:
+        is_heading = block.kind == "heading"
+        is_background = block.is_aside or block.placement == Placement.FOLDED
+        if is_heading and not (has_title or is_background or block.is_quoted):
+            paragraphs = _open_with(block, paragraphs)
+            has_title = True
+            is_after_bare_title = not (block.text or _list_facts(block) or paragraphs[1:])
+        elif is_heading and not (block.is_quoted or block.rows or block.text):
+            caption = bold(block.html)  # it goes wherever the block after it does
+        elif html := _block_text(block):
+            paragraph = Paragraph(
+                _join_lines(caption, html),
+                _place(block),
+                is_quoted=block.is_quoted or block.kind == "email",
+                is_attached=is_after_bare_title and not caption and _continues_title(block),
+                has_buttons=any(map(has_buttons, block.rows)),
+            )
+            paragraphs.append(paragraph)
+            is_after_bare_title = is_heading and "\n" not in html
+            caption = ""
+        elif block.kind == "table":  # it has no rows on this page
+            caption = ""
+    return paragraphs
+
+
+def _continues_title(block: RenderedBlock) -> bool:
+    return block.kind in {"text", "figures"} and block.placement != Placement.CLOSING
+
+
+def _open_with(heading: RenderedBlock, above: Sequence[Paragraph]) -> list[Paragraph]:
+    """Put a new thing's title in bold above its facts, or news in bold above the title."""
+    opening = [replace(paragraph, placement=Placement.UNFOLDED) for paragraph in above]
+    if heading.is_excerpt:
+        return opening
+    facts = _list_facts(heading)
+    summary = []
+    if count_lines(heading.text) > _MAX_OPENING_LINES:
+        summary.append(Paragraph(heading.text, heading.placement or Placement.FOLDED))
+    else:
+        facts = _join_lines(facts, heading.text)
+    if len(opening) == 1 and count_lines(opening[0].html) <= _MAX_OPENING_LINES:
+        html = f"{bold(opening.pop().html)}\n{heading.html}\n\n{facts}".rstrip("\n")
+    else:
+        html = _join_lines(bold(heading.html), facts)
+    return [*opening, Paragraph(html, Placement.UNFOLDED), *summary]
+
+
+def _list_facts(heading: RenderedBlock) -> str:
+    return _join_lines(*(row.cells[0] for row in heading.rows), heading.status)
+
+
+def _place(block: RenderedBlock) -> str:
+    if block.kind == "options":
+        return Placement.CLOSING
+    if block.placement:
+        return block.placement
+    if block.kind == "callout" or block.look == Look.CLAUSES:
+        return Placement.UNFOLDED
+    if block.is_aside and not any(map(has_buttons, block.rows)):
+        return Placement.FOLDED
+    return Placement.ORDINARY
+
+
+def _block_text(block: RenderedBlock) -> str:
+    match block.kind:
+        case "heading":
+            lines = [bold(block.html), _list_facts(block), block.text]
+        case "table" if block.look != Look.CLAUSES:
+            lines = [list_text(block)]
+        case "options":
+            lines = _list_prompt_lines(block)
+        case "figures":
+            lines = list(_list_figure_lines(block))
+        case "facts" if block.is_numbered:
+            numbered_rows = enumerate(block.rows, 1)
+            lines = [f"<b>{number}.</b> {': '.join(row.cells)}" for number, row in numbered_rows]
+        case _:
+            lines = list_lines(block)
+    return _join_lines(*lines)
+
+
+def _list_prompt_lines(options: RenderedBlock) -> list[str]:
+    """Return the prompt or, once there is an answer, its receipt; then the note."""
+    if options.status:
+        answer, *rest = options.status.split("\n")
+        return [bold(f"✓ {answer}"), *rest, options.text]
+    if options.html.endswith((".", "?")):
+        return [f"{bold(options.html)} {options.text}".rstrip()]
+    return [bold(options.html), options.text]
+
+
+def _list_figure_lines(block: RenderedBlock) -> Iterator[str]:
+    """Yield each figure, after its bar if it has a total. Shares without votes are left out."""
+    for figure in block.figures:
+        bar = _draw_bar(figure.done, figure.total)
+        if block.look == "bars":
+            if figure.done:
+                yield f"{bar} {figure.label} — {bold(figure.number)} {figure.unit}".rstrip()
+                yield figure.note
+        elif figure.total:
+            yield f"{bar} {figure_text(block, figure)}"
+        else:
+            yield figure_text(block, figure)
+
+
+def _draw_bar(done: int, total: int) -> str:
+    """Draw a share as "■■■□□□□□". Rounding never makes a bar empty or full."""
+    filled = round(BAR_CHARS * done / max(total, done, 1))
+    if 0 < done < total:
+        filled = min(max(filled, 1), BAR_CHARS - 1)
+    return "■" * filled + "□" * (BAR_CHARS - filled)
+
+
+def describe_options(
+    buttons: Sequence[RenderedButton], numbered_labels: Sequence[str]
+) -> list[Paragraph]:
+    """Return the options that became numbers, and the buttons' hints."""
+    numbered = []
+    for number, label in enumerate(numbered_labels, 1):
+        numbered.append(f"<b>{number}.</b> {escape_user_text(label)}")
+    hints = []
+    for button in buttons:
+        if button.hint:
+            label = escape_user_text(button.label.removesuffix("."))
+            hints.append(f"<b>{label}.</b> {escape_user_text(button.hint)}")
+    return [
+        Paragraph(_join_lines(*numbered), Placement.UNFOLDED),
+        Paragraph(_join_lines(*hints), Placement.FOLDED),
+    ]
+
+
+def _join_lines(*lines: str) -> str:
+    return "\n".join(filter(None, lines))
