@@ -8,6 +8,7 @@ spells a label out. Like all that the harness reads, they have no no-break space
 from __future__ import annotations
 
 import re
+from datetime import date
 from zoneinfo import ZoneInfo
 
 from bot.framework.i18n import Language, Translator
@@ -15,6 +16,7 @@ from bot.framework.screen import Text
 from bot.sandbox.telegram.text import plain_spaces
 
 _TRANSLATOR = Translator(ZoneInfo("Asia/Novosibirsk"))
+_CHAT_TRANSLATOR = _TRANSLATOR.for_chat(date(2026, 3, 2))  # the day on which a `World` starts
 _ANY_VALUE = "\N{OBJECT REPLACEMENT CHARACTER}"
 
 
@@ -56,7 +58,13 @@ def has_text(shown: str, key: str, language: Language = Language.RU, /, **values
         MissingTextError: If there is no such key, or a value of the message is not given.
     """
     wildcards = {name: _ANY_VALUE for name, value in values.items() if value is ...}
-    wording = " ".join(_translate(language, key, values | wildcards).split())
+    text = Text(key, values | wildcards)
+    translators = (_TRANSLATOR, _CHAT_TRANSLATOR, _TRANSLATOR.for_chat(None))
+    wordings = {translator.to_plain_text(text, language) for translator in translators}
+    return any(_has_wording(shown, key, " ".join(wording.split())) for wording in wordings)
+
+
+def _has_wording(shown: str, key: str, wording: str) -> bool:
     # The translator drops a full stop after a value that ends in punctuation.
     parts = re.split(rf"{_ANY_VALUE}\.?", wording)
     assert re.search(r"\w", "".join(parts)), f"{key} has no words of its own to find it by"

@@ -60,6 +60,10 @@ def render(shown: Screen, **viewport: object) -> RenderedScreen:
     return RENDERER.render(shown, Language.EN, Viewport(**viewport))
 
 
+def render_page(shown: Screen, **viewport: object) -> RenderedScreen:
+    return RENDERER.render_page(shown, Language.EN, Viewport(**viewport))
+
+
 def labels(rendered: RenderedScreen) -> list[str]:
     return [key.label for row in rendered.buttons for key in row]
 
@@ -111,19 +115,18 @@ EVERYTHING = screen(HEADING, OPTIONS, VERDICT, BARS, GRID, TIMELINE, ASIDE)
 
 
 def test_chat_writes_each_part_as_lines() -> None:
-    assert render(EVERYTHING).html.split("\n\n") == [
-        "<b>Which form?</b>\nAssembly · Open\nWe choose one.\nUntil Friday",
-        "<b>Your vote</b>\n• <b>Fund</b> — No members\nIt is counted.",
+    assert render(screen(HEADING, VERDICT, BARS, GRID, TIMELINE)).html.split("\n\n") == [
+        "<b>Which form?</b>\nUntil Friday\nOpen\nWe choose one.",
         "<b>Adopted</b>\n<blockquote>Create a fund.</blockquote>\nBy 3 of 4.",
-        "■■■■■■□□ Fund: 3 of 4",
-        "• Alpha · 19 March, 11:00\n<b>Can come · 19 March, 11:00: 1 · Any day: 0</b>",
-        "<b>Founding</b>\n• 19 March · Charter — Late\nAlpha",
-        "<b>Count</b>\n<b>Code:</b> 42",
+        "■■■■■■□□ Fund — <b>3</b> of 4",
+        "• Alpha\n<i>19 March, 11:00</i>",
+        "<b>Can come · 19 March, 11:00: 1 · Any day: 0</b>",
+        "<b>Founding</b>\n• 19 March · Charter — Late\n<i>Alpha</i>",
     ]
 
 
 def test_chat_offers_the_buttons_of_blocks_but_not_the_current_filter() -> None:
-    assert labels(render(EVERYTHING)) == ["✓ Fund", "Union", "Minutes", "Late · 2", "Check", "Roll"]
+    assert labels(render(EVERYTHING)) == ["Fund", "Union", "Minutes", "Check", "Roll", "Late · 2"]
 
 
 def test_email_has_the_lines_and_buttons_without_bars_or_filters() -> None:
@@ -143,9 +146,10 @@ def test_every_part_survives_the_outbox() -> None:
 
 def test_rare_action_is_under_more_even_if_there_is_room() -> None:
     buttons = [button("Merge", 1).as_rare(), button("Edit", 2), button("Back", 3).as_back()]
+    buttons.append(button("History", 4).as_rare())
     card = screen(HEADING, buttons=buttons, source=Open(0))
-    assert labels(render(card)) == ["Edit", "More…", "Back"]
-    assert labels(render(card, more_count=1)) == ["Merge", "Back"]
+    assert labels(render(card)) == ["Edit", "Back", "More…"]
+    assert labels(render(card, more_count=2)) == ["Merge", "History", "Back"]
 
 
 def test_chat_names_the_current_tab_and_offers_the_others() -> None:
@@ -169,7 +173,7 @@ def test_dropping_buttons_reaches_into_blocks() -> None:
 def test_search_field_finds_rows_of_any_page_by_all_their_words() -> None:
     names = [f"Firm {number}" for number in range(60)]
     table = Table([*names, "Ёлка"], lambda name: Row(name, ["Tomsk"]), search=text("Find"))
-    found = render(screen(table, source=Open(0)), rows_per_page=50, query="tom елк")
+    found = render_page(screen(table, source=Open(0)), rows_per_page=50, query="tom елк")
     assert [row.cells[0] for row in found.blocks[0].rows] == ["Ёлка"]
     assert found.page_count == 1
 
@@ -179,8 +183,8 @@ def test_every_web_page_of_a_long_list_has_the_aside_and_no_caption_without_rows
     card = screen(
         HEADING, Table("abc", Row), Heading("Former"), Table("d", Row), files, source=Open(0)
     )
-    first_page = render(card, rows_per_page=3).html
-    second_page = render(card, rows_per_page=3, page=1).html
+    first_page = render_page(card, rows_per_page=3).html
+    second_page = render_page(card, rows_per_page=3, page=1).html
     assert "Charter" in first_page
     assert "Charter" in second_page
     assert "Former" not in first_page

@@ -1,35 +1,46 @@
-"""Paging, numbering and "More" in a chat."""
+"""The layout of a chat message: its fold, keyboard, lists and dates."""
 
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
 
 from bot.framework.callbacks import Callback, CallbackCodec, ShowMoreButtons, ShowPage
-from bot.framework.chat_layout import shorten_label
+from bot.framework.chat_layout.sizes import FOLD
+from bot.framework.chat_layout.text import add_no_break_spaces
 from bot.framework.i18n import Language, Translator
 from bot.framework.rendered import RenderedScreen
 from bot.framework.rendering import Renderer, Viewport
 from bot.framework.screen import (
+    Aside,
     Button,
     ButtonKind,
+    Callout,
+    ChatOnly,
+    Closing,
     Facts,
     Figure,
     Figures,
+    Folded,
     Heading,
+    Marker,
+    NotInChat,
     Options,
+    Quoted,
     Row,
     Screen,
     ShortTime,
     Status,
     Table,
     Text,
+    Unfolded,
+    by_channel,
     screen,
 )
-from tests.support.button_checks import find_misfits
+from tests.support.button_checks import find_misfits, measure_height
 from tests.support.labels import en
 
 
@@ -50,6 +61,14 @@ def labels(rendered: RenderedScreen) -> list[str]:
     return [button.label for row in rendered.buttons for button in row]
 
 
+def rows(rendered: RenderedScreen) -> list[list[str]]:
+    return [[button.label for button in row] for row in rendered.buttons]
+
+
+def words(text: str) -> Text:
+    return Text.of("as-is", text=text)
+
+
 def button(label: str) -> Button:
     return Button(Text.of("as-is", text=label), Open(0))
 
@@ -63,35 +82,17 @@ def test_headings_and_facts_are_escaped_and_missing_facts_left_out() -> None:
     assert render(card).html == "<b>A &lt;b&gt;</b>\n\n<b>Body:</b> B &amp; C"
 
 
-def test_pages_run_through_all_tables_and_stop_at_the_last() -> None:
-    lists = screen(links(*"abcdef"), links(*"ghij"), source=Open(0))
-    assert labels(render(lists)) == [*"abcde", "→"]
-    assert labels(render(lists, page=7)) == [*"fghij", "←"]
-
-
-def test_rows_are_numbered_only_if_their_buttons_would_read_the_same() -> None:
-    long = "word " * 9
-    assert labels(render(screen(links("a", "b")))) == ["a", "b"]
-    rendered = render(screen(links(f"{long}a", f"{long}b")))
-    assert [label[:7] for label in labels(rendered)] == ["1. word", "2. word"]
-    assert rendered.html == f"1. {long}a\n2. {long}b"
-
-
-def test_repeated_row_actions_name_their_rows() -> None:
-    table = Table("ab", lambda title: Row(title, buttons=[button("Check in")]))
-    assert labels(render(screen(table))) == ["Check in: a", "Check in: b"]
-
-
 @pytest.mark.parametrize("extra", ["", "x"])
 def test_every_button_is_either_visible_or_under_more(extra: str) -> None:
     special = [button("Up").as_back(), button("Delete").as_destructive(), button("Go").as_primary()]
     card = screen(Heading("Card"), buttons=[*special, *map(button, "abcde")], source=Open(0))
-    shown = render(card.prepend_buttons(*map(button, extra)))
+    card = card.prepend_buttons(*map(button, extra))
+    shown = render(card)
     order = extra + "abcde"
-    assert labels(shown) == ["Go", *order[:3], en("more-button"), "Up"]
+    assert labels(shown) == ["Go", *order[:4], "Up", en("more-button")]
     [more] = [each.data for row in shown.buttons for each in row if each.label == en("more-button")]
     hidden = render(card, more_count=RENDERER.codec.decode(more).count)
-    assert labels(hidden) == [*order[3:], "Delete", en("form-back")]
+    assert labels(hidden) == [*order[4:], "Delete", en("form-back")]
 
 
 def visit_all_parts(shown: Screen) -> list[RenderedScreen]:
@@ -110,64 +111,35 @@ def visit_all_parts(shown: Screen) -> list[RenderedScreen]:
     return list(parts.values())
 
 
-@pytest.mark.parametrize("title", ["Yes", "A label of some length", "🚀" * 30, "word " * 20])
+@pytest.mark.parametrize("title", ["Yes", "A label of some length"])
 @pytest.mark.parametrize("kind", [ButtonKind.OPTION, ButtonKind.SECONDARY, ButtonKind.DESTRUCTIVE])
-@pytest.mark.parametrize(("items", "buttons_count"), [(0, 20), (2, 7), (5, 0), (6, 1), (11, 4)])
+@pytest.mark.parametrize(
+    ("items", "buttons_count"), [(0, 20), (2, 7), (5, 0), (6, 1), (11, 4), (45, 2)]
+)
 def test_any_screen_fits_a_phone_and_every_button_can_be_reached(
     title: str, kind: ButtonKind, items: int, buttons_count: int
 ) -> None:
     kinds = [*[kind] * buttons_count, ButtonKind.BACK]
-    table = Table(range(items), lambda index: Row(title, link=Open(index)))
+    table = Table(range(items), lambda index: Row(title * (1 + index // 9), link=Open(index)))
     buttons = [
         Button(Text.of("as-is", text=title), Open(index), kind=each)
         for index, each in enumerate(kinds, items)
     ]
 
-    parts = visit_all_parts(screen(table, buttons=buttons, source=Open(0)))
+    parts = visit_all_parts(screen(Heading("List"), table, buttons=buttons, source=Open(0)))
 
     assert [misfit for part in parts for misfit in find_misfits(part)] == []
+    if kind is not ButtonKind.OPTION:
+        assert max(map(measure_height, parts)) <= 29
     reached = {each.data for part in parts for row in part.buttons for each in row}
     assert reached >= {RENDERER.codec.encode(Open(index)) for index in range(items + len(kinds))}
-
-
-def test_a_ballot_shows_all_its_options_and_one_more_row() -> None:
-    titles = [f"The candidate number {number}" for number in range(9)]
-    options = Options(
-        "Who?", [replace(button(title), callback=Open(1)) for title in titles], is_ballot=True
-    )
-    others = [button("Details"), button("Remind the others"), button("Up").as_back()]
-    rendered = render(screen(options, buttons=others, source=Open(0)))
-    assert labels(rendered) == [*titles, en("more-button"), "Up"]
-    assert len(rendered.buttons) == len(titles) + 1
 
 
 def test_many_links_on_a_screen_without_pages_become_numbers() -> None:
     rendered = render(screen(links(*"abcdefgh"), buttons=[button("All")]))
     assert labels(rendered) == [*"12345678", "All"]
-    assert rendered.html.endswith("8. h")
+    assert rendered.html.endswith("<b>8.</b> h")
     assert list(find_misfits(rendered)) == []
-
-
-def test_a_notice_names_all_items_but_has_actions_for_the_first() -> None:
-    table = Table("abcdefgh", lambda title: Row(title, buttons=[button(title.upper())]))
-    rendered = render(screen(table, buttons=[button("All")]))
-    assert labels(rendered) == [*"ABCDE", "All"]
-    assert rendered.html.endswith("• h")
-
-
-def test_options_that_begin_alike_keep_their_ends() -> None:
-    options = [button(f"Limited liability company with the name {name}") for name in ("Ob", "Tom")]
-    assert labels(render(screen(buttons=options))) == [
-        "Limited liab…ompany with the name Ob",
-        "Limited liab…mpany with the name Tom",
-    ]
-
-
-def test_a_list_of_several_pages_links_to_the_website_if_there_is_one() -> None:
-    renderer = replace(RENDERER, page_url=lambda data: f"https://veche.example/p/{data}")
-    long, short = (screen(links(*titles), source=Open(7)) for titles in ("abcdefg", "ab"))
-    assert 'href="https://veche.example/p/o:7"' in renderer.render(long, Language.EN).html
-    assert "href" not in renderer.render(short, Language.EN).html + render(long).html
 
 
 @pytest.mark.parametrize(
@@ -186,17 +158,6 @@ def test_short_time_counts_days_in_the_cluster_zone(hours: int, expected: str) -
     assert RENDERER.translator.to_html(time, Language.EN) == expected
 
 
-@pytest.mark.parametrize(
-    ("title", "expected"),
-    [
-        ("Второе общее собрание участников кластера", "Второе общее собрание участников…"),
-        ("ООО " + "я" * 50, "ООО " + "я" * 31 + "…"),
-    ],
-)
-def test_long_title_is_cut_between_words_unless_little_would_remain(title: str, expected: str):
-    assert shorten_label(title) == expected
-
-
 def test_status_is_plain_text_in_a_chat() -> None:
     facts = Facts({"label-body": Status("A & B", "bad")})
     assert render(screen(facts)).html == "<b>Body:</b> A &amp; B"
@@ -204,10 +165,96 @@ def test_status_is_plain_text_in_a_chat() -> None:
 
 def test_a_text_bar_is_empty_only_for_nothing_and_full_only_for_everything() -> None:
     shares = [Figure("For", done, done=done, total=100) for done in (0, 1, 50, 99, 100)]
-    assert render(screen(Figures(shares, as_bars=True))).html.splitlines() == [
+    assert render(screen(Figures(shares))).html.splitlines() == [
         "□□□□□□□□ For: 0",
         "■□□□□□□□ For: 1",
         "■■■■□□□□ For: 50",
         "■■■■■■■□ For: 99",
         "■■■■■■■■ For: 100",
     ]
+
+
+def test_numbers_run_on_through_tables_and_pages_in_even_rows() -> None:
+    lists = screen(links(*"abcdef"), links(*"ghijklmnopq"), source=Open(0))
+    assert rows(render(lists)) == [[*"12345"], [*"6789", "10"], ["→"]]
+    assert rows(render(lists, page=7)) == [["11", "12", "13", "14"], ["15", "16", "17"], ["←"]]
+
+
+def test_marks_move_no_item_to_another_page() -> None:
+    def list_with(mark: str) -> Screen:
+        row = Row("x" * 70, link=Open(0), status=mark, is_chosen=bool(mark))
+        return screen(Heading("Who?"), Table(range(20), lambda _: row), source=Open(0))
+
+    assert rows(render(list_with(""))) == rows(render(list_with("online")))
+
+
+def test_news_is_bold_above_the_title() -> None:
+    shown = screen(words("Moved"), Heading("Assembly", eyebrow="Council")).marked(Marker.MEETING)
+    assert render(shown).html == "🗓️ <b>Moved</b>\nAssembly"
+
+
+def test_a_tall_screen_folds_from_the_end_into_one_fold_above_the_prompt() -> None:
+    blocks = [words("first " * 60), Quoted(words("second " * 99)), Aside(words("background"))]
+    rendered = render(screen(Heading("Title"), Closing(words("Agreed?")), *blocks))
+    before, after = FOLD.split(rendered.html)
+    assert set(before.split()) == {"<b>Title</b>", "first"}
+    assert after == "\nAgreed?"
+    assert rendered.html.count("<blockquote") == 1
+    assert rendered.html.count("second") == 99
+
+
+def test_what_people_answer_for_is_never_folded() -> None:
+    long = "word " * 300
+    shown = screen(Heading(long), Unfolded(words(long)), Aside(Callout("warning", long)))
+    assert FOLD.sub("", render(shown).html).count("word") == 900
+
+
+def test_each_channel_gets_its_own_blocks_words_and_buttons() -> None:
+    shown = screen(
+        Folded(ChatOnly(words("chat")), NotInChat(words("page")), words("both")),
+        by_channel(chat="short"),
+        buttons=[button("a").chat_only(), button("b").not_in_chat()],
+    )
+    page = RENDERER.render_page(shown, Language.EN)
+    assert render(shown).html.split() == ["chat", "both", "short"]
+    assert labels(render(shown)) == ["a"]
+    assert [block.html for block in page.blocks] == ["page", "both"]
+    assert [action.label for action in page.actions] == ["b"]
+
+
+def test_one_long_option_turns_all_into_numbers_but_abstaining() -> None:
+    long = "Hip endoprosthesis with a domestic ceramic bearing"
+    options = Options("Which?", [button(long), button("Graft"), button("Abstain").in_row(1)])
+    rendered = render(screen(Heading("Project"), options))
+    assert rows(rendered) == [["1", "2"], ["Abstain"]]
+    assert rendered.html.endswith(f"<b>1.</b> {long}\n<b>2.</b> Graft\n\n<b>Which?</b>")
+
+
+def test_fixed_rows_put_other_buttons_under_more_and_a_notice_has_no_navigation() -> None:
+    fixed = [button("a").in_row(2), button("b").in_row(1), button("c").in_row(2)]
+    buttons = [*fixed, button("d"), button("Up").as_back()]
+    card = screen(Heading("Card"), buttons=buttons, source=Open(0))
+    assert rows(render(card)) == [["b"], ["a", "c"], ["d"], ["Up"]]
+    assert rows(render(card.append_buttons(button("e"))))[2:] == [["Up", en("more-button")]]
+    assert rows(render(card, is_notice=True)) == [["b"], ["a", "c"]]
+
+
+@pytest.mark.parametrize(
+    ("month", "expected"), [(1, "11 January, 18:00"), (8, "11 August 2027, 18:00")]
+)
+def test_a_chat_omits_the_zone_and_within_six_months_the_year(month: int, expected: str) -> None:
+    translator = RENDERER.translator.for_chat(date(2026, 12, 30))
+    assert translator.to_html(datetime(2027, month, 11, 11, tzinfo=UTC), Language.EN) == expected
+
+
+@pytest.mark.parametrize(
+    "expected",
+    [
+        "В~зале и~на~сайте~— 12~из~21, №~5",
+        '<a href="https://a.example">в зале</a> <code>1 до 2</code>',
+        "https://a.example/1 — +7 383 000-00-11",
+    ],
+)
+def test_no_break_spaces_stay_out_of_links_code_and_phone_numbers(expected: str) -> None:
+    bound = add_no_break_spaces(expected.replace("~", " "))
+    assert bound.replace("\N{NO-BREAK SPACE}", "~") == expected

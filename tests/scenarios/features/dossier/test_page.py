@@ -21,7 +21,6 @@ from bot.features.people.columns.models import Cell, CellKey, ColumnKind, Printi
 from bot.features.people.organisations.rules import CLUSTER_ROLES
 from bot.features.roadmap.forms import TEMPLATE_OWNERS
 from bot.features.roadmap.models import ActionItem, Phase
-from bot.framework.chat_layout import MAX_ROWS
 from bot.framework.request import Request
 from tests.support import paper_clusters
 from tests.support.labels import ru
@@ -328,7 +327,7 @@ async def test_the_chat_reaches_every_gap_of_a_new_cluster_within_six_rows(world
     await paper_clusters.fill_tiny(world)
     pages = [await open_dossier(world)]
     while True:
-        assert len(world.messages(ORGANISER)[-1]["buttons"]) <= MAX_ROWS
+        assert len(world.messages(ORGANISER)[-1]["buttons"]) <= 6
         labels = world.labels(ORGANISER)
         for key in ("dossier-download", "dossier-report-new", "dossier-edit-profile"):
             assert ru(key) in labels
