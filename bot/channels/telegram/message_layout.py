@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import html
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
@@ -18,6 +19,7 @@ from bot.framework.screen import ButtonKind
 from bot.lib.parsing.rich_text import fits_in_message, strip_html
 from bot.lib.parsing.text import utf16_length
 
+_QUOTATION = re.compile(r"(<blockquote[^>]*>)((?:(?!</blockquote>).)*)</blockquote>", re.DOTALL)
 _SAFE_CHUNK_CHARS = MessageLimit.MAX_TEXT_LENGTH // 2  # a character is one or two UTF-16 units
 
 
@@ -41,11 +43,12 @@ def split_into_messages(
 ) -> list[MessagePart]:
     """Return the messages that deliver a screen: files, then text.
 
-    Buttons go on the last one. The text becomes the caption of a single `document` if it fits.
+    Buttons go on the last one, which then carries no file, so that it can always be redrawn.
+    Otherwise the text becomes the caption of a single `document` if it fits. Files are silent.
     `preface` is HTML placed above the text.
     """
     return [
-        replace(part, topic_id=rendered.topic_id, is_silent=rendered.is_silent)
+        replace(part, topic_id=rendered.topic_id, is_silent=rendered.is_silent or not part.text)
         for part in _split_content(rendered, preface, document)
     ]
 
@@ -58,8 +61,8 @@ def _split_content(
     parts: list[MessagePart] = []
     if isinstance(document, str) and len(rendered.files) > 1:
         parts.extend(_album_parts(rendered.files))
-    elif document and _takes_caption(document, text):
-        return [MessagePart(text, markup, document)]
+    elif document and not markup and _takes_caption(document, text):
+        return [MessagePart(text, document=document)]
     elif document:
         parts.append(MessagePart("", document=document))
     *chunks, last_chunk = split_html(text)
@@ -74,8 +77,9 @@ def _takes_caption(document: str | InputFile, text: str) -> bool:
 
 
 def fits_in_caption(rendered: RenderedScreen) -> bool:
-    """Return whether the screen has exactly one file and text short enough for a caption."""
-    return len(rendered.files) == 1 and fits_in_message(rendered.html, MessageLimit.CAPTION_LENGTH)
+    """Return whether the screen has one file, no buttons, and text short enough for a caption."""
+    is_bare_file = len(rendered.files) == 1 and not rendered.buttons
+    return is_bare_file and fits_in_message(rendered.html, MessageLimit.CAPTION_LENGTH)
 
 
 def _album_parts(files: Sequence[str]) -> Iterator[MessagePart]:
@@ -121,10 +125,13 @@ def split_html(text: str, separators: Sequence[str] = ("\n\n", "\n", " ")) -> li
     """Split HTML into chunks within Telegram's limits of length and formatting.
 
     It is split between paragraphs, or else between lines or words, but never inside an element.
-    An element that is too long by itself is cut up and loses its formatting.
+    A quotation that is too long becomes several. Any other such element loses its formatting.
     """
     if fits_in_message(text):
         return [text]
+    if quotation := _QUOTATION.fullmatch(text):
+        opening_tag, content = quotation.groups()
+        return [f"{opening_tag}{chunk}</blockquote>" for chunk in split_html(content)]
     if not separators:
         return _cut_up(text)
     separator, *finer_separators = separators

@@ -45,6 +45,8 @@ class ChatMessage:
         """Translate all but the rows of its lists. For `is_notice`, see `Viewport`."""
         self._parts = parts
         self._screen = screen.for_chat()
+        if screen.file:  # it arrives below the card that asked for it, which needs no way back
+            self._screen = self._screen.keep_buttons(lambda each: each.kind is not ButtonKind.BACK)
         self._frame = parts.frame(self._screen)
         self._keyboard = compose_keyboard(
             self._frame.actions,
