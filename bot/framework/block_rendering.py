@@ -10,7 +10,7 @@ from zlib import crc32
 
 from babel.dates import format_date
 
-from bot.framework.callbacks import Callback, CallbackCodec
+from bot.framework.callbacks import Callback, CallbackCodec, StartLongJob
 from bot.framework.i18n import Language, Translator, html_to_plain_text
 from bot.framework.rendered import (
     ColumnStyle,
@@ -288,9 +288,12 @@ class BlockRenderer:
         return tuple(rendered)
 
     def _button(self, button: Button) -> RenderedButton:
+        data = self.encode(button.callback)
+        if button.long_job and self.translator.is_for_chat:
+            data = self.encode(StartLongJob(button.long_job, data))
         return RenderedButton(
             self.plain_text(button.label),
-            self.encode(button.callback),
+            data,
             button.url,
             button.kind,
             button.is_chosen,

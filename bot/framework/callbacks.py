@@ -62,6 +62,24 @@ class ShowMoreButtons(Callback, tag="more"):
     source: Annotated[str, 44]
 
 
+class LongJob(StrEnum):
+    """The organisers' jobs that a chat first offers to do on the website."""
+
+    IMPORT = "import"
+    COLUMNS = "columns"
+    MERGE = "merge"
+    RULES = "rules"
+    MINUTES = "minutes"
+    TEXTS = "texts"
+
+
+class StartLongJob(Callback, tag="job"):
+    """Stands in a chat for the encoded callback of a button that has `Button.long_job`."""
+
+    job: LongJob
+    action: Annotated[str, 50]
+
+
 class UnknownCallbackError(Exception):
     """The callback data is malformed or matches no route of this version."""
 

@@ -398,7 +398,7 @@ class LinkLogin:
             return owner, current
 
         owner, current = await self.actions.database.read(find_people)
-        if current and (owner is None or owner.id == current.id):
+        if current and (owner is None or (owner.id == current.id and not _read_action(request))):
             return redirect("/")
         return pages.render_template(
             "login_link.html",
@@ -424,7 +424,7 @@ class LinkLogin:
             if address is None:
                 return None
             context.store.sessions.end(link)
-            visitor = Visitor.new(address)
+            visitor = Visitor.new(address, pending_data=_read_action(request))
             services.open_session(context, visitor.session, address)
             return visitor
 
@@ -434,6 +434,11 @@ class LinkLogin:
         if visitor is None:
             return await self._ask(request)
         return await self.actions.continue_after_sign_in(request, visitor)
+
+
+def _read_action(request: Request) -> str:
+    """Return the encoded callback with which a sign-in link ends, or ""."""
+    return str(request.path_params["token"]).partition("/")[2]
 
 
 async def _transact(actions: WebActions, unit: Callable[[Context], T]) -> T:

@@ -7,6 +7,7 @@ from bot.features.assembly.models import ASSEMBLY_ID
 from bot.features.home.callbacks import EditClusterSettings, ShowChecklist
 from bot.features.home.views import menu_button
 from bot.features.people.callbacks import ImportList, NewOrganisation, ShowNotJoined
+from bot.framework.callbacks import LongJob
 from bot.framework.feature import URGENT
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
@@ -52,7 +53,7 @@ def show_checklist(request: Request) -> Screen:
         )
         actions.append(Button(Text("checklist-describe-cluster"), EditClusterSettings()))
     if not total:
-        actions.append(Button(Text("directory-import"), ImportList()))
+        actions.append(Button(Text("directory-import"), ImportList(), long_job=LongJob.IMPORT))
         actions.append(Button(Text("organisation-new"), NewOrganisation()))
     if joined < total:
         actions.append(Button(Text("checklist-invite"), ShowNotJoined()))

@@ -14,6 +14,7 @@ from bot.features.dossier.models import GapKind
 from bot.features.dossier.page import columns, views
 from bot.features.dossier.page.checks import list_gaps
 from bot.features.home.views import menu_button
+from bot.framework.callbacks import LongJob
 from bot.framework.feature import MenuSection
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.services import open_form_with_defaults
@@ -48,7 +49,7 @@ def show_dossier(request: Request) -> Screen:
         *views.list_blocks(gaps, request.store.dossier.get_profile(), column_states),
         buttons=[
             Button(Text("dossier-download"), callbacks.DownloadDossier()).as_primary(),
-            Button(Text("dossier-report-new"), callbacks.NewAnnualReport()),
+            Button(Text("dossier-report-new"), callbacks.NewAnnualReport(), long_job=LongJob.TEXTS),
             views.EDIT_TEXTS,
             *list_tabs(request, callbacks.ShowDossier()),
             menu_button(),

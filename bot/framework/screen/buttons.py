@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from enum import StrEnum
 
-from bot.framework.callbacks import Callback
+from bot.framework.callbacks import Callback, LongJob
 from bot.framework.screen.values import (
     Text,
 )
@@ -64,6 +64,8 @@ class Button:
     """
     is_confirmation: bool = False
     """Whether it answers "Are you sure?". Only such a button is red in a chat."""
+    long_job: LongJob | None = None
+    """Set if it begins a job for which a chat first offers the website."""
     is_in_chat: bool = True
     is_elsewhere: bool = True
     """Whether pages and emails show it."""

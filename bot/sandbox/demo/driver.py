@@ -12,7 +12,13 @@ from telegram import Message, Update
 
 from bot.app.composition import App
 from bot.channels.telegram.updates import ALLOWED_UPDATES
-from bot.framework.callbacks import Callback, ShowMoreButtons, ShowPage, is_marked_permanent
+from bot.framework.callbacks import (
+    Callback,
+    ShowMoreButtons,
+    ShowPage,
+    StartLongJob,
+    is_marked_permanent,
+)
 from bot.framework.i18n import Language, html_to_plain_text, restore_links
 from bot.framework.permissions import load_actor
 from bot.framework.rendering import Viewport
@@ -97,6 +103,10 @@ class ChatDriver:
             if data:
                 self.telegram.press(user_id, message_id, data)
             await self.settle()
+            callback = self.app.context.renderer.codec.find(data)
+            if isinstance(callback, StartLongJob) and self.app.context.public_url:
+                action = self.app.context.renderer.codec.decode(callback.action)
+                await self.all_trigger({user_id: action})  # "Continue here"
         return self.screen(user_id)
 
     async def presses_keys(self, user_id: int, *keys: str) -> str:

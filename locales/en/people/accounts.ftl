@@ -80,8 +80,27 @@ code-email-warning = The code is valid for { $minutes } min. <b>Tell it to nobod
 
 # The chat's link to the website.
 menu-website = Open the website
-website-link = This link opens the website as you. It works once, within { $minutes } min. Do not forward it.
+website-link = The button signs you in: once, within { $minutes ->
+        [one] { $minutes } minute
+       *[other] { $minutes } minutes
+    }. Do not forward this message.
 website-link-open = Go to the website
+long-job = { $job ->
+        [import] An import is
+        [columns] Adding a column is
+        [merge] Merging is
+        [rules] Changing the rules is
+        [minutes] Correcting minutes is
+       *[texts] Writing the texts is
+    } easier on the website
+long-job-why = { $job ->
+        [import] There you see the whole table at once.
+        [columns] There you fill it in right in the table.
+        [merge] There you see the whole list at once.
+       *[texts] There all the fields are on one page.
+    }
+long-job-open = Open on the website
+long-job-continue = Continue here
 
 notice-new-session = A new sign-in to your account
 notice-new-session-body = Somebody signed in to the website through { $address }. If it was not you, open your account, remove that way to sign in, and write to the organisers.

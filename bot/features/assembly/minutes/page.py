@@ -20,6 +20,7 @@ from bot.features.assembly.minutes.summary import describe_attendance, list_assi
 from bot.features.assembly.models import Dissent, Meeting
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import show_meeting
+from bot.framework.callbacks import LongJob
 from bot.framework.i18n import refusal_text
 from bot.framework.request import Request
 from bot.framework.screen import (
@@ -218,7 +219,13 @@ def _list_other_buttons(
     may_issue = views.may_issue_now(request, state)
     buttons = []
     if may_issue:
-        buttons.append(Button(Text("minutes-fix-typo"), callbacks.FixMinutesTypo(meeting.id)))
+        buttons.append(
+            Button(
+                Text("minutes-fix-typo"),
+                callbacks.FixMinutesTypo(meeting.id),
+                long_job=LongJob.MINUTES,
+            )
+        )
     if edition.scan:
         buttons.append(views.scan_button(edition))
     buttons += _dissent_buttons(request, edition, content)

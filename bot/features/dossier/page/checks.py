@@ -23,7 +23,7 @@ from bot.features.people.organisations import forms as organisation_forms
 from bot.features.roadmap.callbacks import ApplyTemplate, ShowActionItem
 from bot.features.roadmap.lateness import stage_on_paper
 from bot.features.roadmap.models import Stage
-from bot.framework.callbacks import Callback
+from bot.framework.callbacks import Callback, LongJob
 from bot.framework.dates import local_day, short_day
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Request
@@ -71,7 +71,7 @@ def _find_empty_register(participants: Sequence[Organisation]) -> list[GapItem]:
     if participants:
         return []
     buttons = [
-        Button(Text("directory-import"), ImportList()),
+        Button(Text("directory-import"), ImportList(), long_job=LongJob.IMPORT),
         Button(Text("organisation-new"), NewOrganisation()),
     ]
     return [GapItem(None, buttons)]

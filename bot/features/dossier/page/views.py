@@ -12,6 +12,7 @@ from bot.features.dossier.models import ClusterProfile, GapKind
 from bot.features.dossier.page.columns import ColumnState
 from bot.features.dossier.page.gaps import Gap, GapItem
 from bot.features.people.columns.models import Printing
+from bot.framework.callbacks import LongJob
 from bot.framework.screen import (
     Aside,
     Block,
@@ -90,7 +91,9 @@ _PRINTING_LABELS = {
 }
 _COMPLETE = Callout("good", Text("dossier-complete"))
 
-EDIT_TEXTS = Button(Text("dossier-edit-profile"), callbacks.EditClusterProfile())
+EDIT_TEXTS = Button(
+    Text("dossier-edit-profile"), callbacks.EditClusterProfile(), long_job=LongJob.TEXTS
+)
 
 
 def list_blocks(

@@ -9,12 +9,14 @@ from bot.features.people import activity, callbacks
 from bot.features.people.accounts import codes, rules, services, start, views
 from bot.features.people.accounts.forms import OWN_EMAIL_FORM, OWN_NAME_FORM
 from bot.features.people.models import Act
+from bot.framework.callbacks import StartLongJob
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage, Task, merge_features
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.i18n import refusal_text
 from bot.framework.permissions import Permission
+from bot.framework.policies import decode_and_authorise
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Button, Heading, Icon, Linkified, Screen, Text, screen
@@ -248,6 +250,23 @@ def open_website(request: Request) -> Screen:
     if not _can_open_website(request):
         raise Refusal("button-expired")
     return views.website_link_screen(services.create_website_link(request))
+
+
+def show_job_origin(request: Request, callback: StartLongJob) -> Screen:
+    action = decode_and_authorise(request, callback.action)
+    return request.app.routes[type(action)].read_only_handler(request, action)
+
+
+@routes.button(StartLongJob, refresh=show_job_origin)
+def start_long_job(request: Request, callback: StartLongJob) -> Screen:
+    """Offer an organiser the website, if there is one; otherwise begin in the chat."""
+    action = decode_and_authorise(request, callback.action)
+    route = request.app.routes[type(action)]
+    if not (request.actor.is_organiser and _can_open_website(request)):
+        return route.handler(request, action)
+    url = services.create_website_link(request, callback.action)
+    origin = route.read_only_handler(request, action)
+    return views.long_job_screen(callback.job, url, action, origin).marked(route.marker)
 
 
 def _may_be_listed(request: Request) -> bool:

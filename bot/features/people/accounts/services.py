@@ -71,9 +71,12 @@ def open_session(context: Context, session: str, address: Address) -> bool:
     return True
 
 
-def create_website_link(request: Request) -> str:
-    """Return a URL that signs the user in once, within `WEBSITE_LINK_TTL`."""
-    token = secrets.token_urlsafe(24)
+def create_website_link(request: Request, action: str = "") -> str:
+    """Return a URL that signs the user in once, within `WEBSITE_LINK_TTL`.
+
+    `action` is an encoded callback to press then. It is a part of the token, so it cannot be changed.
+    """
+    token = f"{secrets.token_urlsafe(24)}/{action}".rstrip("/")
     expires_at = request.now + rules.WEBSITE_LINK_TTL
     request.store.sessions.add_link(rules.hash_text(token), request.actor.address, expires_at)
     return f"{request.app.public_url}{rules.WEBSITE_LINK_PATH}{token}"

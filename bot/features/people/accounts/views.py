@@ -10,13 +10,16 @@ from bot.features.people import callbacks
 from bot.features.people.accounts import rules
 from bot.features.people.accounts.rules import Identity
 from bot.framework.app_context import AppContext
+from bot.framework.callbacks import Callback, LongJob
 from bot.framework.i18n import LANGUAGE_LABELS, Language
 from bot.framework.screen import (
     Aside,
     Avatar,
     Block,
     Button,
+    ButtonKind,
     Callout,
+    Closing,
     Heading,
     Icon,
     Linkified,
@@ -192,6 +195,23 @@ def code_email(cluster_name: str, code: str, purpose: Text) -> Screen:
         Text.of("code-email-warning", minutes=rules.CODE_MINUTES),
     )
     return replace(message, email_subject=Text.of("code-email-subject", cluster=cluster_name))
+
+
+def long_job_screen(job: LongJob, url: str, action: Callback, origin: Screen) -> Screen:
+    """Offer a job on the website. `origin` is where it was begun, or its own first screen."""
+    buttons = [
+        Button(Text("long-job-open"), url=url).as_primary(),
+        Button(Text("long-job-continue"), action),
+    ]
+    if origin.source in {None, action}:
+        buttons += [button for button in origin.buttons if button.kind is ButtonKind.BACK]
+    else:
+        buttons.append(Button(Text("form-back"), origin.source).as_back())
+    return screen(
+        Heading(Text.of("long-job", job=job.value), summary=Text.of("long-job-why", job=job.value)),
+        Closing(Text.of("website-link", minutes=rules.WEBSITE_LINK_MINUTES)),
+        buttons=buttons,
+    )
 
 
 def website_link_screen(url: str) -> Screen:

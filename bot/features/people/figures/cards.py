@@ -17,6 +17,7 @@ from bot.features.people.figures.policies import list_represented
 from bot.features.people.figures.wording import PROMISES, PROMISES_FOR_STAFF, title, value_label
 from bot.features.people.models import Organisation
 from bot.framework import dates
+from bot.framework.callbacks import LongJob
 from bot.framework.feature import Overview
 from bot.framework.records import responses
 from bot.framework.records.cards import card
@@ -266,7 +267,7 @@ def list_screen(request: Request) -> Screen:
     buttons = []
     if is_staff and not request.store.register_columns.list_all():
         hint = Text("figures-needs-column-hint")
-        add = Button(Text("column-new"), NewColumn()).as_primary()
+        add = Button(Text("column-new"), NewColumn(), long_job=LongJob.COLUMNS).as_primary()
         blocks.append(Callout("neutral", Text("figures-needs-column"), text=hint, buttons=[add]))
     else:
         if is_staff:

@@ -13,6 +13,7 @@ from bot.features.people.models import Listing, ListingDetails, ListingRole, Org
 from bot.features.people.organisations.directory import show_directory
 from bot.features.people.organisations.handlers import show_by_id, show_organisation
 from bot.features.people.policies import LISTING_POLICY, may_manage_people
+from bot.framework.callbacks import LongJob
 from bot.framework.confirmation import Confirmation
 from bot.framework.email_preview import preview_button
 from bot.framework.feature import Feature, FreeMessage
@@ -206,7 +207,9 @@ def _staff_buttons(request: Request, listing: Listing, organisation: Organisatio
         buttons.append(Button(Text("form-send-welcome"), welcome).as_primary())
         buttons.append(preview_button(request.app.renderer.codec, welcome).as_rare())
     if listing.person_id != request.actor.id:
-        merge = Button(Text("merge-button"), callbacks.ChooseSamePerson(listing.id))
+        merge = Button(
+            Text("merge-button"), callbacks.ChooseSamePerson(listing.id), long_job=LongJob.MERGE
+        )
         erase = Button(Text("listing-erase"), callbacks.ErasePerson(listing.person_id))
         buttons += [merge.as_rare(), erase.as_destructive()]
     return buttons

@@ -18,6 +18,7 @@ from bot.features.people.models import Listing, Organisation, OrganisationStatus
 from bot.features.people.organisations import directory_views, forms, services, views
 from bot.features.people.organisations.handlers import add_from_answers, show_organisation
 from bot.features.people.organisations.rules import CLUSTER_ROLES
+from bot.framework.callbacks import LongJob
 from bot.framework.feature import MenuSection
 from bot.framework.forms.engine import Answers
 from bot.framework.menu import list_tabs
@@ -46,7 +47,7 @@ _FILTER_LABELS = {
     Selection.FORMER: Text("directory-filter-former"),
 }
 _MAX_FIGURES = 4
-_NEW_COLUMN = Button(Text("column-new"), NewColumn())
+_NEW_COLUMN = Button(Text("column-new"), NewColumn(), long_job=LongJob.COLUMNS)
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory, marker=Marker.ORGANISATION)
 routes.tab(
@@ -230,7 +231,7 @@ def _find_invite_button(
 def _staff_buttons(
     participants: Sequence[Organisation], invite: Button | None, write: Button | None
 ) -> list[Button]:
-    import_list = Button(Text("directory-import"), callbacks.ImportList())
+    import_list = Button(Text("directory-import"), callbacks.ImportList(), long_job=LongJob.IMPORT)
     add = Button(Text("organisation-new"), callbacks.NewOrganisation())
     export = Button(Text("directory-export"), callbacks.ExportParticipants()).as_rare()
     if not participants:

@@ -14,6 +14,7 @@ from bot.features.people.listings.rules import find_listing
 from bot.features.people.models import Organisation, OrganisationStatus
 from bot.features.people.organisations import forms, rules, services, views
 from bot.features.people.policies import ORGANISATION_POLICY
+from bot.framework.callbacks import LongJob
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers, QuestionNeededError
@@ -110,7 +111,9 @@ def show_organisation(request: Request, organisation: Organisation) -> Screen:
         change_status = Button(
             Text("organisation-change-status"), callbacks.ChangeStatus(organisation.id)
         )
-        merge_button = Button(Text("merge-button"), callbacks.ChooseSurvivor(organisation.id))
+        merge_button = Button(
+            Text("merge-button"), callbacks.ChooseSurvivor(organisation.id), long_job=LongJob.MERGE
+        )
         buttons += [change_status, merge_button.as_rare()]
 
     aside: list[Block] = []

@@ -29,6 +29,7 @@ from bot.features.people.spreadsheets.rules import (
     Plan,
     SamenessQuestion,
 )
+from bot.framework.callbacks import LongJob
 from bot.framework.phones import phone_text
 from bot.framework.screen import (
     Block,
@@ -92,7 +93,7 @@ _NOTE_TEXT_KEYS = {
 
 
 def import_button() -> Button:
-    return Button(Text("import-start"), callbacks.ImportList())
+    return Button(Text("import-start"), callbacks.ImportList(), long_job=LongJob.IMPORT)
 
 
 def _discard_button(pending: Import) -> Button:
