@@ -25,6 +25,7 @@ page-link-old = This link no longer works
 page-login = Sign in
 page-link-expired = This link has already been used, has expired or is incomplete. Press “Open the website” in the bot’s menu again.
 page-logged-out = You are signed out. To come back, ask for a code.
+page-session-ended = Your session has ended. To go on, ask for a code.
 page-my-data = My data
 page-personal-data = Personal data
 page-personal-data-hint = We ask for this consent when you first sign in. It says what we store, who sees it and how to erase it.

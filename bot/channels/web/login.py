@@ -341,6 +341,7 @@ class EmailLogin:
             next=next_path,
             is_applying=next_path == APPLY_PATH,
             is_signed_out="left" in request.query_params,
+            has_session_ended="ended" in request.query_params,
             is_after_old_link=OLD_LINK_PARAMETER in request.query_params,
         )
 

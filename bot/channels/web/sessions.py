@@ -222,7 +222,7 @@ class SessionGuard:
             )
             visitor = await self.find_visitor(request)
             if visitor is None:
-                signed_out = "&left=1" if cookie_visitor else ""
+                signed_out = "&ended=1" if cookie_visitor else ""
                 target = f"{request.url.path}?{request.url.query}".rstrip("?")
                 return redirect(f"/login?next={quote(target)}{signed_out}")
             if is_forged:
