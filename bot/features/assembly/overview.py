@@ -237,14 +237,13 @@ def _list_deadlines(
 ) -> list[tuple[date, Row]]:
     events: list[tuple[datetime, Row]] = []
     for vote in votes:
-        row = Row(Text("overview-vote-closes"), link=callbacks.ShowAbsenteeVote(vote.id))
-        if len(votes) > 1:
-            row = replace(row, details=[show_question(vote.title, shorten)])
+        title = show_question(vote.title, shorten)
+        row = Row(Text("overview-vote-closes"), [title], link=callbacks.ShowAbsenteeVote(vote.id))
         events.append((vote.ends_at, row))
     for poll in polls:
-        row = Row(Text("overview-poll-closes"), link=callbacks.ShowPoll(poll.id))
-        if len(polls) > 1:
-            row = replace(row, details=[shorten(poll.question)])
+        row = Row(
+            Text("overview-poll-closes"), [shorten(poll.question)], link=callbacks.ShowPoll(poll.id)
+        )
         events.append((poll.closes_at, row))
     return _date_future_events(request, events)
 
