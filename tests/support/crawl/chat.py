@@ -49,6 +49,7 @@ from tests.support.crawl.inputs import (
     find_answer,
     variations,
 )
+from tests.support.crawl.layout import LayoutCheck
 from tests.support.crawl.roles import CRAWLED_ROLES, Role
 from tests.support.crawl.states import STATES, HideOpenDraft, OpenInvitationLink, Press, State, Step
 from tests.support.crawl.visits import Change, ChangeLog, Visit, reply_text
@@ -86,7 +87,10 @@ class _WatchedQueries(dict[str, str]):
 class ChatCrawler:
     """Produces visits, without judging them, on the cluster's in-memory copy of its database."""
 
-    def __init__(self, cluster: Cluster, growth: GrowthCheck | None = None) -> None:
+    def __init__(
+        self, cluster: Cluster, growth: GrowthCheck | None = None, layout: LayoutCheck | None = None
+    ) -> None:
+        self._layout = layout or LayoutCheck()
         self._growth = growth
         self._cluster, self._app, self._now = cluster, cluster.app.context, cluster.clock.now()
         self._queries = _WatchedQueries()
@@ -296,6 +300,9 @@ class ChatCrawler:
             visit = self._send(role, action, route, is_repeat=is_repeat)
             read_tables = sorted(self._queries.read_tables)
             visits = [visit, *self._complete_new_form(visit)]
+        if visit.is_accepted and visit.reply.edit_in_place:
+            with self._rolled_back():
+                self._layout.check_answer(self._send(role, action, route, is_repeat=True), visit)
         for table in read_tables:
             with self._rolled_back(), self._cluster.flipped(table):
                 flipped = self._send(role, action, route, is_repeat=is_repeat)
@@ -360,10 +367,11 @@ class ChatCrawler:
             )
         try:
             send = partial(copy_context().run, dispatcher._process, self._store, update)
-            with pytest.MonkeyPatch.context() as patch:
+            with pytest.MonkeyPatch.context() as patch, self._layout.recording():
                 patch.setattr(my_tasks, "count_tasks", self.count_tasks)
                 visit.reply = self._growth.send(route, send) if self._growth else send()
             visit.text, visit.changes = reply_text(visit.reply), self._take_changes()
+            self._layout.check(visit)
             has_resumed = route == "ResumeForm" and visit.is_accepted
             if has_resumed or any(change.table == "drafts" for change in visit.changes):
                 visit.draft = self._open_draft(role)

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import AsyncIterator
 from itertools import chain
 from pathlib import Path
-from pprint import pformat
 from typing import Literal
 
 from bot.app.registry import ALL_FEATURES
@@ -13,16 +12,13 @@ from tests.support.crawl.chat import ChatCrawler, route_name
 from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.expectations import READERS, Checker
 from tests.support.crawl.growth import GrowthCheck
+from tests.support.crawl.layout import LayoutCheck
 from tests.support.crawl.roles import CRAWLED_ROLES
-from tests.support.crawl.screen_sizes import ScreenSizes
 from tests.support.crawl.visits import Visit
 from tests.support.crawl.web import WebCrawler
 from tests.support.page_checks import PageSamples
-from tests.support.paths import ROOT
 
 Channel = Literal["chat", "web"]
-
-SIZE_REPORT = ROOT / "build" / "screens.tsv"
 
 _MAX_SHARE_UNSEEN_SECRETS = {"chat": 0, "web": 0.1}
 """The web crawl opens at most two objects per route and role."""
@@ -31,14 +27,18 @@ _MIN_SHARE_POSTED_FORMS = 0.5
 
 
 async def crawl(
-    cluster: Cluster, channel: Channel, growth: GrowthCheck, samples: PageSamples | None = None
+    cluster: Cluster,
+    channel: Channel,
+    growth: GrowthCheck,
+    samples: PageSamples | None = None,
+    layout: LayoutCheck | None = None,
 ) -> AsyncIterator[Visit]:
     """Yield the visits of every role to every route."""
     if channel == "web":
         async for visit in WebCrawler(cluster, samples).crawl():
             yield visit
     else:
-        crawler = ChatCrawler(cluster, growth)
+        crawler = ChatCrawler(cluster, growth, layout)
         for visit in chain(
             crawler.crawl(), crawler.crawl_states(), crawler.crawl_searches(READERS)
         ):
@@ -54,13 +54,12 @@ async def assert_crawl_finds_nothing(
     """
     routes = {route_name(route) for route in ALL_FEATURES.routes}
     routes |= {f"form {route.form.name}" for route in ALL_FEATURES.forms}
-    accepted, changed_tables, sizes = set(), set(), ScreenSizes()
+    accepted, changed_tables, layout = set(), set(), LayoutCheck()
     async with Cluster.build(folder, is_imported=is_imported) as cluster:
         findings, checker = list(Checker(cluster).check_setup()), Checker(cluster)
         growth = GrowthCheck(cluster)
-        async for visit in crawl(cluster, channel, growth, samples):
+        async for visit in crawl(cluster, channel, growth, samples, layout):
             findings += checker.check(visit)
-            sizes.record(visit)
             changed_tables.update(change.table for change in visit.changes)
             is_form = visit.route.startswith("form ")
             has_file = bool(visit.reply and visit.reply.file)
@@ -70,20 +69,22 @@ async def assert_crawl_finds_nothing(
             is_accepted = visit.is_accepted if channel == "chat" else is_form
             if is_accepted and (is_submitted or not is_form):
                 accepted.add(visit.route)
-    if channel == "chat" and not is_imported:
-        SIZE_REPORT.parent.mkdir(exist_ok=True)
-        SIZE_REPORT.write_text(sizes.report())
     examples = {(finding.visit.route, finding.detail): str(finding) for finding in findings}
-    assert not examples, "\n".join(examples.values())
-    assert not growth.findings, f"more statements in a larger cluster: {pformat(growth.findings)}"
+    faults = list(examples.values())
+    faults += [f"{name} grows with the cluster: {sql}" for name, sql in growth.findings.items()]
+    faults += [f"{name} does not fit a phone: {fault}" for name, fault in layout.findings.items()]
     readable = {secret for secret, readers in READERS.items() if readers & {*CRAWLED_ROLES}}
     unseen, refused = readable - checker.seen_secrets, routes - accepted
-    assert len(unseen) <= _MAX_SHARE_UNSEEN_SECRETS[channel] * len(READERS), f"nobody saw {unseen}"
+    if len(unseen) > _MAX_SHARE_UNSEEN_SECRETS[channel] * len(READERS):
+        faults.append(f"nobody saw {unseen}")
+    if channel == "chat" and refused:
+        faults.append(f"always refused, so they need an entry in states.py: {refused}")
+    assert not faults, "\n".join(faults)
     assert changed_tables >= {"votes", "seats", "poll_answers", "decisions", "applications"}, (
         "actions had no effect"
     )
     if channel == "chat":
-        assert not refused, f"always refused, so they need an entry in states.py: {refused}"
-        assert not sizes.outliers(), "\n".join(sizes.outliers())
+        assert len(layout.seen_texts) > len(routes)
+        assert "CastVote" in layout.answer_routes
     else:
         assert len(accepted) >= _MIN_SHARE_POSTED_FORMS * len(ALL_FEATURES.forms), accepted

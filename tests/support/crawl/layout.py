@@ -1,0 +1,94 @@
+"""Lays out every chat screen and notice of the crawl in both languages, and checks that it fits."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from unittest.mock import patch
+
+from bot.framework.chat_layout.paragraphs import list_paragraphs
+from bot.framework.chat_layout.sizes import FOLD, MAX_LINES, count_lines
+from bot.framework.i18n import Language
+from bot.framework.rendered import RenderedScreen
+from bot.framework.rendering import Renderer
+from bot.framework.screen import ButtonKind, Look, Placement, Screen
+from tests.support.button_checks import find_misfits, measure_height
+from tests.support.crawl.visits import Visit
+
+
+class LayoutCheck:
+    """Collects screens that are too tall or too wide, and options that an answer has moved."""
+
+    def __init__(self) -> None:
+        self.findings: dict[str, str] = {}
+        self.seen_texts: set[str] = set()
+        self.answer_routes: set[str] = set()
+        self._renderers: dict[str, Callable[[Language], RenderedScreen]] = {}
+
+    @contextmanager
+    def recording(self) -> Iterator[None]:
+        """Note how each message of the block was rendered, for `check` to render it again."""
+        render = Renderer.render
+        self._renderers = {}
+
+        def record(renderer: Renderer, screen: Screen, language: Language, *rest: object):
+            rendered = render(renderer, screen, language, *rest)
+            self._renderers[rendered.html] = lambda other: render(renderer, screen, other, *rest)
+            return rendered
+
+        with patch.object(Renderer, "render", record):
+            yield
+
+    def check(self, visit: Visit) -> None:
+        """Check the reply and the notices of a visit that has not been rolled back yet."""
+        names = {visit.reply.rendered.html: visit.route}
+        for change in visit.changes:
+            if change.table == "outbox" and change.is_added and change.row["body"]:
+                names[json.loads(change.row["body"])["html"]] = f"notice {change.row['kind']}"
+        for html in (names.keys() & self._renderers.keys()) - self.seen_texts:
+            self.seen_texts.add(html)
+            for rendered in map(self._renderers[html], Language):
+                for fault in _find_faults(rendered):
+                    self.findings[names[html]] = f"{fault}: {FOLD.sub('…', rendered.html)}"
+
+    def check_answer(self, before: Visit, after: Visit) -> None:
+        """Compare a card's options before and after a press on one of them."""
+        old = before.reply.rendered
+        new = after.reply.rendered
+        if old.source == new.source and _place_options(old) and _place_options(new):
+            self.answer_routes.add(after.route)
+            if _place_options(old) != _place_options(new):
+                self.findings[after.route] = f"{_place_options(old)} became {_place_options(new)}"
+
+
+def _place_options(rendered: RenderedScreen) -> dict[int, list[str]]:
+    """Return the labels of each row of options, by its position."""
+    places = {}
+    for position, row in enumerate(rendered.buttons):
+        if row[0].kind == ButtonKind.OPTION:
+            places[position] = [button.label for button in row]
+    return places
+
+
+def _find_faults(rendered: RenderedScreen) -> Iterator[str]:
+    yield from find_misfits(rendered)
+    if len(FOLD.findall(rendered.html)) > 1:
+        yield "several folds"
+    height = measure_height(rendered)
+    if height - _count_exempt_lines(rendered) > MAX_LINES:
+        yield f"{height} lines with {len(rendered.buttons)} rows of buttons"
+    for row in rendered.buttons:
+        for button in row:
+            if "…" in button.label and len(button.label) > len("Принять иначе…"):
+                yield f"the cut label {button.label!r}"
+
+
+def _count_exempt_lines(rendered: RenderedScreen) -> int:
+    """Return the height of what people answer for, to which the limit gives way."""
+    exempt = []
+    for block in rendered.blocks:
+        is_kept_whole = block.kind == "callout" or block.look == Look.CLAUSES
+        if block.placement == Placement.UNFOLDED or (is_kept_whole and not block.placement):
+            exempt.append(block)
+    return sum(1 + count_lines(paragraph.html) for paragraph in list_paragraphs(exempt))
