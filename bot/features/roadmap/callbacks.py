@@ -22,6 +22,10 @@ class ShowRoadmap(Callback, tag="road"):
     pass
 
 
+class ShowMilestonesInProgress(Callback, tag="roadnow"):
+    """List the milestones among which staff look for the one that is done."""
+
+
 class ShowProgress(Callback, tag="roadsum"):
     pass
 

@@ -53,13 +53,16 @@ from bot.framework.screen import (
     Block,
     Button,
     Callout,
+    Capitalised,
     Figures,
     Heading,
     Icon,
     Marker,
     Markup,
     Meta,
+    Row,
     Screen,
+    Table,
     Text,
     screen,
 )
@@ -215,6 +218,30 @@ def _staff_buttons(milestones: Sequence[ActionItem]) -> list[Button]:
         buttons.append(Button(Text("roadmap-redate"), callbacks.ApplyTemplate()))
     buttons.append(Button(Text("roadmap-export"), DownloadExport("roadmap")).as_rare())
     return buttons
+
+
+@routes.page(callbacks.ShowMilestonesInProgress, path="/roadmap/in-progress")
+def show_milestones_in_progress(request: Request) -> Screen:
+    """Ask which milestone is done. If none is in progress, show the whole road map."""
+    milestones = request.store.action_items.list_milestones()
+    under_way = [
+        item
+        for item in milestones
+        if item.is_open and rules.is_under_way(item, milestones, request.today)
+    ]
+    if not under_way:
+        return show_roadmap(request)
+
+    def to_row(item: ActionItem) -> Row:
+        state = views.date_text(request, item)
+        return Row(Capitalised(item.text), [state], callbacks.ShowActionItem(item.id))
+
+    return screen(
+        Heading(Text("roadmap-which-done")),
+        Table(under_way, to_row),
+        buttons=[Button(Text("roadmap-whole"), callbacks.ShowRoadmap()), menu_button()],
+        source=callbacks.ShowMilestonesInProgress(),
+    )
 
 
 @routes.page(callbacks.ShowGantt, permission=Permission.READ, path="/roadmap/chart/{}")
