@@ -66,9 +66,6 @@ class DraftRepository(Repository):
         """Close a draft, keeping its answers."""
         self._sql.change("leave_draft", person_id=person_id, **_key_params(draft))
 
-    def hide_banner(self, person_id: int, draft: Draft) -> None:
-        self._sql.change("hide_draft_banner", person_id=person_id, **_key_params(draft))
-
     def delete_expired_unchanged(self, now: datetime) -> None:
         self._sql.change("delete_unchanged_drafts", before=now - UNCHANGED_DRAFT_TTL)
 

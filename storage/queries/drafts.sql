@@ -1,15 +1,15 @@
 -- name: find_open_draft^
 -- Find the draft that currently receives the person's messages.
-SELECT form, subject, step, answers, version, initial_answers, changed_at, is_banner_hidden FROM drafts WHERE person_id = :person_id AND is_open = 1;
+SELECT form, subject, step, answers, version, initial_answers, changed_at FROM drafts WHERE person_id = :person_id AND is_open = 1;
 
 -- name: find_draft^
 -- Find a person's draft of a form, whether it is open or closed.
-SELECT form, subject, step, answers, version, initial_answers, changed_at, is_banner_hidden FROM drafts
+SELECT form, subject, step, answers, version, initial_answers, changed_at FROM drafts
 WHERE person_id = :person_id AND form = :form AND subject = :subject;
 
 -- name: find_draft_by_version^
 -- Find the draft with the version that a button carries; no row if it has changed since.
-SELECT form, subject, step, answers, version, initial_answers, changed_at, is_banner_hidden FROM drafts
+SELECT form, subject, step, answers, version, initial_answers, changed_at FROM drafts
 WHERE person_id = :person_id AND version = :version;
 
 -- name: upsert_draft!
@@ -29,11 +29,6 @@ UPDATE drafts SET is_open = 0 WHERE person_id = :person_id AND is_open = 1 AND N
 UPDATE drafts SET is_open = 0
 WHERE person_id = :person_id AND form = :form AND subject = :subject;
 
--- name: hide_draft_banner!
--- Stop reminding of a draft on the website's pages.
-UPDATE drafts SET is_banner_hidden = 1
-WHERE person_id = :person_id AND form = :form AND subject = :subject;
-
 -- name: delete_unchanged_drafts!
 -- Delete closed drafts that still have only their initial answers.
 -- Full scan: hourly; a few drafts for each person.
@@ -45,7 +40,7 @@ DELETE FROM drafts WHERE person_id = :person_id AND form = :form AND subject = :
 
 -- name: list_drafts_for_person
 -- List a person's drafts: the open draft, then the most recently changed first.
-SELECT form, subject, step, answers, version, initial_answers, changed_at, is_banner_hidden FROM drafts WHERE person_id = :person_id
+SELECT form, subject, step, answers, version, initial_answers, changed_at FROM drafts WHERE person_id = :person_id
 ORDER BY is_open DESC, changed_at DESC, form, subject;
 
 -- name: find_text_target$

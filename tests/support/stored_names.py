@@ -17,7 +17,7 @@ CHART_FIELDS_OF_1_0 = tuple(
     for name in ("arcs", "bars", "grid", "is_wide", "legend", "marker", "nodes", "title")
 )
 """The only fields that are gone. test_upgrade.py checks that such a message is still sent."""
-RETIRED_BUTTONS = {"button talkheld"}
+RETIRED_BUTTONS = {"button fh", "button talkheld"}
 """A press on one of these is answered as outdated."""
 
 

@@ -63,15 +63,6 @@ class Card:
             targets |= section.targets
         return targets
 
-    def offers(self, data: str) -> bool:
-        """Return whether a button or a row of this card or its sections has this callback data."""
-        for block in self.rendered.blocks:
-            if any(row.link == data for row in block.rows):
-                return True
-        if any(button.data == data for button in self.rendered.all_buttons):
-            return True
-        return any(section.offers(data) for section in self.sections)
-
     @property
     def is_only_file(self) -> bool:
         """Whether it is one file with the line that names it, so that its address is a download."""

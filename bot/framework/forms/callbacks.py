@@ -78,7 +78,3 @@ class RestartForm(StepCallback, tag="fx"):
 
 class DeleteDraft(StepCallback, tag="fz"):
     """Delete a draft that was saved for later."""
-
-
-class HideDraftBanner(StepCallback, tag="fh"):
-    """Keep a draft, but stop reminding of it on every page of the website."""

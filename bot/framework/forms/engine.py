@@ -317,8 +317,6 @@ class Draft:
     initial_answers: Mapping[str, str] = field(default_factory=dict)
     """The initial answers, prefilled from existing data."""
     changed_at: datetime | None = field(default=None, compare=False)
-    is_banner_hidden: bool = field(default=False, compare=False)
-    """Whether the user has closed the website's reminder of it."""
 
     @property
     def has_changes(self) -> bool:

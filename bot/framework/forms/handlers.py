@@ -195,10 +195,4 @@ def delete_draft(request: Request, callback: callbacks.DeleteDraft) -> Screen:
     return request.app.show_home(request, None).prepend(Text("form-deleted"))
 
 
-@routes.button(callbacks.HideDraftBanner, refresh=show_draft)
-def hide_draft_banner(request: Request, callback: callbacks.HideDraftBanner) -> Screen:
-    request.store.drafts.hide_banner(request.actor.id, _get_draft(request, callback))
-    return Screen(())
-
-
 FEATURE = routes.feature()

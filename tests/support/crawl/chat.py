@@ -51,7 +51,7 @@ from tests.support.crawl.inputs import (
 )
 from tests.support.crawl.layout import LayoutCheck
 from tests.support.crawl.roles import CRAWLED_ROLES, Role
-from tests.support.crawl.states import STATES, HideOpenDraft, OpenInvitationLink, Press, State, Step
+from tests.support.crawl.states import STATES, OpenInvitationLink, Press, State, Step
 from tests.support.crawl.visits import Change, ChangeLog, Visit, reply_text
 from tests.support.steps.invitations import extract_invitation_code
 
@@ -170,8 +170,6 @@ class ChatCrawler:
             return self._app.renderer.codec.decode(data)
         if isinstance(step, OpenInvitationLink):
             return Command("start", extract_invitation_code(self._history[-1].text))
-        if isinstance(step, HideOpenDraft):  # the chat has no such button
-            return forms.HideDraftBanner(self._resolve(forms.DeleteDraft).version)
         if not isinstance(step, type):
             return step
         shown = [data for data in self._history[-1].buttons if data.startswith(f"{step.TAG}:")]

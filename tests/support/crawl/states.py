@@ -48,11 +48,7 @@ class Press:
     label: str
 
 
-class HideOpenDraft:
-    """The step of closing the website's banner about the draft in the previous reply."""
-
-
-Step = Action | OpenInvitationLink | HideOpenDraft | Press | type[Callback]
+Step = Action | OpenInvitationLink | Press | type[Callback]
 
 
 @dataclass(frozen=True)
@@ -168,7 +164,7 @@ STATES = (
         sql="""INSERT INTO jobs (id, kind, key, due_at, not_before, state, finished_at)
             VALUES (9000, 'refresh poll', '999', 0, 0, 'failed', 0)""",
     ),
-    State([forms.RestartForm, forms.DeleteDraft, HideOpenDraft()], _FIND_DRAFT),
+    State([forms.RestartForm, forms.DeleteDraft], _FIND_DRAFT),
     State([Confirm], [*_FIND_DRAFT, forms.RestartForm]),
     State([Confirm], [*_FIND_DRAFT, forms.DeleteDraft]),
 )

@@ -74,7 +74,7 @@ def open_session(context: Context, session: str, address: Address) -> bool:
 def create_website_link(request: Request, action: str = "") -> str:
     """Return a URL that signs the user in once, within `WEBSITE_LINK_TTL`.
 
-    `action` is an encoded callback to press then. It is a part of the token, so it cannot be changed.
+    `action` is an encoded callback to press then. As a part of the token, it cannot be changed.
     """
     token = f"{secrets.token_urlsafe(24)}/{action}".rstrip("/")
     expires_at = request.now + rules.WEBSITE_LINK_TTL

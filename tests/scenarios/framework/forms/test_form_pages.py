@@ -234,13 +234,10 @@ async def test_saving_pasted_details_fills_in_the_fields_without_reporting_the_e
     assert {participant.short_name, participant.inn} < {*page.input_form.fields.values()}
 
 
-async def test_closed_banner_stays_closed_and_keeps_the_draft(world: World, page: WebClient):
+async def test_only_home_reminds_of_a_draft(world: World, page: WebClient):
     await page.submits(page.button(ru("form-save")), meeting_title="Общее собрание")
-    assert "Остался черновик Созыв собрания" in await page.opens("/announcements")
+    assert "Остался черновик Созыв собрания" in await page.opens("/")
 
-    assert "Остался черновик" not in await page.presses(ru("page-hide-draft"))
-
-    assert page.url == "/announcements"
     other_browser = await telegram_user_browser(world, users.ORGANISER)
     assert "Остался черновик" not in await other_browser.opens("/announcements")
     await other_browser.opens("/forms/meeting")
