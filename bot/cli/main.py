@@ -157,7 +157,7 @@ def check(*, fail_points: bool, as_json: bool) -> int:
         if cluster.settings:
             cluster_rows = _check_cluster(cluster.settings)
         else:
-            cluster_rows = _problem_rows([checks.settings_problem(cluster.problem)], settings)
+            cluster_rows = _problem_rows([checks.settings_problem(cluster.problem)])
         rows += [{"cluster": cluster.name, **row} for row in cluster_rows]
     return _print_problems(rows, as_json=as_json)
 
@@ -171,7 +171,7 @@ def _check_cluster(settings: Settings) -> list[dict[str, str | None]]:
         problems.insert(0, checks.settings_problem(message))
     elif message and not problems:  # the workers may have settings that this console lacks
         click.echo(f"Note: Telegram and email were not checked: {message}", err=True)
-    return _problem_rows(problems, settings)
+    return _problem_rows(problems)
 
 
 @veche.command(context_settings={"ignore_unknown_options": True})  # a group's id is negative
@@ -297,7 +297,7 @@ def verify(*, as_json: bool) -> int:
     """Verify the journal's hash chain, and compare ballots and decisions with it."""
     settings = _existing_cluster_settings()
     if problems := checks.verify_journal(settings):
-        return _print_problems(_problem_rows(problems, settings), as_json=as_json)
+        return _print_problems(_problem_rows(problems), as_json=as_json)
     head = checks.read_database(settings, lambda store: store.journal.verify())
     row = {"entries": head.valid_entries, "head": head.head_hash}
     _print_rows([row], as_json=as_json, template="{entries} entries verified, head {head:.16}")
@@ -398,9 +398,8 @@ def _print_findings(findings: Sequence[Finding], *, as_json: bool) -> int:
     return 0 if all(finding.is_well for finding in findings) else 1
 
 
-def _problem_rows(problems: Sequence[Problem], settings: Settings) -> list[dict[str, str | None]]:
-    language = checks.load_app_context(settings).default_language
-    return [problem.to_json(language) for problem in problems]
+def _problem_rows(problems: Sequence[Problem]) -> list[dict[str, str | None]]:
+    return [problem.to_json() for problem in problems]
 
 
 def _print_problems(rows: Sequence[Mapping[str, str | None]], *, as_json: bool) -> int:

@@ -34,12 +34,12 @@ class Problem:
         text = Translator(ZoneInfo("UTC")).to_plain_text(self.text, language)
         return " ".join(text.split())
 
-    def to_json(self, language: Language = Language.EN) -> dict[str, str | None]:
+    def to_json(self) -> dict[str, str | None]:
         """Return `code`, `since` (ISO 8601 in UTC, or None) and `text`."""
         since = None
         if self.since is not None:
             since = self.since.astimezone(UTC).isoformat(timespec="seconds")
-        return {"code": self.code, "since": since, "text": self.describe(language)}
+        return {"code": self.code, "since": since, "text": self.describe()}
 
 
 def without_repeats(problems: list[Problem]) -> list[Problem]:
