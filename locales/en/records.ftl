@@ -5,6 +5,7 @@ record-as-text-title = Text to pass on
 record-as-text-hint = Copy it and send it to those whom our messages do not reach.
 record-text = <pre>{ $text }</pre>
 record-open = Open
+record-details = Details
 record-in-group = In the group
 record-posted = posted
 record-post-failed = not posted
@@ -13,7 +14,10 @@ record-file-is-deleted = This file has been deleted.
 record-delivery = Delivery
 record-responses = Answers
 record-delivered = Delivered
+record-delivered-to-all = Delivered to everybody.
+record-delivered-to = Delivered to { $done } of { $total }
 record-answered = Answered
+record-share = { $label } { $done } of { $total }
 
 record-edit = Edit
 record-editing = { $kind }: editing
@@ -28,7 +32,7 @@ record-changed-meanwhile = <b>Somebody else has just changed “{ $label }”.</
 record-fixed-meanwhile = <b>“{ $label }” can no longer be changed,</b> so your version was not taken: { $yours }
 record-changed = Changed: { $title }
 # $field is the key of the only question whose answer has changed.
-record-changed-subject = { $field ->
+record-changed-kind = { $field ->
         [meeting_start] New time
         [meeting_until] New end time
         [meeting_place] New place
@@ -39,7 +43,8 @@ record-changed-subject = { $field ->
         [figure_until] New deadline
         [project_lead] New lead
        *[other] Changed
-    }: { $title }
+    }
+record-changed-subject = { $kind }: { $title }
 record-changed-opening = Please note these changes.
 record-notice-changed-opening = Please note these changes to our message of { $day }.
 
@@ -113,21 +118,20 @@ response-task-button = { $type ->
         [review] Read
        *[other] Answer
     }
-response-entered = The organisers entered an answer for your organisation ({ $name }): “{ $title }”.
+response-entered = The organisers entered your answer
 response-answer = Answer
-response-own-restored = The organisers took back the answer that they had entered for your organisation: “{ $title }”. Your earlier answer stands.
-response-entry-undone = The organisers took back the answer that they had entered for your organisation: “{ $title }”. Your answer is awaited.
+response-own-restored = The entry is taken back: your earlier answer stands
+response-entry-undone = The entry is taken back: please reply
 reminder-title = Reminder: { $title }
-reminder-due = { $type ->
-        [action_item] Your organisation has not reported it as done yet.
-       *[other] Your organisation has not answered yet.
-    } { $deadline }
-reminder-until = You have { $until }.
+reminder-news = Please reply { $by }
+reminder-late-news = Please reply: it was due on { $day }
 reminder-late = The deadline passed on { $day }.
-reminder-button = Remind them
+reminder-button = Remind them all
 reminder-sent = The reminder has been sent.
 reminder-not-now = They were already reminded today, or everybody has answered. You can remind once a day.
-call-list-button = Call list
+call-list-button = Who has not answered
+call-list-entered-button = Entered answers
+call-list-unreached-button = Who has not got it
 call-list-task = { $count ->
         [one] { $count } organisation has
        *[other] { $count } organisations have

@@ -5,6 +5,7 @@ record-as-text-title = Текст для пересылки
 record-as-text-hint = Скопируйте его и отправьте тем, до кого наши сообщения не доходят.
 record-text = <pre>{ $text }</pre>
 record-open = Открыть
+record-details = Подробнее
 record-in-group = В группе
 record-posted = опубликовано
 record-post-failed = не опубликовано
@@ -13,7 +14,10 @@ record-file-is-deleted = Этот файл удалён.
 record-delivery = Рассылка
 record-responses = Ответы
 record-delivered = Доставлено
+record-delivered-to-all = Доставлено всем.
+record-delivered-to = Доставлено { $done } из { $total }
 record-answered = Ответили
+record-share = { $label } { $done } из { $total }
 
 record-edit = Изменить
 record-editing = { $kind }: правка
@@ -28,7 +32,7 @@ record-changed-meanwhile = <b>Поле «{ $label }» только что изм
 record-fixed-meanwhile = <b>Поле «{ $label }» уже нельзя изменить,</b> поэтому ваш вариант не учтён: { $yours }
 record-changed = Исправлено: { $title }
 # $field is the key of the only question whose answer has changed.
-record-changed-subject = { $field ->
+record-changed-kind = { $field ->
         [meeting_start] Новое время
         [meeting_until] Новое время окончания
         [meeting_place] Новое место
@@ -39,7 +43,8 @@ record-changed-subject = { $field ->
         [figure_until] Новый срок
         [project_lead] Новый ответственный
        *[other] Исправлено
-    }: { $title }
+    }
+record-changed-subject = { $kind }: { $title }
 record-changed-opening = Просим учесть изменения.
 record-notice-changed-opening = Просим учесть изменения в нашем сообщении от { $day }
 
@@ -113,21 +118,20 @@ response-task-button = { $type ->
         [review] Прочитать
        *[other] Ответить
     }
-response-entered = Организаторы внесли ответ за вашу организацию ({ $name }): «{ $title }».
+response-entered = Организаторы внесли ваш ответ
 response-answer = Ответ
-response-own-restored = Организаторы отменили ответ, внесённый за вашу организацию: «{ $title }». Действует ваш прежний ответ.
-response-entry-undone = Организаторы отменили ответ, внесённый за вашу организацию: «{ $title }». Ждём вашего ответа.
+response-own-restored = Внесённый ответ отменён, действует ваш прежний
+response-entry-undone = Внесённый ответ отменён, ждём вашего
 reminder-title = Напоминание: { $title }
-reminder-due = { $type ->
-        [action_item] Ваша организация ещё не сообщила о выполнении.
-       *[other] Ваша организация ещё не ответила.
-    } { $deadline }
-reminder-until = Ждём { $until }.
+reminder-news = Ждём ответа { $by }
+reminder-late-news = Ждём ответа: срок прошёл { $day }
 reminder-late = Срок прошёл { $day }.
-reminder-button = Напомнить
+reminder-button = Напомнить всем
 reminder-sent = Напоминание отправлено.
 reminder-not-now = Сегодня уже напоминали, или все ответили. Напоминать можно раз в день.
-call-list-button = Кому позвонить
+call-list-button = Кто не ответил
+call-list-entered-button = Внесённые ответы
+call-list-unreached-button = Кому не дошло
 call-list-task = { $type ->
         [action_item] { $count ->
             [one] Не отчиталась { $count } организация

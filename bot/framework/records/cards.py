@@ -12,7 +12,7 @@ from bot.framework.records.files import file_table
 from bot.framework.records.models import Record, Subject
 from bot.framework.records.responses import as_text_button, with_progress
 from bot.framework.request import Request
-from bot.framework.screen import Aside, Block, Button, Heading, Screen, Text, screen
+from bot.framework.screen import Aside, Block, Button, Heading, Screen, Text, Unfolded, screen
 
 
 def card(
@@ -23,7 +23,9 @@ def card(
     buttons: Sequence[Button | None] = (),
     has_file_table: bool = True,
     has_progress: bool = True,
+    has_own_turnout: bool = False,
     is_being_read: bool = False,
+    edit_row: int = 0,
 ) -> Screen:
     """Return a card with these blocks and buttons, under the record's title or `heading`.
 
@@ -34,6 +36,9 @@ def card(
     Args:
         has_file_table: False if one of its sections lists the files instead.
         has_progress: False once delivery and responses no longer matter.
+        has_own_turnout: The blocks say how many have answered, so a chat adds only the delivery.
+        edit_row: The `Button.row` of Edit, which follows the `buttons` of that row. "Who has not
+            answered" is the blue button, unless one of `buttons` is.
         is_being_read: Its file is still to be downloaded and read. For staff the card is then live.
     """
     record_type = type_of(request, record)
@@ -43,20 +48,23 @@ def card(
         content = content.append(Aside(file_table(request, record)))
     is_live = is_being_read and request.actor.is_organiser
     if has_progress:
-        content_with_progress = with_progress(request, record, content)
+        content_with_progress = with_progress(
+            request, record, content, has_own_turnout=has_own_turnout
+        )
         if content_with_progress is not content:
             content = content_with_progress
             is_live = True
 
-    all_buttons: list[Button | None] = []
+    all_buttons = [*buttons, *content.buttons]  # that of the call list, if there is one
     is_editable = access.may_edit(request, record) and not access.is_cancelled(request, record)
     if is_editable:
-        content = content.append(*_describe_waiting_correction(request, record))
-        all_buttons.append(Button(Text("record-edit"), callbacks.EditRecord.of(record)))
-    all_buttons += content.buttons  # that of the call list, if there is one
-    all_buttons += buttons
-    if not content.buttons:  # the call list offers "Copy as text" too, which saves a place here
-        all_buttons.append(as_text_button(request, record))
+        content = content.append(Unfolded(*_describe_waiting_correction(request, record)))
+        edit = Button(Text("record-edit"), callbacks.EditRecord.of(record))
+        if edit_row:
+            all_buttons.append(edit.in_row(edit_row).chat_only())
+            edit = edit.not_in_chat()
+        all_buttons.insert(0, edit)
+    all_buttons.append(as_text_button(request, record))
     if access.may_see_history(request, record):
         history = Button(Text("record-history"), callbacks.ShowHistory.of(record))
         all_buttons.append(history.as_rare())

@@ -17,7 +17,7 @@ from bot.framework.i18n import Language
 from bot.framework.messages import MessageKind, Sound
 from bot.framework.records import recalls
 from bot.framework.records.access import is_cancelled
-from bot.framework.records.declaration import type_of
+from bot.framework.records.declaration import marker_of, type_of
 from bot.framework.records.models import Addressee, Audience, Copy, Record, Subject
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context, JobContext, Notification
@@ -217,6 +217,7 @@ def _build_notice(
     if record_type.messages.notice:
         notice = record_type.messages.notice(context, record)
     notice = notice.append(Attachments(" ".join(record_type.files(record))))
+    notice = notice.marked(marker_of(context, record_type))
     primary = notice.primary_button
     if is_answered and primary:
         notice = notice.keep_buttons(lambda button: button != primary)

@@ -7,16 +7,18 @@ from dataclasses import replace
 
 from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Change, Record
+from bot.framework.records.reminder_text import repeat_notice
 from bot.framework.request import Context
 from bot.framework.screen import (
-    Button,
-    ButtonKind,
     Callout,
+    ChatOnly,
     Facts,
     Heading,
-    Options,
+    NotInChat,
     Screen,
     Text,
+    Unfolded,
+    by_channel,
     screen,
 )
 
@@ -36,7 +38,7 @@ def build_correction(
 
     Args:
         changes: Those that are told, oldest first.
-        opening: The sentence above the changes.
+        opening: The sentence above the changes in an email.
         lines: What each changed field was and is now.
     """
     record_type = type_of(context, record)
@@ -44,22 +46,27 @@ def build_correction(
     if record_type.messages.notice:
         notice = record_type.messages.notice(context, record)
 
+    kind = Text.of("record-changed-kind", field=_find_only_field(changes))
+    news = record_type.messages.correction_news(context, record, changes)
+    was_now = Text.of("lines", lines=tuple(lines))
+    facts = [block for block in notice.for_page().blocks if isinstance(block, Facts | Callout)]
+    message = repeat_notice(context, record, news or kind)
+    first_line, _heading, *rest = message.blocks
+    heading = notice.heading or Heading(record_type.title(record))
     title = Text.of("record-changed", title=record_type.title(record))
-    heading = Heading(title, eyebrow=record_type.label)
-    if notice.heading:
-        heading = replace(heading, summary=notice.heading.summary, meta=notice.heading.meta)
-    facts = [block for block in notice.blocks if isinstance(block, Facts | Callout | Options)]
-    buttons = [button for button in notice.buttons if button.kind is ButtonKind.PRIMARY]
-    buttons.append(Button(Text("record-open"), record_type.show(record.id)))
-    message = screen(
-        heading, opening, Text.of("lines", lines=tuple(lines)), *facts, buttons=buttons
+    heading = replace(
+        heading,
+        text=by_channel(chat=heading.text, elsewhere=title),
+        eyebrow=record_type.label,
+        status=None,
     )
+    letter = NotInChat(opening, was_now, *facts)
+    if news is None:
+        rest.insert(0, ChatOnly(Unfolded(was_now)))
     subject = Text.of(
-        "record-changed-subject",
-        field=_find_only_field(changes),
-        title=notice.email_subject or record_type.title(record),
+        "record-changed-subject", kind=kind, title=notice.email_subject or record_type.title(record)
     )
-    message = replace(message, email_subject=subject)
+    message = replace(message, blocks=(first_line, heading, letter, *rest), email_subject=subject)
     message = record_type.messages.amend_correction(context, record, changes, message)
     if notice.email_heading is None:
         return message

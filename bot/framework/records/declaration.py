@@ -42,6 +42,15 @@ class CancelText(StrEnum):
     HISTORY_ENTRY = "cancelled-by"
 
 
+@dataclass(frozen=True)
+class GivenAnswer:
+    """How an answer in force shows on a notice in a chat."""
+
+    receipt: Text
+    callback: Callback | None = None
+    """That of the notice's option which turns green."""
+
+
 @dataclass(frozen=True, kw_only=True)
 class Editing(Generic[R]):
     """How a record is edited: in the form that created it, filled in with its present values."""
@@ -115,11 +124,19 @@ class Messages(Generic[R]):
     """Builds the message for the audience. The framework adds the files and corrects the copies."""
     useful_until: Callable[[R], datetime | None] = lambda _record: None
     """Returns when it is over, so that a correction which failed to go is no longer sent."""
+    correction_news: Callable[[Context, R, Sequence[Change]], Text | None] = (
+        lambda _context, _record, _changes: None
+    )
+    """Returns a first line that tells these changes in a chat: "The meeting has moved to …".
+
+    It replaces the "was / now" lines there, so `amend_correction` should add the old value.
+    """
     amend_correction: Callable[[Context, R, Sequence[Change], Screen], Screen] = (
         lambda _context, _record, _changes, message: message
     )
     """Adds to the "was / now" message about these changes, which are oldest first.
 
+    A chat shows the whole notice under those lines, so wrap what repeats it in `NotInChat`.
     It runs only if they have not been undone, so it may also do what the message announces.
     """
     cancellation_notice: Callable[[R], Screen] | None = None
@@ -145,9 +162,19 @@ class Responding(Generic[R]):
     """Returns the call list's button with which staff enter or correct a response."""
     filing: Filing[R] | None = None
     """Lets staff file an item of the inbox as an answer to the record."""
+    list_answers: Callable[[Context, R], Sequence[tuple[Audience, GivenAnswer]]] = (
+        lambda _context, _record: ()
+    )
+    """Returns each answer in force, with those whose corrected notice or correction shows it.
+
+    Anybody else whose organisations have answered reads only that the answer is recorded.
+    """
+    reminder_news: str = "reminder-news"
+    """The locale key of a reminder's first line in a chat; `$by` is "by 11 January, 18:00"."""
     reminder_part: Callable[[Context, R], Screen] = lambda _context, _record: Screen(())
     """Returns the blocks and buttons that a reminder has besides those of the notice.
 
+    A chat shows the whole notice, so wrap what repeats it in `NotInChat`.
     The eyebrow of its `email_heading`, if it has one, replaces the type's label in the email.
     """
     describe_remainder: Callable[[Context, Sequence[Response]], Text | None] = (

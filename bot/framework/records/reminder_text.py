@@ -1,17 +1,17 @@
-"""Words the reminder of a request, from the facts and the answers of its notice."""
+"""Words the reminder of a request, which in a chat is its notice under a first line."""
 
 from __future__ import annotations
 
 from datetime import datetime
 
 from bot.framework import dates
-from bot.framework.records.declaration import type_of
+from bot.framework.records.declaration import marker_of, type_of
 from bot.framework.records.models import Record
 from bot.framework.request import Context
 from bot.framework.screen import (
     Button,
     ButtonKind,
-    Capitalised,
+    ChatOnly,
     Facts,
     Heading,
     Icon,
@@ -19,13 +19,16 @@ from bot.framework.screen import (
     Options,
     Screen,
     Text,
+    Unfolded,
     Value,
+    by_channel,
     joined,
     lines,
     screen,
 )
 
 _DEADLINE_LABELS = (Text("email-deadline"), Text("email-answer-by"))
+_ANSWER_KINDS = {ButtonKind.PRIMARY, ButtonKind.OPTION, ButtonKind.FALLBACK}
 
 
 def build_reminder(
@@ -34,53 +37,59 @@ def build_reminder(
     """Build the reminder; `remainder` says what is left for one who has answered a part."""
     record_type = type_of(context, record)
     notice = _build_notice(context, record)
-    until = dates.until_time(context, due_at)
-    question = _extract_question(notice, omitted_fact=Capitalised(until))
-    if due_at > context.now:
-        deadline = Text.of("reminder-until", until=until)
-    else:
-        day = dates.short_day(context, dates.local_day(context, due_at))
-        deadline = Text.of("reminder-late", day=day)
+    news = Text.of(record_type.responding.reminder_news, by=dates.by_time(due_at))
+    if due_at <= context.now:
+        news = Text.of("reminder-late-news", day=dates.local_day(context, due_at))
     addition = record_type.responding.reminder_part(context, record)
-    answers = _build_answers(context, record, question)
+    reminder = repeat_notice(context, record, news).append(Unfolded(remainder), *addition.blocks)
+    reminder = reminder.append_buttons(*addition.buttons)
+    facts = [block for block in notice.for_page().blocks if isinstance(block, Facts)]
+    if notice.heading and notice.heading.meta:
+        facts = []
+        meta = [fact for fact in notice.heading.meta if fact.label not in _DEADLINE_LABELS]
+        reminder = reminder.amend_heading(meta=meta)
+
     kind: Value = record_type.label
     if addition.email_heading:
         kind = addition.email_heading.eyebrow
-    title = Text.of("reminder-title", title=record_type.title(record))
-    opening: Text | None = Text.of("reminder-due", type=record_type.name, deadline=deadline)
-    email_opening = Text.of("email-reminder", type=record_type.name)
-    if remainder:
-        opening = lines(remainder, deadline)
-        email_opening = remainder
-    reminder = screen(
-        Heading(title),
-        opening,
-        *question.blocks,
-        *addition.blocks,
-        *answers.blocks,
-        buttons=[*answers.buttons, *addition.buttons],
-    )
+    opening = remainder or Text.of("email-reminder", type=record_type.name)
     return reminder.reworded_for_email(
-        _email_heading(context, record, notice, due_at, kind=kind, opening=email_opening),
-        *[block for block in question.blocks if isinstance(block, Facts)],
+        _email_heading(context, record, notice, due_at, kind=kind, opening=opening),
+        *facts[:1],
         *(addition.email_body or addition.blocks),
-        subject=title,
+        subject=Text.of("reminder-title", title=record_type.title(record)),
     )
 
 
-def offer_answers(context: Context, record: Record) -> Screen:
-    """Return the options and buttons that answer a record, and the button that opens it."""
-    return _build_answers(context, record, repeat_question(context, record))
+def repeat_notice(context: Context, record: Record, news: Text) -> Screen:
+    """Return a record's notice under a line of news, which replaces any that it had.
+
+    An email gets the title, the options, the buttons that answer, and "Open".
+    """
+    record_type = type_of(context, record)
+    notice = _build_notice(context, record)
+    heading = notice.heading
+    rest = notice.blocks
+    if heading in rest:
+        rest = rest[rest.index(heading) + 1 :]
+    blocks = [block if isinstance(block, Options) else ChatOnly(block) for block in rest]
+    buttons = [each if each.kind in _ANSWER_KINDS else each.chat_only() for each in notice.buttons]
+    show = open_button(context, record)
+    if record_type.messages.notice:
+        show = show.not_in_chat()
+    return screen(
+        ChatOnly(news),
+        heading or Heading(record_type.title(record)),
+        *blocks,
+        buttons=[*buttons, show],
+        source=notice.source,
+    ).marked(marker_of(context, record_type))
 
 
-def _build_answers(context: Context, record: Record, question: Screen) -> Screen:
-    answers = [button for button in question.buttons if button.kind is ButtonKind.OPTION]
-    buttons = [button for button in question.buttons if button not in answers]
-    buttons.append(Button(Text("record-open"), type_of(context, record).show(record.id)))
-    options = None
-    if answers:
-        options = Options(None, answers, is_ballot=answers[0].is_ballot_option)
-    return screen(options, buttons=buttons)
+def open_button(context: Context, record: Record) -> Button:
+    """Return the way to a record's card from a message that does not repeat it."""
+    label = by_channel(chat=Text("record-details"), elsewhere=Text("record-open"))
+    return Button(label, type_of(context, record).show(record.id))
 
 
 def _email_heading(
@@ -120,7 +129,12 @@ def repeat_question(context: Context, record: Record) -> Screen:
 
     The facts are those under its title or, if there are none, its first `Facts`.
     """
-    return _extract_question(_build_notice(context, record))
+    notice = _build_notice(context, record)
+    buttons = [button for button in notice.actions if button.kind in _ANSWER_KINDS]
+    if notice.heading and notice.heading.meta:
+        return screen(lines(*(fact.text for fact in notice.heading.meta)), buttons=buttons)
+    facts = [block for block in notice.blocks if isinstance(block, Facts)]
+    return screen(*facts[:1], buttons=buttons)
 
 
 def _build_notice(context: Context, record: Record) -> Screen:
@@ -128,17 +142,3 @@ def _build_notice(context: Context, record: Record) -> Screen:
     if build_notice is None:
         return screen()
     return build_notice(context, record)
-
-
-def _extract_question(notice: Screen, omitted_fact: Value = None) -> Screen:
-    """Do what `repeat_question` says, without a fact that the caller states itself."""
-    facts = [block for block in notice.blocks if isinstance(block, Facts)]
-    answer_kinds = {ButtonKind.PRIMARY, ButtonKind.OPTION, ButtonKind.FALLBACK}
-    buttons = [button for button in notice.actions if button.kind in answer_kinds]
-    heading = notice.heading
-    if heading is None or not heading.meta:
-        return screen(*facts[:1], buttons=buttons)
-    kept = [fact.text for fact in heading.meta if fact.text != omitted_fact]
-    if not kept:
-        return screen(buttons=buttons)
-    return screen(lines(*kept), buttons=buttons)

@@ -18,7 +18,7 @@ from bot.framework.menu import find_section_icon
 from bot.framework.messages import MessageKind
 from bot.framework.phones import phone_text
 from bot.framework.records import access, callbacks, copies
-from bot.framework.records.declaration import type_of
+from bot.framework.records.declaration import marker_of, type_of
 from bot.framework.records.models import (
     Audience,
     Contact,
@@ -28,7 +28,7 @@ from bot.framework.records.models import (
     Response,
     Subject,
 )
-from bot.framework.records.reminder_text import build_reminder, offer_answers
+from bot.framework.records.reminder_text import build_reminder, open_button, repeat_notice
 from bot.framework.request import Context, JobContext, Notification, Request
 from bot.framework.screen import (
     Aside,
@@ -37,6 +37,7 @@ from bot.framework.screen import (
     Button,
     ButtonKind,
     Callout,
+    ChatOnly,
     Column,
     Facts,
     Figure,
@@ -44,11 +45,13 @@ from bot.framework.screen import (
     Heading,
     Icon,
     Linkified,
+    NotInChat,
     Row,
     Screen,
     Status,
     Table,
     Text,
+    Unfolded,
     joined,
     screen,
 )
@@ -157,6 +160,13 @@ def mark_answered(
     return True
 
 
+def _tell_news(context: Context, record: Record, news: Text) -> Screen:
+    record_type = type_of(context, record)
+    heading = Heading(record_type.title(record))
+    message = screen(news, heading, buttons=[open_button(context, record)])
+    return message.marked(marker_of(context, record_type))
+
+
 def _audit_and_notify_of_entry(
     request: Request, record: Record, acting_for: ActingFor, answer: Text | None
 ) -> None:
@@ -165,10 +175,8 @@ def _audit_and_notify_of_entry(
     entry_hash = request.audit(
         "response entered", **{subject.type: subject.id}, organisation=acting_for.organisation_id
     )
-    message = screen(
-        Text.of("response-entered", name=acting_for.name, title=record_type.title(record)),
-        buttons=[Button(Text("record-open"), record_type.show(record.id))],
-    )
+    message = _tell_news(request, record, Text("response-entered"))
+    message = message.append(Facts({"email-organisation": acting_for.name}))
     message = message.reworded_for_email(
         Heading(record_type.title(record), eyebrow=Text("email-kind-response-entered")),
         Text("email-response-entered"),
@@ -226,14 +234,12 @@ def undo_entry(
     record_type = type_of(request, record)
     if is_awaited:
         kind = ENTRY_UNDONE
-        text = Text.of("response-entry-undone", title=record_type.title(record))
         email_text = Text("email-entry-undone")
-        message = offer_answers(request, record).prepend(text)
+        message = repeat_notice(request, record, Text("response-entry-undone"))
     else:
         kind = OWN_RESTORED
-        text = Text.of("response-own-restored", title=record_type.title(record))
         email_text = Text("email-own-restored")
-        message = screen(text, buttons=[Button(Text("record-open"), record_type.show(record.id))])
+        message = _tell_news(request, record, Text("response-own-restored"))
     heading = Heading(record_type.title(record), eyebrow=Text("email-kind-entry-undone"))
     message = message.reworded_for_email(heading, email_text)
     message_for = copies.fit_to_readers(request, record, message)
@@ -443,7 +449,9 @@ def _count_progress(context: Context, record: Record) -> Progress:
     return replace(progress, total=len(ids), arrived=len(reachable_ids))
 
 
-def with_progress(request: Request, record: Record, card: Screen) -> Screen:
+def with_progress(
+    request: Request, record: Record, card: Screen, *, has_own_turnout: bool
+) -> Screen:
     """Add "27 of 30" for delivery and responses, and the button of the call list.
 
     Only staff get them. If there is nothing to add, the very same `card` is returned.
@@ -457,19 +465,46 @@ def with_progress(request: Request, record: Record, card: Screen) -> Screen:
         return card
 
     figures = []
+    bars = []
     if has_notice:
         figures.append(_share(Text("record-delivered"), progress.arrived, progress.total))
+        bars.append(_bar("record-delivered-to", figures[-1]))
     if progress.asked:
         answered_label = Text(record_type.responding.answered_label)
         figures.append(_share(answered_label, progress.answered, progress.asked))
+        if not has_own_turnout:
+            bars.append(_bar("record-share", figures[-1]))
+    in_chat: Block = Figures(bars)
+    if has_own_turnout and has_notice and progress.arrived == progress.total:
+        in_chat = Text("record-delivered-to-all")
+
     caption = Heading(Text("record-delivery") if has_notice else Text("record-responses"))
-    if progress.arrived < progress.total or progress.answered < progress.asked or progress.entered:
-        call = call_button(record)
-        caption = replace(caption, link=call)
-        card = card.prepend_buttons(call)  # a chat has it among the first
-    posts = _describe_posts(request, record)
-    in_group = Facts({"record-in-group": posts}) if posts else None
-    return card.append(Aside(caption, Figures(figures, as_bars=True), in_group))
+    if call := _follow_up_button(record, progress):
+        caption = replace(caption, link=Button(call.label, call.callback))
+        card = card.append_buttons(call.chat_only())
+    in_group = Facts({"record-in-group": _describe_posts(request, record)})
+    return card.append(
+        NotInChat(Aside(caption, Figures(figures, as_bars=True), in_group)),
+        ChatOnly(Unfolded(in_chat, in_group)),
+    )
+
+
+def _follow_up_button(record: Record, progress: Progress) -> Button | None:
+    """Return the call list's button, named after its most urgent part; None if it is empty."""
+    call = call_button(record)
+    if progress.answered < progress.asked:
+        return replace(call.as_primary(), count=progress.asked - progress.answered)
+    if progress.entered:
+        return replace(call, label=Text("call-list-entered-button"))
+    if progress.arrived < progress.total:
+        return replace(call, label=Text("call-list-unreached-button"))
+    return None
+
+
+def _bar(key: str, share: Figure) -> Figure:
+    """Return a share as one phrase, which a chat writes after the bar."""
+    phrase = Text.of(key, label=share.label, done=share.done, total=share.total)
+    return replace(share, label=phrase, number="", unit=None)
 
 
 def _share(label: Text, done: int, total: int) -> Figure:
