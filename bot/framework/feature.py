@@ -36,6 +36,7 @@ if TYPE_CHECKING:
     from bot.features.assembly.models import Ballot, BallotSubjectKind, Bilingual, Outcome
     from bot.framework.acting import ActingFor
     from bot.framework.email_preview import EmailPreview
+    from bot.framework.forms.reviews import Review
     from bot.framework.records.declaration import RecordType
     from bot.lib.reports.spreadsheet_writer import Table
 
@@ -198,8 +199,12 @@ class FormRoute:
     """
     subject: Callable[[int], ObjectIds] = lambda _subject: {}
     """Unpacks `Draft.subject` into ids, whose policies apply at every step."""
-    warning: Callable[[Request, Draft], Text] | None = None
-    """Returns the heading of the review screen: what submitting will do, and to whom."""
+    warning: Callable[[Request, Draft], Review | Text] | None = None
+    """Returns the wording of the review screen: what submitting will do, and to whom."""
+    is_reviewed_on_page: bool = True
+    """False if `warning` is only for the chat, and a page submits at once."""
+    marker: Callable[[Request], Marker | None] = lambda _request: None
+    """Returns what opens the form's messages in a chat."""
     submit_label: Callable[[Request, Answers], Text] | None = None
     """Returns the label of the review's button, where that depends on the answers."""
     authorise: Callable[[Request, int], object] | None = None
@@ -212,7 +217,7 @@ class FormRoute:
     @property
     def needs_confirmation(self) -> bool:
         """Whether a review precedes submission even on a page, which shows all answers."""
-        return self.form.is_irreversible or self.warning is not None
+        return self.form.is_irreversible or (self.warning is not None and self.is_reviewed_on_page)
 
 
 class MenuSection(StrEnum):

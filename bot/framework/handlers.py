@@ -10,7 +10,7 @@ from bot.framework.confirmation import Confirm
 from bot.framework.email_preview import PreviewEmail, show_email
 from bot.framework.feature import Feature, FreeMessage, merge_features
 from bot.framework.forms import handlers as forms
-from bot.framework.forms.callbacks import ResumeForm, SubmitForm
+from bot.framework.forms.callbacks import ResumeForm, ShowAnswers, SubmitForm
 from bot.framework.permissions import Permission
 from bot.framework.policies import decode_and_authorise
 from bot.framework.records import handlers as records
@@ -30,7 +30,7 @@ def show_source(request: Request, callback: ShowPage | ShowMoreButtons) -> Scree
     """Build a screen again, for the renderer to show another part of it."""
     source = decode_and_authorise(request, callback.source)
     route = request.app.routes[type(source)]
-    if isinstance(source, ResumeForm):
+    if isinstance(source, ResumeForm | ShowAnswers):
         return route.read_only_handler(request, source)
     if not route.is_read_only:
         raise Refusal("button-expired")

@@ -38,12 +38,13 @@ from bot.framework.feature import (
     merge_features,
 )
 from bot.framework.forms.engine import Answers, Draft, Form
+from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.forms.subjects import pack_callback, unpack_callback
 from bot.framework.permissions import Permission
 from bot.framework.policies import keep_id, object_ids
 from bot.framework.records import access, editing, email_previews
-from bot.framework.records.declaration import RecordType
+from bot.framework.records.declaration import RecordType, marker_of
 from bot.framework.records.models import Subject
 from bot.framework.request import Request
 from bot.framework.screen import Marker, Screen, Text
@@ -254,7 +255,8 @@ class Routes:
         permission: Permission | None = None,
         command: str = "",
         initial: Callable[..., Answers] | None = None,
-        preview: Callable[..., Text] | None = None,
+        preview: Callable[..., Review | Text] | None = None,
+        is_reviewed_on_page: bool = True,
         submit_label: Callable[[Request, Answers], Text] | None = None,
         checks: Mapping[str, AnswerCheck] | None = None,
         acting: Acting | None = None,
@@ -271,6 +273,7 @@ class Routes:
             initial: Returns defaults that depend on the moment or the subject. It may raise
                 Refusal to keep the form from being opened.
             preview: Returns what submitting will do. With it, a page has a review too.
+            is_reviewed_on_page: See `FormRoute.is_reviewed_on_page`.
             submit_label: See `FormRoute.submit_label`.
             checks: See `FormRoute.checks`.
             email_preview: See `FormRoute.email_preview`.
@@ -305,6 +308,8 @@ class Routes:
                 checks=checks or {},
                 subject=lambda subject: object_ids(unpack_callback(opener_type, subject)),
                 submit_label=submit_label,
+                is_reviewed_on_page=is_reviewed_on_page,
+                marker=lambda _request: self._marker,
                 email_preview=email_preview,
             )
             if acting:
@@ -349,6 +354,7 @@ def _declare(record_type: RecordType[Any]) -> Feature:
         refresh=lambda request, record_id: access.show_card(request, Subject(name, record_id)),
         subject=lambda record_id: {name: record_id},
         authorise=partial(editing.get_uncancelled, record_type),
+        marker=lambda request: marker_of(request, record_type),
     )
     conflict_checks: dict[str, AnswerCheck] = {}
     for question in record_type.editing.form.questions:

@@ -16,18 +16,21 @@ form-skip = Skip
 form-keep = Keep as is
 form-remove = Delete
 form-cancel = Cancel
-form-correct = Change
+form-correct = Edit
 form-accept-suggestion = Yes, { $value }
 form-saved = Your answers have been saved as a draft.
 
-form-step = <i>Step { $number } of { $total }</i>
-form-review = Check your answers
+form-step = { $form } · step { $number } of { $total }
+form-review = Is everything right?
+form-what-to-change = <b>What should change?</b>
+form-review-question = <b>{ $question }</b>
 form-write-again = To correct what you wrote, send the new text.
-form-may-attach = <i>To attach files, just send them.</i>
+form-may-attach = You can still send files here.
 form-original = Original text
 form-left-out = <b>Left out:</b>
     { $lines }
 form-line = <b>{ $label }:</b> { $value }
+form-listed-answer = { $label }: { $value }
 form-line-empty = <b>{ $label }:</b> not provided
 form-no-answer = not provided
 form-file-attached = file attached
@@ -72,16 +75,19 @@ sending-later = The message goes later: { $when }.
 sending-silently = { $line } Outside working hours, it arrives in Telegram without a sound.
 form-text-too-long = The text is { $excess } over the limit of { $limit } characters. Shorten it, or attach it as a file.
 form-too-many-files = You can attach at most { $limit } files. Remove one, or put them into an archive.
-files-remove = Remove { $name }
+files-remove = Remove
 files-none = There are no files yet.
 pick-none = None
+pick-ticked = chosen
+pick-all = Whole list
 pick-chosen = <b>Chosen:</b> { $names }
-pick-hint = There are { $count } options. To save paging, type part of a name.
+pick-count = Ticked: { $count }.
+pick-hint = You can type part of a name.
 pick-fitting = { $count ->
         [one] One option fits. Press it
        *[other] { $count } options fit. Press one
     }, or type more of the name.
-pick-several-hint = You can type several names at once, separated by commas.
+pick-several-hint = You can type names, with commas.
 pick-no-match = Nothing matches. Here is the whole list.
 pick-not-found = “{ $words }” is not in the list. Type part of the name, or press a button.
 pick-gone = One of the chosen options is no longer available. Please check your choice.

@@ -20,14 +20,17 @@ form-correct = Изменить
 form-accept-suggestion = Да, { $value }
 form-saved = Ваши ответы сохранены в черновике.
 
-form-step = <i>Шаг { $number } из { $total }</i>
-form-review = Проверьте ответы
+form-step = { $form } · шаг { $number } из { $total }
+form-review = Всё верно?
+form-what-to-change = <b>Что изменить?</b>
+form-review-question = <b>{ $question }</b>
 form-write-again = Чтобы исправить написанное, пришлите новый текст.
-form-may-attach = <i>Чтобы приложить файлы, просто пришлите их.</i>
+form-may-attach = Файлы можно прислать сюда.
 form-original = Исходный текст
 form-left-out = <b>Не вошло:</b>
     { $lines }
 form-line = <b>{ $label }:</b> { $value }
+form-listed-answer = { $label }: { $value }
 form-line-empty = <b>{ $label }:</b> нет
 form-no-answer = не указано
 form-file-attached = файл приложен
@@ -72,21 +75,20 @@ sending-later = Сообщение уйдёт позже: { $when }.
 sending-silently = { $line } В нерабочее время в Telegram оно придёт без звука.
 form-text-too-long = Текст длиннее { $limit } знаков на { $excess }. Сократите его или приложите как файл.
 form-too-many-files = Можно приложить не больше { $limit } файлов. Уберите лишний или соберите файлы в архив.
-files-remove = Убрать { $name }
+files-remove = Убрать
 files-none = Файлов пока нет.
 pick-none = Не нужно
+pick-ticked = выбрано
+pick-all = Весь список
 pick-chosen = <b>Выбрано:</b> { $names }
-pick-hint = В списке { $count } { $count ->
-        [one] вариант
-        [few] варианта
-       *[many] вариантов
-    }. Чтобы не листать, напишите часть названия.
+pick-count = Отмечено: { $count }.
+pick-hint = Можно написать часть названия.
 pick-fitting = { $count ->
         [one] Подходит { $count } вариант
         [few] Подходят { $count } варианта
        *[many] Подходят { $count } вариантов
     }. Выберите кнопкой или напишите точнее.
-pick-several-hint = Можно написать сразу несколько названий через запятую.
+pick-several-hint = Можно написать названия через запятую.
 pick-no-match = Ничего не нашлось. Вот весь список.
 pick-not-found = «{ $words }» нет в списке. Напишите часть названия или выберите кнопкой.
 pick-gone = Одного из выбранных вариантов больше нет. Проверьте выбор.

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from html import escape
@@ -35,6 +36,7 @@ from bot.framework.screen import (
 _MIN_LIST_LINES = 10
 """Other blocks are folded to leave a list this much room."""
 _MAX_ROWS_UNDER_MORE = 8
+_FIRST_SENTENCE = re.compile(r"^[^<\n]*?[^\s<]{3}[.?!](?=\s|$)")
 _TOP_LEVEL = RenderedBlock("text")
 
 
@@ -114,7 +116,7 @@ class ChatMessage:
             return self.render(page)
         rows = fill_rows(hidden)[:_MAX_ROWS_UNDER_MORE]
         back = self._button(Text("form-back"), ShowPage(page, self._frame.source))
-        more = self._more_button(len(hidden) - sum(map(len, rows)), None)
+        more = self._more_button(len(hidden) - sum(map(len, rows)))
         return RenderedScreen("", (*rows, (*back, *more)))
 
     def _split_into_pages(self, wanted_page: int) -> list[list[Item]]:
@@ -156,6 +158,8 @@ class ChatMessage:
         marker = self._screen.marker
         if self._screen.is_refusal and not self._screen.alert:
             marker = Marker.ERROR
+            reason = _FIRST_SENTENCE.sub(r"<b>\g<0></b>", paragraphs[0].html)
+            paragraphs[0] = replace(paragraphs[0], html=reason)
         if marker:
             paragraphs[0] = replace(paragraphs[0], html=f"{marker} {paragraphs[0].html}")
         if position and paragraphs[-1].placement == Placement.CLOSING:
@@ -173,7 +177,7 @@ class ChatMessage:
         navigation = (
             *self._page_button(Text("page-earlier-arrow"), page - step, page_count),
             *self._keyboard.exits,
-            *self._more_button(len(self._keyboard.hidden), self._screen.more_label),
+            *self._more_button(len(self._keyboard.hidden)),
             *self._page_button(Text("page-later-arrow"), page + step, page_count),
         )
         last_rows = self._keyboard.list_last_rows(navigation)
@@ -182,12 +186,10 @@ class ChatMessage:
             return [*self._keyboard.main_rows, *list_keyboard(tables), *last_rows]
         return [*list_keyboard(tables), *self._keyboard.main_rows, *last_rows]
 
-    def _more_button(self, count: int, label: Text | None) -> ButtonRow:
+    def _more_button(self, count: int) -> ButtonRow:
         if count == 0:
             return ()
-        return self._button(
-            label or Text("more-button"), ShowMoreButtons(count, self._frame.source)
-        )
+        return self._button(Text("more-button"), ShowMoreButtons(count, self._frame.source))
 
     def _page_button(self, label: Text, page: int, page_count: int) -> ButtonRow:
         if not 0 <= page < page_count:

@@ -10,11 +10,12 @@ person may have several, but only one is open in the chat and takes what they ty
 * `services`: opening, answering, submitting and leaving a form.
 * `handlers`, `callbacks`: the buttons that all forms share.
 * `views`, `pickers`: the screens of the steps in a chat.
+* `reviews`: the last screen, which a form can word with a `Review`, and the list behind "Edit".
 * `previews`: the email that submitting would send.
 * `fields`: the same form as the fields of a web page.
 * `subjects`: how the button that opened a form is stored in its draft.
 
-A question that has a default is not asked: it appears only in the review, where it can be changed.
+A question that has a default is not asked: it is under "Edit" in a chat, and folded on a page.
 Answers are checked again at submission, since a date may have passed or an option have gone
 meanwhile. A submit handler that finds it needs another answer raises `QuestionNeededError`, which
 rolls back its work and asks that question.

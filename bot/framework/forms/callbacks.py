@@ -31,9 +31,10 @@ class PickOption(StepCallback, tag="fp"):
 
 
 class ShowOptions(StepCallback, tag="fq"):
-    """Show another page of a picker's options, counted from 0."""
+    """Show all of a picker's options again, after a typed text has narrowed them."""
 
     page: int
+    """Ignored. The buttons that version 1.1.0 sent have it."""
 
 
 class StepBack(StepCallback, tag="fb"):
@@ -50,6 +51,10 @@ class KeepAnswer(StepCallback, tag="fk"):
 
 class LeaveForm(StepCallback, tag="fl"):
     """Close the form without submitting it."""
+
+
+class ShowAnswers(StepCallback, tag="fe"):
+    """List the answers of a complete draft, to choose one to change."""
 
 
 class EditAnswer(StepCallback, tag="fc"):

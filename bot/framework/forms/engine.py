@@ -249,6 +249,8 @@ class Form:
     is_edit: bool = False
     """It edits a record, so only the answers that were changed are checked."""
     custom_title: Text | None = None
+    short_title: Text | None = None
+    """Replaces the title before the number of a step in a chat."""
     summary: Text | None = None
     """A sentence under the title of its page."""
     submit_label: Text | None = None

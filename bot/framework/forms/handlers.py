@@ -7,14 +7,14 @@ from dataclasses import replace
 
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import FormRoute
-from bot.framework.forms import callbacks, engine, pickers, previews, services
+from bot.framework.forms import callbacks, engine, pickers, previews, reviews, services
 from bot.framework.forms.engine import Draft, Question, Widget
 from bot.framework.forms.questions import NO, YES
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise_form
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Capitalised, Heading, Screen, Text
+from bot.framework.screen import Button, Capitalised, Heading, Screen, Text
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.USE_OWN_DATA)
@@ -72,7 +72,7 @@ def pick_option(request: Request, callback: callbacks.PickOption) -> Screen:
 @routes.button(callbacks.ShowOptions, refresh=services.show_open_form)
 def show_options(request: Request, callback: callbacks.ShowOptions) -> Screen:
     draft, _ = _get_picker(request, callback)
-    return services.show_step(request, draft, page=callback.page)
+    return services.show_step(request, draft)
 
 
 @routes.button(callbacks.StepBack, refresh=services.show_open_form)
@@ -96,6 +96,23 @@ def keep_answer(request: Request, callback: callbacks.KeepAnswer) -> Screen:
 def leave_form(request: Request, callback: callbacks.LeaveForm) -> Screen:
     """Close the form without submitting it; a multi-question draft with changes is saved."""
     return services.leave_draft(request, _get_draft(request, callback))
+
+
+def show_answers(request: Request, callback: callbacks.ShowAnswers) -> Screen:
+    """List the draft's answers or, if it has changed since, show where it stands."""
+    try:
+        return list_answers(request, callback)
+    except Refusal:
+        return services.show_open_form(request)
+
+
+@routes.button(callbacks.ShowAnswers, refresh=show_answers)
+def list_answers(request: Request, callback: callbacks.ShowAnswers) -> Screen:
+    draft = _get_draft(request, callback)
+    route = services.load_route(request, draft)
+    done = Button(Text("form-complete"), callbacks.ResumeForm(draft.subject, draft.form))
+    listing = reviews.answers_screen(request, route.form, draft).append_buttons(done.as_primary())
+    return replace(listing, source=callback, marker=route.marker(request))
 
 
 @routes.button(callbacks.EditAnswer, refresh=services.show_open_form)

@@ -6,8 +6,8 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from bot.framework.chat_layout.keyboard import fill_rows
-from bot.framework.forms import callbacks, text_keys
+from bot.framework.chat_layout.pages import MAX_ITEMS_PER_PAGE
+from bot.framework.forms import callbacks, views
 from bot.framework.forms.engine import (
     Answers,
     Draft,
@@ -19,13 +19,12 @@ from bot.framework.forms.engine import (
     applicable_questions,
 )
 from bot.framework.forms.questions import picked_ids, to_picked
-from bot.framework.rendered import RenderedButton
 from bot.framework.request import Context
-from bot.framework.screen import Button, Screen, Text, screen
+from bot.framework.screen import Button, Closing, Row, Screen, Table, Text, lines, screen
 from bot.lib.parsing.text_folding import contains_words, fold_case
 from bot.lib.refusal import Refusal
 
-OPTION_ROWS_PER_PAGE = 4
+MAX_FITTING_SHOWN = 4
 MAX_NAMES_SHOWN = 30
 
 
@@ -196,107 +195,73 @@ def _find_options(options: Mapping[int, str], name: str) -> list[int]:
 
 
 def picker_screen(
-    context: Context,
-    draft: Draft,
-    question: Question,
-    *,
-    page: int = 0,
-    only_ids: Sequence[int] = (),
+    context: Context, form: Form, draft: Draft, question: Question, only_ids: Sequence[int]
 ) -> Screen:
-    """Show a page of a picker's options, counted from 0, or only those that fit a typed text.
+    """List a picker's options, or only those that fit a typed text.
 
-    The pages form a ring: the one after the last is the first.
+    Its height is the same with and without ticks, so that ticking moves no option to another page.
     """
-    form = context.app.forms[draft.form].form
     options = list_offered(context, question, draft)
     answer = draft.answers.get(question.key, "")
     ticked_ids = picked_ids(answer)
-    pages = _split_into_pages(options)
-    page_count = len(pages)
-    page %= page_count
-    shown_ids = only_ids[:OPTION_ROWS_PER_PAGE] or pages[page]
+    takes_many = question.widget is Widget.CHECKBOXES
 
-    buttons = []
-    for option_id in shown_ids:
+    def to_row(option_id: int) -> Row:
         is_ticked = option_id in ticked_ids
-        press_unticks = is_ticked and question.widget is Widget.CHECKBOXES
+        press_unticks = is_ticked and takes_many
         pick = callbacks.PickOption(draft.version, option_id, is_ticked=int(not press_unticks))
-        label = Text.of("as-is", text=options[option_id])
-        buttons.append(Button(label, pick).as_option(is_chosen=is_ticked))
-    if page_count > 1:
-        earlier = callbacks.ShowOptions(draft.version, (page - 1) % page_count)
-        later = callbacks.ShowOptions(draft.version, page + 1)
-        buttons.append(Button(Text("page-earlier"), earlier))
-        buttons.append(Button(Text("page-later"), later))
-    buttons += _navigation_buttons(form, draft, question, has_ticks=bool(ticked_ids))
+        mark = Text("pick-ticked") if is_ticked else None
+        return Row(options[option_id], link=pick, status=mark, is_chosen=is_ticked)
 
-    paragraphs = [Text(text_keys.prompt_key(form, question, draft.answers))]
-    if ticked_ids:
+    buttons = _navigation_buttons(form, draft, question, has_ticks=bool(ticked_ids))
+    notes = []
+    if takes_many:
+        notes.append(Text.of("pick-count", count=len(ticked_ids)))
+    elif ticked_ids:
         names = in_words(context, question, answer, draft.subject)
-        paragraphs.append(Text.of("pick-chosen", names=names))
+        notes.append(Text.of("pick-chosen", names=names))
     if only_ids:
-        paragraphs.append(Text.of("pick-fitting", count=len(only_ids)))
-    elif page_count > 1:
-        paragraphs.append(Text.of("pick-hint", count=len(options)))
-        if question.widget is Widget.CHECKBOXES:
-            paragraphs.append(Text("pick-several-hint"))
-    return screen(*paragraphs, buttons=buttons)
-
-
-def _split_into_pages(options: Mapping[int, str]) -> list[list[int]]:
-    """Return the ids on each page, of which there is at least one. Short labels share a row.
-
-    Every label is measured with its tick, so that ticking moves no option to another page.
-    """
-    buttons = [RenderedButton(f"✓ {label}", str(option_id)) for option_id, label in options.items()]
-    pages: list[list[int]] = []
-    for position, row in enumerate(fill_rows(buttons)):
-        if position % OPTION_ROWS_PER_PAGE == 0:
-            pages.append([])
-        pages[-1] += [int(button.data) for button in row]
-    return pages or [[]]
+        notes.append(Text.of("pick-fitting", count=len(only_ids)))
+        buttons.append(Button(Text("pick-all"), callbacks.ShowOptions(draft.version, 0)))
+    elif len(options) > MAX_ITEMS_PER_PAGE:
+        notes.append(Text("pick-several-hint") if takes_many else Text("pick-hint"))
+    return screen(
+        views.prompt_block(form, draft, question),
+        Table(only_ids[:MAX_FITTING_SHOWN] or list(options), to_row),
+        Closing(lines(*notes)),
+        buttons=buttons,
+    )
 
 
 def _navigation_buttons(
     form: Form, draft: Draft, question: Question, *, has_ticks: bool
 ) -> list[Button]:
+    takes_many = question.widget is Widget.CHECKBOXES
+    leave = views.leave_button(form, draft)
+    if has_ticks and takes_many:
+        return [_done_button(draft), leave]
     buttons = []
-    if has_ticks and question.widget is Widget.CHECKBOXES:
-        buttons.append(Button(Text("form-complete"), callbacks.KeepAnswer(draft.version)))
-    elif question.optional:
+    if views.can_step_back(form, draft):
+        buttons.append(views.back_button(draft))
+    if question.optional:
         buttons.append(Button(Text("pick-none"), callbacks.SkipQuestion(draft.version)))
-    is_first = form.questions[0].key == question.key
-    if is_first or has_ticks:
-        buttons.append(Button(Text("form-cancel"), callbacks.LeaveForm(draft.version)))
-    else:
-        buttons.append(Button(Text("form-back"), callbacks.StepBack(draft.version)))
-    return buttons
+    elif takes_many:  # it holds the row in which "Done" will appear
+        leave = Button(leave.label, leave.callback)
+    return [*buttons, leave]
 
 
-def find_page(context: Context, question: Question, draft: Draft, option_id: int) -> int:
-    """Return the page of a picker that has this option; the first page if none has."""
-    for page, ids in enumerate(_split_into_pages(list_offered(context, question, draft))):
-        if option_id in ids:
-            return page
-    return 0
+def _done_button(draft: Draft) -> Button:
+    return Button(Text("form-complete"), callbacks.KeepAnswer(draft.version)).as_primary()
 
 
-def file_list_screen(context: Context, draft: Draft, question: Question) -> Screen:
+def file_list_screen(context: Context, form: Form, draft: Draft, question: Question) -> Screen:
     """Ask for more files, with a button to take out each of those that are attached."""
-    form = context.app.forms[draft.form].form
-    files = context.store.files.list_by_reference(draft.answers.get(question.key, "").split())
-    paragraphs = [Text(text_keys.prompt_key(form, question, draft.answers))]
-    if not files:
-        paragraphs.append(Text("files-none"))
-
-    has_equal_names = len({file.name for file in files}) < len(files)  # photos all have one name
-    buttons = []
-    for number, file in enumerate(files, 1):
-        name = f"{number}. {file.name}" if has_equal_names else file.name
+    rows = []
+    for file in context.store.files.list_by_reference(draft.answers.get(question.key, "").split()):
         remove = callbacks.PickOption(draft.version, file.id, is_ticked=0)
-        buttons.append(Button(Text.of("files-remove", name=name), remove).as_option())
-    buttons.append(Button(Text("form-complete"), callbacks.KeepAnswer(draft.version)).as_primary())
-    return screen(*paragraphs, buttons=buttons)
+        rows.append(Row(file.name, buttons=[Button(Text("files-remove"), remove)]))
+    listing = Table(rows, lambda row: row) if rows else Text("files-none")
+    return screen(views.prompt_block(form, draft, question), listing, buttons=[_done_button(draft)])
 
 
 def without_file(context: Context, question: Question, draft: Draft, file_id: int) -> Draft:

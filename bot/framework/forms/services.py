@@ -7,13 +7,13 @@ from dataclasses import replace
 
 from bot.framework import email_preview
 from bot.framework.feature import FormRoute
-from bot.framework.forms import engine, pickers, text_keys, views
+from bot.framework.forms import engine, pickers, reviews, text_keys, views
 from bot.framework.forms.callbacks import ResumeForm, SubmitForm
 from bot.framework.forms.engine import Draft, Form, Question, Widget
 from bot.framework.i18n import match_label, refusal_text
 from bot.framework.policies import authorise_form
 from bot.framework.request import Request
-from bot.framework.screen import Button, Screen, Text
+from bot.framework.screen import Button, Closing, Screen, Text
 from bot.lib.refusal import Refusal
 
 _TRANSITIONS = {
@@ -63,7 +63,9 @@ def open_form_with_defaults(
     draft = engine.new_draft(form, subject_id=subject, answers=initial | given, initial=initial)
     saved = request.store.drafts.find(request.actor.id, form.name, subject)
     if saved and saved.has_changes and not answers:
-        return views.saved_draft_screen(form, fit_to_form(request, saved))
+        return views.saved_draft_screen(form, fit_to_form(request, saved)).marked(
+            route.marker(request)
+        )
     first = form.questions[0]
     may_be_preset = first.is_picker and not first.optional
     if form.has_single_question and not (may_be_preset or answers):
@@ -200,31 +202,36 @@ def show_step(
     draft: Draft,
     *,
     refusal: Refusal | None = None,
-    page: int = 0,
     only_ids: Sequence[int] = (),
 ) -> Screen:
     """Return the screen of the draft's current question or review, without saving anything.
 
-    `page` and `only_ids` select the options of a picker; see `pickers.picker_screen`.
+    `only_ids` narrows the options of a picker.
     """
     route = load_route(request, draft)
-    question = engine.current_question(route.form, draft)
-    if question is None:
-        step = views.review_screen(route.form, draft, show_confirmation(request, draft))
+    form = route.form
+    question = engine.current_question(form, draft)
+    if question is None and form.is_edit:
+        step = reviews.answers_screen(request, form, draft)
+        step = step.append_buttons(
+            *_submit_buttons(request, draft), views.leave_button(form, draft)
+        )
+    elif question is None:
+        step = show_confirmation(request, draft)
     elif question.is_picker:
-        step = pickers.picker_screen(request, draft, question, page=page, only_ids=only_ids)
+        step = pickers.picker_screen(request, form, draft, question, only_ids)
     elif question.is_file_list:
-        step = pickers.file_list_screen(request, draft, question)
+        step = pickers.file_list_screen(request, form, draft, question)
     else:
-        unusable = route.form.find_unusable_choices(request, draft)
+        unusable = form.find_unusable_choices(request, draft)
         choices = [choice for choice in question.choices if (question.key, choice) not in unusable]
         question = replace(question, choices=tuple(choices))
-        step = views.question_screen(route.form, draft, question, refusal=refusal)
-        step = step.append(*_attached_files(request, route.form, draft, question))
-    step = step.prepend(*views.step_position(route.form, draft))
-    if route.form.build_for and route.form.summary:  # it says whose questions these are
-        step = step.prepend(route.form.summary)
-    step = replace(step, source=ResumeForm(draft.subject, draft.form))
+        step = views.question_screen(form, draft, question, refusal=refusal)
+        step = step.append(*_attached_files(request, form, draft, question))
+    if form.build_for:  # the summary says whose questions these are
+        step = step.append(Closing(form.summary))
+    source = ResumeForm(draft.subject, draft.form)
+    step = replace(step, source=source, version=draft.version, marker=route.marker(request))
     if refusal:
         return replace(step.prepend(refusal_text(refusal)), is_refusal=True)
     return step
@@ -233,15 +240,20 @@ def show_step(
 def show_confirmation(request: Request, draft: Draft) -> Screen:
     """Return the answers of a complete draft in words, with the button that submits them."""
     route = load_route(request, draft)
-    warning = route.warning(request, draft) if route.warning else None
+    preview: reviews.Review | Text = reviews.Review(Text("form-review"))
+    if route.warning:
+        preview = route.warning(request, draft)
     in_words = pickers.answers_in_words(request, route.form, draft.answers, draft.subject)
-    confirmation = views.confirmation_screen(route.form, draft, in_words, warning)
-    confirmation = confirmation.append_buttons(submit_button(request, draft))
+    buttons = _submit_buttons(request, draft)
+    return reviews.review_screen(route.form, draft, in_words, preview, buttons)
+
+
+def _submit_buttons(request: Request, draft: Draft) -> list[Button]:
+    buttons = [submit_button(request, draft)]
     if email_preview.is_offered(request, draft):
         submit = SubmitForm(draft.version, draft.subject, draft.form)
-        preview = email_preview.preview_button(request.app.renderer.codec, submit)
-        confirmation = confirmation.append_buttons(preview)
-    return confirmation
+        buttons.append(email_preview.preview_button(request.app.renderer.codec, submit))
+    return buttons
 
 
 def submit_button(request: Request, draft: Draft) -> Button:
@@ -280,7 +292,7 @@ def _initial_version(request: Request) -> int:
 def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
     """Validate and save an answer, then show the next step or submit a form that has no review.
 
-    An invalid answer repeats the question with the reason.
+    An invalid answer gets the reason, and the same buttons.
     """
     route = load_route(request, draft)
     question = engine.current_question(route.form, draft)
@@ -295,7 +307,8 @@ def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
         save_draft(request, draft)
         return show_step(request, draft, refusal=refusal)
     except Refusal as refusal:
-        return show_step(request, draft, refusal=refusal)
+        step = show_step(request, draft, refusal=refusal)
+        return views.refused_answer_screen(step, question, refusal) if question else step
     # One text may answer several questions.
     changed = {key for key, value in updated.answers.items() if value != draft.answers.get(key)}
     return _run_checks(request, updated, changed | {draft.step}) or continue_form(request, updated)
@@ -307,27 +320,29 @@ def _pick_by_name(request: Request, draft: Draft, question: Question, text: str)
         named_ids, fitting_ids = pickers.match_typed(request, question, draft, text)
     except Refusal as refusal:
         return show_step(request, draft, refusal=refusal)
-    if not fitting_ids:
+    if not named_ids:
+        return show_step(request, draft, only_ids=fitting_ids)
+    if question.widget is not Widget.CHECKBOXES:
         return pick_options(request, draft, question, named_ids, is_ticked=True)
-    if named_ids:
-        draft = pickers.with_ticks(question, draft, named_ids, is_ticked=True)
-        save_draft(request, draft)
-    return show_step(request, draft, only_ids=fitting_ids)
+    draft = pickers.with_ticks(question, draft, named_ids, is_ticked=True)
+    save_draft(request, draft)
+    names = pickers.in_words(request, question, draft.answers[question.key], draft.subject)
+    return show_step(request, draft, only_ids=fitting_ids).append(
+        Text.of("pick-chosen", names=names)
+    )
 
 
 def pick_options(
     request: Request, draft: Draft, question: Question, ids: Sequence[int], *, is_ticked: bool
 ) -> Screen:
     """Answer a picker of one option and go on, or change the ticks of a picker of several."""
-    if not ids:
-        return show_step(request, draft)
     if question.widget is not Widget.CHECKBOXES:
         draft = replace(draft, answers={**draft.answers, question.key: str(ids[0])})
         draft = engine.advance(load_route(request, draft).form, draft)
         return _run_checks(request, draft, [question.key]) or continue_form(request, draft)
     draft = pickers.with_ticks(question, draft, ids, is_ticked=is_ticked)
     save_draft(request, draft)
-    return show_step(request, draft, page=pickers.find_page(request, question, draft, ids[-1]))
+    return show_step(request, draft)
 
 
 def _run_checks(request: Request, draft: Draft, keys: Collection[str]) -> Screen | None:

@@ -1,4 +1,4 @@
-"""The screens and buttons shared by all forms: question, review and saved draft."""
+"""The screens and buttons shared by all forms: a question and a saved draft."""
 
 from __future__ import annotations
 
@@ -6,58 +6,82 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from bot.framework.forms import callbacks, engine, text_keys
-from bot.framework.forms.engine import Draft, Form, Question, Widget
-from bot.framework.forms.questions import YES
+from bot.framework.forms.engine import Draft, Form, Question
+from bot.framework.i18n import refusal_text
 from bot.framework.phones import spell_out_extension
 from bot.framework.screen import (
     Block,
     Button,
     Capitalised,
+    Closing,
     Facts,
     Heading,
     Linkified,
     Screen,
     Text,
+    Unfolded,
+    lines,
     screen,
 )
 from bot.lib.parsing.rich_text import html_to_text_with_urls
 from bot.lib.refusal import Refusal
-
-MAX_FIELD_BUTTONS = 8
-"""The most buttons for answers that a chat shows at once.
-
-If there are more, those that are rarely changed come last, and so go under "More".
-"""
 
 
 def question_screen(
     form: Form, draft: Draft, question: Question, *, refusal: Refusal | None = None
 ) -> Screen:
     """Show a question with its current answer and buttons, including what `refusal` suggests."""
-    paragraphs = [text_keys.prompt_of(form, question, draft.answers)]
+    paragraphs: list[Block] = [prompt_block(form, draft, question)]
     if draft.answers.get(question.key):
         paragraphs.append(current_answer_text(question, draft.answers[question.key]))
         paragraphs += question.notes(draft.answers)
-        if question.correction_hint:
-            paragraphs.append(question.correction_hint)
-    elif question.optional and refusal and refusal.key == "answers-number-absent":
-        paragraphs.insert(0, Text("form-may-skip"))
-    suggestions = question.suggest(draft.answers)
-    if suggestions.hint:
-        paragraphs.append(suggestions.hint)
+        paragraphs.append(Closing(question.correction_hint))
+    paragraphs.append(Closing(question.suggest(draft.answers).hint))
     return screen(*paragraphs, buttons=_question_buttons(form, draft, question, refusal))
 
 
-def step_position(form: Form, draft: Draft) -> list[Text]:
-    """Return "Step 3 of 5"; nothing for a form of one step, or when an answer is being corrected.
+def prompt_block(form: Form, draft: Draft, question: Question) -> Block:
+    """Return the form's name and the step, above the question and its hint."""
+    prompt = text_keys.prompt_of(form, question, draft.answers)
+    return Unfolded(lines(_step_position(form, draft), prompt))
+
+
+def _step_position(form: Form, draft: Draft) -> Text | None:
+    """Return "Meeting · step 2 of 4"; None for a single step, or when an answer is being corrected.
 
     Questions that the form opened with an answer to are not steps. An answer can add or drop some.
     """
     questions = engine.applicable_questions(form, draft.answers)
     steps = [question.key for question in questions if question.key not in draft.initial_answers]
     if draft.step not in steps or len(steps) == 1 or engine.is_complete(form, draft):
-        return []
-    return [Text.of("form-step", number=steps.index(draft.step) + 1, total=len(steps))]
+        return None
+    if draft.step in draft.answers:
+        steps_done = steps.index(draft.step)
+    else:  # the last text may have answered a later question in place of this one
+        steps_done = len(draft.answers.keys() & steps)
+    name = Capitalised(form.short_title or form.title)
+    return Text.of("form-step", form=name, number=steps_done + 1, total=len(steps))
+
+
+def refused_answer_screen(step: Screen, question: Question, refusal: Refusal) -> Screen:
+    """Say what is wrong above the step's own buttons. The question is in the message before."""
+    blocks = [refusal_text(refusal)]
+    if question.optional and refusal.key == "answers-number-absent":
+        blocks.append(Text("form-may-skip"))
+    return replace(step, blocks=tuple(blocks))
+
+
+def back_button(draft: Draft) -> Button:
+    return Button(Text("form-back"), callbacks.StepBack(draft.version)).as_back()
+
+
+def can_step_back(form: Form, draft: Draft) -> bool:
+    """Return whether there is an earlier question or, in a complete form, a review to return to."""
+    try:
+        engine.step_back(form, draft)
+    except Refusal:
+        return False
+    return not form.has_single_question
 
 
 def leave_button(form: Form, draft: Draft) -> Button:
@@ -75,15 +99,14 @@ def leave_button(form: Form, draft: Draft) -> Button:
 
 def answer_facts(questions: Sequence[Question], answers: Mapping[str, str]) -> Facts:
     """Return the labelled answers to these questions; a missing one reads "not provided"."""
-    pairs = []
-    for question in questions:
-        answer = answers.get(question.key)
-        if answer:
-            displayed = question.display(answer)
-        else:
-            displayed = Text("form-no-answer")
-        pairs.append((text_keys.label_of(question), Text.of("as-is", text=displayed)))
-    return Facts(pairs)
+    return Facts([(text_keys.label_of(each), display_answer(each, answers)) for each in questions])
+
+
+def display_answer(question: Question, answers: Mapping[str, str]) -> Text:
+    answer = answers.get(question.key)
+    if not answer:
+        return Text("form-no-answer")
+    return Text.of("as-is", text=question.display(answer))
 
 
 def saved_draft_screen(form: Form, draft: Draft) -> Screen:
@@ -163,9 +186,8 @@ def suggestion_labels(question: Question, draft: Draft) -> list[tuple[str, Text]
 def _navigation_without_answer(form: Form, draft: Draft, question: Question) -> list[Button]:
     """Return "Back", "Skip" and "Cancel", as far as they apply."""
     buttons = []
-    is_first = question.key == form.questions[0].key
-    if not is_first or engine.is_complete(form, draft):  # in a complete form it leads to the review
-        buttons.append(Button(Text("form-back"), callbacks.StepBack(draft.version)))
+    if can_step_back(form, draft):
+        buttons.append(back_button(draft))
     # The text of a message is skipped by sending a file instead.
     if question.optional and question.input_kind is not engine.InputKind.FORMATTED:
         buttons.append(Button(Text("form-skip"), callbacks.SkipQuestion(draft.version)))
@@ -184,66 +206,7 @@ def _navigation_with_answer(form: Form, draft: Draft, question: Question) -> lis
     if form.has_single_question:
         return buttons
 
-    is_first = question.key == form.questions[0].key
-    if not is_first and not engine.is_complete(form, draft):
-        buttons.append(Button(Text("form-back"), callbacks.StepBack(draft.version)))
+    if can_step_back(form, draft) and not engine.is_complete(form, draft):
+        buttons.append(back_button(draft))
     buttons.append(leave_button(form, draft))
     return buttons
-
-
-def confirmation_screen(
-    form: Form, draft: Draft, in_words: Mapping[str, str], warning: Text | None
-) -> Screen:
-    """Show all answers as they were understood.
-
-    `warning` replaces the default heading. A single-question form lists no answers: the warning
-    should quote the answer. `in_words` are the answers with names in place of ids.
-    """
-    questions = engine.applicable_questions(form, draft.answers)
-    blocks: list[Block] = [warning or Heading(Text("form-review"))]
-    if not form.has_single_question:
-        listed_questions = []
-        for question in questions:
-            if in_words.get(question.key) or not question.is_review_only:
-                listed_questions.append(question)
-        blocks.append(answer_facts(listed_questions, in_words))
-    for question in questions:
-        blocks += question.notes(in_words)
-    return screen(*blocks)
-
-
-def review_screen(form: Form, draft: Draft, confirmation: Screen) -> Screen:
-    """Add the way to correct an answer in a chat to the confirmation.
-
-    The questions are under one button, "Change". An edit lists them at once: whoever opens it has
-    already asked to change something.
-    """
-    questions = engine.applicable_questions(form, draft.answers)
-    if form.has_single_question:
-        if not form.questions[0].is_picker:
-            confirmation = confirmation.append(Text("form-write-again"))
-        return confirmation.append_buttons(leave_button(form, draft))
-    if len(questions) > MAX_FIELD_BUTTONS:
-        questions = tuple(sorted(questions, key=_is_rarely_changed))
-    fields = [_field_button(question, draft) for question in questions]
-    if form.is_edit:
-        # The preview of the email comes after the fields, so that it pushes none under "More".
-        submit, *others = confirmation.buttons
-        fields += [button.as_option() for button in others]
-        confirmation = replace(confirmation, buttons=(submit,))
-    else:
-        fields = [field.as_rare() for field in fields]
-        confirmation = replace(confirmation, more_label=Text("form-correct"))
-        if any(question.is_file_list for question in questions):
-            confirmation = confirmation.append(Text("form-may-attach"))
-    return confirmation.append_buttons(*fields, leave_button(form, draft))
-
-
-def _is_rarely_changed(question: Question) -> bool:
-    return question.is_review_only and question.widget is not Widget.SWITCH
-
-
-def _field_button(question: Question, draft: Draft) -> Button:
-    is_on = question.widget is Widget.SWITCH and draft.answers[question.key] == YES
-    edit = callbacks.EditAnswer(draft.version, question.key)
-    return Button(text_keys.label_of(question), edit).as_option(is_chosen=is_on)

@@ -99,8 +99,8 @@ class Screen:
     """
     edit_in_place: bool = False
     """Whether this is the pressed card, updated, and so replaces even a permanent message."""
-    more_label: Text | None = None
-    """Replaces "More" in a chat, where the buttons under it have one purpose."""
+    version: int = 0
+    """Tells apart the steps of a form, which share a `source`: each opens on its first page."""
     calendar: str = ""
     """An .ics file for an email to attach, where no button can lead to it any more."""
     email_subject: Value = None

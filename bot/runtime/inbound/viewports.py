@@ -20,7 +20,7 @@ class ViewportTracker:
     """
 
     def __init__(self) -> None:
-        self._pages: RecentDict[Address, tuple[Callback | None, int]] = RecentDict()
+        self._pages: RecentDict[Address, tuple[Callback | None, int, int]] = RecentDict()
 
     def follow(self, request: Request, event: InboundEvent | None, response: Screen) -> Viewport:
         """Record a turned page, and return the part of `response` to show after `event`."""
@@ -31,12 +31,12 @@ class ViewportTracker:
             callback = request.app.renderer.codec.find(event.data)
             is_notice = event.is_on_permanent and response.edit_in_place
         if isinstance(callback, ShowPage):
-            self._pages[address] = (response.source, callback.page)
+            self._pages[address] = (response.source, response.version, callback.page)
         elif isinstance(event, Command) or isinstance(callback, ShowMenu):
             self._pages.pop(address, None)
 
-        source, page = self._pages.get(address, (None, 0))
-        if source != response.source:
+        source, version, page = self._pages.get(address, (None, 0, 0))
+        if source != response.source or version != response.version:
             page = 0
         if isinstance(callback, ShowMoreButtons):
             return Viewport(page, more_count=callback.count)

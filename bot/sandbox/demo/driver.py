@@ -19,6 +19,7 @@ from bot.framework.callbacks import (
     StartLongJob,
     is_marked_permanent,
 )
+from bot.framework.forms.callbacks import ShowAnswers
 from bot.framework.i18n import Language, html_to_plain_text, restore_links
 from bot.framework.permissions import load_actor
 from bot.framework.rendering import Viewport
@@ -93,7 +94,7 @@ class ChatDriver:
         """Press each button in turn; return the bot's newest text.
 
         A label is matched as a substring, on the newest message that has such a button. It may be
-        the text of a list item, and may be under "More" or on another page.
+        the text of a list item, and may be under "More" or a review's "Edit", or on another page.
 
         Raises:
             LookupError: If no message has the button.
@@ -261,8 +262,8 @@ class ChatDriver:
         ]
 
     async def _hidden_parts(self, user_id: int, message_id: int) -> list[tuple[str, Buttons]]:
-        """Return the texts and buttons of "More" and all pages, without pressing."""
-        tags = tuple(f"{each.TAG}:" for each in (ShowPage, ShowMoreButtons))
+        """Return the texts and buttons of "More", "Edit" and all pages, without pressing."""
+        tags = tuple(f"{each.TAG}:" for each in (ShowPage, ShowMoreButtons, ShowAnswers))
         links = [data for _, data in self._buttons(message_id) if data.lstrip("=").startswith(tags)]
         if not links:
             return []
@@ -361,6 +362,9 @@ def _match_button(wanted: str, parts: list[tuple[str, Buttons]]) -> str | None:
         buttons += [*name_buttons(text, part_buttons), *part_buttons]
         items += name_buttons(text, part_buttons, has_details=True)
     matches = [data for label, data in buttons if label.removeprefix("✓ ") == wanted]
+    for label, data in buttons:  # a form lists its answers as "Label: value"
+        if label.removeprefix("✓ ").startswith(f"{wanted}: "):
+            matches.append(data)
     matches += [data for label, data in buttons + items if wanted in label]
     return next(iter(matches), None)
 

@@ -248,10 +248,6 @@ class ChatClient(Client):
         is_many = question.widget is Widget.CHECKBOXES
         ticked = picked_ids(draft.answers.get(question.key, "")) if is_many else []
         for option in sorted({*ids} ^ {*ticked}) if ids else ():
-            for _ in range(_MAX_STEPS):
-                if self.find(forms.PickOption, option=option):
-                    break
-                await self.send(self.find(forms.ShowOptions)[-1])
             await self.press(forms.PickOption, option=option)
         if not ids:
             await self.press(forms.SkipQuestion)

@@ -1,0 +1,154 @@
+"""The last screen of a form, and the list of answers behind its "Edit"."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, replace
+
+from bot.framework.chat_layout.pages import MAX_ITEMS_PER_PAGE
+from bot.framework.forms import callbacks, engine, pickers, text_keys, views
+from bot.framework.forms.engine import Answers, Draft, Form, Question, Widget
+from bot.framework.forms.questions import YES
+from bot.framework.i18n import restore_links
+from bot.framework.request import Request
+from bot.framework.screen import (
+    Block,
+    Button,
+    ChatOnly,
+    Closing,
+    NotInChat,
+    Quoted,
+    Row,
+    Screen,
+    Table,
+    Text,
+    Unfolded,
+    Value,
+    lines,
+    screen,
+)
+from bot.lib.parsing.text import shorten_line
+
+_MAX_LISTED_CHARS = 45
+"""How much of an answer the list of answers shows."""
+
+
+@dataclass(frozen=True)
+class Review:
+    """A form's own wording of its last screen, returned by the `preview` of `Routes.form`."""
+
+    question: Text
+    """Such as "Call the meeting?". It is set in bold."""
+    summary: Value = None
+    """Who gets the thing, and when."""
+    quotation: Sequence[Block | None] = ()
+    """The thing as its reader will see it in a chat. A page lists the answers instead."""
+    quoted_keys: Collection[str] = ()
+    """The questions that the summary and the quotation cover. A chat lists the other answers."""
+    warnings: Sequence[Text] = ()
+    """They stand last, and are never folded."""
+    hint: Text | None = None
+    """Replaces a chat's usual line under the quotation, "You can still send files here"."""
+    buttons: Sequence[Button] = ()
+    """Other ways to submit, in the row of the blue button."""
+
+
+def review_screen(
+    form: Form, draft: Draft, in_words: Answers, preview: Review | Text, buttons: Sequence[Button]
+) -> Screen:
+    """Show what submitting will do, and the answers as they were understood.
+
+    Args:
+        in_words: The answers with names in place of ids.
+        preview: A text is the opening as it stands. That of a form with one question should quote
+            the answer, which is not listed.
+        buttons: The one that submits, then any others.
+    """
+    if isinstance(preview, Review):
+        review = preview
+        opening = lines(Text.of("form-review-question", question=review.question), review.summary)
+    else:
+        review = Review(preview)
+        opening = preview
+    questions = engine.applicable_questions(form, draft.answers)
+    listed = [question for question in questions if _is_worth_listing(form, draft, question)]
+    unquoted = [question for question in listed if question.key not in review.quoted_keys]
+
+    submit, *others = buttons
+    keyboard = [button.in_row(1) for button in (submit, *review.buttons)]
+    keyboard += [button.in_row(2) for button in others]
+    if not form.has_single_question:
+        edit = Button(Text("form-correct"), callbacks.ShowAnswers(draft.version))
+        keyboard.append(edit.as_fallback().chat_only())
+    keyboard.append(views.leave_button(form, draft).chat_only())
+    return screen(
+        Unfolded(opening),
+        ChatOnly(Quoted(*review.quotation, views.answer_facts(unquoted, in_words))),
+        NotInChat(views.answer_facts(listed, in_words)) if listed else None,
+        Closing(
+            ChatOnly(review.hint or _find_hint(form, questions)),
+            *_list_notes(questions, in_words),
+            *review.warnings,
+        ),
+        buttons=keyboard,
+    )
+
+
+def _is_worth_listing(form: Form, draft: Draft, question: Question) -> bool:
+    """Leave out empty answers and untouched defaults, unless these are made from data."""
+    answer = draft.answers.get(question.key)
+    if form.has_single_question or not answer:
+        return False
+    return answer != question.default or form.build_for is not None
+
+
+def _find_hint(form: Form, questions: Sequence[Question]) -> Text | None:
+    if form.has_single_question and not form.questions[0].is_picker:
+        return Text("form-write-again")
+    if any(question.is_file_list for question in questions):
+        return Text("form-may-attach")
+    return None
+
+
+def _list_notes(questions: Sequence[Question], in_words: Answers) -> list[Text]:
+    notes: list[Text] = []
+    for question in questions:
+        notes += question.notes(in_words)
+    return notes
+
+
+def answers_screen(request: Request, form: Form, draft: Draft) -> Screen:
+    """List all the answers by number, each leading to its question.
+
+    For a saved record this is the review too, so a changed answer that was cut is quoted in full.
+    """
+    in_words = pickers.answers_in_words(request, form, draft.answers, draft.subject)
+    translator = request.app.renderer.translator.for_chat(request.today)
+    questions = list(engine.applicable_questions(form, draft.answers))
+    if len(questions) > MAX_ITEMS_PER_PAGE:
+        questions.sort(key=_is_rarely_changed)
+
+    rows = []
+    cut_changes = []
+    for question in questions:
+        answer = draft.answers.get(question.key)
+        displayed = views.display_answer(question, in_words)
+        text = restore_links(translator.to_plain_text(displayed, request.language))
+        line = shorten_line(text.partition("\n")[0], _MAX_LISTED_CHARS)
+        if line.split() != text.split() and answer != draft.initial_answers.get(question.key):
+            cut_changes.append(question)
+        title = Text.of("form-listed-answer", label=text_keys.label_of(question), value=line)
+        row = Row(title, link=callbacks.EditAnswer(draft.version, question.key))
+        if question.widget is Widget.SWITCH:
+            row = replace(row, is_chosen=answer == YES)
+        rows.append(row)
+
+    listing = screen(Unfolded(Text("form-what-to-change")), Table(rows, lambda row: row))
+    if not form.is_edit:
+        return listing
+    changes = Quoted(views.answer_facts(cut_changes, in_words))
+    return listing.append(changes, *_list_notes(questions, in_words))
+
+
+def _is_rarely_changed(question: Question) -> bool:
+    return question.is_review_only and question.widget is not Widget.SWITCH
