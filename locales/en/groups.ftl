@@ -7,6 +7,7 @@ group-chats-how = In a connected group the bot posts meetings, polls, ballots an
 group-chats-none = No groups yet
 group-chats-none-hint = Press “Connect a group” and choose it in Telegram. If you are not its administrator, pass a link on to one.
 group-links = Each body can have a group of its own
+group-links-caption = Link for a body’s group
 group-connect = Connect a group
 group-connect-channel = Connect a channel
 group-link-for = Link: { $body }
@@ -30,7 +31,7 @@ group-chat-problem-refused = Telegram refused a post. Check the bot’s rights a
 
 group-greeting = This is the bot of “{ $cluster }”. It will post meetings, polls and results here as soon as an organiser’s link has connected the group.
 
-    If no confirmation follows, the link has lost its code. An organiser then opens “Settings”, “Telegram group”, “Link” in the private chat with the bot, and an administrator of the group sends the command shown there to this chat.
+    If no confirmation follows, the link has lost its code. An organiser then opens “Settings”, “Telegram group” and the body in the private chat with the bot, and an administrator of the group sends the command shown there to this chat.
 group-reply-in-private = Replies here do not reach the organisers’ inbox: please write to the bot privately.
 group-only-private = Here the bot posts the general news of “{ $cluster }”. For your own matters, write to it privately.
 group-open-private = Open a private chat
@@ -43,11 +44,10 @@ group-code-refused = This link is incomplete, used or expired. Copy all of it, o
 
 ## Posts
 
-group-meeting = Meeting: { $title }
 group-online = Online
-group-new-meeting-date = <b>New time of the meeting “{ $title }”:</b> { $when }.
-group-new-poll-deadline = <b>New deadline of the poll “{ $title }”:</b> { $at }.
-group-new-vote-deadline = <b>New deadline of the absentee vote:</b> { $at }.
+group-new-meeting-date = New time: { $when }
+group-new-poll-deadline = New deadline of the poll: { $at }
+group-new-vote-deadline = New deadline of the vote: { $at }
 group-numbered = { $number }. { $text }
 group-withdrawn = The ballot on this question was cancelled.
 group-more = And { $count } more.
@@ -56,7 +56,7 @@ group-answered = { $count ->
         [one] { $count } of { $total } organisations has answered
        *[other] { $count } of { $total } organisations have answered
     }.
-group-vote-deadline = <b>Deadline: { $at }.</b> Votes are cast in the private chat with the bot.
+group-vote-deadline = Voting until { $at }, in the private chat with the bot
 group-voted = { $count ->
         [0] Nobody has voted yet
         [one] { $count } of { $total } organisations has voted
@@ -64,9 +64,8 @@ group-voted = { $count ->
     }.
 group-vote = Vote
 group-open = Details
-group-meeting-results = Results of the meeting: { $title }
+group-meeting-results = Results of the meeting
 group-vote-results = Results of the absentee vote
-group-milestone = { $kind }: { $text }
 group-milestone-line = • { $text }
 group-milestone-due = Due on { $due }.
 

@@ -7,6 +7,7 @@ group-chats-how = В подключённой группе бот публику
 group-chats-none = Групп пока нет
 group-chats-none-hint = Нажмите «Подключить группу» и выберите её в Telegram. Если вы в ней не администратор, перешлите ему ссылку.
 group-links = У каждого органа может быть своя группа
+group-links-caption = Ссылка для группы органа
 group-connect = Подключить группу
 group-connect-channel = Подключить канал
 group-link-for = Ссылка: { $body }
@@ -30,7 +31,7 @@ group-chat-problem-refused = Telegram отклонил сообщение. Пр�
 
 group-greeting = Это бот кластера «{ $cluster }». Он будет публиковать здесь собрания, опросы и итоги, когда группу подключат по ссылке от организатора.
 
-    Если подтверждения не будет, значит, ссылка потеряла код. Тогда организатору нужно открыть в личном чате с ботом «Настройки», «Группа в Telegram», «Ссылка», а администратору группы — отправить сюда показанную там команду.
+    Если подтверждения не будет, значит, ссылка потеряла код. Тогда организатору нужно открыть в личном чате с ботом «Настройки», «Группа в Telegram», выбрать орган, а администратору группы — отправить сюда показанную там команду.
 group-reply-in-private = Ответы отсюда не попадают во «Входящие» организаторов: напишите боту в личный чат.
 group-only-private = Здесь бот публикует общие новости кластера «{ $cluster }». По своим вопросам пишите ему в личный чат.
 group-open-private = Открыть личный чат
@@ -43,11 +44,10 @@ group-code-refused = Ссылка неполная, уже использова�
 
 ## Posts
 
-group-meeting = Собрание: { $title }
 group-online = Онлайн
-group-new-meeting-date = <b>Новое время собрания «{ $title }»:</b> { $when }.
-group-new-poll-deadline = <b>Новый срок опроса «{ $title }»:</b> { $at }.
-group-new-vote-deadline = <b>Новый срок заочного голосования:</b> { $at }.
+group-new-meeting-date = Новое время: { $when }
+group-new-poll-deadline = Новый срок опроса: { $at }
+group-new-vote-deadline = Новый срок голосования: { $at }
 group-numbered = { $number }. { $text }
 group-withdrawn = Голосование по вопросу отменено.
 group-more = И ещё { $count }.
@@ -57,7 +57,7 @@ group-answered = { $count ->
         [few] Ответили { $count } организации из { $total }
        *[other] Ответили { $count } организаций из { $total }
     }.
-group-vote-deadline = <b>Срок: { $at }.</b> Голосуют в личном чате с ботом.
+group-vote-deadline = Голосование до { $at }, в личном чате с ботом
 group-voted = { $count ->
         [0] Голосов пока нет
         [one] Проголосовала { $count } организация из { $total }
@@ -66,9 +66,8 @@ group-voted = { $count ->
     }.
 group-vote = Голосовать
 group-open = Подробнее
-group-meeting-results = Итоги собрания: { $title }
+group-meeting-results = Итоги собрания
 group-vote-results = Итоги заочного голосования
-group-milestone = { $kind }: { $text }
 group-milestone-line = • { $text }
 group-milestone-due = Срок — { $due }
 

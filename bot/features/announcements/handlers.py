@@ -24,6 +24,7 @@ from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
 from bot.framework.records import copies, responses
+from bot.framework.records.answered import with_answer
 from bot.framework.records.cards import card
 from bot.framework.records.declaration import (
     Editing,
@@ -43,6 +44,8 @@ from bot.framework.screen import (
     Button,
     Callout,
     Capitalised,
+    Deadline,
+    Folded,
     Heading,
     Icon,
     Marker,
@@ -51,6 +54,10 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
+    Unfolded,
+    by_channel,
+    joined,
+    lines,
     screen,
 )
 from bot.lib.refusal import Refusal
@@ -76,9 +83,13 @@ ANNOUNCEMENT = RecordType[Announcement](
     messages=Messages(
         audience=services.audience,
         notice=views.notice,
+        correction_news=services.correction_news,
         amend_correction=services.amend_correction,
     ),
     responding=Responding(
+        answered_label="announcement-read-by",
+        list_answers=services.list_answers,
+        reminder_news="announcement-reminder-news",
         entry_button=views.entry_button,
         filing=Filing(services.list_filing_options, services.file_acknowledgement),
     ),
@@ -130,6 +141,17 @@ def show_announcement(request: Request, announcement: Announcement) -> Screen:
     """Show the card. Only staff can read the text of a cancelled announcement."""
     is_staff = request.actor.is_organiser
     cancel_reason = announcement.cancel_reason
+    if request.is_in_chat and not cancel_reason:
+        if is_staff:
+            return _show_progress(request, announcement)
+        notice = _show_notice(request, announcement, Place.CARD)
+        return card(
+            request,
+            announcement,
+            *notice.blocks[1:],
+            heading=notice.heading,
+            buttons=notice.buttons,
+        )
 
     blocks: list[Block] = []
     if cancel_reason:
@@ -147,15 +169,42 @@ def show_announcement(request: Request, announcement: Announcement) -> Screen:
     if _awaits_acknowledgement(request, announcement):
         blocks.append(views.acknowledgement_options(request, announcement))
 
-    buttons = []
+    buttons = [views.send_now_button(announcement)]
     if not is_staff and not cancel_reason:
         buttons.append(views.ask_button(announcement))
-    if not announcement.is_sent:  # only staff can open it
-        send = callbacks.SendAnnouncementNow(announcement.id)
-        buttons.append(Button(Text("send-now"), send).as_primary())
 
     # `card` adds what every record has: its files, Edit, History, Delete and the way back.
     return card(request, announcement, *blocks, heading=heading, buttons=buttons)
+
+
+def _show_notice(request: Request, announcement: Announcement, place: Place) -> Screen:
+    """Return the notice as it now stands for this reader."""
+    notice = views.notice(request, announcement, place)
+    if _awaits_acknowledgement(request, announcement):
+        return notice
+    return with_answer(notice, views.CONFIRMED)
+
+
+def _show_progress(request: Request, announcement: Announcement) -> Screen:
+    """Return the card for staff in a chat: how far it has got, above the folded text."""
+    news = Text("announcement-is-sent")
+    if not announcement.is_sent:
+        news = Text.of("announcement-goes-at", at=Deadline(announcement.send_at))
+    heading = Heading(news, meta=[Meta(Icon.INFO, views.title(announcement))])
+    _heading, text = views.text_blocks(announcement)
+    facts = joined(
+        views.number(announcement), *(each.text for each in _list_meta(request, announcement))
+    )
+    details = lines(Text.of("announcement-text", text=text), facts)
+
+    blocks: list[Block] = [Folded(details)]
+    if _awaits_acknowledgement(request, announcement):
+        blocks = [Unfolded(details), views.acknowledgement_options(request, announcement)]
+    elif announcement.acknowledge_by:
+        day = dates.local_day(request, announcement.acknowledge_by)
+        blocks.insert(0, Text.of("announcement-confirmations-due", day=day))
+    buttons = [views.send_now_button(announcement)]
+    return card(request, announcement, heading=heading, buttons=buttons).append(*blocks)
 
 
 def _list_meta(request: Request, announcement: Announcement) -> list[Meta]:
@@ -176,7 +225,7 @@ def _list_meta(request: Request, announcement: Announcement) -> list[Meta]:
     meta.append(Meta(Icon.PEOPLE, recipients))
     if groups := in_words(request, forms.GROUPS_QUESTION, to_picked(announcement.group_ids)):
         meta.append(Meta(Icon.MAIL, Text.of("announcement-in-groups", names=groups)))
-    if announcement.acknowledge_by and not announcement.cancel_reason:
+    if announcement.acknowledge_by and not (announcement.cancel_reason or request.is_in_chat):
         until = dates.until_time(request, announcement.acknowledge_by)
         meta.append(Meta(Icon.CHECK, Text.of("announcement-confirm-until", until=until)))
     return meta
@@ -227,7 +276,9 @@ def send_now(request: Request, announcement: Announcement) -> Screen:
     """Send a scheduled announcement. Once it is sent, its time cannot be edited any more."""
     edit_record(request, announcement, {forms.SEND_AT: NOW})
     sent = ANNOUNCEMENT.get(request, announcement.id)
-    return show_announcement(request, sent).prepend(Text("announcement-is-sent"))
+    return show_announcement(request, sent).prepend(
+        by_channel(elsewhere=Text("announcement-is-sent"))
+    )
 
 
 @routes.button(WriteToFiltered, permission=Permission.MANAGE, refresh=directory.show_directory)
@@ -270,20 +321,22 @@ def send_scheduled(job: JobContext) -> None:
 
 
 def show_place(request: Request, announcement: Announcement, place: Place) -> Screen:
-    """Return the screen that a button was on. A notice keeps its text and gets new buttons."""
+    """Return the screen that a button was on."""
     if place is Place.CALL_LIST and request.actor.is_organiser:
         return responses.call_list_screen(request, announcement)
-    # With several organisations the press came from "For which organisation?", not the notice.
-    is_on_notice = place is Place.NOTICE and len(request.list_own_organisations()) == 1
-    if not is_on_notice:
+    is_on_notice = place is Place.NOTICE and request.is_in_chat
+    if not is_on_notice or announcement.cancel_reason:
         return show_announcement(request, announcement)
-    if _awaits_acknowledgement(request, announcement) or announcement.cancel_reason:
-        return show_announcement(request, announcement)
-    return screen(buttons=views.notice_buttons(announcement, is_acknowledged=True))
+    notice = _show_notice(request, announcement, place)
+    return replace(notice, source=callbacks.ShowAnnouncement(announcement.id))
 
 
 @routes.button(
-    callbacks.Acknowledge, refresh=show_place, acting=_ASKED_ORGANISATION, allows_email_link=True
+    callbacks.Acknowledge,
+    refresh=show_place,
+    acting=_ASKED_ORGANISATION,
+    allows_email_link=True,
+    is_answer=True,
 )
 def acknowledge(
     request: Request, announcement: Announcement, acting_for: ActingFor, place: Place
@@ -297,9 +350,9 @@ def acknowledge(
         reply = reply.prepend_buttons(Button(Text("announcement-undo"), undo))
 
     receipt = Text.of("announcement-noted", name=acting_for.name)
-    if not reply.blocks:  # only the buttons of the notice change, so the receipt is a pop-up
-        return replace(reply, alert=receipt)
-    return reply.prepend(receipt)
+    if place is not Place.CALL_LIST and len(request.list_own_organisations()) == 1:
+        receipt = by_channel(elsewhere=receipt)  # a chat need not say for whom
+    return reply.prepend(receipt).with_toast(Text("announcement-thanks"))
 
 
 def show_call_list(request: Request, announcement: Announcement) -> Screen:

@@ -14,10 +14,11 @@ from bot.features.announcements.models import Announcement
 from bot.framework.acting import ActingFor
 from bot.framework.forms.engine import Answers
 from bot.framework.records import responses
+from bot.framework.records.declaration import GivenAnswer
 from bot.framework.records.filing import Reply
 from bot.framework.records.models import Audience, Change
 from bot.framework.request import Context, Request
-from bot.framework.screen import Markup, Screen, Text
+from bot.framework.screen import Markup, NotInChat, Screen, Text
 from bot.lib.refusal import Refusal
 
 SEND_JOB = "send announcement"
@@ -110,15 +111,33 @@ def audience(_context: Context, announcement: Announcement) -> Audience:
     return Audience(announcement.organisation_ids)
 
 
+def correction_news(
+    _context: Context, _announcement: Announcement, changes: Sequence[Change]
+) -> Text | None:
+    """Say only that a new text is corrected, since it follows in full."""
+    if any(change.field == forms.TEXT for change in changes):
+        return Text("announcement-corrected-news")
+    return None
+
+
+def list_answers(
+    context: Context, announcement: Announcement
+) -> list[tuple[Audience, GivenAnswer]]:
+    asked = responses.list_for(context, announcement)
+    readers = Audience([response.organisation_id for response in asked if response.answered_at])
+    return [(readers, views.CONFIRMED)]
+
+
 def amend_correction(
     _context: Context, announcement: Announcement, changes: Sequence[Change], message: Screen
 ) -> Screen:
-    """Name the announcement by its number, and add its deadline and any text not yet quoted."""
+    """Give the email the announcement's number, its deadline and any text not yet quoted."""
     message = message.amend_heading(eyebrow=views.number(announcement))
     if not any(change.field == forms.TEXT for change in changes):
-        message = message.append(Text.of("as-is", text=Markup(announcement.html)))
+        message = message.append(NotInChat(Text.of("as-is", text=Markup(announcement.html))))
     if announcement.acknowledge_by:
-        message = message.append(Text.of("announcement-confirm-by", at=announcement.acknowledge_by))
+        deadline = Text.of("announcement-confirm-by", at=announcement.acknowledge_by)
+        message = message.append(NotInChat(deadline))
     return message
 
 
@@ -144,7 +163,7 @@ def list_filing_options(_context: Context, announcement: Announcement) -> dict[i
     """Return the answers as which staff can file a reply from the inbox, by option number."""
     if announcement.acknowledge_by is None or announcement.cancel_reason:
         return {}
-    return {1: Text("announcement-acknowledge")}
+    return {1: Text("announcement-enter")}
 
 
 def file_acknowledgement(

@@ -10,11 +10,26 @@ from bot.features.announcements.models import Announcement, Headline
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.views import write_button
 from bot.framework import dates
+from bot.framework.records.declaration import GivenAnswer
 from bot.framework.records.models import Response
 from bot.framework.request import Context
-from bot.framework.screen import Button, Heading, Markup, Options, Row, Screen, Status, Text, screen
+from bot.framework.screen import (
+    Button,
+    Heading,
+    Markup,
+    NotInChat,
+    Options,
+    Row,
+    Screen,
+    Status,
+    Text,
+    Unfolded,
+    by_channel,
+    screen,
+)
 
 MAX_EXCERPT_CHARS = 100
+CONFIRMED = GivenAnswer(Text("announcement-confirmed"))
 
 
 def split_off_subject(announcement: Headline) -> rules.TitledText:
@@ -29,43 +44,30 @@ def number(announcement: Headline) -> Text:
     return Text.of("announcement-number", number=str(announcement.id))
 
 
-def notice(_context: Context, announcement: Announcement) -> Screen:
-    """Return the message that the recipients get."""
+def text_blocks(announcement: Announcement) -> tuple[Heading, Text]:
+    """Return the heading and the text of a message. A chat shows one paragraph as it was typed."""
     text = split_off_subject(announcement)
-    html = text.html
-    if text.is_excerpt:
-        html = announcement.html
-    message = screen(
-        Heading(text.subject, eyebrow=number(announcement), is_excerpt=text.is_excerpt),
-        Text.of("as-is", text=Markup(html)),
-        buttons=notice_buttons(announcement, is_acknowledged=False),
-    )
-    message = replace(message, email_subject=text.subject)
-    remarks = _list_remarks(announcement)
-    if remarks:
-        return message.append(Text.of("announcement-remarks", remarks=tuple(remarks)))
-    return message
+    html = announcement.html if text.is_excerpt else text.html
+    heading = Heading(text.subject, eyebrow=number(announcement), is_excerpt=text.is_excerpt)
+    return heading, Text.of("as-is", text=Markup(html))
 
 
-def _list_remarks(announcement: Announcement) -> list[Text]:
-    """Return the lines under the text: when it was corrected, and by when to confirm it."""
-    remarks = []
+def notice(_context: Context, announcement: Announcement, place: Place = Place.NOTICE) -> Screen:
+    """Return the message that the recipients get, which in a chat is their card too."""
+    heading, text = text_blocks(announcement)
+    message = screen(heading, Unfolded(text), buttons=[ask_button(announcement)])
     if announcement.corrected_at:
-        remarks.append(Text.of("announcement-corrected", at=announcement.corrected_at))
-    if announcement.acknowledge_by:
-        remarks.append(Text.of("announcement-confirm-by", at=announcement.acknowledge_by))
-    return remarks
-
-
-def notice_buttons(announcement: Announcement, *, is_acknowledged: bool) -> list[Button]:
-    buttons = []
-    if announcement.asks_acknowledgement:
-        acknowledge = acknowledge_button(announcement, Place.NOTICE)
-        if is_acknowledged:
-            acknowledge = acknowledge.as_option(is_chosen=True)
-        buttons.append(acknowledge)
-    buttons.append(ask_button(announcement))
-    return buttons
+        corrected = Text.of("announcement-corrected", at=announcement.corrected_at)
+        message = message.append(Unfolded(Text.of("announcement-remarks", remarks=corrected)))
+    if due_at := announcement.acknowledge_by:
+        in_email = Text.of("announcement-confirm-by", at=due_at)
+        prompt = Text.of("announcement-confirm-prompt", by=dates.by_time(due_at))
+        button = acknowledge_button(announcement, place)
+        message = message.prepend_buttons(button).append(
+            NotInChat(Text.of("announcement-remarks", remarks=in_email)),
+            Options(prompt, [button.chat_only()]),
+        )
+    return replace(message, email_subject=heading.text)
 
 
 def acknowledge_button(announcement: Announcement, place: Place) -> Button:
@@ -79,17 +81,24 @@ def ask_button(announcement: Announcement) -> Button:
     return write_button(Topic.ANNOUNCEMENT, announcement.id)
 
 
+def send_now_button(announcement: Announcement) -> Button | None:
+    """Return the button of a scheduled announcement, which only staff can open."""
+    if announcement.is_sent:
+        return None
+    return Button(Text("send-now"), callbacks.SendAnnouncementNow(announcement.id)).as_primary()
+
+
 def entry_button(announcement: Announcement, response: Response) -> Button:
     """Return the call list's button that enters an acknowledgement, or takes the entry back."""
     if response.answered_at:
         undo = callbacks.UndoAcknowledgement(announcement.id, response.organisation_id)
         return Button(Text("announcement-undo"), undo)
     enter = callbacks.Acknowledge(announcement.id, response.organisation_id, Place.CALL_LIST)
-    return Button(Text("announcement-acknowledge"), enter)
+    return Button(Text("announcement-enter"), enter)
 
 
 def acknowledgement_options(context: Context, announcement: Announcement) -> Options:
-    """Return the panel under the text in which a reader confirms having read it."""
+    """Return the panel under the text of a page, in which a reader confirms having read it."""
     deadline = None
     if announcement.acknowledge_by:
         until = dates.until_time(context, announcement.acknowledge_by)
@@ -115,7 +124,7 @@ def list_row(context: Context, announcement: Headline) -> Row:
     day = dates.local_day(context, announcement.send_at)
     return Row(
         text.subject,
-        [excerpt],
+        [by_channel(elsewhere=excerpt)],
         link=callbacks.ShowAnnouncement(announcement.id),
         lead=day,
         status=status(announcement),

@@ -23,14 +23,17 @@ from bot.framework.screen import (
     Aside,
     Button,
     Callout,
+    ChatOnly,
     Heading,
     Icon,
     Linkified,
+    NotInChat,
     Row,
     Screen,
     Status,
     Table,
     Text,
+    Unfolded,
     screen,
 )
 from bot.lib.address import TELEGRAM
@@ -66,15 +69,18 @@ def show_chats(request: Request) -> Screen:
     if not chats:
         no_chats = Callout("neutral", Text("group-chats-none"), text=Text("group-chats-none-hint"))
     links = []
+    link_rows = []
     for body in bodies.values():
         if not body.cancel_reason:
             label = Text.of("group-link-for", body=body_name(body))
             links.append(Button(label, callbacks.ShowGroupLink(body.id)))
+            link_rows.append(Row(body_name(body), link=links[-1].callback))
     return screen(
         Heading(Text("group-chats"), summary=Text("group-chats-how")),
         no_chats,
         Table(chats, lambda chat: _to_row(chat, bodies)),
-        Aside(Callout("neutral", Text("group-links"), buttons=links)),
+        NotInChat(Aside(Callout("neutral", Text("group-links"), buttons=links))),
+        ChatOnly(Table(link_rows, lambda row: row, caption=Text("group-links-caption"))),
         buttons=buttons,
         source=callbacks.ShowGroupChats(),
     )
@@ -117,7 +123,7 @@ def show_link(request: Request, body: Body) -> Screen:
     buttons.append(Button(Text("form-back"), callbacks.ShowGroupChats()).as_back())
     return screen(
         Heading(Text("group-connect"), summary=Text.of("group-purpose", body=body_name(body))),
-        Text.of("group-link-how", link=Linkified(link), command=Linkified(command)),
+        Unfolded(Text.of("group-link-how", link=Linkified(link), command=Linkified(command))),
         buttons=buttons,
         source=callbacks.ShowGroupLink(body.id),
     )

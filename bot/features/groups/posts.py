@@ -37,6 +37,7 @@ from bot.features.roadmap.notices import News
 from bot.features.roadmap.rules import Event
 from bot.framework.messages import MessageKind
 from bot.framework.records import responses
+from bot.framework.records.declaration import marker_of, type_of
 from bot.framework.records.models import Record, Subject
 from bot.framework.request import Context
 from bot.framework.screen import (
@@ -47,9 +48,12 @@ from bot.framework.screen import (
     Deadline,
     Heading,
     Icon,
+    Marker,
     Meta,
     Screen,
     Text,
+    Unfolded,
+    Value,
     screen,
 )
 from bot.lib.vocabulary.meetings import OF_ACCESS, PASSCODE
@@ -145,7 +149,7 @@ def _meeting_card(context: Context, meeting: Meeting) -> Screen:
     place = _public(meeting.place) if meeting.place else Text("group-online")
     meta = [Meta(Icon.CLOCK, Capitalised(period(context, meeting))), Meta(Icon.PLACE, place)]
     post = screen(
-        Heading(Text.of("group-meeting", title=title), meta=meta),
+        Heading(title, meta=meta),
         _numbered([_public(item.title) for item in context.store.agenda.list_for(meeting.id)]),
         buttons=[_open_button(context, meeting)],
     )
@@ -164,23 +168,28 @@ def _new_meeting_date(context: Context, meeting: Meeting) -> Screen | None:
     if meeting.cancel_reason:
         return None
     when = period(context, meeting)
-    text = Text.of("group-new-meeting-date", title=_public(meeting.title), when=when)
-    return screen(text, buttons=[_open_button(context, meeting)])
+    news = Text.of("group-new-meeting-date", when=when)
+    return screen(news, Heading(_public(meeting.title)), buttons=[_open_button(context, meeting)])
 
 
 def _new_vote_deadline(context: Context, vote: AbsenteeVote) -> Screen | None:
     if vote.cancel_reason or not absentee_views.list_standing(vote):
         return None
-    text = Text.of("group-new-vote-deadline", at=Deadline(vote.ends_at))
-    return screen(text, buttons=[_open_button(context, vote)])
+    news = Text.of("group-new-vote-deadline", at=Deadline(vote.ends_at))
+    return screen(news, Heading(_vote_title(vote)), buttons=[_open_button(context, vote)])
 
 
 def _new_poll_deadline(context: Context, poll: Poll) -> Screen | None:
     if poll.cancel_reason:
         return None
-    at = Deadline(poll.closes_at)
-    text = Text.of("group-new-poll-deadline", title=_public(poll.question), at=at)
-    return screen(text, buttons=[_open_button(context, poll)])
+    news = Text.of("group-new-poll-deadline", at=Deadline(poll.closes_at))
+    return screen(news, Heading(_public(poll.question)), buttons=[_open_button(context, poll)])
+
+
+def _vote_title(vote: AbsenteeVote) -> Value:
+    if len(vote.ballots) == 1:
+        return show_wording(vote.ballots[0], _public)
+    return absentee_views.heading(vote).text
 
 
 def _vote_card(context: Context, vote: AbsenteeVote) -> Screen | None:
@@ -194,15 +203,15 @@ def _vote_card(context: Context, vote: AbsenteeVote) -> Screen | None:
             questions.append(Text("group-withdrawn"))
         else:
             questions.append(show_wording(ballot, _public))
-    if len(questions) > 1:
-        subject = _numbered(questions)
-    else:
-        subject = Text.of("as-is", text=questions[0])
+    subject = _numbered(questions) if len(questions) > 1 else None
 
-    post = screen(absentee_views.heading(vote), subject, round_note(context, vote.ballots[0]))
+    post = screen(Heading(_vote_title(vote)), subject, round_note(context, vote.ballots[0]))
     if vote.stage(context.now) is Stage.AFTER:
-        return post.append(Text("absentee-is-over")).append_buttons(_open_button(context, vote))
-    post = post.append(Text.of("group-vote-deadline", at=Deadline(vote.ends_at)))
+        post = post.amend_heading(summary=Text("absentee-is-over"))
+        return post.append_buttons(_open_button(context, vote))
+    post = post.amend_heading(
+        meta=[Meta(Icon.CLOCK, Text.of("group-vote-deadline", at=Deadline(vote.ends_at)))]
+    )
     if not any(ballot.is_secret for ballot in standing):
         post = post.append(_turnout(context, vote, "group-voted"))
     return post.append_buttons(_open_button(context, vote, "group-vote").as_primary())
@@ -223,10 +232,10 @@ def _results(context: Context, meeting: Meeting) -> Screen | None:
         return None
 
     if meeting.is_remote:
-        title = Text("group-vote-results")
+        heading = Heading(Text("group-vote-results"))
     else:
-        title = Text.of("group-meeting-results", title=_public(meeting.title))
-    blocks: list[Block | None] = [Heading(title)]
+        heading = Heading(Text("group-meeting-results"), summary=_public(meeting.title))
+    blocks: list[Block | None] = [heading]
     for ballot in published[:MAX_LINES]:
         question = show_wording(ballot, _public)
         outcome = ballots.count(context, ballot)
@@ -301,8 +310,11 @@ def milestone_news(context: Context, news: News) -> Screen:
     for event, items in milestone_notices.group_by_event(shown_news).items():
         caption = milestone_notices.caption(event, items)
         if len(news) == 1:
-            title = Text.of("group-milestone", kind=caption, text=_public(items[0].text))
-            blocks += [Heading(title), _describe_milestone(context, event, items[0])]
+            blocks += [
+                caption,
+                Heading(_public(items[0].text)),
+                _describe_milestone(context, event, items[0]),
+            ]
             continue
         blocks.append(Heading(caption))
         for item in items:
@@ -312,10 +324,10 @@ def milestone_news(context: Context, news: News) -> Screen:
         blocks.append(Text.of("group-more", count=len(news) - MAX_LINES))
     blocks.append(milestone_notices.describe_next(context, news, _public))
 
+    button = Button(Text("roadmap-show"), url=context.app.start_link(start_code(ROADMAP)))
     if len(news) == 1:
-        return screen(*blocks, buttons=[_open_button(context, news[0][1])])
-    link = context.app.start_link(start_code(ROADMAP))
-    return screen(*blocks, buttons=[Button(Text("roadmap-show"), url=link)])
+        button = _open_button(context, news[0][1])
+    return screen(Unfolded(*blocks), buttons=[button]).marked(Marker.MILESTONE)
 
 
 def _describe_milestone(context: Context, event: Event, item: ActionItem) -> Text | None:
@@ -377,4 +389,8 @@ def build(context: Context, record: Record, chat_id: int, kind: str) -> Screen |
     if not posts.is_for(record, chat):
         return None
     builders = {CARD.name: posts.card, RESULT.name: posts.result, NEW_DATE.name: posts.new_date}
-    return builders[kind](context, record)
+    post = builders[kind](context, record)
+    if post is None:
+        return None
+    post = replace(post, blocks=(Unfolded(*post.blocks),))
+    return post.marked(marker_of(context, type_of(context, record)))

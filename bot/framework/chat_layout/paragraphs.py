@@ -68,7 +68,7 @@ def _open_with(heading: RenderedBlock, above: Sequence[Paragraph]) -> list[Parag
     """Put a new thing's title in bold above its facts, or news in bold above the title."""
     opening = [replace(paragraph, placement=Placement.UNFOLDED) for paragraph in above]
     if heading.is_excerpt:
-        return opening
+        return [replace(news, html=bold(news.html)) for news in opening[:1]] + opening[1:]
     facts = _list_facts(heading)
     summary = []
     if count_lines(heading.text) > _MAX_OPENING_LINES:
@@ -121,6 +121,8 @@ def _list_prompt_lines(options: RenderedBlock) -> list[str]:
     if options.status:
         answer, *rest = options.status.split("\n")
         return [bold(f"✓ {answer}"), *rest, options.text]
+    if "<b>" in options.html:  # the prompt itself says what stands out
+        return [options.html, options.text]
     if options.html.endswith((".", "?")):
         return [f"{bold(options.html)} {options.text}".rstrip()]
     return [bold(options.html), options.text]

@@ -38,6 +38,7 @@ The modules:
 * `editing`, `history`, `copies`, `responses`: the behaviour described above.
 * `email_previews`: when staff may see the email of an edit or a cancellation first.
 * `corrections`, `recalls`: word the messages about an edit and a recall.
+* `reminder_text`, `answered`: repeat a notice under a first line, and with its reader's answer.
 * `files`: serves stored and generated files to whoever may read their record.
 * `callbacks`, `handlers`: the shared buttons, and their routes and jobs.
 """

@@ -15,7 +15,7 @@ from bot.framework.request import Request
 from bot.framework.screen import Aside, Block, Button, Heading, Screen, Text, Unfolded, screen
 
 
-def card(
+def card(  # noqa: PLR0913 - keywords for the parts that a type can shape
     request: Request,
     record: Record,
     *blocks: Block | None,

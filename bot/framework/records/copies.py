@@ -17,6 +17,7 @@ from bot.framework.i18n import Language
 from bot.framework.messages import MessageKind, Sound
 from bot.framework.records import recalls
 from bot.framework.records.access import is_cancelled
+from bot.framework.records.answered import ReadersAnswers
 from bot.framework.records.declaration import marker_of, type_of
 from bot.framework.records.models import Addressee, Audience, Copy, Record, Subject
 from bot.framework.rendered import RenderedScreen
@@ -195,33 +196,20 @@ def for_guest(context: Context, message: Screen) -> Screen:
     return message.keep_buttons(is_for_guests)
 
 
-def _list_answered_ids(context: Context, subject: Subject) -> set[int]:
-    """Return the people whose organisations have all answered."""
-    responses = context.store.responses.list_for(subject)
-    answered_ids = [response.organisation_id for response in responses if response.answered_at]
-    awaited_ids = [response.organisation_id for response in responses if not response.answered_at]
-    return _list_listed_ids(context, answered_ids) - _list_listed_ids(context, awaited_ids)
-
-
 def _build_notice(
     context: Context,
     record: Record,
     *,
     is_guest: bool,
     is_invited: bool = False,
-    is_answered: bool = False,
 ) -> Screen:
-    """Build a record's notice with its files. Once answered, its primary button is ticked."""
+    """Build a record's notice with its files."""
     record_type = type_of(context, record)
     notice = screen()
     if record_type.messages.notice:
         notice = record_type.messages.notice(context, record)
     notice = notice.append(Attachments(" ".join(record_type.files(record))))
     notice = notice.marked(marker_of(context, record_type))
-    primary = notice.primary_button
-    if is_answered and primary:
-        notice = notice.keep_buttons(lambda button: button != primary)
-        notice = notice.prepend_buttons(primary.as_option(is_chosen=True))
     if is_invited:
         notice = record_type.messages.for_invited(record, notice)
     if is_guest:
@@ -304,7 +292,6 @@ def _update_copies_of_existing(
     """Update the copies of a record that has not been deleted; return those being sent."""
     addressees = list_addressees(context, record)
     listed_files = set(type_of(context, record).files(record))
-    answered_ids = _list_answered_ids(context, Subject.of(record))
     guest_ids = list_guest_ids(context, record)
     invited_ids = list_invited_ids(context, record, guest_ids)
     notice_holder_ids = {copy.person_id for copy in copies if copy.kind == NOTICE.name}
@@ -327,10 +314,10 @@ def _update_copies_of_existing(
         return notice_for(
             is_guest=copy.person_id in guest_ids,
             is_invited=copy.person_id in invited_ids,
-            is_answered=copy.person_id in answered_ids,
         )
 
-    return _update(context, record, [copy for copy in copies if may_need_change(copy)], build)
+    candidates = [copy for copy in copies if may_need_change(copy)]
+    return _update(context, record, candidates, build, ReadersAnswers(context, record))
 
 
 def edit_messages(
@@ -344,10 +331,15 @@ def edit_messages(
 
 
 def _update(
-    context: Context, record: Record, copies: Sequence[Copy], build: Callable[[Copy], Screen | None]
+    context: Context,
+    record: Record,
+    copies: Sequence[Copy],
+    build: Callable[[Copy], Screen | None],
+    answers: ReadersAnswers | None = None,
 ) -> list[Copy]:
     """Edit or resend copies to show what `build` gives, or recall them if that is None.
 
+    A copy that changes anyway shows its holder's `answers`; an answer alone changes none.
     Returns those that cannot be changed yet, because they are being sent.
     """
     subject = Subject.of(record)
@@ -357,6 +349,9 @@ def _update(
         if new_screen is not None:
             screens[copy.id] = new_screen
     plan = _plan_update(context, copies, screens)
+    if answers:
+        for copy in (*plan.to_edit, *plan.to_resend):
+            screens[copy.id] = answers.show(copy.person_id, screens[copy.id])
 
     changing = [*plan.to_edit, *plan.to_resend, *plan.to_recall]
     context.store.copies.cancel_replacements(subject, changing, context.now)
@@ -413,7 +408,9 @@ def _plan_update(
             plan.being_sent.append(copy)
         elif not body:
             plan.to_recall.append(copy)
-        elif not copy.may_have_arrived or (can_edit(copy.body, body) and not copy.is_lost_post):
+        elif not copy.may_have_arrived or (
+            can_edit(copy.body, body, has_parts=bool(copy.part_ids)) and not copy.is_lost_post
+        ):
             plan.to_edit.append(replace(copy, body=body))
         else:
             plan.to_resend.append(copy)
@@ -492,13 +489,13 @@ def _parse(body: str) -> RenderedScreen:
     return RenderedScreen.from_json(body)
 
 
-def _can_edit(old_body: str, new_body: str) -> bool:
+def _can_edit(old_body: str, new_body: str, *, has_parts: bool) -> bool:
     """Return whether one chat message can be turned into the other. Only its text can change."""
     if not old_body:
         return True
     old = _parse(old_body)
     new = _parse(new_body)
-    is_caption = len(old.files) == 1 and fits_in_message(old.html, MAX_CAPTION_UTF16_UNITS)
+    is_caption = bool(old.files) and not has_parts
     limit = MAX_CAPTION_UTF16_UNITS if is_caption else MAX_MESSAGE_UTF16_UNITS
     return old.files == new.files and fits_in_message(old.html) and fits_in_message(new.html, limit)
 

@@ -17,6 +17,7 @@ from bot.framework.forms.services import open_form_with_defaults, save_and_show_
 from bot.framework.forms.text_keys import label_key
 from bot.framework.policies import authorise_callback
 from bot.framework.records import access, callbacks, copies, history, responses
+from bot.framework.records.answered import ReadersAnswers
 from bot.framework.records.corrections import build_correction
 from bot.framework.records.declaration import CancelText, RecordType, type_of
 from bot.framework.records.models import (
@@ -332,12 +333,13 @@ def tell_changes(job: JobContext) -> None:
         opening = Text.of("record-notice-changed-opening", day=dates.local_day(job, sent_at))
     message = build_correction(job, record, changes, opening=opening, lines=lines)
     message_for = copies.fit_to_readers(job, record, message)
+    answers = ReadersAnswers(job, record)
     key = str(changes[-1].id)
     notifications = []
     for person_id, addressee in addressees.items():
         if person_id in skipped_ids:
             continue
-        correction = message_for(person_id)
+        correction = answers.show(person_id, message_for(person_id))
         notifications.append(Notification(addressee, correction, copies.CHANGED, key, about=record))
     job.on_behalf_of(changes[-1].author_id).notify_each(notifications)
 
@@ -359,11 +361,13 @@ def _tell_of_undoing(context: Context, record: Record, changes: Sequence[Change]
     message_for = copies.fit_to_readers(context, record, message)
     addressees = copies.list_addressees(context, record)
     key = str(changes[-1].id)
-    context.notify_each(
-        Notification(copy, message_for(copy.person_id), copies.CHANGED, key, about=record)
-        for copy in misled
-        if copy.person_id in addressees
-    )
+    answers = ReadersAnswers(context, record)
+    notifications = []
+    for copy in misled:
+        if copy.person_id in addressees:
+            correction = answers.show(copy.person_id, message_for(copy.person_id))
+            notifications.append(Notification(copy, correction, copies.CHANGED, key, about=record))
+    context.notify_each(notifications)
 
 
 def _list_already_informed(

@@ -10,7 +10,7 @@ from bot.framework.forms import pickers, text_keys
 from bot.framework.forms.engine import InputKind, Question
 from bot.framework.phones import phone_text
 from bot.framework.records import access, callbacks, copies, responses
-from bot.framework.records.declaration import CancelText, RecordType, type_of
+from bot.framework.records.declaration import CancelText, RecordType, marker_of, type_of
 from bot.framework.records.models import Action, Change, Holder, Record, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
@@ -24,6 +24,7 @@ from bot.framework.screen import (
     ShortTime,
     Table,
     Text,
+    Unfolded,
     screen,
 )
 from bot.lib.parsing.rich_text import strip_html
@@ -64,7 +65,7 @@ def history_screen(request: Request, subject: Subject) -> Screen:
     blocks: list[Block] = [Heading(Text("history-title"), summary=title)]
     is_cancelled = any(change.action is Action.CANCELLED for change in changes)
     if record is not None and is_cancelled:
-        blocks += responses.whom_to_call(request, record)
+        blocks.append(Unfolded(*responses.whom_to_call(request, record)))
     holders = request.store.copies.list_holders(subject)
     if holders:
         blocks += _describe_recall(request, holders)
@@ -81,7 +82,8 @@ def history_screen(request: Request, subject: Subject) -> Screen:
     source = callbacks.ShowHistory.of(subject)
     is_recalling = any(holder.is_waiting for holder in holders)
     live = source if is_recalling else None
-    return screen(*blocks, buttons=buttons, source=source, live=live)
+    page = screen(*blocks, buttons=buttons, source=source, live=live)
+    return page.marked(marker_of(request, record_type))
 
 
 def _changes_table(
@@ -216,10 +218,11 @@ def _describe_recall(request: Request, holders: Sequence[Holder]) -> list[Block]
             return Row(title, [Text("recall-by-email")])
         return Row(title, [Text("recall-not-deleted")])
 
+    progress = Text.of(
+        "recall-progress", removed=removed_count, total=len(holders), waiting=waiting_count
+    )
     return [
-        Text.of(
-            "recall-progress", removed=removed_count, total=len(holders), waiting=waiting_count
-        ),
+        Unfolded(progress),
         Table(remaining, to_row, caption=Text("recall-may-still-have")),
     ]
 

@@ -9,15 +9,15 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import datetime
 from functools import cache
 
-from bot.framework.records.declaration import type_of
+from bot.framework.records.declaration import marker_of, type_of
 from bot.framework.records.models import Action, Copy, Record, Subject
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context
-from bot.framework.screen import Heading, Markup, Screen, Text, screen
+from bot.framework.screen import Heading, Markup, Screen, Text, Unfolded, screen
 from bot.lib.parsing.rich_text import strip_html
 
 
@@ -74,9 +74,15 @@ def keep_emailed_titles(context: Context, old: Sequence[Copy], edited: Sequence[
         context.store.copies.save_emailed_title(ids, title)
 
 
-def _titled(heading: Heading, text: Text) -> Screen:
-    """Return a message whose subject is its title alone, which repeats the recalled subject."""
-    return replace(screen(heading, text), email_subject=heading.text)
+def _titled(heading: Heading, text: Text, *, news: Text, sent: SentNotice) -> Screen:
+    """Return a message whose subject is its title alone, which repeats the recalled subject.
+
+    A chat has the `news` on one line, and the recalled title on the next.
+    """
+    message = screen(heading, text)
+    if sent.title:
+        message = screen(news, Heading(Markup(sent.title)), text)
+    return message.reworded_for_email(heading, text, subject=heading.text)
 
 
 def build_recalls(context: Context, record: Record, copies: Sequence[Copy]) -> dict[int, Screen]:
@@ -89,10 +95,11 @@ def build_recalls(context: Context, record: Record, copies: Sequence[Copy]) -> d
     subject = Subject.of(record)
     record_type = type_of(context, record)
     messages = record_type.messages
+    marker = marker_of(context, record_type)
     is_loaded = not isinstance(record, Subject)
     cancellation = context.store.changes.find(subject, Action.CANCELLED)
     if is_loaded and cancellation and messages.cancellation_notice:
-        cancellation_notice = messages.cancellation_notice(record)
+        cancellation_notice = messages.cancellation_notice(record).marked(marker)
         return {copy.id: cancellation_notice for copy in copies}
 
     explanation = Text("record-no-longer-yours")
@@ -105,9 +112,14 @@ def build_recalls(context: Context, record: Record, copies: Sequence[Copy]) -> d
         if sent.title:
             title = Text.of("record-recalled-title", title=Markup(sent.title))
             heading = Heading(title, eyebrow=record_type.label)
-        message = _titled(heading, Text.of("record-was-sent", at=sent.at, explanation=explanation))
+        text = Text.of("record-was-sent", at=sent.at, explanation=explanation)
+        message = _titled(heading, text, news=Text("record-recalled-news"), sent=sent).marked(
+            marker
+        )
         if cancellation:
-            message = message.append(Text.of("record-reason", reason=cancellation.new_value))
+            message = message.append(
+                Unfolded(Text.of("record-reason", reason=cancellation.new_value))
+            )
         if is_loaded:
             return messages.amend_recall(context, record, message)
         return message
@@ -136,7 +148,9 @@ def build_file_recalls(
         if sent.title:
             title = Text.of("record-file-recalled-title", title=Markup(sent.title))
             heading = Heading(title, eyebrow=kind)
-        warning = _titled(heading, Text.of("record-file-recalled", at=sent.at))
+        text = Text.of("record-file-recalled", at=sent.at)
+        warning = _titled(heading, text, news=Text("record-file-recalled-news"), sent=sent)
+        warning = warning.marked(marker_of(context, type_of(context, subject)))
         files = context.store.files.list_by_reference(named_files)
         if not files:
             return warning

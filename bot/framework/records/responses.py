@@ -38,6 +38,7 @@ from bot.framework.screen import (
     ButtonKind,
     Callout,
     ChatOnly,
+    Closing,
     Column,
     Facts,
     Figure,
@@ -52,6 +53,7 @@ from bot.framework.screen import (
     Table,
     Text,
     Unfolded,
+    by_channel,
     joined,
     screen,
 )
@@ -97,9 +99,11 @@ def _current_reminder(context: Context, person_id: int, subject: Subject) -> Scr
     return copies.fit_to_readers(context, record, reminder)(person_id)
 
 
-REMINDER = MessageKind("reminder", before_send=_current_reminder, is_bulk=True, is_reminder=True)
+REMINDER = MessageKind(
+    "reminder", before_send=_current_reminder, is_bulk=True, is_reminder=True, keeps_old_values=True
+)
 ENTERED = MessageKind("response entered", before_send=_is_still_entered)
-ENTRY_UNDONE = MessageKind("entry undone", before_send=is_awaited_from)
+ENTRY_UNDONE = MessageKind("entry undone", before_send=is_awaited_from, keeps_old_values=True)
 OWN_RESTORED = MessageKind("own response restored", before_send=_is_not_entered)
 
 
@@ -525,7 +529,8 @@ def _describe_contact(contact: Contact) -> Text:
     address = phone_text(contact.phone) if contact.phone else contact.email
     if not (contact.name or address):
         return Text("call-list-nobody")
-    return Text.of("call-list-person", person=contact.name, phone=address)
+    on_page = Text.of("call-list-person", person=contact.name, phone=address)
+    return by_channel(chat=joined(address, contact.name), elsewhere=on_page)
 
 
 def whom_to_call(request: Request, record: Record) -> tuple[Text, ...]:
@@ -573,10 +578,10 @@ def show_as_text(request: Request, callback: callbacks.CopyAsText) -> Screen:
             text += f"\n• {button.label}"
     return screen(
         Heading(Text("record-as-text-title"), summary=Text("record-as-text-hint")),
-        Text.of("record-text", text=Linkified(text)),
+        Unfolded(Text.of("record-text", text=Linkified(text))),
         buttons=[Button(Text("form-back"), record_type.show(record.id)).as_back()],
         source=callback,
-    )
+    ).marked(marker_of(request, record_type))
 
 
 def show_call_list(request: Request, callback: callbacks.RecordCallback) -> Screen:
@@ -611,6 +616,18 @@ def _find_call_group(delivery: Delivered, response: Response | None) -> _CallGro
     return None
 
 
+def _call_list_heading(
+    context: Context, record: Record, missing_count: int, *, asks: bool
+) -> Heading:
+    record_type = type_of(context, record)
+    text = Text("call-list-unreached-button")
+    if missing_count:
+        text = Text.of("call-list-task", type=record_type.name, count=missing_count)
+    elif asks:
+        text = Text("record-responses")
+    return Heading(text, summary=record_type.title(record))
+
+
 def call_list_screen(request: Request, record: Record) -> Screen:
     """List those who were not reached or have not answered, with their telephone numbers."""
     record_type = type_of(request, record)
@@ -634,21 +651,31 @@ def call_list_screen(request: Request, record: Record) -> Screen:
         entry_button = record_type.responding.entry_button(record, response)
         if entry_button is None:
             return row
-        return replace(row, buttons=[entry_button])
+        if response.answered_at:  # a bare number must not take an entry back
+            return replace(row, buttons=[entry_button])
+        return replace(row, buttons=[entry_button], chat_link=entry_button.callback)
 
-    blocks: list[Block] = [Heading(Text("call-list-button"), summary=record_type.title(record))]
+    missing = [each for each in _missing(responses) if each.organisation_id in deliveries_by_id]
+    blocks: list[Block] = [_call_list_heading(request, record, len(missing), asks=bool(responses))]
     columns = (Column(Text("call-list-organisation")), Column(Text("call-list-contact")))
     for group, contacts in groups.items():
-        blocks.append(Table(contacts, to_row, columns, caption=_CALL_GROUP_CAPTIONS[group]))
+        caption = _CALL_GROUP_CAPTIONS[group]
+        if group is _CallGroup.SILENT and len(contacts) == len(missing):  # the heading says it
+            caption = by_channel(elsewhere=caption)
+        blocks.append(Table(contacts, to_row, columns, caption=caption))
+    if missing and record_type.responding.entry_button(record, missing[0]):
+        blocks.append(ChatOnly(Closing(Text("call-list-how-to-enter"))))
     if not any(groups.values()):
         blocks.append(Callout("good", Text("call-list-empty"), text=Text("call-list-empty-hint")))
 
     buttons: list[Button | None] = []
-    buttons.append(as_text_button(request, record))
+    if as_text := as_text_button(request, record):
+        buttons.append(as_text.not_in_chat())  # the card has it
     if groups[_CallGroup.SILENT] and _may_remind_by_hand(request, responses):
         remind = callbacks.RemindByHand.of(record)
         buttons.insert(0, Button(Text("reminder-button"), remind).as_primary())
         if request.actor.is_organiser:
             buttons.append(preview_button(request.app.renderer.codec, remind).as_rare())
     buttons.append(Button(Text("form-back"), record_type.show(record.id)).as_back())
-    return screen(*blocks, buttons=buttons, source=callbacks.ShowCallList.of(record))
+    call_list = screen(*blocks, buttons=buttons, source=callbacks.ShowCallList.of(record))
+    return call_list.marked(marker_of(request, record_type))
