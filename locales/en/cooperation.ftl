@@ -17,11 +17,13 @@ form-send-link = State the link
 link-new = State a link
 link-new-another = State another
 label-link_supplier = Supplier
-question-link_supplier = <b>Who supplies</b> the goods or services?
+question-link_supplier = <b>Who supplies the goods or services?</b>
 label-link_customer = Customer
 question-link_customer = <b>Who receives them?</b>
 label-link_subject = Subject
-question-link_subject = <b>What exactly?</b> A few words, such as “sterile packaging”. Leave out prices and volumes: all participants will see this text.
+question-link_subject = <b>What exactly?</b>
+
+    A few words, such as “sterile packaging”. Leave out prices and volumes: all participants will see this text.
 label-link_kind = Kind of link
 question-link_kind = <b>What kind of link is it?</b>
 link-kind-supply = Supply
@@ -42,12 +44,16 @@ link-status-ended = ended
 link-stated-active = Stated as active
 link-stated-planned = Stated as planned
 label-link_has_contract = Signed contract
-question-link_has_contract = <b>Is there a signed contract?</b> Both sides and the organisers will see the answer. It goes into the dossier for the authorities.
+question-link_has_contract = <b>Is there a signed contract?</b>
+
+    Both sides and the organisers will see the answer. It goes into the dossier for the authorities.
 link-has-contract-yes = Yes
 link-has-contract-no = No
 link-has-contract-unstated = Not stated
 label-link_contract = Contract
-question-link_contract = <b>The number and date of the contract.</b> Both sides and the organisers will see them. They will be printed in the cluster’s dossier, which goes to the authorities. We do not show them to other participants.
+question-link_contract = <b>The number and date of the contract</b>
+
+    Both sides and the organisers will see them. They will be printed in the cluster’s dossier, which goes to the authorities. We do not show them to other participants.
 link-contract-offer = You can add the contract’s number and date before you send this.
 link-contract-printed = { $contract } (a signed contract is printed in the dossier for the authorities)
 link-contract-confidential = { $contract } (given in confidence: the dossier says only “contract stated”)
@@ -80,7 +86,9 @@ link-notice-ended-advice = No reply is needed. If this is a mistake, state the l
 link-will-be-public = Once it is confirmed, all participants will see the link.
 link-cancel = End the link
 link-cancelling = Ending a link
-question-link_reason = <b>Why does the link end?</b> The other side and the organisers will see the reason.
+question-link_reason = <b>Why does the link end?</b>
+
+    The other side and the organisers will see the reason.
 link-cancel-sure = <b>End the link “{ $title }”?</b>
 link-cancel-yes = Yes, end it
 link-cancelled = The link has ended and no longer counts.
@@ -179,15 +187,23 @@ record-name-project = Joint project
 form-name-project = new project
 form-send-project = Create project
 label-project_title = Title
-question-project_title = <b>Project title.</b> For example: Portable X-ray detector.
+question-project_title = <b>What is the project called?</b>
+
+    For example: Portable X-ray detector.
 label-project_goal = Goal
-question-project_goal = <b>What is the goal?</b> For example: replace imported components.
+question-project_goal = <b>What is the goal?</b>
+
+    For example: replace imported components.
 label-project_lead = Lead
 question-project_lead = <b>Which organisation leads the project?</b>
 label-project_participants = Participants
-question-project_participants = <b>Who else takes part?</b> Each organisation gets one message, and can leave the project.
+question-project_participants = <b>Who else takes part?</b>
+
+    Each organisation gets one message, and can leave the project.
 label-project_roles = Who does what
-question-project_roles = <b>Who does what in the project?</b> One line for each participant.
+question-project_roles = <b>Who does what in the project?</b>
+
+    One line for each participant.
 label-project_stage = Stage
 question-project_stage = <b>What stage is the project at?</b>
 project-stage-idea = Idea
@@ -196,17 +212,31 @@ project-stage-pilot = Pilot
 project-stage-production = Production
 project-stage-closed = Closed
 label-project_budget = Budget
-question-project_budget = <b>Project budget,</b> with the currency. For example: RUB 86 million.
+question-project_budget = <b>What is the budget?</b>
+
+    For example: RUB 86 million.
 label-project_start = Start
-question-project_start = <b>Start date.</b> For example: 1 September 2026.
+question-project_start = <b>Start date</b>
+
+    For example: 1 September 2026.
+field-project_start = <b>Start date</b>
 label-project_until = End
-question-project_until = <b>End date.</b> For example: 31 December 2028.
+question-project_until = <b>End date</b>
+
+    For example: 31 December 2028.
+field-project_until = <b>End date</b>
 label-project_result = Expected result
-question-project_result = <b>Expected result.</b> For example: 2,000 devices a year.
+question-project_result = <b>Expected result</b>
+
+    For example: 2,000 devices a year.
 label-project_needs = Needs
-question-project_needs = <b>What does the project need?</b> For example: a clinical trial site. Put each need on its own line.
+question-project_needs = <b>What does the project need?</b>
+
+    For example: a clinical trial site. Put each need on its own line.
 label-project_priority = Priority
-question-project_priority = <b>Priority.</b> A number; 1 is the most important.
+question-project_priority = <b>Priority</b>
+
+    A number; 1 is the most important.
 project-priority-shape = Enter a whole number from 1 to 999, such as 2.
 project-ends-too-early = The end ({ $end }) is before the start ({ $start }). Correct one of the dates.
 project-not-yours = Only the project’s lead and the organisers can change it.

@@ -9,12 +9,16 @@ record-name-document = Document
 document-new = Add a document
 form-name-document = a new document
 form-send-document = Add
-question-document_title = <b>Title of the document</b>
+question-document_title = <b>What is the document called?</b>
 label-document_title = Title
-question-document_file = <b>Send the file</b>, preferably a DOCX, whose versions can be compared. It stays a draft until you send it out. Skip this if the drafter will upload it.
+question-document_file = <b>Send the file</b>
+
+    A DOCX is best: its versions can be compared. It stays a draft until you send it out.
 field-document_file = <b>File</b> Preferably a DOCX. It stays a draft until you send it out.
 label-document_file = File
-question-document_drafter = <b>Drafter</b> This organisation uploads versions and answers comments. Without one, the organisers do.
+question-document_drafter = <b>Drafter</b>
+
+    This organisation uploads versions and answers comments. Without one, the organisers do.
 label-document_drafter = Drafter
 document-drafted-by = Drafted by { $name }
 document-drafted-by-staff = Drafted by the organisers
@@ -44,10 +48,14 @@ version-is-adopted = Adopted by a ballot
 version-new = Upload a version
 form-name-document_version = a new version of a document
 form-send-document_version = Save
-question-version_file = <b>Send the file of the new version</b>, preferably a DOCX.
+question-version_file = <b>Send the file of the new version</b>
+
+    A DOCX is best.
 field-version_file = <b>File</b> Preferably a DOCX, whose versions can be compared.
 label-version_file = File
-question-version_note = <b>What has changed?</b> This note is shown with the file.
+question-version_note = <b>What has changed?</b>
+
+    This note is shown with the file.
 label-version_note = Note
 question-version_send = <b>Send to all participants</b>
 label-version_send = Send to all
@@ -119,10 +127,14 @@ review-show = See the comments
 review-comments = Comments
 form-name-review = a review of a document
 form-send-review = Send
-question-review_due = <b>What is the last day for comments?</b> For example: 12 August, on Friday, in 2 weeks.
+question-review_due = <b>What is the last day for comments?</b>
+
+    For example: 12 August, on Friday, in 2 weeks.
 field-review_due = <b>What is the last day for comments?</b>
 label-review_due = Deadline
-question-review_note = <b>Covering note</b> For example, what to look at.
+question-review_note = <b>Covering note</b>
+
+    For example, what to look at.
 label-review_note = Note
 review-preview = <b>Send the file “{ $name }” for review?</b>
     { $title }. It goes to { $count ->
@@ -180,10 +192,14 @@ comment-title = Comment from { $name }
 comment-new = Comment
 form-name-comment = a comment on a document
 form-send-comment = Send
-question-comment_text = <b>Write your comment, or send a file</b> of any format. The edits and Word comments of a DOCX are listed one by one.
+question-comment_text = <b>What is your comment?</b>
+
+    Type it or send a file. The edits and comments in a DOCX are listed one by one.
 field-comment_text = <b>Comment</b> A file alone is enough too.
 label-comment_text = Text
-question-comment_files = <b>Files</b> Of any format. The edits and Word comments of a DOCX are listed one by one.
+question-comment_files = <b>Files</b>
+
+    Of any format. The edits and Word comments of a DOCX are listed one by one.
 label-comment_files = Files
 comment-preview = <b>Send this comment from { $name }?</b>
     { $title }. All participants can see its text and files.
@@ -222,7 +238,9 @@ comment-conclusion-partly = Partly accepted
 comment-conclusion-rejected = Rejected
 comment-explained = { $conclusion }. { $explanation }
 form-name-comment_answer = an answer to a comment
-question-comment_explanation = <b>Explain what is not accepted, and why.</b> Your answer goes into the table of comments.
+question-comment_explanation = <b>Explain what is not accepted, and why</b>
+
+    Your answer goes into the table of comments.
 comment-answer-saved = The answer “{ $conclusion }” is saved. { $count ->
         [0] You have answered all the comments.
         [one] { $count } comment is left.

@@ -11,26 +11,42 @@ dossier-texts-long = The text about the cluster and the proposals will be printe
         [one] character
        *[other] characters
     }.
-question-dossier_addressee = <b>Who is the dossier for?</b> It goes on the title page as you write it. For example: Regional Ministry of Industry and Trade.
+question-dossier_addressee = <b>Who is the dossier for?</b>
+
+    It goes on the title page as you write it. For example: Regional Ministry of Industry and Trade.
 label-dossier_addressee = Addressee
-question-dossier_about = <b>About the cluster.</b> Two or three sentences that open the summary: whom the cluster brings together, and why. For example: “The cluster unites the region’s makers of medical devices, clinics and universities. Its aim is to mass-produce implants.”
+question-dossier_about = <b>About the cluster</b>
+
+    Two or three sentences that open the summary: whom the cluster brings together, and why. For example: “The cluster unites the region’s makers of medical devices, clinics and universities. Its aim is to mass-produce implants.”
 label-dossier_about = About the cluster
-question-dossier_proposals = <b>Proposals.</b> What you ask of the addressee. For example: “We ask you to enter the cluster in the regional register.” The summary stays on one page if this and the text about the cluster have no more than 1,000 characters together.
+question-dossier_proposals = <b>Proposals</b>
+
+    What you ask of the addressee. For example: “We ask you to enter the cluster in the regional register.” The summary stays on one page if this and the text about the cluster have no more than 1,000 characters together.
 label-dossier_proposals = Proposals
-question-dossier_signer_post = <b>The signer’s post.</b> For example: Chair of the Cluster Council.
+question-dossier_signer_post = <b>The signer’s post</b>
+
+    For example: Chair of the Cluster Council.
 label-dossier_signer_post = Signer’s post
-question-dossier_signer_name = <b>Who signs the dossier and the annual report?</b> The name is printed beside the line for the signature. For example: Anna Smith.
+question-dossier_signer_name = <b>Who signs the dossier and the annual report?</b>
+
+    The name is printed beside the line for the signature. For example: Anna Smith.
 label-dossier_signer_name = Signer’s name
 question-cluster_type = <b>As what type of cluster will it be formalised?</b>
 label-cluster_type = Type of cluster
 cluster-type-industrial = Industrial
 cluster-type-innovative = Innovative territorial
 cluster-type-regional = Regional
-question-cluster_specialisation = <b>The cluster’s specialisation.</b> You can remove it if the text about the cluster names it.
+question-cluster_specialisation = <b>The cluster’s specialisation</b>
+
+    You can remove it if the text about the cluster names it.
 label-cluster_specialisation = Specialisation
-question-specialised_organisation = <b>The specialised organisation.</b> The legal entity that runs the cluster, if there is one yet. For example: Medical Cluster Association.
+question-specialised_organisation = <b>The specialised organisation</b>
+
+    The legal entity that runs the cluster, if there is one yet. For example: Medical Cluster Association.
 label-specialised_organisation = Specialised organisation
-question-registration_number = <b>The specialised organisation’s registration number.</b> In Russia, its OGRN. Leave it empty until it is registered.
+question-registration_number = <b>The specialised organisation’s registration number</b>
+
+    In Russia, its OGRN. Leave it empty until it is registered.
 label-registration_number = Registration no.
 
 dossier-report-new = Annual report

@@ -5,7 +5,9 @@
 inbox-write = Write to the organisers
 form-name-inbox_item = message to the organisers
 form-send-inbox_item = Send
-question-inbox_text = <b>Write to the organisers.</b> You will get their answer as a message.
+question-inbox_text = <b>Write to the organisers</b>
+
+    You will get their answer as a message.
 field-inbox_text = <b>Message</b>
 label-inbox_text = Text
 question-inbox_files = <b>Files</b>
@@ -107,7 +109,9 @@ inbox-answer = Reply
 inbox-to = To { $name }
 form-name-inbox_answer = message from the organisers
 form-send-inbox_answer = Send
-question-inbox_answer_text = <b>What do you want to write for the organisers?</b> A reply to it will come to the inbox.
+question-inbox_answer_text = <b>What do you want to write for the organisers?</b>
+
+    A reply to it will come to the inbox.
 label-inbox_answer_text = Text
 question-inbox_answer_files = <b>Files</b>
 label-inbox_answer_files = Files

@@ -25,7 +25,9 @@ record-save = Save
 record-saved = Saved.
 record-saved-to-tell = Saved. Recipients will get one message about all your changes, 10 minutes after the last of them.
 label-record_tell = Notify
-question-record_tell = <b>Tell recipients of this change</b> Otherwise chat messages are corrected silently, and emails stay as they were. If the files change, the message is sent again in any case.
+question-record_tell = <b>Tell recipients of this change</b>
+
+    Otherwise chat messages are corrected silently, and emails stay as they were. If the files change, the message is sent again in any case.
 record-changes-told-at = The message about the changes goes at { $time }.
 record-always-told = Recipients are told in any case, 10 minutes after you change any of: { $fields }.
 record-changed-meanwhile = <b>Somebody else has just changed “{ $label }”.</b> Keep the new value or answer again. Your version: { $yours }
@@ -60,7 +62,9 @@ record-deleted = Deleted.
 record-is-deleted = This record was deleted on { $at } ({ $kind }).
 record-cancel = Withdraw
 record-cancelling = { $kind }: withdrawal
-question-record_reason = <b>Why are you withdrawing it?</b> Somebody has already responded, so it stays on record, and recipients will see the reason.
+question-record_reason = <b>Why are you withdrawing it?</b>
+
+    Somebody has already responded, so it stays on record, and recipients will see the reason.
 record-cancel-sure = <b>Withdraw “{ $title }”?</b>
 record-cancel-yes = Yes, withdraw
 record-reason = Reason: { $reason }

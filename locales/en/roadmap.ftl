@@ -136,16 +136,27 @@ question-action_organisation = <b>Which organisation?</b>
 label-action_person = Person
 question-action_person = <b>Who exactly?</b>
 label-action_due = Due
-question-action_due = <b>By when?</b> For example: 11 July. Give a past date with its year.
+question-action_due = <b>By when?</b>
+
+    For example: 11 July. Give a past date with its year.
 field-action_due = <b>Due</b>
 label-action_done_on = Done on
-question-action_done_on = <b>When was it done?</b> For example: 15 January 2026.
+question-action_done_on = <b>When was it done?</b>
+
+    For example: 15 January 2026.
+field-action_done_on = <b>When was it done?</b>
 label-action_result = Expected result
-question-action_result = <b>What should it produce?</b> For example: minutes, a list of projects.
+question-action_result = <b>What should it produce?</b>
+
+    For example: minutes, a list of projects.
 label-action_achieved_result = Achieved result
-question-action_achieved_result = <b>What came of it?</b> Participants see a milestone’s result, and the dossier prints it.
+question-action_achieved_result = <b>What came of it?</b>
+
+    Participants see a milestone’s result, and the dossier prints it.
 label-action_phase = Phase
-question-action_phase = <b>Which phase is the milestone in?</b> All participants hear of milestones; of an action item, only those responsible.
+question-action_phase = <b>Which phase is the milestone in?</b>
+
+    All participants hear of milestones; of an action item, only those responsible.
 phase-none = No phase: an action item
 phase-project = Project “{ $title }”
 phase-development = Developing the cluster
@@ -174,9 +185,13 @@ report-to-confirm = The report is saved. The organisers will read it and mark th
 form-name-report = report
 form-send-report = Send the report
 label-report_text = What was done
-question-report_text = <b>What was done?</b> Name the result, and the number and date of the document. You can attach files.
+question-report_text = <b>What was done?</b>
+
+    Name the result, and the number and date of the document. You can attach files.
 label-report_files = Files
-question-report_files = <b>Files.</b> Send documents or photos, up to 20 MB each.
+question-report_files = <b>Files</b>
+
+    Send documents or photos, up to 20 MB each.
 field-report_files = <b>Files</b> Documents or photos, up to 20 MB each.
 
 ## Messages
@@ -301,18 +316,28 @@ news-milestone-deleted = This milestone, which was due on { $due }, has been del
 form-name-roadmap_template = road map from the template
 form-send-roadmap_template = Create the road map
 label-template_date = Assembly date
-question-template_date = <b>The date of the general assembly,</b> from which the due dates are counted. If it is past, give the year too: 5 July 2016. The assembly’s milestone is marked as done once that day’s general meeting is held, or at once if the day is past.
+question-template_date = <b>When is the general assembly?</b>
+
+    Due dates are counted from that day. Give a past day with its year: the assembly’s milestone is then marked as done at once. Otherwise that happens when it is held.
 field-template_date = <b>The date of the general assembly</b> The due dates are counted from it. It may be in the past. The assembly’s milestone is marked as done once that day’s general meeting is held, or at once if the day is past.
 template-meeting-day = The meeting of { $day }
 template-ballot = { $day }: { $question }
 label-template_ballot = Legal form ballot
-question-template_ballot = <b>Which ballot settles the legal form?</b> Its final decision completes that milestone.
+question-template_ballot = <b>Which ballot settles the legal form?</b>
+
+    Its final decision completes that milestone.
 label-template_host = Anchor organisation
-question-template_host = <b>Who is responsible for the assembly, choosing projects and the founding?</b> Usually the anchor organisation. If you choose nobody, you can name an owner later.
+question-template_host = <b>Who is responsible for the assembly, choosing projects and the founding?</b>
+
+    Usually the anchor organisation. If you choose nobody, you can name an owner later.
 label-template_centre = Development centre
-question-template_centre = <b>Who is responsible for the register, cluster map, programme and agreement?</b> Usually the cluster development centre.
+question-template_centre = <b>Who is responsible for the register, cluster map, programme and agreement?</b>
+
+    Usually the cluster development centre.
 label-template_authority = Public authority
-question-template_authority = <b>Who is responsible for approving the programme and for official registration?</b> Usually a public authority.
+question-template_authority = <b>Who is responsible for approving the programme and for official registration?</b>
+
+    Usually a public authority.
 roadmap-redate = Recalculate the dates
 roadmap-has-template = The template has already been applied. You can add milestones one by one.
 roadmap-template-applied = The road map is ready. Its dates are the template’s proposals: please check them.

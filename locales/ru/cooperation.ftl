@@ -18,11 +18,13 @@ form-send-link = Указать связь
 link-new = Указать связь
 link-new-another = Указать ещё одну
 label-link_supplier = Поставщик
-question-link_supplier = <b>Кто поставляет</b> продукцию или оказывает услуги?
+question-link_supplier = <b>Кто поставляет продукцию или оказывает услуги?</b>
 label-link_customer = Получатель
 question-link_customer = <b>Кто их получает?</b>
 label-link_subject = Предмет
-question-link_subject = <b>Что именно?</b> Коротко, например «стерильная упаковка». Цены и объёмы не нужны: этот текст увидят все участники.
+question-link_subject = <b>Что именно?</b>
+
+    Коротко, например «стерильная упаковка». Цены и объёмы не нужны: этот текст увидят все участники.
 label-link_kind = Вид связи
 question-link_kind = <b>Какого вида эта связь?</b>
 link-kind-supply = Поставка
@@ -43,12 +45,16 @@ link-status-ended = прекращена
 link-stated-active = Заявлена как действующая
 link-stated-planned = Заявлена как планируемая
 label-link_has_contract = Подписанный договор
-question-link_has_contract = <b>Есть ли подписанный договор?</b> Ответ увидят обе стороны и организаторы. Он войдёт в досье для органов власти.
+question-link_has_contract = <b>Есть ли подписанный договор?</b>
+
+    Ответ увидят обе стороны и организаторы. Он войдёт в досье для органов власти.
 link-has-contract-yes = Есть
 link-has-contract-no = Нет
 link-has-contract-unstated = Не указано
 label-link_contract = Договор
-question-link_contract = <b>Номер и дата договора.</b> Их увидят обе стороны и организаторы. Они будут напечатаны в досье кластера, которое направляют в органы власти. Другим участникам мы их не показываем.
+question-link_contract = <b>Номер и дата договора</b>
+
+    Их увидят обе стороны и организаторы. Они будут напечатаны в досье кластера, которое направляют в органы власти. Другим участникам мы их не показываем.
 link-contract-offer = Перед отправкой можно добавить номер и дату договора.
 link-contract-printed = { $contract } (подписанный договор печатается в досье для органов власти)
 link-contract-confidential = { $contract } (сообщён конфиденциально: в досье будет только «договор указан»)
@@ -81,7 +87,9 @@ link-notice-ended-advice = Отвечать не нужно. Если это о�
 link-will-be-public = После подтверждения связь увидят все участники.
 link-cancel = Прекратить связь
 link-cancelling = Прекращение связи
-question-link_reason = <b>Почему связь прекращается?</b> Причину увидят другая сторона и организаторы.
+question-link_reason = <b>Почему связь прекращается?</b>
+
+    Причину увидят другая сторона и организаторы.
 link-cancel-sure = <b>Прекратить связь «{ $title }»?</b>
 link-cancel-yes = Да, прекратить
 link-cancelled = Связь прекращена и больше не учитывается.
@@ -184,15 +192,23 @@ record-name-project = Совместный проект
 form-name-project = новый проект
 form-send-project = Создать проект
 label-project_title = Название
-question-project_title = <b>Название проекта.</b> Например: Портативный рентген-детектор.
+question-project_title = <b>Как называется проект?</b>
+
+    Например: Портативный рентген-детектор.
 label-project_goal = Цель
-question-project_goal = <b>Цель проекта.</b> Например: заместить импортные комплектующие.
+question-project_goal = <b>Какая у проекта цель?</b>
+
+    Например: заместить импортные комплектующие.
 label-project_lead = Ведущая организация
 question-project_lead = <b>Какая организация ведёт проект?</b>
 label-project_participants = Участники
-question-project_participants = <b>Кто ещё участвует?</b> Каждая организация получит одно сообщение и сможет выйти из проекта.
+question-project_participants = <b>Кто ещё участвует?</b>
+
+    Каждая организация получит одно сообщение и сможет выйти из проекта.
 label-project_roles = Кто что делает
-question-project_roles = <b>Кто что делает в проекте?</b> По одной строке на участника.
+question-project_roles = <b>Кто что делает в проекте?</b>
+
+    По одной строке на участника.
 label-project_stage = Стадия
 question-project_stage = <b>На какой стадии проект?</b>
 project-stage-idea = Идея
@@ -201,17 +217,31 @@ project-stage-pilot = Опытный образец
 project-stage-production = Серийный выпуск
 project-stage-closed = Завершён
 label-project_budget = Бюджет
-question-project_budget = <b>Бюджет проекта.</b> Например: 86 млн руб.
+question-project_budget = <b>Какой у проекта бюджет?</b>
+
+    Например: 86 млн руб.
 label-project_start = Начало
-question-project_start = <b>Дата начала.</b> Например: 01.09.2026.
+question-project_start = <b>Дата начала</b>
+
+    Например: 01.09.2026.
+field-project_start = <b>Дата начала</b>
 label-project_until = Окончание
-question-project_until = <b>Дата окончания.</b> Например: 31.12.2028.
+question-project_until = <b>Дата окончания</b>
+
+    Например: 31.12.2028.
+field-project_until = <b>Дата окончания</b>
 label-project_result = Ожидаемый результат
-question-project_result = <b>Ожидаемый результат.</b> Например: серия 2000 изделий в год.
+question-project_result = <b>Ожидаемый результат</b>
+
+    Например: серия 2000 изделий в год.
 label-project_needs = Потребности
-question-project_needs = <b>Чего не хватает проекту?</b> Например: площадка клинических испытаний. Если потребностей несколько, пишите каждую с новой строки.
+question-project_needs = <b>Чего не хватает проекту?</b>
+
+    Например: площадка клинических испытаний. Если потребностей несколько, пишите каждую с новой строки.
 label-project_priority = Приоритет
-question-project_priority = <b>Приоритет проекта.</b> Число; 1 — самый важный.
+question-project_priority = <b>Приоритет проекта</b>
+
+    Число; 1 — самый важный.
 project-priority-shape = Нужно целое число от 1 до 999, например 2.
 project-ends-too-early = Окончание ({ $end }) раньше начала ({ $start }). Исправьте одну из дат.
 project-not-yours = Проект изменяют его ведущая организация и организаторы.

@@ -9,12 +9,16 @@ record-name-document = Документ
 document-new = Добавить документ
 form-name-document = новый документ
 form-send-document = Добавить
-question-document_title = <b>Название документа</b>
+question-document_title = <b>Как называется документ?</b>
 label-document_title = Название
-question-document_file = <b>Пришлите файл</b>, лучше DOCX: такие редакции можно сравнивать. Он останется черновиком, пока вы его не разошлёте. Если файл загрузит разработчик, пропустите вопрос.
+question-document_file = <b>Пришлите файл</b>
+
+    Лучше DOCX: такие редакции можно сравнивать. Он останется черновиком, пока вы его не разошлёте.
 field-document_file = <b>Файл</b> Лучше DOCX. Он останется черновиком, пока вы его не разошлёте.
 label-document_file = Файл
-question-document_drafter = <b>Разработчик</b> Эта организация загружает редакции и отвечает на замечания. Если не выбрана, это делают организаторы.
+question-document_drafter = <b>Разработчик</b>
+
+    Эта организация загружает редакции и отвечает на замечания. Если не выбрана, это делают организаторы.
 label-document_drafter = Разработчик
 document-drafted-by = Готовит { $name }
 document-drafted-by-staff = Готовят организаторы
@@ -44,10 +48,14 @@ version-is-adopted = Утверждена голосованием
 version-new = Загрузить редакцию
 form-name-document_version = новая редакция документа
 form-send-document_version = Сохранить
-question-version_file = <b>Пришлите файл новой редакции</b>, лучше DOCX.
+question-version_file = <b>Пришлите файл новой редакции</b>
+
+    Лучше DOCX.
 field-version_file = <b>Файл</b> Лучше DOCX: такие редакции можно сравнивать.
 label-version_file = Файл
-question-version_note = <b>Что изменилось?</b> Пояснение увидят вместе с файлом.
+question-version_note = <b>Что изменилось?</b>
+
+    Пояснение увидят вместе с файлом.
 label-version_note = Пояснение
 question-version_send = <b>Разослать всем участникам</b>
 label-version_send = Разослать всем
@@ -123,10 +131,14 @@ review-show = К замечаниям
 review-comments = Замечания
 form-name-review = обсуждение документа
 form-send-review = Разослать
-question-review_due = <b>По какой день ждать замечаний?</b> Например: 12 августа, в пятницу, через 2 недели.
+question-review_due = <b>По какой день ждать замечаний?</b>
+
+    Например: 12 августа, в пятницу, через 2 недели.
 field-review_due = <b>По какой день ждать замечаний?</b>
 label-review_due = Срок
-question-review_note = <b>Сопроводительный текст</b> Например, на что обратить внимание.
+question-review_note = <b>Сопроводительный текст</b>
+
+    Например, на что обратить внимание.
 label-review_note = Пояснение
 review-preview = <b>Разослать на обсуждение файл «{ $name }»?</b>
     { $title }. Его { $count ->
@@ -187,10 +199,14 @@ comment-title = Замечание { $name }
 comment-new = Дать замечания
 form-name-comment = замечание к документу
 form-send-comment = Отправить
-question-comment_text = <b>Напишите замечание или пришлите файл</b> любого формата. Из файла DOCX правки и примечания попадут в сводку по одному.
+question-comment_text = <b>Какое у вас замечание?</b>
+
+    Напишите его или пришлите файл. Правки и примечания из DOCX попадут в сводку по одному.
 field-comment_text = <b>Замечание</b> Можно только приложить файл.
 label-comment_text = Текст
-question-comment_files = <b>Файлы</b> Любого формата. Из файла DOCX правки и примечания попадут в сводку по одному.
+question-comment_files = <b>Файлы</b>
+
+    Любого формата. Из файла DOCX правки и примечания попадут в сводку по одному.
 label-comment_files = Файлы
 comment-preview = <b>Отправить замечание от организации { $name }?</b>
     { $title }. Текст и файлы увидят все участники.
@@ -230,7 +246,9 @@ comment-conclusion-partly = Принято частично
 comment-conclusion-rejected = Отклонено
 comment-explained = { $conclusion }. { $explanation }
 form-name-comment_answer = ответ на замечание
-question-comment_explanation = <b>Поясните, что не принято и почему.</b> Ответ войдёт в сводку.
+question-comment_explanation = <b>Поясните, что не принято и почему</b>
+
+    Ответ войдёт в сводку.
 comment-answer-saved = Ответ «{ $conclusion }» записан. { $count ->
         [0] Вы ответили на все замечания.
         [one] Осталось { $count } замечание.

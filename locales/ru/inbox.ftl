@@ -5,7 +5,9 @@
 inbox-write = Написать организаторам
 form-name-inbox_item = сообщение организаторам
 form-send-inbox_item = Отправить
-question-inbox_text = <b>Напишите организаторам.</b> Их ответ придёт вам сообщением.
+question-inbox_text = <b>Напишите организаторам</b>
+
+    Их ответ придёт вам сообщением.
 field-inbox_text = <b>Сообщение</b>
 label-inbox_text = Текст
 question-inbox_files = <b>Файлы</b>
@@ -108,7 +110,9 @@ inbox-answer = Ответить
 inbox-to = Получатель — { $name }
 form-name-inbox_answer = сообщение от организаторов
 form-send-inbox_answer = Отправить
-question-inbox_answer_text = <b>Что написать от имени организаторов?</b> Ответ на это сообщение придёт во «Входящие».
+question-inbox_answer_text = <b>Что написать от имени организаторов?</b>
+
+    Ответ на это сообщение придёт во «Входящие».
 label-inbox_answer_text = Текст
 question-inbox_answer_files = <b>Файлы</b>
 label-inbox_answer_files = Файлы

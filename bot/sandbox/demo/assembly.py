@@ -138,8 +138,7 @@ class AssemblyScript:
     async def open_legal_form_ballot(self) -> None:
         """Send the ballot that a visitor can vote in; ten participants already have."""
         await self._open(callbacks.NewLegalFormBallot())
-        *on_first_page, on_second_page = LEGAL_FORM_VOTES
-        await self._press(*on_first_page, on_second_page, "form-complete")
+        await self._press(*LEGAL_FORM_VOTES, "form-complete")
         await self._set_deadline(self.dates.ballot_end)
         await self._press("label-absentee_covering_text")
         await self._say(self._content.legal_form_covering_text)

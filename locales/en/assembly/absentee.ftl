@@ -34,9 +34,14 @@ form-name-proposal = a ballot
 form-send-proposal = Put to the vote
 form-name-absentee_question = another question
 form-send-absentee_question = Add
-question-absentee_text = <b>What is put to the vote?</b> Word the decision as it should stand in the minutes: “Approve the budget for 2026”. Number several questions: 1., 2., 3. Options or candidates can be added later in this form.
+question-absentee_text = <b>What is put to the vote?</b>
+
+    Word it as it should stand in the minutes: “Approve the budget”. Number several questions. Options or candidates come next.
 absentee-too-many-questions = One vote can have at most { $most } questions. Send the others separately.
-question-absentee_open_until = <b>When does voting close?</b> Enter the day and time: “12 March 18:00”. The usual period is five working days, unless the body’s rules need more. Once it is sent, the deadline can only move later.
+question-absentee_open_until = <b>When does voting close?</b>
+
+    For example: 12 March 18:00. The usual period is five working days, unless the body needs more. Later it can only be extended.
+field-absentee_open_until = <b>When does voting close?</b> The usual period is five working days, unless the body needs more. Later it can only be extended.
 label-absentee_open_until = Deadline
 absentee-deadline-usual = Usual
 absentee-too-short = That is too soon. Voters get at least { $days ->
@@ -46,14 +51,23 @@ absentee-too-short = That is too soon. Voters get at least { $days ->
 absentee-only-later = Voters were told that the deadline is { $at }. It can only move later. You can close the vote early once everybody has cast their own vote.
 question-absentee_body = <b>Which body votes?</b>
 label-absentee_body = Body
-question-absentee_opens_at = <b>When should it be sent?</b> Choose, or enter the day and time. Until then you can add questions of any kind.
+question-absentee_opens_at = <b>When should it be sent?</b>
+
+    Choose, or enter the day and time. Until then you can add questions of any kind.
+field-absentee_opens_at = <b>When should it be sent?</b> Until then you can add questions of any kind.
 label-absentee_opens_at = Sending
-question-absentee_files = <b>Papers for the vote.</b> Attach the files.
+question-absentee_files = <b>Which papers go with it?</b>
+
+    Up to 20 MB each.
 label-absentee_files = Files
-question-absentee_item = <b>Vote at a meeting instead?</b> Choose the agenda item.
+question-absentee_item = <b>Vote at a meeting instead?</b>
+
+    Choose the agenda item.
 label-absentee_item = At a meeting
 label-absentee_covering_text = Covering text
-question-absentee_covering_text = <b>Covering text</b> The notice opens with it. It is not voted on, and stays out of the minutes. Without one it says “We ask your organisation to vote”.
+question-absentee_covering_text = <b>Covering text</b>
+
+    The notice opens with it. It is not voted on, and stays out of the minutes. Without one it says “We ask your organisation to vote”.
 absentee-covering-text = We ask your organisation to vote.
 absentee-preview = <b>Check the ballot.</b> { $count ->
         [one] { $count } organisation votes

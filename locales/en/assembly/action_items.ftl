@@ -9,7 +9,9 @@ action-given-notice = { $count ->
         [one] <b>The action item is recorded.</b> Whoever is responsible will get a message.
        *[other] <b>{ $count } action items are recorded.</b> Those responsible will get messages.
     }
-question-action_lines = <b>Who does what, and by when?</b> Enter one action item per line. An action item is for an organisation, for a person or for all participants.
+question-action_lines = <b>Who does what, and by when?</b>
+
+    Enter one action item per line. An action item is for an organisation, for a person or for all participants.
 action-line-shape = Line { $number }: “{ $line }”. Three parts are needed, with dashes between them: who — what — by when. Correct the line and send everything again.
 action-day-shape = Line { $number }: the date “{ $due }” is not clear or has passed. Enter, for example, 11 July. Correct it and send everything again.
 action-who-unknown = Line { $number }: there is no participant or representative “{ $who }”. Check the name in the list of participants, correct it and send everything again.

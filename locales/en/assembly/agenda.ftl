@@ -4,18 +4,22 @@ record-name-agenda_item = Agenda item
 form-name-agenda_item = agenda item
 form-send-agenda_item = Add to the agenda
 label-item_title = Subject
-question-item_title = <b>The item’s subject</b> For example, “The work plan for the year”.
+question-item_title = <b>What is the item about?</b>
+
+    For example, “The work plan for the year”.
 label-item_speaker = Speaker
 question-item_speaker = <b>Who presents it?</b>
 label-item_files = Files
 question-item_files = <b>Papers for this item</b>
 label-item_heard = Report
-question-item_heard = <b>Report:</b> who reported, and on what.
+question-item_heard = <b>Who reported, and on what?</b>
 label-item_spoke = Discussion
-question-item_spoke = <b>Discussion:</b> who said what.
+question-item_spoke = <b>Who spoke, and what did they say?</b>
 item-decided-heading = Resolved without a vote
 label-item_decided = Resolved
-question-item_decided = <b>Resolved</b> without a vote, one resolution on each line, such as “To note the report”. They enter the register of decisions when the minutes are signed. The results of ballots need not be typed here.
+question-item_decided = <b>What was resolved without a vote?</b>
+
+    One resolution per line, such as “To note the report”. They enter the register of decisions when the minutes are signed.
 label-item_reached = Considered
 question-item_reached = <b>The item was considered</b>
 label-item_minutes = Duration
@@ -95,9 +99,13 @@ item-notes-full = A section has room for { $limit } characters. Shorten the note
 item-notes-changed = The notes have changed since then. Correct them with “Edit”.
 
 form-name-motion = motion
-question-motion = <b>What is the motion?</b> Write it as it should stand in the minutes: “To approve the work plan”.
+question-motion = <b>What is the motion?</b>
+
+    Write it as it should stand in the minutes: “To approve the work plan”.
 form-name-amendment = amendment
-question-amendment = <b>What is the amendment?</b> For example: “To replace 10,000 with 5,000”. It is voted on first, and then the motion. If it is accepted, put it into the motion with “Edit”.
+question-amendment = <b>What is the amendment?</b>
+
+    For example: “To replace 10,000 with 5,000”. It is voted on first, and then the motion. If it is accepted, put it into the motion with “Edit”.
 hall-title = The item’s subject is “{ $title }”.
 hall-is-prepared = Draft motion
 hall-is-open = Put to the vote
@@ -172,8 +180,12 @@ paper-tally = { $choice } — { $papers }
 paper-too-many-issued = There cannot be more papers than voting organisations present: { $present }. Correct the number, or record who came.
 question-paper_issued = <b>How many papers were issued?</b>
 question-paper_invalid = <b>How many of them are invalid?</b>
-question-paper_totals = <b>How many votes does each option have?</b> Numbers separated by spaces, in the order of the list, including zeros.
-question-paper_rankings = <b>How were the options ranked?</b> A line for each ranking: the numbers from best to worst and how many papers have it, such as “3 1 2 = 5”.
+question-paper_totals = <b>How many votes does each option have?</b>
+
+    Numbers separated by spaces, in the order of the list, including zeros.
+question-paper_rankings = <b>How were the options ranked?</b>
+
+    A line for each ranking: the numbers from best to worst and how many papers have it, such as “3 1 2 = 5”.
 label-paper_issued = Papers issued
 label-paper_invalid = Invalid papers
 label-paper_totals = Votes

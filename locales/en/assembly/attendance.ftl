@@ -145,7 +145,9 @@ attendance-unnamed = No attendee is named for { $names }{ $others ->
 attendance-saved = The attendance is saved.
 form-name-attendance = who came
 form-send-attendance = Save
-question-attendance_ticks = <b>Who came?</b> Tick them, or type their names separated by commas. Those who only promised to come may be ticked already: untick anybody who is absent.
+question-attendance_ticks = <b>Who came?</b>
+
+    Tick them, or type their names separated by commas. Those who only promised to come may be ticked already: untick anybody who is absent.
 field-attendance_ticks = <b>Who came?</b> Those who only promised to come may be ticked already. Untick anybody who is absent.
 label-attendance_ticks = Who came
 
@@ -160,7 +162,9 @@ attendance-set-question = How does the organisation attend?
 attendance-row = Recorded: { $name } — { $status }
 form-name-attendee = who came for the organisation
 form-send-attendee = Save
-question-attendance_person = <b>Who came for the organisation?</b> Choose a person, or type a name and, after a comma, a position.
+question-attendance_person = <b>Who came for the organisation?</b>
+
+    Choose a person, or type a name and, after a comma, a position.
 attendance-one-person = Type one person on one line: the name and, after a comma, the position.
 
 # The sign-in sheet.

@@ -13,17 +13,23 @@ body-dissolved = Dissolved
 body-of-all = all participants of the cluster
 body-is-elected = elected
 label-body = Body
-question-body = <b>Which body?</b> Only its members are notified.
+question-body = <b>Which body?</b>
+
+    Only its members are notified.
 
 record-name-body = Body
 form-name-body = a new body
 body-form-summary = It will have its own meetings, ballots and minutes.
 form-send-body = Create
 label-body_name = Name
-question-body_name = <b>What is the body called?</b> For example, “Cluster council” or “Charter working group”.
+question-body_name = <b>What is the body called?</b>
+
+    For example, “Cluster council” or “Charter working group”.
 field-body_name = <b>Name</b> For example, “Cluster council” or “Charter working group”.
 label-body_members = Members
-question-body_members = <b>Who is on it?</b> Tick the organisations. If they are to be elected, tick none.
+question-body_members = <b>Who is on it?</b>
+
+    Tick the organisations. If they are to be elected, tick none.
 field-body_members = <b>Members</b> If they are to be elected, tick none.
 label-body_quorum = Quorum
 question-body_quorum = <b>How many of the organisations with a vote must take part?</b>
@@ -32,7 +38,9 @@ body-quorum-gt_half = More than half
 body-quorum-two_thirds = Two thirds
 body-quorum-none = No quorum
 label-body_threshold = Majority
-question-body_threshold = <b>What majority does a decision need?</b> A single ballot can ask for a stricter one.
+question-body_threshold = <b>What majority does a decision need?</b>
+
+    A single ballot can ask for a stricter one.
 body-threshold-majority = Simple majority
 body-threshold-two_thirds = Two thirds
 body-threshold-three_quarters = Three quarters
@@ -44,13 +52,17 @@ body-base-eligible = All with a vote
 body-hint-participating = Those who take no part do not affect the result
 body-hint-eligible = Whoever takes no part has not supported the decision
 label-body_notice_days = Days of notice
-question-body_notice_days = <b>How many days ahead should a meeting be called?</b> One can still be called later, after a warning.
+question-body_notice_days = <b>How many days ahead should a meeting be called?</b>
+
+    One can still be called later, after a warning.
 label-body_ballot_days = Days to vote
 question-body_ballot_days = <b>For at least how many working days is an absentee vote open?</b>
 body-name-is-taken = There is already a body called “{ $name }”. Choose another name.
 body-days-shape = Enter a number of days from { $least } to { $most }.
 label-body_legal_force = Status of decisions
-question-body_legal_force = <b>What is the status of its decisions?</b> Choose the charter only if a registered organisation’s charter allows this way of voting. The program gives decisions no legal force.
+question-body_legal_force = <b>What is the status of its decisions?</b>
+
+    Choose the charter only if a registered organisation’s charter allows this way of voting. The program gives decisions no legal force.
 body-legal-force-advisory = Advisory
 body-legal-force-founding_preparatory = Preparing the founding
 body-legal-force-statutory = Under the charter
@@ -121,7 +133,9 @@ body-assembly-not-elected = The general assembly is not elected: every participa
 
 body-cancel = Dissolve
 body-cancelling = Dissolving a body
-question-body_reason = <b>Why is the body being dissolved?</b> Its meetings and minutes stay, and all participants can see the reason.
+question-body_reason = <b>Why is the body being dissolved?</b>
+
+    Its meetings and minutes stay, and all participants can see the reason.
 body-cancel-sure = <b>Dissolve “{ $title }”?</b>
 body-cancel-yes = Yes, dissolve
 body-cancelled = The body is dissolved.

@@ -78,6 +78,7 @@ dissent-write-instead = Send any remark on the minutes to the organisers.
 form-name-dissent = dissent
 question-dissent =
     <b>What do you disagree with, and why?</b>
+
     All participants will see your dissent, and so will whoever signs the minutes.
 form-name-item_dissent = dissent
 question-item_dissent = { question-dissent }

@@ -33,7 +33,8 @@ discussion-send = Send
 form-name-ballot_comment = a comment
 form-send-ballot_comment = Publish
 question-ballot_comment =
-    <b>Write your comment.</b>
+    <b>Write your comment</b>
+
     All participants will see it, with your name and your organisation’s. It will not be in the minutes.
 field-ballot_comment = <b>Your comment</b> All participants will see it. It will not be in the minutes.
 discussion-preview = <b>Publish this comment for all participants?</b>

@@ -22,7 +22,9 @@ form-send-legal_forms = Continue
 form-name-hall_legal_forms = ballot on the legal form
 form-send-hall_legal_forms = Add the ballot
 label-offered_legal_forms = Legal forms
-question-offered_legal_forms = <b>Which forms should the ballot offer?</b> Tick two or more.
+question-offered_legal_forms = <b>Which forms should the ballot offer?</b>
+
+    Tick two or more.
 guide-forms-in-hall = { question-offered_legal_forms } If an organiser adds the ballot, its decision completes the road map’s milestone “{ template-legal_form }”. You can change that on the ballot’s card.
 guide-too-few-forms = Tick at least two forms, so that there is a choice.
 guide-compare = Compare forms

@@ -43,31 +43,49 @@ form-name-meeting = new meeting
 form-send-meeting = Call the meeting
 meeting-record-past = Record the meeting
 label-meeting_title = Title
-question-meeting_title = <b>What is the meeting called?</b> For example: Cluster council meeting.
+question-meeting_title = <b>What is the meeting called?</b>
+
+    For example: Cluster council meeting.
 label-meeting_start = Start
-question-meeting_start = <b>When is it?</b> For example: 17 March from 10:00 to 16:00. The end is optional. A past meeting is recorded in the same way, without invitations.
+question-meeting_start = <b>When will it be?</b>
+
+    For example: 17 March from 10:00 to 16:00. A past meeting is entered the same way, and nothing is sent.
 field-meeting_start = <b>Start</b> A past meeting is recorded in the same way, without invitations.
 label-meeting_until = End
-question-meeting_until = <b>When does it end?</b> For example: 16:00. Without an answer it follows from the agenda’s durations, or else is after two hours.
+question-meeting_until = <b>When does it end?</b>
+
+    For example: 16:00. Without an answer it follows from the agenda’s durations, or else is after two hours.
 field-meeting_until = <b>End</b> If empty, it follows from the agenda’s durations, or else is after two hours.
 label-meeting_place = Place
-question-meeting_place = <b>Where is it?</b> Enter the place, the link for joining online, or both. For example: Science park, room 2, zoom.us/j/12345
+question-meeting_place = <b>Where will it be?</b>
+
+    A place, a link or both. For example: Science park, room 2, zoom.us/j/12345
 field-meeting_place = <b>Place</b> For example: Science park, room 2.
 label-meeting_link = Link
-question-meeting_link = <b>Link for joining online</b> For example: zoom.us/j/12345
+question-meeting_link = <b>Link for joining online</b>
+
+    For example: zoom.us/j/12345
 label-meeting_agenda = Agenda
-question-meeting_agenda = <b>Agenda</b> One item per line: “Topic — speaker — 15”. The speaker and the duration in minutes are optional. You can paste an agenda from an email or from Word as it is.
+question-meeting_agenda = <b>What is on the agenda?</b>
+
+    One item per line, with a speaker and minutes if you like: “Topic — speaker — 15”. You can paste an agenda as it is.
 label-meeting_files = Files
-question-meeting_files = <b>Files.</b> Send them one by one or several at a time. A file of the same name replaces the earlier one.
+question-meeting_files = <b>Files</b>
+
+    Send them one by one or several at a time. A file of the same name replaces the earlier one.
 field-meeting_files = <b>Files</b> Up to 20 MB each. A file of the same name replaces the earlier one.
 label-meeting_chair = Chair
 question-meeting_chair = <b>Who is in the chair?</b>
 label-meeting_secretary = Secretary
 question-meeting_secretary = <b>Who takes the minutes?</b>
 label-meeting_guests = Guests
-question-meeting_guests = <b>Guests</b> One per line: “Ann Lee, lee@example.org”. The email is optional; a guest who has one gets the invitation and sees only this meeting.
+question-meeting_guests = <b>Guests</b>
+
+    One per line: “Ann Lee, lee@example.org”. The email is optional; a guest who has one gets the invitation and sees only this meeting.
 label-meeting_covering_text = Covering text
-question-meeting_covering_text = <b>Covering text</b> The invitation opens with it; an email gets its greeting and signature automatically. Without one it says “We invite you to take part”.
+question-meeting_covering_text = <b>Covering text</b>
+
+    The invitation opens with it; an email gets its greeting and signature automatically. Without one it says “We invite you to take part”.
 meeting-covering-text = We invite you to take part.
 
 meeting-preview = <b>Call the meeting?</b> { $when }. The invitation goes to { $count ->
@@ -120,7 +138,9 @@ meeting-recalled = You were invited to a meeting on { $at }. If it is still in y
 
 meeting-cancel = Cancel meeting
 meeting-cancelling = Cancelling a meeting
-question-meeting_reason = <b>Why is the meeting being cancelled?</b> Everybody who was invited will see the reason. To postpone it, edit its date instead.
+question-meeting_reason = <b>Why is the meeting being cancelled?</b>
+
+    Everybody who was invited will see the reason. To postpone it, edit its date instead.
 meeting-cancel-sure = <b>Cancel the meeting “{ $title }” with all its ballots?</b>
 meeting-cancel-yes = Yes, cancel it
 meeting-cancelled = The meeting has been cancelled.

@@ -84,23 +84,37 @@ minutes-file-extract = Extract from Minutes No. { $number } of { $day }, item { 
 
 form-name-minutes_issue = issue of minutes
 form-send-minutes_issue = Issue
-question-minutes_chair = <b>Who is the chair?</b> If you choose nobody, the minutes leave a blank.
+question-minutes_chair = <b>Who is the chair?</b>
+
+    If you choose nobody, the minutes leave a blank.
 label-minutes_chair = Chair
-question-minutes_signer = <b>Who should be asked to sign?</b> The chair of a meeting, or a representative of an organisation that took part. Choose nobody if they will be signed on paper.
+question-minutes_signer = <b>Who should be asked to sign?</b>
+
+    The chair of a meeting, or a representative of an organisation that took part. Choose nobody if they will be signed on paper.
 label-minutes_signer = Signer
-question-minutes_secretary_name = <b>How should the minutes name the secretary?</b> Enter the full name. We will remember it.
+question-minutes_secretary_name = <b>How should the minutes name the secretary?</b>
+
+    Enter the full name. We will remember it.
 label-minutes_secretary_name = Secretary
-question-minutes_chair_name = <b>How should the minutes name the chair?</b> Enter the full name. We will remember it. Without an answer, the minutes leave a blank.
+question-minutes_chair_name = <b>How should the minutes name the chair?</b>
+
+    Enter the full name. We will remember it. Without an answer, the minutes leave a blank.
 label-minutes_chair_name = Chair’s name
-question-minutes_signer_name = <b>How should the minutes name the person who signs them?</b> Enter the full name. We will remember it. Without an answer, the minutes leave a blank.
+question-minutes_signer_name = <b>How should the minutes name the person who signs them?</b>
+
+    Enter the full name. We will remember it. Without an answer, the minutes leave a blank.
 label-minutes_signer_name = Signer’s name
 minutes-name-known = Known so far as { $name }.
 minutes-name-not-full = Enter at least the first name and the surname, with capital letters. For example: Olga Orlova.
 minutes-signer-needs-name = The signer’s full name is not known yet.
-question-minutes_began = <b>When did the meeting really begin?</b> For example: 10:05, or with the end: 10:05–11:40.
+question-minutes_began = <b>When did the meeting really begin?</b>
+
+    For example: 10:05, or with the end: 10:05–11:40.
 field-minutes_began = <b>Beginning</b> If empty, the time that was recorded during the meeting stays. You will see it at the next step.
 label-minutes_began = Beginning
-question-minutes_ended = <b>When did the meeting really end?</b> For example: 11:40.
+question-minutes_ended = <b>When did the meeting really end?</b>
+
+    For example: 11:40.
 field-minutes_ended = <b>End</b> If empty, the time that was recorded during the meeting stays.
 label-minutes_ended = End
 minutes-time-in-future = That time is still to come: { $at }. Enter the time again.
@@ -109,9 +123,13 @@ minutes-will-state-times = The meeting was held on { $day }, { $hours }.
 minutes-will-state-no-times = The meeting was held on { $day }. The times of the beginning and the end are not known: enter them, or the minutes will leave them out.
 minutes-beginning-unknown = { $line } The time of the beginning is not known: enter it, or the minutes will leave it out.
 minutes-end-unknown = { $line } The time of the end is not known: enter it, or the minutes will leave it out.
-question-minutes_counters = <b>Who counted the votes,</b> if not the secretary? For example: A. Orlova, D. Kim
+question-minutes_counters = <b>Who counted the votes, if not the secretary?</b>
+
+    For example: A. Orlova, D. Kim
 label-minutes_counters = Counted by
-question-minutes_tell = <b>Send the new edition to everybody?</b> Otherwise only the signer gets it.
+question-minutes_tell = <b>Send the new edition to everybody?</b>
+
+    Otherwise only the signer gets it.
 label-minutes_tell = Send to everybody
 minutes-will-issue = <b>Issue Minutes No. { $number }?</b>
 minutes-will-reissue = <b>Issue edition { $edition } of Minutes No. { $number }?</b> The earlier one stays readable.
@@ -138,7 +156,9 @@ minutes-will-cover = The minutes will cover the ballot “{ $question }”.
 
 form-name-minutes_typo = typo in the minutes
 form-send-minutes_typo = Fix and reissue
-question-minutes_wrong = <b>What is mistyped?</b> Type the word or words exactly as the minutes have them.
+question-minutes_wrong = <b>What is mistyped?</b>
+
+    Type the word or words exactly as the minutes have them.
 label-minutes_wrong = It says
 question-minutes_right = <b>What should it say?</b>
 label-minutes_right = It should say
@@ -154,9 +174,13 @@ minutes-will-stand-beside = The words that were voted on stay as they are. The c
 
 form-name-minutes_scan = scan of the minutes
 form-send-minutes_scan = Send the scan to all
-question-minutes_scan = <b>Attach the scan of the signed minutes:</b> a PDF, or a photo of the first page.
+question-minutes_scan = <b>Attach the scan of the signed minutes</b>
+
+    A PDF, or a photo of the first page.
 label-minutes_scan = Scan
-question-minutes_pages = <b>The other pages,</b> if they are separate files.
+question-minutes_pages = <b>Are there more pages?</b>
+
+    Attach them if they are separate files.
 label-minutes_pages = Other pages
 minutes-will-scan = <b>Take “{ $name }” as the signed minutes?</b> The results become final. All members get the scan with your name, and it cannot be deleted.
 minutes-scan-by = This is the scan of the signed minutes, uploaded by { $name }.

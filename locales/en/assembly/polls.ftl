@@ -7,20 +7,27 @@ record-name-poll = Poll
 form-name-poll = a new poll
 form-send-poll = Send poll
 label-poll_question = Question
-question-poll_question = <b>Write the question.</b> You can put the options right below it, one per line. For example:
+question-poll_question = <b>What is the question?</b>
 
+    You can add the options too. For example:
     Which day suits you?
     Tuesday 10:00
     Thursday 15:00
 field-poll_question = <b>Question</b>
 label-poll_options = Options
-question-poll_options = <b>The options or dates,</b> one per line. A single one is added to those already there; a list replaces them. An option whose words stay the same keeps its answers. Put a number that looks like a date in quotes: “1.05”.
-field-poll_options = <b>Options or dates</b> One per line. When you edit, an option whose words stay the same keeps its answers. Put a number that looks like a date in quotes: “1.05”.
+question-poll_options = <b>What are the options?</b>
+
+    Words or dates, one option per line.
+field-poll_options = <b>Options or dates</b> One per line.
 label-poll_several = Several answers
-question-poll_several = <b>Several options can be chosen</b> A poll on dates always allows that.
+question-poll_several = <b>Several options can be chosen</b>
+
+    A poll on dates always allows that.
 label-poll_until = Deadline
-question-poll_until = <b>When should the poll close?</b> For example, “Friday” or “20 March 12:00”. A new deadline reopens a closed poll.
-field-poll_until = <b>When should the poll close?</b> A new deadline reopens a closed poll.
+question-poll_until = <b>When should the poll close?</b>
+
+    For example, “Friday” or “20 March 12:00”.
+field-poll_until = <b>When should the poll close?</b>
 poll-until-usual = Up to five working days
 poll-needs-options = Give at least two options, one per line.
 poll-too-many-options = There are too many options: the limit is { $most }. Combine similar ones and send the list again.

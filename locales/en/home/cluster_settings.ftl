@@ -6,32 +6,44 @@ cluster-describe-first = You are an organiser. First describe the cluster: until
 cluster-described = The cluster is described. Members can now sign in.
 
 label-cluster_name = Name
-question-cluster_name = What is the cluster called?
+question-cluster_name = <b>What is the cluster called?</b>
+
     The name appears in the greeting, emails and minutes.
 label-cluster_zone = Time zone
-question-cluster_zone = What is the cluster’s time zone?
+question-cluster_zone = <b>What is the cluster’s time zone?</b>
+
     Search by the zone’s main city or its country: London, Almaty, Germany.
 label-cluster_country = Country
-question-cluster_country = Which country’s weekends and public holidays apply to deadlines? Phone numbers without “+” are read as that country’s too.
+question-cluster_country = <b>Which country’s weekends and public holidays apply to deadlines?</b>
+
+    Phone numbers without “+” are read as that country’s too.
 label-cluster_language = Language
-question-cluster_language = Which language is for the group, and for people who have not chosen their own?
+question-cluster_language = <b>Which language is for the group, and for people who have not chosen their own?</b>
 cluster-language-ru = { language-ru }
 cluster-language-en = { language-en }
 label-cluster_operator = Data operator
-question-cluster_operator = Who is the operator of personal data?
+question-cluster_operator = <b>Who is the operator of personal data?</b>
+
     Usually it is the organisation that runs the cluster. Every member’s consent will name it.
 label-cluster_address = Operator’s address
-question-cluster_address = What is the operator’s postal address?
+question-cluster_address = <b>What is the operator’s postal address?</b>
 label-cluster_logo = Logo
-question-cluster_logo = A logo for the website: PNG or JPEG, up to 2 MB. It can be seen without signing in.
+question-cluster_logo = <b>A logo for the website: PNG or JPEG, up to 2 MB</b>
+
+    It can be seen without signing in.
 cluster-logo-too-large = This file is too large for a logo. Reduce the picture to { $megabytes } MB.
 label-cluster_identifiers = Require an INN
-question-cluster_identifiers = Require a Russian taxpayer number (INN) in applications. Otherwise a name, a person and a phone number are enough.
+question-cluster_identifiers = <b>Require a Russian taxpayer number (INN) in applications</b>
+
+    Otherwise a name, a person and a phone number are enough.
 label-cluster_front_text = Text about the cluster
-question-cluster_front_text = What should visitors to the website read about the cluster?
+question-cluster_front_text = <b>What should visitors to the website read about the cluster?</b>
+
     The first paragraph stands under its name, and the others below. Anybody can read it, so leave out names and private phone numbers. Without it there is one general sentence.
 label-cluster_figures = Show figures
-question-cluster_figures = Show figures to visitors. They are the numbers of participants, projects, decisions and reached milestones, without any names.
+question-cluster_figures = <b>Show figures to visitors</b>
+
+    They are the numbers of participants, projects, decisions and reached milestones, without any names.
 cluster-front = The page for visitors
 cluster-front-open = View the page
 

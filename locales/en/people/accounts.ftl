@@ -25,7 +25,9 @@ account-give-name = Give your name
 account-name-saved = Your name is saved.
 task-own-name = Give your name
 task-own-name-why = Other participants will see it
-question-own_name = <b>What is your name?</b> Write your first name and surname, as others will see them.
+question-own_name = <b>What is your name?</b>
+
+    Write your first name and surname, as others will see them.
 form-name-own_name = your name
 account-add-email = Add email
 account-change-email = Change email

@@ -42,10 +42,14 @@ form-name-register_column = new column
 form-send-register_column = Add
 column-form-summary = Fees, headcount, notes: whatever you keep for each organisation. Members will not see one another’s values.
 label-column_name = Name
-question-column_name = <b>What is the column called?</b> Put any unit after a comma, for example: Revenue, million roubles
+question-column_name = <b>What is the column called?</b>
+
+    Put any unit after a comma, for example: Revenue, million roubles
 field-column_name = <b>Name</b> For example: Fee, Employees, Agreement signed.
 label-column_content = What it holds
-question-column_content = <b>What will the column hold?</b> “By year” means one value for each year. You can change this while the column is empty.
+question-column_content = <b>What will the column hold?</b>
+
+    “By year” means one value for each year. You can change this while the column is empty.
 column-content-number = Number
 column-content-number-by-year = Number by year
 column-content-yes-no = Yes/no
@@ -53,11 +57,17 @@ column-content-yes-no-by-year = Yes/no by year
 column-content-text = Text
 column-content-text-by-year = Text by year
 label-column_unit = Unit
-question-column_unit = <b>Unit</b> For example: roubles, million roubles, people. If you change it, the numbers already entered are not converted.
+question-column_unit = <b>Unit</b>
+
+    For example: roubles, million roubles, people. If you change it, the numbers already entered are not converted.
 label-column_summed = Add up
-question-column_summed = <b>Add the numbers up</b> Turn this off for averages, years and ratings. Percentages are never added up.
+question-column_summed = <b>Add the numbers up</b>
+
+    Turn this off for averages, years and ratings. Percentages are never added up.
 label-column_printing = In papers
-question-column_printing = <b>How is the column printed in papers?</b> An organisation’s answer is never printed more openly than the request said.
+question-column_printing = <b>How is the column printed in papers?</b>
+
+    An organisation’s answer is never printed more openly than the request said.
 column-printing-not_printed = Not printed
 column-printing-total_only = Total only
 column-printing-by_organisation = By organisation

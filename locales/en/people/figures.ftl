@@ -20,21 +20,33 @@ figures-ask = Ask for figures
 form-name-figure_request = request for figures
 form-send-figure_request = Send the request
 label-figure_columns = Columns
-question-figure_columns = <b>Which columns should they fill in?</b> Representatives will see their organisation’s values in them, including those that you entered.
+question-figure_columns = <b>Which columns should they fill in?</b>
+
+    Representatives will see their organisation’s values in them, including those that you entered.
 label-figure_year = Year
-question-figure_year = <b>For which year?</b> It applies to the columns that are kept by year.
+question-figure_year = <b>For which year?</b>
+
+    It applies to the columns that are kept by year.
 figures-year-invalid = Write one year in four digits, for example: { $example }.
 label-figure_audience = Whom to ask
-question-figure_audience = <b>Whom do you ask?</b> Observers can be picked by name.
+question-figure_audience = <b>Whom do you ask?</b>
+
+    Observers can be picked by name.
 figure-audience-everybody = All who have a vote
 figure-audience-ticked = Chosen organisations
 label-figure_organisations = Organisations
-question-figure_organisations = <b>Which organisations do you ask?</b> Each will see only its own values. Those that have answered stay in the request.
+question-figure_organisations = <b>Which organisations do you ask?</b>
+
+    Each will see only its own values. Those that have answered stay in the request.
 label-figure_until = Deadline
-question-figure_until = <b>By when should they answer?</b> For example, “on Friday” or “20 March 12:00”. Later answers are taken too.
+question-figure_until = <b>By when should they answer?</b>
+
+    For example, “on Friday” or “20 March 12:00”. Later answers are taken too.
 field-figure_until = <b>By when should they answer?</b> Later answers are taken too.
 label-figure_text = Covering text
-question-figure_text = <b>What are the figures for?</b> The message will begin with this text.
+question-figure_text = <b>What are the figures for?</b>
+
+    The message will begin with this text.
 figures-preview = <b>Check the request.</b> { $count ->
         [0] There is nobody to send it to: pick organisations by name.
         [one] It goes to { $count } organisation.
@@ -105,7 +117,9 @@ figures-one-at-a-time = Write only this one number for now. We will ask for the 
 figures-far-off = Not sent yet. Check the number and its unit: “{ $figures }” is hundreds of times off the usual values, or more. If it is right, send the answer again.
 figures-staff-values = What the organisers filled in, and you leave unchanged, stays their own data and may be printed.
 label-figure_in_total = Total may be printed
-question-figure_in_total = <b>The total may be printed</b> For numbers that are not printed now. If you turn this off, the answers will keep their column’s total out of every paper.
+question-figure_in_total = <b>The total may be printed</b>
+
+    For numbers that are not printed now. If you turn this off, the answers will keep their column’s total out of every paper.
 figures-zero-or-unknown = If there is none, write 0. If you do not know, write a dash.
 figures-thanks = Thank you, the figures have been saved.
 figures-enter = Enter an answer

@@ -30,16 +30,24 @@ listing-mailbox-notice = The address { $email } is now marked as a shared mailbo
 listing-mailbox-notice-body = It gets the cluster’s messages but cannot vote. { $name } is still listed, and needs Telegram or a personal email to sign in: ask the organisers for an invitation.
 listing-surplus-contact = A person can have one phone and one email address, so there is no place for { $value }. Keep one of each and send it again.
 listing-power-ends-early = A power of attorney cannot end before it was issued. Check the dates.
-question-listing_name = <b>Full name.</b> You can add the position, email and telephone after commas.
+question-listing_name = <b>What is the person’s full name?</b>
+
+    You can add the position, email and telephone after commas.
 field-listing_name = <b>Full name</b>
 label-listing_name = Name
-question-listing_email = <b>Email.</b> Messages go there, and the person signs in with it. Somebody who has joined adds their own: any new address here passes their place to whoever has that address.
+question-listing_email = <b>Email</b>
+
+    Messages go there, and the person signs in with it. Somebody who has joined adds their own: any new address here passes their place to whoever has that address.
 label-listing_email = Email
-question-listing_holder = <b>The same person, or a shared mailbox?</b> A shared mailbox gets messages but does not vote; the people behind it join by invitation.
+question-listing_holder = <b>The same person, or a shared mailbox?</b>
+
+    A shared mailbox gets messages but does not vote; the people behind it join by invitation.
 label-listing_holder = Whose address
 listing-holder-same_person = The same person
 listing-holder-shared_mailbox = A shared mailbox
-question-listing_role = <b>Role.</b> Representatives vote, and the main one also lists colleagues. A contact only gets messages and can RSVP.
+question-listing_role = <b>Role</b>
+
+    Representatives vote, and the main one also lists colleagues. A contact only gets messages and can RSVP.
 label-listing_role = Role
 listing-role-main = Main representative
 listing-role-representative = Representative
@@ -52,9 +60,9 @@ question-listing_power = <b>Acts under a power of attorney</b>
 label-listing_power = Power of attorney
 question-listing_power_number = <b>Number of the power of attorney</b>
 label-listing_power_number = Number
-question-listing_power_date = <b>Date of issue</b>
+question-listing_power_date = <b>When was the power of attorney issued?</b>
 label-listing_power_date = Issued
-question-listing_power_until = <b>Last day</b> on which it is valid
+question-listing_power_until = <b>What is the last day on which it is valid?</b>
 label-listing_power_until = Valid until
 question-listing_power_scan = <b>Scan</b> of the power of attorney
 label-listing_power_scan = Scan

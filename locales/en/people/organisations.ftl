@@ -7,7 +7,9 @@ organisation-new = Add an organisation
 organisation-added = The organisation is now in the register.
 organisation-exists = This organisation is already there: { $name }, { $status }. Find it in the register. If this is another one, give both an INN or make the name more precise.
 organisation-may-exist = { $match }
-question-organisation_same = <b>Is it the same organisation?</b> If so, its card gains what it lacks, and no second one is added.
+question-organisation_same = <b>Is it the same organisation?</b>
+
+    If so, its card gains what it lacks, and no second one is added.
 label-organisation_same = Similar organisation
 organisation-same-same = The same one
 organisation-same-another = Another one
@@ -57,7 +59,9 @@ organisation-ballots = Absentee votes
 organisation-requisites = Company details
 organisation-official-name = Full name
 organisation-contact-only = You are a contact: you get messages and can RSVP. Representatives vote and act for the organisation. Its main representative or an organiser can change your role.
-question-organisation_short_name = <b>The organisation’s name.</b> For example: Daisy LLC. You can paste its company details instead.
+question-organisation_short_name = <b>What is the organisation called?</b>
+
+    For example: Daisy LLC. You can paste its company details instead.
 field-organisation_short_name = <b>Name</b> for lists and minutes
 label-organisation_short_name = Name
 question-organisation_full_name = <b>Full name</b>
@@ -72,15 +76,21 @@ question-organisation_legal_form = <b>Legal form</b>
 label-organisation_legal_form = Legal form
 question-organisation_cluster_role = <b>Role in the cluster</b>
 label-organisation_cluster_role = Role in the cluster
-question-organisation_specialisation = <b>Specialisation:</b> what the organisation does
+question-organisation_specialisation = <b>What does the organisation do?</b>
 label-organisation_specialisation = Specialisation
-question-organisation_offers = <b>Offers</b> to other participants
+question-organisation_offers = <b>What does it offer other participants?</b>
 label-organisation_offers = Offers
-question-organisation_needs = <b>Needs,</b> one on each line
+question-organisation_needs = <b>What does it need?</b>
+
+    One need per line.
 label-organisation_needs = Needs
-question-organisation_partner_contact = <b>Contact for partners:</b> a name, and a phone or email. All participants will see it.
+question-organisation_partner_contact = <b>Whom should partners contact?</b>
+
+    A name, and a phone or email. All participants will see them.
 label-organisation_partner_contact = Contact for partners
-question-organisation_cluster_share = <b>What share of the output do other participants use?</b> A percentage, such as 25. The organisation and the organisers will see it. It will be printed in the cluster’s dossier, which goes to the authorities. We do not show it to other participants.
+question-organisation_cluster_share = <b>What share of the output do other participants use?</b>
+
+    A percentage, such as 25. The organisation and the organisers will see it. It will be printed in the cluster’s dossier, which goes to the authorities. We do not show it to other participants.
 label-organisation_cluster_share = Share in the cluster, %
 organisation-percent-shape = Enter a whole number from 0 to 100, such as 25.
 question-organisation_address = <b>Address</b>
@@ -88,9 +98,13 @@ label-organisation_address = Address
 organisation-change-status = Change status
 form-name-status = the organisation’s status
 form-send-status = Save
-question-organisation_status = <b>New status.</b> It applies at once; the rolls of open ballots stay as they are.
+question-organisation_status = <b>New status</b>
+
+    It applies at once; the rolls of open ballots stay as they are.
 label-organisation_status = Status
-question-organisation_reason = <b>Reason.</b> Only the organisers and the organisation itself see it.
+question-organisation_reason = <b>Reason</b>
+
+    Only the organisers and the organisation itself see it.
 label-organisation_reason = Reason
 organisation-status-votes = Voting
 organisation-status-observes = Observer

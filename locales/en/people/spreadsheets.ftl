@@ -27,7 +27,8 @@ sheet-values = Possible values
 
 import-start = Import a list
 form-name-import = participant list
-question-import_source = <b>Send the participant list as a file (Excel, ODS, CSV) or as text.</b>
+question-import_source = <b>Send the participant list as a file (Excel, ODS, CSV) or as text</b>
+
     Send a table as a file, because Telegram loses its columns. In a text, write one organisation per line:
     Lad LLC — Anna Orlova, director@example.org
 
@@ -184,7 +185,9 @@ label-import_column = Column
 question-import_meaning = <b>What is in this column?</b>
 label-import_meaning = What it holds
 import-leave-out = Leave it out
-question-import_excluded = <b>Which rows should be left out?</b> Their numbers, for example: 3, 7–9.
+question-import_excluded = <b>Which rows should be left out?</b>
+
+    Their numbers, for example: 3, 7–9.
 label-import_excluded = Rows to leave out
 import-row-numbers = Row numbers separated by commas are needed, for example: 3, 7–9.
 

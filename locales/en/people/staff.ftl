@@ -16,7 +16,9 @@ staff-add-known = Choose a member
 staff-add-by-link = Invite by link
 form-name-new_organiser = new organiser
 form-send-new_organiser = Appoint
-question-staff_newcomer = <b>The new organiser’s name and email</b>, on one line. For example: Anna Orlova, orlova@example.org
+question-staff_newcomer = <b>Who is the new organiser?</b>
+
+    A name and an email, for example: Anna Orlova, orlova@example.org
 form-name-known_organiser = choosing an organiser
 form-send-known_organiser = Appoint
 question-staff_known = <b>Who is to be an organiser?</b>

@@ -78,6 +78,7 @@ dissent-write-instead = Замечание к протоколу напишит�
 form-name-dissent = особое мнение
 question-dissent =
     <b>С чем вы не согласны и почему?</b>
+
     Особое мнение увидят все участники и тот, кто подписывает протокол.
 form-name-item_dissent = особое мнение
 question-item_dissent = { question-dissent }

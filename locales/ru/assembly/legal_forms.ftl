@@ -22,7 +22,9 @@ form-send-legal_forms = Продолжить
 form-name-hall_legal_forms = голосование о правовой форме
 form-send-hall_legal_forms = Добавить голосование
 label-offered_legal_forms = Формы
-question-offered_legal_forms = <b>Какие формы предложить на выбор?</b> Отметьте две или больше.
+question-offered_legal_forms = <b>Какие формы предложить на выбор?</b>
+
+    Отметьте две или больше.
 guide-forms-in-hall = { question-offered_legal_forms } Если голосование добавляет организатор, решение закроет мероприятие дорожной карты «{ template-legal_form }». Это можно изменить в карточке голосования.
 guide-too-few-forms = Отметьте хотя бы две формы, чтобы было из чего выбирать.
 guide-compare = Сравнение форм

@@ -6,32 +6,44 @@ cluster-describe-first = Вы организатор. Сначала опиши�
 cluster-described = Кластер описан. Теперь участники могут войти.
 
 label-cluster_name = Название
-question-cluster_name = Как называется кластер?
+question-cluster_name = <b>Как называется кластер?</b>
+
     Название появится в приветствии, письмах и протоколах.
 label-cluster_zone = Часовой пояс
-question-cluster_zone = В каком часовом поясе работает кластер?
+question-cluster_zone = <b>В каком часовом поясе работает кластер?</b>
+
     Ищите по главному городу пояса или стране: Москва, Новосибирск, Казахстан.
 label-cluster_country = Страна
-question-cluster_country = По выходным и праздникам какой страны считать сроки? Телефоны без «+» тоже считаются номерами этой страны.
+question-cluster_country = <b>По выходным и праздникам какой страны считать сроки?</b>
+
+    Телефоны без «+» тоже считаются номерами этой страны.
 label-cluster_language = Язык
-question-cluster_language = На каком языке писать в группу и тем, кто ещё не выбрал свой?
+question-cluster_language = <b>На каком языке писать в группу и тем, кто ещё не выбрал свой?</b>
 cluster-language-ru = { language-ru }
 cluster-language-en = { language-en }
 label-cluster_operator = Оператор данных
-question-cluster_operator = Кто оператор персональных данных?
+question-cluster_operator = <b>Кто оператор персональных данных?</b>
+
     Обычно это организация, которая ведёт дела кластера. Она будет названа в согласии каждого участника.
 label-cluster_address = Адрес оператора
-question-cluster_address = Какой у оператора почтовый адрес?
+question-cluster_address = <b>Какой у оператора почтовый адрес?</b>
 label-cluster_logo = Логотип
-question-cluster_logo = Логотип для сайта: PNG или JPEG до 2 МБ. Его видно и без входа.
+question-cluster_logo = <b>Логотип для сайта: PNG или JPEG до 2 МБ</b>
+
+    Его видно и без входа.
 cluster-logo-too-large = Для логотипа этот файл слишком велик. Уменьшите картинку до { $megabytes } МБ.
 label-cluster_identifiers = Требовать ИНН
-question-cluster_identifiers = Требовать ИНН в заявках. Иначе достаточно названия, имени и телефона.
+question-cluster_identifiers = <b>Требовать ИНН в заявках</b>
+
+    Иначе достаточно названия, имени и телефона.
 label-cluster_front_text = Текст о кластере
-question-cluster_front_text = Что рассказать о кластере посетителям сайта?
+question-cluster_front_text = <b>Что рассказать о кластере посетителям сайта?</b>
+
     Первый абзац встанет под названием, остальные — ниже. Текст виден всем без входа, поэтому не пишите в нём имён и личных телефонов. Без него будет одна общая фраза.
 label-cluster_figures = Показывать цифры
-question-cluster_figures = Показывать посетителям цифры. Это число участников, проектов, решений и выполненных мероприятий, без названий.
+question-cluster_figures = <b>Показывать посетителям цифры</b>
+
+    Это число участников, проектов, решений и выполненных мероприятий, без названий.
 cluster-front = Страница для посетителей
 cluster-front-open = Посмотреть страницу
 

@@ -25,7 +25,9 @@ account-give-name = Указать имя
 account-name-saved = Имя сохранено.
 task-own-name = Укажите своё имя
 task-own-name-why = Его увидят другие участники
-question-own_name = <b>Как вас зовут?</b> Напишите имя и фамилию: так вас увидят остальные.
+question-own_name = <b>Как вас зовут?</b>
+
+    Напишите имя и фамилию: так вас увидят остальные.
 form-name-own_name = ваше имя
 account-add-email = Добавить почту
 account-change-email = Сменить почту

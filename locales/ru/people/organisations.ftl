@@ -7,7 +7,9 @@ organisation-new = Добавить организацию
 organisation-added = Организация добавлена в реестр.
 organisation-exists = Такая организация уже есть: { $name }, { $status }. Найдите её в реестре. Если это другая, укажите ИНН у обеих или уточните название.
 organisation-may-exist = { $match }
-question-organisation_same = <b>Это та же организация?</b> Если да, её карточка дополнится, а вторая не появится.
+question-organisation_same = <b>Это та же организация?</b>
+
+    Если да, её карточка дополнится, а вторая не появится.
 label-organisation_same = Похожая организация
 organisation-same-same = Та же самая
 organisation-same-another = Другая
@@ -57,7 +59,9 @@ organisation-ballots = Заочные голосования
 organisation-requisites = Реквизиты
 organisation-official-name = Наименование
 organisation-contact-only = Вы контактное лицо: получаете сообщения и отвечаете на приглашения. Голосуют и действуют за организацию её представители. Роль меняет основной представитель или организатор.
-question-organisation_short_name = <b>Название организации.</b> Например: ООО «Ромашка». Можно вставить реквизиты целиком.
+question-organisation_short_name = <b>Как называется организация?</b>
+
+    Например: ООО «Ромашка». Можно вставить реквизиты целиком.
 field-organisation_short_name = <b>Название</b> для списков и протоколов
 label-organisation_short_name = Название
 question-organisation_full_name = <b>Полное название</b>
@@ -72,15 +76,21 @@ question-organisation_legal_form = <b>Правовая форма</b>
 label-organisation_legal_form = Правовая форма
 question-organisation_cluster_role = <b>Роль в кластере</b>
 label-organisation_cluster_role = Роль в кластере
-question-organisation_specialisation = <b>Специализация:</b> чем занимается организация
+question-organisation_specialisation = <b>Чем занимается организация?</b>
 label-organisation_specialisation = Специализация
-question-organisation_offers = <b>Предложения</b> другим участникам
+question-organisation_offers = <b>Что она предлагает другим участникам?</b>
 label-organisation_offers = Предложения
-question-organisation_needs = <b>Потребности,</b> по одной в строке
+question-organisation_needs = <b>Что она ищет?</b>
+
+    По одной потребности в строке.
 label-organisation_needs = Потребности
-question-organisation_partner_contact = <b>Контакт для партнёров:</b> имя и телефон или почта. Его увидят все участники кластера.
+question-organisation_partner_contact = <b>К кому обращаться партнёрам?</b>
+
+    Имя и телефон или почта. Их увидят все участники кластера.
 label-organisation_partner_contact = Контакт для партнёров
-question-organisation_cluster_share = <b>Какую долю продукции и услуг используют другие участники?</b> В процентах, например 25. Её увидят сама организация и организаторы. Она будет напечатана в досье кластера, которое направляют в органы власти. Другим участникам мы её не показываем.
+question-organisation_cluster_share = <b>Какую долю продукции и услуг используют другие участники?</b>
+
+    В процентах, например 25. Её увидят сама организация и организаторы. Она будет напечатана в досье кластера, которое направляют в органы власти. Другим участникам мы её не показываем.
 label-organisation_cluster_share = Доля в кластере, %
 organisation-percent-shape = Нужно целое число от 0 до 100, например 25.
 question-organisation_address = <b>Адрес</b>
@@ -88,9 +98,13 @@ label-organisation_address = Адрес
 organisation-change-status = Изменить статус
 form-name-status = статус организации
 form-send-status = Сохранить
-question-organisation_status = <b>Новый статус.</b> Он действует сразу; состав уже идущих голосований не меняется.
+question-organisation_status = <b>Новый статус</b>
+
+    Он действует сразу; состав уже идущих голосований не меняется.
 label-organisation_status = Статус
-question-organisation_reason = <b>Причина.</b> Её увидят организаторы и сама организация.
+question-organisation_reason = <b>Причина</b>
+
+    Её увидят организаторы и сама организация.
 label-organisation_reason = Причина
 organisation-status-votes = Голосует
 organisation-status-observes = Наблюдатель

@@ -27,7 +27,8 @@ sheet-values = Возможные значения
 
 import-start = Загрузить список
 form-name-import = список участников
-question-import_source = <b>Пришлите список участников: файлом (Excel, ODS, CSV) или текстом.</b>
+question-import_source = <b>Пришлите список участников: файлом (Excel, ODS, CSV) или текстом</b>
+
     Таблицу пришлите файлом: Telegram не сохраняет её столбцы. В тексте пишите по организации в строке:
     ООО «Лад» — Орлова Анна, director@example.org
 
@@ -188,7 +189,9 @@ label-import_column = Столбец
 question-import_meaning = <b>Что в этом столбце?</b>
 label-import_meaning = Что в нём
 import-leave-out = Не загружать его
-question-import_excluded = <b>Какие строки пропустить?</b> Номера через запятую, например: 3, 7–9.
+question-import_excluded = <b>Какие строки пропустить?</b>
+
+    Номера через запятую, например: 3, 7–9.
 label-import_excluded = Пропустить строки
 import-row-numbers = Нужны номера строк через запятую, например: 3, 7–9.
 

@@ -16,7 +16,9 @@ staff-add-known = Выбрать из участников
 staff-add-by-link = Пригласить по ссылке
 form-name-new_organiser = новый организатор
 form-send-new_organiser = Назначить
-question-staff_newcomer = <b>Имя и почта нового организатора</b> — одной строкой. Например: Анна Орлова, orlova@example.ru
+question-staff_newcomer = <b>Кто станет организатором?</b>
+
+    Имя и почта, например: Анна Орлова, orlova@example.ru
 form-name-known_organiser = выбор организатора
 form-send-known_organiser = Назначить
 question-staff_known = <b>Кого назначить организатором?</b>
