@@ -55,6 +55,18 @@ def by_time(instant: datetime) -> Deadline:
     return Deadline(instant, Text.of("by-date", day=instant))
 
 
+def by_deadline(context: Context, instant: datetime) -> Deadline | Text:
+    """Return the same as `by_time`, but only the day if the deadline is the end of that day."""
+    if clock_time(context, instant) == "23:59":
+        return Text.of("by-date", day=local_day(context, instant))
+    return by_time(instant)
+
+
+def was_due(context: Context, instant: datetime) -> Text:
+    """Return «срок прошёл 19 марта» or "was due on 19 March"."""
+    return Text.of("task-was-due", day=short_day(context, local_day(context, instant)))
+
+
 def until_time(context: Context, instant: datetime) -> Deadline:
     """Return «до пятницы, 19 марта, 18:00» or "until Friday 19 March, 18:00"."""
     day = until_day(context, local_day(context, instant))

@@ -242,14 +242,14 @@ class MenuEntry:
     callback: Callback
     permission: Permission
     position: int
-    """Sort order; lower values come first. A negative one even precedes the chat's sections."""
+    """Sort order; lower values come first. See also RARE_POSITION."""
     is_hidden: Callable[[Request], bool] = lambda _request: False
     """Whether a user with the permission has no use for it, or reaches the screen another way."""
 
     is_setting: bool = False
     """Whether it is listed under "Settings" instead of in the menu itself."""
     is_pinned: bool = False
-    """Whether the chat shows it last, and never moves it under "More"."""
+    """Whether the chat shows it to members and staff last, and not under "More"."""
     section: MenuSection | None = None
     """The section of which it is a tab. Without one, the website lists it under the avatar."""
     count: Callable[[Request], int] = lambda _request: 0
@@ -258,6 +258,9 @@ class MenuEntry:
     def is_visible_to(self, request: Request) -> bool:
         return is_allowed(request.actor, self.permission) and not self.is_hidden(request)
 
+
+RARE_POSITION = 80
+"""From this position on, a member's chat has a menu entry under "More"."""
 
 URGENT = 0
 """The position of a section that leads the start page and the chat's menu.
@@ -333,6 +336,10 @@ class Task:
     """Whether `detail` may quote what must not be emailed. The weekly note then leaves it out."""
     advice: Text | None = None
     """What to do, if `text` does not say it. The weekly note adds it, since it has no buttons."""
+    in_chat: Row | None = None
+    """Its title, one detail and link in a chat, if the chat words it in its own way."""
+    marker: Marker | None = None
+    """That of its subject, if the route of `button` has none."""
 
     @property
     def buttons(self) -> tuple[Button, ...]:
@@ -373,6 +380,8 @@ class Feature:
 
     menu: tuple[MenuEntry, ...] = ()
     """Entries of the main menu."""
+    shortcuts: tuple[MenuEntry, ...] = ()
+    """The buttons of the chat's menu with which staff begin their everyday jobs."""
     dashboard: tuple[DashboardSection, ...] = ()
     """Whole screens that are summaries on the start page."""
     overviews: tuple[Callable[[Request], Overview], ...] = ()

@@ -173,6 +173,11 @@ class Routes:
         entry = MenuEntry(label, callback, permission, position, is_hidden, is_setting, is_pinned)
         self._parts.append(Feature(menu=(entry,)))
 
+    def shortcut(self, callback: Callback, label: str, position: int) -> None:
+        """Declare a button that begins one of the staff's jobs; see `Feature.shortcuts`."""
+        entry = MenuEntry(label, callback, Permission.MANAGE, position)
+        self._parts.append(Feature(shortcuts=(entry,)))
+
     def tab(
         self,
         section: MenuSection,

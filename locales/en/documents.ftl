@@ -170,6 +170,10 @@ review-undo = Undo
 review-has-comments = { $name } already has comments. Delete them if they are not wanted.
 review-answer = Answer the comments
 review-answer-task = Comments on a document are waiting for an answer
+review-answer-task-count = { $count } { $count ->
+        [one] comment awaits
+       *[other] comments await
+    } an answer
 review-answer-task-button = Answer
 review-deadline-passed = The deadline for comments has passed: { $title }. { $count ->
         [one] { $count } comment awaits

@@ -49,6 +49,8 @@ inbox-task = { $count ->
     } waiting for an answer
 inbox-task-button = Open the inbox
 inbox-task-quote = { $name }: “{ $text }”
+inbox-task-sender = { $name } has written
+inbox-task-words = “{ $text }”
 inbox-words-withheld = The message may have the organisation’s figures. They are confidential, so we do not email it: sign in to read it.
 inbox-none = No new messages
 inbox-none-hint = Whatever people write to the organisers comes here: from the chat, the website and email.

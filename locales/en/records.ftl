@@ -117,6 +117,15 @@ response-task = { $type ->
         [action_item] Do and report
        *[other] Your answer is awaited
     }
+response-task-due = { $type ->
+        [absentee_vote] Vote
+        [action_item] Do and report
+        [announcement] Read
+        [figure_request] Fill in
+        [meeting] Reply
+        [review] Comment
+       *[other] Answer
+    } { $deadline }
 response-task-button = { $type ->
         [absentee_vote] Vote
         [action_item] Report

@@ -176,6 +176,11 @@ review-undo = Отменить
 review-has-comments = У этой организации ({ $name }) уже есть замечания. Если они не нужны, удалите их.
 review-answer = Ответить на замечания
 review-answer-task = Замечания к документу ждут ответа
+review-answer-task-count = { $count } { $count ->
+        [one] замечание ждёт
+        [few] замечания ждут
+       *[other] замечаний ждут
+    } ответа
 review-answer-task-button = Ответить
 review-deadline-passed = Срок обсуждения прошёл: { $title }. Вашего ответа { $count ->
         [one] ждёт { $count } замечание

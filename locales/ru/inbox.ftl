@@ -50,6 +50,8 @@ inbox-task = { $count ->
     }
 inbox-task-button = Разобрать
 inbox-task-quote = { $name }: «{ $text }»
+inbox-task-sender = Пишет { $name }
+inbox-task-words = «{ $text }»
 inbox-words-withheld = В сообщении могут быть сведения организации. Они конфиденциальны, поэтому по почте мы его не пересылаем: прочитайте его после входа.
 inbox-none = Новых сообщений нет
 inbox-none-hint = Сюда приходит всё, что пишут организаторам: в чате, на сайте и по почте.

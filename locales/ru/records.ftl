@@ -117,6 +117,14 @@ response-task = { $type ->
         [action_item] Выполнить и сообщить
        *[other] Ждём вашего ответа
     }
+response-task-due = { $type ->
+        [absentee_vote] Проголосовать
+        [action_item] Выполнить и сообщить
+        [announcement] Прочитать
+        [figure_request] Заполнить
+        [review] Дать замечания
+       *[other] Ответить
+    } { $deadline }
 response-task-button = { $type ->
         [absentee_vote] Проголосовать
         [action_item] Отчитаться

@@ -101,6 +101,7 @@ _ASKED_ORGANISATION = Acting(among=services.list_asked_ids, by_contacts=True)
 """The source of a handler's `acting_for`: an organisation that is asked to confirm reading."""
 
 routes = Routes(Permission.READ, section=callbacks.ShowAnnouncements, marker=Marker.ANNOUNCEMENT)
+routes.shortcut(callbacks.NewAnnouncement(), "shortcut-announce", 1)
 routes.tab(MenuSection.MESSAGES, callbacks.ShowAnnouncements(), "menu-announcements", 1)
 
 

@@ -12,7 +12,17 @@ from bot.framework.feature import URGENT
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Row, Screen, Status, Table, Text, screen
+from bot.framework.screen import (
+    Button,
+    Heading,
+    Row,
+    Screen,
+    Status,
+    Table,
+    Text,
+    by_channel,
+    screen,
+)
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.MANAGE)
@@ -75,7 +85,7 @@ def show_checklist(request: Request) -> Screen:
 def _step(title: Text, hint: Text, *, is_done: bool) -> Row:
     if is_done:
         return Row(title, status=Status(Text("checklist-step-done"), "good"), tone="good")
-    return Row(title, [hint])
+    return Row(title, [by_channel(elsewhere=hint)])  # the chat's menu has no room for hints
 
 
 FEATURE = routes.feature()

@@ -3,7 +3,8 @@
 Every other feature may import this one, and it imports none of them. Its menu, start page and list
 of tasks show what they declare in their `Feature`.
 
-* `handlers` and `views`: the chat's menu, help and the choice of language.
+* `handlers` and `views`: help, the settings and the choice of language.
+* `chat_menu`: the chat's menu.
 * `start_page`, with `dashboard_sections`: the website's start page.
 * `standing`: what those two say of the user's role, and to somebody who has none.
 * `front_page`: what the website shows to a visitor who is not signed in.

@@ -6,7 +6,7 @@ from contextlib import suppress
 
 from bot.framework.feature import URGENT, DashboardSection, Task
 from bot.framework.request import Request
-from bot.framework.screen import Icon, Screen, Text
+from bot.framework.screen import Icon, Row, Screen, Text
 from bot.lib.refusal import Refusal
 
 
@@ -34,4 +34,6 @@ def list_urgent_tasks(request: Request) -> list[Task]:
     if section is None or section.primary_button is None:
         return []
     text = Text("task-next-step")
-    return [Task(None, text, section.primary_button, icon=Icon.HOME, is_optional=True)]
+    button = section.primary_button
+    in_chat = Row(text, [button.label], link=section.source)
+    return [Task(None, text, button, icon=Icon.HOME, is_optional=True, in_chat=in_chat)]

@@ -7,10 +7,10 @@ from dataclasses import replace
 from bot.features.home import (
     after_restore,
     callbacks,
+    chat_menu,
     cluster_settings,
     dashboard_sections,
     my_tasks,
-    standing,
     start_page,
     status,
     views,
@@ -22,13 +22,12 @@ from bot.framework.feature import (
     MenuSection,
     merge_features,
 )
-from bot.framework.forms.services import find_unfinished_draft
 from bot.framework.i18n import Language
 from bot.framework.menu import list_entries
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Block, Button, ButtonKind, Heading, Screen, Text, screen
+from bot.framework.screen import Button, Screen, Text
 
 routes = Routes(Permission.USE_OWN_DATA)
 routes.tab(
@@ -54,26 +53,7 @@ def show_home(request: Request) -> Screen:
 
 @routes.command("menu")
 def show_menu(request: Request) -> Screen:
-    """Show the menu entries available to the user, anything urgent and any unfinished form."""
-    draft = find_unfinished_draft(request)
-    summary = Text.of("menu-standing", name=request.actor.name, role=standing.describe(request))
-    blocks: list[Block | None] = [Heading(request.app.cluster_name, summary=summary)]
-    if draft is None and standing.is_newcomer(request):
-        if request.store.cluster_settings.get().requires_identifiers:
-            blocks.append(Text("menu-newcomer"))
-        blocks.append(standing.unlisted_email_callout(request))
-
-    buttons = views.menu_buttons(list_entries(request))
-    urgent = dashboard_sections.find_urgent(request)
-    if urgent is not None and urgent.primary_button is not None:
-        blocks += urgent.blocks
-        buttons[0] = replace(buttons[0], kind=ButtonKind.SECONDARY)  # a screen has one main action
-        buttons.insert(0, urgent.primary_button)
-    elif request.has_permission(Permission.READ):
-        blocks.append(Text.of("menu-task-count", count=my_tasks.count_tasks(request)))
-    if draft is not None:
-        blocks.append(views.draft_callout(request, draft))
-    return screen(*blocks, buttons=buttons, source=callbacks.ShowMenu())
+    return chat_menu.menu_screen(request)
 
 
 @routes.command("cancel")

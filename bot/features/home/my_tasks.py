@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from functools import partial
 
 from bot.features.home import callbacks
 from bot.features.home.views import menu_button
-from bot.framework.dates import local_day, short_day, until_time
+from bot.framework.callbacks import Callback
+from bot.framework.dates import by_deadline, local_day, short_day, until_time, was_due
 from bot.framework.feature import PRIORITY_AT_RISK, Task
 from bot.framework.forms.engine import Draft, Form
 from bot.framework.forms.services import list_resumable_drafts
@@ -21,12 +22,14 @@ from bot.framework.screen import (
     Capitalised,
     Heading,
     Icon,
+    Marker,
     Row,
     Screen,
     StatusTone,
     Table,
     Text,
     Value,
+    by_channel,
     joined,
     screen,
 )
@@ -55,10 +58,15 @@ def sort_tasks(tasks: Sequence[Task]) -> list[Task]:
 def tasks_notice(context: Context, title: Text, tasks: Sequence[Task]) -> Screen:
     """List the most urgent tasks, and count the rest."""
     listed = sort_tasks(tasks)[:MAX_TASKS_IN_NOTICE]
-    blocks: list[Block] = [Heading(title), Table(listed, partial(task_row, context))]
+    blocks: list[Block] = [Heading(title), _tasks_table(context, listed)]
     if len(tasks) > len(listed):
         blocks.append(Text.of("task-more", count=len(tasks) - len(listed)))
     return screen(*blocks)
+
+
+def _tasks_table(context: Context, tasks: Sequence[Task]) -> Table[Task]:
+    in_chat = Table(tasks, partial(chat_row, context))
+    return Table(tasks, partial(task_row, context), in_chat=in_chat)
 
 
 def task_row(context: Context, task: Task) -> Row:
@@ -78,6 +86,55 @@ def task_row(context: Context, task: Task) -> Row:
     return Row(task.text, details, buttons=task.buttons, lead=task.icon, tone=tone)
 
 
+def chat_row(context: Context, task: Task) -> Row:
+    """Return a task as a chat lists it: a marker, a title and one detail."""
+    row = task.in_chat or _default_chat_row(context, task)
+    title = with_marker(task.marker or find_marker(context, task.button.callback), row.title)
+    details = [Capitalised(detail) for detail in row.details if detail]
+    return replace(row, title=title, details=details)
+
+
+def _default_chat_row(context: Context, task: Task) -> Row:
+    """Let a number open the task. A task with two ways to deal with it names both instead."""
+    due: Value = None
+    if task.deadline and task.deadline < context.now:
+        due = was_due(context, task.deadline)
+    elif task.deadline:
+        due = by_deadline(context, task.deadline)
+    row = Row(task.text, [joined(task.detail, due)], buttons=task.buttons)
+    if task.secondary_button:
+        return row
+    return replace(row, link=find_link(context, task))
+
+
+def find_link(context: Context, task: Task) -> Callback | None:
+    """Return where a task's title or number leads. Neither names an action, so neither may act."""
+    target = task.button.callback
+    if target is not None:
+        route = context.app.routes[type(target)]
+        if route.is_read_only or route.opens_form:
+            return target
+    return None
+
+
+def event_chat_row(context: Context, day: date, event: Row) -> Row:
+    """Return one of `Overview.coming` in the same form as a task."""
+    title = with_marker(find_marker(context, event.link), event.title)
+    return Row(title, [joined(short_day(context, day), *event.details)], link=event.link)
+
+
+def find_marker(context: Context, target: Callback | None) -> Marker | None:
+    if target is None:
+        return None
+    return context.app.routes[type(target)].marker
+
+
+def with_marker(marker: Marker | None, text: Value) -> Text:
+    if marker is None:
+        return Text.of("as-is", text=text)
+    return Text.of("with-marker", marker=marker.value, text=text)
+
+
 def draft_task(form: Form, draft: Draft) -> Task:
     """Return the task of resuming or deleting an unfinished form."""
     resume = resume_draft_button(draft)
@@ -87,7 +144,8 @@ def draft_task(form: Form, draft: Draft) -> Task:
 
 
 def no_tasks_callout() -> Callout:
-    return Callout("good", Text("task-empty"), text=Text("task-empty-hint"))
+    title = by_channel(elsewhere=Text("task-empty"))  # a chat's heading says it
+    return Callout("good", title, text=Text("task-empty-hint"))
 
 
 def tasks_screen(request: Request) -> Screen:
@@ -95,9 +153,10 @@ def tasks_screen(request: Request) -> Screen:
     tasks = sort_tasks(list_tasks(request))
     content: Block = no_tasks_callout()
     if tasks:
-        content = Table(tasks, partial(task_row, request))
+        content = _tasks_table(request, tasks)
+    count = Text.of("task-count", count=len(tasks))
     page = screen(
-        Heading(Text("task-heading")),
+        Heading(by_channel(chat=count, elsewhere=Text("task-heading"))),
         content,
         buttons=[menu_button()],
         source=callbacks.ShowTasks(),

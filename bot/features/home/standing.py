@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.framework.menu import list_entries
 from bot.framework.permissions import Role
 from bot.framework.request import Request
-from bot.framework.screen import Button, Callout, Text
+from bot.framework.screen import Button, Callout, Text, Value
 from bot.lib.address import EMAIL
 
 _ROLE_LABELS = {
@@ -23,11 +23,18 @@ _APPLICATION_ENTRIES = {"menu-apply", "menu-own-application"}
 """The labels of the menu entries that are borrowed from a package above this one."""
 
 
-def describe(request: Request) -> Text:
-    """Return the user's highest role, or that their organisation has left."""
+def describe(request: Request) -> Value:
+    """Return a member's organisation; for anybody else, their name and highest role."""
+    organisations = request.list_own_organisations()
+    if organisations and not request.actor.is_organiser:
+        first, *others = organisations
+        if others:
+            return Text.of("menu-organisations", name=first.name, count=len(others))
+        return first.name
+    role = _ROLE_LABELS[min(request.actor.roles, key=list(_ROLE_LABELS).index)]
     if former := _find_former_organisation(request):
-        return Text.of("role-former", name=former)
-    return _ROLE_LABELS[min(request.actor.roles, key=list(_ROLE_LABELS).index)]
+        role = Text.of("role-former", name=former)
+    return Text.of("menu-standing", name=request.actor.name, role=role)
 
 
 def _find_former_organisation(request: Request) -> str | None:

@@ -1,4 +1,4 @@
-"""Screens of the menu, help and language choice."""
+"""Screens of the settings, help and language choice."""
 
 from __future__ import annotations
 
@@ -6,11 +6,10 @@ from collections.abc import Sequence
 
 from bot.features.home import callbacks
 from bot.features.home.commands import describe_command
-from bot.framework.feature import MenuEntry, MenuSection
+from bot.framework.feature import MenuEntry
 from bot.framework.forms.engine import Draft
 from bot.framework.forms.views import delete_draft_button, resume_draft_button
 from bot.framework.i18n import LANGUAGE_LABELS, Language
-from bot.framework.menu import SECTION_LABELS, group_tabs
 from bot.framework.request import Request
 from bot.framework.screen import (
     Aside,
@@ -26,30 +25,6 @@ from bot.framework.screen import (
     Text,
     screen,
 )
-
-
-def menu_buttons(entries: list[MenuEntry]) -> list[Button]:
-    """Return a button for each section, then the other entries. The first one is primary."""
-    buttons = []
-    for section, tabs in group_tabs(entries).items():
-        if section is MenuSection.HOME:  # the menu itself is the chat's start page
-            buttons.append(_entry_button(tabs[0]))
-        else:
-            buttons.append(Button(SECTION_LABELS[section], tabs[0].callback))
-    for entry in entries:
-        if entry.section or entry.is_setting:
-            continue
-        if entry.position < 0:
-            buttons.insert(0, _entry_button(entry))
-        else:
-            buttons.append(_entry_button(entry))
-    first, *others = buttons
-    return [first.as_primary(), *others]
-
-
-def _entry_button(entry: MenuEntry) -> Button:
-    button = Button(Text(entry.label), entry.callback)
-    return button.as_fallback() if entry.is_pinned else button
 
 
 def settings_screen(entries: Sequence[MenuEntry]) -> Screen:

@@ -17,15 +17,21 @@ from bot.framework.records.models import Turnout
 from bot.framework.request import Request
 from bot.framework.screen import (
     Aside,
+    Block,
     Button,
     Callout,
     Capitalised,
+    ChatOnly,
     Figure,
+    Folded,
     Heading,
+    NotInChat,
     Row,
     Screen,
     Table,
     Text,
+    Unfolded,
+    by_channel,
     joined,
     lines,
     screen,
@@ -37,10 +43,8 @@ Event = tuple[date, Row]
 
 EMAIL_LIST_LENGTH = 10
 """How many tasks an email lists, and how many events and counts of answers."""
-CHAT_TASKS = 4
-CHAT_EVENTS = 2
-CHAT_ROWS = 5
-"""A chat has counts of answers only as far as tasks and events leave it shorter than this."""
+CHAT_ROWS = 4
+"""How many tasks and events a chat numbers. It folds the others."""
 MAX_KINDS = 9
 """A list grows beyond its length to show one thing of each kind, but no further than this."""
 
@@ -57,15 +61,18 @@ def build_note(request: Request) -> Screen | None:
     overviews = [build(request) for build in request.app.features.overviews]
     tasks = _list_pressing_tasks(request)
     events = _list_events(request, overviews, tasks)
+    chat_blocks = _list_chat_blocks(request, tasks, events)
 
     if tasks:
         title = Text.of("note-task-count", count=len(tasks))
+        chat_title = Text.of("task-count", count=len(tasks))
         opening = Text("note-start-with-task")
         task = tasks.pop(0)
         first = _task_row(request, task)
         main_button = task.button
     elif events:
         title = Text.of("note-event-count", count=len(events))
+        chat_title = title
         opening = Text("note-start-with-event")
         day, event = events.pop(0)
         first = replace(event, details=[joined(short_day(request, day), *event.details)])
@@ -76,12 +83,15 @@ def build_note(request: Request) -> Screen | None:
     eyebrow = Text.of("note-eyebrow", day=weekday_and_day(request, request.today))
     subject = Text.of("note-subject", summary=title)
     note = screen(
-        Heading(Capitalised(title), eyebrow=eyebrow),
-        opening,
-        Callout("neutral", first.title, text=lines(*first.details)),
-        _build_table(request, tasks, events, running.list_figures(request, overviews)),
+        Heading(Capitalised(by_channel(chat=chat_title, elsewhere=title)), eyebrow=eyebrow),
+        ChatOnly(*chat_blocks),
+        NotInChat(
+            opening,
+            Callout("neutral", first.title, text=lines(*first.details)),
+            _build_table(request, tasks, events, running.list_figures(request, overviews)),
+        ),
         Aside(Text("note-why")),
-        buttons=[main_button.as_primary(), _all_tasks_button()],
+        buttons=[main_button.as_primary().not_in_chat(), _all_tasks_button()],
     )
     return replace(note, email_subject=subject, is_email_signed=False)
 
@@ -90,22 +100,39 @@ def _all_tasks_button() -> Button:
     return Button(Text("menu-tasks"), callbacks.ShowTasks())
 
 
+def _list_chat_blocks(
+    request: Request, tasks: Sequence[Task], events: Sequence[Event]
+) -> list[Block]:
+    """Return the top of "My tasks", then the events. What does not fit is named in the fold."""
+    rows = []
+    for task in _choose(tasks, _kind_of_task, CHAT_ROWS):
+        row = my_tasks.chat_row(request, task)
+        if task.has_confidential_detail:
+            row = replace(row, details=())
+        rows.append(replace(row, link=row.link or callbacks.ShowTasks(), buttons=()))
+    unlisted_count = len(tasks) - len(rows)
+    for day, event in _choose(events, _kind_of_event, CHAT_ROWS):
+        row = my_tasks.event_chat_row(request, day, event)
+        rows.append(replace(row, group=Text("home-coming")))
+    blocks: list[Block] = [
+        Unfolded(Table(rows[:CHAT_ROWS], lambda row: row)),
+        Folded(Table(rows[CHAT_ROWS:], lambda row: replace(row, link=None))),
+    ]
+    if unlisted_count:
+        blocks.append(Text.of("task-more", count=unlisted_count))
+    return blocks
+
+
 def _build_table(
     request: Request, tasks: Sequence[Task], events: Sequence[Event], figures: Sequence[Figure]
 ) -> Table[Row]:
-    """Return one table, so that the chat's numbered buttons count through all three groups."""
+    """Return the email's three groups: tasks, events and counts of answers."""
     turnouts = _load_turnouts(request)
-    chat_rows = _list_task_rows(request, tasks, CHAT_TASKS)
-    chat_rows += _list_event_rows(events, CHAT_EVENTS)
-    free_row_count = max(CHAT_ROWS - len(chat_rows), 0)
-    for figure in figures[:free_row_count]:
-        chat_rows.append(_count_row(request, figure, turnouts.get(figure.link)))
-
-    rows = _list_task_rows(request, tasks, EMAIL_LIST_LENGTH)
-    rows += _list_event_rows(events, EMAIL_LIST_LENGTH)
+    rows = _list_task_rows(request, tasks)
+    rows += _list_event_rows(events)
     for figure in figures[:EMAIL_LIST_LENGTH]:
-        rows.append(_email_count_row(request, figure, turnouts.get(figure.link)))
-    return Table(rows, lambda row: row, in_chat=Table(chat_rows, lambda row: row))
+        rows.append(_count_row(request, figure, turnouts.get(figure.link)))
+    return Table(rows, lambda row: row)
 
 
 def _list_pressing_tasks(request: Request) -> list[Task]:
@@ -137,17 +164,8 @@ def _task_row(request: Request, task: Task) -> Row:
     row = my_tasks.task_row(request, task)
     if task.advice:
         row = replace(row, details=[*row.details, task.advice])
-    return replace(row, buttons=(), lead=None, link=_link_of(request, task))
-
-
-def _link_of(request: Request, task: Task) -> Callback:
-    """Return where a task's title leads. It does not name the action, so it must not perform it."""
-    target = task.button.callback
-    if target is not None:
-        route = request.app.routes[type(target)]
-        if route.is_read_only or route.opens_form:
-            return target
-    return callbacks.ShowTasks()
+    link = my_tasks.find_link(request, task) or callbacks.ShowTasks()
+    return replace(row, buttons=(), lead=None, link=link)
 
 
 def _choose(items: Sequence[T], find_kind: Callable[[T], Hashable], length: int) -> list[T]:
@@ -175,16 +193,18 @@ def _kind_of_event(event: Event) -> Hashable:
     return type(row.link).__name__
 
 
-def _list_task_rows(request: Request, tasks: Sequence[Task], length: int) -> list[Row]:
-    rows = [_task_row(request, task) for task in _choose(tasks, _kind_of_task, length)]
+def _list_task_rows(request: Request, tasks: Sequence[Task]) -> list[Row]:
+    rows = [_task_row(request, task) for task in _choose(tasks, _kind_of_task, EMAIL_LIST_LENGTH)]
     if len(tasks) > len(rows):
         more = Text.of("note-more-tasks", count=len(tasks) - len(rows))
         rows.append(Row(more, link=callbacks.ShowTasks()))
     return [replace(row, group=Text("note-other-tasks")) for row in rows]
 
 
-def _list_event_rows(events: Sequence[Event], length: int) -> list[Row]:
-    rows = [replace(row, lead=day) for day, row in _choose(events, _kind_of_event, length)]
+def _list_event_rows(events: Sequence[Event]) -> list[Row]:
+    rows = [
+        replace(row, lead=day) for day, row in _choose(events, _kind_of_event, EMAIL_LIST_LENGTH)
+    ]
     if len(events) > len(rows):
         rows.append(Row(Text.of("note-more-events", count=len(events) - len(rows))))
     return [replace(row, group=Text("home-coming")) for row in rows]
@@ -201,22 +221,12 @@ def _load_turnouts(request: Request) -> dict[Callback | None, Turnout]:
 
 def _count_row(request: Request, figure: Figure, turnout: Turnout | None) -> Row:
     """Say how many have answered an open request, and by when the others should."""
-    count = Text.of("note-count", number=figure.number, unit=figure.unit)
-    detail = joined(count, _describe_deadline(request, turnout), figure.note)
-    return Row(figure.label, [detail], link=figure.link, group=Text("note-answers"))
-
-
-def _email_count_row(request: Request, figure: Figure, turnout: Turnout | None) -> Row:
-    """Put the turnout in the left column. The figure's own total would contradict it."""
-    row = _count_row(request, figure, turnout)
+    row = Row(figure.label, link=figure.link, group=Text("note-answers"))
     if turnout is None:
-        return row
-    detail = joined(figure.without_total, _describe_deadline(request, turnout), figure.note)
+        count = Text.of("note-count", number=figure.number, unit=figure.unit)
+        return replace(row, details=[joined(count, figure.note)])
+    # The turnout stands in the left column, and the figure's own total would contradict it.
+    until = Text.of("note-until", day=short_day(request, local_day(request, turnout.due_at)))
+    detail = joined(figure.without_total, until, figure.note)
     label = Text.of("email-count", done=turnout.answered, total=turnout.total)
     return replace(row, details=[detail], email_label=label)
-
-
-def _describe_deadline(request: Request, turnout: Turnout | None) -> Text | None:
-    if turnout is None:
-        return None
-    return Text.of("note-until", day=short_day(request, local_day(request, turnout.due_at)))

@@ -207,8 +207,12 @@ def list_tasks(request: Request) -> list[Task]:
         return []
     button = Button(Text("inbox-task-button"), callbacks.ShowInbox())
     detail = Text.of("inbox-task-quote", name=oldest.name, text=views.title(oldest))
-    text = Text.of("inbox-task", count=request.store.inbox.count_open())
-    task = Task(None, text, button, detail=detail, icon=Icon.MAIL)
+    count = request.store.inbox.count_open()
+    task = Task(None, Text.of("inbox-task", count=count), button, detail=detail, icon=Icon.MAIL)
+    if count == 1:
+        title = Text.of("inbox-task-sender", name=views.sender_name(oldest))
+        words = Text.of("inbox-task-words", text=views.title(oldest))
+        task = replace(task, in_chat=Row(title, [words], link=callbacks.ShowInboxItem(oldest.id)))
     return [replace(task, has_confidential_detail=figures.may_have_figures(request, oldest))]
 
 

@@ -126,6 +126,14 @@ def sender(item: InboxItem) -> Text:
     return text
 
 
+def sender_name(item: InboxItem) -> Value:
+    """Name the sender without their organisation, for a line of a chat's list."""
+    name = item.name or item.organisation or Text("person-nameless")
+    if item.is_unverified:
+        return Text.of("inbox-sender-unverified", sender=name)
+    return name
+
+
 def status(item: InboxItem) -> Status:
     """Return the badge of a sent item. Staff never see a held one."""
     if item.state is ItemState.OPEN:

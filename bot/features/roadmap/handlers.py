@@ -158,6 +158,7 @@ _EXPORT_COLUMNS = (
 )
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowRoadmap, marker=Marker.MILESTONE)
+routes.shortcut(callbacks.ShowMilestonesInProgress(), "shortcut-milestone", 5)
 routes.tab(
     MenuSection.ROADMAP, callbacks.ShowRoadmap(), "menu-roadmap", 1, permission=Permission.READ
 )

@@ -6,10 +6,11 @@ from dataclasses import replace
 
 from bot.features.roadmap import callbacks, lifecycle, views
 from bot.features.roadmap.models import ActionItem, Stage
+from bot.framework.dates import was_due
 from bot.framework.feature import Task
 from bot.framework.records import responses
 from bot.framework.request import Request
-from bot.framework.screen import Button, Icon, Text
+from bot.framework.screen import Button, Icon, Row, Text
 
 
 def list_tasks(request: Request) -> list[Task]:
@@ -45,7 +46,9 @@ def _find_task(request: Request, item: ActionItem) -> Task | None:
 
 def _as_late(request: Request, item: ActionItem, task: Task) -> Task | None:
     """Name the owner, and offer the call list while a report is awaited."""
-    task = replace(task, is_late=True, advice=Text("task-late-advice"))
+    due = was_due(request, lifecycle.deadline(request, item))
+    in_chat = Row(task.text, [due], link=task.button.callback)
+    task = replace(task, is_late=True, in_chat=in_chat, advice=Text("task-late-advice"))
     if item.is_for_staff:
         return task
     task = replace(task, detail=views.assignee_text(item))

@@ -11,6 +11,7 @@ from datetime import datetime, timedelta
 from enum import Enum, auto
 
 from bot.framework.acting import ActingFor
+from bot.framework.dates import by_deadline, was_due
 from bot.framework.email_preview import preview_button
 from bot.framework.feature import Task
 from bot.framework.i18n import restore_links
@@ -370,14 +371,23 @@ def _to_tasks(context: Context, awaited: Sequence[Response]) -> dict[Subject, Ta
     tasks = {}
     for subject, due_at in deadlines.items():
         card = type_of(context, subject).show(subject.id)
+        title = _title(context, subject)
         tasks[subject] = Task(
             due_at,
-            _title(context, subject),
+            title,
             Button(Text.of("response-task-button", type=subject.type), card),
             detail=Text.of("response-task", type=subject.type),
             icon=find_section_icon(context, card),
+            in_chat=Row(title, [_describe_duty(context, subject, due_at)], link=card),
         )
     return tasks
+
+
+def _describe_duty(context: Context, subject: Subject, due_at: datetime) -> Text:
+    """Return "Vote by 11 January, 18:00", or say that the deadline has passed."""
+    if due_at < context.now:
+        return was_due(context, due_at)
+    return Text.of("response-task-due", type=subject.type, deadline=by_deadline(context, due_at))
 
 
 def list_organisation_tasks(context: Context, ids: Collection[int]) -> dict[int, list[Task]]:
@@ -416,7 +426,8 @@ def list_tasks(request: Request) -> list[Task]:
         text = Text.of("call-list-task", type=subject.type, count=count)
         detail = joined(title, Text("call-list-task-late"))
         button = call_button(subject)
-        tasks.append(Task(None, text, button, detail=detail, icon=Icon.PHONE, is_late=True))
+        task = Task(None, text, button, detail=detail, icon=Icon.PHONE, is_late=True)
+        tasks.append(replace(task, marker=marker_of(request, record_type)))
     return tasks
 
 

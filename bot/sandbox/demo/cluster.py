@@ -357,7 +357,7 @@ async def apply_for(
 
     If `submit` is false, stop after the organisation's details and leave a draft.
     """
-    await driver.presses_keys(user_id, "menu-apply")
+    await driver.presses_keys(user_id, "newcomer-apply")
     await driver.says(user_id, requisites_text(participant, driver.language))
     await driver.presses_keys(user_id, CLUSTER_ROLE_LABELS[participant.cluster_role].key)
     if submit:

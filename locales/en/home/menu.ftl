@@ -1,12 +1,16 @@
 # Menu, help, commands and roles.
 
 menu-standing = { $name }, { $role }
-menu-task-count = { $count ->
-        [0] Nothing is needed from you right now.
-        [one] <b>{ $count } task</b> is waiting for you.
-       *[other] <b>{ $count } tasks</b> are waiting for you.
-    }
-menu-newcomer = <b>Send the INN (taxpayer number) of your organisation, or paste all its details,</b> to apply.
+menu-no-tasks = Nothing is needed from you right now.
+menu-organisations = { $name } and { $count } more
+menu-detail = <i>{ $text }</i>
+menu-newcomer = Is your organisation in the cluster?
+newcomer-if-listed = If it is, sign in with your work email: we will send a code there.
+newcomer-ask-for-invitation = If it is, ask the organisers for an invitation.
+newcomer-if-not = If not, apply: there are five questions.
+newcomer-if-not-short = If not, apply.
+newcomer-sign-in = Yes, sign in by email
+newcomer-apply = No, apply to join
 menu-email-not-listed = { $email } is not on the list of participants
 menu-email-not-listed-hint = If your organisation already takes part, sign in with the address that gets our emails, or ask the organisers for an invitation.
 menu-cancelled = Cancelled. Any answers you had given have been saved as a draft.
@@ -66,3 +70,8 @@ command-roadmap = cluster road map
 
 menu-preferences = Settings
 help-title = How it works
+shortcut-announce = Announce
+shortcut-ask = Ask
+shortcut-meeting = Call a meeting
+shortcut-ballot = Start a ballot
+shortcut-milestone = Mark a milestone done

@@ -1,13 +1,16 @@
 # Menu, help, commands and roles.
 
 menu-standing = { $name }, { $role }
-menu-task-count = { $count ->
-        [0] Сейчас от вас ничего не нужно.
-        [one] Вас ждёт <b>{ $count } задача</b>.
-        [few] Вас ждут <b>{ $count } задачи</b>.
-       *[other] Вас ждут <b>{ $count } задач</b>.
-    }
-menu-newcomer = <b>Пришлите ИНН организации или вставьте её реквизиты целиком,</b> чтобы подать заявку.
+menu-no-tasks = Сейчас от вас ничего не нужно.
+menu-organisations = { $name } и ещё { $count }
+menu-detail = <i>{ $text }</i>
+menu-newcomer = Ваша организация уже в кластере?
+newcomer-if-listed = Если да, войдите по рабочей почте: пришлём на неё код.
+newcomer-ask-for-invitation = Если да, попросите у организаторов приглашение.
+newcomer-if-not = Если нет, подайте заявку: в ней пять вопросов.
+newcomer-if-not-short = Если нет, подайте заявку.
+newcomer-sign-in = Да, войти по почте
+newcomer-apply = Нет, подать заявку
 menu-email-not-listed = Адреса { $email } нет в списке участников
 menu-email-not-listed-hint = Если ваша организация уже участвует, войдите с адресом, на который приходят наши письма, или попросите у организаторов приглашение.
 menu-cancelled = Отменено. Ответы, которые вы успели дать, сохранены в черновике.
@@ -67,3 +70,8 @@ command-roadmap = дорожная карта кластера
 
 menu-preferences = Настройки
 help-title = Как здесь всё устроено
+shortcut-announce = Объявить
+shortcut-ask = Спросить
+shortcut-meeting = Созвать собрание
+shortcut-ballot = Начать голосование
+shortcut-milestone = Отметить выполнение

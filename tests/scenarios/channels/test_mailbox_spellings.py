@@ -54,7 +54,7 @@ async def test_reply_sign_in_and_listing_find_the_same_person(
     assert NAME in await browser.opens("/account")
 
     await start_and_consent(cluster, users.APPLICANT)
-    await cluster.presses(users.APPLICANT, ru("menu-on-the-list"))
+    await cluster.presses(users.APPLICANT, ru("newcomer-sign-in"))
     assert listed not in await cluster.says(users.APPLICANT, typed)
     code = find_emailed_code(browser.site.latest_text(listed))
     assert NAME in await cluster.says(users.APPLICANT, code)

@@ -67,7 +67,7 @@ async def counting(world: World) -> AsyncIterator[CallCountingWorld]:
 async def test_application_with_buttons(counting: CallCountingWorld) -> None:
     await register_organisers(counting)
     await start_and_consent(counting, APPLICANT)
-    await counting.presses(APPLICANT, ru("menu-apply"))
+    await counting.presses(APPLICANT, ru("newcomer-apply"))
     await counting.says(APPLICANT, requisites_text(users.participant(2)))
     await counting.presses(APPLICANT, ru("cluster-role-supplier"))
     await counting.says(APPLICANT, "Борис Заречный, директор")
@@ -98,7 +98,7 @@ async def test_invalid_answers_going_back_and_cancelling(counting: CallCountingW
     await counting.says(APPLICANT, "/menu")
     await counting.presses(APPLICANT, ru("form-resume"))
     await counting.says(APPLICANT, "отмена", "/start")
-    await counting.presses(APPLICANT, ru("menu-apply"), ru("form-resume"))
+    await counting.presses(APPLICANT, ru("newcomer-apply"), ru("form-resume"))
     await counting.says(APPLICANT, "+7 383 000-00-02")
     await counting.presses(APPLICANT, ru("label-applicant_inn"))
     await counting.says(APPLICANT, "5499OOOO25")

@@ -94,7 +94,7 @@ async def test_messages_queued_in_the_backup_are_held(cluster: World) -> None:
     assert first_lines(cluster, BORIS) == [ANNOUNCEMENT_TEXT]
     world = await restart_from_backup(cluster, backup)
     await world.says(ORGANISER, "/desk")
-    assert "Объявление: 1" in await world.presses(ORGANISER, ru("task-restored-open"))
+    assert "Объявление: 1" in await world.presses(ORGANISER, ru("task-restored"))
     assert first_lines(world, BORIS) == [ANNOUNCEMENT_TEXT]
     await world.presses(ORGANISER, ru("restored-send"))
     assert first_lines(world, BORIS) == [ANNOUNCEMENT_TEXT, REPEAT_MARK]

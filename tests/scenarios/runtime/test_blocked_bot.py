@@ -37,7 +37,7 @@ async def test_blocking_and_unblocking_update_reachability(
     assert await unreachable_accounts(world) == []
     world.telegram.block(APPLICANT)
     await world.settle()
-    assert "пока без организации" in await world.says(APPLICANT, "/menu")
+    assert ru("menu-newcomer") in await world.says(APPLICANT, "/menu")
     assert await unreachable_accounts(world) == []
 
 

@@ -112,7 +112,7 @@ async def test_every_registration_step_is_idempotent(
     steps = [
         lambda: world.telegram.start(APPLICANT),
         lambda: queue_callback(world, APPLICANT, ru("consent-agree")),
-        lambda: queue_callback(world, APPLICANT, ru("menu-apply")),
+        lambda: queue_callback(world, APPLICANT, ru("newcomer-apply")),
         lambda: world.telegram.say(APPLICANT, users.participant(2).inn),
         lambda: world.telegram.say(APPLICANT, "/cancel"),
         lambda: world.telegram.say(APPLICANT, "/language"),
@@ -123,7 +123,7 @@ async def test_every_registration_step_is_idempotent(
     for step in steps:
         await _assert_redelivery_has_no_effect(world, step)
     await world.says(APPLICANT, "/menu")
-    await world.presses(APPLICANT, ru("menu-apply"), ru("form-delete"), ru("form-yes-delete"))
+    await world.presses(APPLICANT, ru("newcomer-apply"), ru("form-delete"), ru("form-yes-delete"))
     await world.says(APPLICANT, "/menu")
     await fill_application(world)
     world.clock.tick(minutes=1)  # stay within the limit of actions per minute
@@ -217,7 +217,7 @@ async def test_double_tap_on_consent_is_applied_once(world: World, label: str) -
     await world.settle()
     agreed = label == ru("consent-agree")
     assert await world.rows("SELECT COUNT(*) FROM consents") == [(int(agreed),)]
-    assert ("пока без организации" in world.screen(APPLICANT)) == agreed
+    assert (ru("menu-newcomer") in world.screen(APPLICANT)) == agreed
 
 
 async def test_double_tap_in_a_form_moves_one_step(world: World) -> None:

@@ -115,8 +115,8 @@ def error_notices(world: World) -> list[str]:
 async def test_failed_update_is_not_retried(world: World) -> None:
     await start_and_consent(world, APPLICANT)
     break_route(world, StartApplication)
-    message = world.find_message_with_button(APPLICANT, ru("menu-apply"))
-    world.telegram.press_label(APPLICANT, message, ru("menu-apply"))
+    message = world.find_message_with_button(APPLICANT, ru("newcomer-apply"))
+    world.telegram.press_label(APPLICANT, message, ru("newcomer-apply"))
     [update] = await world.fetch_updates()
     await world.settle()
     assert await world.rows("SELECT COUNT(*) FROM handled_updates WHERE error_code <> ''") == [(1,)]
@@ -124,7 +124,7 @@ async def test_failed_update_is_not_retried(world: World) -> None:
     world.app.update_receiver._seen_updates.clear()  # as after a restart
     await world.app.update_receiver.accept(update)
     await world.app.update_receiver.shut_down()
-    assert "пока без организации" in world.screen(APPLICANT), "a repeat shows the current state"
+    assert ru("menu-newcomer") in world.screen(APPLICANT), "a repeat shows the current state"
     assert await world.rows("SELECT COUNT(*) FROM handled_updates WHERE error_code <> ''") == [(1,)]
 
 

@@ -147,7 +147,7 @@ async def test_removed_organiser_cannot_continue_a_form(world: World, form: Form
     await _continue_form(world, ORGANISER, form)
     assert await _snapshot(world) == before
     transcript = "\n".join(texts(world, ORGANISER))
-    assert "пока без организации" in transcript, "the menu replaces the form"
+    assert ru("menu-newcomer") in transcript, "the menu replaces the form"
     assert "устарел" in world.alert(ORGANISER) or form.text
     menu = await world.says(ORGANISER, "/menu")
     assert ru("form-resume") not in world.labels(ORGANISER), menu

@@ -67,7 +67,7 @@ async def test_valid_form_answers_are_not_throttled(world: World) -> None:
 
 async def test_form_can_be_answered_with_an_empty_bucket(world: World) -> None:
     await start_and_consent(world, USER)
-    await world.presses(USER, ru("menu-apply"))
+    await world.presses(USER, ru("newcomer-apply"))
     prompt = await world.says(USER, users.participant(2).inn)
     for _ in range(25):
         await world.says(USER, "/help")
@@ -81,7 +81,7 @@ async def test_form_can_be_answered_with_an_empty_bucket(world: World) -> None:
 
 async def test_repeated_invalid_answers_are_throttled(world: World) -> None:
     await start_and_consent(world, USER)
-    await world.presses(USER, ru("menu-apply"))
+    await world.presses(USER, ru("newcomer-apply"))
     before = len(world.messages(USER))
     for _ in range(60):
         await world.says(USER, "5499000019")

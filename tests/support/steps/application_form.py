@@ -37,7 +37,7 @@ async def fill_application_until(
     } | overrides
     if not world.messages(person):
         await start_and_consent(world, person)
-    await world.presses(person, ru("menu-apply"))
+    await world.presses(person, ru("newcomer-apply"))
     while (current := await current_question(world, person)) != question:
         assert current != REVIEW, f"the form never asked for {question}"
         reply = await world.says(person, answers[current])

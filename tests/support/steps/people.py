@@ -49,7 +49,7 @@ async def submit_application(
     world: World, participant: DemoParticipant, *, person: int = users.APPLICANT
 ) -> str:
     """Submit an organisation's application as `person` and return their screen."""
-    if ru("menu-apply") not in str([m["buttons"] for m in world.messages(person)]):
+    if ru("newcomer-apply") not in str([m["buttons"] for m in world.messages(person)]):
         await start_and_consent(world, person)
     await apply_for(world, participant, user_id=person)
     return world.screen(person)

@@ -86,7 +86,7 @@ async def connect_the_group(story: Story) -> Messenger:
 async def apply_in_the_chat(story: Story, director: ChatDirector) -> None:
     chat = director.chat
     person = director.person
-    await chat.presses("menu-apply")
+    await chat.presses("newcomer-apply")
     await chat.send(person.short_name)
     role = story.label(f"cluster-role-{person.cluster_role}")
     if role not in await chat.labels():

@@ -77,7 +77,7 @@ async def test_english_demo_opens_with_four_things_to_try(
         assert re.findall("[А-я]+", await page.inner_text("body")) == []
         await page.go_back()
     await page.go_forward()
-    await expect(button(page, en("menu-apply"))).to_be_visible()
+    await expect(button(page, en("newcomer-apply"))).to_be_visible()
     await expect(page.locator("#messages")).not_to_contain_text("INN")
 
 
@@ -96,7 +96,7 @@ async def test_english_browser_is_offered_the_english_demo_and_the_russian_one_i
     await page.go_back()
     await button(page, "Open the Russian demo").click()
     await page.get_by_role("link", name="Нина Новичкова").click()
-    await expect(button(page, ru("menu-apply"))).to_be_visible()
+    await expect(button(page, ru("newcomer-apply"))).to_be_visible()
 
 
 async def _open_in_english(context: BrowserContext, address: str) -> Page:
@@ -112,6 +112,6 @@ async def _open_chat_and_consent(context: BrowserContext, address: str, person: 
     for label in ("Начать", ru("consent-agree")):
         await button(page, label).click()
     await expect(
-        button(page, ru("menu-apply")).or_(button(page, ru("menu-tasks"))).first
+        button(page, ru("newcomer-apply")).or_(button(page, ru("menu-tasks"))).first
     ).to_be_visible()
     return page

@@ -188,7 +188,7 @@ async def test_organiser_removed_mid_form_cannot_reject(
     await world.presses(users.SECOND_ORGANISER, "Отклонить")
     await remove_organiser(world, users.SECOND_ORGANISER)
     await world.says(users.SECOND_ORGANISER, "не годится")
-    assert "пока без организации" in world.screen(users.SECOND_ORGANISER)
+    assert ru("menu-newcomer") in world.screen(users.SECOND_ORGANISER)
     assert await world.rows("SELECT status FROM applications") == [("pending",)]
 
 

@@ -37,4 +37,4 @@ async def test_chat_reads_the_same_with_no_break_spaces(world: World, monkeypatc
     assert world.labels(APPLICANT) == labels
     await world.presses(APPLICANT, ru("consent-agree"))
     assert world.find_messages(APPLICANT, "menu-newcomer")
-    await world.presses(APPLICANT, ru("menu-apply"))
+    await world.presses(APPLICANT, ru("newcomer-apply"))

@@ -122,6 +122,7 @@ ABSENTEE_VOTE = RecordType[AbsenteeVote](
 )
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowBallots, marker=Marker.BALLOT)
+routes.shortcut(callbacks.NewAbsenteeVote(), "shortcut-ballot", 4)
 
 
 # The card

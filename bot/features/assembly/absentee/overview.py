@@ -256,6 +256,7 @@ def _list_staff_tasks(request: Request) -> list[Task]:
                     priority=PRIORITY_AT_RISK,
                     detail=title,
                     icon=Icon.PHONE,
+                    marker=Marker.BALLOT,
                 )
             )
     return tasks

@@ -95,6 +95,7 @@ MEETING = RecordType[Meeting](
 )
 
 routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowMeetings, marker=Marker.MEETING)
+routes.shortcut(callbacks.NewMeeting(), "shortcut-meeting", 3)
 routes.tab(MenuSection.MEETINGS, callbacks.ShowMeetings(), "meetings-upcoming", 1)
 routes.tab(MenuSection.MEETINGS, callbacks.ShowPastMeetings(), "meetings-past", 2)
 routes.job(services.INVITE_JOB)(services.update_invitations)

@@ -83,6 +83,7 @@ POLL = RecordType[Poll](
 )
 
 routes = Routes(Permission.READ, section=callbacks.ShowBallots, marker=Marker.POLL)
+routes.shortcut(callbacks.NewPoll(), "shortcut-ask", 2)
 
 
 @routes.page(callbacks.ShowPolls, path="/polls")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from dataclasses import replace
 
 from bot.features.documents import callbacks, forms, policies
 from bot.features.documents.models import Comment, Conclusion, Review
@@ -37,6 +38,7 @@ from bot.framework.screen import (
     Marker,
     Meta,
     Options,
+    Row,
     Screen,
     Text,
     joined,
@@ -363,7 +365,10 @@ def list_tasks(request: Request) -> list[Task]:
             button = Button(
                 Text("review-answer-task-button"), callbacks.ShowReview(version.review_id)
             )
-            tasks.append(Task(None, text, button, detail=version_title(version), icon=Icon.FILE))
+            task = Task(None, text, button, detail=version_title(version), icon=Icon.FILE)
+            count = services.count_unanswered(request, version.review_id)
+            waiting = Text.of("review-answer-task-count", count=count)
+            tasks.append(replace(task, in_chat=Row(version.title, [waiting], link=button.callback)))
     return tasks
 
 

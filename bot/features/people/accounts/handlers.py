@@ -284,7 +284,7 @@ routes.menu_entry(
 routes.menu_entry(
     callbacks.OpenWebsite(),
     "menu-website",
-    88,
+    84,
     is_hidden=lambda request: not _can_open_website(request),
     is_pinned=True,
 )

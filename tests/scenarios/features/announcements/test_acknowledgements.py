@@ -63,8 +63,8 @@ async def test_one_press_ticks_the_notice_and_ends_the_task(asked: World) -> Non
     assert asked.labels(ANNA)[0] == ticked(ru("announcement-acknowledge"))
     await wait(asked)
     assert "Ответили: 1 из 2" in asked.screen(ORGANISER)
-    assert "Ждём вашего ответа" not in await asked.says(ANNA, "/desk")
-    assert "Ждём вашего ответа" in await asked.says(BORIS, "/desk")
+    assert "Прочитать до" not in await asked.says(ANNA, "/desk")
+    assert "Прочитать до" in await asked.says(BORIS, "/desk")
     assert "Ответы на запросы: 1" in await download_personal_data(asked, ANNA)
 
 
@@ -149,7 +149,7 @@ async def test_the_silent_are_reminded_and_then_become_a_task_for_staff(asked: W
     await wait(asked, days=7)
     assert [len(texts(asked, person, "Напоминание")) for person in (ANNA, BORIS)] == [0, 1]
     assert "Не ответила 1 организация" in await asked.says(ORGANISER, "/desk")
-    assert "+7 383 000-00-07" in await asked.presses(ORGANISER, ru("call-list-button"))
+    assert "+7 383 000-00-07" in await asked.presses(ORGANISER, "Не ответила 1 организация")
     await asked.presses(BORIS, ru("announcement-acknowledge"))
     assert "срок прошёл" not in await asked.says(ORGANISER, "/desk")
 

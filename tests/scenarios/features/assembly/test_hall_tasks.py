@@ -38,7 +38,9 @@ async def begin(world: World) -> None:
 
 
 async def has_task_count(world: World, person: int, count: int) -> bool:
-    return ru("menu-task-count", count=count) in await world.says(person, "/menu")
+    tasks = await world.says(person, "/desk")
+    await world.says(person, "/menu")
+    return ru("task-count", count=count) in tasks
 
 
 @pytest.mark.parametrize("answers", [[], ["rsvp-coming"]])
@@ -51,7 +53,7 @@ async def test_checking_in_is_a_task_from_the_start_until_it_is_done(
 
     assert await has_task_count(world, IMPLANT, 1)
     assert meeting.title in await world.presses(IMPLANT, ru("menu-tasks"))
-    await world.presses(IMPLANT, ru("task-check-in-button"), ru("attendance-here-in_person"))
+    await world.presses(IMPLANT, ru("task-check-in"), ru("attendance-here-in_person"))
     assert await has_task_count(world, IMPLANT, 0)
 
 
@@ -79,9 +81,7 @@ async def test_an_open_ballot_is_a_task_until_the_vote_or_the_count(
     assert ru("task-hall-vote") in await browser.opens("/")
     assert ru("task-empty") not in browser.text
 
-    await world.presses(
-        IMPLANT, ru("menu-tasks"), ru("task-hall-vote-button"), ru("ballot-choice-for")
-    )
+    await world.presses(IMPLANT, ru("menu-tasks"), ru("task-hall-vote"), ru("ballot-choice-for"))
     assert ru("task-empty") in await browser.opens("/")
     assert await has_task_count(world, CERAMICS, 1)
     await assembly.close_ballot(world, ballot)

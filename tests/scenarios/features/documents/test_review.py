@@ -99,10 +99,10 @@ async def test_only_those_who_have_not_answered_are_reminded(cluster: World):
     people = (FIRST, SECOND, THIRD)
     assert [len(texts(cluster, each, "Напоминание")) for each in people] == [0, 0, 2]
     tasks = [await cluster.says(each, "/desk") for each in people]
-    assert ["Ждём вашего ответа" in text for text in tasks] == [False, False, True]
+    assert ["Срок прошёл" in text for text in tasks] == [False, False, True]
     staff_tasks = await cluster.says(ORGANISER, "/desk")
     assert "Не ответила 1 организация" in staff_tasks
-    assert ru("review-answer-task") in staff_tasks
+    assert ru("review-answer-task-count", count=1) in staff_tasks
 
 
 async def test_staff_enter_no_comments_or_a_comment_for_an_organisation(cluster: World):
@@ -220,7 +220,7 @@ async def test_deleting_a_wrong_file_takes_its_remarks_and_the_response(cluster:
     assert await cluster.rows("SELECT id FROM review_comments") == []
     assert ("Замечания.docx",) not in await cluster.rows("SELECT name FROM files")
     assert "0 из 3" in cluster.screen(FIRST)
-    assert "Ждём вашего ответа" in await cluster.says(FIRST, "/desk")
+    assert "Дать замечания до" in await cluster.says(FIRST, "/desk")
 
 
 async def test_remarks_beyond_the_limit_stay_in_the_file(cluster: World, monkeypatch):
@@ -356,7 +356,7 @@ async def test_a_second_review_closes_the_first_and_shows_the_changes(cluster: W
     await open_review(cluster)
     await wait(cluster)
 
-    assert (await cluster.says(SECOND, "/desk")).count("Ждём вашего ответа") == 1
+    assert (await cluster.says(SECOND, "/desk")).count("Дать замечания до") == 1
     assert "100 75" in await cluster.presses(FIRST, ru("version-changes"))
     await return_file(cluster, FIRST, word.with_comment(sent_file(75), "удваивает", "Нереально"))
     assert await cluster.rows(REMARKS) == [("1. Цели", "Нереально")] * 2

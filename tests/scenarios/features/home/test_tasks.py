@@ -30,7 +30,7 @@ async def test_organiser_accepts_an_application_from_tasks(world: World) -> None
     await submit_application(world, users.participant(2))
     tasks = await world.says(users.ORGANISER, "/desk")
     assert "ООО «Обь-Имплант» хочет вступить" in tasks
-    await world.presses(users.ORGANISER, ru("task-application-button"), ru("application-accept"))
+    await world.presses(users.ORGANISER, "хочет вступить", ru("application-accept"))
     assert "хочет вступить" not in await world.says(users.ORGANISER, "/desk")
 
 

@@ -66,7 +66,7 @@ async def test_welcome_link_leads_through_consent_and_a_code_to_the_listing(worl
     assert f"Почта {EMAIL} подтверждена" in menu
     assert NAME in menu
     assert ru("menu-ballots") in await world.all_labels(VERA)
-    assert ru("menu-on-the-list") not in await world.all_labels(VERA)
+    assert ru("newcomer-sign-in") not in await world.all_labels(VERA)
 
 
 @pytest.mark.parametrize("text", ["{}", "Одноразовый код: {}"])
@@ -91,8 +91,8 @@ async def test_code_in_a_forwarded_sentence_is_cancelled_and_not_stored(world: W
 
 async def test_person_without_a_role_is_first_offered_the_list(world: World) -> None:
     await start_and_consent(world, VERA)
-    assert world.labels(VERA)[0] == ru("menu-on-the-list")
-    await world.presses(VERA, ru("menu-on-the-list"))
+    assert world.labels(VERA)[0] == ru("newcomer-sign-in")
+    await world.presses(VERA, ru("newcomer-sign-in"))
     await world.says(VERA, "orlova@lad.exampel")
     assert f"отправленного на {EMAIL}" in await world.says(VERA, EMAIL)
     assert "В коде 8 цифр" in await world.says(VERA, "1234")
@@ -271,7 +271,7 @@ async def test_cluster_without_email_or_website_offers_neither(tmp_path: Path) -
     world.telegram.add_person("Вера", person_id=VERA)
     await world.starts(VERA, "email")
     assert "почта не настроена" in await world.presses(VERA, ru("consent-agree"))
-    assert not {ru("menu-on-the-list"), ru("menu-website")} & {*await world.all_labels(VERA)}
+    assert not {ru("newcomer-sign-in"), ru("menu-website")} & {*await world.all_labels(VERA)}
     await world.presses(VERA, ru("menu-preferences"), ru("menu-account"))
     assert ru("account-add-email") not in await world.all_labels(VERA)
     await world.close()

@@ -36,7 +36,7 @@ async def test_applicant_who_pastes_company_details_applies_in_six_actions(
     await register_organisers(world)
     await start_and_consent(world, APPLICANT)
 
-    await world.presses(APPLICANT, ru("menu-apply"))
+    await world.presses(APPLICANT, ru("newcomer-apply"))
     await world.says(APPLICANT, requisites_text(MAKER))
     await world.presses(APPLICANT, ru("cluster-role-supplier"))
     await world.says(APPLICANT, name)
@@ -102,7 +102,7 @@ async def test_form_does_not_reveal_whether_an_organisation_is_known(
 async def test_name_alone_is_enough_where_identifiers_are_optional(world: World) -> None:
     await make_identifiers_optional(world)
     await start_and_consent(world, APPLICANT)
-    await world.presses(APPLICANT, ru("menu-apply"))
+    await world.presses(APPLICANT, ru("newcomer-apply"))
     await world.says(APPLICANT, "Acme Ltd", ru("cluster-role-supplier"), "John Smith")
     assert "Не хватает кода страны" in await world.says(APPLICANT, "(415) 555-0123")
     assert "ИНН" not in await world.says(APPLICANT, "+1 (415) 555-0123")

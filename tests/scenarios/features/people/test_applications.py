@@ -68,7 +68,7 @@ async def test_accepting_gives_the_vote_at_once(cluster: World) -> None:
     assert "ООО «Обь-Имплант» хочет вступить" in await cluster.says(ORGANISER, "/desk")
 
     assert ru("application-status-accepted") in await cluster.presses(
-        ORGANISER, ru("task-application-button"), ru("application-accept")
+        ORGANISER, "хочет вступить", ru("application-accept")
     )
 
     assert await cluster.rows(ORGANISATIONS) == [(MAKER.short_name, MAKER.inn, "votes")]

@@ -89,7 +89,7 @@ async def test_erasure_leaves_the_vote_and_no_personal_data(cluster: World) -> N
     assert str(cluster.messages(COLLEAGUE)).count("Данные основного представителя стёрты") == 1
     assert ("listing_ended",) in await cluster.rows("SELECT act FROM activity")
     await start_and_consent(cluster, APPLICANT)
-    assert "пока без организации" in cluster.screen(APPLICANT)
+    assert ru("menu-newcomer") in cluster.screen(APPLICANT)
 
 
 async def test_erasure_withdraws_a_pending_application(world: World) -> None:

@@ -40,8 +40,8 @@ async def test_newcomer_reads_the_consent_and_agrees(world: World) -> None:
     ]
 
     menu = await world.presses(users.STRANGER, ru("consent-agree"))
-    assert "Степан Прохожий, пока без организации" in menu
-    assert ru("menu-apply") in world.labels(users.STRANGER)
+    assert ru("menu-newcomer") in menu
+    assert ru("newcomer-apply") in world.labels(users.STRANGER)
 
 
 async def test_consent_is_saved_with_version_hash_and_time(world: World) -> None:
@@ -64,7 +64,7 @@ async def test_language_defaults_to_telegrams_and_can_be_switched(
     assert "Consent to" in await world.presses(users.FOREIGNER, ru("language-en"))
     menu = await world.presses(users.FOREIGNER, en("consent-agree"))
     assert "no organisation yet" in menu
-    assert en("menu-apply") in world.labels(users.FOREIGNER)
+    assert en("newcomer-apply") in world.labels(users.FOREIGNER)
 
 
 async def test_declining_consent_saves_nothing(world: World) -> None:
@@ -92,7 +92,7 @@ async def test_question_before_consent_shows_the_operators_address(world: World)
     assert "Организаторам можно написать, как только вы согласитесь" in answer
     assert "АО «Обской медтехнопарк», 630000, г. Новосибирск, ул. Примерная, д. 1" in answer
     await world.presses(users.STRANGER, ru("consent-agree"))
-    assert ru("menu-apply") in str(world.messages(users.STRANGER))
+    assert ru("newcomer-apply") in str(world.messages(users.STRANGER))
 
 
 async def test_help_is_available_before_consent(world: World) -> None:

@@ -51,7 +51,7 @@ async def test_cancel_saves_the_draft(world: World) -> None:
 async def test_draft_in_english(world: World) -> None:
     foreigner = users.FOREIGNER
     await world.starts(foreigner)
-    await world.presses(foreigner, en("consent-agree"), en("menu-apply"))
+    await world.presses(foreigner, en("consent-agree"), en("newcomer-apply"))
     prompt = await world.says(foreigner, "5499000025")
     assert "Organisation’s name" in prompt
     assert "draft" in await world.says(foreigner, "/cancel")
@@ -61,7 +61,7 @@ async def test_draft_in_english(world: World) -> None:
 async def test_applying_again_offers_the_draft(world: World) -> None:
     prompt = await fill_application_until(world, "name")
     await world.says(APPLICANT, "/menu")
-    offer = await world.presses(APPLICANT, ru("menu-apply"))
+    offer = await world.presses(APPLICANT, ru("newcomer-apply"))
     assert "Остался черновик\nЗаявка организации" in offer
     assert world.labels(APPLICANT) == [ru("form-resume"), ru("form-start-over"), ru("form-delete")]
     assert await world.presses(APPLICANT, ru("form-resume")) == prompt
@@ -96,11 +96,11 @@ async def test_answers_sent_during_downtime_are_processed_on_startup(
 async def test_starting_over_needs_confirmation_and_discards_the_answers(world: World) -> None:
     prompt = await fill_application_until(world, "name")
     await world.says(APPLICANT, "/start")
-    confirmation = await world.presses(APPLICANT, ru("menu-apply"), ru("form-start-over"))
+    confirmation = await world.presses(APPLICANT, ru("newcomer-apply"), ru("form-start-over"))
     assert "Все ответы этого черновика будут удалены" in confirmation
     assert await world.presses(APPLICANT, ru("form-back")) == prompt
     await world.says(APPLICANT, "/start")
-    await world.presses(APPLICANT, ru("menu-apply"), ru("form-start-over"))
+    await world.presses(APPLICANT, ru("newcomer-apply"), ru("form-start-over"))
     assert "Вставьте реквизиты" in await world.presses(APPLICANT, ru("form-yes-start-over"))
     assert "Название организации" in await world.says(APPLICANT, "5499000025")
     assert users.participant(2).short_name not in str(
@@ -115,7 +115,7 @@ async def test_button_of_a_discarded_draft_is_out_of_date(world: World) -> None:
     await world.says(APPLICANT, "/menu")
     await world.presses(
         APPLICANT,
-        ru("menu-apply"),
+        ru("newcomer-apply"),
         ru("form-start-over"),
         ru("form-yes-start-over"),
         ru("form-cancel"),
@@ -154,7 +154,7 @@ async def test_form_without_answers_leaves_no_draft(world: World) -> None:
     reply = await world.presses(APPLICANT, ru("form-cancel"))
     assert ru("task-draft") not in reply
     assert await world.rows("SELECT COUNT(*) FROM drafts") == [(0,)]
-    assert world.labels(APPLICANT)[0] == ru("menu-apply")
+    assert world.labels(APPLICANT)[0] == ru("newcomer-apply")
 
 
 async def test_forged_navigation_at_the_first_question_is_refused(world: World) -> None:
@@ -270,7 +270,7 @@ async def test_cancelled_prompt_returns_to_the_card(world: World) -> None:
 
 async def test_saved_draft_can_be_deleted(world: World) -> None:
     await start_and_consent(world, APPLICANT)
-    await world.presses(APPLICANT, ru("menu-apply"))
+    await world.presses(APPLICANT, ru("newcomer-apply"))
     await world.says(APPLICANT, users.participant(3).inn)
     assert "ответы сохранены в черновике" in await world.says(APPLICANT, ru("form-cancel").lower())
     assert "Удалить черновик «Заявка организации»?" in await world.presses(

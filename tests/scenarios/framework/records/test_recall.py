@@ -86,7 +86,7 @@ async def test_corrections_and_reminders_go_with_the_record(cluster: World) -> N
     await delete(cluster)
     await wait(cluster, days=3)
     assert not texts(cluster, ANNA, "Пароль 1234")
-    assert "Ждём вашего ответа" not in await cluster.says(ANNA, "/desk")
+    assert ru("task-empty") in await cluster.says(ANNA, "/desk")
 
 
 async def test_two_organisers_who_delete_at_once_recall_once(cluster: World) -> None:

@@ -19,7 +19,7 @@ VOTER = VOTER_BASE + 2
 
 async def test_unconfirmed_reply_is_resent_and_marked_as_a_repeat(world: World) -> None:
     await start_and_consent(world, users.STRANGER)
-    await world.presses(users.STRANGER, ru("menu-apply"))
+    await world.presses(users.STRANGER, ru("newcomer-apply"))
     world.telegram.faults.add(Fault("lost", method="sendmessage", times=1))
     await world.says(users.STRANGER, "5499000018")
     first, second = world.messages(users.STRANGER)[-2:]
@@ -128,7 +128,7 @@ async def test_new_message_is_answered_while_an_earlier_reply_keeps_failing(
     has_written_again.set()
     await world.app.update_receiver.drain()
 
-    assert ru("menu-apply") in world.labels(users.STRANGER)
+    assert ru("newcomer-apply") in world.labels(users.STRANGER)
     assert limiter.clock() - written_at < 10, "simulated seconds"
 
 

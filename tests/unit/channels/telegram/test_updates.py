@@ -245,7 +245,7 @@ async def test_user_without_a_visible_name_is_shown_by_id(world: World) -> None:
     person = world.telegram.add_person("\u200b\u202e", person_id=909)
     assert person.id == 909
     await start_and_consent(world, 909)
-    assert "909, пока без организации" in world.screen(909)
+    assert ("909",) in await world.rows("SELECT name FROM people")
 
 
 async def test_expired_callback_is_answered_with_new_messages(

@@ -42,7 +42,7 @@ async def list_answers(world: World, meeting: Meeting) -> list[Rsvp | None]:
 
 @pytest.mark.essential
 async def test_rsvp_takes_one_press_and_can_be_changed(world: World, meeting: Meeting) -> None:
-    assert "Ждём вашего ответа" in await press(world, IMPLANT, ShowTasks())
+    assert "Ответить до" in await press(world, IMPLANT, ShowTasks())
     receipt = await world.presses(IMPLANT, ru("rsvp-coming"))
     assert "Ответ записан: ООО «Обь-Имплант» — «Буду очно»" in receipt
     assert len(receipt.splitlines()) == 2
@@ -51,7 +51,7 @@ async def test_rsvp_takes_one_press_and_can_be_changed(world: World, meeting: Me
         world, meeting, IMPLANT
     )
     assert ticked(ru("rsvp-online")) in world.labels(IMPLANT)
-    assert "Ждём вашего ответа" not in await press(world, IMPLANT, ShowTasks())
+    assert "Ответить до" not in await press(world, IMPLANT, ShowTasks())
 
 
 async def test_repeated_rsvp_is_journalled_once(world: World, meeting: Meeting) -> None:

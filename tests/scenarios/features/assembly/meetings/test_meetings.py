@@ -451,7 +451,7 @@ async def test_those_coming_get_one_reminder_and_the_meeting_closes_itself(clust
     assert not (await load(cluster)).closed_at
     await wait(cluster, hours=10)
     assert (await load(cluster)).closed_at
-    assert "Ждём вашего ответа" not in await cluster.says(THIRD, "/desk")
+    assert ru("task-empty") in await cluster.says(THIRD, "/desk")
 
 
 async def test_whoever_joins_later_gets_the_notice_once(cluster: World) -> None:

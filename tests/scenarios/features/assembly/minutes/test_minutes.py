@@ -213,7 +213,7 @@ async def test_changed_results_must_be_reissued(world: World, meeting: Meeting, 
     assert "нужно переиздать" in await world.presses(CHAIR, ru("minutes-sign"))
     assert ru("minutes-sign") not in world.labels(CHAIR)
     assert "переиздать протокол" in await world.says(ORGANISER, "/desk")
-    await world.presses(ORGANISER, ru("task-minutes-reissue-button"), ru("form-send-minutes_issue"))
+    await world.presses(ORGANISER, ru("task-minutes-reissue"), ru("form-send-minutes_issue"))
     assert "Протокол № 1 от 2 марта 2026 г., редакция 2" in world.screen(MEMBER)
     assert "новая редакция" in await force_signature(world, meeting, CHAIR, edition=1)
     assert await count_decisions(world) == 0
@@ -441,7 +441,7 @@ async def test_an_edition_replaces_the_unsent_message_of_the_one_before(
 async def test_tasks_lead_from_the_meeting_to_the_signature(world: World, meeting: Meeting):
     await as_organiser(world, lambda request: close_meeting(request, meeting))
     assert "оформить протокол" in await world.says(ORGANISER, "/desk")
-    await world.presses(ORGANISER, ru("task-minutes-issue-button"), ru("form-send-minutes_issue"))
+    await world.presses(ORGANISER, ru("task-minutes-issue"), ru("form-send-minutes_issue"))
 
     assert "протокол" not in await world.says(ORGANISER, "/desk")
     for _day in range(14):
@@ -451,7 +451,7 @@ async def test_tasks_lead_from_the_meeting_to_the_signature(world: World, meetin
     assert "Демидова Анна Павловна, +73830000001" in await world.says(ORGANISER, "/desk")
     assert "протокол" not in await world.says(MEMBER, "/desk")
     await world.says(CHAIR, "/desk")
-    await CountedChat(world, CHAIR).presses(ru("task-minutes-sign-button"), ru("minutes-sign"))
+    await CountedChat(world, CHAIR).presses(ru("task-minutes-sign"), ru("minutes-sign"))
     for account in (ORGANISER, CHAIR):
         assert "протокол" not in await world.says(account, "/desk")
 
@@ -469,14 +469,11 @@ async def test_reminder_signs_in_one_press_and_is_then_not_repeated(world: World
     assert await count_decisions(world) == 1
 
 
-async def test_task_buttons_name_the_job_once_and_the_meeting(world: World, meeting: Meeting):
+async def test_tasks_name_the_job_and_the_meeting(world: World, meeting: Meeting):
     for each in (meeting, await hold_meeting(world, title="Совет")):
         await as_organiser(world, lambda request, each=each: close_meeting(request, each))
     assert "Совет · 2 марта" in await world.says(ORGANISER, "/desk")
-    assert any(
-        label.startswith(f"{ru('task-minutes-issue-button')}: Совет")
-        for label in world.labels(ORGANISER)
-    )
+    assert world.labels(ORGANISER).count(ru("task-minutes-issue")) == 2
 
 
 async def test_final_absentee_results_need_no_issue_but_may_be_signed(world: World):

@@ -42,7 +42,7 @@ async def let_cards_refresh(world: World) -> None:
 
 
 async def is_awaited(world: World, person: int) -> bool:
-    return "Ждём вашего ответа" in await world.says(person, "/desk")
+    return "Ответить до" in await world.says(person, "/desk")
 
 
 async def read_grid(world: World, person: int) -> str:

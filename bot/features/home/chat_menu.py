@@ -1,0 +1,165 @@
+"""The chat's menu: who the user is, what waits for them, and where they can go."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from operator import attrgetter, itemgetter
+
+from bot.features.home import callbacks, dashboard_sections, my_tasks, standing, views
+from bot.framework.feature import RARE_POSITION, MenuEntry, MenuSection, Task
+from bot.framework.forms.engine import Draft
+from bot.framework.forms.services import find_unfinished_draft
+from bot.framework.forms.views import resume_draft_button
+from bot.framework.menu import SECTION_LABELS, group_tabs, list_entries
+from bot.framework.permissions import Permission
+from bot.framework.request import Request
+from bot.framework.screen import Block, Button, Heading, Quoted, Row, Screen, Text, lines, screen
+
+MAX_PREVIEWS = 2
+"""How many tasks or events the menu names."""
+
+_TASKS_ROW = 1
+_SHORTCUTS_ROW = 2
+_FIRST_SECTIONS_ROW = 3
+_STAFF_SECTIONS = (
+    MenuSection.MEETINGS,
+    MenuSection.BALLOTS,
+    MenuSection.PARTICIPANTS,
+    MenuSection.ROADMAP,
+)
+"""Those for which the shortcuts leave room. The others go under "More"."""
+
+_SIGN_IN_ENTRY = "menu-on-the-list"
+_NEWCOMER_LABELS = {_SIGN_IN_ENTRY: Text("newcomer-sign-in"), "menu-apply": Text("newcomer-apply")}
+"""The entries that answer the newcomer's question, from a package above this one."""
+
+
+def menu_screen(request: Request) -> Screen:
+    entries = [entry for entry in list_entries(request) if not entry.is_setting]
+    draft = find_unfinished_draft(request)
+    if request.has_permission(Permission.READ):
+        menu = _member_menu(request, entries, draft)
+    elif standing.is_newcomer(request):
+        menu = _newcomer_menu(request, entries)
+    else:
+        menu = screen(_heading(request), buttons=_list_outsider_buttons(entries))
+    if draft is not None:
+        menu = menu.append(views.draft_callout(request, draft))
+    return replace(menu, source=callbacks.ShowMenu())
+
+
+def _heading(request: Request) -> Heading:
+    return Heading(request.app.cluster_name, summary=standing.describe(request))
+
+
+def _newcomer_menu(request: Request, entries: Sequence[MenuEntry]) -> Screen:
+    if_listed = Text("newcomer-ask-for-invitation")
+    if _SIGN_IN_ENTRY in map(attrgetter("label"), entries):
+        if_listed = Text("newcomer-if-listed")
+    if_not = Text("newcomer-if-not-short")
+    if request.store.cluster_settings.get().requires_identifiers:
+        if_not = Text("newcomer-if-not")
+    buttons = []
+    for button in _list_outsider_buttons(entries):
+        buttons.append(replace(button, label=_NEWCOMER_LABELS.get(button.label.key, button.label)))
+    warning = standing.unlisted_email_callout(request)
+    return screen(Heading(Text("menu-newcomer")), if_listed, if_not, warning, buttons=buttons)
+
+
+def _list_outsider_buttons(entries: Sequence[MenuEntry]) -> list[Button]:
+    """Give each button a row. There is room for the first rare one too: writing to the staff."""
+    buttons = [button.in_row(1) for button in _build_section_buttons(entries).values()]
+    for entry in entries:
+        if entry.position > RARE_POSITION:
+            buttons.append(_entry_button(entry))
+        elif entry.section is None:
+            buttons.append(_entry_button(entry).in_row(len(buttons) + 1))
+    return buttons
+
+
+def _member_menu(request: Request, entries: Sequence[MenuEntry], draft: Draft | None) -> Screen:
+    """Return the menu of a member or an organiser. Setting up the cluster precedes all tasks."""
+    tasks = my_tasks.sort_tasks(my_tasks.list_tasks(request))
+    show_tasks = Button(Text("menu-tasks"), callbacks.ShowTasks(), count=len(tasks), row=_TASKS_ROW)
+    urgent = dashboard_sections.find_urgent(request)
+    blocks: Sequence[Block]
+    if urgent and urgent.primary_button:
+        blocks = [Quoted(*urgent.blocks)]
+        buttons = [urgent.primary_button.in_row(_TASKS_ROW), show_tasks]
+    elif tasks:
+        blocks = _preview_tasks(request, tasks, draft)
+        buttons = [show_tasks.as_primary()]
+    else:
+        blocks = [Text("menu-no-tasks"), *_preview_events(request)]
+        buttons = []
+    buttons += _list_shortcuts(request) + _list_member_buttons(request, entries)
+    return screen(_heading(request), *blocks, buttons=buttons)
+
+
+def _preview_tasks(request: Request, tasks: Sequence[Task], draft: Draft | None) -> list[Text]:
+    """Name the first tasks, and count the rest. A draft is shown apart, in the place of one."""
+    count = MAX_PREVIEWS
+    if draft is not None:
+        tasks = [task for task in tasks if task.button != resume_draft_button(draft)]
+        count -= 1
+    previews = [_preview(my_tasks.chat_row(request, task)) for task in tasks[:count]]
+    if len(tasks) > count:
+        previews.append(Text.of("task-more", count=len(tasks) - count))
+    return previews
+
+
+def _preview_events(request: Request) -> list[Text]:
+    """Name the next event of each feature, such as a meeting and a milestone."""
+    events = []
+    for build_overview in request.app.features.overviews:
+        events += sorted(build_overview(request).coming, key=itemgetter(0))[:1]
+    events.sort(key=itemgetter(0))
+    return [_preview(my_tasks.event_chat_row(request, *event)) for event in events[:MAX_PREVIEWS]]
+
+
+def _preview(row: Row) -> Text:
+    return lines(row.title, *(Text.of("menu-detail", text=detail) for detail in row.details))
+
+
+def _list_shortcuts(request: Request) -> list[Button]:
+    buttons = []
+    for entry in sorted(request.app.features.shortcuts, key=attrgetter("position")):
+        if entry.is_visible_to(request):
+            marker = my_tasks.find_marker(request, entry.callback)
+            label = my_tasks.with_marker(marker, Text(entry.label))
+            buttons.append(Button(label, entry.callback, row=_SHORTCUTS_ROW).chat_only())
+    return buttons
+
+
+def _list_member_buttons(request: Request, entries: Sequence[MenuEntry]) -> list[Button]:
+    """Return the sections and the other entries. Those in view stand two to a row."""
+    sections = _build_section_buttons(entries)
+    in_view = list(sections.values())
+    others = []
+    if request.actor.is_organiser:
+        in_view = list(map(sections.pop, _STAFF_SECTIONS))
+        others = [sections.pop(MenuSection.MESSAGES), *sections.values()]
+    for entry in entries:
+        if entry.section:
+            continue
+        if entry.is_pinned:
+            others.append(_entry_button(entry).as_fallback())
+        elif entry.position >= RARE_POSITION or request.actor.is_organiser:
+            others.append(_entry_button(entry))
+        else:
+            in_view.append(_entry_button(entry))
+    pairs = [each.in_row(_FIRST_SECTIONS_ROW + index // 2) for index, each in enumerate(in_view)]
+    return pairs + others
+
+
+def _build_section_buttons(entries: Sequence[MenuEntry]) -> dict[MenuSection, Button]:
+    buttons = {}
+    for section, tabs in group_tabs(list(entries)).items():
+        buttons[section] = Button(SECTION_LABELS[section], tabs[0].callback)
+    buttons.pop(MenuSection.HOME, None)  # the menu itself is the chat's start page
+    return buttons
+
+
+def _entry_button(entry: MenuEntry) -> Button:
+    return Button(Text(entry.label), entry.callback)
