@@ -109,5 +109,5 @@ async def list_messages_of_days(world: World, days: int, *people: int) -> list[l
     texts_by_person = []
     for person, count in zip(people, counts, strict=True):
         texts = [message["text"] for message in world.messages(person)[count:]]
-        texts_by_person.append([text for text in texts if ru("note-title") not in text])
+        texts_by_person.append([text for text in texts if ru("note-why") not in text])
     return texts_by_person

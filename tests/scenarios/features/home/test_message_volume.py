@@ -49,7 +49,7 @@ class Chat:
     def _take_new(self) -> list[str]:
         new = [m for m in self._world.messages(self._account) if m["message_id"] not in self._seen]
         self._seen.update(message["message_id"] for message in new)
-        texts = [message["text"] for message in new if ru("note-title") not in message["text"]]
+        texts = [message["text"] for message in new if ru("note-why") not in message["text"]]
         self.note_count += len(new) - len(texts)
         return texts
 

@@ -49,7 +49,7 @@ async def go_to(world: World, day: date, hour: int = 9) -> None:
 
 def list_notes(world: World, account: int = ORGANISER) -> list[str]:
     texts = [message["text"] for message in world.messages(account)]
-    return [text for text in texts if ru("note-title") in text]
+    return [text for text in texts if ru("note-why") in text]
 
 
 async def add_milestone(world: World, text: str, owner: str, due: str) -> None:
