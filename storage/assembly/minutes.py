@@ -71,6 +71,9 @@ class MinutesRepository(Repository):
         """Return the latest edition of all minutes, the most recent meeting first."""
         return self._sql.list_of("list_latest_minutes", _edition_from_row)
 
+    def list_unsigned(self) -> list[Edition]:
+        return self._sql.list_of("list_unsigned_minutes", _edition_from_row)
+
     def list_valid(self) -> list[tuple[Edition, Content]]:
         """Return each meeting's latest edition that awaits no signature, the earliest first."""
         editions = []

@@ -47,6 +47,12 @@ FROM minutes WHERE meeting_id = :meeting_id ORDER BY edition DESC;
 -- Full scan: the list has all minutes.
 SELECT n.* FROM latest_minutes n JOIN meetings m ON m.id = n.meeting_id ORDER BY m.starts_at DESC, m.id DESC;
 
+-- name: list_unsigned_minutes
+-- List the latest editions that await a signature, unless their meeting is cancelled.
+-- Full scan: there are a few dozen editions a year.
+SELECT n.* FROM latest_minutes n JOIN meetings m ON m.id = n.meeting_id
+WHERE n.signed_at IS NULL AND n.needs_signature = 1 AND m.cancel_reason IS NULL ORDER BY m.id DESC;
+
 -- name: list_valid_minutes
 -- List each meeting's latest edition that is signed or needs no signature, with its content. The earliest meeting
 -- first.

@@ -14,7 +14,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.counting.choices import list_places, winning_options
 from bot.features.assembly.counting.rules import count_totals
 from bot.features.assembly.decisions import wording
-from bot.features.assembly.models import Ballot, Body, Outcome, RegisterEntry, Verdict
+from bot.features.assembly.models import Body, RegisterEntry, Verdict
 from bot.features.assembly.operations.ballots import decision_date
 from bot.features.assembly.views import body_name
 from bot.features.home.views import menu_button
@@ -45,10 +45,11 @@ EXPORT_NAME = "decisions"
 
 @dataclass(frozen=True)
 class _AwaitedResult:
-    """A ballot that will enter the register when its minutes are signed."""
+    """A resolution that will enter the register when its minutes are signed."""
 
-    ballot: Ballot
-    outcome: Outcome
+    words: Text
+    outcome: Text
+    link: Callback
     body_id: int
     decided_on: date
 
@@ -59,7 +60,8 @@ _Item = RegisterEntry | _AwaitedResult
 def register_screen(request: Request, body: Body | None = None) -> Screen:
     """Return the decisions of all bodies or of one, the latest first."""
     bodies = {each.id: each for each in request.store.bodies.list_all()}
-    items: list[_Item] = [*_list_awaited(request), *request.store.decisions.list_entries()]
+    items: list[_Item] = [*_list_awaited_ballots(request), *_list_awaited_typed(request)]
+    items += request.store.decisions.list_entries()
     items.sort(key=lambda item: item.decided_on, reverse=True)
     body_ids = {item.body_id for item in items}
 
@@ -99,7 +101,7 @@ def _list_filters(bodies: Sequence[Body], current: Callback) -> list[Button]:
     return [button.as_tab(is_chosen=button.callback == current) for button in buttons]
 
 
-def _list_awaited(context: Context) -> list[_AwaitedResult]:
+def _list_awaited_ballots(context: Context) -> list[_AwaitedResult]:
     ballots = []
     for ballot in context.store.ballots.list_unfinished():
         if ballot.awaits_signature and not ballot.is_procedural:
@@ -110,22 +112,49 @@ def _list_awaited(context: Context) -> list[_AwaitedResult]:
     results = []
     for ballot in ballots:
         outcome = count_totals(ballot, totals[ballot.id])
-        if outcome.winners or outcome.verdict is Verdict.ORDERED:
-            body_id = context.store.meetings.get(ballot.meeting_id).body_id
-            results.append(_AwaitedResult(ballot, outcome, body_id, decision_date(context, ballot)))
+        if outcome.verdict is Verdict.ORDERED:
+            words = wording.ordering_resolution(ballot.question, list_places(ballot, outcome))
+        elif outcome.winners:
+            words = wording.voted_resolution(ballot, winning_options(ballot, outcome))
+        else:
+            continue
+        result = _AwaitedResult(
+            words=words,
+            outcome=wording.outcome_text(ballot, outcome),
+            link=callbacks.ShowBallot(ballot.id),
+            body_id=context.store.meetings.get(ballot.meeting_id).body_id,
+            decided_on=decision_date(context, ballot),
+        )
+        results.append(result)
+    return results
+
+
+def _list_awaited_typed(context: Context) -> list[_AwaitedResult]:
+    """Return the typed resolutions of unsigned minutes, except those that are final already."""
+    store = context.store
+    results = []
+    for edition in store.minutes.list_unsigned():
+        content = store.minutes.load_content(edition)
+        texts = content.typed_texts
+        for decision in store.decisions.list_typed(edition.meeting_id):
+            texts.pop(str(decision.clause), None)
+        for text in texts.values():
+            result = _AwaitedResult(
+                words=Text.of("as-is", text=wording.as_sentence(text)),
+                outcome=Text("decision-without-vote"),
+                link=callbacks.ShowMinutes(edition.meeting_id),
+                body_id=edition.body_id,
+                decided_on=content.day,
+            )
+            results.append(result)
     return results
 
 
 def _awaited_row(result: _AwaitedResult, body: Body) -> Row:
-    ballot = result.ballot
-    if result.outcome.verdict is Verdict.ORDERED:
-        words = wording.ordering_resolution(ballot.question, list_places(ballot, result.outcome))
-    else:
-        words = wording.voted_resolution(ballot, winning_options(ballot, result.outcome))
     return Row(
-        words,
-        [joined(body_name(body), wording.outcome_text(ballot, result.outcome))],
-        link=callbacks.ShowBallot(ballot.id),
+        result.words,
+        [joined(body_name(body), result.outcome)],
+        link=result.link,
         lead=result.decided_on,
         status=Status(Text("decision-awaits-signature"), "warning"),
         group=month_and_year(result.decided_on),

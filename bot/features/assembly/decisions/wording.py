@@ -117,10 +117,10 @@ def ordering_resolution(question: str, places: Sequence[str]) -> Text:
 
 def typed_resolution(text: str, correction: str | None) -> Text:
     """Return a resolution that was typed without a ballot, marked so, and with any correction."""
-    return with_correction(Text.of("resolution-typed", text=_as_sentence(text)), correction)
+    return with_correction(Text.of("resolution-typed", text=as_sentence(text)), correction)
 
 
-def _as_sentence(text: str) -> str:
+def as_sentence(text: str) -> str:
     if text.endswith((".", "!", "?", "…")):
         return text
     return f"{text.rstrip(';,:')}."
@@ -143,7 +143,7 @@ def decision_title(decision: Decision) -> Text:
     """Return `decision_text` without its mark "without a vote", for a place that says so itself."""
     if decision.ballot:
         return decision_text(decision)
-    words = Text.of("as-is", text=_as_sentence(decision.text or ""))
+    words = Text.of("as-is", text=as_sentence(decision.text or ""))
     return with_correction(words, decision.correction)
 
 

@@ -102,7 +102,7 @@ async def test_typed_resolution_is_shown_to_all_and_final_once_signed(
     for account in (CHAIR, MEMBER):
         assert "1.1. Утвердить план." in world.screen(account)
         assert f"2.1. {MARKED_FEE}" in world.screen(account)
-    assert FEE not in await read_register(world)
+    assert await world.rows("SELECT id FROM decisions") == []
 
     await world.presses(CHAIR, ru("minutes-sign"))
 
@@ -113,6 +113,21 @@ async def test_typed_resolution_is_shown_to_all_and_final_once_signed(
     assert "протокол № 1 от 02.03.2026" in dossier.text
     number, words, votes = dossier.lines[dossier.lines.index("2.1") :][:3]
     assert (number, words.splitlines()[0], votes) == ("2.1", f"{FEE}.", "без голосования")
+
+
+async def test_typed_resolution_is_listed_once_from_the_issue_on(world: World, meeting: Meeting):
+    awaited = ru("decision-awaits-signature")
+    assert FEE not in await read_register(world)
+
+    await issue_minutes(world, meeting)
+    assert f"{FEE}. — {awaited}\nОбщее собрание · без голосования" in await read_register(world)
+    assert "Протокол № 1" in await world.presses(MEMBER, "2")
+
+    await sign_minutes(world, meeting, CHAIR)
+    await issue_minutes(world, meeting)
+    register = await read_register(world)
+    assert register.count(FEE) == 1
+    assert awaited not in register
 
 
 async def test_issuer_is_warned_of_a_decision_among_the_speeches(world: World, meeting: Meeting):
