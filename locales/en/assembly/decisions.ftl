@@ -14,6 +14,7 @@ in-own-language = { "en" ->
 resolution-order = On the question “{ $question }”, to adopt this order: { $order }.
 resolution-typed = { $text } (Without a vote.)
 resolution-corrected = { $text } (Editorial correction: { $correction })
+resolution-corrected-unsigned = { $text } (Editorial correction, not signed: { $correction })
 
 decisions-none = There are no decisions yet
 decisions-none-hint = They appear here after the first ballot or signed minutes.

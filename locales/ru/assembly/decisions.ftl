@@ -14,6 +14,7 @@ in-own-language = { "ru" ->
 resolution-order = По вопросу «{ $question }» установить очерёдность: { $order }.
 resolution-typed = { $text } (Без голосования.)
 resolution-corrected = { $text } (Редакционная поправка: { $correction })
+resolution-corrected-unsigned = { $text } (Редакционная поправка, не подписана: { $correction })
 
 decisions-none = Решений пока нет
 decisions-none-hint = Они появятся здесь после первого голосования или подписанного протокола.

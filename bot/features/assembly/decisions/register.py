@@ -11,6 +11,7 @@ from datetime import date
 from functools import partial
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.ballot_words import with_correction
 from bot.features.assembly.counting.choices import list_places, winning_options
 from bot.features.assembly.counting.rules import count_totals
 from bot.features.assembly.decisions import wording
@@ -119,7 +120,7 @@ def _list_awaited_ballots(context: Context) -> list[_AwaitedResult]:
         else:
             continue
         result = _AwaitedResult(
-            words=words,
+            words=with_correction(words, ballot.correction),
             outcome=wording.outcome_text(ballot, outcome),
             link=callbacks.ShowBallot(ballot.id),
             body_id=context.store.meetings.get(ballot.meeting_id).body_id,

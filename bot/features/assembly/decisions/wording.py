@@ -133,10 +133,16 @@ def decision_text(decision: Decision) -> Text:
         return typed_resolution(decision.text or "", decision.correction)
     titles = decision.winners.splitlines()
     if ballot.verdict is Verdict.ORDERED:
-        return with_correction(ordering_resolution(ballot.question, titles), decision.correction)
-    options = {option.title: option for option in ballot.options}
-    winners = [options.get(title, Option("", title)) for title in titles]
-    return with_correction(voted_resolution(ballot, winners), decision.correction)
+        words = ordering_resolution(ballot.question, titles)
+    else:
+        options = {option.title: option for option in ballot.options}
+        winners = [options.get(title, Option("", title)) for title in titles]
+        words = voted_resolution(ballot, winners)
+    words = with_correction(words, decision.correction)
+    if ballot.correction in {None, decision.correction}:
+        return words
+    # One organiser can add a correction, so it must not pass for a part of the signed minutes.
+    return Text.of("resolution-corrected-unsigned", text=words, correction=ballot.correction)
 
 
 def decision_title(decision: Decision) -> Text:

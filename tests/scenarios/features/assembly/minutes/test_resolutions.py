@@ -299,14 +299,18 @@ async def test_correction_after_the_issue_needs_a_new_edition(world: World, meet
     assert await world.rows("SELECT id FROM decisions") == []
 
 
-async def test_register_has_only_corrections_that_were_signed(world: World, meeting: Meeting):
+async def test_correction_of_a_decision_is_marked_until_signed(world: World, meeting: Meeting):
     await issue_and_sign(world, meeting)
     await correct_ballot(world, "Утвердить план и смету")
+    marked = "Утвердить план. (Редакционная поправка, не подписана: Утвердить план и смету)"
+    assert marked in await press(world, MEMBER, callbacks.ShowDecision(1))
+    assert marked in (await download_dossier(world)).text
     await issue_minutes(world, meeting)
     assert "смету" in world.screen(MEMBER)
-    assert "смету" not in await read_register(world)
+    assert marked in await read_register(world)
 
     await sign_minutes(world, meeting, CHAIR)
+    assert "не подписана" not in await read_register(world)
     await correct_ballot(world, "Утвердить взнос")
 
     assert "(Редакционная поправка: Утвердить план и смету)" in await read_register(world)
