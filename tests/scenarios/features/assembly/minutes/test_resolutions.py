@@ -561,7 +561,14 @@ async def test_quorum_rule_is_fixed_once_business_has_begun(world: World):
 
 
 @pytest.mark.parametrize(
-    "name", ["Общее собрание", "«OБЩЕЕ собрание».", "General Assembly", "совет"]
+    "name",
+    [
+        "Общее собрание",
+        "Общее собрание участников",
+        "«OБЩЕЕ собрание».",
+        "General Assembly",
+        "совет",
+    ],
 )
 @pytest.mark.usefixtures("meeting")
 async def test_no_body_decides_under_the_name_of_another(world: World, name: str):
