@@ -68,7 +68,8 @@ version-preview-sending = <b>Send out the file “{ $name }”?</b>
 version-publish = Publish
 version-publish-yes = Yes, send it
 version-uploaded = Uploaded on { $day }
-version-was-uploaded = A new draft from the drafter ({ $name }): { $title }.
+version-was-uploaded = A new draft from the drafter
+version-check = Check the draft
 version-is-draft = Only the drafter and the organisers see a draft.
 version-not-yours = The drafter and the organisers can change a draft; only the organisers can change a version that was sent out.
 version-unreadable = The file could not be read
@@ -125,6 +126,7 @@ review-stays-open = Late comments are taken too, until you close the review
 review-new = Send for review
 review-show = See the comments
 review-comments = Comments
+review-all-comments = All comments
 form-name-review = a review of a document
 form-send-review = Send
 question-review_due = <b>What is the last day for comments?</b>
@@ -165,7 +167,7 @@ review-counts = { $total ->
         }
     }
 review-no-comments = No comments
-review-noted = Recorded: { $name } has no comments.
+review-noted = No comments: { $name }
 review-undo = Undo
 review-has-comments = { $name } already has comments. Delete them if they are not wanted.
 review-answer = Answer the comments

@@ -69,7 +69,8 @@ version-preview-sending = <b>Разослать файл «{ $name }»?</b>
 version-publish = Опубликовать
 version-publish-yes = Да, разослать
 version-uploaded = Загружена { $day }
-version-was-uploaded = Новый черновик от разработчика ({ $name }): { $title }.
+version-was-uploaded = Новый черновик от разработчика
+version-check = Проверить черновик
 version-is-draft = Черновик видят только разработчик и организаторы.
 version-not-yours = Черновик могут изменить разработчик и организаторы, а разосланную редакцию — только организаторы.
 version-unreadable = Файл не удалось прочитать
@@ -129,6 +130,7 @@ review-stays-open = Замечания принимаются и после ср
 review-new = Разослать на обсуждение
 review-show = К замечаниям
 review-comments = Замечания
+review-all-comments = Все замечания
 form-name-review = обсуждение документа
 form-send-review = Разослать
 question-review_due = <b>По какой день ждать замечаний?</b>
@@ -171,7 +173,7 @@ review-counts = { $total ->
         }
     }
 review-no-comments = Замечаний нет
-review-noted = Записали: у этой организации ({ $name }) замечаний нет.
+review-noted = Замечаний нет: { $name }
 review-undo = Отменить
 review-has-comments = У этой организации ({ $name }) уже есть замечания. Если они не нужны, удалите их.
 review-answer = Ответить на замечания

@@ -61,6 +61,10 @@ class UndoNoComments(Callback, tag="revu"):
     acting_for: int
 
 
+class ShowComments(Callback, tag="revcoms"):
+    review_id: int
+
+
 class ShowComment(Callback, tag="com"):
     comment_id: int
 

@@ -57,10 +57,12 @@ from bot.framework.screen import (
     Icon,
     Marker,
     Meta,
+    NotInChat,
     Row,
     Screen,
     Table,
     Text,
+    Unfolded,
     screen,
 )
 from bot.lib.refusal import Refusal
@@ -258,8 +260,9 @@ def _review_callout(context: Context, review: Review) -> Callout:
     return Callout("active", title, text=text, buttons=buttons)
 
 
-def _steps_callout(version: DocumentVersion, steps: list[Button]) -> Callout:
-    return Callout("neutral", Text.of("version-next-steps", edition=version.edition), buttons=steps)
+def _steps_callout(version: DocumentVersion, steps: list[Button]) -> Block:
+    title = Text.of("version-next-steps", edition=version.edition)
+    return NotInChat(Callout("neutral", title, buttons=steps))
 
 
 def _next_steps(request: Request, version: DocumentVersion) -> list[Button]:
@@ -300,7 +303,7 @@ def show_version(request: Request, document_version: DocumentVersion) -> Screen:
     blocks: list[Block | None] = [views.cancellation(version.cancel_reason)]
     buttons = []
     if version.status is VersionStatus.DRAFT:
-        blocks.append(Text("version-is-draft"))
+        blocks.append(Unfolded(Text("version-is-draft")))
     if is_drafter and version.readability in _UNREADABLE_WARNINGS:
         warning = _UNREADABLE_WARNINGS[version.readability]
         blocks.append(Callout("warning", Text("version-unreadable"), text=warning))
@@ -316,7 +319,7 @@ def show_version(request: Request, document_version: DocumentVersion) -> Screen:
         ]
         buttons.append(download)
 
-    aside = []
+    aside: list[Block] = []
     if review := reviews.find_for_version(request, version):
         aside.append(_review_callout(request, review))
         buttons.append(_review_button(review.id))
@@ -408,9 +411,10 @@ def upload_notice(version: DocumentVersion) -> Screen:
     """Tell staff of a drafter's new version."""
     title = VERSION.title(version)
     notice = screen(
-        Text.of("version-was-uploaded", name=version.drafter, title=title),
-        buttons=[Button(Text("record-open"), callbacks.ShowVersion(version.id))],
-    )
+        Text("version-was-uploaded"),
+        Heading(title, meta=[Meta(Icon.PERSON, views.drafter_text(version))]),
+        buttons=[views.link_button(Text("version-check"), callbacks.ShowVersion(version.id))],
+    ).marked(Marker.DOCUMENT)
     return notice.reworded_for_email(
         Heading(title, eyebrow=Text("email-kind-draft")),
         Text("email-draft"),
@@ -458,7 +462,7 @@ def put_to_ballot(request: Request, document_version: DocumentVersion) -> Screen
 def show_ballot_version(request: Request, ballot: Ballot) -> Screen:
     """Show voters the very file that the ballot adopts, and what changed in it."""
     version = services.get_version(request, ballot.subject_id)
-    back = Button(Text("version-ballot"), ShowBallot(ballot.id)).as_back()
+    back = Button(Text("form-back"), ShowBallot(ballot.id)).as_back()
     if not policies.may_read_version(request, version):
         key = "record-file-is-deleted" if version.cancel_reason else "version-shown-at-opening"
         return screen(Text(key), buttons=[back])

@@ -13,6 +13,7 @@ from bot.features.documents.models import (
     VersionStatus,
 )
 from bot.features.documents.word.rules import ChangedParagraph, PartKind, shorten
+from bot.framework.callbacks import Callback
 from bot.framework.dates import local_day, short_day
 from bot.framework.i18n import escape_user_text
 from bot.framework.request import Context
@@ -21,6 +22,7 @@ from bot.framework.screen import (
     Callout,
     Heading,
     Icon,
+    Marker,
     Markup,
     Meta,
     Row,
@@ -28,6 +30,7 @@ from bot.framework.screen import (
     Status,
     StatusTone,
     Text,
+    by_channel,
     joined,
     screen,
 )
@@ -100,7 +103,7 @@ def document_row(context: Context, document: Document, versions: Sequence[Docume
         newest = _dated_number(context, max(versions, key=lambda version: version.edition))
     return Row(
         document.title,
-        [joined(newest, drafter_text(document))],
+        [by_channel(chat=newest, elsewhere=joined(newest, drafter_text(document)))],
         callbacks.ShowDocument(document.id),
         lead=Icon.FILE,
         status=status,
@@ -111,7 +114,7 @@ def document_row(context: Context, document: Document, versions: Sequence[Docume
 def version_row(context: Context, version: DocumentVersion) -> Row:
     return Row(
         Text.of("version-number", edition=version.edition),
-        [version.note or None],
+        [by_channel(elsewhere=version.note or None)],
         callbacks.ShowVersion(version.id),
         lead=local_day(context, version.uploaded_at),
         status=status_badge(version.status),
@@ -131,12 +134,17 @@ def version_heading(context: Context, version: DocumentVersion) -> Heading:
     )
 
 
+def link_button(chat_label: Text, page: Callback) -> Button:
+    """Return a notice's link to a page. A chat names what the page adds to the notice."""
+    return Button(by_channel(chat=chat_label, elsewhere=Text("record-open")), page)
+
+
 def drafter_notice(_context: Context, document: Document) -> Screen:
     return screen(
         Heading(Text.of("document-you-draft-title", title=document.title)),
         Text.of("document-you-draft", name=document.drafter),
-        buttons=[Button(Text("record-open"), callbacks.ShowDocument(document.id))],
-    )
+        buttons=[link_button(Text("document-versions"), callbacks.ShowDocument(document.id))],
+    ).marked(Marker.DOCUMENT)
 
 
 def sender_meta(record: DocumentVersion | Review) -> list[Meta]:
@@ -149,10 +157,13 @@ def sender_meta(record: DocumentVersion | Review) -> list[Meta]:
 
 def version_notice(_context: Context, version: DocumentVersion) -> Screen:
     title = version_title(version)
+    link = link_button(Text("version-changes"), callbacks.ShowVersion(version.id))
+    if version.edition == 1:
+        link = link.not_in_chat()
     notice = screen(
         Heading(title, summary=version.note or None, meta=sender_meta(version)),
-        buttons=[Button(Text("record-open"), callbacks.ShowVersion(version.id))],
-    )
+        buttons=[link],
+    ).marked(Marker.DOCUMENT)
     drafter = Meta(Icon.PERSON, version.drafter, Text("email-drafter"))
     opening = version.note or Text("email-document")
     return notice.reworded_for_email(Heading(title, summary=opening, meta=[drafter]))

@@ -32,16 +32,20 @@ from bot.framework.screen import (
     Block,
     Button,
     Callout,
+    ChatOnly,
     Heading,
     Icon,
     LazyFile,
     Marker,
     Meta,
+    NotInChat,
     Options,
     Row,
     Screen,
     Text,
+    Unfolded,
     joined,
+    screen,
 )
 from bot.lib.refusal import Refusal
 
@@ -147,15 +151,16 @@ def show_review(request: Request, review: Review) -> Screen:
     unanswered = [comment for comment in comments if not comment.conclusion]
     agreeing, silent = services.split_responses(request, review)
 
-    question = _find_question(request, review, has_silent=bool(silent))
-    table = Button(Text("review-table"), GetGeneratedFile.of(review, "table"))
+    question = _find_question(request, review)
+    files = file_table(request, review)
+    table = Button(Text("review-table"), GetGeneratedFile.of(review, "table")).in_row(2)
     blocks: list[Block | None] = [
         cancellation(review.cancel_reason),
         question,
-        file_table(request, review),
-        Heading(Text("review-comments"), link=table),
+        ChatOnly(Aside(files)),  # its button then stands below the options
+        NotInChat(files, Heading(Text("review-comments"), link=table)),
         Text.of("review-counts", total=len(comments), unanswered=len(unanswered)),
-        views.comments_table(comments),
+        NotInChat(views.comments_table(comments)),
     ]
     aside: list[Block] = []
     if not (is_staff and review.is_open):  # their card has the same number, with the delivery
@@ -163,18 +168,17 @@ def show_review(request: Request, review: Review) -> Screen:
     if agreeing:
         aside.append(Text.of("review-agreeing", count=len(agreeing)))
 
-    buttons = []
-    if unanswered and _may_answer(request, review):
-        answer = Button(Text("review-answer"), callbacks.ShowComment(unanswered[0].id))
-        buttons.append(answer.as_primary())
+    buttons = [button.chat_only() for button in views.reading_buttons(review)]
+    buttons += _answer_buttons(request, review, unanswered)
     enter = None
     close = None
     if is_staff and review.is_open:
         if question is None:  # they enter "no comments" for others in the call list
-            enter = views.write_button(review)
+            enter = views.write_button(review).in_row(1)
         close = Button(Text("review-close"), callbacks.CloseReview(review.id))
         staff_buttons = [button for button in (enter, close) if button]
-        aside.append(Callout("neutral", Text("review-stays-open"), buttons=staff_buttons))
+        note = Text("review-stays-open")
+        aside += [NotInChat(Callout("neutral", note, buttons=staff_buttons)), ChatOnly(note)]
     return card(
         request,
         review,
@@ -184,18 +188,49 @@ def show_review(request: Request, review: Review) -> Screen:
         buttons=[*buttons, enter, table, close],
         has_file_table=False,
         has_progress=review.is_open,
+        edit_row=2,
     )
 
 
-def _find_question(request: Request, review: Review, *, has_silent: bool) -> Options | None:
+@routes.page(callbacks.ShowComments, path="/reviews/{}/comments")
+def show_comments(request: Request, review: Review) -> Screen:
+    """List the comments, for which the review's card has no room in a chat."""
+    if review.cancel_reason and not request.actor.is_organiser:
+        raise Refusal("record-is-cancelled")
+    comments = request.store.reviews.list_comments(review.id)
+    unanswered = [comment for comment in comments if not comment.conclusion]
+    counts = Text.of("review-counts", total=len(comments), unanswered=len(unanswered))
+    back = Button(Text("form-back"), callbacks.ShowReview(review.id)).as_back()
+    return screen(
+        Heading(version_title(review), summary=counts),
+        views.comments_table(comments),
+        buttons=[*_answer_buttons(request, review, unanswered), back],
+        source=callbacks.ShowComments(review.id),
+    )
+
+
+def _answer_buttons(request: Request, review: Review, unanswered: list[Comment]) -> list[Button]:
+    if not (unanswered and _may_answer(request, review)):
+        return []
+    return [Button(Text("review-answer"), callbacks.ShowComment(unanswered[0].id)).as_primary()]
+
+
+def _find_question(request: Request, review: Review) -> Options | None:
     """Ask for comments, if the review is open and the user acts for a reviewer."""
     reviewer_ids = set(request.list_acting_ids()) - {review.drafter_id}
     if not (review.is_open and reviewer_ids):
         return None
-    buttons = [views.write_button(review)]
-    if has_silent and responses.is_awaited_from(request, request.actor.id, review):
-        buttons.append(views.no_comments_button(review))
-    return views.question(buttons)
+    write = views.write_button(review)
+    no_comments = views.no_comments_button(review)
+    own = [
+        each for each in responses.list_for(request, review) if each.organisation_id in reviewer_ids
+    ]
+    if not all(response.answered_at for response in own):
+        return views.question([write, no_comments])
+    if all(response.organisation_id in review.commenter_ids for response in own):
+        return views.question([write])
+    buttons = [write, replace(no_comments, is_chosen=True)]
+    return Options(Text("review-question"), buttons, receipt=Text("review-no-comments"))
 
 
 def _may_answer(request: Request, review: Review) -> bool:
@@ -227,14 +262,19 @@ def notify_drafter(job: JobContext) -> None:
 
 
 @routes.button(
-    callbacks.ConfirmNoComments, permission=Permission.REPRESENT, refresh=show_review, acting=_ASKED
+    callbacks.ConfirmNoComments,
+    permission=Permission.REPRESENT,
+    refresh=show_review,
+    acting=_ASKED,
+    is_answer=True,
 )
 def confirm_no_comments(request: Request, review: Review, acting_for: ActingFor) -> Screen:
     services.confirm_no_comments(request, review, acting_for)
     receipt = Text.of("review-noted", name=acting_for.name)
     if acting_for.is_entered:
         return responses.call_list_screen(request, review).prepend(receipt)
-    return show_review(request, review).prepend(receipt)
+    answered = show_review(request, review).amend_options(receipt=receipt)
+    return answered.with_toast(Text("record-saved"))
 
 
 @routes.button(
@@ -256,7 +296,7 @@ def show_comment(request: Request, comment: Comment) -> Screen:
         Text.of("comment-title", name=comment.organisation),
         meta=[Meta(Icon.FILE, joined(version_title(review), comment.section))],
     )
-    blocks: list[Block] = [views.wording(comment), *views.comment_notes(comment, remarks)]
+    blocks: list[Block] = [Unfolded(views.wording(comment), *views.comment_notes(comment, remarks))]
     if not comment.is_only_source:
         if _may_answer(request, review):
             blocks.append(views.answer_options(comment))

@@ -18,7 +18,12 @@ from bot.framework.records import access, copies, editing, responses
 from bot.framework.records.filing import Filing, Reply
 from bot.framework.records.models import CORRECTION_WINDOW, Audience, Response, Subject
 from bot.framework.request import Context, Request
-from bot.framework.screen import Button, Text, screen
+from bot.framework.screen import (
+    Button,
+    Marker,
+    Text,
+    screen,
+)
 from bot.lib.refusal import Refusal
 
 DEFAULT_WORKING_DAYS = 10
@@ -85,7 +90,11 @@ def notify_organisation(
     context: Context, review: Review, organisation_id: int, text: Text, *, key: str
 ) -> None:
     """Send an organisation's people, except the user, one line about a review."""
-    notice = screen(text, buttons=[Button(Text("record-open"), callbacks.ShowReview(review.id))])
+    buttons = [
+        Button(Text("review-all-comments"), callbacks.ShowComments(review.id)).chat_only(),
+        Button(Text("record-open"), callbacks.ShowReview(review.id)).not_in_chat(),
+    ]
+    notice = screen(text, buttons=buttons).marked(Marker.DOCUMENT)
     context.notify_all(
         context.store.copies.list_addressees(Audience([organisation_id])),
         notice.titled_for_email(version_title(review), kind=Text("record-name-review")),

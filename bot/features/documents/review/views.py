@@ -24,6 +24,7 @@ from bot.framework.screen import (
     Heading,
     Icon,
     LazyFile,
+    Marker,
     Markup,
     Meta,
     Options,
@@ -33,6 +34,7 @@ from bot.framework.screen import (
     StatusTone,
     Table,
     Text,
+    by_channel,
     joined,
     screen,
 )
@@ -72,9 +74,9 @@ def title(review: Review) -> Text:
 def heading(context: Context, review: Review) -> Heading:
     status = Status(Text("review-status-closed"))
     if review.is_open:
-        status = Status(Text("review-status-open"), "active")
+        status = Status(by_channel(elsewhere=Text("review-status-open")), "active")
     return Heading(
-        version_title(review),
+        by_channel(chat=title(review), elsewhere=version_title(review)),
         eyebrow=Text("record-name-review"),
         summary=review.note or None,
         status=status,
@@ -104,12 +106,17 @@ def notice(_context: Context, review: Review) -> Screen:
     if review.is_open:
         blocks.append(question([write_button(review), no_comments_button(review)]))
 
-    buttons = []
+    link = Button(Text("record-open"), callbacks.ShowReview(review.id)).not_in_chat()
+    message = screen(*blocks, buttons=[*reading_buttons(review), link]).marked(Marker.DOCUMENT)
+    return message.reworded_for_email(_email_heading(review), subject=title(review))
+
+
+def reading_buttons(review: Review) -> list[Button]:
+    """Return the row that the notice and the card share."""
+    buttons = [Button(Text("review-all-comments"), callbacks.ShowComments(review.id)).chat_only()]
     if review.has_earlier:
         buttons.append(Button(Text("version-changes"), callbacks.ShowVersion(review.version_id)))
-    buttons.append(Button(Text("record-open"), callbacks.ShowReview(review.id)))
-    message = screen(*blocks, buttons=buttons)
-    return message.reworded_for_email(_email_heading(review), subject=title(review))
+    return [button.in_row(1) for button in buttons]
 
 
 def _email_heading(review: Review) -> Heading:

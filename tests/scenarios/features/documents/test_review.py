@@ -367,7 +367,7 @@ async def test_a_contact_is_informed_but_cannot_answer(world: World):
     await world.execute("UPDATE listings SET role = 'contact' WHERE organisation_id = 1")
     await add_document(world, word.pdf_file(), name="Устав.pdf")
     await open_review(world, title="Устав")
-    assert world.labels(FIRST) == [ru("record-open")]
+    assert world.labels(FIRST) == [ru("review-all-comments")]
     assert "не можете" in await press_old(world, FIRST, callbacks.ConfirmNoComments(1, 1))
 
 
