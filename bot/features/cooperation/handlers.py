@@ -53,6 +53,8 @@ from bot.framework.screen import (
     Block,
     Button,
     Callout,
+    ChatOnly,
+    Folded,
     Heading,
     Icon,
     LazyFile,
@@ -62,6 +64,8 @@ from bot.framework.screen import (
     Section,
     Table,
     Text,
+    Unfolded,
+    by_channel,
     screen,
 )
 
@@ -189,7 +193,7 @@ def show_cooperation(request: Request) -> Screen:
     buttons += [projects.button, needs.button]  # in a chat, before the tabs
     buttons += list_tabs(request, callbacks.ShowCooperation())
     return screen(
-        Heading(Text("menu-participants")),
+        Heading(by_channel(chat=Text("menu-cooperation"), elsewhere=Text("menu-participants"))),
         Aside(Table(rows, lambda row: row, caption=Text("cooperation-links-caption"))),
         projects,
         needs,
@@ -211,7 +215,7 @@ def show_connectedness(request: Request) -> Screen:
 
     blocks: list[Block | None] = [Heading(Text("connectedness-title"))]
     if figures.links:
-        blocks.append(connectedness.main_figures(figures))
+        blocks.append(Folded(connectedness.main_figures(figures)))
     else:
         blocks.append(Callout("neutral", Text("connectedness-none"), text=Text("links-how")))
     if is_staff:
@@ -282,8 +286,8 @@ def show_links(request: Request, organisation: Organisation) -> Screen:
     buttons = []
     if _may_create(request, min_participants=2):
         buttons.append(Button(Text("link-new"), callbacks.NewLink()))
-    buttons.append(Button(Text("links-open-card"), ShowOrganisation(organisation.id)).as_back())
-    buttons.append(views.TO_COOPERATION)
+    to_card = Button(Text("links-open-card"), ShowOrganisation(organisation.id))
+    buttons += [to_card.as_back().not_in_chat(), to_card.chat_only(), views.TO_COOPERATION]
     return screen(*blocks, buttons=buttons, source=callbacks.ShowLinks(organisation.id))
 
 
@@ -303,7 +307,7 @@ def show_link(request: Request, link: Link) -> Screen:
     return card(
         request,
         link,
-        views.link_facts(link, with_contract=with_contract),
+        Unfolded(views.link_facts(link, with_contract=with_contract)),
         question,
         heading=views.link_heading(link),
         has_progress=link.state is LinkState.PROPOSED,
@@ -329,19 +333,28 @@ _ANSWERING = Acting(among=services.list_answering_ids)
 
 
 @routes.button(
-    callbacks.ConfirmLink, permission=Permission.REPRESENT, refresh=show_link, acting=_ANSWERING
+    callbacks.ConfirmLink,
+    permission=Permission.REPRESENT,
+    refresh=show_link,
+    acting=_ANSWERING,
+    is_answer=True,
 )
 def confirm_link(request: Request, link: Link, acting_for: ActingFor) -> Screen:
     confirmed = services.answer_link(request, link, acting_for, LinkState.CONFIRMED)
-    return show_link(request, confirmed)
+    return show_link(request, confirmed).with_toast(Text("record-saved"))
 
 
 @routes.button(
-    callbacks.DisputeLink, permission=Permission.REPRESENT, refresh=show_link, acting=_ANSWERING
+    callbacks.DisputeLink,
+    permission=Permission.REPRESENT,
+    refresh=show_link,
+    acting=_ANSWERING,
+    is_answer=True,
 )
 def dispute_link(request: Request, link: Link, acting_for: ActingFor) -> Screen:
     disputed = services.answer_link(request, link, acting_for, LinkState.DISPUTED)
-    return show_link(request, disputed).prepend(Text("link-disputed"))
+    answered = show_link(request, disputed).amend_options(note=Text("link-disputed"))
+    return answered.with_toast(Text("record-saved"))
 
 
 # Needs
@@ -364,6 +377,12 @@ def show_needs(request: Request) -> Screen:
         others = [participant for participant in participants if participant.id != need.owner_id]
         return views.need_row(need, find_suppliers(need.text, others)[:MAX_LIKELY_PARTNERS])
 
+    def to_chat_row(need: Need) -> Row:
+        """Name the partners only to those who would approach them."""
+        if request.actor.is_organiser or need.owner_id in own_ids:
+            return to_row(need)
+        return views.need_row(need, [])
+
     needs = sorted(services.list_needs(request), key=sort_key)
     buttons = []
     edit_key = "needs-edit" if len(acting_ids) == 1 else "needs-edit-of"
@@ -372,13 +391,22 @@ def show_needs(request: Request) -> Screen:
             label = Text.of(edit_key, name=organisation.name)
             buttons.append(Button(label, EditRecord.at(organisation, "organisation_needs")))
 
+    edits = None
+    if len(buttons) > 1:  # their labels have names, which a chat lists
+        edits = ChatOnly(Table(buttons, lambda edit: Row(edit.label, chat_link=edit.callback)))
+        buttons = [button.not_in_chat() for button in buttons]
+
     heading = Heading(Text("needs"), link=next(iter(buttons), None))
     listing: Block = Callout("neutral", Text("needs-none"), text=Text("needs-how"))
     if needs:
-        heading = replace(heading, summary=Text("needs-hint"))
-        listing = Table(needs, to_row)
+        heading = replace(heading, summary=by_channel(elsewhere=Text("needs-hint")))
+        listing = Table(needs, to_row, in_chat=Table(needs, to_chat_row))
     return screen(
-        heading, listing, buttons=[*buttons, views.TO_COOPERATION], source=callbacks.ShowNeeds()
+        heading,
+        edits,
+        listing,
+        buttons=[*buttons, views.TO_COOPERATION],
+        source=callbacks.ShowNeeds(),
     )
 
 
@@ -390,7 +418,7 @@ def show_projects(request: Request) -> Screen:
     projects = request.store.projects.list_all()
     listing: Block = Callout("neutral", Text("projects-none"), text=Text("projects-how"))
     if projects:
-        listing = Table(projects, views.project_row, search=Text("projects-search"))
+        listing = views.project_table(projects)
     new = None
     if _may_create(request, min_participants=1):
         new = Button(Text("project-new"), callbacks.NewProject())

@@ -22,9 +22,11 @@ from bot.framework.screen import (
     Button,
     Callout,
     Capitalised,
+    ChatOnly,
     Facts,
     Heading,
     Icon,
+    Marker,
     Meta,
     Options,
     Row,
@@ -34,12 +36,13 @@ from bot.framework.screen import (
     Table,
     Text,
     Value,
+    by_channel,
     joined,
     lines,
     screen,
 )
 
-TO_COOPERATION = Button(Text("menu-cooperation"), callbacks.ShowCooperation()).as_back()
+TO_COOPERATION = Button(Text("form-back"), callbacks.ShowCooperation()).as_back()
 NEW_LINK = Button(Text("link-new"), callbacks.NewLink()).as_primary()
 
 _STATE_LABELS = {
@@ -108,7 +111,7 @@ def confirmation_text(link: Link) -> Text:
 
 
 def link_heading(link: Link) -> Heading:
-    meta = []
+    meta = [Meta(Icon.COOPERATION, by_channel(chat=LINK_KIND_LABELS[link.kind]))]
     if link.state is not LinkState.ENDED:
         meta.append(Meta(Icon.INFO, Capitalised(confirmation_text(link))))
         if not link.is_confirmed:
@@ -156,10 +159,16 @@ def link_question(link: Link) -> Options | Callout:
     confirm = Button(
         Text("link-confirm"), callbacks.ConfirmLink(link.id, 0), is_chosen=link.is_confirmed
     )
-    note = None
+    question = Options(Text("link-question"), [confirm, dispute])
     if link.state is LinkState.PROPOSED:
-        note = Text("link-will-be-public")
-    return Options(Text("link-question"), [confirm, dispute], note)
+        return replace(question, note=Text("link-will-be-public"))
+    return replace(question, receipt=by_channel(chat=Capitalised(confirmation_text(link))))
+
+
+def _details_button(link: Link) -> Button:
+    """Lead from a notice to the card, which alone has the contract, Edit and History."""
+    label = by_channel(chat=Text("link-details"), elsewhere=Text("record-open"))
+    return Button(label, callbacks.ShowLink(link.id))
 
 
 def link_notice(_context: Context, link: Link) -> Screen:
@@ -171,13 +180,15 @@ def link_notice(_context: Context, link: Link) -> Screen:
         Meta(Icon.CALENDAR, joined(LINK_KIND_LABELS[link.kind], _active_or_planned(link))),
         Meta(Icon.INFO, Capitalised(confirmation_text(link))),
     ]
-    heading = Heading(Text.of(heading_key, subject=link.subject), meta=meta)
+    news = Text(heading_key)
     notice = screen(
-        heading,
+        ChatOnly(news),
+        Heading(Capitalised(link.subject), meta=meta),
         link_question(link),
-        buttons=[Button(Text("record-open"), callbacks.ShowLink(link.id))],
-    )
-    return replace(notice, email_heading=_link_email_heading(link), email_subject=heading.text)
+        buttons=[_details_button(link)],
+    ).marked(Marker.ORGANISATION)
+    subject = Text.of("link-notice-subject", news=news, subject=link.subject)
+    return replace(notice, email_heading=_link_email_heading(link), email_subject=subject)
 
 
 def _link_email_heading(link: Link) -> Heading:
@@ -196,13 +207,15 @@ def _link_email_heading(link: Link) -> Heading:
 
 
 def link_ended_notice(link: Link) -> Screen:
-    title = Text.of("link-notice-ended", subject=link.subject)
+    news = Text("link-notice-ended")
+    title = Text.of("link-notice-subject", news=news, subject=link.subject)
     notice = screen(
-        Heading(title),
+        news,
+        Heading(Capitalised(link.subject)),
         Text.of("link-sides", supplier=link.supplier_name, customer=link.customer_name),
         Text("link-notice-ended-advice"),
-        buttons=[Button(Text("record-open"), callbacks.ShowLink(link.id))],
-    )
+        buttons=[_details_button(link)],
+    ).marked(Marker.ORGANISATION)
     heading = _link_email_heading(replace(link, state=LinkState.ENDED))
     return notice.reworded_for_email(heading, Text("link-notice-ended-advice"), subject=title)
 
@@ -369,6 +382,15 @@ def project_row(project: Project) -> Row:
     )
 
 
+def project_table(projects: Sequence[Project]) -> Table[Project]:
+    def to_chat_row(project: Project) -> Row:
+        detail = joined(STAGE_LABELS[project.stage], _project_priority(project))
+        return Row(project.title, [detail], callbacks.ShowProject(project.id))
+
+    in_chat = Table(projects, to_chat_row)
+    return Table(projects, project_row, search=Text("projects-search"), in_chat=in_chat)
+
+
 def project_heading(project: Project) -> Heading:
     return Heading(
         project.title,
@@ -436,20 +458,22 @@ def _split_lines(text: str) -> list[str]:
 
 
 def _open_project(project: Project) -> Button:
-    return Button(Text("record-open"), callbacks.ShowProject(project.id))
+    label = by_channel(chat=Text("project-about"), elsewhere=Text("record-open"))
+    return Button(label, callbacks.ShowProject(project.id))
 
 
 def project_notice(_context: Context, project: Project) -> Screen:
     title = Text.of("project-notice", title=project.title)
     notice = screen(
+        Text("project-notice-news"),
         Heading(
-            title,
+            project.title,
             summary=project.goal,
             meta=[Meta(Icon.PEOPLE, Text.of("project-led-by", name=project.lead_name))],
         ),
         Text("project-notice-body"),
         buttons=[_open_project(project)],
-    )
+    ).marked(Marker.ORGANISATION)
     meta = [
         Meta(Icon.INFO, project.goal, Text("label-project_goal")),
         Meta(Icon.PEOPLE, project.lead_name, Text("label-project_lead")),
@@ -464,4 +488,5 @@ def project_notice(_context: Context, project: Project) -> Screen:
 def leaving_notice(project: Project, name: str) -> Screen:
     text = Text.of("project-left-notice", name=name, title=project.title)
     title = Text.of("email-title-project-left", title=project.title)
-    return screen(text, buttons=[_open_project(project)]).titled_for_email(title)
+    notice = screen(text, buttons=[_open_project(project)]).marked(Marker.ORGANISATION)
+    return notice.titled_for_email(title)

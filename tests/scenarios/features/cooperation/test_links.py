@@ -287,7 +287,7 @@ async def test_survey_is_an_action_item_for_everybody(cluster: World) -> None:
 
 async def test_stating_a_link_answers_the_survey(cluster: World) -> None:
     await start_link_survey(cluster, "12.03.2026")
-    await cluster.presses(SUPPLIER, ru("record-open"), ru("link-new"))
+    await cluster.presses(SUPPLIER, ru("link-new"))
     await cluster.says(SUPPLIER, SUPPLIER_NAME, CUSTOMER_NAME, SUBJECT)
     await cluster.presses(
         SUPPLIER, ru("link-kind-supply"), ru("link-has-contract-no"), ru("form-send-link")

@@ -46,7 +46,7 @@ async def test_a_participant_is_told_once_and_can_leave(cluster: World) -> None:
     await cluster.settle()
     assert sum(TITLE in each["text"] for each in cluster.messages(CERAMICS)) == 1
 
-    await cluster.presses(CERAMICS, ru("record-open"), ru("project-leave"), ru("project-leave"))
+    await cluster.presses(CERAMICS, ru("project-about"), ru("project-leave"), ru("project-leave"))
 
     assert f"{CERAMICS_NAME} больше не участвует" in cluster.screen(LEAD)
     assert CERAMICS_NAME not in await open_project(cluster, PACKAGING, TITLE)
