@@ -70,7 +70,7 @@ dossier-roadmap-all-alike = The road map has { $total ->
         [done] done
         [reported] reported as done
         [late] overdue
-       *[ahead] still to come
+       *[ahead] planned
     }.
 dossier-roadmap-last = { $total ->
         [1] Its due date is

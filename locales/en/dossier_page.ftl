@@ -8,7 +8,7 @@ dossier-complete = The dossier has all it needs
 dossier-lacks = What is missing
 
 dossier-page-columns = Your columns in the dossier
-dossier-page-column = { $name }: { $printing }
+dossier-columns-button = Columns
 dossier-page-not-printed = not printed
 dossier-page-total-only = total only
 dossier-page-by-organisation = by organisation

@@ -8,7 +8,7 @@ dossier-complete = Для досье всё есть
 dossier-lacks = Чего не хватает
 
 dossier-page-columns = Ваши столбцы в досье
-dossier-page-column = { $name }: { $printing }
+dossier-columns-button = Столбцы
 dossier-page-not-printed = не печатается
 dossier-page-total-only = только итог
 dossier-page-by-organisation = по организациям

@@ -12,6 +12,10 @@ class ShowDossier(Callback, tag="dossier"):
     pass
 
 
+class ShowDossierColumns(Callback, tag="doscols"):
+    pass
+
+
 class ShowDossierGap(Callback, tag="dosgap"):
     """List the records for which the dossier lacks something, such as an INN."""
 

@@ -24,9 +24,11 @@ from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
     Button,
+    Folded,
     Heading,
     LazyFile,
     Marker,
+    NotInChat,
     Screen,
     Text,
     screen,
@@ -43,9 +45,9 @@ def show_dossier(request: Request) -> Screen:
     column_states = columns.load_states(request, participants)
     gaps = list_gaps(request, participants, column_states)
     page = screen(
-        Heading(Text("menu-documents")),
+        NotInChat(Heading(Text("menu-documents"))),
         Heading(Text("dossier-title")),
-        Text("dossier-about"),
+        Folded(Text("dossier-about")),
         *views.list_blocks(gaps, request.store.dossier.get_profile(), column_states),
         buttons=[
             Button(Text("dossier-download"), callbacks.DownloadDossier()).as_primary(),
@@ -57,6 +59,11 @@ def show_dossier(request: Request) -> Screen:
         source=callbacks.ShowDossier(),
     )
     return replace(page, is_checklist=True)
+
+
+@routes.page(callbacks.ShowDossierColumns)
+def show_columns(request: Request) -> Screen:
+    return views.columns_screen(columns.load_states(request, list_participants(request)))
 
 
 @routes.page(callbacks.ShowDossierGap)

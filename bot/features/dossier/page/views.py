@@ -28,6 +28,7 @@ from bot.framework.screen import (
     Table,
     Text,
     Value,
+    by_channel,
     joined,
     screen,
 )
@@ -117,11 +118,21 @@ def _gap_row(gap: Gap) -> Row:
     details: list[Value] = []
     if len(gap.items) <= MAX_NAMED_ITEMS:
         details += _name_items(gap.items)
-    details.append(Text(wording.effect_key))
+    effect = Text(wording.effect_key)
     buttons = gap.items[0].buttons
     if len(gap.items) > 1:
         buttons = [Button(Text(wording.list_key), callbacks.ShowDossierGap(gap.kind))]
-    return Row(_title(gap), details, buttons=buttons, lead=wording.icon, tone=wording.tone)
+        effect = by_channel(elsewhere=effect)  # the list of the items says it
+    row = _row_with_buttons(_title(gap), [*details, effect], buttons)
+    return replace(row, lead=wording.icon, tone=wording.tone)
+
+
+def _row_with_buttons(title: Value, details: Sequence[Value], buttons: Sequence[Button]) -> Row:
+    """Return a row whose number in a chat stands for its button, if it has only one."""
+    row = Row(title, details, buttons=buttons)
+    if len(buttons) == 1:
+        return replace(row, chat_link=buttons[0].callback)
+    return row
 
 
 def _name_items(items: Sequence[GapItem]) -> list[Value]:
@@ -145,7 +156,7 @@ def gap_screen(kind: GapKind, gap: Gap | None) -> Screen:
 
     def to_row(item: GapItem) -> Row:
         details = [item.note] if item.note else []
-        return Row(item.name or _title(gap), details, buttons=item.buttons)
+        return _row_with_buttons(item.name or _title(gap), details, item.buttons)
 
     table = Table(gap.items, to_row)
     if len(gap.items) >= _MIN_SEARCHED_ITEMS:
@@ -184,23 +195,26 @@ def _excerpt(text: str | None) -> str | None:
 
 
 def _column_table(columns: Sequence[ColumnState]) -> Block | None:
-    """List how each column is printed. A chat has a button for each under "More" instead.
+    """List how each column is printed. A chat has a button for that list instead.
 
     It lists only the columns that need an explanation.
     """
     if not columns:
         return None
-    chat_buttons = []
-    for state in columns:
-        column = state.column
-        label = Text.of(
-            "dossier-page-column", name=column.name, printing=_PRINTING_LABELS[column.printing]
-        )
-        chat_buttons.append(Button(label, state.edit_printing).as_rare())
+    show = Button(Text("dossier-columns-button"), callbacks.ShowDossierColumns())
     caption = Text("dossier-page-columns")
     surprising = [state for state in columns if _explain(state)]
-    in_chat = Table(surprising, _describe_column, caption=caption, links=chat_buttons)
+    in_chat = Table(surprising, _describe_column, caption=caption, links=[show])
     return Table(columns, _column_row, caption=caption, in_chat=in_chat)
+
+
+def columns_screen(columns: Sequence[ColumnState]) -> Screen:
+    return screen(
+        Heading(Text("dossier-page-columns")),
+        Table(columns, _column_row),
+        buttons=[Button(Text("form-back"), callbacks.ShowDossier()).as_back()],
+        source=callbacks.ShowDossierColumns(),
+    )
 
 
 def _explain(state: ColumnState) -> Text | None:
@@ -221,4 +235,4 @@ def _describe_column(state: ColumnState) -> Row:
 
 def _column_row(state: ColumnState) -> Row:
     change = Button(Text("record-edit"), state.edit_printing)
-    return replace(_describe_column(state), buttons=[change])
+    return replace(_describe_column(state), buttons=[change], chat_link=state.edit_printing)

@@ -77,7 +77,7 @@ def test_without_a_road_map_there_is_no_chapter():
                 "с прошедшим сроком — 1. Срок завершающего мероприятия — 7 июня 2027 г."
             ),
             (
-                "The road map has 15 milestones: 4 done, 10 upcoming, 1 overdue. "
+                "The road map has 15 milestones: 4 done, 10 planned, 1 overdue. "
                 "The due date of the last one is 7 June 2027."
             ),
         ),
@@ -88,7 +88,7 @@ def test_without_a_road_map_there_is_no_chapter():
                 "Срок завершающего мероприятия — 7 июня 2027 г."
             ),
             (
-                "The road map has 14 milestones, all of which are still to come. "
+                "The road map has 14 milestones, all of which are planned. "
                 "The due date of the last one is 7 June 2027."
             ),
         ),
