@@ -4,6 +4,7 @@ roadmap-empty = There are no milestones yet
 roadmap-empty-for-staff = Start from the template: it has 14 typical milestones, from the decision to create the cluster to its entry in the register. Or add your own, one by one.
 roadmap-empty-for-members = Once the organisers have made the plan, you will see here what is done and what lies ahead.
 roadmap-new = Add a milestone
+roadmap-add = Add
 roadmap-export = Download for Excel
 roadmap-show = Open the road map
 roadmap-summary = What the cluster has done, and what lies ahead.
@@ -13,6 +14,7 @@ roadmap-template = Start from the template
 roadmap-action-items = Action items
 roadmap-earlier = Finished over a year ago
 roadmap-done = Reached
+roadmap-progress = { $done } of { $total } done
 roadmap-of-total = of { $total } { $total ->
         [one] milestone
        *[other] milestones
@@ -55,6 +57,7 @@ action-who = Responsible
 action-item = Action item
 action-expected = Expected result
 action-due-by = By { $day }
+action-was-due = Was due on { $day }
 action-due-in-year = due in { $year }
 action-done-on = Done on { $day }
 action-done-about = Done about { $day }
@@ -85,10 +88,16 @@ action-nobody = Not named
 action-everybody-in-sentence = all participants
 action-staff-in-sentence = the organisers
 action-in-charge = Assigned to { $who }
+action-owner = Owner: { $who }.
 action-person = { $person } ({ $who })
 action-with-assignee = { $who }: { $text } — by { $due }
 action-other-owner = Somebody else…
-action-done = Mark as done
+action-done = Mark it done
+action-marked = <b>✓ Marked as done</b>
+action-marked-toast = Marked as done
+action-correct = Correct the result or date
+action-delete-effect = It will leave the road map.
+action-reminder-news = Reminder: please report { $by }
 action-reopen = Reopen
 action-is-yours = You are responsible for this
 action-is-reported = It has been reported as done
@@ -97,7 +106,7 @@ action-needs-no-report = This no longer needs doing
 action-unpublished = This action item waits for the minutes
 action-told-with-minutes = Whoever is responsible will hear of it with the minutes.
 action-will-be-announced = The milestone is reached. Participants will hear within ten minutes.
-action-told-at = The message to the participants goes on { $day } at { $time }
+action-told-at = Participants will hear on { $day } at { $time }.
 action-tell-now = Tell them now
 action-told = The message to the participants has been sent.
 action-no-news-waits = No message about this milestone is waiting any more.
@@ -121,6 +130,8 @@ form-name-meeting_action_item = action item
 form-send-meeting_action_item = Save the action item
 form-name-project_milestone = project milestone
 form-send-project_milestone = Add the milestone
+form-name-milestone_result = milestone reached
+form-send-milestone_result = Mark it done
 label-action_text = What to do
 question-action_text = <b>What is to be done?</b>
 label-action_for = Assigned to
@@ -153,6 +164,8 @@ label-action_achieved_result = Achieved result
 question-action_achieved_result = <b>What came of it?</b>
 
     Participants see a milestone’s result, and the dossier prints it.
+action-was-expected = Expected: { $result }
+action-as-expected = As expected
 label-action_phase = Phase
 question-action_phase = <b>Which phase is the milestone in?</b>
 
@@ -172,12 +185,14 @@ phase-formalisation = Official registration
 record-name-report = Report
 reports = Reports
 reports-none = There is no report yet. If it came by telephone or on paper, enter it yourself.
+reports-none-yet = There is no report yet.
 report-title = Report from { $name }
 report-hint = When you have finished, say in a few words what was done. You can attach files.
 report-hint-public = When you have finished, say in a few words what was done. All participants can read the report and its files, and the news of the milestone quotes its start.
+report-is-public = All participants can read the report and its files.
 report-will-be-quoted = The message will quote the start of the owner’s report. Until then, the report can be corrected.
-report-new = Report as done
-report-enter = Enter their report
+report-new = Report it done
+report-enter = Enter a report
 report-file-as = Report of completion
 report-is-entered = Entered by an organiser on the organisation’s word
 report-saved = The report is saved.
@@ -199,6 +214,11 @@ field-report_files = <b>Files</b> Documents or photos, up to 20 MB each.
 news-paragraph = <b>{ $heading }</b>
     { $lines }
 news-several = News of the road map
+news-due-soon = Due soon: { $day }
+news-due-reminder = Reminder: due on { $day }
+news-was-due = This was due on { $day }
+news-late-for-owner = <b>Is it done?</b> Tell us in a few words. If you need a new date, write to the organisers. Other participants are not told of the delay.
+news-late-for-staff = <b>Is it done?</b> Mark it, or change the date. Other participants are not told of the delay.
 news-line = • { $text }. { $details }
 news-details-no-owner = { $event ->
         [done] Done on { $day }
@@ -220,8 +240,10 @@ news-assembly-held = The assembly was held. { $count ->
         [one] One organisation
        *[other] { $count } organisations
     } took part.
-news-next = <b>What comes next.</b> { $text }, by { $due }.
-news-next-undated = <b>What comes next.</b> { $text }
+news-next = <b>Next, by { $due }</b>
+    { $text }
+news-next-undated = <b>Next</b>
+    { $text }
 news-last = That was the last milestone in the cluster’s plan. Thank you to everybody who took part!
 news-last-of-project = That was the last milestone in the project’s plan.
 news-fact-result = Result

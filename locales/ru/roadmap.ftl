@@ -4,6 +4,7 @@ roadmap-empty = Мероприятий пока нет
 roadmap-empty-for-staff = Начните с образца: в нём 14 типовых мероприятий, от решения о создании кластера до включения в реестр. Или добавляйте свои по одному.
 roadmap-empty-for-members = Когда организаторы составят план, здесь будет видно, что уже сделано и что впереди.
 roadmap-new = Добавить мероприятие
+roadmap-add = Добавить
 roadmap-export = Скачать в Excel
 roadmap-show = Открыть дорожную карту
 roadmap-summary = Что кластер уже сделал и что впереди.
@@ -13,6 +14,7 @@ roadmap-template = Составить по образцу
 roadmap-action-items = Поручения
 roadmap-earlier = Завершено больше года назад
 roadmap-done = Выполнено
+roadmap-progress = Выполнено { $done } из { $total }
 roadmap-of-total = из { $total } { $total ->
         [one] мероприятия
        *[other] мероприятий
@@ -56,6 +58,7 @@ action-who = Ответственный
 action-item = Поручение
 action-expected = Ожидаемый результат
 action-due-by = До { $day }
+action-was-due = Срок прошёл { $day }
 action-due-in-year = срок в { $year } году
 action-done-on = Выполнено { $day }
 action-done-about = Выполнено примерно { $day }
@@ -86,10 +89,16 @@ action-nobody = Не указан
 action-everybody-in-sentence = все участники
 action-staff-in-sentence = организаторы
 action-in-charge = Исполнитель — { $who }
+action-owner = Исполнитель — { $who }.
 action-person = { $person } ({ $who })
 action-with-assignee = { $who }: { $text } — до { $due }
 action-other-owner = Кто-то другой…
 action-done = Отметить выполнение
+action-marked = <b>✓ Выполнение отмечено</b>
+action-marked-toast = Отмечено
+action-correct = Исправить результат или дату
+action-delete-effect = Оно исчезнет из дорожной карты.
+action-reminder-news = Напоминаем: ждём отчёта { $by }
 action-reopen = Вернуть в работу
 action-is-yours = За это отвечаете вы
 action-is-reported = Ответственный сообщил о выполнении
@@ -98,7 +107,7 @@ action-needs-no-report = Делать это больше не нужно
 action-unpublished = Поручение ждёт протокола
 action-told-with-minutes = Ответственный узнает о нём вместе с протоколом.
 action-will-be-announced = Мероприятие выполнено. Участники узнают об этом в течение десяти минут.
-action-told-at = Сообщение участникам уйдёт { $day } в { $time }
+action-told-at = Участники узнают { $day } в { $time }.
 action-tell-now = Сообщить сейчас
 action-told = Сообщение участникам отправлено.
 action-no-news-waits = Сообщение об этом мероприятии уже не ждёт отправки.
@@ -122,6 +131,8 @@ form-name-meeting_action_item = поручение
 form-send-meeting_action_item = Записать поручение
 form-name-project_milestone = мероприятие проекта
 form-send-project_milestone = Добавить мероприятие
+form-name-milestone_result = выполнение мероприятия
+form-send-milestone_result = Отметить выполнение
 label-action_text = Что сделать
 question-action_text = <b>Что нужно сделать?</b>
 label-action_for = Кто отвечает
@@ -154,6 +165,8 @@ label-action_achieved_result = Достигнутый результат
 question-action_achieved_result = <b>Что получилось в итоге?</b>
 
     Результат мероприятия увидят участники, и он войдёт в досье.
+action-was-expected = Ожидали: { $result }
+action-as-expected = Как и ожидали
 label-action_phase = Этап
 question-action_phase = <b>К какому этапу относится мероприятие?</b>
 
@@ -173,9 +186,11 @@ phase-formalisation = Официальное оформление
 record-name-report = Отчёт
 reports = Отчёты
 reports-none = Отчёта пока нет. Если он пришёл по телефону или на бумаге, внесите его сами.
+reports-none-yet = Отчёта пока нет.
 report-title = Отчёт { $name }
 report-hint = Когда закончите, расскажите в двух словах, что сделано. Можно приложить файлы.
 report-hint-public = Когда закончите, расскажите в двух словах, что сделано. Отчёт и его файлы увидят все участники, а его начало войдёт в сообщение о выполнении.
+report-is-public = Отчёт и его файлы увидят все участники.
 report-will-be-quoted = В сообщение войдёт начало отчёта исполнителя. До тех пор отчёт можно исправить.
 report-new = Сообщить о выполнении
 report-enter = Внести отчёт
@@ -200,6 +215,11 @@ field-report_files = <b>Файлы</b> Документы или фото, до 
 news-paragraph = <b>{ $heading }</b>
     { $lines }
 news-several = Новости дорожной карты
+news-due-soon = Скоро срок: { $day }
+news-due-reminder = Напоминаем о сроке: { $day }
+news-was-due = Срок прошёл { $day }
+news-late-for-owner = <b>Уже готово?</b> Расскажите в двух словах. Если нужен новый срок, напишите организаторам. Другим участникам о задержке не сообщаем.
+news-late-for-staff = <b>Уже готово?</b> Отметьте выполнение или измените срок. Другим участникам о задержке не сообщаем.
 news-line = • { $text }. { $details }
 news-details-no-owner = { $event ->
         [done] Выполнено { $day }
@@ -222,8 +242,10 @@ news-assembly-held = Собрание состоялось. В нём { $count -
         [few] участвовали { $count } организации
        *[other] участвовали { $count } организаций
     }.
-news-next = <b>Что дальше.</b> { $text } — до { $due }
-news-next-undated = <b>Что дальше.</b> { $text }
+news-next = <b>Дальше, до { $due }</b>
+    { $text }
+news-next-undated = <b>Дальше</b>
+    { $text }
 news-last = Это было последнее мероприятие в плане кластера. Спасибо всем, кто участвовал!
 news-last-of-project = Это было последнее мероприятие в плане проекта.
 news-fact-result = Результат

@@ -18,6 +18,7 @@ class Topic(StrEnum):
     MEETING = "m"
     ANNOUNCEMENT = "n"
     APPLICATION = "a"
+    ACTION_ITEM = "i"
 
 
 class ShowInbox(Callback, tag="inbox"):

@@ -7,7 +7,7 @@ reported; a milestone stays open until staff or a decision close it.
 * `models`, `rules`: the records, the template of the road map, and what counts as news.
 * `callbacks`, `policies`, `forms`: buttons, access and questions.
 * `lateness`: who may see that an item is late.
-* `labels`, `views`, `overview`: texts, lists and cards, and the road map's figures and timeline.
+* `labels`, `views`, `cards`, `overview`: texts, lists, an item's card, and the road map's page.
 * `gantt`, `progress`: the Gantt chart, on its screen and in papers, and the counts for papers.
 * `coming`, `staff_tasks`: the next milestones on the start page, and the items in "My tasks".
 * `news`, `notices`: the job that tells people what has changed, and its messages.

@@ -61,6 +61,12 @@ class SetDone(Callback, tag="actdone"):
     place: Place
 
 
+class MarkReached(Callback, tag="actreach"):
+    """Ask for a milestone's result, and then close it."""
+
+    action_item_id: int
+
+
 class TellNow(Callback, tag="actnow"):
     """Send the waiting news of reached milestones, this one among them."""
 

@@ -55,6 +55,9 @@ TEMPLATE_OWNERS = {
 }
 """The keys of the questions that ask which organisation has each role."""
 
+PUBLIC_REPORT = "public"
+"""The preset of the draft of a report that all members will read."""
+
 _MEETING_DAYS = "general_meeting_days"
 """An entry of the template's draft, not a question: the days of the first general meetings."""
 
@@ -129,6 +132,21 @@ def _list_legal_form_ballots(context: Context) -> dict[int, str]:
     return options
 
 
+def _suggest_expected_result(answers: Answers) -> Suggestions:
+    """Offer the draft's preset, which is the expected result. Only a press makes it the answer."""
+    expected = answers.get(PRESET_KEY)
+    if not expected:
+        return Suggestions()
+    hint = Text.of("action-was-expected", result=expected)
+    return Suggestions(((Text("action-as-expected"), expected),), hint)
+
+
+def _warn_of_public_report(answers: Answers) -> Suggestions:
+    if answers.get(PRESET_KEY) == PUBLIC_REPORT:
+        return Suggestions(hint=Text("report-is-public"))
+    return Suggestions()
+
+
 def _is_for_organisation(answers: Answers) -> bool:
     return answers.get(ASSIGNEE) == AssigneeKind.ORGANISATION
 
@@ -185,9 +203,26 @@ ITEM_FORM = Form(
 """The form of the road map. Its last two questions are only for editing an item that is done."""
 MEETING_ITEM_FORM = Form("meeting_action_item", _QUESTIONS)
 PROJECT_MILESTONE_FORM = Form("project_milestone", _QUESTIONS)
+RESULT_FORM = Form(
+    "milestone_result",
+    (
+        replace(
+            questions.text_question(
+                ACHIEVED_RESULT, paragraph_parser(MAX_RESULT_CHARS), Widget.TEXTAREA, optional=True
+            ),
+            suggest=_suggest_expected_result,
+        ),
+    ),
+)
 REPORT_FORM = Form(
     "report",
-    (questions.formatted_text(REPORT_TEXT, limit=MAX_REPORT_CHARS), questions.files(REPORT_FILES)),
+    (
+        replace(
+            questions.formatted_text(REPORT_TEXT, limit=MAX_REPORT_CHARS),
+            suggest=_warn_of_public_report,
+        ),
+        questions.files(REPORT_FILES),
+    ),
 )
 TEMPLATE_FORM = Form(
     "roadmap_template",

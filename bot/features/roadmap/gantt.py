@@ -115,17 +115,6 @@ def _schedule_for_user(request: Request, milestones: Sequence[ActionItem]) -> Sc
     return Schedule(rules.in_timeline_order(milestones, today), today, find_mark, find_phase)
 
 
-def chat_button(*, is_staff: bool) -> Button:
-    """Return the road map's button for the chart, placed so that the list loses no row to it.
-
-    Staff have a "More" already. A member's button shares the last row with "Menu".
-    """
-    button = Button(Text("gantt-open"), callbacks.ShowGantt(1))
-    if is_staff:
-        return button.as_rare()
-    return button.as_fallback()
-
-
 def chart_screen(request: Request, milestones: Sequence[ActionItem], page_number: int) -> Screen:
     """Return a page of the chart, counted from 1, or the nearest page that there is."""
     schedule = _schedule_for_user(request, milestones)
@@ -143,7 +132,7 @@ def chart_screen(request: Request, milestones: Sequence[ActionItem], page_number
         buttons.append(Button(Text("gantt-next"), callbacks.ShowGantt(number + 1)).as_primary())
     if number > 1:
         buttons.append(Button(Text("gantt-previous"), callbacks.ShowGantt(number - 1)))
-    buttons.append(Button(Text("menu-roadmap"), callbacks.ShowRoadmap()).as_back())
+    buttons.append(Button(Text("form-back"), callbacks.ShowRoadmap()).as_back())
     return screen(
         Heading(Text("gantt-title"), summary=summary),
         schedule.chart(page),

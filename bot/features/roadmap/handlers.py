@@ -25,13 +25,14 @@ from bot.features.roadmap import (
     views,
 )
 from bot.features.roadmap.callbacks import Place
+from bot.features.roadmap.cards import item_card
 from bot.features.roadmap.coming import build_overview
 from bot.features.roadmap.labels import STAGE_LABELS
-from bot.features.roadmap.models import ActionItem, Report, State
+from bot.features.roadmap.models import ActionItem, Report, Stage, State
 from bot.framework.acting import Acting, ActingFor
-from bot.framework.dates import clock_time, local_day, short_day
+from bot.framework.dates import local_day, short_day
 from bot.framework.feature import Feature, MenuSection
-from bot.framework.forms.engine import HIDDEN_KEY, Answers, ParseContext
+from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, ParseContext
 from bot.framework.forms.fields import as_typed
 from bot.framework.forms.questions import list_participants
 from bot.framework.i18n import Language
@@ -53,17 +54,19 @@ from bot.framework.screen import (
     Block,
     Button,
     Callout,
-    Capitalised,
+    ChatOnly,
     Figures,
     Heading,
     Icon,
     Marker,
     Markup,
     Meta,
+    NotInChat,
     Row,
     Screen,
     Table,
     Text,
+    by_channel,
     screen,
 )
 from bot.lib.refusal import Refusal
@@ -118,6 +121,7 @@ ACTION_ITEM = RecordType[ActionItem](
     ),
     removal=Removal(
         delete=services.delete,
+        describe_loss=lambda _context, _item: Text("action-delete-effect"),
         is_relied_on=services.is_relied_on,
         cancel=services.cancel,
     ),
@@ -125,6 +129,8 @@ ACTION_ITEM = RecordType[ActionItem](
     responding=Responding(
         answered_label="reports",
         entry_button=views.entry_button,
+        reminder_news="action-reminder-news",
+        reminder_part=notices.reminder_part,
         has_own_reminders=lambda item: item.is_milestone,
         filing=Filing(services.list_filing_options, services.file_reply),
         has_turnout=False,
@@ -181,9 +187,12 @@ def show_roadmap(request: Request) -> Screen:
     uncancelled = [item for item in items if item.state is not State.CANCELLED]
     milestones = [item for item in uncancelled if item.is_milestone]
 
-    blocks: list[Block] = [Heading(Text("menu-roadmap"), summary=Text("roadmap-summary"))]
+    blocks: list[Block] = [
+        Heading(Text("menu-roadmap"), summary=by_channel(elsewhere=Text("roadmap-summary")))
+    ]
     if milestones:
-        blocks.append(overview.figures(request, milestones))
+        blocks.append(NotInChat(overview.figures(request, milestones)))
+        blocks.append(ChatOnly(overview.progress_bar(milestones)))
     else:
         blocks.append(_empty_callout(is_staff=is_staff))
 
@@ -194,7 +203,7 @@ def show_roadmap(request: Request) -> Screen:
     else:
         blocks.append(overview.timeline(request, uncancelled))
     if milestones:
-        buttons.append(gantt.chat_button(is_staff=is_staff))
+        buttons.append(Button(Text("gantt-open"), callbacks.ShowGantt(1)).in_row(1).chat_only())
     return screen(*blocks, buttons=[*buttons, menu_button()], source=callbacks.ShowRoadmap())
 
 
@@ -208,10 +217,11 @@ def _empty_callout(*, is_staff: bool) -> Callout:
 
 def _staff_buttons(milestones: Sequence[ActionItem]) -> list[Button]:
     """Return the buttons that add an item, apply the template or move its dates, and export."""
-    add = Button(Text("roadmap-new"), callbacks.NewRoadmapItem())
+    label = by_channel(chat=Text("roadmap-add"), elsewhere=Text("roadmap-new"))
+    add = Button(label, callbacks.NewRoadmapItem())
     if not milestones:
         return [add]
-    buttons = [add.as_primary()]
+    buttons = [add.as_primary().in_row(1)]
     from_template = [item for item in milestones if rules.is_from_template(item)]
     if not from_template:
         buttons.append(Button(Text("roadmap-template"), callbacks.ApplyTemplate()))
@@ -234,8 +244,10 @@ def show_milestones_in_progress(request: Request) -> Screen:
         return show_roadmap(request)
 
     def to_row(item: ActionItem) -> Row:
-        state = views.date_text(request, item)
-        return Row(Capitalised(item.text), [state], callbacks.ShowActionItem(item.id))
+        stage = item.stage(request.today)
+        if stage is Stage.SOON:  # "in progress" is true of them all
+            stage = Stage.PLANNED
+        return views.short_row(request, item, stage)
 
     return screen(
         Heading(Text("roadmap-which-done")),
@@ -361,84 +373,7 @@ def set_due(request: Request, action_item: ActionItem, day: callbacks.Day) -> Sc
     allows_email_link=True,
 )
 def show_action_item(request: Request, action_item: ActionItem) -> Screen:
-    item = action_item
-    awaits_report = item.is_open and not item.is_reported
-    decision = None
-    if item.decision_id:
-        decision = request.app.features.citations["decision"](request, item.decision_id)
-
-    blocks: list[Block | None] = [
-        views.state_callout(request, item, decision),
-        _waiting_news_callout(request, item),
-        *views.result_blocks(item),
-    ]
-
-    buttons = []
-    entry = None
-    if awaits_report and item.published_on:
-        owner_ids = news.list_owner_ids(request, item)
-        is_owner = not set(owner_ids).isdisjoint(request.list_acting_ids())
-        if is_owner:
-            blocks.insert(0, _report_callout(request, item))
-        elif owner_ids and request.actor.is_organiser:
-            entry = views.report_button(item, item.organisation_id or 0)
-            entry = replace(entry, label=Text("report-enter"))
-        if request.actor.is_organiser:
-            [close] = views.state_buttons(item, Place.CARD)
-            buttons.append(close if is_owner else close.as_primary())
-
-    reports = _list_readable_reports(request, item)
-    if reports:
-        blocks += [Heading(Text("reports"), link=entry), views.report_table(request, reports)]
-    elif entry:
-        blocks += [Heading(Text("reports"), link=entry), Text("reports-none")]
-    if item.project_id:
-        project = request.app.features.record_types["project"].show(item.project_id)
-        buttons.append(Button(Text("action-open-project"), project))
-
-    return card(
-        request,
-        item,
-        *blocks,
-        heading=views.item_heading(request, item),
-        buttons=[entry, *buttons],
-        has_progress=awaits_report and not item.is_backdated,
-    )
-
-
-def _waiting_news_callout(request: Request, item: ActionItem) -> Callout | None:
-    """Show staff when everybody will hear a milestone's news, with "Tell them now"."""
-    at = news.find_telling_time(request, item)
-    if at is None or not request.actor.is_organiser:
-        return None
-    title = Text.of(
-        "action-told-at",
-        day=short_day(request, local_day(request, at)),
-        time=clock_time(request, at),
-    )
-    tell = Button(Text("action-tell-now"), callbacks.TellNow(item.id))
-    return Callout("neutral", title, buttons=[tell])
-
-
-def _list_readable_reports(request: Request, item: ActionItem) -> list[Report]:
-    own_ids = {organisation.id for organisation in request.list_own_organisations()}
-    reports = request.store.action_items.list_reports(item.id)
-    if not request.has_permission(Permission.READ):  # a guest of the item's meeting
-        return []
-    return [
-        report for report in reports if policies.may_read_report(request, item, report, own_ids)
-    ]
-
-
-def _report_callout(request: Request, item: ActionItem) -> Callout:
-    """Ask an owner for the report."""
-    report = views.report_button(item)
-    buttons = [report.as_primary()]
-    # Another feature may have a button that does the very thing which the item asks for.
-    if action := request.app.features.action_item_buttons.get(item.code or ""):
-        buttons = [action, report]
-    hint = Text("report-hint-public") if item.has_public_reports else Text("report-hint")
-    return Callout("neutral", Text("action-is-yours"), text=hint, buttons=buttons)
+    return item_card(request, action_item)
 
 
 def show_place(request: Request, action_item: ActionItem, place: Place) -> Screen:
@@ -453,11 +388,17 @@ def set_done(request: Request, action_item: ActionItem, enabled: int, place: Pla
     if not action_item.published_on:
         raise Refusal("button-expired")
     if enabled:
-        services.mark_done(request, action_item)
-    else:
-        lifecycle.reopen(request, action_item)
+        return _mark_done(request, action_item, place)
+    lifecycle.reopen(request, action_item)
     item = ACTION_ITEM.get(request, action_item.id)
-    if enabled and news.find_telling_time(request, item):
+    return show_place(request, item, place).prepend(Text("record-saved"))
+
+
+def _mark_done(request: Request, item: ActionItem, place: Place) -> Screen:
+    services.mark_done(request, item)
+    item = ACTION_ITEM.get(request, item.id)
+    receipt = [Text("record-saved")]
+    if news.find_telling_time(request, item):
         receipt = [Text("action-will-be-announced")]
         if result := notices.describe_result(request, item):
             receipt.append(Text.of("action-result-will-be-announced", result=result))
@@ -465,11 +406,29 @@ def set_done(request: Request, action_item: ActionItem, enabled: int, place: Pla
             receipt.append(Text("action-result-may-be-entered"))
         if notices.quote_report(request, item):
             receipt.append(Text("report-will-be-quoted"))
-    else:
-        receipt = [Text("record-saved")]
     if item.done_on is not None and item.due < item.done_on:
         receipt.append(Text.of("action-done-late", day=short_day(request, item.done_on)))
-    return show_place(request, item, place).prepend(*receipt)
+    if place is Place.TABLE or item.state is not State.DONE:
+        return show_place(request, item, place).prepend(*receipt)
+    marked = item_card(request, item, Text("action-marked"))
+    return marked.prepend(NotInChat(*receipt)).with_toast(Text("action-marked-toast"))
+
+
+def prepare_result(_request: Request, action_item: ActionItem) -> Answers:
+    """Refuse a milestone that is closed, and give the form the expected result to offer."""
+    if not action_item.published_on:
+        raise Refusal("button-expired")
+    services.check_is_open(action_item)
+    return {PRESET_KEY: action_item.result or ""}
+
+
+@routes.form(
+    callbacks.MarkReached, forms.RESULT_FORM, refresh=show_action_item, initial=prepare_result
+)
+def submit_result(request: Request, action_item: ActionItem, answers: Answers) -> Screen:
+    prepare_result(request, action_item)
+    reached = replace(action_item, achieved_result=answers[forms.ACHIEVED_RESULT] or None)
+    return _mark_done(request, reached, Place.CARD)
 
 
 @routes.button(callbacks.TellNow, refresh=show_action_item)
@@ -484,11 +443,16 @@ def tell_now(request: Request, action_item: ActionItem) -> Screen:
 # Reports
 
 
+def prepare_report(_request: Request, action_item: ActionItem) -> Answers:
+    return {PRESET_KEY: forms.PUBLIC_REPORT} if action_item.has_public_reports else {}
+
+
 @routes.form(
     callbacks.NewReport,
     forms.REPORT_FORM,
     permission=Permission.REPRESENT,
     refresh=show_action_item,
+    initial=prepare_report,
     acting=Acting(among=services.list_reporting_ids),
 )
 def submit_report(

@@ -15,7 +15,7 @@ from functools import cache, partial
 
 from bot.features.roadmap import forms, notices, rules
 from bot.features.roadmap.models import ActionItem, Stage, State
-from bot.features.roadmap.notices import News
+from bot.features.roadmap.notices import News, Reader
 from bot.features.roadmap.rules import Event
 from bot.framework import dates, sending_time
 from bot.framework.forms.questions import list_participants
@@ -23,7 +23,15 @@ from bot.framework.messages import MessageKind, Sound
 from bot.framework.records import copies, responses
 from bot.framework.records.models import CORRECTION_WINDOW, Action, Audience, Subject
 from bot.framework.request import Context, JobContext, Notification
-from bot.framework.screen import Capitalised, Heading, Screen, Text, screen
+from bot.framework.screen import (
+    Capitalised,
+    ChatOnly,
+    Heading,
+    Marker,
+    Screen,
+    Text,
+    screen,
+)
 from bot.lib.work_calendar import QUIET_HOURS_END
 
 JOB = "notify of action items"
@@ -157,9 +165,11 @@ def _tell(
 
 def _send(context: Context, news_by_person: Mapping[int, News]) -> None:
     @cache  # most people get the same news
-    def build_message(news: News) -> Screen:
-        return _build_message(context, news)
+    def build_message(news: News, reader: Reader) -> Screen:
+        return _build_message(context, news, reader)
 
+    list_reporter_ids = cache(partial(_list_reporter_ids, context))
+    staff_ids = context.store.organisers.list_ids()
     key = context.app.new_ref()
     notifications = []
     for person in context.store.copies.list_addressees(Audience(person_ids=list(news_by_person))):
@@ -167,8 +177,27 @@ def _send(context: Context, news_by_person: Mapping[int, News]) -> None:
         _event, first_item = news[0]
         about = first_item if len(news) == 1 else ROADMAP
         kind = SOON if all(event is Event.SOON for event, _item in news) else NEWS
-        notifications.append(Notification(person, build_message(news), kind, key, about=about))
+        reader = Reader.OTHER
+        if person.person_id in list_reporter_ids(first_item):
+            reader = Reader.OWNER
+        elif person.person_id in staff_ids:
+            reader = Reader.STAFF
+        message = build_message(news, reader)
+        notifications.append(Notification(person, message, kind, key, about=about))
     context.notify_each(notifications)
+
+
+def _list_reporter_ids(context: Context, item: ActionItem) -> set[int]:
+    """Return the people who act for an organisation whose report is awaited."""
+    if not item.is_open:
+        return set()
+    asked = responses.list_for(context, item)
+    owing_ids = {response.organisation_id for response in asked if not response.answered_at}
+    person_ids = set()
+    for listing in context.store.listings.list_of_participants():
+        if listing.organisation_id in owing_ids and not listing.is_contact:
+            person_ids.add(listing.person_id)
+    return person_ids
 
 
 def _news_day(context: Context, item: ActionItem) -> date:
@@ -284,7 +313,7 @@ def _for_assignees(context: Context, item: ActionItem, event: Event) -> dict[int
     return dict.fromkeys(_list_people_ids(context, owing_ids), event)
 
 
-def _build_message(context: Context, news: News) -> Screen:
+def _build_message(context: Context, news: News, reader: Reader) -> Screen:
     """Return the message with this news, and once each reason for a cancellation in it."""
     reasons = []
     for event, item in news:
@@ -294,7 +323,7 @@ def _build_message(context: Context, news: News) -> Screen:
         if cancellation and cancellation.new_value not in reasons:
             reasons.append(cancellation.new_value)
     reason_lines = [Text.of("record-reason", reason=reason) for reason in reasons]
-    return notices.news_notice(context, news, reason_lines)
+    return notices.news_notice(context, news, reason_lines, reader)
 
 
 def _mark_notified(context: Context, item: ActionItem, stage: Stage) -> None:
@@ -341,18 +370,21 @@ def tell_withdrawn(context: Context, item: ActionItem, *, is_deleted: bool) -> N
     if not (item.is_open and item.is_assignee_notified):
         return
     if is_deleted:
+        first_line = None
         heading = Heading(Text.of("news-deleted-title", text=item.text))
         text = Text.of("news-deleted", due=item.notified_due)
         if item.is_milestone:
             text = Text.of("news-milestone-deleted", due=item.notified_due)
     else:
-        heading = Heading(Capitalised(item.text), eyebrow=Text("news-reassigned-title"))
+        first_line = Text("news-reassigned-title")
+        heading = Heading(Capitalised(item.text), eyebrow=first_line)
         text = Text("news-reassigned")
+    notice = screen(ChatOnly(first_line), heading, text).marked(Marker.MILESTONE)
     about = ROADMAP if is_deleted else item
     assignees = Audience(person_ids=_list_assignee_ids(context, item))
     context.notify_all(
         context.store.copies.list_addressees(assignees),
-        screen(heading, text).introduced_for_email(kind=heading.eyebrow or Text("menu-roadmap")),
+        notice.introduced_for_email(kind=heading.eyebrow or Text("menu-roadmap")),
         kind=WITHDRAWN,
         key=context.app.new_ref(),
         about=about,

@@ -9,9 +9,10 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import date
+from enum import Enum, auto
 from functools import partial
 
-from bot.features.roadmap import callbacks, past_events, rules
+from bot.features.roadmap import callbacks, overview, past_events, rules, views
 from bot.features.roadmap.models import ActionItem, Stage
 from bot.features.roadmap.rules import Event
 from bot.features.roadmap.views import (
@@ -20,17 +21,23 @@ from bot.features.roadmap.views import (
     phase_text,
     report_excerpt,
 )
+from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Context
 from bot.framework.screen import (
     Block,
     Button,
     Capitalised,
+    ChatOnly,
+    Closing,
     Facts,
     Heading,
+    Marker,
+    NotInChat,
     Row,
     Screen,
     Table,
     Text,
+    Unfolded,
     Value,
     lines,
     screen,
@@ -38,6 +45,29 @@ from bot.framework.screen import (
 
 News = tuple[tuple[Event, ActionItem], ...]
 """What one person is told in one message."""
+
+
+class Reader(Enum):
+    """What the reader of the news of one item can do about it."""
+
+    OWNER = auto()
+    """Owes the report, and may give it."""
+    STAFF = auto()
+    OTHER = auto()
+
+
+_DATED_NEWS_KEYS = {
+    Event.OVERDUE: "news-was-due",
+    Event.SOON: "news-due-soon",
+    Event.REMINDER: "news-due-reminder",
+}
+"""A chat's first lines for one milestone, which have its date."""
+
+_LATE_PROMPTS = {
+    Reader.OWNER: Text("news-late-for-owner"),
+    Reader.STAFF: Text("news-late-for-staff"),
+    Reader.OTHER: Text("news-says-overdue"),
+}
 
 _MILESTONE_HEADING_KEYS = {
     Event.ASSIGNED: "news-milestone-assigned",
@@ -131,20 +161,84 @@ def group_by_event(news: News) -> dict[Event, list[ActionItem]]:
     return items_by_event
 
 
-def news_notice(context: Context, news: News, reasons: Sequence[Text]) -> Screen:
+def news_notice(
+    context: Context, news: News, reasons: Sequence[Text], reader: Reader = Reader.OTHER
+) -> Screen:
     """Return a message with this news, the `reasons` for its cancellations, and what comes next."""
+    buttons = []
+    blocks: list[Block]
     if len(news) == 1:
         event, item = news[0]
-        blocks = _describe_one(context, event, item)
-        button = Button(Text("record-open"), callbacks.ShowActionItem(item.id))
+        blocks = [
+            ChatOnly(*_describe_in_chat(context, event, item, reader)),
+            NotInChat(*_describe_in_letter(context, event, item)),
+        ]
+        buttons = _list_next_steps(context, event, item, reader)
+        link = Button(Text("record-open"), callbacks.ShowActionItem(item.id))
     else:
         blocks = _describe_several(context, news)
-        button = Button(Text("roadmap-show"), callbacks.ShowRoadmap())
-    following = describe_next(context, news)
-    return screen(*blocks, *reasons, following, buttons=[button.as_primary()])
+        link = Button(Text("roadmap-show"), callbacks.ShowRoadmap())
+    blocks += [Unfolded(*reasons), Closing(describe_next(context, news))]
+    if any(event is Event.DONE and item.phase for event, item in news):
+        progress = overview.progress_bar(context.store.action_items.list_milestones())
+        blocks.append(ChatOnly(Closing(progress)))
+    if not buttons:
+        buttons.append(Button(Text("menu-roadmap"), callbacks.ShowRoadmap()))
+    notice = screen(*blocks, buttons=[button.chat_only() for button in buttons])
+    return notice.append_buttons(link.as_primary().not_in_chat()).marked(Marker.MILESTONE)
 
 
-def _describe_one(context: Context, event: Event, item: ActionItem) -> list[Block]:
+def reminder_part(context: Context, item: ActionItem) -> Screen:
+    """Let an owner report straight from the chat's reminder of an action item."""
+    expected = views.captioned(Text("action-expected"), item.result)
+    buttons = [button.chat_only() for button in views.owner_buttons(context, item)]
+    return screen(ChatOnly(*expected), buttons=buttons)
+
+
+def _list_next_steps(
+    context: Context, event: Event, item: ActionItem, reader: Reader
+) -> list[Button]:
+    if reader is Reader.OWNER:
+        return views.owner_buttons(context, item)
+    if reader is Reader.STAFF and event in {Event.OVERDUE, Event.REMINDER}:
+        close = Button(Text("action-done"), callbacks.MarkReached(item.id))
+        return [close.as_primary(), Button(Text("record-edit"), EditRecord.of(item))]
+    may_read_report = reader is Reader.STAFF or item.has_public_reports
+    if event is Event.DONE and item.is_reported and may_read_report:
+        return [
+            Button(Text("task-reported-button"), callbacks.ShowActionItem(item.id)),
+            Button(Text("menu-roadmap"), callbacks.ShowRoadmap()),
+        ]
+    return []
+
+
+def _describe_in_chat(
+    context: Context, event: Event, item: ActionItem, reader: Reader
+) -> list[Block | None]:
+    first_line = caption(event, [item])
+    due = None
+    if event in _DATED_NEWS_KEYS:
+        first_line = Text.of(_DATED_NEWS_KEYS[event], day=item.due)
+    elif item.is_open and not _is_reopened_in_public(event, item):
+        due = _details(event, item)
+    blocks: list[Block | None] = [
+        first_line,
+        Heading(Capitalised(item.text)),
+        Unfolded(lines(due, views.project_text(item))),
+    ]
+    if event is Event.DONE:
+        blocks += views.captioned(Text("news-fact-result"), describe_result(context, item))
+        blocks += views.captioned(Text("news-fact-report"), quote_report(context, item))
+    elif item.is_open:
+        blocks += views.captioned(Text("action-expected"), item.result)
+    if reader is not Reader.OWNER:
+        blocks.append(views.owner_line(replace(item, person=None)))
+    if event is Event.OVERDUE:
+        blocks.append(Closing(_LATE_PROMPTS[reader]))
+    return blocks
+
+
+def _describe_in_letter(context: Context, event: Event, item: ActionItem) -> list[Block]:
     facts: dict[str, Value] = {}
     if event is Event.DONE:
         facts["news-fact-result"] = describe_result(context, item)
@@ -172,8 +266,11 @@ def _describe_several(context: Context, news: News) -> list[Block]:
     if len(items_by_event) == 1:
         event, items = items_by_event.popitem()
         table = Table(items, partial(_to_row, context, event))
-        return [Heading(caption(event, items), eyebrow=kind), _sentence(event, items), table]
-    blocks: list[Block] = [Heading(Text("news-several")), Text("news-says-several")]
+        sentence: Block = NotInChat(_sentence(event, items))
+        if event is Event.OVERDUE:
+            sentence = Closing(_sentence(event, items))
+        return [Heading(caption(event, items), eyebrow=kind), sentence, table]
+    blocks: list[Block] = [Heading(Text("news-several")), NotInChat(Text("news-says-several"))]
     for event, items in items_by_event.items():
         to_row = partial(_to_row, context, event)
         blocks.append(Table(items, to_row, caption=caption(event, items)))
@@ -227,6 +324,8 @@ def quote_report(context: Context, item: ActionItem) -> str | None:
 def describe_next(context: Context, news: News, clean: Callable[[str], str] = str) -> Text | None:
     """Name the milestone that follows those which were reached, or say that none is left.
 
+    One that has news of its own is not named again.
+
     Args:
         clean: Takes out of its typed text what the readers must not see.
     """
@@ -234,11 +333,14 @@ def describe_next(context: Context, news: News, clean: Callable[[str], str] = st
     if not reached:
         return None
     milestones = context.store.action_items.list_milestones()
-    if following := rules.find_next(reached[-1], milestones, context.today):
-        return Text.of("news-next", text=clean(following.text), due=following.due)
-    # Only late ones can be left. Their dates would say so.
-    if following := rules.find_next(reached[-1], milestones, date.min):
-        return Text.of("news-next-undated", text=clean(following.text))
+    ahead = rules.find_next(reached[-1], milestones, context.today)
+    following = ahead or rules.find_next(reached[-1], milestones, date.min)
+    if following and any(item.id == following.id for _event, item in news):
+        return None
+    if following:
+        # The date of a late one would say that it is late.
+        key = "news-next" if ahead else "news-next-undated"
+        return Text.of(key, text=clean(following.text), due=following.due)
     if reached[-1].project_id:
         return Text("news-last-of-project")
     return Text("news-last")

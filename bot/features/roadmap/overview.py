@@ -9,7 +9,6 @@ from datetime import date
 from bot.features.roadmap import callbacks, rules, views
 from bot.features.roadmap.lateness import visible_stages
 from bot.features.roadmap.models import ActionItem, Stage, State
-from bot.framework.chat_layout.sizes import MAX_LABEL_WIDTH
 from bot.framework.forms.questions import list_participants
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Request
@@ -27,7 +26,6 @@ from bot.framework.screen import (
     Text,
     Value,
 )
-from bot.lib.parsing.text import shorten_line
 
 MAX_OWNERS_IN_ROW = 40
 """How many owners a row offers. The others are found by Edit, whose picker can be searched."""
@@ -49,6 +47,13 @@ def progress_figure(milestones: Sequence[ActionItem]) -> Figure:
     done = sum(milestone.state is State.DONE for milestone in counted)
     unit = Text.of("roadmap-of-total", total=total)
     return Figure(Text("roadmap-done"), done, unit, done=done, total=total)
+
+
+def progress_bar(milestones: Sequence[ActionItem]) -> Figures:
+    """Return the progress as one phrase, which a chat writes after the bar."""
+    figure = progress_figure(milestones)
+    phrase = Text.of("roadmap-progress", done=figure.done, total=figure.total)
+    return Figures([replace(figure, label=phrase, number="", unit=None)])
 
 
 def figures(request: Request, milestones: Sequence[ActionItem]) -> Figures:
@@ -100,8 +105,11 @@ def timeline(request: Request, items: Sequence[ActionItem]) -> Table[ActionItem]
     if request.actor.is_organiser:
         owner_labels = _list_owner_labels(request, items)
 
+    def find_shown_stage(item: ActionItem) -> Stage:
+        return views.shown_stage(item, find_stage(item), milestones, today)
+
     def to_row(item: ActionItem) -> Row:
-        stage = views.shown_stage(item, find_stage(item), milestones, today)
+        stage = find_shown_stage(item)
         status = views.status(stage)
         row = Row(
             Capitalised(item.text),
@@ -117,18 +125,13 @@ def timeline(request: Request, items: Sequence[ActionItem]) -> Table[ActionItem]
             return _with_choices(row, item, owner_labels)
         return row
 
-    other_items = [item for item in items if not item.is_milestone]
-    all_milestones = [item for item in items if item.is_milestone]
     ordered = rules.in_timeline_order(items, today)
     table = Table(ordered, to_row, _COLUMNS, look=Look.TIMELINE, today=today)
     if milestones:
         table = replace(table, links=[Button(Text("gantt-title"), callbacks.ShowGantt(1))])
     # A chat's pages are short, so the most urgent come first. That order breaks up the phases.
-    in_chat = replace(
-        table,
-        items=rules.by_urgency(all_milestones) + rules.by_urgency(other_items),
-        to_row=lambda item: replace(to_row(item), group=None),
-    )
+    by_urgency = sorted(rules.by_urgency(items), key=lambda item: not item.is_milestone)
+    in_chat = Table(by_urgency, lambda item: views.short_row(request, item, find_shown_stage(item)))
     return replace(table, in_chat=in_chat)
 
 
@@ -153,9 +156,7 @@ def _list_owner_labels(request: Request, items: Sequence[ActionItem]) -> dict[in
     owners_first = sorted(participants, key=lambda participant_id: participant_id not in owner_ids)
     labels = {}
     for participant_id in owners_first[:MAX_OWNERS_IN_ROW]:
-        labels[participant_id] = Text.of(
-            "as-is", text=shorten_line(participants[participant_id], MAX_LABEL_WIDTH)
-        )
+        labels[participant_id] = Text.of("as-is", text=participants[participant_id])
     return labels
 
 

@@ -217,10 +217,10 @@ def start_date(item: ActionItem, items: Sequence[ActionItem]) -> date:
 class Event(StrEnum):
     """What a message says about an item, in the order of its paragraphs."""
 
-    ASSIGNED = "assigned"
     DONE = "done"
     CLOSED = "closed"
     """DONE, as told to those who never reported on an action item for everybody."""
+    ASSIGNED = "assigned"
     REOPENED = "reopened"
     CANCELLED = "cancelled"
     MOVED = "moved"

@@ -100,12 +100,16 @@ def cancel(request: Request, item: ActionItem, _reason: str) -> None:
 # Reports
 
 
+def check_is_open(item: ActionItem) -> None:
+    if item.state is State.DONE:
+        raise Refusal("action-is-done")
+    if item.state is State.CANCELLED:
+        raise Refusal("action-is-cancelled")
+
+
 def list_reporting_ids(context: Context, action_item: ActionItem) -> list[int]:
     """Return the organisations that may report now; refuse if it is done or cancelled."""
-    if action_item.state is State.DONE:
-        raise Refusal("action-is-done")
-    if action_item.state is State.CANCELLED:
-        raise Refusal("action-is-cancelled")
+    check_is_open(action_item)
     return news.list_owner_ids(context, action_item)
 
 

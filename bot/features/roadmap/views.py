@@ -7,26 +7,25 @@ from dataclasses import replace
 from datetime import date
 from textwrap import shorten
 
+from bot.features.inbox.callbacks import Topic, WriteToOrganisers
 from bot.features.roadmap import callbacks, rules
 from bot.features.roadmap.labels import PHASE_LABELS
 from bot.features.roadmap.lateness import visible_stages
-from bot.features.roadmap.models import ActionItem, Report, Stage, State
-from bot.framework.dates import local_day, short_day, until_day
+from bot.features.roadmap.models import ActionItem, Report, Stage
+from bot.framework.dates import local_day, short_day
 from bot.framework.records.models import Response
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Avatar,
     Block,
     Button,
-    Callout,
     Capitalised,
     Heading,
-    Icon,
-    Meta,
     Row,
     Status,
     Table,
     Text,
+    Value,
     joined,
 )
 from bot.lib.parsing.person_names import surname_with_initials
@@ -41,6 +40,11 @@ _STATUSES = {
     Stage.REPORTED: Status(Text("action-status-reported"), "active"),
     Stage.DONE: Status(Text("action-status-done"), "good"),
     Stage.CANCELLED: Status(Text("action-status-cancelled")),
+}
+_NOTES_AFTER_DATE = {
+    Stage.SOON: Text("gantt-under-way"),
+    Stage.REPORTED: Text("action-stage-reported"),
+    Stage.CANCELLED: Text("action-stage-cancelled"),
 }
 
 
@@ -104,6 +108,35 @@ def date_text(context: Context, item: ActionItem) -> Text:
     return Text.of("action-due-by", day=short_day(context, item.due))
 
 
+def state_text(context: Context, item: ActionItem, stage: Stage) -> Text | None:
+    """Return the date and the stage in one line. For the stage, see `status`."""
+    if stage is Stage.OVERDUE:
+        return Text.of("action-was-due", day=short_day(context, item.due))
+    return joined(date_text(context, item), _NOTES_AFTER_DATE.get(stage))
+
+
+def short_row(context: Context, item: ActionItem, stage: Stage) -> Row:
+    state = state_text(context, item, stage)
+    return Row(Capitalised(item.text), [state], callbacks.ShowActionItem(item.id))
+
+
+def owner_line(item: ActionItem) -> Text | None:
+    if item.is_unassigned:
+        return None
+    return Text.of("action-owner", who=assignee_in_sentence(item))
+
+
+def project_text(item: ActionItem) -> Text | None:
+    return phase_text(item) if item.project_id else None
+
+
+def captioned(caption: Text, value: Value) -> list[Block]:
+    """Return a value under its caption; nothing if it is empty."""
+    if not value:
+        return []
+    return [Heading(caption), Text.of("as-is", text=value)]
+
+
 def phase_text(item: ActionItem) -> Text | None:
     if item.project_id:
         return Text.of("phase-project", title=item.project)
@@ -136,65 +169,21 @@ def item_table(request: Request, items: Sequence[ActionItem]) -> Table[ActionIte
             status=status(stage),
         )
 
-    return Table(items, to_row)
+    def to_chat_row(item: ActionItem) -> Row:
+        row = short_row(request, item, find_stage(item))
+        return replace(row, details=[*row.details, assignee_text(item)])
 
-
-def item_heading(request: Request, item: ActionItem) -> Heading:
-    milestones = []
-    if item.is_milestone:
-        milestones = request.store.action_items.list_milestones()
-    stage = shown_stage(item, visible_stages(request)(item), milestones, request.today)
-    meta = [Meta(Icon.CLOCK, Capitalised(until_day(request, item.due)))]
-    if not item.is_unassigned:
-        meta.append(Meta(Icon.PERSON, Text.of("action-in-charge", who=assignee_in_sentence(item))))
-    return Heading(
-        Capitalised(item.text),
-        eyebrow=phase_text(item) or Text("action-item"),
-        status=status(stage),
-        meta=meta,
-    )
-
-
-def result_blocks(item: ActionItem) -> list[Block]:
-    results = {"label-action_achieved_result": item.achieved_result, "action-expected": item.result}
-    blocks: list[Block] = []
-    for key, result in results.items():
-        if result:
-            blocks += [Heading(Text(key)), Text.of("as-is", text=result)]
-    return blocks
-
-
-def state_callout(request: Request, item: ActionItem, decision: Row | None) -> Callout | None:
-    """Say what became of an item, with the staff's buttons; None while it is simply open.
-
-    Args:
-        decision: Cites the decision that completed it, if one did.
-    """
-    if not item.published_on:
-        return Callout("neutral", Text("action-unpublished"), text=Text("action-told-with-minutes"))
-    buttons = []
-    if request.actor.is_organiser:
-        buttons += state_buttons(item, callbacks.Place.CARD)
-    if item.state is State.CANCELLED:
-        return Callout("neutral", Text("action-needs-no-report"), buttons=buttons)
-    if item.state is State.DONE:
-        text = None
-        quote = None
-        if decision:
-            [quote] = decision.details
-            text = Text.of("action-done-by-decision", citation=decision.title)
-            buttons.insert(0, Button(Text("action-open-decision"), decision.link))
-        return Callout("good", date_text(request, item), quote=quote, text=text, buttons=buttons)
-    if item.is_reported:
-        return Callout(
-            "neutral", Text("action-is-reported"), text=Text("action-awaits-staff"), buttons=buttons
-        )
-    return None
+    return Table(items, to_row, in_chat=Table(items, to_chat_row))
 
 
 def state_buttons(item: ActionItem, place: callbacks.Place) -> list[Button]:
-    """Return the buttons with which staff close the item, or return it to its owner."""
+    """Return the buttons with which staff close the item, or return it to its owner.
+
+    Closing a milestone asks for its result, except in the table, where many are ticked off.
+    """
     close = Button(Text("action-done"), callbacks.SetDone(item.id, 1, place))
+    if item.is_milestone and place is callbacks.Place.CARD:
+        close = replace(close, callback=callbacks.MarkReached(item.id))
     reopen = Button(Text("action-reopen"), callbacks.SetDone(item.id, 0, place))
     if not item.is_open:
         return [reopen]
@@ -206,6 +195,16 @@ def state_buttons(item: ActionItem, place: callbacks.Place) -> list[Button]:
 def report_button(item: ActionItem, organisation_id: int = 0) -> Button:
     """Return the button that opens a report. With the id 0, the organisation is found later."""
     return Button(Text("report-new"), callbacks.NewReport(item.id, organisation_id))
+
+
+def owner_buttons(context: Context, item: ActionItem) -> list[Button]:
+    """Return what an owner can press while the report is awaited, on the card and in notices."""
+    report = report_button(item)
+    write = Button(Text("inbox-write"), WriteToOrganisers(item.id, Topic.ACTION_ITEM)).chat_only()
+    # Another feature may have a button that does the very thing which the item asks for.
+    if action := context.app.features.action_item_buttons.get(item.code or ""):
+        return [action, report, write]
+    return [report.as_primary(), write]
 
 
 def entry_button(item: ActionItem, response: Response) -> Button | None:

@@ -95,7 +95,7 @@ async def _finish_vote(world: World) -> None:
 
 async def _start_report(world: World) -> None:
     await add_item(world, "Каталог", users.participant(MANUFACTURER).short_name, "01.08.2026")
-    await world.presses(ANNA, ru("record-open"), ru("report-new"))
+    await world.presses(ANNA, ru("report-new"))
 
 
 async def _finish_report(world: World) -> None:

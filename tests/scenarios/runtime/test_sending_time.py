@@ -182,7 +182,7 @@ async def test_chosen_time_is_on_the_button_and_on_the_card_with_send_now(
 
 async def reach_milestone(world: World, text: str) -> str:
     await add_item(world, text, OWNER_NAME, "30.04.2026", PHASE)
-    return await world.presses(ORGANISER, ru("action-done"))
+    return await world.presses(ORGANISER, ru("action-done"), ru("form-skip"))
 
 
 async def test_reached_milestones_are_told_together_at_the_time_on_their_cards(cluster: World):

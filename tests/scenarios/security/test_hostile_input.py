@@ -100,7 +100,7 @@ FORM_CASES = (
     ),
     FormCase(
         "a milestone",
-        ("/roadmap", ru("roadmap-new")),
+        ("/roadmap", ru("roadmap-add")),
         (("text", "Выставка кластера"), ("choice", ru("action-for-staff")), ("text", "15.08.2026")),
         "К какому этапу",
     ),
@@ -194,7 +194,7 @@ async def test_report_accepts_a_photo_and_rejects_bad_files(cluster: World) -> N
 
 
 async def test_button_of_one_form_does_not_answer_another(cluster: World) -> None:
-    await _navigate(cluster, ORGANISER, "/roadmap", ru("roadmap-new"))
+    await _navigate(cluster, ORGANISER, "/roadmap", ru("roadmap-add"))
     prompt = await cluster.says(ORGANISER, "Выставка")
     old_button = await cluster._find_button(ORGANISER, ru("action-for-staff"))
     cluster.clock.tick(seconds=1)
@@ -210,5 +210,5 @@ async def test_button_of_one_form_does_not_answer_another(cluster: World) -> Non
     review = await absentee.compose_vote(cluster)
     assert absentee.QUESTION in review
     assert prompt not in review
-    await _navigate(cluster, ORGANISER, "/roadmap", ru("roadmap-new"), ru("form-resume"))
+    await _navigate(cluster, ORGANISER, "/roadmap", ru("roadmap-add"), ru("form-resume"))
     assert cluster.screen(ORGANISER).endswith(next_prompt.rpartition("\n\n")[2])

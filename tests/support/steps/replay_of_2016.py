@@ -217,7 +217,7 @@ async def create_assembly_roadmap(world: World) -> None:
         ("template-register", "01.07.2016"),
     ):
         await add_item(world, ru(key), STAFF, day, ru("phase-initiation"))
-        await world.presses(users.ORGANISER, ru("action-done"))
+        await world.presses(users.ORGANISER, ru("action-done"), ru("form-skip"))
 
 
 async def hold_first_round(world: World) -> None:

@@ -52,7 +52,7 @@ async def start_item(world: World, text: str, owner: str, due: str) -> str:
     `owner` is a part of an organisation's name, EVERYBODY or STAFF.
     """
     await world.says(users.ORGANISER, "/roadmap")
-    await world.presses(users.ORGANISER, ru("roadmap-new"))
+    await world.presses(users.ORGANISER, ru("roadmap-add"))
     await world.says(users.ORGANISER, text)
     if owner in {EVERYBODY, STAFF}:
         await world.presses(users.ORGANISER, owner)
@@ -95,7 +95,7 @@ async def complete_milestone(world: World, person: int, number: int) -> str:
     await open_milestone(world, person, number)
     await send_report(world, person)
     await open_milestone(world, users.ORGANISER, number)
-    return await world.presses(users.ORGANISER, ru("action-done"))
+    return await world.presses(users.ORGANISER, ru("action-done"), ru("form-skip"))
 
 
 async def list_messages_of_days(world: World, days: int, *people: int) -> list[list[str]]:

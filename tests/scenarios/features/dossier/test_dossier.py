@@ -191,7 +191,7 @@ async def test_the_road_map_is_a_table_and_a_chart_as_wide_as_the_text(cluster: 
     await roadmap.add_item(
         cluster, "Устав", participant(2).short_name, "01.12.2026", ru("phase-initiation")
     )
-    await cluster.presses(ORGANISER, ru("action-done"))
+    await cluster.presses(ORGANISER, ru("action-done"), ru("form-skip"))
     await roadmap.add_item(cluster, "Реестр", roadmap.STAFF, "01.03.2027", ru("phase-initiation"))
     await roadmap.add_item(cluster, "Заказать пропуска", roadmap.STAFF, "01.04.2026")
 

@@ -106,8 +106,8 @@ def filling(**values: str) -> Mend:
     return lambda page, _world: page.fills(**values)
 
 
-def pressing(key: str) -> Mend:
-    return lambda page, _world: page.presses(ru(key))
+def pressing(*keys: str) -> Mend:
+    return lambda page, _world: page.presses(*map(ru, keys))
 
 
 async def hold_meeting(world: World) -> None:
@@ -232,7 +232,7 @@ CASES = {
     GapKind.LATE_MILESTONES: Case(
         by_service(lambda request: add_milestone(request, "Опрос", days=-3)),
         "gap-late-mend",
-        pressing("action-done"),
+        pressing("action-done", "form-send-milestone_result"),
         "Опрос",
     ),
     GapKind.LINKS: Case(
@@ -296,11 +296,11 @@ async def test_several_records_are_listed_each_with_its_own_button(cluster: Worl
     await by_sql("UPDATE organisations SET inn = NULL WHERE id <= 2")(cluster)
     await open_dossier(cluster)
 
-    listed = await cluster.presses_keys(ORGANISER, "gap-inn-mend")
+    listed = await cluster.presses(ORGANISER, ru("gap-inn", count=2))
     names = [participant(number).short_name for number in NUMBERS]
     assert [name in listed for name in names] == [True, True, False, False]
 
-    await cluster.presses(ORGANISER, ru("gap-inn-mend"))
+    await cluster.presses(ORGANISER, names[0])
     assert ru("question-organisation_inn") in cluster.screen(ORGANISER)
 
 
@@ -350,7 +350,13 @@ async def test_a_column_is_printed_as_she_chooses_but_a_promise_is_kept(cluster:
     assert promise in await page.opens("/dossier")
     assert promise in await open_dossier(cluster)
 
-    await cluster.presses(ORGANISER, "Штат: ", ru("column-printing-total_only"), ru("record-save"))
+    await cluster.presses(
+        ORGANISER,
+        ru("dossier-columns-button"),
+        "Штат",
+        ru("column-printing-total_only"),
+        ru("record-save"),
+    )
     assert promise not in await page.opens("/dossier")
     assert "Штат" in (await download_dossier(cluster)).text
 

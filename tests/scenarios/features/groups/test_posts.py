@@ -220,7 +220,7 @@ async def reach_milestone(world: World) -> None:
     await roadmap.add_item(
         world, "Устав готов", ANNAS_ORGANISATION, "01.04.2026", ru("phase-initiation")
     )
-    await world.presses(ORGANISER, ru("action-done"))
+    await world.presses(ORGANISER, ru("action-done"), ru("form-skip"))
     await wait(world, days=1)
 
 

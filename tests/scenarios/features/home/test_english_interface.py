@@ -128,7 +128,7 @@ async def test_ballot_from_creation_to_results(detector: RussianTextDetector) ->
 
 async def add_milestone(world: World, title: str, due: str) -> None:
     await world.says(ORGANISER, "/roadmap")
-    await world.presses(ORGANISER, en("roadmap-new"))
+    await world.presses(ORGANISER, en("roadmap-add"))
     owner = users.participant(MANUFACTURER).short_name
     await world.says(ORGANISER, title, en("action-for-organisation"), owner, due)
     await world.presses(ORGANISER, en("phase-initiation"), en("form-send-action_item"))
@@ -142,7 +142,7 @@ async def test_milestone_from_planning_to_completion(detector: RussianTextDetect
     await world.presses(ANNA, "Catalogue", en("report-new"))
     await world.says(ANNA, "Printed")
     await world.presses(ANNA, en("form-send-report"))
-    await world.presses(ORGANISER, en("action-done"))
+    await world.presses(ORGANISER, en("action-done"), en("form-skip"))
     world.clock.tick(days=1)
     await world.settle()
     assert "Milestone reached" in world.screen(VERA)

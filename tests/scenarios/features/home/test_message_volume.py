@@ -107,7 +107,7 @@ async def live_twelve_weeks(world: World, director: Chat, secretary: Chat) -> No
         await live_until(world, day)
         with secretary.acting():
             await roadmap.open_milestone(world, ORGANISER, number)
-            await world.presses(ORGANISER, ru("action-done"))
+            await world.presses(ORGANISER, ru("action-done"), ru("form-skip"))
 
     with secretary.acting():
         await roadmap.fill_roadmap_template(world, day="23.03.2026")

@@ -116,7 +116,7 @@ class Quarter:
 
     async def reach_milestone(self, text: str) -> None:
         await roadmap.open_item(self.world, ORGANISER, text)
-        await self.world.presses(ORGANISER, ru("action-done"))
+        await self.world.presses(ORGANISER, ru("action-done"), ru("form-skip"))
 
     async def answer_poll(self) -> None:
         await self._in_chat(self.world.presses(IN_CHAT, "В зале"))

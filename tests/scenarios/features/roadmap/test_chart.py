@@ -102,7 +102,7 @@ async def test_only_the_owner_and_staff_see_that_a_milestone_is_late(cluster: Wo
 async def test_reached_milestone_does_not_show_the_date_that_it_missed(cluster: World):
     await add_item(cluster, "Каталог", OWNER_NAME, "03.03.2026", PHASE)
     cluster.clock.tick(days=3)
-    await cluster.presses(ORGANISER, ru("action-done"))
+    await cluster.presses(ORGANISER, ru("action-done"), ru("form-skip"))
 
     await press(cluster, OTHER, ShowGantt(1))
 

@@ -47,7 +47,6 @@ STATES = "SELECT state FROM action_items"
 @pytest.mark.essential
 async def test_each_organisation_answers_an_item_for_everybody(cluster: World) -> None:
     await add_item(cluster, "Прислать данные", EVERYBODY, "20.03.2026")
-    await cluster.presses(OWNER, ru("record-open"))
     await send_report(cluster, OWNER, "Выручка 5 млн")
 
     assert "Прислать данные" not in await cluster.says(OWNER, "/desk")
@@ -64,7 +63,6 @@ async def test_each_organisation_answers_an_item_for_everybody(cluster: World) -
 
 async def test_closing_and_reopening_is_told_to_those_who_have_not_reported(cluster: World) -> None:
     await add_item(cluster, "Прислать данные", EVERYBODY, "20.04.2026")
-    await cluster.presses(OWNER, ru("record-open"))
     await send_report(cluster, OWNER)
     for label, heading in (
         (ru("action-done"), "Поручение закрыто, отчёт больше не нужен"),
@@ -72,7 +70,7 @@ async def test_closing_and_reopening_is_told_to_those_who_have_not_reported(clus
     ):
         await cluster.presses(ORGANISER, label)
         reported, [silent] = await list_messages_of_days(cluster, 1, OWNER, OTHER)
-        assert (reported, silent.splitlines()[:2]) == ([], ["Прислать данные", heading])
+        assert (reported, silent.splitlines()[:2]) == ([], [heading, "Прислать данные"])
 
 
 @pytest.mark.essential
@@ -82,8 +80,9 @@ async def test_forgotten_item_is_reminded_of_twice_and_then_reaches_staff(cluste
 
     owner, other, staff = await list_messages_of_days(cluster, 60, OWNER, OTHER, ORGANISER)
 
-    assert [text.partition("\n")[0] for text in owner] == ["Напоминание: Справка"] * 2
-    assert "ещё не сообщила о выполнении. Ждём до " in owner[0]
+    assert [text.splitlines()[1] for text in owner] == ["Справка"] * 2
+    assert owner[0].startswith("Напоминаем: ждём отчёта до 20 марта")
+    assert ru("report-new") in cluster.labels(OWNER)
     assert other == staff == []
     assert "Не отчиталась 1 организация\nСправка · срок прошёл" in await cluster.says(
         ORGANISER, "/desk"
@@ -111,13 +110,13 @@ async def test_reported_milestone_waits_for_staff_and_is_not_reminded_of(cluster
     assert await list_messages_of_days(cluster, 8, OWNER, OTHER) == [[], []]
     assert "Каталог\nПришёл отчёт" in await cluster.says(SECOND_ORGANISER, "/desk")
     await open_item(cluster, ORGANISER, "Каталог")
-    await cluster.presses(ORGANISER, ru("action-done"))
+    await cluster.presses(ORGANISER, ru("action-done"), ru("form-skip"))
     assert "Каталог" not in await cluster.says(SECOND_ORGANISER, "/desk")
     [news], echo = await list_messages_of_days(cluster, 3, OTHER, ORGANISER)
-    assert news.startswith("Каталог\nМероприятие выполнено")
+    assert news.startswith("Мероприятие выполнено\nКаталог")
     assert echo == []
     await cluster.presses(
-        OTHER, ru("record-open"), ru_prefix("report-title", "name"), "Каталог.pdf"
+        OTHER, ru("task-reported-button"), ru_prefix("report-title", "name"), "Каталог.pdf"
     )
     assert file_names(cluster, OTHER) == ["Каталог.pdf"]
 
@@ -130,17 +129,16 @@ async def test_staff_return_a_reported_milestone_and_it_is_reported_again(cluste
     await cluster.presses(ORGANISER, ru("action-reopen"))
 
     [news], others = await list_messages_of_days(cluster, 1, OWNER, OTHER)
-    assert (news.splitlines()[:2], others) == (["Каталог", "Мероприятие возвращено в работу"], [])
-    await cluster.presses(OWNER, ru("record-open"))
+    assert (news.splitlines()[:2], others) == (["Мероприятие возвращено в работу", "Каталог"], [])
     await send_report(cluster, OWNER, "Доделано")
-    assert "Есть отчёт" in await open_item(cluster, ORGANISER, "Каталог")
+    assert "есть отчёт" in await open_item(cluster, ORGANISER, "Каталог")
 
 
 async def test_milestone_is_renamed_and_deleted(cluster: World) -> None:
     await add_item(cluster, "Коталог", OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     await edit_fields(cluster, ORGANISER, {ru("label-action_text"): "Каталог"})
     assert await list_messages_of_days(cluster, 1, OWNER) == [[]]
-    assert cluster.screen(OWNER).startswith("Коталог\nВы отвечаете за мероприятие")
+    assert cluster.screen(OWNER).startswith("Вы отвечаете за мероприятие\nКоталог")
 
     await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     await wait(cluster)
@@ -162,7 +160,7 @@ async def test_item_with_a_report_is_cancelled_and_can_be_reopened(cluster: Worl
     await cluster.presses(ORGANISER, ru("record-cancel-yes"))
 
     [[news]] = await list_messages_of_days(cluster, 1, OWNER)
-    assert news.startswith("Каталог\nМероприятие отменено")
+    assert news.startswith("Мероприятие отменено\nКаталог")
     assert "Нет бумаги" in news
     assert "Каталог" not in await cluster.says(OTHER, "/roadmap")
     await open_item(cluster, ORGANISER, "Каталог")
@@ -175,7 +173,6 @@ async def test_item_with_a_report_is_cancelled_and_can_be_reopened(cluster: Worl
 
 async def test_report_is_corrected_and_deleting_it_reopens_the_item(cluster: World) -> None:
     await add_item(cluster, "Справка", OWNER_NAME, "20.03.2026")
-    await cluster.presses(OWNER, ru("record-open"))
     await send_report(cluster, OWNER, "Гатова")
     assert await cluster.rows(STATES) == [("done",)]
     assert "Готова" in await edit_fields(cluster, OWNER, {ru("label-report_text"): "Готова"})
@@ -193,7 +190,7 @@ async def test_staff_enter_a_report_that_came_by_telephone(cluster: World) -> No
     assert "Внесён организатором" in await cluster.presses(ORGANISER, ru("form-send-report"))
     assert await cluster.rows(STATES) == [("done",)]
     await wait(cluster)
-    assert "Передали курьером" in await cluster.presses(OWNER, ru("record-open"))
+    assert "Передали курьером" in await cluster.presses(OWNER, ru("record-details"))
 
 
 async def test_reply_to_the_notice_is_filed_as_the_report(cluster: World) -> None:

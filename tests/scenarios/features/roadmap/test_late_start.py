@@ -98,9 +98,11 @@ async def test_open_ballot_is_not_late_and_its_result_is_told(cluster: World) ->
 async def test_only_an_entered_result_is_announced(cluster: World, entered: str) -> None:
     await start_template(cluster, "20.05.2026")
     await open_milestone(cluster, ORGANISER, 3)
-    await cluster.presses(ORGANISER, ru("action-done"))
+    await cluster.presses(ORGANISER, ru("action-done"), ru("form-skip"))
     if entered:
-        await edit_fields(cluster, ORGANISER, {ru("label-action_achieved_result"): entered})
+        await cluster.presses(ORGANISER, ru("action-correct"), ru("label-action_achieved_result"))
+        await cluster.says(ORGANISER, entered)
+        await cluster.presses(ORGANISER, ru("record-save"))
 
     [[news]] = await list_messages_of_days(cluster, 1, OTHER)
 

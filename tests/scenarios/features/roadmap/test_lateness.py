@@ -152,19 +152,17 @@ async def test_milestone_entered_days_before_its_date_is_still_announced(cluster
 
     [[news]] = await list_messages_of_days(cluster, 10, OTHER)
 
-    assert news.startswith("Каталог\nСкоро срок мероприятия")
+    assert news.startswith("Скоро срок: 6 марта\nКаталог")
 
 
 async def test_reached_milestone_is_told_with_its_result_and_the_next_one(late: World) -> None:
     await add_item(late, "Выставка", OWNER_NAME, "20.05.2026", PHASE)
     await add_item(late, "Сайт", OWNER_NAME, "20.04.2026", PHASE)
     await late.presses(ORGANISER, ru("action-done"))
-    await edit_fields(
-        late, ORGANISER, {ru("label-action_achieved_result"): "Открыт cluster.example"}
-    )
+    await late.says(ORGANISER, "Открыт cluster.example")
 
     [[news]] = await list_messages_of_days(late, 2, OTHER)
 
-    assert news.startswith("Сайт\nМероприятие выполнено")
-    assert "Результат: Открыт" in news
-    assert "Что дальше. Выставка — до 20 мая" in news, "and not the late one"
+    assert news.startswith("Мероприятие выполнено\nСайт")
+    assert "Результат\nОткрыт" in news
+    assert "Дальше, до 20 мая\nВыставка" in news, "and not the late one"

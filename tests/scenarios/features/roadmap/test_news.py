@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -46,7 +47,7 @@ def headings(messages: list[str]) -> list[str]:
 
 def kinds(messages: list[str]) -> list[str]:
     """Return what each message about the one milestone "Каталог" says has happened."""
-    return [text.splitlines()[1] for text in messages if text.startswith("Каталог")]
+    return headings([text for text in messages if text.splitlines()[1] == "Каталог"])
 
 
 @pytest.mark.essential
@@ -75,9 +76,9 @@ async def test_changes_within_ten_minutes_are_gathered_without_those_undone(clus
     for title in ("Каталог", "Сайт", "Выставка"):
         await add_item(cluster, title, OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     await wait(cluster, days=1)
-    await cluster.presses(ORGANISER, ru("action-done"), ru("action-reopen"))
+    await cluster.presses(ORGANISER, ru("action-done"), ru("form-skip"), ru("action-reopen"))
     await open_item(cluster, ORGANISER, "Каталог")
-    await cluster.presses(ORGANISER, ru("action-done"))
+    await cluster.presses(ORGANISER, ru("action-done"), ru("form-skip"))
     await open_item(cluster, ORGANISER, "Сайт")
     for due in ("21.05.2026", "21.04.2026"):
         await edit_fields(cluster, ORGANISER, {ru("label-action_due"): due})
@@ -85,10 +86,10 @@ async def test_changes_within_ten_minutes_are_gathered_without_those_undone(clus
     [news], for_owner = await list_messages_of_days(cluster, 3, OTHER, OWNER)
 
     [moved] = [text for text in for_owner if text != news]
-    assert moved.startswith("Сайт\nСрок мероприятия перенесён")
-    assert "21 апреля 2026 г.\nПрежний срок: 20 апреля 2026 г." in moved
+    assert moved.startswith("Срок мероприятия перенесён\nСайт")
+    assert "21 апреля вместо 20 апреля" in moved
     assert "Выставка" not in moved
-    assert news.startswith("Каталог\nМероприятие выполнено")
+    assert news.startswith("Мероприятие выполнено\nКаталог")
     assert "Сайт" not in news
 
 
@@ -107,9 +108,9 @@ async def test_organiser_who_is_also_a_representative_gets_no_echo(cluster: Worl
     await add_representative(cluster, 3, ORGANISER)
     await add_item(cluster, "Каталог", OTHER_NAME, "20.04.2026", ru("phase-initiation"))
     assert await list_messages_of_days(cluster, 1, ORGANISER) == [[]]
-    await cluster.presses(ORGANISER, ru("action-done"))
+    await cluster.presses(ORGANISER, ru("action-done"), ru("form-skip"))
     echo, others = await list_messages_of_days(cluster, 1, ORGANISER, OTHER)
-    assert (echo, headings(others)) == ([], ["Каталог"])
+    assert (echo, kinds(others)) == ([], ["Мероприятие выполнено"])
     assert ru("news-last") in others[0]
 
 
@@ -129,7 +130,7 @@ async def test_template_takes_a_past_assembly_as_held_and_sends_each_owner_one_m
         assert "Общее собрание" not in message
     assert await list_messages_of_days(world, 7, HEAD, METHODIST, OFFICIAL) == [[], [], []]
     await open_milestone(world, ORGANISER, 5)
-    await world.presses(ORGANISER, ru("action-done"))
+    await world.presses(ORGANISER, ru("action-done"), ru("form-skip"))
     await press(world, ORGANISER, ApplyTemplate())
     assert "уже составлена" in world.alert(ORGANISER)
 
@@ -139,11 +140,11 @@ async def test_template_with_a_wrong_year_is_mended_in_three_actions(world: Worl
     await world.says(ORGANISER, "/roadmap")
     await world.presses(ORGANISER, ru("roadmap-template"))
     await world.says(ORGANISER, "20 июля 2025")
-    assert "Выполнено: 1 из 11" in await world.presses(ORGANISER, ru("form-send-roadmap_template"))
+    assert "Выполнено 1 из 11" in await world.presses(ORGANISER, ru("form-send-roadmap_template"))
 
     await world.presses(ORGANISER, ru("roadmap-redate"))
     await world.says(ORGANISER, "20 июля 2026")
-    assert "Выполнено: 0 из 11" in await world.presses(ORGANISER, ru("form-send-roadmap_template"))
+    assert "Выполнено 0 из 11" in await world.presses(ORGANISER, ru("form-send-roadmap_template"))
     assert await world.rows("SELECT count(*) FROM action_items WHERE due > '2026-03-02'") == [(11,)]
     assert await world.rows("SELECT state, count(*) FROM action_items GROUP BY state") == [
         ("open", 11)
@@ -173,7 +174,7 @@ async def test_roadmap_fits_a_phone_on_every_page(world: World) -> None:
             if later not in world.labels(person):
                 break
             pages.append(await world.presses(person, later))
-        assert "".join(pages).count("• ") == 12
+        assert len(re.findall(r"\n\d+\. ", "".join(pages))) == 12
 
 
 async def test_template_works_in_an_empty_cluster(world: World) -> None:
@@ -181,7 +182,7 @@ async def test_template_works_in_an_empty_cluster(world: World) -> None:
     assert "Мероприятий пока нет" in await world.says(ORGANISER, "/roadmap")
     await world.presses(ORGANISER, ru("roadmap-template"))
     await world.says(ORGANISER, "20 апреля 2026")
-    assert "Выполнено: 0 из 14" in await world.presses(ORGANISER, ru("form-send-roadmap_template"))
+    assert "Выполнено 0 из 14" in await world.presses(ORGANISER, ru("form-send-roadmap_template"))
 
 
 async def test_history_is_recorded_with_its_dates_and_without_messages(cluster: World) -> None:
@@ -193,7 +194,9 @@ async def test_history_is_recorded_with_its_dates_and_without_messages(cluster: 
     )
     await add_item(cluster, "Справка", EVERYBODY, "20.01.2026")
     await add_item(cluster, "Каталог", OWNER_NAME, "15.01.2026", ru("phase-initiation"))
-    assert "Выполнено 15 января" in await cluster.presses(ORGANISER, ru("action-done"))
+    assert "Выполнено 15 января" in await cluster.presses(
+        ORGANISER, ru("action-done"), ru("form-skip")
+    )
 
     await list_messages_of_days(cluster, 50)
 
@@ -203,10 +206,10 @@ async def test_history_is_recorded_with_its_dates_and_without_messages(cluster: 
 async def test_day_of_completion_is_corrected(cluster: World) -> None:
     await add_item(cluster, "Каталог", OWNER_NAME, "03.03.2026", ru("phase-initiation"))
     await wait(cluster, days=7)
-    assert "Дата выполнения — 9 марта. Её можно" in await cluster.presses(
-        ORGANISER, ru("action-done")
+    assert "Выполнено 9 марта" in await cluster.presses(
+        ORGANISER, ru("action-done"), ru("form-skip")
     )
-    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-action_done_on"))
+    await cluster.presses(ORGANISER, ru("action-correct"), ru("label-action_done_on"))
     assert "ещё не наступил" in await cluster.says(ORGANISER, "10.03.2026")
     assert "29 декабря 2025" in await cluster.says(ORGANISER, "29 декабря")
     await cluster.presses(ORGANISER, ru("label-action_done_on"))
@@ -221,9 +224,11 @@ async def test_estimate_of_the_template_is_never_the_day_of_completion(
     await create_roadmap(world)
     await open_milestone(world, ORGANISER, 5)
     await edit_fields(world, ORGANISER, {ru("label-action_due"): "09.12.2014"})
-    assert "Выполнено 9 декабря 2014" in await world.presses(ORGANISER, ru("action-done"))
+    assert "Выполнено 9 декабря 2014" in await world.presses(
+        ORGANISER, ru("action-done"), ru("form-skip")
+    )
     await open_milestone(world, ORGANISER, 6)
-    assert "Выполнено 5 июля" in await world.presses(ORGANISER, ru("action-done"))
+    assert "Выполнено 5 июля" in await world.presses(ORGANISER, ru("action-done"), ru("form-skip"))
 
 
 @pytest.mark.parametrize("absence", ["no owner", "left", "unreachable"])
@@ -246,12 +251,12 @@ async def test_staff_get_the_reminders_and_new_dates_that_no_owner_can(
 
     assert kinds(staff) == [
         "Срок мероприятия перенесён",
-        "Скоро срок мероприятия",
-        "Напоминание о мероприятии",
-        "Напоминание о мероприятии",
-        "Срок мероприятия прошёл",
+        "Скоро срок: 26 марта",
+        "Напоминаем о сроке: 26 марта",
+        "Напоминаем о сроке: 26 марта",
+        "Срок прошёл 26 марта",
     ]
-    assert kinds(others) == ["Скоро срок мероприятия"]
+    assert kinds(others) == ["Скоро срок: 26 марта"]
 
 
 @pytest.mark.parametrize(
@@ -269,7 +274,9 @@ async def test_moved_milestone_is_announced_in_its_week_and_never_as_moved(
     [before] = await list_messages_of_days(cluster, 1, OTHER)
     await edit_fields(cluster, ORGANISER, {ru("label-action_due"): new_due})
     [after] = await list_messages_of_days(cluster, 20, OTHER)
-    assert kinds(before + after) == ["Скоро срок мероприятия"] * expected_count
+    assert [kind.partition(":")[0] for kind in kinds(before + after)] == [
+        "Скоро срок"
+    ] * expected_count
 
 
 async def test_downtime_that_ends_at_night_sends_nothing_that_is_undone_by_morning(
@@ -288,6 +295,8 @@ async def test_reached_milestone_quotes_the_owners_report(cluster: World) -> Non
     await send_report(cluster, OWNER, "Издан тиражом 500 штук")
     assert "Издан тиражом 500 штук" in await open_item(cluster, OTHER, "Каталог")
     await open_item(cluster, ORGANISER, "Каталог")
-    assert ru("report-will-be-quoted") in await cluster.presses(ORGANISER, ru("action-done"))
+    assert ru("report-will-be-quoted") in await cluster.presses(
+        ORGANISER, ru("action-done"), ru("form-skip")
+    )
     [[news]] = await list_messages_of_days(cluster, 2, OTHER)
     assert "Издан тиражом 500 штук" in news

@@ -87,7 +87,7 @@ async def test_items_are_hidden_until_the_minutes_and_then_tracked(cluster: Worl
     await send_report(cluster, HEAD)
     await wait(cluster, minutes=10)
     assert "Поручение выполнено" in cluster.screen(SECOND_ORGANISER)
-    await cluster.presses(SECOND_ORGANISER, ru("record-open"), ru("action-reopen"))
+    await cluster.presses(SECOND_ORGANISER, ru("task-reported-button"), ru("action-reopen"))
     await wait(cluster, minutes=10)
     assert "Поручение возвращено в работу" in cluster.screen(HEAD)
 

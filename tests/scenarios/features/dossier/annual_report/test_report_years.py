@@ -122,7 +122,7 @@ async def add_milestone(world: World, text: str, due: str) -> None:
 
 async def reach(world: World, text: str) -> None:
     await roadmap.open_item(world, ORGANISER, text)
-    await world.presses(ORGANISER, ru("action-done"))
+    await world.presses(ORGANISER, ru("action-done"), ru("form-skip"))
 
 
 async def add_headcount(world: World, values: dict[int, dict[int, int]]) -> None:

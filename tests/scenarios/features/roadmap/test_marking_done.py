@@ -1,0 +1,74 @@
+"""From a notice or the list of milestones in progress to the news that one is reached."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.features.roadmap.callbacks import ShowMilestonesInProgress
+from tests.support.labels import ru
+from tests.support.steps.callbacks import press
+from tests.support.steps.cooperation import edit_fields
+from tests.support.steps.records import wait
+from tests.support.steps.roadmap import (
+    OTHER,
+    OWNER,
+    OWNER_NAME,
+    add_item,
+    list_messages_of_days,
+    open_item,
+)
+from tests.support.users import ORGANISER, SECOND_ORGANISER
+from tests.support.web_client import telegram_user_browser
+from tests.support.world import World
+
+EXPECTED = "Издано 500 штук"
+RESULTS = "SELECT state, achieved_result FROM action_items"
+
+
+@pytest.fixture
+async def planned(cluster: World) -> World:
+    await add_item(cluster, "Каталог", OWNER_NAME, "04.03.2026", ru("phase-initiation"))
+    await edit_fields(cluster, ORGANISER, {ru("label-action_result"): EXPECTED})
+    return cluster
+
+
+@pytest.mark.parametrize(("key", "is_told"), [("action-as-expected", True), ("form-skip", False)])
+async def test_expected_result_is_announced_only_if_she_chooses_it(
+    planned: World, key: str, is_told: bool
+) -> None:
+    await press(planned, ORGANISER, ShowMilestonesInProgress())
+    await planned.presses(ORGANISER, "Каталог", ru("action-done"))
+    assert EXPECTED in planned.unfolded(ORGANISER)
+    assert ru("action-marked") in await planned.presses(ORGANISER, ru(key))
+    await wait(planned, minutes=10)
+
+    assert ru("roadmap-progress", done=1, total=1) in planned.screen(OTHER)
+    assert (EXPECTED in planned.screen(OTHER)) is is_told
+    assert ru("menu-roadmap") in await press(planned, ORGANISER, ShowMilestonesInProgress())
+
+
+async def test_page_does_not_fill_in_the_expected_result(planned: World) -> None:
+    page = await telegram_user_browser(planned, ORGANISER)
+    await page.opens("/action-items/1")
+    assert EXPECTED in await page.presses(ru("action-done"))
+    await page.presses(ru("form-send-milestone_result"))
+    assert await planned.rows(RESULTS) == [("done", None)]
+
+
+async def test_second_organiser_is_told_that_her_result_came_too_late(planned: World) -> None:
+    for organiser in (ORGANISER, SECOND_ORGANISER):
+        await open_item(planned, organiser, "Каталог")
+        await planned.presses(organiser, ru("action-done"))
+    await planned.says(ORGANISER, "Издан")
+    assert ru("action-is-done") in await planned.says(SECOND_ORGANISER, "Напечатан")
+    assert await planned.rows(RESULTS) == [("done", "Издан")]
+
+
+async def test_each_reader_gets_the_buttons_that_they_can_use(planned: World) -> None:
+    await list_messages_of_days(planned, 3)
+    assert planned.labels(OTHER) == [ru("menu-roadmap")]
+    assert planned.labels(SECOND_ORGANISER) == [ru("action-done"), ru("record-edit")]
+    assert planned.labels(OWNER) == [ru("report-new"), ru("inbox-write")]
+
+    await planned.presses(OWNER, ru("report-new"))
+    assert ru("report-is-public") in planned.unfolded(OWNER)
