@@ -4,7 +4,10 @@ record-name-announcement = Announcement
 form-name-announcement = new announcement
 form-send-announcement = Send
 label-announcement_text = Text
-question-announcement_text = <b>Write the announcement.</b> You can use formatting and links, and attach documents and photos. You will check everything before it is sent.
+question-announcement_text = <b>What is the announcement?</b>
+    Type the text. Its first line becomes the heading.
+
+    You can attach files and photos. You will check it all before it goes.
 field-announcement_text = <b>Text</b> An email gets its greeting and signature automatically.
 label-announcement_subject = Subject
 question-announcement_subject = <b>Subject</b> It heads the announcement and its email. Without one, the opening of the text is used.
@@ -25,10 +28,19 @@ label-announcement_confirm = Ask to confirm
 question-announcement_confirm = <b>Ask recipients to confirm reading</b> They have three working days. You will see who has not confirmed.
 label-announcement_groups = Post in group
 question-announcement_groups = <b>Post in the group</b> Everybody there can read it, even if they are not in the cluster.
-announcement-preview = <b>Check the announcement</b> for { $count ->
+announcement-send-question = Send the announcement?
+announcement-when-question = When should it go out?
+announcement-recipients = { $count ->
         [one] { $count } organisation
        *[other] { $count } organisations
-    }.
+    } will get it.
+announcement-recipients-at-once = { $count ->
+        [one] { $count } organisation
+       *[other] { $count } organisations
+    } will get it at once.
+announcement-will-ask = We will ask them to confirm reading.
+announcement-review-hint = You can still send files here. To choose recipients or ask for confirmation, press “Edit”.
+announcement-quiet-hours = <b>It is outside working hours,</b> so in Telegram it will arrive silently. The next working morning is { $morning }.
 
 announcement-remarks = <i>{ $remarks }</i>
 announcement-number = Announcement No. { $number }

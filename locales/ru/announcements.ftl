@@ -4,7 +4,10 @@ record-name-announcement = Объявление
 form-name-announcement = новое объявление
 form-send-announcement = Отправить
 label-announcement_text = Текст
-question-announcement_text = <b>Напишите текст объявления.</b> Можно выделять слова, вставлять ссылки, прикладывать документы и фото. Перед отправкой вы всё проверите.
+question-announcement_text = <b>Что объявить?</b>
+    Напишите текст. Первая строка станет заголовком.
+
+    Можно приложить файлы и фото. Перед отправкой вы всё проверите.
 field-announcement_text = <b>Текст</b> Приветствие и подпись в письме появятся сами.
 label-announcement_subject = Тема
 question-announcement_subject = <b>Тема</b> Это заголовок объявления и тема письма. Если её не указать, темой станет начало текста.
@@ -25,10 +28,21 @@ label-announcement_confirm = Подтверждение
 question-announcement_confirm = <b>Попросить подтвердить прочтение</b> Срок — три рабочих дня. Вы увидите, кто не ответил.
 label-announcement_groups = В группу
 question-announcement_groups = <b>Опубликовать в группе</b> Там объявление прочтут все, в том числе посторонние.
-announcement-preview = <b>Проверьте объявление</b> для { $count ->
-        [one] { $count } организации
-       *[other] { $count } организаций
+announcement-send-question = Отправить объявление?
+announcement-when-question = Когда отправить объявление?
+announcement-recipients = Его { $count ->
+        [one] получит { $count } организация
+        [few] получат { $count } организации
+       *[other] получат { $count } организаций
     }.
+announcement-recipients-at-once = Его сразу { $count ->
+        [one] получит { $count } организация
+        [few] получат { $count } организации
+       *[other] получат { $count } организаций
+    }.
+announcement-will-ask = Попросим подтвердить прочтение.
+announcement-review-hint = Файлы можно прислать сюда. Чтобы выбрать получателей или попросить подтвердить прочтение, нажмите «Изменить».
+announcement-quiet-hours = <b>Сейчас нерабочее время:</b> в Telegram оно придёт без звука. Можно отложить до рабочего утра: { $morning }.
 
 announcement-remarks = <i>{ $remarks }</i>
 announcement-number = Объявление № { $number }

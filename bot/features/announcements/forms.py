@@ -13,7 +13,7 @@ from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, Tell
 from bot.framework.forms.questions import NO, NOW, YES, in_user_language, picked_ids, to_picked
 from bot.framework.request import Context
-from bot.framework.screen import Text
+from bot.framework.screen import Text, by_channel
 from bot.lib.parsing.text import line_parser
 from bot.lib.refusal import Refusal
 
@@ -66,11 +66,11 @@ def _is_for_ticked_organisations(answers: Answers) -> bool:
 
 
 def _describe_default_subject(answers: Answers) -> list[Text]:
-    """Show in the review which subject the text gives, unless the author has typed one."""
+    """Show in a page's review which subject the text gives, unless the author has typed one."""
     if answers.get(SUBJECT) or not answers.get(TEXT):
         return []
     subject = rules.find_subject("", answers[TEXT]).subject
-    return [Text.of("announcement-default-subject", subject=subject)]
+    return [by_channel(elsewhere=Text.of("announcement-default-subject", subject=subject))]
 
 
 TEXT_QUESTION = questions.formatted_text(TEXT, limit=MAX_TEXT_CHARS)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import UTC, date
 
 from bot.features.announcements import callbacks, forms, services, views
 from bot.features.announcements.callbacks import Place
@@ -17,10 +18,13 @@ from bot.framework import dates, sending_time
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import Feature, MenuSection
+from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.forms.engine import HIDDEN_KEY, Answers
+from bot.framework.forms.handlers import submit_form
 from bot.framework.forms.pickers import in_words
 from bot.framework.forms.questions import NOW, to_picked
-from bot.framework.forms.services import open_form_with_defaults
+from bot.framework.forms.reviews import Review
+from bot.framework.forms.services import open_form_with_defaults, save_draft
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
 from bot.framework.records import copies, responses
@@ -239,18 +243,47 @@ def _awaits_acknowledgement(request: Request, announcement: Announcement) -> boo
 # Writing and sending
 
 
-def describe_sending(request: Request, answers: Answers) -> Text:
-    """Say how many organisations it is for, and name those that it will not reach."""
+def describe_sending(request: Request, answers: Answers) -> Review:
+    """Quote it, say who gets it and when, and name those that it will not reach."""
     announcement = forms.from_answers(answers, request.now)
     recipient_ids = services.list_recipient_ids(request, announcement)
-    summary = Text.of("announcement-preview", count=len(recipient_ids))
-    when = sending_time.describe(request, announcement.send_at)
-    return Text.of("lines", lines=(summary, when, *unreachable_lines(request, recipient_ids)))
+    heading, text = views.text_blocks(announcement)
+    recipients = Text.of("announcement-recipients", count=len(recipient_ids))
+    confirmation = Text("announcement-will-ask") if announcement.asks_acknowledgement else None
+    review = Review(
+        Text("announcement-send-question"),
+        summary=lines(
+            recipients, sending_time.describe(request, announcement.send_at), confirmation
+        ),
+        quotation=[None if heading.is_excerpt else heading, text],
+        quoted_keys=(forms.TEXT, forms.SUBJECT, forms.SEND_AT, forms.ACKNOWLEDGE),
+        warnings=unreachable_lines(request, recipient_ids),
+        hint=Text("announcement-review-hint"),
+    )
+    if announcement.send_at > request.now or not request.is_in_chat:
+        return review
+    if request.app.calendar.is_quiet(request.now):
+        return _offer_morning(request, replace(review, summary=lines(recipients, confirmation)))
+    at_once = Text.of("announcement-recipients-at-once", count=len(recipient_ids))
+    return replace(review, summary=lines(at_once, confirmation))
+
+
+def _offer_morning(request: Request, review: Review) -> Review:
+    morning = request.app.calendar.next_working_time(request.now)
+    day = dates.local_day(request, morning).isoformat()
+    label = Text.of("as-is", text=morning)
+    return replace(
+        review,
+        question=Text("announcement-when-question"),
+        hint=Text.of("announcement-quiet-hours", morning=dates.weekday_and_time(request, morning)),
+        buttons=lambda draft: [Button(label, callbacks.SendInTheMorning(draft.version, day))],
+    )
 
 
 def _submit_label(request: Request, answers: Answers) -> Text:
     send_at = forms.from_answers(answers, request.now).send_at
-    return sending_time.label_button(request, send_at, Text("form-send-announcement"))
+    at_once = by_channel(chat=Text("send-now"), elsewhere=Text("form-send-announcement"))
+    return sending_time.label_button(request, send_at, at_once)
 
 
 @routes.form(
@@ -268,6 +301,23 @@ def submit_announcement(request: Request, answers: Answers) -> Screen:
     """Save a new announcement and show its card. Unless it is for later, it is sent now."""
     announcement_id = services.add(request, answers)
     return created(request, ANNOUNCEMENT, announcement_id)
+
+
+@routes.button(callbacks.SendInTheMorning, permission=Permission.MANAGE, refresh=show_announcements)
+def send_in_the_morning(request: Request, callback: callbacks.SendInTheMorning) -> Screen:
+    """Answer the draft's "When?" and submit it. If that morning has passed, the form asks again."""
+    draft = request.store.drafts.find_by_version(request.actor.id, callback.version)
+    if draft is None or draft.form != forms.ANNOUNCEMENT_FORM.name:
+        raise Refusal("form-out-of-date")
+    try:
+        day = date.fromisoformat(callback.day)
+        morning = request.app.calendar.start_of_day(day).astimezone(UTC)
+    except (ValueError, OverflowError):
+        raise Refusal("button-expired") from None
+    save_draft(
+        request, replace(draft, answers={**draft.answers, forms.SEND_AT: morning.isoformat()})
+    )
+    return submit_form(request, SubmitForm(draft.version, draft.subject, draft.form))
 
 
 @routes.button(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, replace
 
 from bot.framework.chat_layout.pages import MAX_ITEMS_PER_PAGE
@@ -49,8 +49,8 @@ class Review:
     """They stand last, and are never folded."""
     hint: Text | None = None
     """Replaces a chat's usual line under the quotation, "You can still send files here"."""
-    buttons: Sequence[Button] = ()
-    """Other ways to submit, in the row of the blue button."""
+    buttons: Callable[[Draft], Sequence[Button]] = lambda _draft: ()
+    """Returns other ways to submit, in the row of the blue button."""
 
 
 def review_screen(
@@ -75,7 +75,7 @@ def review_screen(
     unquoted = [question for question in listed if question.key not in review.quoted_keys]
 
     submit, *others = buttons
-    keyboard = [button.in_row(1) for button in (submit, *review.buttons)]
+    keyboard = [button.in_row(1) for button in (submit, *review.buttons(draft))]
     keyboard += [button.in_row(2) for button in others]
     if not form.has_single_question:
         edit = Button(Text("form-correct"), callbacks.ShowAnswers(draft.version))

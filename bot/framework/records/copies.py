@@ -495,7 +495,9 @@ def _can_edit(old_body: str, new_body: str, *, has_parts: bool) -> bool:
         return True
     old = _parse(old_body)
     new = _parse(new_body)
-    is_caption = bool(old.files) and not has_parts
+    is_caption = (
+        len(old.files) == 1 and not has_parts and fits_in_message(old.html, MAX_CAPTION_UTF16_UNITS)
+    )
     limit = MAX_CAPTION_UTF16_UNITS if is_caption else MAX_MESSAGE_UTF16_UNITS
     return old.files == new.files and fits_in_message(old.html) and fits_in_message(new.html, limit)
 

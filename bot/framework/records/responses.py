@@ -627,6 +627,19 @@ def _find_call_group(delivery: Delivered, response: Response | None) -> _CallGro
     return None
 
 
+def _call_row(context: Context, record: Record, contact: Contact, response: Response | None) -> Row:
+    avatar = Avatar(contact.organisation, is_organisation=True)
+    row = Row(contact.organisation, [_describe_contact(contact)], lead=avatar)
+    if response is None:
+        return row
+    entry_button = type_of(context, record).responding.entry_button(record, response)
+    if entry_button is None:
+        return row
+    if response.answered_at:  # a bare number must not take an entry back
+        return replace(row, buttons=[entry_button])
+    return replace(row, buttons=[entry_button], chat_link=entry_button.callback)
+
+
 def _call_list_heading(
     context: Context, record: Record, missing_count: int, *, asks: bool
 ) -> Heading:
@@ -644,8 +657,7 @@ def call_list_screen(request: Request, record: Record) -> Screen:
     record_type = type_of(request, record)
     responses = list_for(request, record)
     responses_by_id = {response.organisation_id: response for response in responses}
-    deliveries = _list_delivered(request, record)
-    deliveries_by_id = {delivery.organisation_id: delivery for delivery in deliveries}
+    deliveries_by_id = {each.organisation_id: each for each in _list_delivered(request, record)}
     groups: dict[_CallGroup, list[Contact]] = {group: [] for group in _CallGroup}
     for contact in request.store.responses.list_contacts(deliveries_by_id):
         delivery = deliveries_by_id[contact.organisation_id]
@@ -654,17 +666,7 @@ def call_list_screen(request: Request, record: Record) -> Screen:
             groups[group].append(contact)
 
     def to_row(contact: Contact) -> Row:
-        avatar = Avatar(contact.organisation, is_organisation=True)
-        row = Row(contact.organisation, [_describe_contact(contact)], lead=avatar)
-        response = responses_by_id.get(contact.organisation_id)
-        if response is None:
-            return row
-        entry_button = record_type.responding.entry_button(record, response)
-        if entry_button is None:
-            return row
-        if response.answered_at:  # a bare number must not take an entry back
-            return replace(row, buttons=[entry_button])
-        return replace(row, buttons=[entry_button], chat_link=entry_button.callback)
+        return _call_row(request, record, contact, responses_by_id.get(contact.organisation_id))
 
     missing = [each for each in _missing(responses) if each.organisation_id in deliveries_by_id]
     blocks: list[Block] = [_call_list_heading(request, record, len(missing), asks=bool(responses))]
@@ -685,8 +687,7 @@ def call_list_screen(request: Request, record: Record) -> Screen:
     if groups[_CallGroup.SILENT] and _may_remind_by_hand(request, responses):
         remind = callbacks.RemindByHand.of(record)
         buttons.insert(0, Button(Text("reminder-button"), remind).as_primary())
-        if request.actor.is_organiser:
-            buttons.append(preview_button(request.app.renderer.codec, remind).as_rare())
+        buttons.append(preview_button(request.app.renderer.codec, remind).as_rare())
     buttons.append(Button(Text("form-back"), record_type.show(record.id)).as_back())
     call_list = screen(*blocks, buttons=buttons, source=callbacks.ShowCallList.of(record))
     return call_list.marked(marker_of(request, record_type))

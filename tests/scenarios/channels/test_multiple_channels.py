@@ -47,7 +47,7 @@ async def test_blocked_bot_falls_back_to_email(world: World, anna: WebClient) ->
     assert "Собрание переносится на пятницу" in emails[-1].text
     world.clock.tick(seconds=10)
     await world.settle()
-    assert "Доставлено: 1 из 1" in world.screen(ORGANISER)
+    assert "Доставлено 1 из 1" in world.screen(ORGANISER)
     assert f"ID {ANNA} (сообщения не доходят)" in await anna.opens("/account")
 
 

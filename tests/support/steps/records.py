@@ -17,8 +17,8 @@ from tests.support.world import World
 
 ANNAS_ORGANISATION, BORISS_ORGANISATION = "ООО «Обь-Имплант»", "ООО «СтериУпак»"
 """Those of `set_up_audience`."""
-NOTICE = f"{ANNOUNCEMENT_TEXT}\n\nОбъявление № 1"
-RECALLED = "Отозвано: Собрание переносится на пятницу"
+NOTICE = ANNOUNCEMENT_TEXT
+RECALLED = "Отозвано\nСобрание переносится на пятницу"
 ONLY_ANNA = (
     ru("label-announcement_audience"),
     ru("announcement-audience-0"),

@@ -50,8 +50,8 @@ async def test_the_author_gets_no_echo_but_counts_as_reached(cluster: World) -> 
     await announce(cluster)
     assert NOTICE not in texts(cluster, ORGANISER)
     assert not texts(cluster, SECOND_ORGANISER, ANNOUNCEMENT_TEXT), "staff are no audience"
-    assert "Доставлено: 3 из 3" in cluster.screen(ORGANISER)
-    assert ru("call-list-button") not in await cluster.all_labels(ORGANISER)
+    assert "Доставлено 3 из 3" in cluster.screen(ORGANISER)
+    assert ru("call-list-unreached-button") not in await cluster.all_labels(ORGANISER)
 
 
 @pytest.mark.essential
@@ -73,7 +73,7 @@ async def test_a_person_of_two_organisations_gets_one_copy(cluster: World) -> No
 async def test_a_former_organisation_gets_nothing(cluster: World) -> None:
     await make_former(cluster, BORISS_ORGANISATION)
     await announce(cluster)
-    assert "Доставлено: 1 из 1" in cluster.screen(ORGANISER)
+    assert "Доставлено 1 из 1" in cluster.screen(ORGANISER)
     assert not texts(cluster, BORIS, ANNOUNCEMENT_TEXT)
 
 
@@ -99,9 +99,9 @@ async def test_those_who_were_not_reached_are_on_the_call_list(cluster: World) -
     assert "Завод" in review
     await cluster.presses(ORGANISER, ru("form-send-announcement"))
     await wait(cluster)
-    assert "Доставлено: 1 из 3" in cluster.screen(ORGANISER)
+    assert "Доставлено 1 из 3" in cluster.screen(ORGANISER)
 
-    calls = await cluster.presses(ORGANISER, ru("call-list-button"))
+    calls = await cluster.presses(ORGANISER, ru("call-list-unreached-button"))
     assert "Не доставлено\n• Завод · нет ни представителя, ни телефона" in calls
     assert BORISS_ORGANISATION in calls
     assert "+7 383 000-00-07" in calls
@@ -120,8 +120,8 @@ async def test_a_member_cannot_open_the_call_list_or_remind(cluster: World) -> N
 async def test_the_card_follows_a_delivery_that_a_restart_interrupts(cluster: World) -> None:
     cluster.telegram.faults.add(Fault("429", method="sendmessage", chat_id=BORIS, retry_after=60))
     await announce(cluster)
-    assert "Доставлено: 1 из 2" in cluster.screen(ORGANISER)
-    calls = await cluster.presses(ORGANISER, ru("call-list-button"))
+    assert "Доставлено 1 из 2" in cluster.screen(ORGANISER)
+    calls = await cluster.presses(ORGANISER, ru("call-list-unreached-button"))
     assert f"Ещё отправляется\n• {BORISS_ORGANISATION}" in calls
     await cluster.presses(ORGANISER, ru("form-back"))
 
@@ -129,7 +129,7 @@ async def test_the_card_follows_a_delivery_that_a_restart_interrupts(cluster: Wo
     await wait(restarted, minutes=2)
     for person in (ANNA, BORIS):
         assert texts(restarted, person, ANNOUNCEMENT_TEXT) == [NOTICE]
-    assert "Доставлено: 2 из 2" in restarted.screen(ORGANISER)
+    assert "Доставлено 2 из 2" in restarted.screen(ORGANISER)
 
 
 async def test_progress_does_not_close_the_buttons_behind_more(cluster: World) -> None:
@@ -142,7 +142,7 @@ async def test_progress_does_not_close_the_buttons_behind_more(cluster: World) -
         ru("record-delete"),
         ru("form-back"),
     ]
-    assert "Доставлено: 2 из 2" in await cluster.presses(ORGANISER, ru("form-back"))
+    assert "Доставлено 2 из 2" in await cluster.presses(ORGANISER, ru("form-back"))
 
 
 @pytest.mark.parametrize("position", [-1, -2], ids=["text", "file without buttons"])

@@ -47,14 +47,12 @@ async def cluster(world: World) -> World:
 async def test_a_text_and_one_press_send_it_to_everybody_now(cluster: World) -> None:
     review = await compose_announcement(cluster)
     assert review == (
-        "Проверьте объявление для 2 организаций.\nСообщение уйдёт сразу.\n\n"
-        f"Текст: {ANNOUNCEMENT_TEXT}\n"
-        "Кому: Всем участникам\nКогда: Сейчас\nПодтверждение: нет\n\n"
-        "Темой станет начало текста: «Собрание переносится на пятницу».\n\n"
-        "Чтобы приложить файлы, просто пришлите их."
+        "Отправить объявление?\nЕго сразу получат 2 организации.\n"
+        f"{ANNOUNCEMENT_TEXT}\n{ru('announcement-review-hint')}"
     )
-    labels = await cluster.all_labels(ORGANISER)
-    assert ru("label-announcement_groups") not in labels, "no group is linked"
+    answers = await cluster.presses(ORGANISER, ru("form-correct"))
+    assert ru("label-announcement_groups") not in answers, "no group is linked"
+    await cluster.presses(ORGANISER, ru("form-complete"))
     assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
 
     await cluster.presses(ORGANISER, ru("form-send-announcement"))
@@ -85,8 +83,8 @@ async def test_everybody_reads_it_in_their_own_language(cluster: World) -> None:
         await cluster.presses(person, ru("language-en"))
     await compose_announcement(cluster)
     await cluster.presses(ORGANISER, en("form-send-announcement"))
-    assert cluster.screen(ANNA) == NOTICE
-    assert cluster.screen(BORIS) == f"{ANNOUNCEMENT_TEXT}\n\nAnnouncement No. 1"
+    assert cluster.labels(ANNA) == [ru("inbox-write")]
+    assert cluster.labels(BORIS) == [en("inbox-write")]
 
 
 # The text
@@ -116,7 +114,7 @@ async def test_the_longest_text_passes_every_screen(cluster: World) -> None:
 
 async def test_the_rest_of_a_text_that_telegram_split_is_not_taken(cluster: World) -> None:
     await compose_announcement(cluster, "Слово " * 1000)
-    assert not texts(cluster, ORGANISER, "Проверьте объявление")
+    assert not texts(cluster, ORGANISER, "Отправить объявление?")
     assert ANNOUNCEMENT_TEXT in await cluster.says(ORGANISER, ANNOUNCEMENT_TEXT)
 
 
@@ -133,7 +131,7 @@ async def test_a_left_draft_is_offered_and_not_mixed_with_a_new_one(cluster: Wor
     await cluster.says(ORGANISER, "/menu")
     cluster.clock.tick(days=7)
     await cluster.says(ORGANISER, "/announce")
-    assert "Текст: Субботник\nФайлы: old.pdf" in await cluster.presses(ORGANISER, ru("form-resume"))
+    assert "Субботник\n\nФайлы: old.pdf" in await cluster.presses(ORGANISER, ru("form-resume"))
     await cluster.says(ORGANISER, "/announce")
     await cluster.presses(ORGANISER, ru("form-start-over"), ru("form-yes-start-over"))
     assert "old.pdf" not in await cluster.says(ORGANISER, ANNOUNCEMENT_TEXT)
@@ -143,25 +141,18 @@ async def test_a_left_draft_is_offered_and_not_mixed_with_a_new_one(cluster: Wor
 
 
 @pytest.mark.essential
-async def test_one_file_carries_the_text_as_its_caption(cluster: World) -> None:
+async def test_a_caption_becomes_the_text_that_follows_the_file(cluster: World) -> None:
     await cluster.says(ORGANISER, "/announce")
     await attach(cluster, "agenda.pdf", caption=ANNOUNCEMENT_TEXT)
     await cluster.presses(ORGANISER, ru("form-send-announcement"))
-    notice = cluster.messages(ANNA)[-1]
-    assert (notice["document"]["file_name"], notice["text"]) == ("agenda.pdf", NOTICE)
-
-
-async def test_a_text_too_long_for_a_caption_follows_the_file(cluster: World) -> None:
-    await announce(cluster, text="ж" * 3000, files=("agenda.pdf",))
     file, notice = cluster.messages(ANNA)[-2:]
-    assert (file["kind"], file["text"]) == ("document", "")
-    assert notice["text"].startswith("ж" * 3000)
+    assert (file["document"]["file_name"], notice["text"]) == ("agenda.pdf", NOTICE)
 
 
 async def test_files_sent_first_wait_for_the_text(cluster: World) -> None:
     await cluster.says(ORGANISER, "/announce")
     prompt = await attach(cluster, "1.pdf", "2.pdf")
-    assert prompt.startswith("Напишите текст")
+    assert prompt.startswith("Что объявить?")
     assert prompt.endswith("Файлы: 1.pdf, 2.pdf")
     await cluster.sends_file(ORGANISER, "3.jpg", b"x", mime="image/jpeg", as_photo=True)
     await cluster.says(ORGANISER, ANNOUNCEMENT_TEXT)
@@ -214,7 +205,7 @@ async def test_the_eleventh_file_is_refused_and_a_wrong_one_taken_out(cluster: W
     assert "не больше 10 файлов" in await attach(cluster, "extra.pdf")
     await cluster.presses(
         ORGANISER,
-        ru("files-remove", name="0.pdf"),
+        "0.pdf",
         ru("form-complete"),
         ru("form-send-announcement"),
     )
@@ -236,7 +227,7 @@ async def test_only_ticked_organisations_get_it_and_can_read_it(cluster: World) 
     assert f"✓ {BORISS_ORGANISATION}" in cluster.labels(ORGANISER)
     await cluster.presses(ORGANISER, BORISS_ORGANISATION)
     assert ru("form-complete") not in cluster.labels(ORGANISER)
-    assert "для 1 организации" in await cluster.presses(
+    assert "получит 1 организация" in await cluster.presses(
         ORGANISER, ANNAS_ORGANISATION, ru("form-complete")
     )
     await cluster.presses(ORGANISER, ru("form-send-announcement"))
@@ -276,7 +267,7 @@ async def test_typing_ticks_clear_names_and_filters_by_the_others(cluster: World
     assert picker.endswith(f"Выбрано: {ANNAS_ORGANISATION}, {BORISS_ORGANISATION}, Бета")
     assert "Подходят 2 варианта" in await cluster.says(ORGANISER, "завод")
     assert cluster.labels(ORGANISER)[:2] == ["Завод Альфа", "Завод Бета"]
-    assert "для 4 организаций" in await cluster.presses(
+    assert "получат 4 организации" in await cluster.presses(
         ORGANISER, "Завод Альфа", ru("form-complete")
     )
 
@@ -320,7 +311,7 @@ async def schedule(world: World, when: str) -> str:
 
 async def test_a_scheduled_one_is_hidden_until_it_goes_after_a_restart(cluster: World) -> None:
     card = await schedule(cluster, "03.03.2026 10:00")
-    assert "Запланировано\nВторник, 3 марта, 10:00" in card
+    assert "Объявление уйдёт 3 марта, 10:00" in card
     restarted = await cluster.restart()
     await wait(restarted, hours=23, minutes=59)
     await open_card(restarted, person=ANNA)
@@ -365,9 +356,7 @@ async def test_a_message_or_caption_at_the_review_continues_the_text(cluster: Wo
     await cluster.says(ORGANISER, "Второй абзац")
     await attach(cluster, "agenda.pdf", caption="Третий абзац")
     await cluster.presses(ORGANISER, ru("form-send-announcement"))
-    assert cluster.screen(ANNA).endswith(
-        "Первый абзац\nОбъявление № 1\n\nВторой абзац\n\nТретий абзац"
-    )
+    assert cluster.screen(ANNA).endswith("Первый абзац\nВторой абзац\n\nТретий абзац")
     assert file_names(cluster, ANNA) == ["agenda.pdf"]
 
 
@@ -390,9 +379,29 @@ async def test_files_outlast_the_erasure_of_their_sender(cluster: World) -> None
 
 async def test_review_has_the_questions_under_one_button(cluster: World):
     await compose_announcement(cluster, "Зал меняется")
-    review = [ru("form-send-announcement"), ru("form-correct"), ru("form-cancel")]
+    review = [ru("send-now"), ru("form-correct"), ru("form-cancel")]
     assert cluster.labels(ORGANISER) == review
 
     await cluster.presses(ORGANISER, ru("form-correct"), ru("label-announcement_confirm"))
 
-    assert "Подтверждение: да" in cluster.screen(ORGANISER)
+    assert ru("announcement-will-ask") in cluster.screen(ORGANISER)
+
+
+async def test_at_night_one_press_puts_it_off_until_the_morning(cluster: World) -> None:
+    cluster.clock.tick(hours=13)
+    assert "без звука" in await compose_announcement(cluster)
+    now, morning, *_others = cluster.labels(ORGANISER)
+    assert (now, morning) == (ru("send-now"), "3 марта, 9:00")
+    assert morning in await cluster.presses(ORGANISER, morning)
+    await wait(cluster, hours=9, minutes=59)
+    assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
+    await wait(cluster, minutes=1)
+    assert cluster.screen(ANNA) == NOTICE
+
+
+async def test_a_morning_that_has_passed_sends_nothing(cluster: World) -> None:
+    cluster.clock.tick(hours=13)
+    await compose_announcement(cluster)
+    cluster.clock.tick(hours=11)
+    assert "Когда отправить?" in await cluster.presses(ORGANISER, "3 марта")
+    assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)

@@ -54,7 +54,9 @@ async def test_defaults_send_it_to_everybody_after_a_review(
     cluster: World, page: WebClient
 ) -> None:
     await open_form(page)
-    assert "для 2 организаций" in await page.attaches("a.pdf", announcement_text=ANNOUNCEMENT_TEXT)
+    review = await page.attaches("a.pdf", announcement_text=ANNOUNCEMENT_TEXT)
+    assert "получат 2 организации" in review
+    assert "«Собрание переносится на пятницу»" in review
     await page.presses(ru("form-send-announcement"))
     await wait(cluster)
     assert (cluster.screen(ANNA), file_names(cluster, ANNA)) == (NOTICE, ["a.pdf"])
@@ -100,7 +102,7 @@ async def test_ticks_are_checked_again_at_submission(cluster: World, page: WebCl
         ru("form-send-announcement")
     )
 
-    assert "для 1 организации" in await page.fills()
+    assert "получит 1 организация" in await page.fills()
     await page.presses(ru("form-send-announcement"))
     await wait(cluster)
     assert cluster.labels(ANNA)[0] == ru("announcement-acknowledge")
@@ -144,7 +146,7 @@ async def test_a_member_acknowledges_on_the_page(cluster: World, page: WebClient
     assert f"Прочтение отмечено: {ANNAS_ORGANISATION}" in await annas_page.presses(
         ru("announcement-acknowledge")
     )
-    assert "Ответили 1 из 2" in await page.opens("/announcements/1")
+    assert "Прочитали 1 из 2" in await page.opens("/announcements/1")
 
 
 async def test_deleting_closes_the_card(cluster: World, page: WebClient) -> None:

@@ -53,9 +53,9 @@ async def change_subject(world: EmailWorld, subject: str) -> None:
     await world.presses(ORGANISER, ru("record-save"))
 
 
-async def test_review_follows_the_text_at_once_and_shows_the_default(cluster: EmailWorld) -> None:
-    assert "«Собрание переносится на пятницу»" in await compose_announcement(cluster)
-    assert ru("form-send-announcement") in cluster.labels(ORGANISER)
+async def test_review_follows_the_text_at_once(cluster: EmailWorld) -> None:
+    assert ANNOUNCEMENT_TEXT in await compose_announcement(cluster)
+    assert ru("send-now") in cluster.labels(ORGANISER)
 
 
 async def test_subject_heads_the_email_the_chat_the_list_and_search(cluster: EmailWorld) -> None:
@@ -63,7 +63,7 @@ async def test_subject_heads_the_email_the_chat_the_list_and_search(cluster: Ema
     [email] = cluster.mail.emails_to(ANNA_EMAIL)
     assert email["Subject"] == SUBJECT
     assert ANNOUNCEMENT_TEXT in email_text(email)
-    assert cluster.screen(BORIS) == f"{SUBJECT}\nОбъявление № 1\n\n{ANNOUNCEMENT_TEXT}"
+    assert cluster.screen(BORIS) == f"{SUBJECT}\n{ANNOUNCEMENT_TEXT}"
     await cluster.says(BORIS, "/menu")
     assert SUBJECT in await cluster.presses(BORIS, ru("menu-messages"))
     assert SUBJECT in await search_in_chat(cluster, BORIS, "дата совета")
@@ -76,7 +76,7 @@ async def test_recall_has_the_subject_that_each_reader_has(cluster: EmailWorld) 
     _first, recall = cluster.mail.emails_to(ANNA_EMAIL)
     assert f"Отозвано: {SUBJECT}" in recall["Subject"]
     assert "пятницу" not in email_text(recall)
-    assert cluster.screen(BORIS).startswith("Отозвано: Совет в пятницу")
+    assert cluster.screen(BORIS).startswith("Отозвано\nСовет в пятницу")
 
 
 async def test_erased_subject_is_not_repeated(cluster: EmailWorld) -> None:
@@ -92,7 +92,7 @@ async def test_recall_brings_no_whole_text_back_into_a_chat(cluster: EmailWorld)
     await announce(cluster, text="Пароль 1234")
     await delete(cluster)
     assert not texts(cluster, BORIS, "1234")
-    assert cluster.screen(BORIS).startswith("Отозвано: Объявление № 1")
+    assert cluster.screen(BORIS).startswith("Отозвано\nОбъявление № 1")
 
 
 async def test_recall_of_a_file_names_its_message(cluster: EmailWorld) -> None:
@@ -103,7 +103,7 @@ async def test_recall_of_a_file_names_its_message(cluster: EmailWorld) -> None:
     _first, warning, _again = cluster.mail.emails_to(ANNA_EMAIL)
     assert "Файл отозван: Собрание переносится на пятницу" in warning["Subject"]
     assert "Отозван файл: Смета." in email_text(warning)
-    assert texts(cluster, BORIS, "Файл отозван: Собрание переносится на пятницу")
+    assert texts(cluster, BORIS, "Файл отозван\nСобрание переносится на пятницу")
 
 
 async def test_staff_write_to_one_organisation_from_its_card(cluster: EmailWorld) -> None:

@@ -57,7 +57,7 @@ async def test_any_administrator_connects_a_group_and_it_gets_the_current_events
     await wait(cluster)
 
     meeting, poll = list_posts(cluster, chat.id)
-    assert meeting.startswith("Собрание: Общее собрание участников")
+    assert meeting.startswith("Общее собрание участников")
     assert "Где встретимся?" in poll
     assert texts(cluster, SECOND_ORGANISER, f"Подключено: «{TITLE}»")
 
@@ -130,9 +130,7 @@ async def test_a_group_gets_only_its_own_bodys_events(cluster: World, group: int
     await call_meeting(cluster, title="Заседание совета", body="Совет")
     await send_poll(cluster)
     await wait(cluster)
-    assert [post.splitlines()[0] for post in list_posts(cluster, council)] == [
-        "Собрание: Заседание совета"
-    ]
+    assert [post.splitlines()[0] for post in list_posts(cluster, council)] == ["Заседание совета"]
     assert list_posts(cluster, group) == list_posts(cluster, group, "Где встретимся?") != []
 
 

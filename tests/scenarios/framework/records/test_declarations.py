@@ -297,7 +297,7 @@ async def test_a_new_date_is_told_unasked_and_a_new_title_is_not(cluster: World)
     await wait(cluster, minutes=10)
     notice, correction = texts(cluster, ANNA)[-2:]
     assert notice == "Визит: Осмотр"
-    assert correction.startswith("Исправлено: Осмотр\n")
+    assert correction.startswith("Исправлено\nОсмотр\n")
     assert "\n\nДата\nБыло: 20 марта" in correction
     assert "Стало: 23 марта" in correction
     assert "Название" not in correction
@@ -318,10 +318,10 @@ async def list_reminder_days(world: World, *, days: int) -> list[int]:
     """Let the days pass; return those of the month on which Anna was reminded."""
     reminded = []
     for _ in range(days):
-        before = len(texts(world, ANNA, "Напоминание"))
+        before = len(texts(world, ANNA, "Ждём ответа"))
         world.clock.tick(days=1)
         await world.settle()
-        reminded += [world.clock.now().day] * (len(texts(world, ANNA, "Напоминание")) - before)
+        reminded += [world.clock.now().day] * (len(texts(world, ANNA, "Ждём ответа")) - before)
     return reminded
 
 
@@ -357,7 +357,7 @@ async def test_staff_pick_the_organisation_before_a_form_on_the_page(cluster: Wo
     await page.presses(BORISS_ORGANISATION)
     assert f"{BORISS_ORGANISATION}, COMPLAINT: Далеко" in await page.writes("Далеко")
     await wait(cluster)
-    assert cluster.screen(BORIS).startswith("Организаторы внесли ответ")
+    assert cluster.screen(BORIS).startswith(ru("response-entered"))
 
 
 async def test_the_right_to_act_is_checked_again_when_a_form_is_submitted(cluster: World) -> None:

@@ -42,7 +42,7 @@ async def cluster(world: World) -> World:
 
 
 NEW_TEXT = "Собрание переносится на субботу."
-CHANGED = "Исправлено: "
+CHANGED = ru("announcement-corrected-news")
 """The start of the message about changes."""
 
 
@@ -51,7 +51,7 @@ async def test_a_correction_changes_the_notice_silently(cluster: World) -> None:
     await announce(cluster, ru("label-announcement_confirm"))
     await cluster.presses(ANNA, ru("announcement-acknowledge"))
     notice_id = cluster.messages(ANNA)[-1]["message_id"]
-    assert "Ответили: 1 из 2" in await edit(cluster, text=NEW_TEXT)
+    assert "Прочитали 1 из 2" in await edit(cluster, text=NEW_TEXT)
     await wait(cluster, hours=1)
     notice = cluster.messages(ANNA)[-1]
     assert notice["message_id"] == notice_id
@@ -160,7 +160,7 @@ async def test_narrowing_recalls_everything_from_those_taken_off(cluster: World)
     await open_card(cluster, "agenda.pdf", person=BORIS)
     annas_chat = cluster.messages(ANNA)
     await edit(cluster, *ONLY_ANNA)
-    assert cluster.screen(BORIS).startswith("Отозвано: Объявление № 1")
+    assert cluster.screen(BORIS).startswith("Отозвано\nОбъявление № 1")
     assert ru("record-no-longer-yours") in cluster.screen(BORIS)
     assert (file_names(cluster, BORIS), texts(cluster, BORIS, CHANGED)) == ([], [])
     assert cluster.messages(ANNA) == annas_chat

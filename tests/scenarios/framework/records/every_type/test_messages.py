@@ -12,6 +12,7 @@ from bot.framework.records.editing import TELL_KEY, save_edit
 from bot.framework.rendered import RenderedScreen
 from bot.framework.screen import ButtonKind
 from bot.lib.parsing.rich_text import strip_html
+from bot.sandbox.telegram.text import plain_spaces
 from tests.support.labels import ru
 from tests.support.records import samples
 from tests.support.records.clients import ChatClient, Client
@@ -84,8 +85,8 @@ async def test_correction_names_the_record_and_has_its_facts_and_answers(
         notice = notices[person_id]
         assert correction.title.startswith("Исправлено: ")
         assert ru(f"record-name-{record_type.name}") in correction.heading.eyebrow
-        assert "в нашем сообщении от " in correction.html
-        assert new.value in strip_html(correction.html)
+        assert "в нашем сообщении от " in correction.body[0].html
+        assert new.value in plain_spaces(strip_html(correction.html))
         assert correction.heading.rows == notice.heading.rows
         assert list_answers(correction) == list_answers(notice)
 
@@ -106,6 +107,7 @@ async def test_recall_names_the_notice_by_its_title_and_only_to_its_readers(
         notice = notices[person_id]
         assert recall.title == f"Отозвано: {notice.email_subject or notice.title}"
         assert recall.heading.eyebrow == ru(f"record-name-{record_type.name}")
-        assert "Мы направили вам сообщение " in recall.html
-        assert ru("record-recalled") in recall.html
-        assert SAMPLE_WORD not in recall.html.replace(recall.title, "")
+        assert "Мы направили вам сообщение " in plain_spaces(recall.html)
+        assert ru("record-recalled") in plain_spaces(recall.html)
+        _news, _title, text = recall.html.split("\n", 2)
+        assert SAMPLE_WORD not in text
