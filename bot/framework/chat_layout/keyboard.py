@@ -89,6 +89,12 @@ def compose_keyboard(
     return Keyboard(main_rows, other_rows, fallbacks, exits, hidden, numbered_labels)
 
 
+def become_numbers(labels: Sequence[str]) -> bool:
+    """Return whether options with these labels are listed in the text, above their numbers."""
+    _rows, numbered_labels = _lay_out_options([RenderedButton(label, "") for label in labels])
+    return bool(numbered_labels)
+
+
 def _is_current(button: RenderedButton) -> bool:
     """Return whether it is the tab or the filter that is being shown."""
     return button.is_chosen and button.kind in {ButtonKind.TAB, ButtonKind.RARE}

@@ -39,7 +39,7 @@ poll-preview = <b>Check the poll.</b> It goes to { $count ->
         [one] { $count } organisation
        *[other] { $count } organisations
     }.
-poll-on-dates = These are dates, so the results will show which would reach a quorum. The answer “None suits” is added for you.
+poll-on-dates = These are dates, so the results will show which would reach a quorum. The answer “None of these” is added for you.
 poll-not-a-date = “{ $option }” does not read as a future date, so the results will not show a quorum for each date.
 
 poll-heading = Poll: { $question }
@@ -50,18 +50,35 @@ poll-state-cancelled = Poll withdrawn
 poll-why-cancelled = Why the poll was withdrawn
 poll-is-by-name = Answers are shown by name
 poll-date = { $weekday } { $day }, { $time }
-poll-none-suits = None suits
+poll-none-suits = None of these
 poll-joined = { $first }; { $second }
 poll-terms = { $several ->
         [1] Several options can be chosen.
        *[0] One option can be chosen.
     } All participants see the answers by name. The poll closes on { $at }.
 
-poll-prompt-dates = Tick every date that suits you
-poll-prompt-several = Tick all that apply
+poll-prompt-dates = Mark every date that suits you
+poll-prompt-several = Mark all that apply
 poll-prompt-one = Choose one option
 poll-awaits-answer = We await your answer. It is saved as soon as you press.
 poll-receipt = <b>The answer is saved.</b> You can change it until the poll closes.
+poll-open-until = Poll open { $until }
+poll-prompt-sentence = { $prompt }.
+poll-seen-by-name = Participants see the answers by name.
+poll-suits-you = Suits you: { $dates }
+poll-your-answer = Your answer: { $answer }
+poll-answer-named = { $name }: { $answer }
+poll-option-numbers = { $count ->
+        [1] option
+       *[other] options
+    } { $numbers }
+poll-how-to-change = { $several ->
+        [1] You can mark more. Press again to remove a mark.
+       *[0] You can change it until the deadline.
+    }
+poll-answer-recorded = Answer recorded
+poll-mark-removed = Mark removed
+poll-other-organisation = For another organisation
 poll-answer-for-each = Answer for each of your organisations
 poll-answer-of = The answer of { $name }
 poll-own-answer-stands = { $name } has answered for itself. Only its own people can change that.
@@ -72,6 +89,12 @@ poll-no-answers-yet = Nobody has answered yet
 poll-results-follow = The results will appear here with the first answer.
 poll-no-answers = Nobody answered this poll
 poll-answered = Answered
+poll-turnout = { $count } of { $total } answered.
+poll-turnout-so-far = { $count } of { $total } { $count ->
+        [one] has
+       *[other] have
+    } answered.
+poll-unmarked = No votes: { $options }
 poll-of-organisations = of { $total } { $total ->
         [one] organisation
        *[other] organisations
@@ -106,6 +129,10 @@ poll-best-quorum = { $missing ->
 poll-best-tied = Just as good: { $dates }.
 poll-quorate = · enough for a quorum
 poll-call-meeting = Call for { $day }
+poll-call-meeting-on = Call a meeting on { $day } { $month }
+poll-call-meeting-at = Call for { $day } { $month }, { $time }
+poll-quorate-dates = { $dates } would have a quorum.
+poll-staff-set-date = The organisers will set the date.
 poll-what-next = What comes next
 poll-closes-itself = At the deadline the poll closes, and everybody gets the outcome.
 poll-staff-choose-date = The organisers will choose the date from these answers.
@@ -130,7 +157,6 @@ poll-correct-entry = Correct the answer
 
 poll-close = Close poll
 poll-is-closed = The poll is closed.
-poll-closed-title = Poll closed: { $title }
 poll-closed = The poll “{ $title }” is closed. { $outcome }
 poll-outcome = The outcome
 poll-nothing-chosen = No option was chosen.

@@ -63,6 +63,23 @@ poll-prompt-several = Отметьте все подходящие вариан�
 poll-prompt-one = Выберите один вариант
 poll-awaits-answer = Ждём вашего ответа: он сохранится сразу после нажатия.
 poll-receipt = <b>Ответ сохранён.</b> До закрытия опроса его можно изменить.
+poll-open-until = Опрос { $until }
+poll-prompt-sentence = { $prompt }.
+poll-seen-by-name = Ответы видны участникам поимённо.
+poll-suits-you = Вам удобно: { $dates }
+poll-your-answer = Ваш ответ: { $answer }
+poll-answer-named = { $name }: { $answer }
+poll-option-numbers = { $count ->
+        [1] вариант
+       *[other] варианты
+    } { $numbers }
+poll-how-to-change = { $several ->
+        [1] Можно отметить ещё. Повторное нажатие снимает отметку.
+       *[0] До срока его можно изменить.
+    }
+poll-answer-recorded = Ответ записан
+poll-mark-removed = Отметка снята
+poll-other-organisation = За другую организацию
 poll-answer-for-each = Ответьте за каждую свою организацию
 poll-answer-of = Отвечает { $name }
 poll-own-answer-stands = { $name }: организация уже ответила сама. Изменить ответ может только она.
@@ -73,6 +90,9 @@ poll-no-answers-yet = Пока никто не ответил
 poll-results-follow = Итоги появятся здесь с первым ответом.
 poll-no-answers = На опрос никто не ответил
 poll-answered = Ответили
+poll-turnout = Ответили { $count } из { $total }.
+poll-turnout-so-far = Ответили { $count } из { $total }.
+poll-unmarked = Без голосов: { $options }
 poll-of-organisations = из { $total } { $total ->
         [one] организации
        *[other] организаций
@@ -110,6 +130,10 @@ poll-best-quorum = { $missing ->
 poll-best-tied = Так же удобно: { $dates }.
 poll-quorate = · кворум будет
 poll-call-meeting = Созвать: { $day }
+poll-call-meeting-on = Созвать собрание на { $day } { $month }
+poll-call-meeting-at = Созвать на { $day } { $month }, { $time }
+poll-quorate-dates = Кворум соберётся { $dates }.
+poll-staff-set-date = Дату назначат организаторы.
 poll-what-next = Что дальше
 poll-closes-itself = В срок опрос закроется сам, и всем придёт итог.
 poll-staff-choose-date = Дату выберут организаторы по итогам опроса.
@@ -135,7 +159,6 @@ poll-correct-entry = Исправить ответ
 
 poll-close = Закрыть опрос
 poll-is-closed = Опрос закрыт.
-poll-closed-title = Опрос закрыт: { $title }
 poll-closed = Опрос «{ $title }» закрыт. { $outcome }
 poll-outcome = Итог опроса
 poll-nothing-chosen = Ни один вариант не выбран.

@@ -9,5 +9,5 @@ has the same words as before. Marks that an edit removes are remembered (`Droppe
 return if the option does.
 
 `cards` puts a poll's pages together from `views`, which has its head, options and notices, and
-`results`, which has its bars, best date and grid.
+`results`, which has its bars, best date and grid. `tally` has what a chat shows of those.
 """

@@ -8,7 +8,8 @@ from dataclasses import replace
 from bot.features.assembly import callbacks
 from bot.features.assembly.polls import results, rules, views
 from bot.features.assembly.polls.models import Poll, PollAnswer
-from bot.features.assembly.polls.wording import marks_text
+from bot.features.assembly.polls.tally import chat_bars, meeting_buttons, tally_dates
+from bot.features.assembly.polls.wording import marks_text, short_marks_text
 from bot.framework.records.cards import card
 from bot.framework.request import Request
 from bot.framework.screen import (
@@ -16,13 +17,18 @@ from bot.framework.screen import (
     Avatar,
     Block,
     Button,
+    ButtonKind,
     Callout,
+    ChatOnly,
     Heading,
+    NotInChat,
     Row,
     Screen,
     Section,
     Table,
     Text,
+    Unfolded,
+    by_channel,
     screen,
 )
 
@@ -39,25 +45,67 @@ def poll_card(request: Request, poll: Poll) -> Screen:
     if is_open:
         question = _question_block(poll, list_own_answers(request, answers))
 
-    show_answers = callbacks.ShowPollAnswers(poll.id)
-    answers_label = Text("poll-enter") if is_run_by_user else _answers_title(poll)
-    blocks = [question]
-    if rules.option_dates(poll):
-        blocks += _date_blocks(request, poll, answers, has_question=question is not None)
-        if is_run_by_user or _is_answered(answers):
-            blocks.append(Section(answers_label, show_answers))
-    else:
-        blocks += _option_blocks(request, poll, answers, Button(answers_label, show_answers))
+    link_label = Text("poll-enter") if is_run_by_user else views.answers_title(poll)
+    blocks = [question, *_result_blocks(request, poll, answers, link_label)]
+    buttons = [views.answers_button(poll)]
+    if request.actor.is_organiser:
+        for call in meeting_buttons(request, poll, tally_dates(request, poll, answers)):
+            kind = ButtonKind.SECONDARY if is_open else call.kind
+            buttons.append(replace(call, kind=kind).chat_only())
 
     if is_run_by_user:  # the card's progress has the turnout
-        close = Button(Text("poll-close"), callbacks.ClosePoll(poll.id))
+        close = Button(Text("poll-close"), callbacks.ClosePoll(poll.id), row=3)
         next_steps = Aside(Heading(Text("poll-what-next"), link=close), Text("poll-closes-itself"))
-        return card(request, poll, *blocks, heading=heading, buttons=[close]).append(next_steps)
+        buttons.append(close)
+        staff_card = card(
+            request,
+            poll,
+            *blocks,
+            heading=heading,
+            buttons=buttons,
+            has_own_turnout=True,
+            edit_row=3,
+        )
+        return staff_card.append(NotInChat(next_steps))
     if _is_answered(answers):
-        blocks.append(Aside(results.turnout_figure(answers)))
+        blocks.append(NotInChat(Aside(results.turnout_figure(answers))))
     if question and rules.option_dates(poll):
-        blocks.append(Aside(Heading(Text("poll-what-next")), Text("poll-staff-choose-date")))
-    return card(request, poll, *blocks, heading=heading, has_progress=False)
+        next_steps = Aside(Heading(Text("poll-what-next")), Text("poll-staff-choose-date"))
+        blocks.append(NotInChat(next_steps))
+    return card(
+        request, poll, *blocks, heading=heading, buttons=buttons, has_progress=False, edit_row=3
+    )
+
+
+def _result_blocks(
+    request: Request, poll: Poll, answers: Sequence[PollAnswer], link_label: Text | None = None
+) -> list[Block]:
+    """Return the results. With `link_label`, a page also leads to the answers by name."""
+    is_open = poll.is_open(request.now)
+    is_asked = is_open and bool(list_own_answers(request, answers))
+    if request.is_in_chat:
+        return _chat_blocks(request, poll, answers, is_asked=is_asked)
+    show_answers = callbacks.ShowPollAnswers(poll.id)
+    if not rules.option_dates(poll):
+        link = Button(link_label, show_answers) if link_label else None
+        return _option_blocks(request, poll, answers, link, is_asked=is_asked)
+    blocks = _date_blocks(request, poll, answers, is_asked=is_asked)
+    if link_label and (_is_answered(answers) or (is_open and request.actor.is_organiser)):
+        blocks.append(Section(link_label, show_answers))
+    return blocks
+
+
+def _chat_blocks(
+    request: Request, poll: Poll, answers: Sequence[PollAnswer], *, is_asked: bool
+) -> list[Block]:
+    """Return the bars and, for a reader who has no buttons for them, the unmarked options."""
+    if is_asked and (views.has_long_options(poll) or not _is_answered(answers)):
+        return []
+    blocks = [chat_bars(request, poll, answers)]
+    unmarked = {option.key for option in poll.options}.difference(rules.count_marks(answers))
+    if unmarked and not is_asked:
+        blocks.append(Text.of("poll-unmarked", options=marks_text(poll, unmarked)))
+    return blocks
 
 
 def list_own_answers(request: Request, answers: Sequence[PollAnswer]) -> list[PollAnswer]:
@@ -94,11 +142,15 @@ def _no_answers_callout(request: Request, poll: Poll) -> Callout:
 
 
 def _option_blocks(
-    request: Request, poll: Poll, answers: Sequence[PollAnswer], link: Button | None = None
+    request: Request,
+    poll: Poll,
+    answers: Sequence[PollAnswer],
+    link: Button | None,
+    *,
+    is_asked: bool,
 ) -> list[Block]:
     """Return the results of a poll that is not on dates. `link` stands beside their caption."""
     caption = Heading(Text("poll-results"), link=link)
-    is_asked = poll.is_open(request.now) and bool(list_own_answers(request, answers))
     if not _is_answered(answers):
         blocks: list[Block] = [caption, _no_answers_callout(request, poll)]
         if not is_asked:  # nothing else would show the options
@@ -112,26 +164,17 @@ def _option_blocks(
 
 
 def _date_blocks(
-    request: Request, poll: Poll, answers: Sequence[PollAnswer], *, has_question: bool
+    request: Request, poll: Poll, answers: Sequence[PollAnswer], *, is_asked: bool
 ) -> list[Block]:
-    """Return the best date beside the question or, for somebody who is not asked, in its place.
-
-    A page has the grid as well. A chat has only a button for that, so it always gets the numbers
-    here, and staff get the names.
-    """
-    tally = results.tally_dates(request, poll, answers)
+    """Return the best date beside the question or, for whoever is not asked, in its place."""
+    tally = tally_dates(request, poll, answers)
     if _is_answered(answers):
         best_date = results.best_date_callout(request, poll, answers, tally)
     else:
         best_date = _no_answers_callout(request, poll)
-    is_in_chat = not request.sender.session and request.actor.link_subject is None
-    has_names = is_in_chat and request.actor.is_organiser
-    bars = results.date_bars(poll, answers, tally, has_names=has_names)
-    if not has_question:
-        return [best_date, Aside(bars)]
-    if is_in_chat and _is_answered(answers):
-        return [Aside(best_date, bars)]
-    return [Aside(best_date)]
+    if is_asked:
+        return [Aside(best_date)]
+    return [best_date, Aside(results.date_bars(poll, answers, tally))]
 
 
 def options_screen(
@@ -141,33 +184,36 @@ def options_screen(
     [answer] = [answer for answer in answers if answer.organisation_id == organisation_id]
     options = views.options(poll, answer)
     prompt = Text.of("poll-answer-of", name=answer.name)
+    if answer.keys:
+        receipt = Text.of(
+            "poll-answer-named", name=answer.name, answer=short_marks_text(poll, answer.keys)
+        )
+        options = replace(options, receipt=by_channel(chat=receipt, elsewhere=options.receipt))
     options = replace(options, prompt=prompt, note=options.prompt)
     source = callbacks.ShowPollFor(poll.id, organisation_id)
     heading = views.heading(request, poll)
     if answer not in list_own_answers(request, answers):
         back = Button(Text("form-back"), callbacks.ShowPollAnswers(poll.id)).as_back()
-        return screen(heading, options, Text("acting-entered"), buttons=[back], source=source)
+        return screen(
+            heading, options, Unfolded(Text("acting-entered")), buttons=[back], source=source
+        )
 
-    blocks: list[Block] = [heading, options]
-    if rules.option_dates(poll):
-        blocks += _date_blocks(request, poll, answers, has_question=True)
-    else:
-        blocks += _option_blocks(request, poll, answers)
     back = Button(Text("form-back"), callbacks.ShowPoll(poll.id)).as_back()
-    return screen(*blocks, buttons=[back], source=source)
-
-
-def _answers_title(poll: Poll) -> Text:
-    if rules.option_dates(poll):
-        return Text("poll-grid")
-    return Text("poll-answers")
+    # A redrawn notice has no Back, and the user still has to answer for the others.
+    switch = Button(Text("poll-other-organisation"), back.callback, row=1)
+    buttons = [switch.chat_only(), back.not_in_chat()]
+    blocks = _result_blocks(request, poll, answers)
+    return screen(heading, options, *blocks, buttons=buttons, source=source)
 
 
 def answers_screen(request: Request, poll: Poll) -> Screen:
-    blocks: list[Block | None] = [Heading(_answers_title(poll), summary=poll.question)]
+    blocks: list[Block | None] = [Heading(views.answers_title(poll), summary=poll.question)]
     if poll.cancel_reason:
         blocks.append(Callout("neutral", Text("poll-state-cancelled")))
     else:
-        blocks += results.answer_blocks(request, poll)
+        answers = request.store.polls.list_answers(poll.id)
+        if views.has_long_options(poll) or not _is_answered(answers):
+            blocks.append(ChatOnly(chat_bars(request, poll, answers)))
+        blocks += results.answer_blocks(request, poll, answers)
     back = Button(Text("form-back"), callbacks.ShowPoll(poll.id)).as_back()
     return screen(*blocks, buttons=[back], source=callbacks.ShowPollAnswers(poll.id))

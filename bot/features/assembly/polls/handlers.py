@@ -72,6 +72,7 @@ POLL = RecordType[Poll](
     ),
     responding=Responding(
         entry_button=views.entry_button,
+        list_answers=views.list_given_answers,
         filing=Filing(
             services.list_filing_options,
             services.file_answer,
@@ -126,13 +127,15 @@ def _list_asked_ids(request: Request, poll: Poll) -> list[int]:
     callbacks.AnswerPoll,
     refresh=show_poll,
     acting=Acting(among=_list_asked_ids, by_contacts=True),
+    is_answer=True,
     allows_email_link=True,
 )
 def answer_poll(
     request: Request, poll: Poll, acting_for: ActingFor, option: int, is_ticked: int
 ) -> Screen:
     services.answer(request, poll, acting_for, option, is_ticked=bool(is_ticked))
-    return replace(show_poll_for(request, poll, acting_for.organisation_id), edit_in_place=True)
+    toast = Text("poll-answer-recorded" if is_ticked else "poll-mark-removed")
+    return show_poll_for(request, poll, acting_for.organisation_id).with_toast(toast)
 
 
 @routes.button(callbacks.ClosePoll, permission=Permission.MANAGE, refresh=show_poll)
@@ -193,9 +196,8 @@ def close_at_deadline(job: JobContext) -> None:
 
 @routes.job(services.REFRESH_JOB)
 def refresh_notices(job: JobContext) -> None:
-    poll = job.store.polls.find(int(job.key))
-    if poll and not poll.cancel_reason:
-        job.refresh_live_cards(callbacks.ShowPoll(poll.id))
+    """Run a job left by version 1.1.0, in which members' notices were live cards."""
+    job.refresh_live_cards(callbacks.ShowPoll(int(job.key)))
 
 
 _HOOKS = Feature(

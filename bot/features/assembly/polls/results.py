@@ -3,31 +3,33 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import datetime
+from functools import partial
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.polls import rules, services
 from bot.features.assembly.polls.models import NONE_SUITS, Poll, PollAnswer
+from bot.features.assembly.polls.tally import DateTally, meeting_buttons, tally_dates
 from bot.features.assembly.polls.wording import (
     answer_labels,
     day_of,
     hours_of,
     marks_text,
     names_text,
+    short_marks_text,
 )
 from bot.framework.records import responses
-from bot.framework.request import Context, Request
+from bot.framework.request import Request
 from bot.framework.screen import (
     Avatar,
     Block,
-    Button,
     Callout,
     Column,
     Figure,
     Figures,
     Look,
+    NotInChat,
     Row,
     ShortDate,
     Status,
@@ -39,36 +41,9 @@ from bot.framework.screen import (
 )
 
 MAX_NAMES_CHARS = 1500
-"""The room for names under all options together, so that a card fits one editable message."""
+"""The room for names under all options together."""
 MAX_SILENT_NAMES_CHARS = 400
-MAX_MEETING_BUTTONS = 3
 MAX_ROWS_WITHOUT_SEARCH = 40
-
-
-@dataclass(frozen=True)
-class DateTally:
-    """How the dates of a poll stand against the quorum of its body."""
-
-    voter_counts: dict[int, int]
-    """By key, how many organisations with a vote can come."""
-    quorum: int
-    """0 if nobody in the body has a vote."""
-    best_keys: list[int]
-    """The dates that suit most, in the poll's order; none until a date is marked."""
-
-
-def tally_dates(context: Context, poll: Poll, answers: Sequence[PollAnswer]) -> DateTally:
-    bodies = context.store.bodies
-    members = bodies.list_members(poll.body_id)
-    voter_ids = {member.organisation_id for member in members if member.votes}
-    quorum = 0
-    if voter_ids:
-        quorum = quorum_needed(bodies.get(poll.body_id).terms.quorum, len(voter_ids))
-    voter_answers = [answer for answer in answers if answer.organisation_id in voter_ids]
-    voter_counts = rules.count_marks(voter_answers)
-    counts = rules.count_marks(answers)
-    best_keys = rules.best_date_keys(poll, counts, voter_counts, local_now=context.local_now)
-    return DateTally(voter_counts, quorum, best_keys)
 
 
 def turnout_figure(answers: Sequence[PollAnswer]) -> Figures:
@@ -93,18 +68,13 @@ def option_bars(poll: Poll, answers: Sequence[PollAnswer]) -> Figures:
     return Figures(bars, as_bars=True)
 
 
-def date_bars(
-    poll: Poll, answers: Sequence[PollAnswer], tally: DateTally, *, has_names: bool = False
-) -> Figures:
+def date_bars(poll: Poll, answers: Sequence[PollAnswer], tally: DateTally) -> Figures:
     """Show how many can come on each date, and on which there would be a quorum."""
     counts = rules.count_marks(answers)
     labels = answer_labels(poll)
     bars = []
     for key, label in labels.items():
         bar = Figure(label, counts[key], done=counts[key], total=len(answers), tone="neutral")
-        if has_names:
-            names = [answer.name for answer in answers if key in answer.keys]
-            bar = replace(bar, note=names_text(names, MAX_NAMES_CHARS // len(labels)))
         if key != NONE_SUITS and 0 < tally.quorum <= tally.voter_counts.get(key, 0):
             bar = replace(bar, unit=Text("poll-quorate"), tone="good")
         if counts[key] or key != NONE_SUITS:
@@ -137,39 +107,20 @@ def best_date_callout(
     callout = Callout("good", title, text=lines(*sentences))
     if missing_count:
         callout = replace(callout, tone="neutral")
-    if request.actor.is_organiser and not request.store.bodies.get(poll.body_id).cancel_reason:
-        callout = replace(callout, buttons=_meeting_buttons(request, poll, tally))
+    if request.actor.is_organiser:
+        callout = replace(callout, buttons=meeting_buttons(request, poll, tally))
     return callout
 
 
-def _meeting_buttons(context: Context, poll: Poll, tally: DateTally) -> list[Button]:
-    """Return buttons that call a meeting on the dates that are worth it. The best is primary.
-
-    An option with an end gives the meeting that end.
-    """
-    starts = rules.best_meeting_starts(
-        poll, tally.voter_counts, quorum=tally.quorum, local_now=context.local_now
-    )
-    labels = answer_labels(poll)
-    buttons = []
-    for key in sorted(starts, key=lambda key: key not in tally.best_keys):
-        title = poll.title_of(key)
-        when = title if rules.read_end(title) else starts[key].isoformat()
-        label = Text.of("poll-call-meeting", day=labels[key])
-        buttons.append(Button(label, callbacks.CallMeeting(poll.body_id, when)))
-    if buttons:
-        buttons[0] = buttons[0].as_primary()
-    return buttons[:MAX_MEETING_BUTTONS]
-
-
-def answer_blocks(request: Request, poll: Poll) -> list[Block | None]:
+def answer_blocks(
+    request: Request, poll: Poll, answers: Sequence[PollAnswer]
+) -> list[Block | None]:
     """List who answered what, the user's organisations first. Dates make a grid.
 
     For staff, a row opens the options to enter. Organisations that have not answered get a row only
     if the user could answer for them, and are otherwise named in one line, which a
     grid has only for staff.
     """
-    answers = request.store.polls.list_answers(poll.id)
     own_ids = {organisation.id for organisation in request.list_own_organisations()}
     answerable_ids = services.list_answerable(request, poll, answers)
     all_responses = responses.list_for(request, poll)
@@ -185,21 +136,22 @@ def answer_blocks(request: Request, poll: Poll) -> list[Block | None]:
             silent_names.append(answer.name)
     listed.sort(key=lambda answer: (answer.organisation_id not in own_ids, not answer.keys))
 
-    def to_row(answer: PollAnswer) -> Row:
+    def to_row(answer: PollAnswer, *, is_grid: bool = False) -> Row:
         name: Value = answer.name
         if answer.organisation_id in own_ids:
             name = Text.of("poll-own-name", name=answer.name)
         entry_mark = Text("poll-entered") if answer.organisation_id in entered_ids else None
-        if dates:
+        if is_grid:
             row = _grid_row(poll, answer, name, entry_mark)
         else:
-            row = Row(name, [joined(marks_text(poll, answer.keys), entry_mark)])
+            row = Row(name, [joined(short_marks_text(poll, answer.keys), entry_mark)])
         if request.actor.is_organiser and answer.organisation_id in answerable_ids:
             row = replace(row, link=callbacks.ShowPollFor(poll.id, answer.organisation_id))
         return replace(row, lead=Avatar(answer.name, is_organisation=True))
 
     table = Table(listed, to_row)
     if dates:
+        table = Table(listed, partial(to_row, is_grid=True), in_chat=table)
         table = _as_grid(table, poll, answers, tally_dates(request, poll, answers))
     if len(listed) > MAX_ROWS_WITHOUT_SEARCH:
         table = replace(table, search=Text("poll-find-organisation"))
@@ -207,7 +159,7 @@ def answer_blocks(request: Request, poll: Poll) -> list[Block | None]:
     if dates and not request.actor.is_organiser:  # the grid is on the poll's own page
         return [table]
     hint = Text("poll-how-to-enter") if answerable_ids - own_ids else None
-    return [hint, table, _silent_text(silent_names)]
+    return [NotInChat(hint), table, _silent_text(silent_names)]
 
 
 def _silent_text(names: Sequence[str]) -> Text | None:

@@ -69,6 +69,12 @@ def option_dates(poll: Poll) -> dict[int, date]:
     return {option.key: day for option, day in zip(poll.options, dates, strict=False)}
 
 
+def repeats_a_day(poll: Poll) -> bool:
+    """Return whether a day is offered more than once, at different times."""
+    dates = option_dates(poll).values()
+    return len({day.toordinal() for day in dates}) < len(dates)
+
+
 def takes_several(poll: Poll) -> bool:
     return poll.allows_several or bool(option_dates(poll))
 

@@ -7,9 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
-from datetime import UTC, datetime
 
-from bot.features.assembly import callbacks
 from bot.features.assembly.polls import rules, views, wording
 from bot.features.assembly.polls.models import NONE_SUITS, DroppedAnswer, Poll, PollAnswer
 from bot.framework.acting import ActingFor
@@ -24,7 +22,6 @@ from bot.lib.refusal import Refusal
 CLOSING_JOB = "close poll"
 REFRESH_JOB = "refresh poll"
 MEMBERS_JOB = "update poll members"
-MIN_REFRESH_SECONDS = 3
 
 
 def _is_still_closed(context: Context, _person_id: int, subject: Subject) -> bool:
@@ -88,7 +85,7 @@ def save(context: Context, old: Poll, poll: Poll) -> None:
     else:
         responses.stop_asking(context, poll)
     if poll != old:
-        _schedule_refresh(context, poll, len(asked_ids))
+        copies.schedule_posts(context, poll)
 
 
 def _carry_over(
@@ -159,7 +156,7 @@ def update_members(job: JobContext) -> None:
         repository.replace_answers(poll.id, answers)
         job.store.responses.clear(Subject.of(poll), changed_ids)
     responses.update_asked(job, poll, member_ids, poll.closes_at)
-    _schedule_refresh(job, poll, len(member_ids))
+    copies.schedule_posts(job, poll)
     look_again_at = copies.catch_up(job, poll)
     if look_again_at:
         job.store.jobs.schedule(MEMBERS_JOB, job.key, look_again_at)
@@ -223,7 +220,7 @@ def answer(
         responses.undo_entry(request, poll, organisation_id)
     else:
         request.store.responses.clear(Subject.of(poll), [organisation_id])
-    _schedule_refresh(request, poll, len(answers))
+    copies.schedule_posts(request, poll)
 
 
 def list_filing_options(context: Context, poll: Poll) -> Mapping[int, Text]:
@@ -251,18 +248,7 @@ def list_marks(context: Context, poll: Poll, organisation_id: int) -> list[int]:
 def restore_marks(request: Request, poll: Poll, earlier: Response, keys: Collection[int]) -> None:
     marks = frozenset(keys).intersection(rules.list_keys(poll))
     request.store.polls.save_marks(poll.id, earlier.organisation_id, marks)
-    _schedule_refresh(request, poll, len(request.store.polls.list_answers(poll.id)))
-
-
-def _schedule_refresh(context: Context, poll: Poll, asked_count: int) -> None:
-    """Update all notices soon, at intervals that average one edit a second at any size."""
-    copies.schedule_posts(context, poll)
-    interval_seconds = max(asked_count, MIN_REFRESH_SECONDS)
-    # The next multiple of the interval, so that all answers within it share one refresh.
-    due_timestamp = (context.now.timestamp() // interval_seconds + 1) * interval_seconds
-    context.store.jobs.schedule(
-        REFRESH_JOB, str(poll.id), datetime.fromtimestamp(due_timestamp, UTC)
-    )
+    copies.schedule_posts(request, poll)
 
 
 def close(context: Context, poll: Poll) -> None:
@@ -273,15 +259,18 @@ def close(context: Context, poll: Poll) -> None:
     responses.stop_asking(context, poll)
     store.jobs.cancel(CLOSING_JOB, str(poll.id), context.now)
     context.audit("poll closed", poll=poll.id)
-    context.refresh_live_cards(callbacks.ShowPoll(poll.id))
     copies.schedule_posts(context, poll)
-    recipients = replace(audience(context, poll), person_ids=store.organisers.list_ids())
-    context.notify_all(
-        store.copies.list_addressees(recipients),
-        views.closing_notice(poll, context.store.polls.list_answers(poll.id)),
-        kind=CLOSED,
-        key=context.app.new_ref(),
-        about=poll,
-        exclude_id=context.actor_id,
-        expires_at=rules.result_useful_until(poll, context.local_now),
+    staff_ids = store.organisers.list_ids()
+    recipients = store.copies.list_addressees(
+        replace(audience(context, poll), person_ids=staff_ids)
     )
+    for is_staff in (False, True):
+        context.notify_all(
+            [person for person in recipients if (person.person_id in staff_ids) == is_staff],
+            views.closing_notice(context, poll, is_for_staff=is_staff),
+            kind=CLOSED,
+            key=context.app.new_ref(),
+            about=poll,
+            exclude_id=context.actor_id,
+            expires_at=rules.result_useful_until(poll, context.local_now),
+        )

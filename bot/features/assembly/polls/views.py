@@ -4,27 +4,42 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from datetime import date
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.polls import rules
-from bot.features.assembly.polls.models import Poll, PollAnswer
-from bot.features.assembly.polls.wording import answer_labels, day_of, hours_of, marks_text
-from bot.framework.dates import deadline_meta, local_day, short_day
-from bot.framework.records.models import Response
+from bot.features.assembly.polls.models import NONE_SUITS, Poll, PollAnswer
+from bot.features.assembly.polls.tally import chat_bars, meeting_buttons, tally_dates
+from bot.features.assembly.polls.wording import (
+    answer_labels,
+    day_and_time,
+    distinct_day,
+    hours_of,
+    marks_text,
+    short_marks_text,
+)
+from bot.framework.chat_layout.keyboard import become_numbers
+from bot.framework.dates import deadline_meta, local_day, short_day, until_time
+from bot.framework.records.declaration import GivenAnswer
+from bot.framework.records.models import Audience, Response
 from bot.framework.request import Context
 from bot.framework.screen import (
     Button,
+    Capitalised,
+    Closing,
     Deadline,
     Heading,
     Icon,
+    Marker,
     Meta,
     Options,
     Screen,
     ShortDate,
     Status,
     Text,
+    Value,
+    by_channel,
     joined,
+    lines,
     screen,
 )
 
@@ -34,21 +49,26 @@ def heading(context: Context, poll: Poll) -> Heading:
     head = Heading(poll.question, eyebrow=kind)
     body = context.store.bodies.get(poll.body_id)
     if not body.is_assembly:
-        head = replace(head, eyebrow=joined(kind, body.name))
+        body_meta = Meta(Icon.BODY, by_channel(chat=body.name))
+        head = replace(head, eyebrow=joined(kind, body.name), meta=[body_meta])
     if poll.cancel_reason:
         return replace(head, status=Status(Text("poll-state-cancelled")))
     if not poll.is_open(context.now):
         return replace(head, status=Status(Text("poll-state-closed")))
+    deadline = deadline_meta(context, poll.closes_at)
+    open_until = Text.of("poll-open-until", until=until_time(context, poll.closes_at))
     meta = [
-        deadline_meta(context, poll.closes_at),
+        replace(deadline, text=by_channel(chat=open_until, elsewhere=deadline.text)),
+        *head.meta,
         Meta(
             Icon.EYE,
-            Text("poll-is-by-name"),
+            by_channel(elsewhere=Text("poll-is-by-name")),
             Text("email-procedure"),
             Text("email-answer-can-change"),
         ),
     ]
-    return replace(head, status=Status(Text("poll-state-open"), "active"), meta=meta)
+    status = Status(by_channel(elsewhere=Text("poll-state-open")), "active")
+    return replace(head, status=status, meta=meta)
 
 
 def terms_text(poll: Poll) -> Text:
@@ -72,6 +92,8 @@ def options(poll: Poll, answer: PollAnswer | None = None) -> Options:
         button = Button(label, toggle, is_chosen=is_chosen)
         if key in dates:
             button = _with_weekday_as_hint(button, poll, key)
+        elif key == NONE_SUITS:
+            button = button.in_row(1)
         buttons.append(button)
 
     if dates:
@@ -80,35 +102,61 @@ def options(poll: Poll, answer: PollAnswer | None = None) -> Options:
         prompt = Text("poll-prompt-several")
     else:
         prompt = Text("poll-prompt-one")
+    prompt = by_channel(chat=Text.of("poll-prompt-sentence", prompt=prompt), elsewhere=prompt)
     block = Options(prompt, buttons, is_multiple=rules.takes_several(poll), is_ballot=True)
+    by_name = Text("poll-seen-by-name")
     if answer is None:
-        return block
+        return replace(block, note=by_channel(chat=by_name))
     if answer.keys:
-        return replace(block, receipt=Text("poll-receipt"))
-    return replace(block, note=Text("poll-awaits-answer"))
+        how_to_change = Text.of("poll-how-to-change", several=int(block.is_multiple))
+        receipt = lines(_name_answer(poll, answer.keys), how_to_change)
+        return replace(block, receipt=by_channel(chat=receipt, elsewhere=Text("poll-receipt")))
+    return replace(block, note=by_channel(chat=by_name, elsewhere=Text("poll-awaits-answer")))
+
+
+def has_long_options(poll: Poll) -> bool:
+    """Return whether a chat numbers its typed options, which leaves no room for their bars."""
+    titles = [option.title for option in poll.options]
+    return not rules.option_dates(poll) and become_numbers(titles)
+
+
+def _name_answer(poll: Poll, marked: frozenset[int]) -> Text:
+    marks = short_marks_text(poll, marked)
+    if NONE_SUITS in marked:
+        return marks
+    if rules.option_dates(poll):
+        return Text.of("poll-suits-you", dates=marks)
+    if has_long_options(poll):
+        keys = enumerate(rules.list_keys(poll), 1)
+        numbers = [str(number) for number, key in keys if key in marked]
+        marks = Text.of("poll-option-numbers", numbers=", ".join(numbers), count=len(numbers))
+    return Text.of("poll-your-answer", answer=marks)
 
 
 def _with_weekday_as_hint(button: Button, poll: Poll, key: int) -> Button:
-    """Label a date with its day. The time joins it only if a day is offered more than once."""
-    dates = rules.option_dates(poll)
-    day = day_of(dates[key])
-    weekday = ShortDate(dates[key], "EEEE")
-    hours = hours_of(poll.title_of(key))
-    days = {date(each.year, each.month, each.day) for each in dates.values()}
-    if len(days) < len(dates):
-        label = Text.of("day-and-time", day=day, time=hours)
-        return replace(button, label=label, hint=Text.of("as-is", text=weekday))
-    hint = Text.of("day-and-time", day=weekday, time=hours)
-    return replace(button, label=Text.of("as-is", text=day), hint=hint)
+    """Label a date with its day, and put the rest into the hint. A chat's label has it all."""
+    hint: Value = ShortDate(rules.option_dates(poll)[key], "EEEE")
+    if not rules.repeats_a_day(poll):
+        hint = Text.of("day-and-time", day=hint, time=hours_of(poll.title_of(key)))
+    label = by_channel(chat=Capitalised(button.label), elsewhere=distinct_day(poll, key))
+    return replace(button, label=label, hint=by_channel(elsewhere=hint))
+
+
+def answers_title(poll: Poll) -> Text:
+    if rules.option_dates(poll):
+        return Text("poll-grid")
+    return Text("poll-answers")
+
+
+def answers_button(poll: Poll) -> Button:
+    """Return the button that ends a poll's card and its notices in a chat."""
+    return Button(answers_title(poll), callbacks.ShowPollAnswers(poll.id), row=2).chat_only()
 
 
 def notice(context: Context, poll: Poll) -> Screen:
-    """Return the message that announces a poll.
-
-    Once somebody answers, its copies in the chats turn into the card with the results.
-    """
+    """Return the message that announces a poll. An answer turns it into the card."""
     head = heading(context, poll)
-    message = screen(head, live=callbacks.ShowPoll(poll.id))
+    message = screen(head, buttons=[answers_button(poll)]).marked(Marker.POLL)
     if not poll.is_open(context.now):
         return message.append_buttons(_open_button(poll))
     day = short_day(context, local_day(context, poll.closes_at))
@@ -119,15 +167,46 @@ def notice(context: Context, poll: Poll) -> Screen:
     )
 
 
+def list_given_answers(context: Context, poll: Poll) -> list[tuple[Audience, GivenAnswer]]:
+    """Return each answer with those who gave it, for a corrected notice to show."""
+    ids_by_marks: dict[frozenset[int], list[int]] = {}
+    for answer in context.store.polls.list_answers(poll.id):
+        if answer.keys:
+            ids_by_marks.setdefault(answer.keys, []).append(answer.organisation_id)
+    given = []
+    for keys, ids in ids_by_marks.items():
+        pressed = None
+        if len(keys) == 1:
+            pressed = callbacks.AnswerPoll(poll.id, 0, min(keys), 1)
+        given.append((Audience(ids), GivenAnswer(_name_answer(poll, keys), pressed)))
+    return given
+
+
 def entry_button(poll: Poll, response: Response) -> Button:
     label = Text("poll-correct-entry") if response.answered_at else Text("poll-enter")
     return Button(label, callbacks.ShowPollFor(poll.id, response.organisation_id))
 
 
-def closing_notice(poll: Poll, answers: Sequence[PollAnswer]) -> Screen:
+def closing_notice(context: Context, poll: Poll, *, is_for_staff: bool) -> Screen:
+    answers = context.store.polls.list_answers(poll.id)
+    tally = tally_dates(context, poll, answers)
     outcome = outcome_text(poll, answers)
-    heading = Heading(Text.of("poll-closed-title", title=poll.question))
-    message = screen(heading, outcome, buttons=[_open_button(poll)])
+    news = Text("poll-state-closed")
+    if len(tally.best_keys) == 1:
+        news = Text.of("poll-best-date", day=day_and_time(poll, tally.best_keys[0]))
+    message = screen(
+        news,
+        replace(heading(context, poll), status=None),
+        chat_bars(context, poll, answers),
+        buttons=[answers_button(poll), _open_button(poll)],
+    ).marked(Marker.POLL)
+    if not tally.best_keys:
+        message = message.append(Closing(outcome))
+    elif is_for_staff:
+        calls = meeting_buttons(context, poll, tally)
+        message = message.prepend_buttons(*map(Button.chat_only, calls))
+    else:
+        message = message.append(Closing(Text("poll-staff-set-date")))
     email_heading = Heading(poll.question, eyebrow=Text("poll-state-closed"))
     return message.reworded_for_email(email_heading, Text("email-poll-closed"), outcome)
 
@@ -149,4 +228,4 @@ def outcome_text(poll: Poll, answers: Sequence[PollAnswer]) -> Text:
 
 
 def _open_button(poll: Poll) -> Button:
-    return Button(Text("record-open"), callbacks.ShowPoll(poll.id))
+    return Button(Text("record-open"), callbacks.ShowPoll(poll.id)).not_in_chat()

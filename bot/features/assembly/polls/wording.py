@@ -6,7 +6,13 @@ from collections.abc import Collection, Sequence
 from datetime import date, datetime
 
 from bot.features.assembly.polls.models import NONE_SUITS, Poll
-from bot.features.assembly.polls.rules import option_dates, read_date_title, read_dates, read_end
+from bot.features.assembly.polls.rules import (
+    option_dates,
+    read_date_title,
+    read_dates,
+    read_end,
+    repeats_a_day,
+)
 from bot.framework.screen import LocalTime, ShortDate, Text
 
 
@@ -45,8 +51,38 @@ def answer_labels(poll: Poll) -> dict[int, Text]:
     return labels_by_key
 
 
+def short_labels(poll: Poll) -> dict[int, Text]:
+    """Return `answer_labels`, without the time if all the dates have the same."""
+    labels = answer_labels(poll)
+    times = {option.title.partition(" ")[2] for option in poll.options}
+    if len(times) == 1:
+        for key, day in option_dates(poll).items():
+            weekday = ShortDate(day, "EEE")
+            labels[key] = Text.of("poll-date", weekday=weekday, day=day_of(day), time=None)
+    return labels
+
+
+def day_and_time(poll: Poll, key: int) -> Text:
+    day = day_of(option_dates(poll)[key])
+    return Text.of("day-and-time", day=day, time=hours_of(poll.title_of(key)))
+
+
+def distinct_day(poll: Poll, key: int) -> Text:
+    """Return a date's day. The time joins it only if a day is offered more than once."""
+    if repeats_a_day(poll):
+        return day_and_time(poll, key)
+    return Text.of("as-is", text=day_of(option_dates(poll)[key]))
+
+
 def marks_text(poll: Poll, keys: Collection[int]) -> Text:
-    labels = [label for key, label in answer_labels(poll).items() if key in keys]
+    return join_labels([label for key, label in answer_labels(poll).items() if key in keys])
+
+
+def short_marks_text(poll: Poll, keys: Collection[int]) -> Text:
+    return join_labels([label for key, label in short_labels(poll).items() if key in keys])
+
+
+def join_labels(labels: Sequence[Text]) -> Text:
     if not labels:
         return Text("poll-no-answer")
     text = labels[0]

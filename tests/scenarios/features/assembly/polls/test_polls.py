@@ -28,6 +28,7 @@ VOTING = [number for number in range(1, 8) if users.participant(number).voting][
 FIRST, SECOND, THIRD = (VOTER_BASE + number for number in VOTING)
 FIRST_NAME, SECOND_NAME = (users.participant(number).short_name for number in VOTING[:2])
 OBSERVER = VOTER_BASE + OBSERVING
+CALL_MEETING = ru("poll-call-meeting-on", day=11, month="марта")
 
 
 @pytest.fixture
@@ -60,14 +61,14 @@ async def test_three_actions_send_a_poll_and_one_press_answers_in_the_notice(clu
     assert "Где встретимся?" in await cluster.says(SECOND, "/desk")
     count = len(cluster.messages(FIRST))
 
-    assert f"В зале: 1\n{FIRST_NAME}" in await cluster.presses(FIRST, "В зале")
-    assert "В зале: 0" in await cluster.presses(FIRST, "В парке")
+    assert "В зале — 1" in await cluster.presses(FIRST, "В зале")
+    assert "В зале" not in await cluster.presses(FIRST, "В парке")
     assert "✓ В парке" in cluster.labels(FIRST)
     assert len(cluster.messages(FIRST)) == count
 
     await let_cards_refresh(cluster)
-    for person in (OBSERVER, ORGANISER):
-        assert f"■■□□□□□□ В парке: 1\n{FIRST_NAME}" in cluster.screen(person)
+    assert "■■□□□□□□ В парке — 1" in cluster.screen(ORGANISER)
+    assert f"{FIRST_NAME}\nВ парке" in await cluster.presses(OBSERVER, ru("poll-answers"))
     assert not await is_awaited(cluster, FIRST)
 
 
@@ -76,7 +77,7 @@ async def test_each_press_toggles_when_several_answers_are_allowed(cluster: Worl
     await send_poll(cluster, PLACES, ru("label-poll_several"))
     await cluster.presses(FIRST, "В зале", "В парке")
     assert cluster.labels(FIRST)[:2] == ["✓ В зале", "✓ В парке"]
-    assert ru("poll-awaits-answer") in await cluster.presses(FIRST, "В зале", "В парке")
+    assert ru("poll-prompt-several") in await cluster.presses(FIRST, "В зале", "В парке")
     answers = await cluster.presses(FIRST, ru("poll-answers"))
     assert f"{FIRST_NAME} (вы)\nнет ответа" in answers
     assert SECOND_NAME in answers.partition("Не ответили 3 организации")[2]
@@ -88,14 +89,15 @@ async def test_dates_show_the_quorum_of_voters_and_open_the_meeting_form(cluster
     await send_poll(cluster, DATES)
     await cluster.presses(FIRST, "10 марта", "11 марта")
     card = await cluster.presses(OBSERVER, "10 марта")
-    assert "Во вторник в 15:00 смогут 2 организации.\nДля кворума нужна ещё 1" in card
+    assert "Ответили 2 из 4.\nДля кворума нужна ещё 1" in card
     card = await cluster.presses(SECOND, "11 марта")
-    assert "Пока удобнее всего 11 марта\nВ среду смогут 2 организации" in card
-    assert "Для кворума этого достаточно" in card
+    page = await (await telegram_user_browser(cluster, SECOND)).opens("/polls/1")
+    assert "Пока удобнее всего 11 марта В среду смогут 2 организации" in page
+    assert "Кворум соберётся 11 марта." in card
     card = await press(cluster, ORGANISER, ShowPoll(1))
-    assert "вт, 10 марта, 15:00: 2\n" in card
-    assert "ср, 11 марта: 2 · кворум будет" in card
-    await cluster.presses(ORGANISER, ru("poll-close"), ru("poll-call-meeting", day="ср, 11 марта"))
+    assert "вт, 10 марта, 15:00 — 2\n" in card
+    assert "ср, 11 марта — 2" in card
+    await cluster.presses(ORGANISER, ru("poll-close"), CALL_MEETING)
     assert "11 марта 2026 г., среда, 10:00" in await cluster.says(
         ORGANISER, "Совет", "Зал", "Разное"
     )
@@ -111,14 +113,13 @@ async def test_page_has_the_grid_with_the_readers_organisation_first(cluster: Wo
 
 async def test_two_times_of_one_day_get_different_buttons(cluster: World):
     await send_poll(cluster, "Когда?\n10 марта 11:00\n10 марта 15:00")
-    assert cluster.labels(FIRST)[:2] == ["10 марта, 11:00", "10 марта, 15:00"]
+    assert cluster.labels(FIRST)[:2] == ["Вт, 10 марта, 11:00", "Вт, 10 марта, 15:00"]
 
 
 async def test_the_meeting_gets_the_end_of_the_winning_option(cluster: World):
     await send_poll(cluster, "Когда?\n10 марта\n11 марта 14:00–17:30")
     await cluster.presses(FIRST, "11 марта")
-    call = ru("poll-call-meeting", day="ср, 11 марта, 14:00–17:30")
-    await cluster.presses(ORGANISER, ru("poll-close"), call)
+    await cluster.presses(ORGANISER, ru("poll-close"), CALL_MEETING)
     review = await cluster.says(ORGANISER, "Совет", "Зал", "Разное")
     assert "среда, 14:00" in review
     assert "17:30" in review
@@ -127,10 +128,18 @@ async def test_the_meeting_gets_the_end_of_the_winning_option(cluster: World):
 async def test_none_suits_is_an_answer_that_excludes_the_dates(cluster: World):
     await send_poll(cluster, f"{DATES}\nНе смогу ни в один из дней")
     card = await cluster.presses(FIRST, "10 марта", ru("poll-none-suits"))
-    assert ru("poll-no-best-date") in card
-    assert cluster.labels(FIRST)[:3] == ["10 марта", "11 марта", "✓ Ни одна не подходит"]
+    assert "10 марта" not in card
+    assert cluster.labels(FIRST)[:3] == [
+        "Вт, 10 марта, 15:00",
+        "Ср, 11 марта",
+        "✓ Ни одна не подходит",
+    ]
     await cluster.presses(FIRST, "11 марта")
-    assert cluster.labels(FIRST)[:3] == ["10 марта", "✓ 11 марта", "Ни одна не подходит"]
+    assert cluster.labels(FIRST)[:3] == [
+        "Вт, 10 марта, 15:00",
+        "✓ Ср, 11 марта",
+        "Ни одна не подходит",
+    ]
     await cluster.presses(SECOND, ru("poll-none-suits"))
     assert not await is_awaited(cluster, SECOND)
 
@@ -167,10 +176,10 @@ async def test_running_poll_gets_another_date_and_keeps_its_answers(cluster: Wor
 
     await search_in_chat(cluster, ORGANISER, "опрос")
     card = await edit_poll(cluster, ru("label-poll_options"), "12 марта в 16:00")
-    assert "ср, 11 марта: 1" in card
-    assert "чт, 12 марта, 16:00: 0" in card
+    assert "ср, 11 марта — 1" in card
+    assert "чт, 12 марта, 16:00" in card.partition("Без голосов")[2]
     await let_cards_refresh(cluster)
-    assert {"✓ 11 марта", "12 марта"} <= {*cluster.labels(FIRST)}
+    assert {"✓ Ср, 11 марта", "Чт, 12 марта, 16:00"} <= {*cluster.labels(FIRST)}
     assert await is_awaited(cluster, SECOND)
     await advance_time(cluster, minutes=11)
     assert "Исправлено: Когда?" in cluster.screen(FIRST)
@@ -188,8 +197,9 @@ async def test_unchanged_option_keeps_its_answers_and_a_replaced_one_asks_again(
     await cluster.presses(FIRST, "В парке")
     await cluster.presses(SECOND, "В зале")
     card = await edit_poll(cluster, ru("label-poll_options"), "В парке\nНа заводе")
-    assert f"В парке: 1\n{FIRST_NAME}" in card
-    assert "На заводе: 0" in card
+    assert "В парке — 1" in card
+    assert f"{FIRST_NAME}\nВ парке" in await read_grid(cluster, THIRD)
+    assert "Без голосов: На заводе" in card
     assert [await is_awaited(cluster, each) for each in (FIRST, SECOND)] == [False, True]
     [(alert, _)] = await dispatch_callbacks(cluster, THIRD, ["pollans:1:0:1:1"])
     assert "Этого варианта больше нет" in alert
@@ -204,8 +214,10 @@ async def test_option_that_is_removed_by_mistake_returns_with_its_answers(cluste
 
     card = await edit_poll(cluster, ru("label-poll_options"), "В зале\nНа заводе")
 
-    assert f"На заводе: 1\n{FIRST_NAME}" in card
-    assert f"В зале: 1\n{SECOND_NAME}" in card
+    assert "На заводе — 1" in card
+    assert f"{FIRST_NAME}\nНа заводе" in await read_grid(cluster, THIRD)
+    assert "В зале — 1" in card
+    assert f"{SECOND_NAME}\nВ зале" in await read_grid(cluster, THIRD)
     assert not await is_awaited(cluster, FIRST)
     assert await cluster.rows("SELECT * FROM responses WHERE organisation_id = 1") == responses
 
@@ -219,10 +231,10 @@ async def test_mistyped_date_that_is_mended_returns_the_answers_of_both_kinds(cl
 
     card = await edit_poll(cluster, ru("label-poll_options"), "10 марта\n11 марта")
 
-    assert all(f"{day} марта: 1" in card for day in (10, 11))
+    assert all(f"{day} марта — 1" in card for day in (10, 11))
     grid = await read_grid(cluster, THIRD)
-    assert f"{FIRST_NAME} · 10 марта, вт · 11 марта, ср" in grid
-    assert f"{SECOND_NAME} · Ни одна не подходит" in grid
+    assert f"{FIRST_NAME}\nвт, 10 марта; ср, 11 марта" in grid
+    assert f"{SECOND_NAME}\nНи одна не подходит" in grid
     assert not await is_awaited(cluster, SECOND)
 
 
@@ -230,7 +242,7 @@ async def test_none_suits_outlasts_a_date_that_is_removed_and_restored(cluster: 
     await send_poll(cluster, "Когда?\n10 марта\n11 марта\n12 марта")
     await cluster.presses(FIRST, ru("poll-none-suits"))
     await edit_poll(cluster, ru("label-poll_options"), "10 марта\n11 марта")
-    assert "Ни одна не подходит: 1" in await edit_poll(
+    assert "Ни одна не подходит — 1" in await edit_poll(
         cluster, ru("label-poll_options"), "12 марта"
     )
 
@@ -241,7 +253,7 @@ async def test_answer_that_returns_to_a_closed_poll_is_not_asked_for_again(clust
     await cluster.presses(ORGANISER, ru("poll-close"))
     await edit_poll(cluster, ru("label-poll_options"), "В зале\nВ парке")
     await edit_poll(cluster, ru("label-poll_options"), "В зале\nНа заводе")
-    assert "На заводе: 1" in await edit_poll(cluster, ru("label-poll_until"), "20.03.2026 18:00")
+    assert "На заводе — 1" in await edit_poll(cluster, ru("label-poll_until"), "20.03.2026 18:00")
     assert [await is_awaited(cluster, each) for each in (FIRST, SECOND)] == [False, True]
 
 
@@ -253,7 +265,9 @@ async def test_answer_returns_with_its_option_after_a_merge(cluster: World, pers
     await open_organisation(cluster, FIRST_NAME, ru("merge-button"), SECOND_NAME, ru("merge-yes"))
     await search_in_chat(cluster, ORGANISER, "опрос")
     await cluster.presses(ORGANISER, "Где встретимся")
-    assert "На заводе: 1" in await edit_poll(cluster, ru("label-poll_options"), "В зале\nНа заводе")
+    assert "На заводе — 1" in await edit_poll(
+        cluster, ru("label-poll_options"), "В зале\nНа заводе"
+    )
 
 
 async def test_later_deadline_reopens_a_poll_that_was_closed_by_mistake(cluster: World):
@@ -261,12 +275,10 @@ async def test_later_deadline_reopens_a_poll_that_was_closed_by_mistake(cluster:
     await cluster.presses(FIRST, "В зале")
     await cluster.presses(ORGANISER, ru("poll-close"))
     assert not await is_awaited(cluster, SECOND)
-    assert "До пятницы, 20 марта, 18:00" in await edit_poll(
-        cluster, ru("label-poll_until"), "20 марта"
-    )
+    assert "до 20 марта, 18:00" in await edit_poll(cluster, ru("label-poll_until"), "20 марта")
     assert [await is_awaited(cluster, each) for each in (FIRST, SECOND)] == [False, True]
     await advance_time(cluster, days=10)
-    assert "В зале: 2" in await cluster.presses(SECOND, ru("record-open"), "В зале")
+    assert "В зале — 2" in await cluster.presses(SECOND, "В зале")
 
 
 async def test_poll_of_a_body_asks_and_counts_only_its_members(cluster: World):
@@ -274,27 +286,27 @@ async def test_poll_of_a_body_asks_and_counts_only_its_members(cluster: World):
     await send_poll(cluster, DATES, ru("label-body"), "Совет")
     assert "Какой день" not in cluster.screen(THIRD)
     card = await cluster.presses(FIRST, "11 марта")
-    assert "Для кворума этого достаточно" in card
-    assert "Ответили: 1 из 2" in card
+    assert "Кворум соберётся 11 марта." in card
+    assert "Ответили 1 из 2" in card
     assert card.count("Ответили") == 1
     await search_in_chat(cluster, THIRD, "опрос")
-    assert "Выбор даты · Совет" in await cluster.presses(THIRD, "Какой день")
-    assert "11 марта" not in cluster.labels(THIRD)
+    assert "\nСовет\n" in await cluster.presses(THIRD, "Какой день")
+    assert "11 марта" not in str(cluster.labels(THIRD))
     [(alert, _)] = await dispatch_callbacks(cluster, THIRD, ["pollans:1:0:1:1"])
     assert "не нужен" in alert
 
 
 async def test_staff_enter_an_answer_but_never_over_an_own_one(cluster: World):
     await send_poll(cluster)
-    await cluster.presses(ORGANISER, ru("poll-enter"), FIRST_NAME, "В зале")
+    await cluster.presses(ORGANISER, ru("poll-answers"), FIRST_NAME, "В зале")
     assert "Организаторы внесли ответ" in cluster.screen(FIRST)
     assert "В зале · внесено организаторами" in await cluster.presses(ORGANISER, ru("form-back"))
 
-    assert f"В парке: 1\n{FIRST_NAME}" in await cluster.presses(FIRST, ru("record-open"), "В парке")
+    assert "В парке — 1" in await cluster.presses(FIRST, "В парке")
     [(alert, _)] = await dispatch_callbacks(cluster, ORGANISER, ["pollans:1:1:1:1"])
     assert "уже ответила сама" in alert
     await search_in_chat(cluster, ORGANISER, "опрос")
-    assert "внесено" not in await cluster.presses(ORGANISER, "Где встретимся", ru("poll-enter"))
+    assert "внесено" not in await cluster.presses(ORGANISER, "Где встретимся", ru("poll-answers"))
     assert FIRST_NAME not in cluster.labels(ORGANISER)
 
 
@@ -305,9 +317,11 @@ async def test_representative_of_two_organisations_chooses_which_answers(cluster
     await cluster.presses(FIRST, SECOND_NAME)
     await let_cards_refresh(cluster)
     assert "✓ В парке" in cluster.labels(FIRST)
-    card = await cluster.presses(FIRST, ru("form-back"), FIRST_NAME, "В зале")
-    assert f"В зале: 1\n{FIRST_NAME}" in card
-    assert f"В парке: 1\n{SECOND_NAME}" in card
+    card = await cluster.presses(FIRST, ru("poll-other-organisation"), FIRST_NAME, "В зале")
+    assert "В зале — 1" in card
+    assert f"{FIRST_NAME}\nВ зале" in await read_grid(cluster, THIRD)
+    assert "В парке — 1" in card
+    assert f"{SECOND_NAME}\nВ парке" in await read_grid(cluster, THIRD)
 
 
 async def test_answer_follows_a_merge(cluster: World):
@@ -316,8 +330,9 @@ async def test_answer_follows_a_merge(cluster: World):
     await open_organisation(cluster, FIRST_NAME, ru("merge-button"), SECOND_NAME, ru("merge-yes"))
     await search_in_chat(cluster, SECOND, "опрос")
     card = await cluster.presses(SECOND, "Где встретимся")
-    assert f"В зале: 1\n{SECOND_NAME}" in card
-    assert "Ответили: 1 из 3" in card
+    assert "В зале — 1" in card
+    assert f"{SECOND_NAME}\nВ зале" in await read_grid(cluster, THIRD)
+    assert "Ответили 1 из 3" in card
 
 
 async def test_poll_closes_after_five_working_days_and_leaves_no_formal_trace(cluster: World):
@@ -367,11 +382,44 @@ async def test_poll_is_created_on_the_page_and_answered_from_an_email(tmp_path: 
         assert "Ответили 1 из 3 организаций" in page.text
 
 
-async def test_a_chat_counts_each_date_on_the_card_and_gives_staff_the_names(cluster: World):
+async def test_a_chat_counts_each_date_on_the_card_with_the_names_one_press_away(cluster: World):
     await send_poll(cluster, DATES)
     await cluster.presses(FIRST, "10 марта")
 
     members_card = await press(cluster, SECOND, ShowPoll(1))
-    assert "10 марта, 15:00: 1" in members_card
+    assert "10 марта, 15:00 — 1" in members_card
     assert FIRST_NAME not in members_card
-    assert FIRST_NAME in await press(cluster, ORGANISER, ShowPoll(1))
+    assert FIRST_NAME in await cluster.presses(SECOND, ru("poll-grid"))
+
+
+async def test_colleagues_see_the_present_answer_when_they_press(cluster: World):
+    await add_representative(cluster, VOTING[0], users.COLLEAGUE)
+    await send_poll(cluster, "Когда?\n10 марта 11:00\n11 марта 11:00")
+    await cluster.presses(FIRST, "10 марта")
+
+    shown = await cluster.presses(users.COLLEAGUE, "11 марта")
+
+    assert "✓ Вам удобно: вт, 10 марта; ср, 11 марта\n" in shown
+    assert cluster.alert(users.COLLEAGUE) == ru("poll-answer-recorded")
+    assert cluster.labels(users.COLLEAGUE)[2:] == [ru("poll-none-suits"), ru("poll-grid")]
+
+
+async def test_long_options_are_read_in_full_and_answered_by_number(cluster: World):
+    long_option = "Роботизированный комплекс нейрореабилитации"
+    await send_poll(cluster, f"Что покажем?\nПротез\n{long_option}")
+
+    assert "■" not in await cluster.presses(FIRST, long_option)
+
+    assert f"2. {long_option}\n\n✓ Ваш ответ: вариант 2" in cluster.unfolded(FIRST)
+    assert f"{long_option} — 1" in await cluster.presses(FIRST, ru("poll-answers"))
+
+
+async def test_result_names_the_best_date_and_lets_staff_call_the_meeting(cluster: World):
+    await send_poll(cluster, DATES)
+    await cluster.all_press({FIRST: "11 марта", SECOND: "11 марта"})
+
+    await advance_time(cluster, days=8, hours=8, minutes=1)
+
+    assert cluster.screen(FIRST).startswith("Удобнее всего 11 марта\nКакой день подходит?")
+    assert cluster.labels(FIRST) == [ru("poll-grid")]
+    assert cluster.labels(ORGANISER) == [CALL_MEETING, ru("poll-grid")]
