@@ -7,10 +7,24 @@ An email adds the year and the zone by itself: see `Renderer.render_message`.
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date, datetime
+from typing import TypeVar
 
 from bot.framework.request import Context
-from bot.framework.screen import Capitalised, Deadline, Icon, Meta, ShortDate, Text, by_channel
+from bot.framework.screen import (
+    Capitalised,
+    Deadline,
+    Icon,
+    Meta,
+    Row,
+    ShortDate,
+    Table,
+    Text,
+    by_channel,
+)
+
+T = TypeVar("T")
 
 
 def short_day(context: Context, day: date) -> ShortDate:
@@ -89,3 +103,14 @@ def deadline_meta(context: Context, instant: datetime) -> Meta:
 def month_and_year(day: date) -> Capitalised:
     """Return «Март 2027» or "March 2027", as the subheading of a list."""
     return Capitalised(ShortDate(day, "LLLL y"))
+
+
+def with_days_as_details(table: Table[T]) -> Table[T]:
+    """Shorten a list by months for a chat: each row's day opens its detail, and the months go."""
+
+    def to_row(item: T) -> Row:
+        row = table.to_row(item)
+        day = row.lead if isinstance(row.lead, date) else None
+        return replace(row, details=[day, *row.details], lead=None, group=None)
+
+    return replace(table, in_chat=replace(table, to_row=to_row))

@@ -143,7 +143,6 @@ body-cancelled-by = Dissolved { $at }, { $name }
 
 body-joined = { $organisation } is now a member of “{ $name }”. You will get its invitations and ballots.
 body-left = { $organisation } is no longer a member of “{ $name }”.
-body-dissolved-notice = “{ $name }” is dissolved. Reason: { $reason }
 body-deleted-notice = The organisers have deleted a body on which your organisation ({ $organisation }) was listed. It had never met.
 
 activity-body_added = New body: { $value }

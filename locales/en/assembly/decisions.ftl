@@ -20,6 +20,7 @@ decisions-none = There are no decisions yet
 decisions-none-hint = They appear here after the first ballot or signed minutes.
 decisions-search = A word of the decision
 decisions-of-all = All bodies
+decisions-by-body = By body
 decisions-export = Download for Excel
 decision-awaits-signature = Awaiting signature
 decision-has-dissent = With a dissent
@@ -72,7 +73,7 @@ table-decision-body = Taken by
 table-decision-text = Decision
 table-decision-repealed-by = Repealed by decision
 
-dissent-button = Dissent
+dissent-button = Add a dissent
 dissent-to-which = What do you disagree with?
 dissent-to-nothing = Nothing was resolved or put to a vote here
 dissent-write-instead = Send any remark on the minutes to the organisers.
@@ -86,10 +87,14 @@ question-item_dissent = { question-dissent }
 dissent-to-typed = { $title } (resolved without a vote)
 dissent-to-item-is-own = { $name } has recorded its own dissent. Only those who already represented it then can change it.
 dissent-saved = The dissent is recorded.
-dissent-notice = Dissent on “{ $question }”
+dissent-notice = A dissent was added
 dissent-line = <b>Dissent of { $name }:</b> { $text }
 dissent-entered-line = <b>Dissent of { $name }</b> (entered by an organiser): { $text }
 dissent-is-entered = Entered by an organiser
 dissent-is-own = { $name } has recorded its own dissent. Only its representatives who were listed before the ballot opened, and are not organisers, can change it.
 dissent-withdraw = Withdraw dissent: { $name }
+dissent-withdraw-nth = { $count ->
+        [1] Withdraw the dissent
+       *[other] Withdraw dissent { $number } of { $count }
+    }
 dissent-withdrawn = The dissent is withdrawn.

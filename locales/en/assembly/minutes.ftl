@@ -23,6 +23,12 @@ minutes-draft-hint = Check the draft. Once issued, the minutes get a number and 
 minutes-resolutions = Resolved
 minutes-no-resolutions = These minutes have no resolutions. The agenda and the discussion are in their file.
 minutes-clause = <b>{ $clause }.</b> { $text }
+minutes-clause-caption = <b>{ $clause }. { $verdict }</b>
+minutes-carried = Carried: { $count } of { $of } for
+minutes-carried-unanimously = Carried unanimously
+minutes-carried-secretly = Carried by secret ballot
+minutes-carried-openly = Carried by open ballot
+minutes-carried-without-vote = Adopted without a vote
 minutes-without-quorum = Noted, but not a decision: there was no quorum
 minutes-assignments = Assigned
 minutes-assignment = { $assignee }, by { $due }
@@ -32,6 +38,9 @@ minutes-dissents = { $count ->
        *[other] Dissents
     }
 minutes-dissent-by = { $name }, on “{ $question }”
+minutes-dissent-caption = <b>Dissent of { $name }</b> ({ $subject })
+minutes-on-clause = on { $clause }
+minutes-on-question = on “{ $question }”
 minutes-status-signed = Signed
 minutes-status-unsigned = Awaiting signature
 minutes-status-automatic = No signature needed
@@ -63,6 +72,7 @@ minutes-fix-typo = Fix a typo
 minutes-sign = Sign
 minutes-add-scan = Upload the signed scan
 minutes-get-file = Download the minutes
+minutes-download = Download
 minutes-get-draft = Download the draft
 minutes-get-scan = Download the scan
 minutes-files = Extracts and editions
@@ -189,6 +199,25 @@ minutes-final-when-signed = The results are final once the minutes are signed.
 minutes-asked-to-sign = Asked to sign: { $name }
 minutes-chair-may-sign = The chair may sign: { $name }
 minutes-present-names = <blockquote expandable>{ $names }</blockquote>
+minutes-who-took-part = <b>{ $remote ->
+        [1] Took part
+       *[0] Present
+    }:</b> { $names }
+minutes-turnout-and-quorum = { $count } of { $of } { $remote ->
+        [1] took part
+       *[0] were present
+    }; the quorum is { $quorum }.
+minutes-please-sign = Please sign minutes No. { $number }
+minutes-is-all-correct = <b>Are minutes No. { $number } correct?</b> { $count ->
+        [0] Sign to confirm it.
+        [one] Signing makes { $count } resolution final.
+       *[other] Signing makes { $count } resolutions final.
+    }
+minutes-receipt-signed = ✓ { $name }, { $at }
+minutes-receipt-scanned = ✓ Scan uploaded by { $name }, { $at }
+minutes-resolutions-are-final = The resolutions are final.
+minutes-toast-signed = Signed
+minutes-with-edition = { $title }, edition { $edition }
 minutes-you-are-asked = You are asked to sign the minutes
 minutes-you-may-sign = You can sign the minutes
 minutes-sign-effect = By signing you confirm that all this is recorded correctly. The decisions then become final.

@@ -145,7 +145,6 @@ body-cancelled-by = Распущен { $at }, { $name }
 
 body-joined = { $organisation } теперь входит в состав органа «{ $name }». Вам будут приходить его приглашения и голосования.
 body-left = { $organisation } больше не входит в состав органа «{ $name }».
-body-dissolved-notice = Орган «{ $name }» распущен. Причина: { $reason }
 body-deleted-notice = Организаторы удалили орган, в состав которого входила ваша организация ({ $organisation }). Он ни разу не собирался.
 
 activity-body_added = Новый орган: { $value }

@@ -20,6 +20,7 @@ decisions-none = Решений пока нет
 decisions-none-hint = Они появятся здесь после первого голосования или подписанного протокола.
 decisions-search = Слово из решения
 decisions-of-all = Все органы
+decisions-by-body = По органам
 decisions-export = Скачать в Excel
 decision-awaits-signature = Ждёт подписи
 decision-has-dissent = Есть особое мнение
@@ -86,10 +87,14 @@ question-item_dissent = { question-dissent }
 dissent-to-typed = { $title } (решено без голосования)
 dissent-to-item-is-own = { $name }: организация уже записала особое мнение сама. Изменить его могут только те, кто уже тогда её представлял.
 dissent-saved = Особое мнение записано.
-dissent-notice = Особое мнение по вопросу «{ $question }»
+dissent-notice = Подано особое мнение
 dissent-line = <b>Особое мнение, { $name }:</b> { $text }
 dissent-entered-line = <b>Особое мнение, { $name }</b> (записано организатором): { $text }
 dissent-is-entered = Записано организатором
 dissent-is-own = { $name }: организация уже записала особое мнение сама. Изменить его могут только её представители, внесённые до начала голосования, но не организаторы.
 dissent-withdraw = Отозвать мнение: { $name }
+dissent-withdraw-nth = { $count ->
+        [1] Отозвать особое мнение
+       *[other] Отозвать { $number }-е особое мнение
+    }
 dissent-withdrawn = Особое мнение отозвано.

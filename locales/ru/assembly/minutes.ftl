@@ -26,6 +26,12 @@ minutes-draft-hint = Проверьте проект. После оформле�
 minutes-resolutions = Решили
 minutes-no-resolutions = Решений в этом протоколе нет. Повестка и выступления — в его файле.
 minutes-clause = <b>{ $clause }.</b> { $text }
+minutes-clause-caption = <b>{ $clause }. { $verdict }</b>
+minutes-carried = Принято: за — { $count } из { $of }
+minutes-carried-unanimously = Принято единогласно
+minutes-carried-secretly = Принято тайным голосованием
+minutes-carried-openly = Принято открытым голосованием
+minutes-carried-without-vote = Принято без голосования
 minutes-without-quorum = Записано, но решением не стало: кворума не было
 minutes-assignments = Поручили
 minutes-assignment = { $assignee }, до { $due }
@@ -35,6 +41,9 @@ minutes-dissents = { $count ->
        *[other] Особые мнения
     }
 minutes-dissent-by = { $name } — к вопросу «{ $question }»
+minutes-dissent-caption = <b>Особое мнение, { $name }</b> ({ $subject })
+minutes-on-clause = п. { $clause }
+minutes-on-question = к вопросу «{ $question }»
 minutes-status-signed = Подписана
 minutes-status-unsigned = Ждёт подписи
 minutes-status-automatic = Подпись не нужна
@@ -66,6 +75,7 @@ minutes-fix-typo = Исправить опечатку
 minutes-sign = Подписать
 minutes-add-scan = Загрузить скан с подписью
 minutes-get-file = Скачать протокол
+minutes-download = Скачать протокол
 minutes-get-draft = Скачать проект
 minutes-get-scan = Скачать скан
 minutes-files = Выписки и редакции
@@ -193,6 +203,26 @@ minutes-final-when-signed = Решения окончательны, когда 
 minutes-asked-to-sign = Кто подпишет: { $name }
 minutes-chair-may-sign = Подписать вправе председатель: { $name }
 minutes-present-names = <blockquote expandable>{ $names }</blockquote>
+minutes-who-took-part = <b>{ $remote ->
+        [1] Участвовали
+       *[0] Присутствовали
+    }:</b> { $names }
+minutes-turnout-and-quorum = { $remote ->
+        [1] Участвовали
+       *[0] Присутствовали
+    } { $count } из { $of }, кворум — { $quorum }.
+minutes-please-sign = Просим подписать протокол № { $number }
+minutes-is-all-correct = <b>В протоколе № { $number } всё верно?</b> { $count ->
+        [0] Подтвердите это подписью.
+        [one] С подписью { $count } решение станет окончательным.
+        [few] С подписью { $count } решения станут окончательными.
+       *[many] С подписью { $count } решений станут окончательными.
+    }
+minutes-receipt-signed = ✓ { $name }, { $at }
+minutes-receipt-scanned = ✓ Отправитель скана — { $name }, { $at }
+minutes-resolutions-are-final = Решения окончательны.
+minutes-toast-signed = Протокол подписан
+minutes-with-edition = { $title }, редакция { $edition }
 minutes-you-are-asked = Вас просят подписать протокол
 minutes-you-may-sign = Вы можете подписать протокол
 minutes-sign-effect = Подписью вы подтверждаете, что всё записано верно. После неё решения станут окончательными.

@@ -174,7 +174,7 @@ async def answer_the_poll(story: Story) -> None:
         if director is story.director:
             await story.camera.chat("poll-chat", poll)
         await poll.locator(".key").first.click()
-        await director.chat.receives(story.label("poll-grid"))
+        await director.chat.receives(story.label("poll-how-to-change", several=1))
     site = story.site_director.site
     await site.goes_home()
     await site.follows(story.texts.poll)
@@ -304,7 +304,7 @@ async def sign_the_minutes(story: Story) -> None:
     chat = story.chair.chat
     await story.camera.chat("sign-chat", await chat.receives(story.texts.resolution))
     await chat.answers(story.texts.resolution, "minutes-sign")
-    await chat.receives(story.label("minutes-state-signed"))
+    await chat.receives(story.label("minutes-resolutions-are-final"))
     secretary = story.secretary
     await secretary.page.reload()
     await secretary.sees(story.label("minutes-state-signed"), story.chair.person.name)

@@ -17,7 +17,7 @@ from bot.features.assembly.models import (
 from bot.features.assembly.policies import BODY_POLICY, may_see
 from bot.features.assembly.views import body_name, show_meeting
 from bot.features.home.views import menu_button
-from bot.framework.dates import local_day, month_and_year
+from bot.framework.dates import local_day, month_and_year, with_days_as_details
 from bot.framework.feature import BallotSubject, Feature, MenuSection
 from bot.framework.forms.engine import Answers
 from bot.framework.menu import list_tabs
@@ -47,6 +47,7 @@ from bot.framework.screen import (
     Status,
     Table,
     Text,
+    by_channel,
     joined,
     screen,
 )
@@ -136,6 +137,8 @@ def show_body(request: Request, body: Body) -> Screen:
         section = Section(Text("body-meetings"), show_meetings, max_rows=MAX_MEETINGS_ON_CARD)
         blocks.append(section)
         buttons.append(section.button)
+        decisions = Button(Text("menu-decisions"), callbacks.ShowBodyDecisions(body.id))
+        buttons.append(decisions.chat_only())
     elif body.is_assembly:
         blocks.append(views.no_meetings_callout())
     if body.election_ids:
@@ -183,7 +186,7 @@ def show_body_meetings(request: Request, body: Body) -> Screen:
         day = local_day(request, held_at)
         return Row(
             show_question(meeting.title),
-            [Capitalised(joined(kind, minutes))],
+            [by_channel(chat=minutes or kind, elsewhere=Capitalised(joined(kind, minutes)))],
             link=show_meeting(meeting),
             lead=day,
             status=status,
@@ -191,7 +194,7 @@ def show_body_meetings(request: Request, body: Body) -> Screen:
         )
 
     meetings = _list_meetings(request, body)
-    content: Block = Table(meetings, to_row)
+    content: Block = with_days_as_details(Table(meetings, to_row))
     if not meetings:
         content = views.no_meetings_callout()
     return screen(

@@ -15,7 +15,16 @@ from bot.features.people.models import Act
 from bot.framework.messages import MessageKind
 from bot.framework.records.models import Audience, Subject
 from bot.framework.request import Context, Notification
-from bot.framework.screen import Button, Facts, Heading, Screen, Text, screen
+from bot.framework.screen import (
+    Button,
+    Facts,
+    Heading,
+    Marker,
+    Screen,
+    Text,
+    by_channel,
+    screen,
+)
 from bot.lib.parsing.text_folding import fold_spelling, fold_words
 from bot.lib.refusal import Refusal
 
@@ -81,7 +90,7 @@ def delete(context: Context, body: Body) -> None:
 
     def notice(name: str) -> Screen:
         text = Text.of("body-deleted-notice", organisation=name)
-        return screen(text).titled_for_email(Text("email-title-body-deleted"))
+        return screen(Heading(Text("email-title-body-deleted")), text)
 
     _notify_members(context, body.member_ids, notice)
 
@@ -93,7 +102,11 @@ def dissolve(context: Context, body: Body, reason: str) -> None:
     """
     context.store.bodies.update(replace(body, cancel_reason=reason))
     _log(context, Act.BODY_DISSOLVED, body)
-    notice = screen(Text.of("body-dissolved-notice", name=body.name, reason=reason))
+    notice = screen(
+        Text("body-cancelled-title"),
+        Heading(body.name),
+        Text.of("body-dissolved-because", reason=reason),
+    )
     notice = notice.reworded_for_email(
         Heading(Text.of("email-title-body-dissolved", name=body.name)),
         Text("email-body-dissolved"),
@@ -113,13 +126,14 @@ def change_members(context: Context, body: Body, ids: Collection[int], joining: 
     context.store.bodies.replace_members(body.id, ids, body.election_ids)
     joined_ids = set(ids) - set(body.member_ids)
     left_ids = set(body.member_ids) - set(ids)
-    show = Button(Text("record-open"), callbacks.ShowBody(body.id))
+    label = by_channel(chat=Text("ballot-subject-body"), elsewhere=Text("record-open"))
+    show = Button(label, callbacks.ShowBody(body.id))
     is_elected = joining is Act.BODY_ELECTED
 
     def announce(organisation_ids: set[int], act: Act, key: str) -> None:
         def notice(name: str) -> Screen:
-            message = screen(Text.of(key, organisation=name, name=body.name), buttons=[show])
-            return message.titled_for_email(Text.of("email-title-body-members", name=body.name))
+            heading = Heading(Text.of("email-title-body-members", name=body.name))
+            return screen(heading, Text.of(key, organisation=name, name=body.name), buttons=[show])
 
         if organisation_ids:
             _log(context, act, body, organisation_ids)
@@ -160,7 +174,7 @@ def _notify_members(
                 continue
             notification = Notification(
                 listing,
-                notice_for(organisation.name),
+                notice_for(organisation.name).marked(Marker.ORGANISATION),
                 BODY_CHANGED,
                 f"{key}:{organisation.id}",
                 about=about or Subject.of(organisation),

@@ -20,6 +20,7 @@ from bot.framework.screen import (
     Heading,
     Icon,
     Meta,
+    NotInChat,
     Row,
     Status,
     Table,
@@ -90,7 +91,12 @@ def member_blocks(
         origin = describe_origin(body.election_ids.get(member.organisation_id))
         return Row(member.name, [origin], lead=Avatar(member.name, is_organisation=True))
 
-    return [Heading(Text("label-body_members"), link=elect), Table(members, to_row)]
+    def to_chat_row(member: Member) -> Row:
+        return Row(member.name, group=to_row(member).details[0])
+
+    by_origin = sorted(members, key=lambda each: body.election_ids.get(each.organisation_id, 0))
+    table = Table(members, to_row, in_chat=Table(by_origin, to_chat_row))
+    return [NotInChat(Heading(Text("label-body_members"), link=elect)), table]
 
 
 def no_meetings_callout() -> Callout:

@@ -29,10 +29,13 @@ from bot.framework.screen import (
     Callout,
     Heading,
     Marker,
+    Quoted,
     Row,
     Screen,
     Table,
     Text,
+    Unfolded,
+    by_channel,
     screen,
 )
 from bot.lib.parsing.text import paragraph_parser
@@ -129,19 +132,22 @@ def _announce(
         return
     if isinstance(subject, Ballot):
         question = subject.question
+        label = Text("minutes-to-ballot")
         show: Callback = callbacks.ShowBallot(subject.id)
     else:
         question = subject.title
+        label = Text("minutes-open")
         show = callbacks.ShowMinutes(subject.meeting_id)
     meeting = store.meetings.get(subject.meeting_id)
     audience = Audience(
         [dissent.organisation_id], [*meeting.officer_ids, *store.organisers.list_ids()]
     )
     notice = screen(
-        Heading(Text.of("dissent-notice", question=show_question(question))),
-        dissent_text(dissent),
-        buttons=[Button(Text("record-open"), show)],
-    )
+        Text("dissent-notice"),
+        Heading(show_question(question)),
+        Unfolded(Quoted(dissent_text(dissent))),
+        buttons=[Button(by_channel(chat=label, elsewhere=Text("record-open")), show)],
+    ).marked(Marker.DOCUMENT)
     notice = notice.reworded_for_email(
         Heading(show_question(question), eyebrow=Text("email-kind-dissent")),
         Text("email-dissent"),

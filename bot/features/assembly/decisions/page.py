@@ -21,16 +21,20 @@ from bot.framework.screen import (
     Button,
     Callout,
     Capitalised,
+    ChatOnly,
     Figure,
     Figures,
     Heading,
     Icon,
     Meta,
+    NotInChat,
+    Quoted,
     Row,
     Screen,
     Status,
     Table,
     Text,
+    lines,
     screen,
 )
 
@@ -43,7 +47,8 @@ _LEGAL_FORCE_SENTENCES = {
 
 def decision_screen(request: Request, decision: Decision, repeal_button: Button | None) -> Screen:
     store = request.store
-    blocks: list[Block] = [_heading(decision)]
+    heading = _heading(decision)
+    blocks: list[Block] = [ChatOnly(lines(heading.eyebrow)), heading]
     if decision.repealed_by_id is not None:
         blocks.append(_repeal_callout(request, store.decisions.get(decision.repealed_by_id)))
     blocks.append(_adoption_callout(decision))
@@ -57,7 +62,9 @@ def decision_screen(request: Request, decision: Decision, repeal_button: Button 
     else:
         subject = store.agenda.get(decision.agenda_item_id)
         dissent_buttons = views.item_dissent_buttons(request, subject)
-    blocks.append(_dissent_aside(views.list_dissents(request, subject), dissent_buttons))
+    dissents = views.list_dissents(request, subject)
+    blocks.append(NotInChat(_dissent_aside(dissents, dissent_buttons)))
+    blocks.append(ChatOnly(Quoted(*map(views.dissent_text, dissents))))
 
     back: Callback = callbacks.ShowDecisions()
     if not request.has_permission(Permission.READ):

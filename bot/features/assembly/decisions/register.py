@@ -6,7 +6,7 @@ The register grows with the years, so only the decisions of one page are loaded 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
 
@@ -21,7 +21,8 @@ from bot.features.assembly.views import body_name
 from bot.features.home.views import menu_button
 from bot.features.people.callbacks import DownloadExport
 from bot.framework.callbacks import Callback
-from bot.framework.dates import month_and_year
+from bot.framework.dates import month_and_year, with_days_as_details
+from bot.framework.forms.questions import in_user_language
 from bot.framework.menu import list_tabs
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
@@ -36,12 +37,15 @@ from bot.framework.screen import (
     Table,
     Text,
     Value,
+    by_channel,
     joined,
     screen,
 )
 from bot.lib.batches import load_in_batches
+from bot.lib.parsing.text import shorten_line
 
 EXPORT_NAME = "decisions"
+MAX_CHAT_TITLE_CHARS = 72
 
 
 @dataclass(frozen=True)
@@ -67,7 +71,9 @@ def register_screen(request: Request, body: Body | None = None) -> Screen:
     body_ids = {item.body_id for item in items}
 
     source: Callback = callbacks.ShowDecisions()
+    heading = Heading(Text("menu-decisions"))
     if body:
+        heading = replace(heading, summary=by_channel(chat=body_name(body)))
         source = callbacks.ShowBodyDecisions(body.id)
         items = [item for item in items if item.body_id == body.id]
     filters = []
@@ -79,11 +85,13 @@ def register_screen(request: Request, body: Body | None = None) -> Screen:
 
     def to_row(item: _Item) -> Row:
         if isinstance(item, RegisterEntry):
-            return get_row(item.id)
-        return _awaited_row(item, bodies[item.body_id])
+            row = get_row(item.id)
+        else:
+            row = _awaited_row(item, bodies[item.body_id])
+        return replace(row, title=_shorten_in_chat(request, row.title))
 
-    blocks: list[Block] = [Heading(Text("menu-decisions"))]
-    blocks.append(Table(items, to_row, filters=filters, search=Text("decisions-search")))
+    table = Table(items, to_row, filters=filters, search=Text("decisions-search"))
+    blocks: list[Block] = [heading, with_days_as_details(table)]
     if not items:
         blocks.append(Callout("neutral", Text("decisions-none"), text=Text("decisions-none-hint")))
 
@@ -94,11 +102,24 @@ def register_screen(request: Request, body: Body | None = None) -> Screen:
     return screen(*blocks, buttons=buttons, source=source)
 
 
+def _shorten_in_chat(request: Request, words: Value) -> Value:
+    """Cut a long resolution, which its card has in full, unless a correction would be cut off."""
+    if not (request.is_in_chat and isinstance(words, Text)) or "correction" in words.values:
+        return words
+    return shorten_line(in_user_language(request, words), MAX_CHAT_TITLE_CHARS)
+
+
+def _detail(body: str | None, source: Value, outcome: Text) -> Text:
+    """Return a row's second line. A chat leaves out the minutes, and the general assembly."""
+    return by_channel(chat=joined(body, outcome), elsewhere=joined(source, outcome))
+
+
 def _list_filters(bodies: Sequence[Body], current: Callback) -> list[Button]:
     buttons = [Button(Text("decisions-of-all"), callbacks.ShowDecisions())]
     for body in bodies:
         label = Text.of("as-is", text=body_name(body))
-        buttons.append(Button(label, callbacks.ShowBodyDecisions(body.id)))
+        buttons.append(Button(label, callbacks.ShowBodyDecisions(body.id)).not_in_chat())
+    buttons.append(Button(Text("decisions-by-body"), callbacks.ShowBodies()).chat_only())
     return [button.as_tab(is_chosen=button.callback == current) for button in buttons]
 
 
@@ -154,7 +175,7 @@ def _list_awaited_typed(context: Context) -> list[_AwaitedResult]:
 def _awaited_row(result: _AwaitedResult, body: Body) -> Row:
     return Row(
         result.words,
-        [joined(body_name(body), result.outcome)],
+        [_detail(body.name, body_name(body), result.outcome)],
         link=result.link,
         lead=result.decided_on,
         status=Status(Text("decision-awaits-signature"), "warning"),
@@ -184,7 +205,7 @@ def _load_rows(context: Context, decision_ids: Sequence[int]) -> dict[int, Row]:
             badge = Status(Text("decision-has-dissent"))
         rows[decision.id] = Row(
             wording.decision_title(decision),
-            [joined(source, outcome)],
+            [_detail(decision.body, source, outcome)],
             link=callbacks.ShowDecision(decision.id),
             lead=decision.decided_on,
             status=badge,

@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import AgendaItem, Ballot, BallotBox, Dissent
 from bot.framework.callbacks import Callback
 from bot.framework.request import Context, Request
-from bot.framework.screen import Button, Text
+from bot.framework.screen import (
+    Button,
+    Text,
+    by_channel,
+)
 
 
 def list_dissents(context: Context, subject: Ballot | AgendaItem) -> list[Dissent]:
@@ -74,8 +78,17 @@ def _list_buttons(
     if not (own_ids or (has_roll and is_staff)):
         return []
     buttons = [Button(Text("dissent-button"), add)]
-    for dissent in list_dissents(request, subject):
+    dissents = list_dissents(request, subject)
+    for dissent in dissents:
         if dissent.organisation_id in own_ids or (is_staff and dissent.is_entered):
-            label = Text.of("dissent-withdraw", name=dissent.organisation)
+            label = withdraw_label(dissent, dissents)
             buttons.append(Button(label, withdraw(subject.id, dissent.organisation_id)))
     return buttons
+
+
+def withdraw_label(dissent: Dissent, shown: Sequence[Dissent]) -> Text:
+    """Name the organisation or, in a chat, the dissent's place among those on the screen."""
+    return by_channel(
+        chat=Text.of("dissent-withdraw-nth", number=shown.index(dissent) + 1, count=len(shown)),
+        elsewhere=Text.of("dissent-withdraw", name=dissent.organisation),
+    )

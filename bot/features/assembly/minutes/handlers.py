@@ -426,10 +426,10 @@ def close_without_minutes(request: Request, minutes: Meeting) -> Screen:
 # Signing
 
 
-@routes.button(callbacks.SignMinutes, refresh=show_minutes)
+@routes.button(callbacks.SignMinutes, refresh=show_minutes, is_answer=True)
 def sign(request: Request, minutes: Meeting, number: int, fingerprint: int) -> Screen:
     signing.sign(request, minutes, number, seen=fingerprint)
-    return show_minutes(request, minutes)
+    return show_minutes(request, minutes).with_toast(Text("minutes-toast-signed"))
 
 
 def check_takes_scan(request: Request, minutes: Meeting, number: int) -> Answers:

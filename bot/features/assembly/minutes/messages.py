@@ -9,27 +9,33 @@ from bot.features.assembly.minutes import wording
 from bot.features.assembly.minutes.models import Content, Edition
 from bot.features.assembly.minutes.summary import show_reference, summarise
 from bot.features.assembly.minutes.views import (
-    dissent_button,
-    file_button,
+    chat_heading,
     open_button,
+    reader_buttons,
     scan_button,
     sign_button,
-    signature_line,
-    signed_callout,
-    subject_line,
+    sign_prompt,
+    signature_receipt,
     title,
     typo_line,
 )
 from bot.framework.i18n import Language
+from bot.framework.request import Context
 from bot.framework.screen import (
     Attachments,
     Button,
     Callout,
+    ChatOnly,
+    Closing,
     Facts,
     Heading,
+    Marker,
+    NotInChat,
     Screen,
     Text,
+    Unfolded,
     Value,
+    by_channel,
     joined,
     screen,
 )
@@ -38,10 +44,10 @@ from bot.framework.screen import (
 def notice(edition: Edition, content: Content) -> Screen:
     """Return what every recipient's message about an issue begins with. It has no buttons."""
     message = screen(
-        Heading(title(edition, content.day), summary=subject_line(content)),
-        typo_line(edition),
-        *summarise(content, content.dissents),
-    )
+        chat_heading(edition, content),
+        Unfolded(typo_line(edition)),
+        *summarise(content, content.dissents, may_fold=False),
+    ).marked(Marker.DOCUMENT)
     minutes = title(edition, content.day)
     opening = Text.of("email-minutes-opening", title=show_question(content.title))
     message = replace(
@@ -50,13 +56,13 @@ def notice(edition: Edition, content: Content) -> Screen:
         email_heading=Heading(minutes, eyebrow=content.body, summary=opening),
     )
     if edition.is_signed:
-        return message.append(signed_callout(edition))
+        return message.append(signature_receipt(edition, content))
     if edition.needs_signature and (content.results or content.resolutions):
-        return message.append(Text("minutes-final-when-signed"))
+        return message.append(NotInChat(Text("minutes-final-when-signed")))
     return message
 
 
-def ask_to_sign(message: Screen, edition: Edition, content: Content) -> Screen:
+def ask_to_sign(context: Context, message: Screen, edition: Edition, content: Content) -> Screen:
     """Add the request for a signature to a notice, and to the subject of its email."""
     subject = Text.of(
         "email-subject-minutes-to-sign",
@@ -64,12 +70,15 @@ def ask_to_sign(message: Screen, edition: Edition, content: Content) -> Screen:
         title=show_question(content.title),
     )
     request = Callout("warning", Text("minutes-you-are-asked"))
-    return replace(message.append(request), email_subject=subject)
+    prompt = Closing(sign_prompt(context, edition, content))
+    message = message.amend_heading(text=chat_heading(edition, content, is_asked=True).text)
+    return replace(message.append(NotInChat(request), ChatOnly(prompt)), email_subject=subject)
 
 
-def reminder(edition: Edition, content: Content) -> Screen:
+def reminder(context: Context, edition: Edition, content: Content) -> Screen:
     """Return the minutes again, for the person who has yet to sign them."""
     message = notice(edition, content).prepend(Text("minutes-reminder"))
+    message = message.append(ChatOnly(Closing(sign_prompt(context, edition, content))))
     subject = Text.of("email-subject-minutes-reminder", title=show_question(content.title))
     heading = Heading(
         _email_subject(title(edition, content.day), content),
@@ -89,11 +98,8 @@ def notice_buttons(
     buttons = []
     if is_asked:
         buttons.append(sign_button(edition, content, content.dissents).as_primary())
-    buttons.append(file_button(edition.meeting_id, language))
-    dissent = dissent_button(edition.meeting_id, content)
-    if may_dissent and dissent:
-        buttons.append(dissent)
-    buttons.append(open_button(edition.meeting_id, "record-open"))
+    buttons += reader_buttons(edition, content, language, may_dissent=may_dissent)
+    buttons.append(open_button(edition.meeting_id, "record-open").not_in_chat())
     return buttons
 
 
@@ -121,16 +127,16 @@ def list_entered(content: Content) -> dict[int, Text]:
     return paragraphs
 
 
-def _signed_heading(edition: Edition, content: Content) -> Heading:
-    text = Text.of("minutes-signed", title=title(edition, content.day))
-    return Heading(text, summary=subject_line(content))
+def _minutes_button(edition: Edition) -> Button:
+    button = open_button(edition.meeting_id)
+    return replace(button, label=by_channel(chat=button.label, elsewhere=Text("record-open")))
 
 
 def signed_notice(edition: Edition, content: Content) -> Screen:
     message = screen(
-        _signed_heading(edition, content),
-        signature_line(edition),
-        buttons=[open_button(edition.meeting_id, "record-open")],
+        chat_heading(edition, content),
+        signature_receipt(edition, content),
+        buttons=[_minutes_button(edition)],
     )
     return _reword_signed(message, edition, content, Text("email-minutes-signed"))
 
@@ -138,10 +144,10 @@ def signed_notice(edition: Edition, content: Content) -> Screen:
 def scan_notice(edition: Edition, content: Content) -> Screen:
     """Return the message with a signed paper. A chat gets its files, and an email a button."""
     message = screen(
-        _signed_heading(edition, content),
-        Text.of("minutes-scan-by", name=edition.scanner_name),
+        chat_heading(edition, content),
+        Unfolded(Text.of("minutes-scan-by", name=edition.scanner_name)),
         Attachments(edition.scan),
-        buttons=[scan_button(edition), open_button(edition.meeting_id, "record-open")],
+        buttons=[scan_button(edition).not_in_chat(), _minutes_button(edition)],
     )
     return _reword_signed(message, edition, content, Text("email-minutes-scan"))
 
@@ -151,7 +157,7 @@ def _reword_signed(message: Screen, edition: Edition, content: Content, opening:
     facts: dict[str, Value] = {}
     if edition.signed_by:
         facts = {"email-signer": edition.signer_name, "email-when": edition.signed_at}
-    return message.reworded_for_email(
+    return message.marked(Marker.DOCUMENT).reworded_for_email(
         Heading(_email_subject(minutes, content), eyebrow=content.body),
         opening,
         Facts(facts),

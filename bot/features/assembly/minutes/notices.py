@@ -15,7 +15,14 @@ from bot.framework.messages import MessageKind
 from bot.framework.records import copies
 from bot.framework.records.models import Addressee, Audience, Subject
 from bot.framework.request import Context, Notification
-from bot.framework.screen import Block, Button, Screen, Text
+from bot.framework.screen import (
+    Block,
+    Button,
+    ChatOnly,
+    Closing,
+    Screen,
+    Text,
+)
 
 
 def _is_not_cancelled(context: Context, _person_id: int, subject: Subject) -> bool:
@@ -71,6 +78,7 @@ def _prepare_notices(
     notice = messages.notice(edition, content)
     entered = messages.list_entered(content)
     signer_lines = signers.name_signers(context, edition, content)
+    awaited = Closing(ChatOnly(Text("minutes-final-when-signed")), *signer_lines)
 
     @cache  # there are many recipients and few variants
     def list_buttons(*, language: Language, is_asked: bool, may_dissent: bool) -> list[Button]:
@@ -83,19 +91,19 @@ def _prepare_notices(
         may_dissent = False
         for organisation_id, listing in roll_people.get(person_id, {}).items():
             if organisation_id in entered:
-                paragraphs.append(entered[organisation_id])
+                paragraphs.append(Closing(entered[organisation_id]))
             if organisation_id in voter_ids and not listing.is_contact:
                 may_dissent = True
         is_asked = person_id == edition.asked_id and not edition.is_signed
         if is_asked:
             paragraphs += [*list_assignments(content), *describe_attendance(content)]
         elif edition.awaits_signature:
-            paragraphs = [*signer_lines, *paragraphs]
+            paragraphs = [awaited, *paragraphs]
         if person_id in assigned:
-            paragraphs.append(assigned[person_id])
+            paragraphs.append(Closing(assigned[person_id]))
         message = notice.append(*paragraphs)
         if is_asked:
-            message = messages.ask_to_sign(message, edition, content)
+            message = messages.ask_to_sign(context, message, edition, content)
         buttons = list_buttons(
             language=Language(language), is_asked=is_asked, may_dissent=may_dissent
         )

@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question
-from bot.features.assembly.decisions.views import item_dissent_buttons
+from bot.features.assembly.decisions.views import item_dissent_buttons, withdraw_label
 from bot.features.assembly.minutes import signers, views
 from bot.features.assembly.minutes.content import collect, list_dissents
 from bot.features.assembly.minutes.models import FORMAT, Content, Edition
@@ -29,12 +29,17 @@ from bot.framework.screen import (
     Button,
     ButtonKind,
     Callout,
+    ChatOnly,
+    Closing,
+    Folded,
     Heading,
     Icon,
     Meta,
+    NotInChat,
     Screen,
     Section,
     Text,
+    by_channel,
     lines,
     screen,
 )
@@ -59,7 +64,7 @@ def _with_next_step(request: Request, state: MinutesState, callout: Callout) -> 
     callout = replace(callout, text=lines(callout.text, refusal_text(obstacle)))
     if state.open_ballot is None:
         return callout
-    to_ballot = Button(Text("minutes-to-ballot"), callbacks.ShowBallot(state.open_ballot.id))
+    to_ballot = Button(Text("minutes-to-ballot"), callbacks.ShowBallot(state.open_ballot.id), row=1)
     return replace(callout, buttons=[to_ballot])
 
 
@@ -83,7 +88,7 @@ def _draft_screen(request: Request, state: MinutesState) -> Screen:
     return screen(
         Heading(title, summary=views.subject_line(content)),
         _with_next_step(request, state, callout),
-        *summarise(content, content.dissents),
+        *summarise(content, content.dissents, may_fold=True),
         buttons=buttons,
     )
 
@@ -110,22 +115,31 @@ def _issued_screen(
     )
     signing = _signing_callout(request, state, edition, content, dissents)
 
-    blocks: list[Block] = [_heading(state, edition, content)]
     is_asked = signing is not None and edition.asked_id == request.actor.person_id
+    blocks: list[Block] = [
+        ChatOnly(views.chat_heading(edition, content, is_asked=is_asked)),
+        NotInChat(_heading(state, edition, content)),
+    ]
     if not is_asked or state.awaited_scan:  # whoever is asked reads that beside the button
-        blocks.append(_state_callout(request, state, edition))
+        blocks.append(_state_block(request, state, edition, content))
     if is_edited:
         edited = Callout("warning", Text("minutes-state-edited"), text=Text("minutes-line-edited"))
         blocks.append(_with_next_step(request, state, edited))
-    blocks += summarise(content, dissents)
+    is_signer = signing is not None or edition.signed_by == request.actor.id
+    blocks += summarise(content, dissents, may_fold=not is_signer)
     if not (content.results or content.resolutions):
         blocks.append(Text("minutes-no-resolutions"))
-    blocks += list_assignments(content)
     if signing:
         if is_edited:  # the reissue is the main action
             demoted = [replace(button, kind=ButtonKind.SECONDARY) for button in signing.buttons]
             signing = replace(signing, buttons=demoted)
-        blocks += [*describe_attendance(content), signing]
+        prompt = by_channel(
+            chat=views.sign_prompt(request, edition, content), elsewhere=signing.text
+        )
+        signing = replace(signing, title=by_channel(elsewhere=signing.title), text=prompt)
+        blocks += [*list_assignments(content), *describe_attendance(content), Closing(signing)]
+    else:
+        blocks.append(Folded(*list_assignments(content)))
     blocks.append(Aside(Section(Text("minutes-files"), callbacks.ShowMinutesFiles(meeting.id))))
     page = screen(*blocks)
 
@@ -133,7 +147,9 @@ def _issued_screen(
     if page.primary_button is None:
         download = download.as_primary()
     shown_callbacks = [button.callback for button in page.block_buttons]
-    buttons = [download]
+    may_dissent = bool(_dissent_buttons(request, edition, content))
+    shared_row = views.reader_buttons(edition, content, request.language, may_dissent=may_dissent)
+    buttons = [download.not_in_chat(), *map(Button.chat_only, shared_row)]
     for button in _list_other_buttons(request, state, edition, content):
         if button.callback not in shown_callbacks or button.kind is ButtonKind.SECTION:
             buttons.append(button)
@@ -156,7 +172,9 @@ def _heading(state: MinutesState, edition: Edition, content: Content) -> Heading
     )
 
 
-def _state_callout(request: Request, state: MinutesState, edition: Edition) -> Callout:
+def _state_block(
+    request: Request, state: MinutesState, edition: Edition, content: Content
+) -> Block:
     """Return the state of issued minutes, with the next step or the signed paper."""
     callout = views.state_callout(request, state, edition)
     if state.is_outdated and not state.meeting.cancel_reason:
@@ -165,13 +183,15 @@ def _state_callout(request: Request, state: MinutesState, edition: Edition) -> C
     if edition.scan:
         buttons.append(views.scan_button(edition))
     buttons += _add_scan_buttons(request, state, edition)
+    if edition.is_signed and state.is_current:
+        return views.signature_receipt(edition, content, buttons)
     return replace(callout, buttons=buttons)
 
 
 def _add_scan_buttons(request: Request, state: MinutesState, edition: Edition) -> list[Button]:
     if state.is_current and not state.has_scan and runs_meeting(request, state.meeting):
         add_scan = callbacks.AddMinutesScan(edition.meeting_id, edition.edition)
-        return [Button(Text("minutes-add-scan"), add_scan)]
+        return [Button(Text("minutes-add-scan"), add_scan, row=3)]
     return []
 
 
@@ -202,12 +222,12 @@ def _signing_callout(
 
 
 def _dissent_buttons(request: Request, edition: Edition, content: Content) -> list[Button]:
-    """Return the button that adds a dissent, if the user acts for one of the voters."""
+    """Return a page's button that adds a dissent, if the user acts for one of the voters."""
     acting_ids = set(request.list_acting_ids())
     is_voter = any(voter.organisation_id in acting_ids for voter in content.voters)
     dissent = views.dissent_button(edition.meeting_id, content)
     if is_voter and dissent:
-        return [dissent]
+        return [dissent.not_in_chat()]
     return []
 
 
@@ -224,6 +244,7 @@ def _list_other_buttons(
                 Text("minutes-fix-typo"),
                 callbacks.FixMinutesTypo(meeting.id),
                 long_job=LongJob.MINUTES,
+                row=3,
             )
         )
     if edition.scan:
@@ -239,15 +260,16 @@ def _list_other_buttons(
 
 def _withdraw_buttons(request: Request, meeting_id: int, content: Content) -> list[Button]:
     """Return those that withdraw a dissent to typed resolutions, which have no ballot's card."""
-    dissents = request.store.dissents.list_for_meeting(meeting_id)
-    item_ids = {dissent.agenda_item_id for dissent in dissents}
+    dissents = list_dissents(request, meeting_id, content)
+    items = {section.item.id: section.item for section in content.sections}
     buttons = []
-    for section in content.sections:
-        if section.item.id not in item_ids:
+    for dissent in dissents:
+        if dissent.agenda_item_id is None or dissent.agenda_item_id not in items:
             continue
-        for button in item_dissent_buttons(request, section.item):
-            if isinstance(button.callback, callbacks.WithdrawItemDissent):
-                buttons.append(button)
+        withdraw = callbacks.WithdrawItemDissent(dissent.agenda_item_id, dissent.organisation_id)
+        for button in item_dissent_buttons(request, items[dissent.agenda_item_id]):
+            if button.callback == withdraw:
+                buttons.append(replace(button, label=withdraw_label(dissent, dissents)))
     return buttons
 
 

@@ -189,7 +189,7 @@ def remind_signer(job: JobContext) -> None:
         return
     if not is_asked_to_sign(job, state, edition.asked_id):
         return
-    reminder = messages.reminder(edition, content)
+    reminder = messages.reminder(job, edition, content)
     reminder = reminder.append(*list_assignments(content), *describe_attendance(content))
     for person in job.store.copies.list_addressees(Audience(person_ids=[edition.asked_id])):
         buttons = messages.notice_buttons(

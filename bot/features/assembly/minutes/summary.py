@@ -1,8 +1,8 @@
 """What minutes say, as the blocks of a screen or a message.
 
-A signer reads them above the Sign button. So they have the look CLAUSES, which is never split into
-pages, and no resolution or dissent is ever shortened. A chat sends a long text in several messages,
-with the buttons under the last.
+A signer reads them above the Sign button. So they are never split into pages, and no resolution or
+dissent is ever shortened. A chat sends a long text in several messages, with the
+buttons under the last.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ from textwrap import shorten
 
 from bot.features.assembly.ballot_words import (
     show_question,
+    with_correction,
 )
 from bot.features.assembly.ballots.views import mark_if_procedural
 from bot.features.assembly.decisions.wording import typed_resolution
@@ -19,7 +20,22 @@ from bot.features.assembly.minutes import wording
 from bot.features.assembly.minutes.clauses import list_resolutions
 from bot.features.assembly.minutes.models import FORMAT, Content, Resolution, Result, Section
 from bot.features.assembly.models import Dissent
-from bot.framework.screen import Capitalised, Look, Row, Table, Text, Value
+from bot.framework.screen import (
+    Block,
+    Capitalised,
+    ChatOnly,
+    Folded,
+    Look,
+    NotInChat,
+    Quoted,
+    Row,
+    Table,
+    Text,
+    Unfolded,
+    Value,
+    by_channel,
+    lines,
+)
 
 MAX_EXCERPT_CHARS = 200
 """How much is shown of a question that decided nothing. The file has it all."""
@@ -36,11 +52,17 @@ def show_reference(question: str) -> Text:
     return show_question(question, lambda words: excerpt(words, MAX_REFERENCE_CHARS))
 
 
-def summarise(content: Content, dissents: Sequence[Dissent]) -> list[Table[Row]]:
-    """Return every resolution in full, then the ballots that adopted nothing, then the dissents."""
+def summarise(content: Content, dissents: Sequence[Dissent], *, may_fold: bool) -> list[Block]:
+    """Return every resolution in full, then the ballots that adopted nothing, then the dissents.
+
+    Args:
+        may_fold: Whether a chat may fold the last of them to fit a phone. Never above Sign.
+    """
+    clauses = []
     resolutions = []
     for section, resolution in list_resolutions(content):
         resolutions.append(_resolution_row(section, resolution))
+        clauses.append(_chat_clause(section, resolution))
 
     others = []
     for result in content.results:
@@ -48,12 +70,52 @@ def summarise(content: Content, dissents: Sequence[Dissent]) -> list[Table[Row]]
             others.append(_result_row(result, content.results))
 
     objections = [_dissent_row(content, dissent) for dissent in dissents]
-    return [
-        *_titled(Text("minutes-resolutions"), resolutions),
+    if not may_fold:  # one paragraph is shorter, but could only be folded whole
+        clauses = [lines(*clauses)]
+    blocks: list[Block] = [
+        NotInChat(*_titled(Text("minutes-resolutions"), resolutions)),
+        ChatOnly(*clauses),
         *_titled(Text("minutes-without-quorum"), _list_inquorate_notes(content)),
         *_titled(Text("minutes-other-results"), others),
-        *_titled(Text.of("minutes-dissents", count=len(dissents)), objections),
+        NotInChat(*_titled(Text.of("minutes-dissents", count=len(dissents)), objections)),
+        ChatOnly(Quoted(*(_chat_dissent(content, dissent) for dissent in dissents))),
     ]
+    if may_fold:
+        return blocks
+    return [Unfolded(*blocks)]
+
+
+def _chat_clause(section: Section, resolution: Resolution) -> Text:
+    """Return a resolution under a line with its number and how it was adopted."""
+    verdict = Text("minutes-carried-without-vote")
+    note = None
+    if resolution.ballot_id is not None:
+        result = section.get_result(resolution.ballot_id)
+        verdict = _short_verdict(result)
+        note = wording.correction_note(result.ballot)
+    caption = Text.of("minutes-clause-caption", clause=resolution.clause, verdict=verdict)
+    words = with_correction(wording.clause_text(section, resolution), resolution.correction)
+    return lines(caption, words, note)
+
+
+def _short_verdict(result: Result) -> Text:
+    outcome = result.outcome
+    if result.ballot.is_secret:
+        return Text("minutes-carried-secretly")
+    if result.ballot.has_selection:  # several winners have no one number
+        return Text("minutes-carried-openly")
+    if outcome.leader_votes == outcome.took_part:
+        return Text("minutes-carried-unanimously")
+    return Text.of("minutes-carried", count=outcome.leader_votes, of=outcome.took_part)
+
+
+def _chat_dissent(content: Content, dissent: Dissent) -> Text:
+    subject = Text.of("minutes-on-question", question=_show_subject(content, dissent))
+    for resolution in content.resolutions:
+        if dissent.ballot_id and resolution.ballot_id == dissent.ballot_id:
+            subject = Text.of("minutes-on-clause", clause=resolution.clause)
+    caption = Text.of("minutes-dissent-caption", name=dissent.organisation, subject=subject)
+    return lines(caption, dissent.text)
 
 
 def list_assignments(content: Content) -> list[Table[Row]]:
@@ -67,14 +129,17 @@ def list_assignments(content: Content) -> list[Table[Row]]:
     return _titled(Text("minutes-assignments"), rows)
 
 
-def describe_attendance(content: Content) -> list[Text]:
+def describe_attendance(content: Content) -> list[Block]:
     """Tell a signer how many voters took part, with their names folded, unless that is withheld."""
     if content.is_turnout_withheld:
         return []
-    texts = [Text.of("minutes-took-part", count=content.voter_count, of=len(content.voters))]
+    turnout = Text.of("minutes-took-part", count=content.voter_count, of=len(content.voters))
+    blocks: list[Block] = [NotInChat(turnout)]  # a chat has it under the title
     if names := "; ".join(voter.name for voter in content.voters if voter.took_part):
-        texts.append(Text.of("minutes-present-names", names=names))
-    return texts
+        in_chat = Text.of("minutes-who-took-part", names=names, remote=int(content.is_remote))
+        quoted = Text.of("minutes-present-names", names=names)
+        blocks.append(Folded(by_channel(chat=in_chat, elsewhere=quoted)))
+    return blocks
 
 
 def _titled(caption: Text, rows: list[Row]) -> list[Table[Row]]:
@@ -113,7 +178,7 @@ def _list_inquorate_notes(content: Content) -> list[Row]:
     return notes
 
 
-def _dissent_row(content: Content, dissent: Dissent) -> Row:
+def _show_subject(content: Content, dissent: Dissent) -> Text:
     question = ""
     for section in content.sections:
         if dissent.is_about(section.item):
@@ -121,7 +186,11 @@ def _dissent_row(content: Content, dissent: Dissent) -> Row:
         for result in section.results:
             if dissent.is_about(result.ballot):
                 question = result.ballot.question
+    return show_reference(question)
+
+
+def _dissent_row(content: Content, dissent: Dissent) -> Row:
     author = Text.of(
-        "minutes-dissent-by", name=dissent.organisation, question=show_reference(question)
+        "minutes-dissent-by", name=dissent.organisation, question=_show_subject(content, dissent)
     )
     return Row(dissent.text, [author])

@@ -18,21 +18,24 @@ from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import body_name
 from bot.features.home.views import menu_button
 from bot.framework.callbacks import Callback
-from bot.framework.dates import local_day, month_and_year, short_day
+from bot.framework.dates import local_day, month_and_year, short_day, with_days_as_details
 from bot.framework.i18n import Language
 from bot.framework.menu import list_tabs
-from bot.framework.request import Request
+from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Block,
     Button,
     Callout,
+    Closing,
     Heading,
     Icon,
+    Meta,
     Row,
     Screen,
     Status,
     Table,
     Text,
+    by_channel,
     joined,
     lines,
     screen,
@@ -44,6 +47,41 @@ _FILE_IN_LANGUAGE_LABELS = {Language.RU: Text("minutes-in-ru"), Language.EN: Tex
 def title(edition: Edition, day: date) -> Text:
     """Return "Minutes No. 3" with the date, and with the edition if it is not the first."""
     return Text.of("minutes-title", number=str(edition.number), day=day, edition=edition.edition)
+
+
+def chat_heading(edition: Edition, content: Content, *, is_asked: bool = False) -> Heading:
+    """Return the news, the meeting and its turnout. `is_asked`: the reader is to sign."""
+    news = Text.of("minutes-number", number=str(edition.number), edition=1)
+    if edition.is_signed:
+        news = Text.of("minutes-signed", title=news)
+    elif is_asked:
+        news = Text.of("minutes-please-sign", number=str(edition.number))
+    if edition.edition > 1:
+        news = Text.of("minutes-with-edition", title=news, edition=edition.edition)
+    meeting = Text.of("minutes-comma", first=subject_line(content), second=content.day)
+    meta = [Meta(Icon.CALENDAR, meeting)]
+    if not content.is_turnout_withheld:
+        turnout = Text.of(
+            "minutes-turnout-and-quorum",
+            remote=int(content.is_remote),
+            count=content.voter_count,
+            of=len(content.voters),
+            quorum=max(content.quorum, 1),
+        )
+        meta.append(Meta(Icon.PEOPLE, turnout))
+    return Heading(news, meta=meta)
+
+
+def sign_prompt(context: Context, edition: Edition, content: Content) -> Text:
+    """Return a chat's line above Sign. It names the minutes, whose top may be out of sight."""
+    decisions = context.store.decisions
+    final_clauses = {decision.clause for decision in decisions.list_typed(edition.meeting_id)}
+    count = len(content.typed_texts.keys() - final_clauses)
+    adopting_ids = {resolution.ballot_id for resolution in content.resolutions}
+    for ballot in context.store.ballots.list_for_meeting(edition.meeting_id):
+        if ballot.awaits_signature and ballot.id in adopting_ids:
+            count += 1
+    return Text.of("minutes-is-all-correct", number=str(edition.number), count=count)
 
 
 def subject_line(content: Content) -> Text | None:
@@ -81,12 +119,12 @@ def issue_button(state: MinutesState) -> Button:
 def sign_button(edition: Edition, content: Content, dissents: Sequence[Dissent]) -> Button:
     seen = fingerprint(content, dissents)
     callback = callbacks.SignMinutes(edition.meeting_id, edition.edition, seen)
-    return Button(Text("minutes-sign"), callback)
+    return Button(Text("minutes-sign"), callback, row=1)
 
 
 def scan_button(edition: Edition) -> Button:
     callback = callbacks.GetMinutesScan(edition.meeting_id, edition.edition)
-    return Button(Text("minutes-get-scan"), callback)
+    return Button(Text("minutes-get-scan"), callback, row=3)
 
 
 def dissent_button(meeting_id: int, content: Content) -> Button | None:
@@ -101,6 +139,19 @@ def dissent_button(meeting_id: int, content: Content) -> Button | None:
     if len(targets) == 1:
         return Button(Text("dissent-button"), targets[0])
     return Button(Text("dissent-button"), callbacks.ChooseDissent(meeting_id))
+
+
+def reader_buttons(
+    edition: Edition, content: Content, language: Language, *, may_dissent: bool
+) -> list[Button]:
+    """Return the row that the card and the notice of minutes share."""
+    download = file_button(edition.meeting_id, language)
+    label = by_channel(chat=Text("minutes-download"), elsewhere=download.label)
+    buttons = [replace(download, label=label, row=2)]
+    dissent = dissent_button(edition.meeting_id, content)
+    if may_dissent and dissent:
+        buttons.append(dissent.in_row(2))
+    return buttons
 
 
 def may_issue_now(request: Request, state: MinutesState) -> bool:
@@ -118,6 +169,18 @@ def signed_callout(edition: Edition) -> Callout:
     if edition.signed_by:
         return Callout("good", Text("minutes-state-signed"), text=signature_line(edition))
     return Callout("good", Text("minutes-state-scanned"), text=signature_line(edition))
+
+
+def signature_receipt(edition: Edition, content: Content, buttons: Sequence[Button] = ()) -> Block:
+    """Return `signed_callout`, which a chat words as the receipt of the signature."""
+    callout = signed_callout(edition)
+    receipt = Text.of("minutes-receipt-scanned", name=edition.scanner_name, at=edition.signed_at)
+    if edition.signed_by:
+        receipt = Text.of("minutes-receipt-signed", name=edition.signer_name, at=edition.signed_at)
+    effect = Text("minutes-resolutions-are-final") if content.resolutions else None
+    caption = by_channel(chat=receipt, elsewhere=callout.title)
+    text = by_channel(chat=effect, elsewhere=callout.text)
+    return Closing(Callout("good", caption, text=text, buttons=buttons))
 
 
 def state_callout(request: Request, state: MinutesState, edition: Edition) -> Callout:
@@ -199,6 +262,7 @@ def list_screen(request: Request) -> Screen:
     def to_row(edition: Edition) -> Row:
         meeting = meetings[edition.meeting_id]
         number = Text.of("minutes-number", number=str(edition.number), edition=edition.edition)
+        body = bodies[edition.body_id]
         badge = None
         if meeting.cancel_reason:
             badge = Status(Text("minutes-status-cancelled"))
@@ -206,14 +270,14 @@ def list_screen(request: Request) -> Screen:
             badge = status(edition)
         return Row(
             show_question(meeting.title),
-            [joined(number, body_name(bodies[edition.body_id]))],
+            [by_channel(chat=joined(number, body.name), elsewhere=joined(number, body_name(body)))],
             link=callbacks.ShowMinutes(meeting.id),
             lead=days[meeting.id],
             status=badge,
             group=month_and_year(days[meeting.id]),
         )
 
-    content: Block = Table(editions, to_row, search=Text("minutes-search"))
+    content: Block = with_days_as_details(Table(editions, to_row, search=Text("minutes-search")))
     if not editions:
         content = Callout("neutral", Text("minutes-none"), text=Text("minutes-none-hint"))
     source = callbacks.ShowAllMinutes()
@@ -240,7 +304,8 @@ def files_screen(request: Request, editions: Sequence[Edition]) -> Screen:
     for section in content.sections:
         item = section.item
         if item.id in existing_item_ids:
-            label = f"{item.number}. {excerpt(item.title, MAX_REFERENCE_CHARS)}"
+            words = excerpt(item.title, MAX_REFERENCE_CHARS)
+            label = by_channel(chat=words, elsewhere=f"{item.number}. {words}")
             link = callbacks.GetExtract(item.id)
             rows.append(Row(label, link=link, lead=Icon.FILE, group=Text("minutes-extracts")))
 
@@ -255,7 +320,7 @@ def files_screen(request: Request, editions: Sequence[Edition]) -> Screen:
     buttons.append(open_button(meeting_id, "form-back").as_back())
 
     return screen(
-        Heading(Text("minutes-files")),
+        Heading(Text("minutes-files"), summary=by_channel(chat=title(latest, content.day))),
         Table(rows, lambda row: row),
         buttons=buttons,
         source=callbacks.ShowMinutesFiles(meeting_id),

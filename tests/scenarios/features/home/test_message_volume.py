@@ -165,7 +165,7 @@ async def test_a_director_gets_few_messages_and_the_secretary_no_echo(world: Wor
     others = [text for text in secretary.take_unasked() if SOON not in text and LATE not in text]
     assert [text.splitlines()[0] for text in others] == [
         "Опрос закрыт: Где встретимся?",
-        "Протокол № 1 от 23 марта 2026 г. подписан",
+        "Протокол № 1 подписан",
         f"Итог голосования: {absentee.QUESTION}",
     ]
     assert director.note_count == 0

@@ -60,7 +60,7 @@ async def list_member_ids(world: World) -> tuple[int, ...]:
 @pytest.mark.essential
 async def test_working_group_needs_a_name_and_members_and_tells_each_once(cluster: World):
     card = await create_body(cluster, "Рабочая группа", *NAMES[:3])
-    assert card.count(ru("body-member-added")) == 3
+    assert card.partition(ru("body-member-added"))[2].count("•") == 3
     assert "Кворум — не менее половины голосующих: 2 из 3." in card
     assert "не меньше 2 рабочих дней" in card
     told = [count_messages(cluster, person, "входит в состав") for person in PEOPLE[:4]]

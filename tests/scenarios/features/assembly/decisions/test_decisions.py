@@ -7,7 +7,7 @@ import pytest
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import AGAINST, FOR, Ballot, BallotKind, Procedure
 from tests.support import users
-from tests.support.labels import ru, ru_prefix
+from tests.support.labels import ru
 from tests.support.steps import assembly
 from tests.support.steps.callbacks import press
 from tests.support.steps.voters import add_representative, add_voters
@@ -51,8 +51,7 @@ async def test_the_register_words_decisions_as_statements_and_omits_procedure(cl
 
     assert "Утвердить план работы." in shown
     assert "По вопросу «Где провести форум?» выбрать: Омск." in shown
-    assert "Март 2026" in shown
-    assert "Общее собрание · единогласно" in shown
+    assert "2 марта · единогласно" in shown
     assert "Перейти" not in shown
 
 
@@ -137,7 +136,7 @@ async def test_a_dissent_is_changed_and_withdrawn_by_its_organisation(cluster):
 
     assert "Смета не приложена" in shown
     assert REASON not in shown
-    assert "Смета" not in await cluster.presses(503, ru_prefix("dissent-withdraw", "name"))
+    assert "Смета" not in await cluster.presses(503, ru("dissent-withdraw-nth", count=1))
 
 
 async def test_neither_staff_nor_somebody_whom_they_list_can_remove_an_own_dissent(cluster):

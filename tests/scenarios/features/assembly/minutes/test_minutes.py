@@ -90,12 +90,10 @@ async def test_issue_takes_two_actions_and_the_signature_one(world: World, meeti
     assert await world.rows("SELECT id FROM meetings WHERE closed_at IS NULL") == []
     assert await count_decisions(world) == 0
 
-    assert "«за» — 6, «против» — 1" in world.screen(CHAIR)
-    assert "Протокол подписан\nДемидова" in await CountedChat(world, CHAIR).presses(
-        ru("minutes-sign")
-    )
+    assert "1.1. Принято: за — 6 из 7" in world.unfolded(CHAIR)
+    assert "✓ Демидова" in await CountedChat(world, CHAIR).presses(ru("minutes-sign"))
     assert await count_decisions(world) == 1
-    assert "Протокол № 1 от 2 марта 2026 г. подписан" in world.screen(ORGANISER)
+    assert "Протокол № 1 подписан" in world.screen(ORGANISER)
 
 
 @pytest.mark.essential
@@ -107,9 +105,9 @@ async def test_member_gets_one_message_with_what_was_entered(world: World, meeti
 
     assert all(len(world.messages(account)) == count + 1 for account, count in before.items())
     for part in ("присутствие, Лугов", f"{QUESTION} — «против»", "подготовить смету"):
-        assert part in world.screen(MEMBER)
-    assert world.labels(MEMBER) == [ru("minutes-get-file"), ru("dissent-button"), ru("record-open")]
-    assert "«за» — 6" in world.screen(ABSENTEE)
+        assert part in world.unfolded(MEMBER)
+    assert world.labels(MEMBER) == [ru("minutes-get-file"), ru("dissent-button")]
+    assert "за — 6" in world.screen(ABSENTEE)
     assert "внесено" not in world.screen(ABSENTEE)
 
 
@@ -124,7 +122,7 @@ async def test_numbers_run_per_body_and_year(world: World, meeting: Meeting):
         await hold_meeting(world),
     ]
     for each, number in zip(meetings, (1, 1, 1, 2), strict=True):
-        assert f"Протокол № {number} от" in await issue_minutes(world, each)
+        assert f"Протокол № {number}\n" in await issue_minutes(world, each)
     assert "Протокол № 1 · Совет" in await search_in_chat(world, MEMBER, "протоколы")
 
 
@@ -177,7 +175,7 @@ async def test_only_those_who_took_part_and_were_listed_before_sign(world: World
 async def test_contact_neither_signs_nor_is_offered_a_dissent(world: World, meeting: Meeting):
     await add_colleague(world, users.participant(2), role=ListingRole.CONTACT)
     await issue_minutes(world, meeting)
-    assert world.labels(COLLEAGUE) == [ru("minutes-get-file"), ru("record-open")]
+    assert world.labels(COLLEAGUE) == [ru("minutes-get-file")]
     await force_signature(world, meeting, COLLEAGUE)
     assert await count_decisions(world) == 0
 
@@ -185,7 +183,7 @@ async def test_contact_neither_signs_nor_is_offered_a_dissent(world: World, meet
 async def test_signer_sees_a_dissent_that_came_after_the_message(world: World, meeting: Meeting):
     await dissent(world, MEMBER + 1, "Сроки нереальны")
     await issue_minutes(world, meeting)
-    assert "Сроки нереальны" in world.screen(CHAIR)
+    assert "Сроки нереальны" in world.unfolded(CHAIR)
     await dissent(world, MEMBER, "Наш голос записан неверно")
 
     assert "Наш голос записан неверно" in await world.presses(CHAIR, ru("minutes-sign"))
@@ -214,10 +212,10 @@ async def test_changed_results_must_be_reissued(world: World, meeting: Meeting, 
     assert ru("minutes-sign") not in world.labels(CHAIR)
     assert "переиздать протокол" in await world.says(ORGANISER, "/desk")
     await world.presses(ORGANISER, ru("task-minutes-reissue"), ru("form-send-minutes_issue"))
-    assert "Протокол № 1 от 2 марта 2026 г., редакция 2" in world.screen(MEMBER)
+    assert "Протокол № 1, редакция 2" in world.screen(MEMBER)
     assert "новая редакция" in await force_signature(world, meeting, CHAIR, edition=1)
     assert await count_decisions(world) == 0
-    assert "Протокол подписан\nДемидова" in await sign_minutes(world, meeting, CHAIR)
+    assert "✓ Демидова" in await sign_minutes(world, meeting, CHAIR)
 
 
 async def test_ballot_that_differs_from_the_journal_is_not_signed(world: World, meeting: Meeting):
@@ -225,13 +223,13 @@ async def test_ballot_that_differs_from_the_journal_is_not_signed(world: World, 
     await world.execute("UPDATE votes SET salt = 'x' WHERE organisation_id = 2")
     await world.presses(CHAIR, ru("minutes-sign"))
     assert await count_decisions(world) == 0
-    assert "Ждёт подписи" in await open_minutes(world, meeting)
+    assert ru("minutes-state-unsigned") in await open_minutes(world, meeting)
 
 
 @pytest.mark.essential
 async def test_scan_signs_and_goes_to_the_whole_roll(world: World, meeting: Meeting):
     await issue_minutes(world, meeting)
-    assert ru("minutes-state-scanned") in await upload_scan(world)
+    assert "✓ Отправитель скана — Ольга" in await upload_scan(world)
 
     assert await count_decisions(world) == 1
     assert ru("minutes-add-scan") not in await world.all_labels(ORGANISER)
@@ -317,7 +315,7 @@ async def test_guest_who_signs_under_a_members_name_is_shown_as_a_guest(world: W
     await steps.as_person(world, guest_account, lambda r: signing.sign(r, held, 1, seen))
     await wait(world)
 
-    assert f"Протокол подписан\n{samples.NAMES[0]}, гость собрания" in world.screen(MEMBER)
+    assert f"✓ {samples.NAMES[0]}, гость собрания" in world.screen(MEMBER)
 
 
 async def test_signature_appears_in_the_notices_that_were_sent(world: World, meeting: Meeting):
@@ -328,11 +326,9 @@ async def test_signature_appears_in_the_notices_that_were_sent(world: World, mee
     await wait(world)
 
     for account in (MEMBER, ABSENTEE):
-        assert f"Протокол подписан\nДемидова Анна Павловна, {samples.name_of(1)}" in world.screen(
-            account
-        )
+        assert f"✓ Демидова Анна Павловна, {samples.name_of(1)}" in world.screen(account)
         assert ru("minutes-final-when-signed") not in world.screen(account)
-    assert not any(ru("minutes-you-are-asked") in text for text in texts(world, CHAIR))
+    assert not any(ru("minutes-please-sign", number="1") in text for text in texts(world, CHAIR))
 
 
 async def test_signed_minutes_are_reissued_with_a_typo_mended(world: World, meeting: Meeting):
@@ -346,7 +342,7 @@ async def test_signed_minutes_are_reissued_with_a_typo_mended(world: World, meet
     assert "Годовое собрание" in await secretary.says("сабрание", "собрание")
     await secretary.presses(ru("form-send-minutes_typo"))
     assert "сабрание → собрание" in world.screen(CHAIR)
-    assert "Протокол подписан\nДемидова" in await chair.presses(ru("minutes-sign"))
+    assert "✓ Демидова" in await chair.presses(ru("minutes-sign"))
     assert secretary.actions + chair.actions <= 5
 
     assert len(world.messages(MEMBER)) == message_count
@@ -378,7 +374,7 @@ async def test_typo_in_a_decision_is_mended_or_annotated(
     note = f"Примечание: исправлена опечатка; при голосовании было записано «{QUESTION}»."
     assert [line for line in lines if "плам" in line] == ([note] if is_signed else [])
     assert ((await steps.load_ballot(world, 1)).question == QUESTION) == is_signed
-    assert "Протокол подписан\nДемидова" in await sign_minutes(world, meeting, CHAIR)
+    assert "✓ Демидова" in await sign_minutes(world, meeting, CHAIR)
 
 
 async def test_words_on_which_somebody_pressed_stay_the_text(world: World, meeting: Meeting):
@@ -484,7 +480,7 @@ async def test_final_absentee_results_need_no_issue_but_may_be_signed(world: Wor
     assert texts(world, MEMBER, "Протокол") == []
     assert "протокол" not in await world.says(ORGANISER, "/desk")
     assert ru("minutes-state-automatic") in await open_minutes(world, vote, MEMBER)
-    assert "Протокол подписан\nЛугов" in await sign_minutes(world, vote, MEMBER)
+    assert "✓ Лугов" in await sign_minutes(world, vote, MEMBER)
 
 
 async def test_phoned_votes_wait_for_signed_minutes(world: World):
@@ -613,7 +609,7 @@ async def test_long_minutes_reach_the_chat_and_can_be_signed(world: World, meeti
 
     assert "Утвердить 14" in " ".join(texts(world, MEMBER))
     await world.presses(CHAIR, ru("minutes-sign"))
-    assert texts(world, CHAIR, "Протокол подписан\nДемидова")
+    assert texts(world, CHAIR, "✓ Демидова")
     assert await count_decisions(world) == 16
 
 
@@ -625,3 +621,19 @@ async def test_reissue_asks_the_right_chair_once_a_wrong_one_is_replaced(world, 
     await issue_minutes(world, meeting)
 
     assert await world.rows("SELECT asked_id FROM minutes WHERE edition = 2") == [(chair_id,)]
+
+
+async def test_signature_shows_on_the_request_that_was_pressed(world: World, meeting: Meeting):
+    await issue_minutes(world, meeting)
+    count = len(world.messages(CHAIR))
+    assert world.screen(CHAIR).startswith(
+        "Просим подписать протокол № 1\nГодовое сабрание, 2 марта"
+    )
+    assert world.screen(CHAIR).endswith("всё верно? С подписью 1 решение станет окончательным.")
+
+    shown = await world.presses(CHAIR, ru("minutes-sign"))
+
+    assert shown.startswith("Протокол № 1 подписан")
+    assert len(world.messages(CHAIR)) == count
+    assert world.labels(CHAIR) == [ru("minutes-download"), ru("dissent-button")]
+    assert world.alert(CHAIR) == ru("minutes-toast-signed")

@@ -122,7 +122,7 @@ async def test_minutes_and_extract_read_in_english(world: World) -> None:
 async def test_extract_has_one_item_under_its_own_number(world: World) -> None:
     meeting = await samples.ordinary_meeting(world)
     await issue_minutes(world, meeting)
-    await world.presses(ORGANISER, ru("minutes-files"), "3. О размере")
+    await world.presses(ORGANISER, ru("minutes-files"), "О размере")
     lines = text_lines(last_file(world, ORGANISER))
 
     assert "3.\tО размере членского взноса" in lines
