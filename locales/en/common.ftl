@@ -2,7 +2,7 @@
 
 button-expired = This button has expired. Here is what you can do now.
 edit-ignored = An edit of a message is not applied: the earlier text stands. Send the correction as a new message.
-command-unknown = This command is not available. Everything that you can do is in the menu.
+command-unknown = No such command. Here is the menu.
 text-too-long = The text is too long: at most { $limit } characters fit. Shorten it and send it again.
 file-wrong-content = “{ $name }” was not accepted: it is a program, or its contents do not match its extension. Save the document again, for example as PDF or XLSX, and resend it.
 file-has-credentials = “{ $name }” was not accepted: it holds a sign-in code or a personal link, with which others could act in somebody else’s name. Remove that and send the file again.

@@ -1,8 +1,13 @@
-"""The commands available to each role."""
+"""The commands available to each role, and those that people only try."""
 
 from __future__ import annotations
 
+from bot.features.home.callbacks import ShowMenu
+from bot.framework.callbacks import Callback
+from bot.framework.feature import MenuSection
+from bot.framework.menu import group_tabs, list_entries
 from bot.framework.permissions import Role
+from bot.framework.request import Request
 from bot.framework.screen import Text
 
 STRANGER_COMMANDS = ("help",)
@@ -19,6 +24,33 @@ MEMBER_COMMANDS = (
 )
 GUEST_COMMANDS = ("meetings",)
 ORGANISER_COMMANDS = ("announce", "poll", "applications", "organisers", "settings")
+
+_TRIED_COMMANDS = {
+    MenuSection.HOME: ("task", "mytask", "todo"),
+    MenuSection.MEETINGS: ("meet", "agenda", "assembly", "rsvp", "event", "calendar", "schedule"),
+    MenuSection.BALLOTS: ("vot", "ballot", "poll", "survey", "elect", "result"),
+    MenuSection.DECISIONS: ("decision", "resolution", "minutes", "protocol"),
+    MenuSection.ROADMAP: ("road", "milestone", "plan", "progress"),
+    MenuSection.PARTICIPANTS: ("reg", "join", "apply", "signup", "member", "participant", "compan"),
+    MenuSection.DOCUMENTS: ("doc", "file", "strategy", "charter", "dossier"),
+    MenuSection.MESSAGES: ("news", "announcement", "message", "inbox", "notif"),
+}
+"""The beginnings of commands that other bots have: "vot" stands for /vote, /votes and /voting."""
+
+
+def find_nearest_page(request: Request, command: str) -> Callback | None:
+    """Return the section for a command that the user does not have; None if it suggests none.
+
+    If the section is closed to them, return the menu, from which they can join.
+    """
+    tabs_by_section = group_tabs(list_entries(request))
+    for section, beginnings in _TRIED_COMMANDS.items():
+        if not command.startswith(beginnings):
+            continue
+        if section in tabs_by_section:
+            return tabs_by_section[section][0].callback
+        return ShowMenu()
+    return None
 
 
 def describe_command(name: str) -> Text:

@@ -7,6 +7,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from bot.features.home.callbacks import ShowMenu
+from bot.features.home.commands import find_nearest_page
 from bot.features.inbox import services as inbox
 from bot.features.people.accounts.start import answer_before_consent
 from bot.framework.app_context import AppContext
@@ -187,13 +188,19 @@ class Router:
             request.store.drafts.close_open(request.actor.id)
         route = self._app.routes.get(command.name)
         if route is None or not is_allowed(request.actor, route.permission):
-            return self._home_with_message(request, Text("command-unknown"))
+            return self._show_nearest_page(request, command)
         handler = route.handler if is_new else route.read_only_handler
         try:
             with request.savepoint():
                 return handler(request, command)
         except Refusal as refusal:
             return self._home_with_message(request, refusal_text(refusal))
+
+    def _show_nearest_page(self, request: Request, command: Command) -> Screen:
+        page = find_nearest_page(request, command.name)
+        if page is None:
+            return self._home_with_message(request, Text("command-unknown"))
+        return self._handle_callback(request, self._app.renderer.codec.encode(page), is_new=False)
 
     def _home_with_message(self, request: Request, message: Text) -> Screen:
         """Show a message above the menu. An unregistered user gets only the greeting."""
