@@ -16,7 +16,10 @@ file-left-out-here = <i>The file “{ $name }” could not be posted in this gro
 file-not-sent-to-you = “{ $name }” could not be sent to you here. Ask its author or the organisers to send it again.
 file-reply-not-sent = The file that you asked for could not be sent. Ask for it again; if that does not help, tell the organisers.
 flood-warning = Too many actions in a row. Wait a minute: there will be no answer until then.
-error-reply = Something went wrong on our side. Nothing was changed or lost. Try again; if that does not help, give the organisers this code: { $code }.
+error-reply = <b>That failed, and the fault is ours</b>
+    Nothing was changed or lost.
+
+    Please try again. If that does not help, give the organisers the code <code>{ $code }</code>.
 error-notice = <b>Error in the bot, code { $code }. Pass it on to whoever maintains the bot.</b>
     Type of error: <code>{ $kind }</code>. Details are in the log under this code. The bot could not answer one person and apologised to them; no data was changed. Errors of this type will not be reported again today.
 error-quarantined = <b>The bot skipped an incoming message that made it fail three times.</b>

@@ -13,6 +13,8 @@ import structlog
 
 from bot.features.groups import events as groups
 from bot.features.groups.models import GroupCommand, GroupEvent, GroupPress
+from bot.features.home.views import menu_button
+from bot.features.inbox.views import write_button
 from bot.framework.app_context import AppContext
 from bot.framework.callbacks import is_marked_permanent
 from bot.framework.email_links import load_link_actor
@@ -23,7 +25,7 @@ from bot.framework.messages import ERROR_NOTICE
 from bot.framework.permissions import Actor, Permission, load_actor
 from bot.framework.records.copies import reopen_address
 from bot.framework.request import Context, Request, Sender
-from bot.framework.screen import Screen, Text, screen
+from bot.framework.screen import Marker, Screen, Text, screen
 from bot.lib.address import EMAIL, Address, telegram_address
 from bot.runtime.inbound.events import (
     ButtonPress,
@@ -265,7 +267,7 @@ class Dispatcher:
 
         def unit(store: Store) -> None:
             context = Context(self._now(), store, self._app)
-            notice = screen(text).titled_for_email(Text("email-title-problem"))
+            notice = screen(text).titled_for_email(Text("email-title-problem")).marked(Marker.ERROR)
             context.notify_organisers(notice, kind=ERROR_NOTICE, key=key)
 
         await self._database.transaction(unit)
@@ -400,11 +402,11 @@ class Dispatcher:
             with store.savepoint():
                 request = self._build_request(store, incoming.sender, now)
                 notice = screen(Text.of("error-notice", code=error_code, kind=type(error).__name__))
-                notice = notice.titled_for_email(Text("email-title-problem"))
+                notice = notice.titled_for_email(Text("email-title-problem")).marked(Marker.ERROR)
                 daily_key = f"{type(error).__name__}:{request.today.isoformat()}"
                 request.notify_organisers(notice, kind=ERROR_NOTICE, key=daily_key)
             with store.savepoint():  # the organisers are told even if the apology fails
-                apology = _alert_or_message(Text.of("error-reply", code=error_code), incoming.event)
+                apology = _apology_screen(request, incoming, error_code)
                 return self._build_reply(request, apology, incoming.event)
         except BaseException as reply_error:
             if is_unavailable(reply_error):
@@ -415,8 +417,19 @@ class Dispatcher:
         # Even the person could not be loaded, so this apology needs no database.
         language = language_from_code(incoming.sender.language_code, self._app.default_language)
         text = Text.of("error-reply", code=error_code)
-        rendered = self._app.renderer.render(screen(text), language)
+        rendered = self._app.renderer.render(screen(text).marked(Marker.ERROR), language)
         return Reply(rendered, send_as_new=True, language=language)
+
+
+def _apology_screen(request: Request, incoming: IncomingUpdate, error_code: str) -> Screen:
+    """Return a new message for a private chat, so that its code and the pressed buttons stay."""
+    text = Text.of("error-reply", code=error_code)
+    if incoming.is_from_group or not request.is_in_chat:
+        return _alert_or_message(text, incoming.event)
+    apology = Screen((text,), (menu_button(),), marker=Marker.ERROR, send_as_new=True)
+    if request.actor.person_id is None or request.actor.is_organiser:
+        return apology
+    return apology.prepend_buttons(write_button())
 
 
 def _alert_or_message(text: Text, event: InboundEvent) -> Screen:

@@ -67,8 +67,9 @@ async def test_callback_error_rolls_back_and_is_reported(world: World, log: io.S
     card = world.screen(users.ORGANISER)
     break_route(world, AcceptApplication)
     await world.presses(users.ORGANISER, ru("application-accept"))
-    error_text = world.alert(users.ORGANISER)
-    assert "Не получилось: у нас ошибка. Ничего не изменилось и не потеряно" in error_text
+    [apology] = world.find_messages(users.ORGANISER, "error-reply", code=...)
+    error_text = apology["text"]
+    assert world.find_message_with_button(users.ORGANISER, ru("application-accept"))
     assert await world.rows("SELECT COUNT(*) FROM organisations") == [(0,)]
     assert await world.rows("SELECT status FROM applications") == [("pending",)]
     assert "Заявка принята" not in world.screen(APPLICANT)
@@ -85,14 +86,15 @@ async def test_command_error_is_reported_in_the_chat(world: World) -> None:
     await start_and_consent(world, users.STRANGER)
     break_route(world, "help")
     error_text = await world.says(users.STRANGER, "/help")
-    assert "сообщите организаторам код" in error_text
+    assert "назовите организаторам код" in error_text
+    assert world.keyboard(users.STRANGER) == [[ru("inbox-write")], [ru("menu-button")]]
     assert TOKEN not in error_text
-    assert "Степан Прохожий" in await world.says(users.STRANGER, "/menu"), "the rest works"
+    assert ru("menu-newcomer") in await world.says(users.STRANGER, "/menu"), "the rest works"
 
 
 async def test_unknown_users_get_the_error_message_in_their_language(world: World) -> None:
     break_route(world, "start")
-    assert "Something went wrong" in await world.starts(users.FOREIGNER)
+    assert "the fault is ours" in await world.starts(users.FOREIGNER)
     assert "у нас ошибка" in await world.starts(users.STRANGER)
 
 
@@ -136,8 +138,8 @@ async def test_failed_update_does_not_block_other_updates(world: World) -> None:
     world.telegram.say(users.STRANGER, "/menu")
     world.telegram.say(APPLICANT, "/menu")
     await world.settle()
-    assert "Степан Прохожий" in world.screen(users.STRANGER)
-    assert "Анна Демидова" in world.screen(APPLICANT)
+    assert ru("menu-newcomer") in world.screen(users.STRANGER)
+    assert ru("menu-newcomer") in world.screen(APPLICANT)
 
 
 async def test_failure_while_reporting_an_error_does_not_block_others(
@@ -156,7 +158,7 @@ async def test_failure_while_reporting_an_error_does_not_block_others(
     world.telegram.say(APPLICANT, "/menu")
     world.telegram.say(users.STRANGER, "/menu")
     await world.settle()
-    assert "Степан Прохожий" in world.screen(users.STRANGER)
+    assert ru("menu-newcomer") in world.screen(users.STRANGER)
     assert await world.rows("SELECT COUNT(*) FROM handled_updates WHERE error_code <> ''") == [(1,)]
     assert "error reply failed" in log.getvalue()
     assert TOKEN not in log.getvalue()

@@ -49,7 +49,7 @@ async def test_burst_of_commands_gets_one_warning(world: World) -> None:
         world.telegram.say(USER, "/menu")
     await world.settle()
     menu, *other_menus, last = [m["text"] for m in world.messages(USER)[before:]]
-    assert "Степан Прохожий" in menu
+    assert ru("menu-newcomer") in menu
     assert last == WARNING
     assert len(other_menus) < 20, "a newer menu replaces an unsent one"
 

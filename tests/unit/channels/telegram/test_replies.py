@@ -58,7 +58,7 @@ async def test_reply_is_retried_through_many_temporary_failures(world: World) ->
     world.telegram.faults.add(Fault("429", method="sendmessage", times=7, retry_after=600))
     assert "Как здесь всё устроено" in await world.says(users.STRANGER, "/help")
     world.telegram.faults.add(Fault("unreachable", times=20))
-    assert "Степан Прохожий" in await world.presses(users.STRANGER, ru("menu-button"))
+    assert ru("menu-newcomer") in await world.presses(users.STRANGER, ru("menu-button"))
 
 
 async def test_delivered_receipt_is_not_repeated_by_the_outbox(world: World) -> None:
