@@ -13,7 +13,7 @@ label-inbox_text = Text
 question-inbox_files = <b>Files</b>
 label-inbox_files = Files
 inbox-empty-message = Write a text or attach a file.
-inbox-offer = ✉️ <b>Send this to the organisers?</b>
+inbox-offer = <b>Send this to the organisers?</b>
     So far nobody has received it.
 inbox-offer-tasks = To vote or to answer an invitation, use its buttons: they are in “My tasks”.
 inbox-offer-staff = To write to a person, reply to their message.
@@ -21,8 +21,9 @@ inbox-unsent = This message has not gone to anybody yet.
 inbox-send = Send to the organisers
 inbox-search = Search for it
 inbox-tasks = My tasks · { $count }
-inbox-sent = ✉️ <b>The organisers have your message</b>
+inbox-sent = <b>The organisers have your message</b>
     Their answer will come here.
+inbox-sent-toast = Sent
 inbox-sent-from-page = <b>Sent to the organisers.</b>
 inbox-not-a-vote = <b>This is not a vote:</b> words cannot cast one. Open the ballot and choose an option.
 inbox-to-ballot = Open the ballot
@@ -35,7 +36,7 @@ inbox-answer-heading = { $count ->
         [0] Message from the organisers
        *[other] The organisers’ answer
     }
-inbox-you-wrote = You wrote:
+inbox-you-wrote = <b>You wrote</b>
     <blockquote>{ $text }</blockquote>
 
 ## For staff
@@ -93,7 +94,8 @@ inbox-quoted = In reply to:
     <blockquote>{ $text }</blockquote>
 inbox-continued = { $text }
 
-    This is the start. Press “Open” to read it all.
+    This is only the start.
+inbox-read-all = Read it all
 inbox-unverified = The sender is not verified
 inbox-unverified-hint = Anybody could have written this email. Telephone before you act on it or open its files. An answer goes to the address on the card.
 inbox-cannot-vote = This message does not count in the ballot.

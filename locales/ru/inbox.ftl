@@ -13,7 +13,7 @@ label-inbox_text = Текст
 question-inbox_files = <b>Файлы</b>
 label-inbox_files = Файлы
 inbox-empty-message = Напишите текст или приложите файл.
-inbox-offer = ✉️ <b>Отправить это организаторам?</b>
+inbox-offer = <b>Отправить это организаторам?</b>
     Пока сообщение никому не ушло.
 inbox-offer-tasks = Голосовать и отвечать на приглашения нужно кнопками: они в «Моих задачах».
 inbox-offer-staff = Чтобы написать человеку, ответьте на его сообщение.
@@ -21,8 +21,9 @@ inbox-unsent = Это сообщение пока никому не отправ
 inbox-send = Отправить организаторам
 inbox-search = Найти это
 inbox-tasks = Мои задачи · { $count }
-inbox-sent = ✉️ <b>Передали организаторам</b>
+inbox-sent = <b>Передали организаторам</b>
     Ответ придёт сюда.
+inbox-sent-toast = Отправлено
 inbox-sent-from-page = <b>Отправлено организаторам.</b>
 inbox-not-a-vote = <b>Это не голос:</b> словами голосовать нельзя. Откройте голосование и выберите вариант.
 inbox-to-ballot = К голосованию
@@ -35,7 +36,7 @@ inbox-answer-heading = { $count ->
         [0] Сообщение от организаторов
        *[other] Ответ организаторов
     }
-inbox-you-wrote = Вы писали:
+inbox-you-wrote = <b>Вы писали</b>
     <blockquote>{ $text }</blockquote>
 
 ## For staff
@@ -94,7 +95,8 @@ inbox-quoted = В ответ на:
     <blockquote>{ $text }</blockquote>
 inbox-continued = { $text }
 
-    Это начало. Чтобы прочитать всё, нажмите «Открыть».
+    Это только начало.
+inbox-read-all = Прочитать целиком
 inbox-unverified = Отправитель не подтверждён
 inbox-unverified-hint = Письмо мог написать кто угодно. Прежде чем выполнять просьбу или открывать файлы, позвоните. Ответ уйдёт на адрес из карточки.
 inbox-cannot-vote = В голосовании это сообщение не учитывается.

@@ -15,14 +15,17 @@ from bot.framework.routing import Routes
 from bot.framework.screen import (
     Block,
     Button,
+    Closing,
     Figure,
     Figures,
     Heading,
     Icon,
+    Marker,
     Row,
     Screen,
     Table,
     Text,
+    Unfolded,
     screen,
 )
 from bot.lib.refusal import Refusal
@@ -40,7 +43,7 @@ _CONSEQUENCES = (
     Text("restored-sign-in-methods"),
 )
 
-routes = Routes(Permission.MANAGE)
+routes = Routes(Permission.MANAGE, marker=Marker.ERROR)
 
 
 @routes.job(RESTORE_NOTICE_JOB)
@@ -49,7 +52,8 @@ def notify_organisers_of_restore(job: JobContext) -> None:
 
     If none are held, no decision is needed and the hold ends at once.
     """
-    job.notify_organisers(show_held_messages(job), kind=RESTORE_NOTICE, key=job.key)
+    notice = show_held_messages(job).marked(Marker.ERROR)
+    job.notify_organisers(notice, kind=RESTORE_NOTICE, key=job.key)
     if not job.store.held_messages.count_by_subject_type():
         job.store.held_messages.release_all()
 
@@ -65,7 +69,7 @@ def show_held_messages(context: Context) -> Screen:
         Heading(
             Text("restored"), summary=Text.of("restored-copy", copied=repository.get_backup_time())
         ),
-        Table(_CONSEQUENCES, Row),
+        Unfolded(Table(_CONSEQUENCES, Row)),
     ]
     counts = _count_by_record_type(context)
     if not counts:
@@ -83,7 +87,7 @@ def show_held_messages(context: Context) -> Screen:
     send = Button(Text("restored-send"), callbacks.SendHeldMessages(timestamp))
     discard = Button(Text("restored-drop"), callbacks.DiscardHeldMessages(timestamp))
     buttons = [send, discard.as_destructive(), menu_button()]
-    return screen(*blocks, Text("restored-choice"), buttons=buttons)
+    return screen(*blocks, Closing(Text("restored-choice")), buttons=buttons)
 
 
 def _count_by_record_type(context: Context) -> Counter[str | None]:

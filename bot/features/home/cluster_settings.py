@@ -108,7 +108,7 @@ def show_cluster_settings(request: Request) -> Screen:
     edit = Button(Text("record-edit"), callbacks.EditClusterSettings())
     return screen(
         *blocks,
-        buttons=[edit.as_primary(), views.menu_button()],
+        buttons=[edit.as_primary(), views.back_to_settings_button()],
         source=callbacks.ShowClusterSettings(),
     )
 

@@ -9,7 +9,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.features.home import callbacks, failed_jobs
-from bot.features.home.views import menu_button
+from bot.features.home.views import back_to_settings_button
 from bot.framework.messages import ERROR_NOTICE
 from bot.framework.permissions import Permission
 from bot.framework.problems import Problem
@@ -21,6 +21,7 @@ from bot.framework.screen import (
     Callout,
     Heading,
     Icon,
+    Marker,
     Row,
     Screen,
     ShortTime,
@@ -92,7 +93,7 @@ def show_status(request: Request) -> Screen:
     if len(given_up) > 1:
         run_all = Button(Text("status-run-all-again"), callbacks.RunJobAgain(ALL_JOBS))
         buttons.append(run_all.as_primary())
-    buttons.append(menu_button())
+    buttons.append(back_to_settings_button())
     return screen(*blocks, buttons=buttons, source=callbacks.ShowStatus())
 
 
@@ -134,12 +135,13 @@ def _effect(code: str) -> Text:
 
 def problem_notice(code: str, since: datetime) -> Screen:
     """Return the notice to staff of a problem whose `code` is one of NOTICED_BY_MEMBERS."""
-    return screen(
+    notice = screen(
         Heading(_effect(code)),
         Text.of("status-since", since=since),
         Text.of("status-advice", code=code),
         buttons=[Button(Text("status"), callbacks.ShowStatus())],
-    ).introduced_for_email(Text("email-problem"))
+    )
+    return notice.marked(Marker.ERROR).introduced_for_email(Text("email-problem"))
 
 
 def recovery_notice(code: str, since: datetime) -> Screen:

@@ -16,6 +16,7 @@ from bot.framework.screen import (
     Button,
     Callout,
     Capitalised,
+    Folded,
     Heading,
     Icon,
     Options,
@@ -53,8 +54,8 @@ def chat_help_screen(commands: Sequence[str], write_button: Button | None) -> Sc
     return screen(
         Heading(Text("help-title")),
         Text("help"),
-        Table(commands, to_row),
         Text("help-not-advice"),
+        Folded(Table(commands, to_row, caption=Text("help-commands"))),
         buttons=[write_button, menu_button()],
         source=callbacks.ShowHelp(),
     )
@@ -92,10 +93,14 @@ def languages_screen(current: Language) -> Screen:
     return screen(
         Heading(Text("menu-language")),
         Options(Text("start-choose"), buttons),
-        buttons=[menu_button()],
+        buttons=[back_to_settings_button()],
         source=callbacks.ShowLanguages(),
     )
 
 
 def menu_button() -> Button:
     return Button(Text("menu-button"), callbacks.ShowMenu()).as_back()
+
+
+def back_to_settings_button() -> Button:
+    return Button(Text("form-back"), callbacks.ShowSettingsMenu()).as_back()

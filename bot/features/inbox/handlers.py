@@ -43,6 +43,7 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
+    by_channel,
     lines,
     screen,
 )
@@ -137,7 +138,7 @@ def show_inbox(request: Request) -> Screen:
     return screen(
         Heading(Text("menu-messages")),
         nothing_waits,
-        Table(items, to_row),
+        Table(items, to_row, in_chat=Table(items, partial(views.chat_list_row, request))),
         buttons=[*list_tabs(request, callbacks.ShowInbox()), menu_button()],
         source=callbacks.ShowInbox(),
     )
@@ -152,7 +153,8 @@ def show_item(request: Request, inbox_item: InboxItem) -> Screen:
 
     conversation: list[Block] = []
     if link is not None:
-        conversation.append(Heading(Text("inbox-thread"), link=Button(link.kind, link.show)))
+        caption = by_channel(elsewhere=Text("inbox-thread"))
+        conversation.append(Heading(caption, link=Button(link.kind, link.show)))
     conversation.append(views.thread(request, item, request.store.inbox.list_answers(item.id)))
     blocks = views.with_context(item, conversation)
     if filed_choices:
@@ -301,7 +303,8 @@ def send_held(request: Request, inbox_item: InboxItem) -> Screen:
     if inbox_item.state is ItemState.HELD:
         receipt = services.send_held(request, inbox_item)
         redrawn = replace(receipt.append_buttons(menu_button()), edit_in_place=True)
-        return _above_open_form(request, receipt) or redrawn
+        shown = _above_open_form(request, receipt) or redrawn
+        return shown.with_toast(Text("inbox-sent-toast"))
     return show_offer(request, inbox_item)
 
 

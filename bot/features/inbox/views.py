@@ -19,6 +19,7 @@ from bot.features.inbox.choices import (
 from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.framework.callbacks import Callback
 from bot.framework.chat_layout.keyboard import fill_rows
+from bot.framework.dates import local_day
 from bot.framework.permissions import Permission
 from bot.framework.records import access, copies
 from bot.framework.records.declaration import type_of
@@ -37,6 +38,7 @@ from bot.framework.screen import (
     Heading,
     Icon,
     Look,
+    Marker,
     Markup,
     Meta,
     Options,
@@ -46,6 +48,7 @@ from bot.framework.screen import (
     Status,
     Table,
     Text,
+    Unfolded,
     Value,
     joined,
     lines,
@@ -155,6 +158,12 @@ def list_row(context: Context, item: InboxItem, link: SubjectLink | None) -> Row
     )
 
 
+def chat_list_row(context: Context, item: InboxItem) -> Row:
+    """Return an item with one short detail. Its card has the organisation and the subject."""
+    detail = joined(sender_name(item), local_day(context, item.written_at))
+    return replace(list_row(context, item, None), details=[detail])
+
+
 def formatted(html: str) -> Text | None:
     return Text.of("as-is", text=Markup(html)) if html else None
 
@@ -181,7 +190,7 @@ def with_context(item: InboxItem, content: Sequence[Block | None]) -> list[Block
         blocks.append(Text.of("inbox-quoted", text=item.quoted))
     blocks += content
     if item.subject_type in VOTING_TYPES:
-        blocks.append(Text("inbox-cannot-vote"))
+        blocks.append(Unfolded(Text("inbox-cannot-vote")))
     return blocks
 
 
@@ -225,7 +234,7 @@ def action_buttons(context: Context, item: InboxItem) -> list[Button]:
     if entry_button := figures.find_entry_button(context, item):
         buttons.append(entry_button)
     buttons.append(Button(label, callbacks.SetItemClosed(item.id, int(is_open))))
-    return buttons
+    return [button.in_row(1) for button in buttons]
 
 
 def describe_choice(context: Context, choice: FilingChoice) -> Text:
@@ -287,12 +296,15 @@ def staff_notice(context: Context, item: InboxItem, choices: Sequence[FilingChoi
     words = strip_html(item.html)
     is_long = len(words) > MAX_NOTICE_CHARS
     text = formatted(item.html)
-    if is_long:
-        text = Text.of("inbox-continued", text=shorten(words, MAX_NOTICE_CHARS))
+    show = callbacks.ShowInboxItem(item.id)
+    to_card = Button(Text("record-open"), show).not_in_chat()
     if len(choices) > MAX_CHOICE_ROWS and not _fit_as_buttons(context, choices):
         choices = ()
+        to_card = Button(Text("inbox-file-as"), show)
+    if is_long:
+        text = Text.of("inbox-continued", text=shorten(words, MAX_NOTICE_CHARS))
+        to_card = Button(Text("inbox-read-all"), show)
     filing = filing_part(context, item, choices)
-    show = callbacks.ShowInboxItem(item.id)
     # A refresh cannot edit a notice that is cut short or has files.
     live = None if is_long or item.files else show
     notice = screen(
@@ -300,10 +312,10 @@ def staff_notice(context: Context, item: InboxItem, choices: Sequence[FilingChoi
         *with_context(item, [text]),
         *filing.blocks,
         Attachments(item.files),
-        buttons=[*action_buttons(context, item), Button(Text("record-open"), show)],
+        buttons=[*action_buttons(context, item), to_card],
         live=live,
     )
-    return notice.introduced_for_email(Text("email-inbox-item"))
+    return notice.marked(Marker.MESSAGE).introduced_for_email(Text("email-inbox-item"))
 
 
 def notice_without_words(context: Context, item: InboxItem) -> Screen:
@@ -335,7 +347,7 @@ def offer(request: Request, held: InboxItem) -> Screen:
         blocks.append(Text("inbox-offer-staff"))
     elif task_count:
         blocks.append(Text("inbox-offer-tasks"))
-    return screen(*blocks, buttons=buttons)
+    return screen(*blocks, buttons=buttons).marked(Marker.MESSAGE)
 
 
 def receipt(request: Request, item: InboxItem) -> Screen:
@@ -357,7 +369,8 @@ def receipt(request: Request, item: InboxItem) -> Screen:
     if item.is_unverified:
         blocks.append(Text("inbox-unverified-own"))
     heading = Heading(Text("email-title-inbox-receipt"), summary=Text("email-inbox-receipt"))
-    return screen(*blocks, buttons=buttons).reworded_for_email(heading, *blocks[1:])
+    shown = screen(*blocks, buttons=buttons).marked(Marker.MESSAGE)
+    return shown.reworded_for_email(heading, *blocks[1:])
 
 
 def reply_receipt(request: Request, item: InboxItem) -> Screen:
@@ -386,7 +399,7 @@ def _list_answer_buttons(context: Context, record: Record, person_id: int) -> li
 def answer_notice(context: Context, item: InboxItem, answer: InboxAnswer) -> Screen:
     """Return an answer as its recipient gets it. Only an email names the organiser."""
     heading = Heading(Text.of("inbox-answer-heading", count=item.message_count))
-    blocks: list[Block | None] = [heading, formatted(answer.html)]
+    blocks: list[Block | None] = [heading, Unfolded(formatted(answer.html))]
     facts: dict[str, Value] = {}
     link = find_subject_link(context, item.subject)
     if link is not None:
@@ -397,5 +410,5 @@ def answer_notice(context: Context, item: InboxItem, answer: InboxAnswer) -> Scr
         quotation = shorten(words, MAX_QUOTE_CHARS)
         blocks.append(Text.of("inbox-you-wrote", text=quotation))
         facts["email-you-wrote"] = quotation
-    notice = screen(*blocks, buttons=[write_button()])
+    notice = screen(*blocks, buttons=[write_button()]).marked(Marker.MESSAGE)
     return notice.reworded_for_email(heading, formatted(answer.html), Facts(facts))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from bot.features.home.views import menu_button
 from bot.features.inbox.callbacks import SearchForItem
 from bot.features.inbox.models import InboxItem, ItemState
 from bot.features.inbox.views import send_button, write_button
@@ -30,7 +31,9 @@ def show_search(request: Request) -> Screen:
     has_full_match = any(hit.word_count == len(results.terms) for hit in results.hits)
     if request.query and not has_full_match and not request.actor.is_organiser:
         shown = shown.prepend_buttons(write_button().as_primary())
-    return replace(shown, source=callbacks.ShowSearch())
+    # The offer that it replaces is permanent, and such a message has no row for the way back.
+    shown = shown.append_buttons(menu_button().as_fallback())
+    return replace(shown.append_buttons(menu_button()), source=callbacks.ShowSearch())
 
 
 def _show_section(request: Request, section: Section) -> Screen:
@@ -50,6 +53,8 @@ def show_results(request: Request, inbox_item: InboxItem, callback: SearchForIte
     shown = views.results_screen(text, services.search(request, text, sections), sections)
     if inbox_item.state is ItemState.HELD and inbox_item.answered_item_id is None:
         shown = shown.append_buttons(send_button(inbox_item).as_fallback())
+    # The offer that it replaces is permanent, and such a message has no row for the way back.
+    shown = shown.append_buttons(menu_button().as_fallback())
     return replace(shown, source=callback, edit_in_place=True)
 
 

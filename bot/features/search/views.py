@@ -13,7 +13,6 @@ from bot.features.assembly import callbacks as assembly
 from bot.features.assembly.decisions.wording import decision_source
 from bot.features.cooperation.callbacks import ShowProject
 from bot.features.documents.callbacks import ShowDocument
-from bot.features.home.views import menu_button
 from bot.features.people.callbacks import (
     ShowEverybody,
     ShowListing,
@@ -110,7 +109,7 @@ def results_screen(text: str, results: Results, sections: Sequence[Section]) -> 
         heading = Heading(Text("search"))
         if_empty = Callout("neutral", Text("search-what"), text=Text("search-hint"))
     if not results.hits:
-        return screen(heading, if_empty, buttons=[menu_button()])
+        return screen(heading, if_empty)
 
     to_row = partial(_hit_row, results=results, sections=sections)
     best_word_count = results.hits[0].word_count
@@ -131,7 +130,7 @@ def results_screen(text: str, results: Results, sections: Sequence[Section]) -> 
         blocks.append(Table(hits, to_row, caption=captions[kind]))
     for kind, hits in _group_by_kind(others).items():
         blocks.append(Table(hits, to_row, caption=_caption("search-group-partial", kind, hits)))
-    return screen(*blocks, buttons=[menu_button()])
+    return screen(*blocks)
 
 
 def _hit_row(hit: Hit, results: Results, sections: Sequence[Section]) -> Row:

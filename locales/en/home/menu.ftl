@@ -33,6 +33,7 @@ help = To find something, type a few words: “when is the meeting?”, “agend
 
     Ask the organisers about applications and decisions. If you are shown an error code, pass it on to them.
 help-line = /{ $command } — { $does }
+help-commands = Commands
 menu-participants = Participants
 menu-decisions = Decisions
 menu-messages = Messages

@@ -96,7 +96,7 @@ async def test_the_footer_switches_the_language_and_stays_on_the_page(cluster: W
     await page.opens("/help")
     assert en("help-title") in await page.presses(ru("language-en"))
     assert page.url == "/help"
-    assert en("menu-tasks") in await cluster.says(MEMBER, "/menu") + str(cluster.labels(MEMBER))
+    assert en("menu-meetings") in await cluster.says(MEMBER, "/menu") + str(cluster.labels(MEMBER))
 
 
 async def test_the_website_shows_no_chat_commands(cluster: World) -> None:

@@ -34,12 +34,10 @@ async def test_organiser_accepts_an_application_from_tasks(world: World) -> None
     assert "хочет вступить" not in await world.says(users.ORGANISER, "/desk")
 
 
-async def test_tasks_is_the_first_menu_button(world: World) -> None:
+async def test_an_empty_list_says_that_nothing_is_needed(world: World) -> None:
     await register_organisers(world)
     await admit_organisation(world, users.participant(2))
-    await world.says(users.APPLICANT, "/menu")
-    assert world.labels(users.APPLICANT)[0] == ru("menu-tasks")
-    assert "Сейчас от вас ничего не нужно" in await world.presses(users.APPLICANT, ru("menu-tasks"))
+    assert (await world.says(users.APPLICANT, "/desk")).count(ru("task-empty")) == 1
 
 
 async def test_draft_can_be_deleted_from_tasks(world: World) -> None:
@@ -51,7 +49,7 @@ async def test_draft_can_be_deleted_from_tasks(world: World) -> None:
     await world.presses(users.ORGANISER, ru("meeting-new"))
     await world.says(users.ORGANISER, "Совет кластера")
     assert "черновик\nСозыв собрания" in await world.says(users.ORGANISER, "/desk")
-    assert world.labels(users.ORGANISER)[1:3] == [ru("form-resume"), ru("task-delete")]
+    assert world.keyboard(users.ORGANISER)[1] == ["2. Продолжить", "2. Удалить"]
     await world.presses(users.ORGANISER, ru("task-delete"), ru("form-yes-delete"))
     assert "черновик" not in await world.says(users.ORGANISER, "/desk")
 

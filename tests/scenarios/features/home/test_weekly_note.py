@@ -20,7 +20,7 @@ from bot.framework.screen import Text
 from bot.lib.address import EMAIL, telegram_address
 from tests.support import users
 from tests.support.labels import ru
-from tests.support.steps import absentee, assembly, documents, inbox, meetings, minutes, roadmap
+from tests.support.steps import absentee, assembly, inbox, meetings, minutes, roadmap
 from tests.support.steps.accounts import open_world_with_mail
 from tests.support.steps.backups import restart_from_backup, take_backup
 from tests.support.steps.emails import email_links, email_text, link_email, open_email_world
@@ -28,7 +28,6 @@ from tests.support.steps.people import as_organiser, list_by_email, submit_appli
 from tests.support.steps.records import wait
 from tests.support.steps.staff import remove_organiser
 from tests.support.steps.voters import VOTER_BASE, add_voters
-from tests.support.steps.voting import vote
 from tests.support.users import ORGANISER, SECOND_ORGANISER
 from tests.support.web_client import WebSite
 from tests.support.world import World
@@ -171,34 +170,26 @@ async def test_an_empty_cluster_gets_no_note(world: World) -> None:
     assert list_notes(world) == []
 
 
-async def test_the_application_leads_and_the_counts_come_last(waiting: World) -> None:
+async def test_the_application_leads_and_its_number_opens_it(waiting: World) -> None:
     world = waiting
     await add_waiting_thing(world, "message")
     await add_milestone(world, "Подать заявку", roadmap.STAFF, "12.03.2026")
-    deadline = {ru("label-absentee_open_until"): "20.03.2026 18:00"}
-    [ballot] = (await absentee.send_vote(world, fields=deadline)).ballots
-    await vote(world, MEMBER, ballot, ru("ballot-choice-for"))
-    await documents.add_document(world, documents.strategy_file())
-    await documents.open_review(world, "25.03.2026")
     await go_to(world, TUESDAY)
 
     [note] = list_notes(world)
-    assert note.startswith("Вас ждут 3 дела")
+    assert note.startswith("Вас ждут 3 задачи")
     assert await as_organiser(world, my_tasks.count_tasks) == 3
     parts = [
         APPLICANT_NAME,
         "Подать заявку",
         "филиал",
-        ru("note-answers"),
-        f"{absentee.QUESTION}\n1 из 2 проголосовала · До 20 марта",
-        "0 из 2 ответили · До 25 марта",
     ]
     positions = [note.index(part) for part in parts]
     assert positions == sorted(positions)
     assert note.count("Подать заявку") == 1
-    assert world.labels(ORGANISER)[0] == ru("task-application-button")
+    assert world.keyboard(ORGANISER) == [["1", "2", "3"], [ru("menu-tasks")]]
 
-    await world.presses_keys(ORGANISER, "task-application-button", "application-accept")
+    await world.presses(ORGANISER, "1", ru("application-accept"))
     assert list_notes(world) == [note], "it stays, for its other buttons"
 
 
@@ -216,9 +207,9 @@ async def test_three_hundred_tasks_make_a_short_note_that_hides_no_kind(
     monkeypatch.setattr(my_tasks, "list_tasks", list_many)
     await go_to(waiting, TUESDAY)
     [note] = list_notes(waiting)
-    assert note.startswith("Вас ждут 300 дел")
+    assert note.startswith("Вас ждут 300 задач")
     assert ru("task-minutes-issue") in note
-    assert "И ещё 295 дел" in note
+    assert "И ещё 296 задач" in note
     assert ru("task-draft") not in note
     assert len(note.split()) <= 120
 
@@ -232,11 +223,11 @@ async def test_late_milestone_leads_and_far_ones_are_left_out(
     await go_to(cluster, TUESDAY)
 
     [note] = list_notes(cluster)
-    assert note.startswith("Вас ждут 2 дела")
-    assert f"Собрать сведения\nООО «{roadmap.OWNER_NAME}» · срок прошёл 5 марта" in note
+    assert note.startswith("Вас ждут 2 задачи")
+    assert "Собрать сведения\nСрок прошёл 5 марта" in note
     assert note.index("Собрать сведения") < note.index("Снять зал")
     assert "Подать заявку" not in note
-    await cluster.presses(ORGANISER, ru("menu-tasks"))
+    await cluster.presses(ORGANISER, "Собрать сведения")
     assert roadmap.OWNER_NAME in await cluster.presses(ORGANISER, ru("call-list-button"))
 
 
@@ -256,12 +247,14 @@ async def test_a_busy_week_fits_a_phone_and_only_the_email_has_the_counts(tmp_pa
             assert words in note or thing == "coming milestone", "three others come before it"
         assert "Каталог" in note
         assert ru("note-answers") not in note
-        assert len(re.findall(r"[^\W\d]\S*", note)) <= 120
+        assert len(re.findall(r"[^\W\d]\S*", world.unfolded(ORGANISER))) <= 120
 
         emails = world.mail.emails_to(STAFF_EMAIL)
         [email] = [email for email in emails if ru("note-title") in email["Subject"]]
         assert WORDS_BY_THING["coming milestone"] in email_text(email)
-        assert ru("note-answers") in email_text(email)
+        counts = email_text(email).partition(ru("note-answers"))[2]
+        assert meetings.TITLE in counts
+        assert ru("email-count", done=0, total=2) in counts
 
 
 async def test_every_emailed_link_leads_through_sign_in_to_its_page(tmp_path: Path) -> None:

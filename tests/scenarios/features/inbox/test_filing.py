@@ -115,7 +115,7 @@ async def test_reply_to_a_ballot_is_no_vote_and_offers_its_button(cluster: World
     await wait(cluster)
     assert "Это не голос" in await reply_to_newest(cluster, ANNA, ru("ballot-choice-for"))
     assert "не учитывается" in await let_staff_hear(cluster)
-    assert cluster.labels(ORGANISER) == [ru("inbox-answer"), ru("inbox-close"), ru("record-open")]
+    assert cluster.labels(ORGANISER) == [ru("inbox-answer"), ru("inbox-close"), ru("inbox-file-as")]
     assert await cluster.rows("SELECT 1 FROM votes") == []
     await cluster.presses(ANNA, ru("inbox-to-ballot"))
     assert ru("ballot-choice-for") in cluster.labels(ANNA)
