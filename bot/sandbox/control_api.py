@@ -20,12 +20,13 @@ from bot.framework.i18n import Language
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo.cluster import find_group
 from bot.sandbox.demo.content import load_content
-from bot.sandbox.demo.hints import Hint, open_hint
+from bot.sandbox.demo.hints import Hint, open_hint, prepare_outcome
 from bot.sandbox.event_stream import EventStreams
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.models import Json, Message, StoredFile
 from bot.sandbox.transcript import format_transcript
+from storage.database import Database
 
 INLINE_IMAGE_TYPES = frozenset({"image/png", "image/jpeg", "image/gif", "image/webp"})
 MAX_UPLOAD_BYTES = 21 * 1024 * 1024
@@ -68,6 +69,8 @@ class DemoInfo:
     """False while the demo is being seeded or loaded."""
     failure: str = ""
     """Why the demo that the page asked for could not be filled."""
+    database: Database | None = None
+    """That of the running demo."""
 
 
 @dataclass(frozen=True)
@@ -102,6 +105,7 @@ class ControlApi:
             ("POST", "/reset", self.restart_demo),
             ("POST", "/language/{language}", self.restart_demo),
             ("POST", "/hints/{name}", self.follow_hint),
+            ("POST", "/hints/{name}/outcome", self.show_outcome),
             ("GET", "/events", self.streams.open_stream),
         ]
         upload = Route(
@@ -141,6 +145,17 @@ class ControlApi:
         person_id = open_hint(self.telegram, hint)
         chat_id = find_group(self.telegram) if hint.is_in_group else person_id
         return JSONResponse({"person": person_id, "chat": chat_id})
+
+    async def show_outcome(self, request: Request) -> Response:
+        """Bring about what a member gets from a hint's job; return that `person`."""
+        if self.demo.database is None or not self.demo.is_ready:
+            raise HTTPException(409, "the demo is not running")
+        name = request.path_params["name"]
+        person_id, wait = await prepare_outcome(name, self.telegram, self.demo.database)
+        if wait > timedelta():
+            self.clock.advance(wait)
+            self.telegram.notify_change("clock")
+        return JSONResponse({"person": person_id})
 
     async def show_person(self, request: Request) -> Response:
         """Return a person's chat list and the last `?limit` (100) messages of `?chat`."""

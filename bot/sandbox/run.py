@@ -194,6 +194,7 @@ class Sandbox:
         self._autosave_task = asyncio.create_task(self._persistence.autosave())
         is_empty = (self._data_dir / READY_FILE).read_bytes() == b"empty"
         self._demo.guide = list_hints(is_empty=is_empty)
+        self._demo.database = self._app.database
         self._demo.is_ready = True
         self._telegram.notify_change("people")
 

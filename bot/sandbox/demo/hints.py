@@ -3,13 +3,18 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from datetime import datetime, timedelta
 
 from bot.features.assembly.callbacks import NewMeeting, ShowBallot
-from bot.features.people.callbacks import GiveConsent, StartApplication
+from bot.features.people.callbacks import AcceptApplication, GiveConsent, StartApplication
 from bot.features.roadmap.callbacks import ShowActionItem
 from bot.framework.callbacks import CallbackCodec
+from bot.framework.records.models import CORRECTION_WINDOW
+from bot.lib.address import telegram_address
 from bot.sandbox.demo.cluster import NEWCOMER, ORGANISERS, REPRESENTATIVE_ID_BASE
 from bot.sandbox.telegram.fake import FakeTelegram
+from storage.database import Database
+from storage.store import Store
 
 UNDECIDED_VOTER = REPRESENTATIVE_ID_BASE + 20
 LEGAL_FORM_BALLOT_ID = 10
@@ -60,8 +65,7 @@ def open_hint(telegram: FakeTelegram, hint: Hint) -> int:
         return hint.person
     person = telegram.get_person(hint.person)
     if person.id == NEWCOMER and person.started:
-        everybody = telegram.data.people.values()
-        namesakes = [other for other in everybody if other.name.startswith(person.name)]
+        namesakes = _list_newcomers(telegram)
         person = telegram.add_person(
             person.name, last_name=str(len(namesakes) + 1), language_code=person.language_code
         )
@@ -76,3 +80,46 @@ def open_hint(telegram: FakeTelegram, hint: Hint) -> int:
         # The bot cannot edit a message that does not exist, so it sends a new one.
         telegram.press(person.id, telegram.next_id("message"), data)
     return person.id
+
+
+def _list_newcomers(telegram: FakeTelegram) -> list[int]:
+    """Return the ids of the newcomer and of the accounts that replaced her, oldest first."""
+    name = telegram.get_person(NEWCOMER).name
+    return [person.id for person in telegram.data.people.values() if person.name.startswith(name)]
+
+
+async def prepare_outcome(
+    name: str, telegram: FakeTelegram, database: Database
+) -> tuple[int, timedelta]:
+    """Bring about the message with which a hint's job ends for a member.
+
+    Returns:
+        The Telegram id of that member, and how far the clock must move for the message to come.
+        That is zero or less if nothing has to be waited for.
+    """
+    match name:
+        case "join":
+            return await _accept_newcomer(telegram, database), timedelta()
+        case "vote":
+            return UNDECIDED_VOTER, await database.read(_get_end_of_ballot) - telegram.now()
+        case "milestone":
+            return UNDECIDED_VOTER, CORRECTION_WINDOW
+    return UNDECIDED_VOTER, timedelta()
+
+
+async def _accept_newcomer(telegram: FakeTelegram, database: Database) -> int:
+    """Have the secretary accept the latest newcomer, if she has applied; return her id."""
+    newcomer = _list_newcomers(telegram)[-1]
+    address = telegram_address(newcomer)
+    person = await database.read(lambda store: store.people.find_by_address(address))
+    for application in await database.read(lambda store: store.applications.list_pending()):
+        if person and application.person_id == person.id:
+            accept = CallbackCodec([AcceptApplication]).encode(AcceptApplication(application.id))
+            telegram.open_chat(newcomer)
+            telegram.press(ORGANISERS[0], telegram.next_id("message"), accept)
+    return newcomer
+
+
+def _get_end_of_ballot(store: Store) -> datetime:
+    ballot = store.ballots.get(LEGAL_FORM_BALLOT_ID)
+    return store.meetings.get(ballot.meeting_id).ends_at

@@ -1,7 +1,7 @@
 // Entry point of the chat page: state, navigation and rendering.
 
 import { byId, get, initials, post, avatarTone, upload } from "./dom.js";
-import { alert, showError, toast } from "./dialogs.js";
+import { alert, ask, showError, toast } from "./dialogs.js";
 import { drawComposer, setContext, initComposer } from "./composer.js";
 import { drawDrawer, drawPersonSection, refreshDrawer, initDrawer } from "./drawer.js";
 import { drawGuide, drawTip } from "./guide.js";
@@ -101,6 +101,12 @@ function followHint(name) {
   post(`/hints/${name}`).then(({ person, chat }) => navigate(null, `${chatUrl(person, chat)}&hint=${name}`)).catch(showError);
 }
 
+// Open the chat of the member who hears of a job. A ballot's result needs its deadline to pass.
+async function showOutcome(name) {
+  if (name === "vote" && !await ask({ title: translate("close_ballot"), text: translate("close_ballot_text") })) return;
+  post(`/hints/${name}/outcome`).then(({ person }) => openChat(null, person)).catch(showError);
+}
+
 function switchDemo(language) {
   chooseLanguage(language);
   post(`/language/${language}`).catch(showError);
@@ -189,7 +195,7 @@ function draw() {
   byId("group-avatar").dataset.tone = avatarTone(view.chat.id);
   byId("title").textContent = view.chat.title || state.bot.name;
   drawChannelLinks(view.person.id);
-  drawTip(state);
+  drawTip({ ...state, showOutcome });
   drawStatus();
   byId("empty").hidden = view.history.length > 0;
   byId("empty").querySelector("p").textContent = isGroup ? translate("empty_group") : view.description || translate("empty");
@@ -207,7 +213,7 @@ function drawStartPage() {
   [byId("title").textContent, byId("status").textContent] = [state.bot.name, translate("demo")];
   for (const id of ["scroll", "bar", "composer", "group-avatar", "tip", "own-mail", "own-site", "to-end"]) byId(id).hidden = true;
   for (const id of ["guide", "avatar"]) byId(id).hidden = false;
-  drawGuide({ ...state, followHint, switchDemo });
+  drawGuide({ ...state, followHint, showOutcome, switchDemo });
 }
 
 // Links to the website as this person, and to their mailbox.

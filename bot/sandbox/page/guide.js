@@ -5,12 +5,13 @@ import { currentLanguage, translate } from "./i18n.js";
 import { personOrigin, websiteUrl } from "./text.js";
 
 const JOB_ICONS = { join: "plus", meet: "calendar", vote: "ballot", milestone: "flag", set_up: "gear" };
+const JOBS_WITH_OUTCOME = ["join", "meet", "vote", "milestone"];
 const VISITOR = 0;
 
-export function drawGuide({ demo, people, followHint, switchDemo }) {
+export function drawGuide({ demo, people, followHint, showOutcome, switchDemo }) {
   const draw = () => {
     if (demo.failure) return failure(demo, switchDemo);
-    return demo.ready ? introduction(demo, followHint, switchDemo) : progress();
+    return demo.ready ? introduction(demo, followHint, showOutcome, switchDemo) : progress();
   };
   reconcile(byId("guide"), [{ key: "guide", version: JSON.stringify([demo, currentLanguage()]), draw }]);
   // Seeding introduces the people to the bot one by one.
@@ -28,7 +29,7 @@ const failure = (demo, switchDemo) => make("div", {},
   cover(translate("sandbox"), make("p", { lang: "en" }, demo.failure)),
   make("p", { className: "offer" }, demoButton("ru", switchDemo), demoButton("en", switchDemo)));
 
-function introduction(demo, followHint, switchDemo) {
+function introduction(demo, followHint, showOutcome, switchDemo) {
   const other = demo.language === "ru" ? "en" : "ru";
   const isOffered = other === currentLanguage();
   const switchButton = demoButton(other, switchDemo);
@@ -37,7 +38,7 @@ function introduction(demo, followHint, switchDemo) {
   return make("div", {},
     cover(translate("guide_title"), make("p", {}, translate("guide_text"))),
     isOffered && make("p", { className: "offer" }, translate("other_demo"), switchButton),
-    make("ol", {}, jobs.map((hint) => job(hint, followHint))),
+    make("ol", {}, jobs.map((hint) => job(hint, followHint, showOutcome))),
     make("div", { className: "more" },
       make("h4", {}, translate("guide_more")),
       make("div", { className: "choice" },
@@ -51,7 +52,7 @@ function introduction(demo, followHint, switchDemo) {
 const newTabLink = (href, text, label) => make("a", { className: "button", href, target: "_blank", rel: "noopener", "aria-label": label }, text);
 
 // A job can be tried in the chat or on the website, as the person whose job it is.
-function job({ name, person, path }, followHint) {
+function job({ name, person, path }, followHint, showOutcome) {
   const title = translate(`try_${name}`);
   return make("li", {},
     make("span", { className: "tile" }, icon(JOB_ICONS[name])),
@@ -59,15 +60,19 @@ function job({ name, person, path }, followHint) {
     make("p", {}, translate(`try_${name}_text`)),
     make("div", { className: "choice" },
       make("button", { type: "button", className: "main", "aria-label": `${translate("in_chat")}: ${title}`, onclick: () => followHint(name) }, translate("in_chat")),
-      path !== "" && newTabLink(websiteUrl(person, path), translate("on_site"), `${translate("on_site")}: ${title}`)));
+      path !== "" && newTabLink(websiteUrl(person, path), translate("on_site"), `${translate("on_site")}: ${title}`),
+      outcomeButton(name, showOutcome)));
 }
 
-// Above the chat that a hint opened. For "join": a valid first answer, and who gets the application.
-export function drawTip({ hint: name, demo, people }) {
-  const tips = {
-    join: () => make("span", {}, translate("tip_sample"), make("b", {}, demo.sample), `. ${translate("tip_reviewer")}${people[0].name}.`),
-    group: () => make("span", {}, translate("tip_group")),
-  };
-  byId("tip").hidden = !Object.hasOwn(tips, name);
-  if (!byId("tip").hidden) reconcile(byId("tip"), [{ key: name, version: demo.sample + currentLanguage(), draw: tips[name] }]);
+const outcomeButton = (name, showOutcome) => JOBS_WITH_OUTCOME.includes(name)
+  && make("button", { type: "button", className: "outcome", onclick: () => showOutcome(name) }, translate("see_outcome"));
+
+// Above the chat that a hint opened: how the job ends. For "join", a valid first answer too.
+export function drawTip({ hint: name, demo, people, showOutcome }) {
+  const draw = () => make("span", {},
+    name === "join" && make("span", {}, translate("tip_sample"), make("b", {}, demo.sample), `. ${translate("tip_reviewer")}${people[0].name}. `),
+    translate(name === "group" ? "tip_group" : "tip_when_done"),
+    outcomeButton(name, showOutcome));
+  byId("tip").hidden = ![...JOBS_WITH_OUTCOME, "group"].includes(name);
+  if (!byId("tip").hidden) reconcile(byId("tip"), [{ key: name, version: demo.sample + currentLanguage(), draw }]);
 }

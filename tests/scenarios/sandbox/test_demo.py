@@ -17,7 +17,7 @@ from bot.sandbox.demo import cluster as demo
 from bot.sandbox.demo.assembly import COUNCIL
 from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.driver import button_label
-from bot.sandbox.demo.hints import UNDECIDED_VOTER, list_hints, open_hint
+from bot.sandbox.demo.hints import UNDECIDED_VOTER, list_hints, open_hint, prepare_outcome
 from storage.sql import from_micros
 from tests.support.demo import open_demo
 from tests.support.labels import ru
@@ -163,6 +163,43 @@ async def test_things_to_try_work_repeatedly_during_the_new_year_holidays(tmp_pa
         await world.settle()
         milestone_title, _result = load_content(Language.RU).overdue_milestone
         assert milestone_title in world.screen(person)
+
+
+async def test_jobs_end_with_a_new_message_to_a_member(tmp_path: Path):
+    hints = list_hints(is_empty=False)
+    async with open_demo(tmp_path) as world:
+        await demo.start_and_consent(world, demo.NEWCOMER)
+        await world.presses(demo.NEWCOMER, ru("newcomer-apply"))
+        await world.says(demo.NEWCOMER, load_content(Language.RU).sample_organisation)
+        await world.says(
+            demo.NEWCOMER,
+            ru("cluster-role-supplier"),
+            "Нина Новичкова, директор",
+            "+7 383 000-00-99",
+        )
+        await world.presses(demo.NEWCOMER, ru("form-send-application"))
+        assert ru("application-accepted") in await _read_outcome(world, "join")
+
+        secretary = open_hint(world.telegram, hints["milestone"])
+        await world.settle()
+        await world.presses_keys(secretary, "action-done", "form-skip")
+        milestone_title, _result = load_content(Language.RU).overdue_milestone
+        assert milestone_title in await _read_outcome(world, "milestone")
+
+        voter = open_hint(world.telegram, hints["vote"])
+        await world.settle()
+        await world.presses_keys(voter, "guide-option-association")
+        result = await _read_outcome(world, "vote")
+        assert ru("guide-question") in result
+        assert ru("guide-option-ano") not in world.labels(voter)
+
+
+async def _read_outcome(world: World, job: str) -> str:
+    """Return the newest message in the chat that "See what a member gets" opens."""
+    member, wait = await prepare_outcome(job, world.telegram, world.app.database)
+    world.clock.tick(seconds=wait.total_seconds())
+    await world.settle()
+    return world.screen(member)
 
 
 async def test_english_demo_has_no_cyrillic_in_chats_pages_emails_or_documents(tmp_path: Path):
