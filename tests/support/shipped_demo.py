@@ -15,6 +15,9 @@ import httpx
 from playwright.async_api import BrowserContext, Locator, Page, expect
 
 from bot.config.settings import allowed_env_names
+from bot.framework.screen import Marker
+from bot.sandbox.demo.driver import name_buttons
+from bot.sandbox.telegram.text import plain_spaces
 from tests.support import fork_server
 from tests.support.bot_process import free_port, wait_until
 from tests.support.labels import en, ru
@@ -22,13 +25,23 @@ from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 CODE = re.compile(r"\b\d{3,4}[ -]?\d{3,4}\b")
 LOGGED_PROBLEM = re.compile(r"\b(?:warning|error|critical)\b *[\]\"]|Traceback", re.IGNORECASE)
+MARKER_OR_COUNT = re.compile(rf"^(?:{'|'.join(Marker)}) | · \d+$")
+READ_TEXT_JS = """(message) => {
+  const text = message.querySelector(".text")?.cloneNode(true);
+  for (const quotation of text?.querySelectorAll("blockquote") ?? []) {
+    quotation.before("\\n");
+    quotation.after("\\n");
+  }
+  return text?.textContent ?? "";
+}"""
+"""Returns a message's text, with its fold open and on lines of its own."""
 NEWEST_SCREEN_JS = """() => {
   const message = [...document.querySelectorAll("#messages > li")].at(-1);
   if (!message?.querySelector(".rows")) return "";
-  const parts = message.querySelectorAll(".text, .key");
-  return [message.dataset.id, ...[...parts].map((part) => part.textContent)].join("|");
+  const parts = [...message.querySelectorAll(".text, .key")];
+  return [message.dataset.id, ...parts.map((part) => part.className + part.textContent)].join("|");
 }"""
-"""Returns the id, text and labels of the chat's last message; "" unless it has buttons."""
+"""Returns the id, text and buttons of the chat's last message; "" unless it has buttons."""
 
 
 @dataclass(frozen=True)
@@ -88,6 +101,26 @@ async def list_refused_calls(demo: Demo) -> list[str]:
     return refused
 
 
+async def read_labels(message: Locator) -> list[str]:
+    """Return what a message's buttons offer, without markers and counts.
+
+    A number is read as the title of its list item.
+    """
+    text = plain_spaces(await message.evaluate(READ_TEXT_JS))
+    buttons = []
+    for label in await message.locator("button.key").all_text_contents():
+        buttons.append((MARKER_OR_COUNT.sub("", plain_spaces(label)), ""))
+    return [label for label, _data in name_buttons(text, buttons)]
+
+
+async def press_button(message: Locator, label: str) -> None:
+    """Press a button as `read_labels` names it. "Place" also finds the item "Place: Room 5"."""
+    labels = await read_labels(message)
+    found = [each for each in labels if each == label or each.startswith(f"{label}: ")]
+    assert found, f"no button {label!r} among {labels}"
+    await message.locator("button.key").nth(labels.index(found[0])).click()
+
+
 class Chat:
     """One person's chat in the browser. Each action waits for the screen that it brings."""
 
@@ -114,7 +147,7 @@ class Chat:
         return self.page.locator("#messages > li").last
 
     async def labels(self) -> list[str]:
-        return await self.screen.locator("button.key").all_text_contents()
+        return await read_labels(self.screen)
 
     async def wait_for_another_screen(self, before: str) -> None:
         """Fail as soon as a problem is logged; on silence without one, at the time limit."""
@@ -131,7 +164,7 @@ class Chat:
 
     async def press(self, label: str) -> None:
         before = await self.page.evaluate(NEWEST_SCREEN_JS)
-        await self.screen.get_by_role("button", name=label, exact=True).click()
+        await press_button(self.screen, label)
         await self.wait_for_another_screen(before)
 
     async def return_to_menu(self) -> None:

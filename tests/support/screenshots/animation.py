@@ -125,9 +125,11 @@ def _draw_frame(frame: Frame, number: int, language: Language) -> Image.Image:
 
 
 def _load_screen(name: str, language: Language) -> Image.Image:
-    """Return a picture without its edge, cut or extended to the height of a phone."""
+    """Return a picture without its edge, at the height of a phone. Only a page may be cut."""
     with Image.open(picture_path(name, language)) as saved:
         picture = ImageOps.crop(saved.convert("RGB"), 1)
+    if picture.width <= PHONE["width"]:
+        picture.thumbnail((PHONE["width"], PHONE["height"]))
     background = picture.getpixel((0, picture.height - 1))
     screen = Image.new("RGB", (picture.width, PHONE["height"]), background)
     screen.paste(picture)

@@ -54,15 +54,11 @@ SHOW_FROM_THE_END_JS = """() => {
   chat.scrollTop = chat.scrollHeight;
 }"""
 
-COUNT_FITTING_LINES_JS = """(message) => {
-  const text = message.querySelector(".text");
-  const margins = 48;
-  const spare = document.getElementById("scroll").clientHeight - message.offsetHeight;
-  if (spare >= 0) return null;
-  const lineHeight = parseFloat(getComputedStyle(text).lineHeight);
-  return Math.floor((text.offsetHeight + spare - margins) / lineHeight);
+MISSING_HEIGHT_JS = """(message) => {
+  const chat = document.getElementById("scroll").getBoundingClientRect();
+  return Math.max(0, Math.ceil(chat.top - message.getBoundingClientRect().top));
 }"""
-"""Returns how many lines of a message fit on the screen with its buttons; null if all do."""
+"""Returns how many pixels of a message are above the visible part of the chat."""
 
 
 def picture_path(name: str, language: Language) -> Path:
@@ -95,24 +91,20 @@ class SavingCamera(Camera):
     async def chat(self, name: str, message: Locator) -> None:
         """Picture a phone's screen that ends with the message and its buttons.
 
-        Earlier messages are pale. A text that is too long for the screen fades out, so that its
-        beginning stays in view.
+        The screen grows for a message that has to scroll, so that all of it is shown.
         """
         page = message.page
         selector = f'#messages > [data-id="{await message.get_attribute("data-id")}"]'
         await page.mouse.move(0, 0)
         await page.evaluate(ADD_STYLE_JS, HIDE_SANDBOX_TOOLS_CSS)
         await page.evaluate(ADD_STYLE_JS, f"{selector} ~ li {{ display: none }}")
-        await page.evaluate(ADD_STYLE_JS, f"#messages > :not({selector}) {{ opacity: 0.4 }}")
-        line_count = await message.evaluate(COUNT_FITTING_LINES_JS)
-        if line_count is not None:
-            fading = f"""{selector} .text {{
-              display: block; max-height: {line_count}lh; overflow: hidden;
-              mask-image: linear-gradient(to top, transparent, black 3lh);
-            }}"""
-            await page.evaluate(ADD_STYLE_JS, fading)
+        await page.evaluate(SHOW_FROM_THE_END_JS)
+        size = page.viewport_size or PHONE
+        height = size["height"] + await message.evaluate(MISSING_HEIGHT_JS)
+        await page.set_viewport_size({"width": size["width"], "height": height})
         await page.evaluate(SHOW_FROM_THE_END_JS)
         self._save(name, _to_image(await page.screenshot()))
+        await page.set_viewport_size(size)
         await page.evaluate("document.adoptedStyleSheets = []")
 
     async def paper(self, name: str, docx: bytes, page_number: int = 1) -> None:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from playwright.async_api import Locator, Page, ViewportSize, expect
 
-from tests.support.shipped_demo import Chat, Demo
+from tests.support.shipped_demo import Chat, Demo, press_button
 
 DESKTOP = ViewportSize(width=1280, height=800)
 PHONE = ViewportSize(width=390, height=844)
@@ -29,7 +29,9 @@ class Messenger(Chat):
     async def answers(self, text: str, key: str) -> None:
         """Press a button under the message that has both this text and that button."""
         messages = self.page.locator("#messages > li.theirs", has_text=text)
-        await messages.get_by_role("button", name=self.demo.label(key), exact=True).last.click()
+        label = self.demo.label(key)
+        with_buttons = messages.filter(has=self.page.locator("button.key"), has_text=label)
+        await press_button(with_buttons.last, label)
 
 
 class Site:

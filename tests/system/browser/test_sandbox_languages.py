@@ -112,6 +112,6 @@ async def _open_chat_and_consent(context: BrowserContext, address: str, person: 
     for label in ("Начать", ru("consent-agree")):
         await button(page, label).click()
     await expect(
-        button(page, ru("newcomer-apply")).or_(button(page, ru("menu-tasks"))).first
+        button(page, ru("newcomer-apply")).or_(button(page, ru("menu-meetings"))).first
     ).to_be_visible()
     return page
