@@ -4,17 +4,25 @@ from __future__ import annotations
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
-from bot.features.assembly.models import Ballot, Meeting, Stage
+from bot.features.assembly.models import Ballot, Meeting, RollEntry, Stage
 from bot.features.assembly.operations.absentee import shorten
 from bot.framework.dates import until_time, weekday_and_time
 from bot.framework.feature import Feature
 from bot.framework.request import Context
-from bot.framework.screen import Block, Capitalised, Row, Table, Text, joined
+from bot.framework.screen import (
+    Block,
+    Capitalised,
+    ChatOnly,
+    Marker,
+    NotInChat,
+    Row,
+    Table,
+    Text,
+    joined,
+)
 
 _MAX_LISTED_BALLOTS = 2
-"""With the meeting and the message's own buttons, they fill a chat's six rows."""
 _MAX_LISTED_POLLS = 2
-"""A chat may have no row left for their buttons, but each poll also comes as its own message."""
 
 
 def list_news(context: Context, organisation_id: int) -> list[Block]:
@@ -28,18 +36,37 @@ def list_news(context: Context, organisation_id: int) -> list[Block]:
     if meeting := _find_next_meeting(context, body_ids):
         when = Capitalised(weekday_and_time(context, meeting.starts_at))
         row = Row(meeting.title, [joined(when, meeting.place)], callbacks.ShowMeeting(meeting.id))
-        blocks.append(Table([row], lambda row: row, caption=Text("newcomer-meeting")))
+        blocks += _to_blocks(Marker.MEETING, Text("newcomer-meeting"), [row])
+    blocks += _poll_blocks(context, body_ids)
+    return blocks + _ballot_blocks(context, body_ids, organisation_id)
 
+
+def _to_blocks(marker: Marker, caption: Text, rows: list[Row]) -> list[Block]:
+    """Return a list with links for an email. A chat only names the items, above "My tasks"."""
+    blocks: list[Block] = [NotInChat(Table(rows, lambda row: row, caption=caption))]
+    for row in rows:
+        item = Text.of(
+            "newcomer-item", marker=str(marker), title=row.title, detail=joined(*row.details)
+        )
+        blocks.append(ChatOnly(item))
+    return blocks
+
+
+def _ballot_blocks(context: Context, body_ids: set[int], organisation_id: int) -> list[Block]:
+    """Name the open ballots. A chat only counts those that a new voter has come too late for."""
     ballots = _list_open_ballots(context, body_ids)
-    if ballots:
-        rows = []
-        for ballot, vote in ballots[:_MAX_LISTED_BALLOTS]:
-            rows.append(_ballot_row(context, ballot, vote, organisation_id))
-        caption = Text.of("newcomer-ballots", count=len(ballots))
-        blocks.append(Table(rows, lambda row: row, caption=caption))
-    if len(ballots) > _MAX_LISTED_BALLOTS:
-        blocks.append(Text.of("newcomer-more-ballots", count=len(ballots) - _MAX_LISTED_BALLOTS))
-    return blocks + _poll_blocks(context, body_ids)
+    if not ballots:
+        return []
+    rows = []
+    for ballot, vote in ballots[:_MAX_LISTED_BALLOTS]:
+        rows.append(_ballot_row(context, ballot, vote, organisation_id))
+    blocks = _to_blocks(Marker.BALLOT, Text.of("newcomer-ballots", count=len(ballots)), rows)
+    if len(ballots) > len(rows):
+        blocks.append(Text.of("newcomer-more-ballots", count=len(ballots) - len(rows)))
+    is_on_a_roll = any(_find_entry(context, ballot, organisation_id) for ballot, _vote in ballots)
+    if is_on_a_roll or not context.store.organisations.get(organisation_id).votes:
+        return blocks
+    return [NotInChat(*blocks), ChatOnly(Text.of("newcomer-missed-ballots", count=len(ballots)))]
 
 
 def _poll_blocks(context: Context, body_ids: set[int]) -> list[Block]:
@@ -53,7 +80,7 @@ def _poll_blocks(context: Context, body_ids: set[int]) -> list[Block]:
         deadline = Capitalised(until_time(context, poll.closes_at))
         rows.append(Row(shorten(poll.question), [deadline], callbacks.ShowPoll(poll.id)))
     caption = Text.of("newcomer-polls", count=len(polls))
-    blocks: list[Block] = [Table(rows, lambda row: row, caption=caption)]
+    blocks = _to_blocks(Marker.POLL, caption, rows)
     if len(polls) > _MAX_LISTED_POLLS:
         blocks.append(Text.of("newcomer-more-ballots", count=len(polls) - _MAX_LISTED_POLLS))
     return blocks
@@ -78,12 +105,17 @@ def _list_open_ballots(context: Context, body_ids: set[int]) -> list[tuple[Ballo
     return ballots
 
 
+def _find_entry(context: Context, ballot: Ballot, organisation_id: int) -> RollEntry | None:
+    roll = context.store.votes.list_roll(ballot.id)
+    return next((entry for entry in roll if entry.organisation_id == organisation_id), None)
+
+
 def _ballot_row(context: Context, ballot: Ballot, vote: Meeting, organisation_id: int) -> Row:
     """Say whether it has a vote. The roll was fixed at the opening, so a new one has none."""
     standing = Text("newcomer-not-on-roll")
-    for entry in context.store.votes.list_roll(ballot.id):
-        if entry.organisation_id == organisation_id and not entry.is_left_out:
-            standing = Text("newcomer-on-roll")
+    entry = _find_entry(context, ballot, organisation_id)
+    if entry and not entry.is_left_out:
+        standing = Text("newcomer-on-roll")
     deadline = Capitalised(until_time(context, vote.ends_at))
     return Row(show_wording(ballot), [deadline, standing], callbacks.ShowBallot(ballot.id))
 

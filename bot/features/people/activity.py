@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from bot.features.people import callbacks
+from bot.features.people.labels import BACK_TO_REGISTER
 from bot.features.people.models import Act, Activity, Listing
 from bot.framework.dates import clock_time, local_day, weekday_and_day
 from bot.framework.permissions import Permission
@@ -17,16 +18,18 @@ from bot.framework.screen import (
     Capitalised,
     Heading,
     Icon,
+    Marker,
     Row,
     Screen,
     Table,
     Text,
     Value,
+    by_channel,
     joined,
     screen,
 )
 
-routes = Routes(Permission.READ, section=callbacks.ShowDirectory)
+routes = Routes(Permission.READ, section=callbacks.ShowDirectory, marker=Marker.ORGANISATION)
 
 _ACT_TEXT_KEYS = {
     Act.ORGANISATION_ADDED: "activity-organisation_added",
@@ -137,9 +140,9 @@ def show_activity(request: Request) -> Screen:
     if not entries:
         log = Callout("neutral", Text("activity-none"))
     return screen(
-        Heading(Text("activity-log"), summary=Text("activity-log-body")),
+        Heading(Text("activity-log"), summary=by_channel(elsewhere=Text("activity-log-body"))),
         log,
-        buttons=[Button(Text("menu-participants"), callbacks.ShowDirectory()).as_back()],
+        buttons=[Button(BACK_TO_REGISTER, callbacks.ShowDirectory()).as_back()],
         source=callbacks.ShowActivity(),
     )
 

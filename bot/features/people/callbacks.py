@@ -88,6 +88,12 @@ class ShowActivity(Callback, tag="activity"):
 # Listings
 
 
+class ShowPeople(Callback, tag="orgppl"):
+    """List an organisation's people in a chat. A page has them on its card."""
+
+    organisation_id: int
+
+
 class ShowListing(Callback, tag="lst"):
     listing_id: int
 

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from bot.features.people.models import ListingRole, OrganisationStatus
-from bot.framework.screen import Text
+from bot.framework.screen import Text, by_channel
+
+BACK_TO_REGISTER = by_channel(chat=Text("form-back"), elsewhere=Text("menu-participants"))
 
 STATUS_LABELS: dict[OrganisationStatus, Text] = {
     OrganisationStatus.VOTES: Text("organisation-status-votes"),

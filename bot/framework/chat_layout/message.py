@@ -127,7 +127,9 @@ class ChatMessage:
             return [items]
         longest_position = Text.of("page-position", page=len(items), total=len(items))
         free_lines = self._count_free_lines(1, 3, self._parts.html(longest_position))
-        return self._lists.split(max(free_lines, _MIN_LIST_LINES // 2), wanted_page)
+        if free_lines < _MIN_LIST_LINES // 2:  # the message scrolls anyway
+            free_lines = MAX_LINES
+        return self._lists.split(free_lines, wanted_page)
 
     def _count_free_lines(self, page: int, page_count: int, position: str) -> int:
         """Return the room that everything else on such a page leaves for its items."""

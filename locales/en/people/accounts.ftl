@@ -1,6 +1,6 @@
 # Start, the emailed code, the account page and the link to the website.
 
-start-greeting = Here your organisation hears of meetings, votes and finds partners. To begin, we need your consent to process your data.
+start-greeting = Get invitations to meetings, vote and find partners here.
 start-before-writing = <b>You can write to the organisers as soon as you consent to the processing of your data.</b> Until then we neither keep nor pass on what you write.
 start-consent-above = Consent is given with the button in the message above. If there is none, open the link that brought you here again, or send /start.
 start-write-to-operator = Without consent you can contact the operator: { $operator }, { $address }

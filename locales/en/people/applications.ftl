@@ -2,22 +2,33 @@
 
 menu-apply = Apply to join
 menu-own-application = My application
-form-name-application = application to join
-form-send-application = Send application
-question-applicant_organisation = <b>Type your organisation’s name,</b> or paste its company details.
-question-applicant_short_name = <b>Organisation’s name</b>
+form-name-application = application
+form-send-application = Send the application
+question-applicant_organisation = <b>What is your organisation’s INN (taxpayer number)?</b>
+
+    You can paste all its details instead, and skip some questions.
+field-applicant_organisation = <b>Type your organisation’s name,</b> or paste its company details.
+question-applicant_short_name = <b>What is the organisation called?</b>
+
+    For example: Daisy Medical Ltd.
 field-applicant_short_name = <b>Organisation’s name</b>
 question-applicant_full_name = <b>Full name of the organisation</b>
-question-applicant_inn = <b>Taxpayer number (INN).</b> If you have none, write to the organisers: they can add you.
+question-applicant_inn = <b>What is your organisation’s INN (taxpayer number)?</b>
+
+    If you have none, write to the organisers: they can add you.
 question-applicant_ogrn = <b>Registration number (OGRN)</b>
 question-applicant_kpp = <b>Tax registration code (KPP)</b>
 question-applicant_address = <b>Organisation’s address</b>
-question-applicant_role = <b>Its role in the cluster</b>
+question-applicant_role = <b>What is its role in the cluster?</b>
 question-applicant_specialisation = <b>What does the organisation do?</b>
-question-applicant_name = <b>Your name and position.</b> For example: Anna Smith, director.
+question-applicant_name = <b>What are your name and position?</b>
+
+    For example: Anna Smith, director.
 field-applicant_name = <b>Your name</b>
 question-applicant_position = <b>Your position</b>
-question-applicant_phone = <b>Your work phone,</b> with + and the country code
+question-applicant_phone = <b>Which number should we call?</b>
+
+    A work number is best. Other organisations will not see it.
 label-applicant_organisation = Organisation
 label-applicant_full_name = Full name
 label-applicant_inn = INN
@@ -26,36 +37,39 @@ label-applicant_kpp = KPP
 label-applicant_address = Address
 label-applicant_role = Role
 label-applicant_specialisation = Specialisation
-label-applicant_name = Applicant
+label-applicant_name = Name
 label-applicant_position = Position
-label-applicant_phone = Phone
+label-applicant_phone = Telephone
 application-head = The details name: { $head }
 application-me = That’s me
 application-inn-wrong = There is a mistake in the INN { $number }: its check digit or its length is wrong. Compare it with the document and correct the number.
 application-not-read = This text has neither a name nor a valid INN. Type just the organisation’s name.
-application-waits = The organisers have your application
+application-waits = Your application is sent
 application-waits-body = You will get a message with their decision.
-application-add-email-why = Add an email address to get messages without Telegram too.
-application-add-email = Add email
+application-answer-comes = The organisers’ answer will come here. { $advice }
+application-add-email-why = Add an email address to get messages even when Telegram is unavailable.
+application-add-email = Add an email
 
 # The card.
 
 application-number = Application No. { $number }
 application-title = Application No. { $number }: { $name }
+application-dated = Application No. { $number } of { $day }
+application-of = { $name } · application No. { $number }
 application-sent-on = sent { $at }
 application-applicant = Applicant
-application-reason = Why it was refused
+application-reason = Why it was declined
 application-status-pending = Awaiting a decision
 application-status-accepted = Accepted
-application-status-refused = Refused
+application-status-refused = Declined
 application-status-withdrawn = Withdrawn
-application-open = Open application
+application-open = My application
 application-edit = Edit application
 application-withdraw = Withdraw application
-application-organisation = Open the organisation
+application-organisation = Open its profile
 application-none = There is no such application, or you cannot see it.
 application-is-accepted = This application has already been accepted.
-application-is-refused = This application has already been refused.
+application-is-refused = This application has already been declined.
 application-is-withdrawn = This application has been withdrawn.
 
 # The decision.
@@ -64,9 +78,16 @@ menu-applications = Applications
 applications-pending = Applications that await a decision
 applications-none = No application awaits a decision
 applications-none-body = You will get a message when an organisation asks to join the cluster.
-application-notice = { $name } asks to join the cluster
+application-notice = { $name } asks to join
 application-decide = Accept this application?
-application-effect = The organisation gets a vote at once, and the applicant becomes its main representative.
+application-prompt = <b>Accept it?</b> { $effect }
+application-effect = It gets a vote at once, and the applicant becomes its main representative.
+application-joined = { $name } has joined
+application-receipt = <b>✓ Accepted{ $status ->
+        [votes] , with a vote
+       *[other] , without a vote
+    }</b>
+application-toast = Accepted
 task-application = { $name } asks to join
 task-application-button = Review
 task-application-sent = Applied on { $day }
@@ -91,7 +112,7 @@ application-as-observer = An observer, without a vote
 application-as-other-voter = A different one, with a vote
 application-as-other-observer = A different one, observing
 application-as-person = A participant’s representative
-application-refuse = Refuse
+application-refuse = Decline
 application-write = Write to the applicant
 application-changed = The applicant has corrected the application. Read it and decide again.
 application-match-changed = The list of organisations has changed. Read the application and decide again.
@@ -102,23 +123,24 @@ question-applicant_participant = <b>Which organisation does the applicant repres
 label-applicant_participant = Organisation
 application-list-sure = { $name } will represent { $organisation } and can act for it.
 form-name-application_refusal = refusal of an application
-form-send-application_refusal = Refuse application
-application-refuse-sure = <b>Refuse this application?</b> { $title }
+form-send-application_refusal = Decline the application
+application-refuse-sure = <b>Decline this application?</b> { $title }
 
     Reason: { $reason }
-question-application_refusal = <b>Why do you refuse?</b> The applicant will read this and can correct the application.
+question-application_refusal = <b>Why do you decline?</b> The applicant will read this and can correct the application.
 form-name-application_message = message to the applicant
 form-send-application_message = Send
 
 # Notices.
 
-application-accepted-voter = You represent { $name }, which takes part in the cluster with a vote.
-application-accepted-observer = You represent { $name }, which takes part in the cluster as an observer.
-application-accepted = Your application is accepted. Welcome to the cluster!
+application-accepted-voter = { $name } is a member of the cluster, with a vote.
+application-accepted-observer = { $name } takes part in the cluster as an observer.
+application-accepted = Application accepted. Welcome!
 application-no-news = Your organisation has no meeting or ballot at the moment. We will write when there is one.
+application-describe = Describe your organisation
 application-colleague-listed = { $organisation } has a new representative: { $name }
 application-colleague-listed-body = The organisers have accepted their application. If this is a mistake, write to them.
-application-refused = Your application has been refused
+application-refused = Your application has been declined
 application-refused-body = Reason: { $reason }
 
     You can correct the application and send it again.

@@ -29,11 +29,9 @@ consent-text =
 
     For questions about my data I can contact the operator at the address in item 1. Consent is voluntary; without it I cannot sign in.
 
-consent-summary = <b>Consent summary</b>
-    We store your name, position, business contacts and what you do here.
-    Organisers see all of it, other participants your name and position.
-    You can withdraw the consent at any time in your account. Issued minutes keep your name.
+consent-summary = We store your name, position, business contacts and what you do here. Organisers see all of it, participants your name and position. You can withdraw your consent; issued minutes keep your name.
 consent-whole = <blockquote expandable>{ $text }</blockquote>
+consent-prompt = <b>To begin, we need your consent.</b>
 
 consent-agree = I agree
 consent-refuse = I do not agree

@@ -36,18 +36,21 @@ organisation-inn-taken = Another organisation has this INN: { $name }. Check the
 organisation-with-inn = { $name }, INN { $inn }
 organisation-without-inn = { $name }, no INN
 organisation-inn = INN { $inn }
+organisation-kpp = KPP { $kpp }
+organisation-ogrn = OGRN { $ogrn }
 organisation-is-merged = The record { $name } was merged into { $survivor }.
 organisation-not-listed = You are not listed for any organisation.
 organisation-has-nobody = Nobody represents it yet
 organisation-has-nobody-body = Until somebody is listed for this organisation, it gets no messages.
 organisation-people = Representatives
+organisation-people-button = People
 organisation-is-voter = Participant with a vote
 organisation-is-observer = Observer
 organisation-is-former = Has left the cluster
 organisation-in-body = Member of “{ $name }”
 organisation-profile = Offers and needs
 organisation-offers = Offers
-organisation-needs = Looks for
+organisation-needs = Needs
 organisation-share = Share in the cluster
 organisation-share-is = { $share }% of its output. Printed in the dossier for the authorities; other participants do not see this
 organisation-share-confidential = { $share }% of its output. Given in confidence: the dossier only counts it in an average, and other participants do not see it
@@ -57,6 +60,7 @@ organisation-participation = In the past year
 organisation-meetings = Meetings attended
 organisation-ballots = Absentee votes
 organisation-requisites = Company details
+organisation-background = Details and representatives
 organisation-official-name = Full name
 organisation-contact-only = You are a contact: you get messages and can RSVP. Representatives vote and act for the organisation. Its main representative or an organiser can change your role.
 question-organisation_short_name = <b>What is the organisation called?</b>
@@ -152,6 +156,7 @@ directory-none-vote = { $count ->
        *[other] All are observers
     }
 directory-register = Register
+directory-title = The cluster has { $count } { directory-organisations }
 directory-size = In the register
 directory-organisations = { $count ->
         [one] organisation
@@ -168,6 +173,8 @@ directory-without-people = { $count } { $count ->
        *[other] organisations have
     } nobody listed
 directory-search = Name, INN or surname
+directory-found = Found in the register: { $count }
+directory-type-to-search = To search, type a name, an INN or a service.
 directory-search-people = Surname or organisation
 directory-filter-all = All
 directory-filter-observers = Observers

@@ -34,6 +34,7 @@ erase-person-listed = { $organisation }, { $email }
 erase-person-former = Formerly: { $organisation }, { $email }
 erase-person-unlisted = No organisation, added on { $at }, { $email }
 erase-button = Erase
+erase-whose = <b>Whose data should be erased?</b>
 erase-person-done = The data has been erased.
 erase-nothing-left = This data has already been erased or joined to another record.
 

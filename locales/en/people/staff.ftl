@@ -9,7 +9,7 @@ staff-former = Former organisers
 staff-summary = They keep the register, call meetings and run ballots.
 staff-not-signed-in = has not signed in yet
 staff-add = Need another organiser?
-staff-erase = Erase data: { $name }
+staff-erase = Erase data
 
 staff-add-by-email = Add by email
 staff-add-known = Choose a member
@@ -37,7 +37,7 @@ staff-link-text =
     It works once, until { $until }.
 staff-link-not-needed = You are already an organiser. The link still works: pass it on to the person it is for.
 
-staff-remove = Remove: { $name }
+staff-remove = Remove
 staff-remove-sure = Remove { $name } from the organisers?
 staff-remove-yes = Yes, remove
 staff-removed = { $name } is no longer an organiser

@@ -2,46 +2,60 @@
 
 menu-apply = Подать заявку
 menu-own-application = Моя заявка
-form-name-application = заявка организации
+form-name-application = заявка
 form-send-application = Отправить заявку
-question-applicant_organisation = <b>Вставьте реквизиты организации целиком</b> или напишите её название либо ИНН.
-question-applicant_short_name = <b>Название организации.</b> Например: ООО «Ромашка».
+question-applicant_organisation = <b>Какой ИНН у организации?</b>
+
+    Можно вставить реквизиты целиком: тогда вопросов будет меньше.
+field-applicant_organisation = <b>Вставьте реквизиты организации целиком</b> или напишите её название либо ИНН.
+question-applicant_short_name = <b>Как называется организация?</b>
+
+    Например: ООО «Ромашка».
 field-applicant_short_name = <b>Название организации</b>
 question-applicant_full_name = <b>Полное название</b>
-question-applicant_inn = <b>ИНН организации.</b> Если его нет, напишите организаторам: они добавят вас сами.
+question-applicant_inn = <b>Какой ИНН у организации?</b>
+
+    Если его нет, напишите организаторам: они добавят вас сами.
 question-applicant_ogrn = <b>ОГРН</b>
 question-applicant_kpp = <b>КПП</b>
 question-applicant_address = <b>Адрес организации</b>
-question-applicant_role = <b>Роль организации в кластере</b>
+question-applicant_role = <b>Какая у неё роль в кластере?</b>
 question-applicant_specialisation = <b>Чем занимается организация?</b>
-question-applicant_name = <b>Ваши ФИО и должность.</b> Например: Иванова Анна Петровна, директор.
+question-applicant_name = <b>Как вас зовут и кем вы работаете?</b>
+
+    Например: Иванова Анна Петровна, директор.
 field-applicant_name = <b>Ваши фамилия, имя и отчество</b>
 question-applicant_position = <b>Ваша должность</b>
-question-applicant_phone = <b>Ваш рабочий телефон</b>
+question-applicant_phone = <b>По какому телефону вам звонить?</b>
+
+    Лучше рабочий. Другие организации его не увидят.
 label-applicant_organisation = Название
 label-applicant_full_name = Полное название
 label-applicant_inn = ИНН
 label-applicant_ogrn = ОГРН
 label-applicant_kpp = КПП
 label-applicant_address = Адрес
-label-applicant_role = Роль в кластере
+label-applicant_role = Роль
 label-applicant_specialisation = Специализация
-label-applicant_name = ФИО
+label-applicant_name = Имя
 label-applicant_position = Должность
 label-applicant_phone = Телефон
 application-head = В реквизитах: { $head }
 application-me = Это я
 application-inn-wrong = В ИНН { $number } ошибка: не сходится контрольное число или количество цифр. Сверьте его с документом и исправьте номер.
 application-not-read = В этом тексте не нашлось ни названия, ни верного ИНН. Напишите только название, например: ООО «Ромашка».
-application-waits = Заявка у организаторов
+application-waits = Заявка отправлена
 application-waits-body = О решении вам придёт сообщение.
-application-add-email-why = Добавьте почту, чтобы получать сообщения и без Telegram.
+application-answer-comes = Ответ организаторов придёт сюда. { $advice }
+application-add-email-why = Добавьте почту, чтобы получать сообщения, даже когда Telegram недоступен.
 application-add-email = Добавить почту
 
 # The card.
 
 application-number = Заявка № { $number }
 application-title = Заявка № { $number }: { $name }
+application-dated = Заявка № { $number } от { $day }
+application-of = { $name } · заявка № { $number }
 application-sent-on = подана { $at }
 application-applicant = Заявитель
 application-reason = Почему заявка отклонена
@@ -49,10 +63,10 @@ application-status-pending = Ждёт решения
 application-status-accepted = Принята
 application-status-refused = Отклонена
 application-status-withdrawn = Отозвана
-application-open = Открыть заявку
+application-open = Моя заявка
 application-edit = Исправить заявку
 application-withdraw = Отозвать заявку
-application-organisation = Открыть организацию
+application-organisation = Открыть карточку
 application-none = Такой заявки нет, или она вам не видна.
 application-is-accepted = Эта заявка уже принята.
 application-is-refused = Эта заявка уже отклонена.
@@ -66,7 +80,14 @@ applications-none = Новых заявок нет
 applications-none-body = Когда организация попросит принять её в кластер, вам придёт сообщение.
 application-notice = { $name } хочет вступить в кластер
 application-decide = Принять заявку?
+application-prompt = <b>Принять?</b> { $effect }
 application-effect = Организация сразу получит право голоса, а заявитель станет её основным представителем.
+application-joined = { $name } теперь в кластере
+application-receipt = <b>✓ Заявка принята{ $status ->
+        [votes] , с правом голоса
+       *[other] , без права голоса
+    }</b>
+application-toast = Заявка принята
 task-application = { $name } хочет вступить в кластер
 task-application-button = Рассмотреть
 task-application-sent = Заявка от { $day }
@@ -112,10 +133,11 @@ form-send-application_message = Отправить
 
 # Notices.
 
-application-accepted-voter = Вы представляете организацию { $name }: она участвует в кластере с правом голоса.
-application-accepted-observer = Вы представляете организацию { $name }: она участвует в кластере как наблюдатель.
-application-accepted = Заявка принята. Добро пожаловать в кластер!
+application-accepted-voter = { $name } — участник кластера с правом голоса.
+application-accepted-observer = { $name } участвует в кластере как наблюдатель.
+application-accepted = Заявка принята. Добро пожаловать!
 application-no-news = Собраний и голосований для вашей организации сейчас нет. Когда они появятся, мы напишем.
+application-describe = Рассказать об организации
 application-colleague-listed = { $organisation }: новый представитель — { $name }
 application-colleague-listed-body = Организаторы приняли заявку этого человека. Если это ошибка, напишите им.
 application-refused = Заявка отклонена

@@ -118,7 +118,8 @@ column-order-name = По названию
 ## Changing a value
 
 column-for-staff = Для организаторов
-cell-edit = ✎ { $name }
+column-values = Сведения
+column-which-value = <b>Что изменить?</b>
 cell-field = { $column }: { $organisation }
 cell-now = Сейчас
 cell-ask-number = Напишите новое число.

@@ -36,11 +36,14 @@ organisation-inn-taken = Этот ИНН уже у другой организа
 organisation-with-inn = { $name }, ИНН { $inn }
 organisation-without-inn = { $name }, без ИНН
 organisation-inn = ИНН { $inn }
+organisation-kpp = КПП { $kpp }
+organisation-ogrn = ОГРН { $ogrn }
 organisation-is-merged = Запись { $name } объединена с другой: { $survivor }.
 organisation-not-listed = Вы не указаны ни в одной организации.
 organisation-has-nobody = Представителей пока нет
 organisation-has-nobody-body = Пока в организации никто не указан, сообщения ей не приходят.
 organisation-people = Представители
+organisation-people-button = Люди
 organisation-is-voter = Участник с правом голоса
 organisation-is-observer = Наблюдатель
 organisation-is-former = Выбыла из кластера
@@ -57,6 +60,7 @@ organisation-participation = Участие за год
 organisation-meetings = Собрания
 organisation-ballots = Заочные голосования
 organisation-requisites = Реквизиты
+organisation-background = Реквизиты и представители
 organisation-official-name = Наименование
 organisation-contact-only = Вы контактное лицо: получаете сообщения и отвечаете на приглашения. Голосуют и действуют за организацию её представители. Роль меняет основной представитель или организатор.
 question-organisation_short_name = <b>Как называется организация?</b>
@@ -153,6 +157,7 @@ directory-none-vote = { $count ->
        *[other] Все — наблюдатели
     }
 directory-register = Реестр
+directory-title = В кластере { $count } { directory-organisations }
 directory-size = В реестре
 directory-organisations = { $count ->
         [one] организация
@@ -172,6 +177,8 @@ directory-without-people = У { $count } { $count ->
        *[many] организаций
     } никто не указан
 directory-search = Название, ИНН или фамилия
+directory-found = Найдено в реестре: { $count }
+directory-type-to-search = Чтобы найти, напишите название, ИНН или услугу.
 directory-search-people = Фамилия или организация
 directory-filter-all = Все
 directory-filter-observers = Наблюдатели

@@ -34,6 +34,7 @@ erase-person-listed = { $organisation }, { $email }
 erase-person-former = Раньше: { $organisation }, { $email }
 erase-person-unlisted = Без организации, запись от { $at }, { $email }
 erase-button = Стереть
+erase-whose = <b>Чьи данные стереть?</b>
 erase-person-done = Данные стёрты.
 erase-nothing-left = Эти данные уже стёрты или объединены с другой записью.
 

@@ -9,7 +9,7 @@ staff-former = Бывшие организаторы
 staff-summary = Они ведут реестр, созывают собрания и проводят голосования.
 staff-not-signed-in = входа ещё не было
 staff-add = Нужен ещё один организатор?
-staff-erase = Стереть данные: { $name }
+staff-erase = Стереть данные
 
 staff-add-by-email = Добавить по почте
 staff-add-known = Выбрать из участников
@@ -37,7 +37,7 @@ staff-link-text =
     Она действует один раз, до { $until }.
 staff-link-not-needed = Вы уже организатор. Ссылка по-прежнему действует: перешлите её тому, для кого она.
 
-staff-remove = Снять: { $name }
+staff-remove = Снять
 staff-remove-sure = Снять с роли организатора: { $name }?
 staff-remove-yes = Да, снять
 staff-removed = { $name } больше не организатор

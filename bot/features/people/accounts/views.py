@@ -19,16 +19,21 @@ from bot.framework.screen import (
     Button,
     ButtonKind,
     Callout,
+    ChatOnly,
     Closing,
+    Facts,
     Heading,
     Icon,
     Linkified,
+    NotInChat,
     Row,
     Screen,
     Table,
     Text,
     TextInput,
+    Unfolded,
     Value,
+    by_channel,
     screen,
 )
 from bot.lib.address import EMAIL, TELEGRAM, Address
@@ -50,8 +55,8 @@ def consent_screen(app: AppContext, language: Language, code: str) -> Screen:
     )
     blocks = (
         Heading(app.cluster_name, summary=Text("start-greeting")),
-        Text("consent-summary"),
-        Text.of("consent-whole", text=consent_text(app)),
+        Unfolded(Text("consent-summary"), Text.of("consent-whole", text=consent_text(app))),
+        Closing(Text("consent-prompt")),
     )
     return Screen(blocks, (agree.as_primary(), decline, *other_languages), language=language)
 
@@ -131,7 +136,11 @@ def account_screen(
         account = addresses.get(TELEGRAM, Text("account-telegram-missing"))
         title = Text("account-telegram")
         rows.append(Row(title, [account], buttons=telegram_buttons, lead=Icon.PHONE))
-    blocks: list[Block] = [heading, Table(rows, lambda row: row, caption=Text("account-addresses"))]
+    blocks: list[Block] = [
+        heading,
+        NotInChat(Table(rows, lambda row: row, caption=Text("account-addresses"))),
+        ChatOnly(Facts([(row.title, row.details[0]) for row in rows])),
+    ]
     if len(addresses) > 1:
         blocks.append(Text("account-telegram-first"))
 
@@ -141,6 +150,7 @@ def account_screen(
         sign_out = Button(Text("account-sign-out"), callbacks.SignOutEverywhere())
         aside += [Heading(Text("account-website"), link=sign_out), Text("account-website-body")]
     buttons = [
+        *map(Button.chat_only, email_buttons + telegram_buttons),
         Button(name_label, callbacks.EditOwnName()),
         Button(Text("mydata-erase"), callbacks.AskToEraseMyData()).as_destructive(),
         menu_button(),
@@ -173,7 +183,8 @@ def code_screen(email: str, *, is_on_web: bool) -> Screen:
     buttons += [new_code_button(), menu_button()]
     sent = Text.of("code-sent", email=Linkified(email), minutes=rules.CODE_MINUTES)
     return screen(
-        Heading(Text("code-title"), summary=sent),
+        Heading(Text("code-title"), summary=by_channel(elsewhere=sent)),
+        ChatOnly(Unfolded(sent)),
         Text("code-other-way"),
         buttons=buttons,
         source=callbacks.EnterCode(),

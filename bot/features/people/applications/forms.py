@@ -168,8 +168,10 @@ def _suggest_head(answers: Answers) -> Suggestions:
 
 
 def _choose_name_prompt(answers: Answers) -> str:
-    """Ask only for the name once the INN is known; before that, for a name, an INN or details."""
-    return "applicant_short_name" if INN in answers else ORGANISATION
+    """Begin with the INN where it is required. A name or whole details answer that too."""
+    if _needs_inn(answers) and answers.keys().isdisjoint({INN, ORGANISATION}):
+        return ORGANISATION
+    return "applicant_short_name"
 
 
 def _needs_inn(answers: Answers) -> bool:

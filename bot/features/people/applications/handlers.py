@@ -37,6 +37,9 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
+    Value,
+    by_channel,
+    lines,
     screen,
 )
 from bot.lib.address import EMAIL
@@ -77,7 +80,8 @@ def show_applications(request: Request) -> Screen:
 @routes.page(callbacks.ShowApplication, permission=Permission.USE_OWN_DATA, path="/applications/{}")
 def show_application(request: Request, application: Application) -> Screen:
     if request.actor.is_organiser:
-        back = Button(Text("menu-applications"), callbacks.ShowApplications()).as_back()
+        label = by_channel(chat=Text("form-back"), elsewhere=Text("menu-applications"))
+        back = Button(label, callbacks.ShowApplications()).as_back()
         return services.staff_card(request, application).append_buttons(back)
     is_latest = application == request.store.applications.find_latest(request.actor.id)
     return views.applicant_card(request, application, is_latest=is_latest)
@@ -104,17 +108,21 @@ def submit_application(request: Request, answers: Answers) -> Screen:
     identities = request.store.people.list_identities(request.actor.id)
     has_email = any(identity.channel == EMAIL for identity in identities)
 
-    blocks: list[Block] = [
-        Heading(Text("application-waits"), eyebrow=views.title(application)),
-        Text("application-waits-body"),
-    ]
+    advice: Value = ""
     buttons = []
     if EMAIL in request.app.channels and not has_email:
-        blocks.append(Text("application-add-email-why"))
+        advice = Text("application-add-email-why")
         buttons.append(Button(Text("application-add-email"), callbacks.AddEmail()))
     buttons.append(Button(Text("application-open"), callbacks.ShowApplication(application.id)))
     buttons.append(menu_button())
-    return replace(screen(*blocks, buttons=buttons), permanent=True)
+    body = by_channel(
+        chat=Text.of("application-answer-comes", advice=advice),
+        elsewhere=lines(Text("application-waits-body"), advice),
+    )
+    receipt = screen(
+        views.news_heading(Text("application-waits"), application), body, buttons=buttons
+    )
+    return replace(receipt, permanent=True, edit_in_place=True, marker=Marker.ORGANISATION)
 
 
 def start_from_message(request: Request, message: FreeMessage) -> Screen | None:
@@ -153,7 +161,7 @@ def show_ways_to_accept(request: Request, application: Application) -> Screen:
     return views.ways_to_accept(review, has_participants=bool(list_participants(request)))
 
 
-@routes.button(callbacks.AcceptApplication, refresh=show_application)
+@routes.button(callbacks.AcceptApplication, refresh=show_application, is_answer=True)
 def accept(
     request: Request, application: Application, version: int, match_id: int, admission: Admission
 ) -> Screen:
@@ -175,7 +183,7 @@ def accept(
     else:
         raise Refusal("button-expired")
     accepted = services.admit(request, application, organisation_id)
-    return replace(show_application(request, accepted), edit_in_place=True)
+    return show_application(request, accepted).with_toast(Text("application-toast"))
 
 
 def check_version(_request: Request, application: Application, version: int) -> Answers:

@@ -19,8 +19,9 @@ from bot.features.people.organisations.services import load_index, set_status, u
 from bot.framework.forms.engine import Answers
 from bot.framework.messages import MessageKind
 from bot.framework.records.models import Subject
+from bot.framework.records.responses import list_organisation_tasks
 from bot.framework.request import Context, Request
-from bot.framework.screen import Block, Heading, Icon, Meta, Screen, Text
+from bot.framework.screen import Block, ChatOnly, Heading, Icon, Marker, Meta, Screen, Text
 from bot.lib.address import EMAIL
 from bot.lib.refusal import Refusal
 
@@ -63,21 +64,24 @@ def staff_card(context: Context, application: Application) -> Screen:
     """Return the card with what only staff may see: any matching participant, and the decisions."""
     if application.organisation_id:
         button = views.organisation_button(application.organisation_id)
-        return views.card(context, application).append_buttons(button)
+        organisation = context.store.organisations.get(application.organisation_id)
+        receipt = ChatOnly(Text.of("application-receipt", status=str(organisation.status)))
+        return views.staff_card(context, application, "application-joined", receipt).append_buttons(
+            button
+        )
     if not application.is_pending:
         return views.card(context, application)
     account_name = context.store.people.get(application.person_id).name
     panel = views.decision_panel(load_review(context, application), account_name)
-    return views.card(context, application, panel)
+    return views.staff_card(context, application, "application-notice", panel)
 
 
 def _staff_notice(context: Context, application: Application) -> Screen:
     """Return the card under a title that also serves as an email's subject."""
     card = staff_card(context, application)
     title = Text.of("application-notice", name=application.organisation_name)
-    heading = replace(views.card_heading(context, application), text=title)
-    blocks = (heading, *card.blocks[1:])
-    notice = replace(card, blocks=blocks, source=None, live=card.source)
+    heading = views.card_heading(context, application)
+    notice = replace(card.amend_heading(text=title), source=None, live=card.source)
     sent = Meta(Icon.CALENDAR, application.sent_at, Text("email-application-sent"))
     trade = Meta(Icon.INFO, heading.summary, Text("email-application-trade"))
     email_heading = Heading(
@@ -189,12 +193,17 @@ def admit(request: Request, application: Application, organisation_id: int) -> A
     news: list[Block] = []
     for hook in request.app.features.newcomer_news:
         news += hook(request, organisation_id)
-    tell_applicant(request, application, views.acceptance_notice(organisation, news))
+    tasks = list_organisation_tasks(request, [organisation_id])[organisation_id]
+    tell_applicant(request, application, views.acceptance_notice(organisation, news, len(tasks)))
     return close(request, application, ApplicationStatus.ACCEPTED, organisation_id=organisation_id)
 
 
 def tell_applicant(request: Request, application: Application, notice: Screen) -> None:
     applicant = request.store.people.get(application.person_id)
     request.notify_all(
-        [applicant], notice, kind=DECIDED, about=application, exclude_id=request.actor.id
+        [applicant],
+        notice.marked(Marker.ORGANISATION),
+        kind=DECIDED,
+        about=application,
+        exclude_id=request.actor.id,
     )

@@ -4,23 +4,27 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from bot.features.home.callbacks import ShowTasks
 from bot.features.home.views import menu_button
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.views import write_button
 from bot.features.people import callbacks
-from bot.features.people.applications import models
+from bot.features.people.applications import forms, models
 from bot.features.people.applications.models import (
     Application,
     ApplicationReview,
     ApplicationStatus,
 )
 from bot.features.people.callbacks import Admission
+from bot.features.people.labels import CLUSTER_ROLE_LABELS
 from bot.features.people.listings.rules import find_listing, find_main
 from bot.features.people.models import Organisation, OrganisationStatus
-from bot.features.people.organisations.views import describe_likely_match
+from bot.features.people.organisations.views import describe_likely_match, describe_numbers
 from bot.framework.dates import local_day, short_day
+from bot.framework.forms.engine import Answers
 from bot.framework.forms.views import answer_facts
 from bot.framework.phones import phone_text
+from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Context
 from bot.framework.screen import (
     Aside,
@@ -29,10 +33,15 @@ from bot.framework.screen import (
     Button,
     Callout,
     Capitalised,
+    ChatOnly,
+    Closing,
+    Folded,
     Heading,
     Icon,
     Linkified,
+    Marker,
     Meta,
+    NotInChat,
     Options,
     Row,
     Screen,
@@ -41,6 +50,8 @@ from bot.framework.screen import (
     StatusTone,
     Table,
     Text,
+    Unfolded,
+    by_channel,
     joined,
     lines,
     screen,
@@ -73,6 +84,13 @@ def title(application: Application) -> Text:
     return Text.of(key, number=str(application.id), name=name)
 
 
+def news_heading(news: Text, application: Application) -> Heading:
+    subject = Text.of(
+        "application-of", name=application.organisation_name, number=str(application.id)
+    )
+    return Heading(news, eyebrow=title(application), summary=by_channel(chat=subject))
+
+
 def avatar(application: Application) -> Avatar:
     return Avatar(application.organisation_name, is_organisation=True)
 
@@ -82,7 +100,10 @@ def list_row(context: Context, application: Application) -> Row:
     sent = Text.of("application-sent-on", at=ShortTime(application.sent_at, context.now))
     return Row(
         application.organisation_name,
-        [answers.get(models.SPECIALISATION_KEY), joined(answers.get(models.NAME_KEY), sent)],
+        [
+            by_channel(elsewhere=answers.get(models.SPECIALISATION_KEY)),
+            joined(answers.get(models.NAME_KEY), sent),
+        ],
         callbacks.ShowApplication(application.id),
         lead=avatar(application),
     )
@@ -93,37 +114,77 @@ def card_heading(context: Context, application: Application) -> Heading:
     number = Text.of("application-number", number=str(application.id))
     day = short_day(context, local_day(context, application.sent_at))
     status = _STATUS_BADGES[application.status]
-    meta = [Meta(Icon.CLOCK, Capitalised(Text.of("application-sent-on", at=day)))]
+    sent = Capitalised(Text.of("application-sent-on", at=day))
     if not application.organisation_name:
-        return Heading(number, status=status, meta=meta)
+        return Heading(number, status=status, meta=[Meta(Icon.CLOCK, sent)])
+    answers = application.answers
+    role_and_inn = joined(
+        CLUSTER_ROLE_LABELS[answers[forms.ROLE]], describe_numbers(inn=answers.get(forms.INN))
+    )
     return Heading(
         application.organisation_name,
         eyebrow=number,
-        summary=application.answers.get(models.SPECIALISATION_KEY),
+        summary=answers.get(models.SPECIALISATION_KEY),
         status=status,
-        meta=meta,
+        meta=[Meta(Icon.CLOCK, by_channel(chat=role_and_inn, elsewhere=sent))],
         lead=avatar(application),
     )
 
 
-def card(context: Context, application: Application, panel: Callout | None = None) -> Screen:
-    """Return what the applicant and staff both see, with the reader's own `panel` on top."""
+def _describe_applicant(answers: Answers) -> Text:
+    person = ", ".join(filter(None, [answers[forms.NAME], answers.get(forms.POSITION)]))
+    return lines(person, phone_text(answers[forms.PHONE]))
+
+
+def _describe_company(answers: Answers) -> Text:
+    numbers = describe_numbers(ogrn=answers.get(forms.OGRN), kpp=answers.get(forms.KPP))
+    return lines(answers.get(forms.FULL_NAME), numbers, answers.get(forms.ADDRESS))
+
+
+def card(context: Context, application: Application, panel: Block | None = None) -> Screen:
+    """Return what the applicant and staff both see, with the reader's own `panel`."""
     answers = application.answers
-    blocks: list[Block | None] = [card_heading(context, application), panel]
+    blocks: list[Block] = [card_heading(context, application), Closing(panel)]
     if application.reason:
         blocks.append(Callout("bad", Text("application-reason"), text=application.reason))
-    if name := answers.get(models.NAME_KEY):
-        phone = phone_text(answers[models.PHONE_KEY]) if answers.get(models.PHONE_KEY) else None
-        row = Row(name, [joined(answers.get(models.POSITION_KEY), phone)], lead=Avatar(name))
-        blocks.append(Table([row], lambda row: row, caption=Text("application-applicant")))
+    if answers:
+        day = short_day(context, local_day(context, application.sent_at))
+        dated = Text.of("application-dated", number=str(application.id), day=day)
+        details = Folded(
+            Heading(Text("organisation-requisites")), lines(_describe_company(answers), dated)
+        )
+        blocks.append(ChatOnly(Unfolded(_describe_applicant(answers)), details))
+        blocks.append(NotInChat(*_list_answer_blocks(context, answers)))
+    return screen(*blocks, source=callbacks.ShowApplication(application.id)).marked(
+        Marker.ORGANISATION
+    )
+
+
+def staff_card(context: Context, application: Application, news_key: str, panel: Block) -> Screen:
+    """Return the card, whose title in a chat is the news and so needs no status."""
+    shown = card(context, application, panel)
+    name = application.organisation_name
+    if not name:
+        return shown
+    badge = _STATUS_BADGES[application.status]
+    return shown.amend_heading(
+        text=by_channel(chat=Text.of(news_key, name=name), elsewhere=name),
+        status=Status(by_channel(elsewhere=badge.text), badge.tone),
+    )
+
+
+def _list_answer_blocks(context: Context, answers: Answers) -> list[Block]:
+    name = answers[forms.NAME]
+    contacts = joined(answers.get(forms.POSITION), phone_text(answers[forms.PHONE]))
+    row = Row(name, [contacts], lead=Avatar(name))
     requisites = []
     for question in context.app.forms[models.FORM_NAME].form.questions:
         if answers.get(question.key) and question.key not in _ANSWERS_SHOWN_ELSEWHERE:
             requisites.append(question)
-    if requisites:
-        caption = Heading(Text("organisation-requisites"))
-        blocks.append(Aside(caption, answer_facts(requisites, answers)))
-    return screen(*blocks, source=callbacks.ShowApplication(application.id))
+    return [
+        Table([row], lambda row: row, caption=Text("application-applicant")),
+        Aside(Heading(Text("organisation-requisites")), answer_facts(requisites, answers)),
+    ]
 
 
 def applicant_card(context: Context, application: Application, *, is_latest: bool) -> Screen:
@@ -160,11 +221,17 @@ def decision_panel(review: ApplicationReview, account_name: str | None) -> Callo
         known_as = Text.of("application-known-as", name=account_name)
     tone: StatusTone = "neutral"
     effect = Text("application-effect")
+    prompt = Text.of("application-prompt", effect=effect)
     if review.match:
         tone = "warning"
         effect = _describe_match(review, review.match)
-    text = lines(effect, known_as)
-    return Callout(tone, Text("application-decide"), text=text, buttons=_decision_buttons(review))
+        prompt = lines(effect, Text.of("application-prompt", effect=""))
+    return Callout(
+        tone,
+        by_channel(elsewhere=Text("application-decide")),
+        text=by_channel(chat=lines(known_as, prompt), elsewhere=lines(effect, known_as)),
+        buttons=_decision_buttons(review),
+    )
 
 
 def _describe_match(review: ApplicationReview, match: Organisation) -> Text:
@@ -203,17 +270,17 @@ def _decision_buttons(review: ApplicationReview) -> list[Button]:
     if is_doubtful:
         # Neither is primary: the wrong one gives a stranger a participant's vote, or a second vote.
         other = _accept_button(review, "application-as-other-voter", Admission.NEW_VOTER)
-        buttons = [accept, other]
+        buttons = [accept.in_row(1), other.in_row(1)]
     else:
         buttons = [accept.as_primary()]
     buttons += [
-        Button(Text("application-accept-as"), callbacks.ShowWaysToAccept(application.id)),
-        Button(Text("application-write"), callbacks.WriteToApplicant(application.id)),
+        Button(Text("application-accept-as"), callbacks.ShowWaysToAccept(application.id)).in_row(3),
+        Button(Text("application-write"), callbacks.WriteToApplicant(application.id)).in_row(2),
     ]
     if review.match and not is_doubtful:  # otherwise a phone has no room for it
-        buttons.append(organisation_button(review.match.id))
+        buttons.append(organisation_button(review.match.id).in_row(2))
     refuse = callbacks.RefuseApplication(application.id, application.version)
-    buttons.append(Button(Text("application-refuse"), refuse).as_destructive())
+    buttons.append(Button(Text("application-refuse"), refuse).as_destructive().in_row(3))
     return buttons
 
 
@@ -247,34 +314,42 @@ def ways_to_accept(review: ApplicationReview, *, has_participants: bool) -> Scre
     )
 
 
-def acceptance_notice(organisation: Organisation, news: Sequence[Block]) -> Screen:
+def acceptance_notice(organisation: Organisation, news: Sequence[Block], task_count: int) -> Screen:
     """Welcome an applicant. `news` is what is going on; see `Feature.newcomer_news`."""
     key = "application-accepted-voter" if organisation.votes else "application-accepted-observer"
-    heading = Heading(Text("application-accepted"), summary=Text.of(key, name=organisation.name))
+    standing = Text.of(key, name=organisation.name)
+    heading = Heading(Text("application-accepted"), summary=by_channel(elsewhere=standing))
     buttons = [
-        organisation_button(organisation.id).as_primary(),
-        write_button(),
+        Button(Text("task-heading"), ShowTasks(), count=task_count).as_primary().chat_only(),
+        Button(Text("application-describe"), EditRecord.of(organisation)).chat_only(),
+        organisation_button(organisation.id).as_primary().not_in_chat(),
+        write_button().not_in_chat(),
         menu_button(),
     ]
-    if not news:
-        return screen(heading, Text("application-no-news"), buttons=buttons)
-    return screen(heading, *news, buttons=buttons)
+    blocks = news or [Text("application-no-news")]
+    return screen(heading, ChatOnly(Unfolded(standing)), *blocks, buttons=buttons)
 
 
 def colleague_notice(organisation: Organisation, name: str | None) -> Screen:
     """Tell an organisation of the person whom staff have listed for it."""
-    return screen(
-        Heading(Text.of("application-colleague-listed", organisation=organisation.name, name=name)),
-        Text("application-colleague-listed-body"),
-        buttons=[organisation_button(organisation.id), write_button()],
-    ).introduced_for_email(Text("email-colleague-listed"))
+    return (
+        screen(
+            Heading(
+                Text.of("application-colleague-listed", organisation=organisation.name, name=name)
+            ),
+            Text("application-colleague-listed-body"),
+            buttons=[organisation_button(organisation.id).not_in_chat(), write_button()],
+        )
+        .marked(Marker.ORGANISATION)
+        .introduced_for_email(Text("email-colleague-listed"))
+    )
 
 
 def refusal_notice(application: Application, reason: str) -> Screen:
     edit = Button(Text("application-edit"), callbacks.StartApplication())
     notice = screen(
-        Heading(Text("application-refused"), eyebrow=title(application)),
-        Text.of("application-refused-body", reason=Linkified(reason)),
+        news_heading(Text("application-refused"), application),
+        Unfolded(Text.of("application-refused-body", reason=Linkified(reason))),
         buttons=[edit, ask_button(application)],
     )
     return notice.introduced_for_email(Text("email-application-refused"))

@@ -2,23 +2,13 @@
 
 from __future__ import annotations
 
-import math
-from collections.abc import Sequence
-
 from bot.features.people.columns import labels, services, views
-from bot.features.people.columns.callbacks import EditCell, Origin, ShowValueHistory
-from bot.features.people.columns.models import RegisterColumn
+from bot.features.people.columns.callbacks import ShowValueHistory
 from bot.features.people.models import Organisation
-from bot.framework.chat_layout.sizes import max_label_width
 from bot.framework.request import Context, Request
 from bot.framework.screen import Block, Button, Facts, Heading, Text, Value
 
 _MAX_NAMED_CONFLICTS = 3
-_MAX_BUTTON_ROWS = 2
-"""The rows of a chat's card that the buttons of the values may take."""
-_MAX_NAMES_IN_ROW = 3
-_PENCIL_WIDTH = 2
-"""The characters before the name on such a button."""
 
 
 def staff_blocks(request: Request, organisation: Organisation) -> list[Block]:
@@ -27,35 +17,12 @@ def staff_blocks(request: Request, organisation: Organisation) -> list[Block]:
     if not columns:
         return []
     pairs: list[tuple[Value, Value]] = []
-    edit_buttons = []
-    short_names = _shorten_names(columns)
     for shown in services.load_values(request, columns):
         label = views.name_with_year(shown.column, shown.year)
         choice = views.cell_choice(shown, organisation, request.language, with_unit=True)
         pairs.append((views.mark_if_seen(label, shown, organisation.id), choice))
-        edit = EditCell(*shown.key(organisation.id), Origin.ORGANISATION)
-        name = short_names.get(shown.column.id, shown.column.name)
-        edit_buttons.append(Button(Text.of("cell-edit", name=name), edit))
     history = Button(Text("value-history"), ShowValueHistory(organisation.id)).as_rare()
-    facts = Facts(pairs, edit_buttons, is_numbered=not short_names)
-    return [Heading(Text("column-for-staff"), link=history), facts]
-
-
-def _shorten_names(columns: Sequence[RegisterColumn]) -> dict[int, str]:
-    """Return names by column id that fit in a chat's rows of buttons; {} if no readable ones do."""
-    row_count = math.ceil(len(columns) / _MAX_NAMES_IN_ROW)
-    if row_count > _MAX_BUTTON_ROWS:
-        return {}
-    buttons_in_row = math.ceil(len(columns) / row_count)
-    width = max_label_width(buttons_in_row) - _PENCIL_WIDTH
-    names = {}
-    for column in columns:
-        names[column.id] = column.name
-        if len(column.name) > width:
-            names[column.id] = column.name[: width - 1].rstrip() + "…"
-    if len(set(names.values())) < len(names):
-        return {}
-    return names
+    return [Heading(Text("column-for-staff"), link=history), Facts(pairs)]
 
 
 def describe_loss(context: Context, organisation: Organisation) -> Text | None:

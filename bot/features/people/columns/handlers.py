@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 
 from bot.features.people.callbacks import Selection, ShowDirectory, ShowOrganisation
 from bot.features.people.columns import forms, history, labels, rules, services, views
@@ -12,6 +13,7 @@ from bot.features.people.columns.callbacks import (
     NewColumn,
     Origin,
     ShowColumn,
+    ShowColumns,
     WriteToFiltered,
 )
 from bot.features.people.columns.models import (
@@ -27,7 +29,6 @@ from bot.features.people.figures.services import follow_column
 from bot.features.people.models import Organisation
 from bot.features.people.organisations.directory import show_directory
 from bot.features.people.organisations.views import avatar
-from bot.framework.chat_layout.sizes import MAX_LABEL_WIDTH
 from bot.framework.forms.engine import Answers, QuestionNeededError
 from bot.framework.permissions import Permission
 from bot.framework.policies import Policy
@@ -47,9 +48,9 @@ from bot.framework.screen import (
     Table,
     Text,
     lines,
+    screen,
 )
 from bot.lib.parsing.quantities import changes_meaning, is_same_unit
-from bot.lib.parsing.text import shorten_line
 from bot.lib.refusal import Refusal
 
 _PRINTING_FACTS = {
@@ -147,6 +148,19 @@ def submit_column(request: Request, answers: Answers) -> Screen:
     return show_column(request, column, ShowColumn(column.id)).prepend(Text("column-added"))
 
 
+@routes.page(ShowColumns)
+def show_columns(request: Request) -> Screen:
+    def to_row(column: RegisterColumn) -> Row:
+        return Row(labels.column_label(column), link=ShowColumn(column.id))
+
+    return screen(
+        Heading(Text("column-list")),
+        Table(request.store.register_columns.list_all(), to_row),
+        buttons=[Button(Text("form-back"), ShowDirectory()).as_back()],
+        source=ShowColumns(),
+    )
+
+
 @routes.page(ShowColumn)
 def show_column(request: Request, register_column: RegisterColumn, callback: ShowColumn) -> Screen:
     """List a column's values for one year, with their total. The other columns are its tabs."""
@@ -172,7 +186,8 @@ def show_column(request: Request, register_column: RegisterColumn, callback: Sho
     )
     # A chat offers the filters, years and orders before the other columns.
     links = [Button(link.label, link.callback) for link in table.links if not link.is_chosen]
-    table = replace(table, in_chat=replace(table, links=links))
+    in_chat = replace(table, to_row=partial(_chat_row, shown, view), columns=(), links=links)
+    table = replace(table, in_chat=in_chat)
     own_views = [button for button in [*table.filters, *links] if not button.is_chosen]
     if selected and view.cell_filter is not CellFilter.ANY:
         write = WriteToFiltered(Selection.ALL, column.id, view.cell_filter, shown.year)
@@ -190,16 +205,20 @@ def show_column(request: Request, register_column: RegisterColumn, callback: Sho
     return replace(response, source=view)
 
 
+def _chat_row(shown: ColumnValues, view: ShowColumn, organisation: Organisation) -> Row:
+    value = labels.value_text(shown.values.get(organisation.id))
+    edit = EditCell(*shown.key(organisation.id), Origin.COLUMN, view.order, view.cell_filter)
+    return Row(Text.of("data-line", label=organisation.name, value=value), link=edit)
+
+
 def _table(
     request: Request, shown: ColumnValues, view: ShowColumn, organisations: Sequence[Organisation]
 ) -> Table[Organisation]:
     def to_row(organisation: Organisation) -> Row:
-        key = shown.key(organisation.id)
         return Row(
             organisation.name,
             [views.cell_choice(shown, organisation, request.language)],
             ShowOrganisation(organisation.id),
-            chat_link=EditCell(*key, Origin.COLUMN, view.order, view.cell_filter),
             lead=avatar(organisation),
         )
 
@@ -243,12 +262,10 @@ def _list_tabs(context: Context, current: RegisterColumn) -> list[Button]:
     columns = context.store.register_columns.list_all()
     if len(columns) == 1:
         return []
-    tabs = []
+    tabs = [Button(Text("column-list"), ShowColumns()).chat_only()]
     for column in columns:
-        tab = Button(
-            Text.of("as-is", text=shorten_line(column.name, MAX_LABEL_WIDTH)), ShowColumn(column.id)
-        )
-        tabs.append(tab.as_tab(is_chosen=column.id == current.id))
+        tab = Button(Text.of("as-is", text=column.name), ShowColumn(column.id))
+        tabs.append(tab.as_tab(is_chosen=column.id == current.id).not_in_chat())
     return tabs
 
 

@@ -7,18 +7,16 @@ from dataclasses import dataclass, replace
 
 from bot.features.people.callbacks import FilterDirectory, Selection
 from bot.features.people.columns import labels, rules, services, views
-from bot.features.people.columns.callbacks import ArrangeRegister, ShowColumn
+from bot.features.people.columns.callbacks import ArrangeRegister, ShowColumn, ShowColumns
 from bot.features.people.columns.models import NO_YEAR, CellFilter, ColumnKind, ColumnValues, Order
 from bot.features.people.models import Organisation
 from bot.framework.callbacks import Callback
-from bot.framework.chat_layout.sizes import MAX_LABEL_WIDTH
 from bot.framework.i18n import Language
 from bot.framework.request import Request
 from bot.framework.screen import Button, Column, Figure, SortOrder, Text, Value, lines
-from bot.lib.parsing.text import shorten_line
 
 _MAIN_COLUMN_COUNT = 6
-"""How many columns a phone shows, in two lines. The others are on the cards."""
+"""How many columns a phone shows. The others are on the cards."""
 _MAIN_TEXT_COLUMN_COUNT = 3
 """A text takes much room, so a phone shows it only if it is among so many first columns."""
 _MAX_FIGURES = 3
@@ -97,7 +95,10 @@ class OwnColumns:
         """Return the way to the columns' cards, which are tabs of one another."""
         if not self.shown:
             return []
-        return [Button(Text("column-list"), ShowColumn(self.shown[0].column.id))]
+        return [
+            Button(Text("column-list"), ShowColumn(self.shown[0].column.id)).not_in_chat(),
+            Button(Text("column-list"), ShowColumns()).chat_only(),
+        ]
 
     def list_filters(self) -> list[Button]:
         """Return a few filters that show what is missing, and the one in force."""
@@ -111,12 +112,9 @@ class OwnColumns:
             if self._is_filtered_by(shown) and self.arrangement.cell_filter not in cell_filters:
                 cell_filters.append(self.arrangement.cell_filter)
             for cell_filter in cell_filters:
-                label = Text.of(
-                    _CHIP_TEXT_KEYS[cell_filter],
-                    name=shorten_line(shown.column.name, MAX_LABEL_WIDTH),
-                )
+                label = Text.of(_CHIP_TEXT_KEYS[cell_filter], name=shown.column.name)
                 button = self._filter_button(shown, cell_filter)
-                chips.append(replace(button, label=label).as_rare())
+                chips.append(replace(button, label=label).as_rare().not_in_chat())
         return chips
 
     def _list_gaps(self, shown: ColumnValues) -> list[CellFilter]:

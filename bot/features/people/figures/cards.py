@@ -29,17 +29,23 @@ from bot.framework.screen import (
     Button,
     Callout,
     Capitalised,
+    ChatOnly,
+    Closing,
     Column,
     Facts,
     Figure,
     Figures,
+    Folded,
     Heading,
     Icon,
+    NotInChat,
     Row,
     Screen,
     Table,
     Text,
+    Unfolded,
     Value,
+    by_channel,
     joined,
     lines,
     screen,
@@ -69,9 +75,10 @@ def request_card(request: Request, figure_request: FigureRequest) -> Screen:
     own_blocks = _own_blocks(request, figure_request, all_responses)
     blocks = [views.covering_text(figure_request), *own_blocks]
     if request.actor.is_organiser:
+        blocks[0] = Folded(blocks[0])
         blocks += _staff_blocks(request, figure_request, all_responses)
         promised = _promises(figure_request, PROMISES_FOR_STAFF)
-        blocks.append(Aside(Heading(Text("figures-promised")), promised))
+        blocks.append(Aside(Heading(Text("figures-promised")), Unfolded(promised)))
         return card(request, figure_request, *blocks, heading=heading)
 
     if not own_blocks:
@@ -81,7 +88,9 @@ def request_card(request: Request, figure_request: FigureRequest) -> Screen:
         promises = _promises(figure_request, PROMISES)
     else:
         blocks.append(views.asked_table(figure_request))
-    blocks.append(Aside(Heading(Text("figures-who-sees")), Text("figures-confidential"), promises))
+    blocks.append(
+        Aside(Heading(Text("figures-who-sees")), Text("figures-confidential"), Unfolded(promises))
+    )
     return card(request, figure_request, *blocks, heading=heading)
 
 
@@ -124,8 +133,9 @@ def _own_blocks(
         has_values = any(value is not None for value in values)
         callout = _answer_callout(figure_request, response, has_values=has_values)
         if len(organisations) > 1 or request.actor.is_organiser:
-            callout = _naming(callout, organisation)
-        blocks.append(callout)
+            blocks += _naming(callout, organisation)
+        else:
+            blocks.append(Closing(callout))
         if response.answered_at or has_values:
             blocks.append(_value_facts(asked_columns, organisation.id, cells))
     return blocks
@@ -143,11 +153,13 @@ def _answer_callout(
     return Callout("good", state, buttons=[Button(Text("figures-correct"), give)])
 
 
-def _naming(callout: Callout, organisation: Organisation) -> Callout:
-    """Say whose answer it is, also on the button, which a chat shows apart from the text."""
+def _naming(callout: Callout, organisation: Organisation) -> list[Block]:
+    """Say whose answer it is: on a page also on the button, in a chat as an item of a list."""
     [button] = callout.buttons
     label = Text.of("figures-button-for", action=button.label, name=organisation.name)
-    return replace(callout, text=organisation.name, buttons=[Button(label, button.callback)])
+    named = replace(callout, text=organisation.name, buttons=[Button(label, button.callback)])
+    row = Row(organisation.name, [callout.title], buttons=[button])
+    return [NotInChat(named), ChatOnly(Table([row], lambda row: row))]
 
 
 def _value_facts(asked_columns: Sequence[AskedColumn], organisation_id: int, cells: Cells) -> Facts:
@@ -215,7 +227,7 @@ def _answers_table(
         values = [find_value(cells, asked.cell_of(organisation.id)) for asked in asked_columns]
         note = _describe_response(request, given[organisation.id], names.get(organisation.id))
         return Row(
-            lines(organisation.name, note),
+            by_channel(chat=organisation.name, elsewhere=lines(organisation.name, note)),
             [value_text(value) for value in values],
             callbacks.GiveFigures(figure_request.id, organisation.id),
         )

@@ -18,11 +18,13 @@ from bot.framework.screen import (
     Button,
     Heading,
     Linkified,
+    Marker,
     Row,
     Screen,
     Status,
     Table,
     Text,
+    Unfolded,
     lines,
     screen,
 )
@@ -51,13 +53,13 @@ def covering_text(figure_request: FigureRequest) -> Text | None:
     return Text.of("as-is", text=Linkified(figure_request.text))
 
 
-def asked_table(figure_request: FigureRequest) -> Table[AskedColumn]:
+def asked_table(figure_request: FigureRequest) -> Unfolded:
     """List what is asked for, and how each answer will be printed."""
 
     def to_row(asked: AskedColumn) -> Row:
         return Row(question_label(asked), [PROMISES[asked.printing]])
 
-    return Table(figure_request.asked_columns, to_row, caption=Text("figures-asked"))
+    return Unfolded(Table(figure_request.asked_columns, to_row, caption=Text("figures-asked")))
 
 
 def notice(context: Context, figure_request: FigureRequest) -> Screen:
@@ -71,12 +73,14 @@ def notice(context: Context, figure_request: FigureRequest) -> Screen:
         Text("figures-confidential"),
         buttons=[
             answer_button(figure_request),
-            Button(Text("record-open"), callbacks.ShowFigureRequest(figure_request.id)),
+            Button(
+                Text("record-open"), callbacks.ShowFigureRequest(figure_request.id)
+            ).not_in_chat(),
         ],
     )
     day = short_day(context, local_day(context, figure_request.due_at))
     subject = Text.of("figures-email-subject", title=title(figure_request), day=day)
-    return replace(message, email_subject=subject)
+    return replace(message, email_subject=subject, marker=Marker.DOCUMENT)
 
 
 def answer_button(figure_request: FigureRequest) -> Button:

@@ -12,6 +12,7 @@ from bot.features.people.listings import forms, losses, rules, services, views
 from bot.features.people.models import Listing, ListingDetails, ListingRole, Organisation, Person
 from bot.features.people.organisations.directory import show_directory
 from bot.features.people.organisations.handlers import show_by_id, show_organisation
+from bot.features.people.organisations.views import MAX_FOUND
 from bot.features.people.policies import LISTING_POLICY, may_manage_people
 from bot.framework.callbacks import LongJob
 from bot.framework.confirmation import Confirmation
@@ -20,6 +21,7 @@ from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers, QuestionNeededError
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
+from bot.framework.records.callbacks import EditRecord
 from bot.framework.records.cards import card
 from bot.framework.records.declaration import (
     Editing,
@@ -32,13 +34,17 @@ from bot.framework.screen import (
     Aside,
     Block,
     Button,
+    ChatOnly,
     Heading,
     Marker,
+    NotInChat,
     Row,
     Screen,
     Table,
     Text,
     TextInput,
+    Unfolded,
+    by_channel,
     screen,
 )
 from bot.lib.address import EMAIL, email_address
@@ -190,7 +196,7 @@ def show_listing(request: Request, listing: Listing) -> Screen:
     blocks += views.authority_blocks(listing, request.today, make_main_button)
     if replace_button:
         caption = Heading(Text("listing-successor"), link=replace_button)
-        blocks.append(Aside(caption, Text("listing-successor-body")))
+        blocks.append(NotInChat(Aside(caption, Text("listing-successor-body"))))
 
     buttons = [replace_button, make_main_button, contact_button]
     if is_staff:
@@ -302,13 +308,18 @@ def _people_screen(request: Request, duplicate: Listing, words: str) -> Screen:
         where = Text.of("merge-person", name=names[other.organisation_id], email=other.email)
         link = callbacks.MergePeople(duplicate.id, other.person_id)
         state = views.describe_state(other)
-        return Row(other.name, [where, state], link, lead=views.avatar(other))
+        return Row(other.name, [where, by_channel(elsewhere=state)], link, lead=views.avatar(other))
 
     summary = Text.of("merge-which", name=views.title(duplicate))
-    blocks: list[Block] = [Heading(Text("merge-title"), summary=summary)]
+    blocks: list[Block] = [
+        Heading(Text("merge-title"), summary=by_channel(elsewhere=summary)),
+        ChatOnly(Unfolded(summary)),
+    ]
     if not matches:
         blocks.append(Text("pick-no-match"))
     candidates = sorted(matches or others.values(), key=likeness, reverse=True)
+    if words and matches:
+        candidates = candidates[:MAX_FOUND]
     blocks.append(Table(candidates, to_row, search=Text("directory-search-people")))
 
     whole_list = callbacks.ChooseSamePerson(duplicate.id)
@@ -363,11 +374,18 @@ def warn_of_power(job: JobContext) -> None:
     if organisation.is_participant:
         colleagues = job.store.listings.list_for(organisation.id)
         recipients = [other for other in colleagues if other.is_main or other.id == listing.id]
-    notice = screen(
-        Heading(Text.of("power-ends", name=views.title(listing), day=last_day)),
-        Text.of("power-ends-body", organisation=organisation.name),
-        buttons=[Button(Text("record-open"), callbacks.ShowListing(listing.id))],
-    ).introduced_for_email(Text("email-power-ends"))
+    notice = (
+        screen(
+            Heading(Text.of("power-ends", name=views.title(listing), day=last_day)),
+            Text.of("power-ends-body", organisation=organisation.name),
+            buttons=[
+                Button(Text("record-edit"), EditRecord.of(listing)).chat_only(),
+                Button(Text("record-open"), callbacks.ShowListing(listing.id)).not_in_chat(),
+            ],
+        )
+        .marked(Marker.ORGANISATION)
+        .introduced_for_email(Text("email-power-ends"))
+    )
     job.notify_all(
         recipients,
         notice,

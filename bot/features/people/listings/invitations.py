@@ -22,11 +22,13 @@ from bot.framework.routing import Routes
 from bot.framework.screen import (
     Block,
     Button,
+    ChatOnly,
     Heading,
     Linkified,
     Marker,
     Screen,
     Text,
+    by_channel,
     joined,
     screen,
 )
@@ -108,17 +110,19 @@ def open_invitation(request: Request, code: str) -> Screen | None:
 def show_invitation(request: Request, code: callbacks.Code) -> Screen:
     _invitation, listing = _load(request, code)
     organisation = request.store.organisations.get(listing.organisation_id)
+    place = joined(LISTING_ROLE_LABELS[listing.role], organisation.name)
     take = Button(Text("invitation-take"), callbacks.TakeInvitation(code))
     return screen(
         Heading(
             views.title(listing),
             eyebrow=Text("invitation-title"),
-            summary=joined(LISTING_ROLE_LABELS[listing.role], organisation.name),
+            summary=by_channel(elsewhere=place),
             lead=views.avatar(listing),
         ),
+        ChatOnly(place),
         Text("invitation-question"),
         buttons=[take.as_primary(), menu_button()],
-    )
+    ).marked(Marker.ORGANISATION)
 
 
 @routes.button(

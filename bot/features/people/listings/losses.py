@@ -10,10 +10,11 @@ from datetime import timedelta
 
 from bot.features.people import callbacks
 from bot.features.people.models import Listing, Person
+from bot.features.people.organisations.views import people_buttons
 from bot.framework.i18n import Language
 from bot.framework.messages import MessageKind
 from bot.framework.request import Context
-from bot.framework.screen import Block, Button, Heading, Screen, Text, screen
+from bot.framework.screen import Block, Button, Heading, Marker, Screen, Text, screen
 from bot.lib.address import EMAIL, Address
 
 LISTING_ENDED = MessageKind("listing ended")
@@ -69,8 +70,8 @@ def tell_of_demotion(context: Context, main: Listing) -> None:
         return
     title = Text.of("listing-no-longer-main", organisation=_organisation_name(context, main))
     heading = Heading(title, summary=Text("listing-no-longer-main-body"))
-    card = Button(Text("record-open"), callbacks.ShowOrganisation(main.organisation_id))
-    _send(context, main, screen(heading, _changed_by(context), buttons=[card]))
+    buttons = people_buttons(main.organisation_id)
+    _send(context, main, screen(heading, _changed_by(context), buttons=buttons))
 
 
 def tell_of_becoming_contact(context: Context, listing: Listing) -> None:
@@ -100,7 +101,9 @@ def tell_of_shared_mailbox(
         Heading(Text.of("listing-mailbox-notice", email=email)),
         Text.of("listing-mailbox-notice-body", name=holder.name),
     )
-    context.notify_all(recipients, notice, kind=LISTING_ENDED, about=mailbox)
+    context.notify_all(
+        recipients, notice.marked(Marker.ORGANISATION), kind=LISTING_ENDED, about=mailbox
+    )
 
 
 def tell_of_erasure(context: Context, listing: Listing) -> None:
@@ -114,7 +117,9 @@ def tell_of_erasure(context: Context, listing: Listing) -> None:
     notice = screen(
         _end_heading(context, listing), Text("listing-ended-erased"), _changed_by(context)
     ).introduced_for_email(kind=Text.of("email-kind", type="person"))
-    rendered = context.app.renderer.render_message(notice, Language(listing.language))
+    rendered = context.app.renderer.render_message(
+        notice.marked(Marker.ORGANISATION), Language(listing.language)
+    )
     body = rendered.as_permanent().to_json()
     expires_at = context.now + ERASURE_NOTICE_TTL
     for identity in context.store.people.list_identities(listing.person_id):
@@ -143,7 +148,7 @@ def _send(context: Context, listing: Listing, notice: Screen) -> None:
     person = context.store.people.get(listing.person_id)
     context.notify(
         person,
-        notice,
+        notice.marked(Marker.ORGANISATION),
         kind=LISTING_ENDED,
         key=context.app.new_ref(),
         about=person,

@@ -16,7 +16,7 @@ from bot.features.people.models import Act, Listing, ListingDetails, ListingRole
 from bot.framework.messages import MessageKind
 from bot.framework.records.models import Action, Subject
 from bot.framework.request import Context, Request
-from bot.framework.screen import Heading, Screen, Text, screen
+from bot.framework.screen import Heading, Marker, Screen, Text, screen
 from bot.lib.address import email_address
 from bot.lib.refusal import Refusal
 
@@ -375,7 +375,7 @@ def tell_organisation(
     people = store.listings.list_for(organisation_id)
     context.notify_all(
         [listing for listing in people if listing.person_id in contacted_ids],
-        notice,
+        notice.marked(Marker.ORGANISATION),
         kind=ORGANISATION_CHANGED,
         key=context.app.new_ref(),
         about=Subject("organisation", organisation_id),

@@ -19,12 +19,16 @@ from bot.framework.screen import (
     Capitalised,
     Facts,
     Heading,
+    Icon,
+    Meta,
     Row,
     Status,
     Table,
     Text,
     Value,
+    by_channel,
     joined,
+    lines,
 )
 from bot.lib.address import EMAIL, TELEGRAM
 
@@ -90,9 +94,10 @@ def people_blocks(
                 contacts = joined(contacts, state.text)
             else:
                 warning = state
+        role = LISTING_ROLE_LABELS[listing.role]
         details: list[Value] = [
-            joined(LISTING_ROLE_LABELS[listing.role], listing.position),
-            contacts,
+            by_channel(chat=role, elsewhere=joined(role, listing.position)),
+            by_channel(elsewhere=contacts),
         ]
         if listing.power and listing.power.is_expired(today):
             details.append(describe_power(listing.power, today))
@@ -104,6 +109,18 @@ def people_blocks(
     if add:
         link = replace(add, label=Text("listing-add-short"))
     return [Heading(Text("organisation-people"), link=link), Table(people, to_row)]
+
+
+def describe_people(people: Sequence[Listing], *, is_insider: bool) -> list[Value]:
+    """Return a line for each person whom the reader may see; with contacts only for insiders."""
+    described: list[Value] = []
+    for listing in people:
+        name = ", ".join(filter(None, [listing.name, listing.position]))
+        if is_insider:
+            described.append(joined(name, describe_phone(listing), listing.email))
+        elif listing.is_main and listing.name:
+            described.append(name)
+    return described
 
 
 def main_representative_blocks(people: Sequence[Listing]) -> list[Block]:
@@ -118,10 +135,12 @@ def main_representative_blocks(people: Sequence[Listing]) -> list[Block]:
 
 def card_heading(listing: Listing, organisation_name: str, *, is_staff: bool) -> Heading:
     position = Capitalised(listing.position) if listing.position else None
+    place = joined(position, organisation_name)
     return Heading(
         title(listing),
         eyebrow=LISTING_ROLE_LABELS[listing.role],
-        summary=joined(position, organisation_name),
+        summary=by_channel(elsewhere=place),
+        meta=[Meta(Icon.PERSON, by_channel(chat=lines(place, LISTING_ROLE_LABELS[listing.role])))],
         status=describe_state(listing) if is_staff else None,
         lead=avatar(listing),
     )

@@ -7,6 +7,7 @@ from urllib.parse import urlencode
 
 from bot.features.home.my_tasks import tasks_notice
 from bot.features.people import callbacks
+from bot.features.people.labels import BACK_TO_REGISTER
 from bot.features.people.listings import views
 from bot.features.people.listings.handlers import show_listing
 from bot.features.people.listings.invitations import make_invitations
@@ -29,6 +30,7 @@ from bot.framework.screen import (
     Column,
     Heading,
     Marker,
+    NotInChat,
     Row,
     Screen,
     ShortTime,
@@ -37,6 +39,7 @@ from bot.framework.screen import (
     Text,
     TextFile,
     Value,
+    by_channel,
     lines,
     screen,
 )
@@ -123,7 +126,7 @@ def show_not_joined(request: Request) -> Screen:
         buttons.append(Button(Text("welcome-preview"), preview.callback))
     reachable = _list_reachable(request)
     if reachable:
-        summary = Text("not-joined-hint")
+        summary = by_channel(elsewhere=Text("not-joined-hint"))
         buttons.append(Button(Text("welcome-ticked"), callbacks.WelcomeTicked()))
 
     blocks: list[Block] = [Heading(Text("not-joined"), summary=summary)]
@@ -132,7 +135,7 @@ def show_not_joined(request: Request) -> Screen:
         buttons.append(invite)
     if unwelcomed_ids:
         title = Text.of("welcome-waiting", count=len(unwelcomed_ids))
-        blocks.append(Callout("neutral", title, buttons=[preview]))
+        blocks.append(NotInChat(Callout("neutral", title, buttons=[preview])))
     unreachable_ids = {listing.person_id for listing in listings if listing.name}
     unreachable_ids -= {listing.person_id for listing in reachable}
     if unreachable_ids:
@@ -143,7 +146,7 @@ def show_not_joined(request: Request) -> Screen:
         blocks.append(Table(listings, to_row, _COLUMNS, search=Text("directory-search-people")))
     else:
         blocks.append(Callout("good", Text("not-joined-done"), text=Text("not-joined-done-body")))
-    buttons.append(Button(Text("menu-participants"), callbacks.ShowDirectory()).as_back())
+    buttons.append(Button(BACK_TO_REGISTER, callbacks.ShowDirectory()).as_back())
     return screen(*blocks, buttons=buttons, source=callbacks.ShowNotJoined())
 
 

@@ -17,9 +17,10 @@ from bot.features.people.listings.rules import has_anybody_joined
 from bot.features.people.models import Listing, Organisation, OrganisationStatus
 from bot.features.people.organisations import directory_views, forms, services, views
 from bot.features.people.organisations.handlers import add_from_answers, show_organisation
+from bot.features.people.organisations.partners import find_by_words
 from bot.features.people.organisations.rules import CLUSTER_ROLES
 from bot.framework.callbacks import LongJob
-from bot.framework.feature import MenuSection
+from bot.framework.feature import Feature, FreeMessage, MenuSection
 from bot.framework.forms.engine import Answers
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
@@ -29,15 +30,21 @@ from bot.framework.screen import (
     Block,
     Button,
     Callout,
+    ChatOnly,
+    Closing,
     Figures,
     Heading,
     Marker,
+    NotInChat,
     Row,
     Screen,
     Table,
     Text,
+    TextInput,
+    joined,
     screen,
 )
+from bot.lib.parsing.rich_text import strip_html
 from bot.lib.refusal import Refusal
 
 _FILTER_LABELS = {
@@ -47,6 +54,8 @@ _FILTER_LABELS = {
     Selection.FORMER: Text("directory-filter-former"),
 }
 _MAX_FIGURES = 4
+_SEARCH_PROMPT = ChatOnly(Closing(Text("directory-type-to-search")))
+_SEARCH_INPUT = TextInput(callbacks.ShowDirectory())
 _NEW_COLUMN = Button(Text("column-new"), NewColumn(), long_job=LongJob.COLUMNS)
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory, marker=Marker.ORGANISATION)
@@ -91,13 +100,17 @@ def _register_screen(request: Request, arrangement: ArrangeRegister) -> Screen:
         arrangement = replace(arrangement, selection=Selection.ALL)
     own_columns = register.load_own_columns(request, arrangement, participants)
 
-    blocks: list[Block] = [Heading(Text("menu-participants"))]
+    chosen_filter = None
+    if arrangement.selection is not Selection.ALL:
+        count = len(selections[arrangement.selection])
+        chosen_filter = joined(_FILTER_LABELS[arrangement.selection], count)
+    blocks: list[Block] = [directory_views.heading(participants, chosen_filter)]
     if participants:
         figures = directory_views.list_public_figures(participants)
         if is_staff:
             figures += directory_views.list_staff_figures(participants, people)
         figures[1:1] = own_columns.list_figures()  # after the size of the register
-        blocks.append(Figures(figures[:_MAX_FIGURES]))
+        blocks.append(NotInChat(Figures(figures[:_MAX_FIGURES])))
     invite = _find_invite_button(participants, people) if is_staff else None
     write = None
     if selections[Selection.ALL]:
@@ -107,7 +120,8 @@ def _register_screen(request: Request, arrangement: ArrangeRegister) -> Screen:
             invite = invite.as_rare()
         if is_staff:
             write = _find_write_button(own_columns.arrangement, table.items)
-        blocks.append(table)
+        names = Table(table.items, directory_views.name_row, filters=table.filters)
+        blocks += [replace(table, in_chat=names), _SEARCH_PROMPT]
         if not table.items:
             blocks.append(Text("column-filter-empty"))
     else:
@@ -122,7 +136,29 @@ def _register_screen(request: Request, arrangement: ArrangeRegister) -> Screen:
         buttons += list_register_buttons(request, has_participants=bool(participants))
     buttons += [button.as_rare() for button in own_columns.list_links()]
     buttons.append(menu_button())
-    return screen(*blocks, buttons=buttons, source=own_columns.address())
+    return screen(*blocks, buttons=buttons, source=own_columns.address(), text_input=_SEARCH_INPUT)
+
+
+def search_register(
+    request: Request, _callback: callbacks.ShowDirectory, message: FreeMessage
+) -> Screen | None:
+    """List the organisations that typed words find. Without any, the text is an ordinary message."""
+    everybody = request.store.organisations.list_all()
+    visible = _select(everybody, {}, is_staff=request.actor.is_organiser)[Selection.ALL]
+    found = find_by_words(strip_html(message.content.html), visible)
+    if message.content.file or not found:
+        return None
+    rest = None
+    if len(found) > views.MAX_FOUND:
+        rest = Text.of("pending-more", count=len(found) - views.MAX_FOUND)
+    return screen(
+        Heading(Text.of("directory-found", count=len(found))),
+        Table(found[: views.MAX_FOUND], directory_views.name_row),
+        rest,
+        _SEARCH_PROMPT,
+        buttons=[Button(Text("form-back"), callbacks.ShowDirectory()).as_back()],
+        text_input=_SEARCH_INPUT,
+    ).marked(Marker.ORGANISATION)
 
 
 def _find_write_button(view: ArrangeRegister, shown: Sequence[Organisation]) -> Button | None:
@@ -258,13 +294,9 @@ def show_my_organisation(request: Request) -> Screen:
     if len(organisations) == 1:
         return show_organisation(request, organisations[0])
 
-    def to_row(organisation: Organisation) -> Row:
-        link = callbacks.ShowOrganisation(organisation.id)
-        return Row(organisation.name, link=link, lead=views.avatar(organisation))
-
     return screen(
         Heading(Text("organisation-which")),
-        Table(organisations, to_row),
+        Table(organisations, directory_views.name_row),
         buttons=[menu_button()],
         source=callbacks.ShowMyOrganisation(),
     )
@@ -304,4 +336,4 @@ routes.menu_entry(
     is_hidden=lambda request: not request.list_own_organisations(),
 )
 
-FEATURE = routes.feature()
+FEATURE = routes.feature(hooks=Feature(text_handlers={callbacks.ShowDirectory: search_register}))

@@ -11,20 +11,20 @@ from bot.features.people.listings.views import describe_phone
 from bot.features.people.models import Listing, Organisation, OrganisationStatus
 from bot.features.people.organisations import views
 from bot.features.people.organisations.rules import CLUSTER_ROLES
-from bot.framework.chat_layout.sizes import MAX_LABEL_WIDTH
 from bot.framework.screen import (
     Button,
     Choice,
     Column,
     Figure,
+    Heading,
     Row,
     Status,
     Text,
     Value,
+    by_channel,
     joined,
     lines,
 )
-from bot.lib.parsing.text import shorten_line
 
 _NAME_COLUMN = Column(Text("directory-organisation"))
 _MAIN_PERSON_COLUMN = Column(Text("listing-role-main"), is_main=False)
@@ -40,6 +40,25 @@ STAFF_COLUMNS = (
     Column(Text("label-organisation_status")),
     Column(Text("directory-joined"), is_main=False),
 )
+
+
+def heading(participants: Sequence[Organisation], chosen_filter: Text | None) -> Heading:
+    """Return the title. A chat has no figures, so there it gives the size of the register."""
+    title = Text("menu-participants")
+    if not participants:
+        return Heading(title)
+    total = len(participants)
+    votes = views.describe_votes(sum(organisation.votes for organisation in participants), total)
+    return Heading(
+        by_channel(chat=Text.of("directory-title", count=total), elsewhere=title),
+        summary=by_channel(chat=chosen_filter or votes),
+    )
+
+
+def name_row(organisation: Organisation) -> Row:
+    status = None if organisation.is_participant else STATUS_LABELS[organisation.status]
+    link = callbacks.ShowOrganisation(organisation.id)
+    return Row(organisation.name, link=link, lead=views.avatar(organisation), status=status)
 
 
 def list_public_figures(participants: Sequence[Organisation]) -> list[Figure]:
@@ -203,7 +222,7 @@ def _main_choice(organisation: Organisation, people: Sequence[Listing]) -> Choic
     for listing in people:
         if listing.name and not listing.is_main:
             colleague_names.append(listing.name)
-            label = Text.of("as-is", text=shorten_line(listing.name, MAX_LABEL_WIDTH))
+            label = Text.of("as-is", text=listing.name)
             options.append(Button(label, callbacks.MakeMain(listing.id, callbacks.Place.TABLE)))
     options.append(Button(Text("listing-add"), callbacks.NewListing(organisation.id)))
 

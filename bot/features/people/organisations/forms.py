@@ -50,7 +50,8 @@ def _parse_name_or_details(text: str, context: ParseContext) -> dict[str, str | 
     if len(found.inns) > 1:
         raise Refusal("organisation-several-inns", numbers=", ".join(found.inns))
     name = found.short_name or found.full_name
-    if not (name and (found.inns or found.ogrn)):
+    has_several_lines = "\n" in text.strip()
+    if not (name and (found.inns or found.ogrn or has_several_lines)):
         return {f"{PREFIX}short_name": _parse_short_name(text), _PERSONAL: None}
     pasted = {
         "full_name": found.full_name,

@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
 from bot.features.people import callbacks
 from bot.features.people.columns import card as column_parts
+from bot.features.people.columns.callbacks import ShowValues
 from bot.features.people.labels import STATUS_LABELS
 from bot.features.people.listings import views as listing_views
 from bot.features.people.listings.rules import find_listing
-from bot.features.people.models import Organisation, OrganisationStatus
+from bot.features.people.models import Listing, Organisation, OrganisationStatus
 from bot.features.people.organisations import forms, rules, services, views
 from bot.features.people.policies import ORGANISATION_POLICY
 from bot.framework.callbacks import LongJob
@@ -33,13 +34,18 @@ from bot.framework.screen import (
     Aside,
     Block,
     Button,
+    ChatOnly,
+    Folded,
     Heading,
     Marker,
+    NotInChat,
     Row,
     Screen,
     Table,
     Text,
     TextInput,
+    Unfolded,
+    by_channel,
     screen,
 )
 from bot.lib.parsing.rich_text import strip_html
@@ -101,11 +107,13 @@ def show_organisation(request: Request, organisation: Organisation) -> Screen:
     is_insider = is_staff or own_listing is not None
 
     buttons = []
-    add = None
-    if is_staff or (own_listing is not None and own_listing.is_main):
-        add = Button(Text("listing-add"), callbacks.NewListing(organisation.id))
-        if people:  # otherwise it is the primary button of the empty list
-            buttons.append(add)
+    if is_insider and people:
+        show = callbacks.ShowPeople(organisation.id)
+        buttons.append(
+            Button(Text("organisation-people-button"), show, count=len(people)).chat_only()
+        )
+        if add := _find_add_button(request, organisation, people):
+            buttons.append(add.as_rare())
     change_status = None
     if is_staff:
         change_status = Button(
@@ -116,39 +124,77 @@ def show_organisation(request: Request, organisation: Organisation) -> Screen:
         )
         buttons += [change_status, merge_button.as_rare()]
 
+    bodies = _describe_bodies(request, organisation)
+    names = listing_views.describe_people(people, is_insider=is_insider)
+    blocks: list[Block] = [ChatOnly(views.background(organisation, bodies, names))]
+    people_blocks = _people_blocks(request, organisation, people)
+    if people:
+        blocks.append(NotInChat(*people_blocks))
+    else:
+        blocks += people_blocks
+
     aside: list[Block] = []
     if is_staff:
         aside += column_parts.staff_blocks(request, organisation)
+    if aside:
+        buttons.append(Button(Text("column-values"), ShowValues(organisation.id)).chat_only())
     if is_insider:
-        blocks = listing_views.people_blocks(people, request.today, add, is_staff=is_staff)
         participation = request.store.organisations.count_participation(
             organisation.id, since=request.now - _PARTICIPATION_PERIOD
         )
         aside += views.participation_blocks(participation)
-    else:
-        blocks = listing_views.main_representative_blocks(people)
     may_edit = is_staff or (own_listing is not None and not own_listing.is_contact)
     blocks += views.profile_blocks(organisation, is_insider=is_insider, may_edit=may_edit)
-    blocks.append(Aside(*aside, *views.requisites_blocks(organisation)))
+    blocks.append(Aside(*aside, NotInChat(*views.requisites_blocks(organisation))))
 
-    body_names = []
     if organisation.is_participant:
-        body_names = _list_body_names(request, organisation)
         for hook in request.app.features.participant_card:
             addition = hook(request, organisation.id)
-            blocks += addition.blocks
+            blocks.append(Folded(*addition.blocks))
             buttons += addition.buttons
-    heading = views.card_heading(organisation, body_names, change_status, is_insider=is_insider)
+    heading = views.card_heading(organisation, bodies, change_status, is_insider=is_insider)
     return card(request, organisation, *blocks, heading=heading, buttons=buttons)
 
 
-def _list_body_names(context: Context, organisation: Organisation) -> list[str]:
+def _people_blocks(
+    request: Request, organisation: Organisation, people: Sequence[Listing]
+) -> list[Block]:
+    is_staff = request.actor.is_organiser
+    if not (is_staff or find_listing(people, request.actor.id)):
+        return listing_views.main_representative_blocks(people)
+    add = _find_add_button(request, organisation, people)
+    return listing_views.people_blocks(people, request.today, add, is_staff=is_staff)
+
+
+def _find_add_button(
+    request: Request, organisation: Organisation, people: Sequence[Listing]
+) -> Button | None:
+    own_listing = find_listing(people, request.actor.id)
+    if request.actor.is_organiser or (own_listing and own_listing.is_main):
+        return Button(Text("listing-add"), callbacks.NewListing(organisation.id))
+    return None
+
+
+@routes.page(callbacks.ShowPeople, permission=Permission.READ)
+def show_people(request: Request, organisation: Organisation) -> Screen:
+    people = request.store.listings.list_for(organisation.id)
+    return screen(
+        Heading(organisation.name),
+        *_people_blocks(request, organisation, people),
+        buttons=[Button(Text("form-back"), callbacks.ShowOrganisation(organisation.id)).as_back()],
+        source=callbacks.ShowPeople(organisation.id),
+    )
+
+
+def _describe_bodies(context: Context, organisation: Organisation) -> list[Text]:
     """Name the bodies that it is on, apart from the general assembly."""
-    names = []
+    if not organisation.is_participant:
+        return []
+    texts = []
     for body in context.store.bodies.list_all():
         if body.name and not body.cancel_reason and organisation.id in body.member_ids:
-            names.append(body.name)
-    return names
+            texts.append(Text.of("organisation-in-body", name=body.name))
+    return texts
 
 
 def show_by_id(request: Request, organisation_id: int) -> Screen:
@@ -186,10 +232,15 @@ def _survivors_screen(request: Request, duplicate: Organisation, words: str) -> 
         return Row(views.describe(survivor), link=link, lead=views.avatar(survivor))
 
     summary = Text.of("merge-which", name=duplicate.name)
-    blocks: list[Block] = [Heading(Text("merge-title"), summary=summary)]
+    blocks: list[Block] = [
+        Heading(Text("merge-title"), summary=by_channel(elsewhere=summary)),
+        ChatOnly(Unfolded(summary)),
+    ]
     if not matches:
         blocks.append(Text("pick-no-match"))
     candidates = rules.sort_by_likeness(duplicate.name, matches or others)
+    if words and matches:
+        candidates = candidates[: views.MAX_FOUND]
     blocks.append(Table(candidates, to_row, search=Text("merge-search")))
 
     whole_list = callbacks.ChooseSurvivor(duplicate.id)

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from bot.features.people.models import Organisation
 from bot.lib.parsing.matching import Term, list_keywords, stem
-from bot.lib.parsing.text_folding import fold_spelling
+from bot.lib.parsing.text_folding import contains_words, fold_spelling
 from bot.lib.vocabulary.organisations import GENERIC_OFFER_WORDS
 
 _ROOT_CHARS = 6
@@ -34,3 +34,18 @@ def find_suppliers(need: str, organisations: Iterable[Organisation]) -> list[Org
             matches.append((count, organisation))
     matches.sort(key=lambda match: match[0], reverse=True)
     return [organisation for _count, organisation in matches]
+
+
+def find_by_words(words: str, organisations: Iterable[Organisation]) -> list[Organisation]:
+    """Return those whose names or INN have all the words, then those whose offers do."""
+    terms = [Term(word, _ROOT_CHARS) for word in list_keywords(words)]
+    by_name = []
+    by_offer = []
+    for organisation in organisations:
+        details = organisation.details
+        offers = fold_spelling(describe_offers(organisation))
+        if contains_words(f"{details.short_name} {details.full_name} {details.inn or ''}", words):
+            by_name.append(organisation)
+        elif terms and all(term.occurs_in(offers) for term in terms):
+            by_offer.append(organisation)
+    return by_name + by_offer

@@ -29,15 +29,15 @@ from bot.lib.vocabulary.organisations import (
 CLUSTER_ROLES = (
     "core_manufacturer",
     "supplier",
+    "distribution",
     "science",
     "education",
     "medical",
-    "infrastructure",
     "engineering",
-    "distribution",
+    "infrastructure",
     "finance",
-    "authority",
     "association",
+    "authority",
 )
 """The roles that an organisation can have in the cluster. Their texts are in `labels`."""
 

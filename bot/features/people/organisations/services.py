@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import asdict, replace
 
-from bot.features.people import activity, callbacks, disclosure
+from bot.features.people import activity, disclosure
 from bot.features.people.columns import services as columns
 from bot.features.people.listings import services as listings
 from bot.features.people.listings.rules import find_main
@@ -18,10 +18,11 @@ from bot.features.people.models import (
 )
 from bot.features.people.organisations import rules
 from bot.features.people.organisations.sameness import OrganisationIndex
+from bot.features.people.organisations.views import people_buttons
 from bot.framework.forms.engine import Answers
 from bot.framework.records.models import Action, Subject
 from bot.framework.request import Context, Request
-from bot.framework.screen import Block, Button, Heading, Text, screen
+from bot.framework.screen import Block, Heading, Text, screen
 from bot.lib.refusal import Refusal
 
 
@@ -163,6 +164,6 @@ def merge(request: Request, duplicate: Organisation, survivor: Organisation) -> 
     notice = screen(
         Heading(Text.of("merge-notice", name=duplicate.name, survivor=survivor.name)),
         Text("merge-notice-body"),
-        buttons=[Button(Text("record-open"), callbacks.ShowOrganisation(survivor.id))],
+        buttons=people_buttons(survivor.id),
     ).introduced_for_email(Text("email-merged"))
     listings.tell_organisation(request, survivor.id, notice)

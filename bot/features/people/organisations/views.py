@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from bot.features.people.callbacks import ShowOrganisation, ShowPeople
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
 from bot.features.people.models import Organisation, OrganisationStatus, Participation
 from bot.features.people.organisations.sameness import Match, Reason
@@ -13,16 +14,26 @@ from bot.framework.screen import (
     Block,
     Button,
     Callout,
+    ChatOnly,
     Facts,
     Figure,
     Figures,
+    Folded,
+    Group,
     Heading,
     Icon,
     Meta,
+    NotInChat,
     Status,
     Text,
     Value,
+    by_channel,
+    joined,
+    lines,
 )
+
+MAX_FOUND = 7
+"""How many matches of typed words a chat lists. Such a list has no pages."""
 
 _CARD_BADGES = {
     OrganisationStatus.VOTES: Status(Text("organisation-is-voter"), "good"),
@@ -35,10 +46,27 @@ def avatar(organisation: Organisation) -> Avatar:
     return Avatar(organisation.name, is_organisation=True)
 
 
+def people_buttons(organisation_id: int) -> list[Button]:
+    """Return the way from a notice to the organisation's people."""
+    return [
+        Button(Text("organisation-people"), ShowPeople(organisation_id)).chat_only(),
+        Button(Text("record-open"), ShowOrganisation(organisation_id)).not_in_chat(),
+    ]
+
+
 def inn_text(organisation: Organisation) -> Text | None:
-    if not organisation.details.inn:
-        return None
-    return Text.of("organisation-inn", inn=organisation.details.inn)
+    return describe_numbers(inn=organisation.details.inn)
+
+
+def describe_numbers(
+    *, inn: str | None = None, ogrn: str | None = None, kpp: str | None = None
+) -> Text | None:
+    """Return the given registration numbers in one line; None if there are none."""
+    return joined(
+        inn and Text.of("organisation-inn", inn=inn),
+        ogrn and Text.of("organisation-ogrn", ogrn=ogrn),
+        kpp and Text.of("organisation-kpp", kpp=kpp),
+    )
 
 
 def role_text(organisation: Organisation) -> Text | None:
@@ -57,20 +85,25 @@ def describe_votes(voting_count: int, total: int) -> Text:
 
 def card_heading(
     organisation: Organisation,
-    body_names: Sequence[str],
+    bodies: Sequence[Text],
     change_status: Button | None,
     *,
     is_insider: bool,
 ) -> Heading:
     """Return the head of a card. Only insiders see the reason for the status."""
-    meta = [Meta(Icon.BODY, Text.of("organisation-in-body", name=name)) for name in body_names]
+    meta = [Meta(Icon.BODY, by_channel(elsewhere=body)) for body in bodies]
     if is_insider and organisation.status_reason:
         meta.append(Meta(Icon.INFO, Text.of("record-reason", reason=organisation.status_reason)))
+    badge = _CARD_BADGES[organisation.status]
+    if organisation.votes:  # a chat has the usual status in its fold
+        badge = Status(by_channel(elsewhere=badge.text), badge.tone)
+    specialisation = organisation.details.specialisation
+    meta.insert(0, Meta(Icon.INFO, by_channel(chat=specialisation)))
     return Heading(
         organisation.name,
         eyebrow=role_text(organisation),
-        summary=organisation.details.specialisation,
-        status=_CARD_BADGES[organisation.status],
+        summary=by_channel(elsewhere=specialisation),
+        status=badge,
         meta=meta,
         lead=avatar(organisation),
         link=change_status,
@@ -85,18 +118,57 @@ def profile_blocks(organisation: Organisation, *, is_insider: bool, may_edit: bo
         "organisation-needs": details.needs,
         "label-organisation_partner_contact": details.partner_contact,
     }
+    in_chat: list[Block] = [
+        _bulleted(Text("organisation-offers"), details.offers),
+        _bulleted(Text("organisation-needs"), details.needs),
+    ]
+    if details.partner_contact:
+        in_chat += [
+            Heading(Text("label-organisation_partner_contact")),
+            lines(details.partner_contact),
+        ]
     if is_insider and details.cluster_share:
         key = "organisation-share-is"
         if organisation.printed_share is None:
             key = "organisation-share-confidential"
         facts["organisation-share"] = Text.of(key, share=details.cluster_share)
+        in_chat.append(Folded(Facts({"organisation-share": facts["organisation-share"]})))
     caption = Heading(Text("organisation-profile"))
     if any(facts.values()):
-        return [caption, Facts(facts)]
+        return [NotInChat(caption, Facts(facts)), ChatOnly(*in_chat)]
     if may_edit and organisation.is_participant:
         advice = Text("organisation-no-profile-body")
-        return [caption, Callout("neutral", Text("organisation-no-profile"), text=advice)]
+        return [
+            NotInChat(caption, Callout("neutral", Text("organisation-no-profile"), text=advice)),
+            ChatOnly(advice),
+        ]
     return []
+
+
+def _bulleted(caption: Text, text: str | None) -> Group:
+    """Return a caption and a bullet for each line. Unlike a list, it is folded and not paged."""
+    if not text:
+        return Group()
+    items = [f"• {line.lstrip('•-–—* ')}" for line in text.splitlines() if line]
+    return Group(Heading(caption), lines(*items))
+
+
+def background(
+    organisation: Organisation, bodies: Sequence[Text], people: Sequence[Value]
+) -> Folded:
+    """Return what opens the fold of a chat's card."""
+    details = organisation.details
+    full_name = details.full_name if details.full_name != details.short_name else None
+    text = lines(
+        describe_numbers(inn=details.inn, kpp=details.kpp),
+        describe_numbers(ogrn=details.ogrn),
+        full_name,
+        details.address,
+        joined(role_text(organisation), _CARD_BADGES[organisation.status]),
+        *bodies,
+        *people,
+    )
+    return Folded(Heading(Text("organisation-background")), text)
 
 
 def participation_blocks(participation: Participation) -> list[Block]:
@@ -110,7 +182,11 @@ def participation_blocks(participation: Participation) -> list[Block]:
         figures.append(_share(label, participation.voted_count, participation.ballot_count))
     if not figures:
         return []
-    return [Heading(Text("organisation-participation")), Figures(figures, as_bars=True)]
+    return [
+        Heading(Text("organisation-participation")),
+        NotInChat(Figures(figures, as_bars=True)),
+        ChatOnly(Figures(figures)),
+    ]
 
 
 def _share(label: Text, done: int, total: int) -> Figure:

@@ -16,11 +16,14 @@ from bot.framework.screen import (
     Block,
     Button,
     Callout,
+    ChatOnly,
+    Closing,
     Heading,
     Row,
     Screen,
     Table,
     Text,
+    Unfolded,
     screen,
 )
 from bot.lib.refusal import Refusal
@@ -48,8 +51,7 @@ def ask_to_erase_my_data(request: Request) -> Screen:
         return screen(Text("erase-last-organiser"), buttons=[menu_button()])
     return screen(
         Heading(Text("erase-sure"), summary=Text("erase-is-final")),
-        Text("erase-what-goes"),
-        Text("data-what-remains"),
+        Unfolded(Text("erase-what-goes"), Text("data-what-remains")),
         buttons=[
             Button(Text("erase-yes"), callbacks.EraseMyData()).as_confirmation(),
             menu_button(),
@@ -94,12 +96,19 @@ def show_everybody(request: Request) -> Screen:
     def to_row(person: KnownPerson) -> Row:
         erase = Button(Text("erase-button"), callbacks.ErasePerson(person.id)).as_destructive()
         avatar = Avatar(person.name or "")
-        return Row(_title(person), [_describe(person)], buttons=[erase], lead=avatar)
+        return Row(
+            _title(person),
+            [_describe(person)],
+            buttons=[erase],
+            lead=avatar,
+            chat_link=erase.callback,
+        )
 
     people = _list_others(request)
     blocks: list[Block] = [Heading(Text("erase-everybody"), summary=Text("erase-everybody-note"))]
     if people:
         blocks.append(Table(people, to_row, search=Text("directory-search-people")))
+        blocks.append(ChatOnly(Closing(Text("erase-whose"))))
     else:
         blocks.append(Callout("neutral", Text("erase-everybody-none")))
     return screen(*blocks, buttons=[menu_button()], source=callbacks.ShowEverybody())

@@ -5,14 +5,15 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.home.weekly_note import WEEKLY_NOTE
-from bot.features.people import activity, callbacks
+from bot.features.people import activity
 from bot.features.people.listings.losses import tell_of_erasure
 from bot.features.people.listings.rules import is_same_name
 from bot.features.people.listings.services import end_silently, tell_organisation
 from bot.features.people.models import Act, Listing, Person
+from bot.features.people.organisations.views import people_buttons
 from bot.features.people.privacy.signer import is_dossier_signer
 from bot.framework.request import Context
-from bot.framework.screen import Button, Heading, Text, screen
+from bot.framework.screen import Heading, Text, screen
 
 
 def erase_person(context: Context, person: Person) -> None:
@@ -67,6 +68,6 @@ def _tell_colleagues(context: Context, listing: Listing) -> None:
         Text.of("erase-notice", organisation=organisation.name),
         summary=Text.of("erase-notice-body", role=str(listing.role)),
     )
-    card = Button(Text("record-open"), callbacks.ShowOrganisation(organisation.id))
+    buttons = people_buttons(organisation.id)
     if organisation.is_participant:
-        tell_organisation(context, organisation.id, screen(heading, buttons=[card]))
+        tell_organisation(context, organisation.id, screen(heading, buttons=buttons))

@@ -11,6 +11,7 @@ from bot.features.home.views import menu_button
 from bot.features.people import callbacks
 from bot.features.people.columns.labels import value_text
 from bot.features.people.columns.models import NO_YEAR, Cell, CellKey, ColumnKind, RegisterColumn
+from bot.features.people.labels import BACK_TO_REGISTER
 from bot.features.people.models import Listing, Organisation
 from bot.features.people.spreadsheets import views
 from bot.features.people.spreadsheets.cells import CHOICES
@@ -50,7 +51,7 @@ def show_exports(request: Request) -> Screen:
         return Row(Text(f"table-{name}"), link=callbacks.DownloadExport(name), lead=Icon.FILE)
 
     names = sorted(request.app.features.exports, key=lambda name: name != "participants")
-    directory = Button(Text("menu-participants"), callbacks.ShowDirectory())
+    directory = Button(BACK_TO_REGISTER, callbacks.ShowDirectory())
     return screen(
         Heading(Text("tables"), summary=Text("tables-details")),
         Table(names, to_row),

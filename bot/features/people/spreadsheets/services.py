@@ -27,7 +27,7 @@ from bot.features.people.spreadsheets.rules import Holder, OrganisationPlan, Per
 from bot.framework.messages import MessageKind
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
-from bot.framework.screen import Screen
+from bot.framework.screen import Marker, Screen
 from bot.lib.address import email_address
 from bot.lib.mailboxes import mailbox_key
 
@@ -72,7 +72,7 @@ def save_parse_result(context: Context, queued: Import, parsed: ParsedList) -> N
     is_saved = context.store.imports.save_parsed(queued, parsed)
     if is_saved and parsed.fault != Fault.LOST:
         sender = context.store.people.get(queued.sent_by)
-        notice = views.reading_screen(queued)
+        notice = views.reading_screen(queued).marked(Marker.ORGANISATION)
         context.notify(sender, notice, kind=LIST_READ, key=str(queued.revision), about=queued)
 
 

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import partial
 from typing import TypeVar
 
 from bot.features.home.callbacks import ShowTasks
 from bot.features.people import callbacks
+from bot.features.people.labels import BACK_TO_REGISTER
 from bot.features.people.organisations.views import avatar, describe_likely_match, describe_votes
 from bot.features.people.spreadsheets.cells import CHOICES, excerpt
 from bot.features.people.spreadsheets.models import (
@@ -35,16 +37,19 @@ from bot.framework.screen import (
     Block,
     Button,
     Callout,
+    ChatOnly,
     Column,
     Facts,
     Figure,
     Figures,
+    Folded,
     Heading,
     Row,
     Screen,
     Table,
     Text,
     TextInput,
+    Unfolded,
     lines,
     screen,
 )
@@ -177,7 +182,7 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
     blocks: list[Block] = [Heading(Text("import-preview"), summary=summary)]
     if pending.file or split_table(join_messages(pending.messages)):  # plain lines have no columns
         blocks += _describe_layout(parsed, column_views.describe_sources(plan.columns))
-    blocks.append(_drop_zeros(figures))
+    blocks.append(Unfolded(_drop_zeros(figures)))
     if warnings := _list_warnings(plan):
         blocks.append(Callout("warning", Text("import-warnings"), text=lines(*warnings)))
     if callout := column_views.new_columns_callout(plan.columns, import_without):
@@ -246,7 +251,7 @@ def result_screen(plan: Plan, unwelcomed_count: int, task_count: int) -> Screen:
     if task_count:
         blocks.append(Text.of("import-tasks-left", count=task_count))
         buttons.append(Button(Text("task-heading"), ShowTasks()))
-    buttons.append(Button(Text("menu-participants"), callbacks.ShowDirectory()).as_back())
+    buttons.append(Button(BACK_TO_REGISTER, callbacks.ShowDirectory()).as_back())
     return screen(*blocks, buttons=buttons)
 
 
@@ -295,8 +300,10 @@ def _describe_layout(parsed: ParsedList, own_labels: Mapping[int, Text]) -> list
     blocks: list[Block] = []
     if parsed.sheet and len(parsed.sheet_names) > 1:
         blocks.append(Facts({"import-sheet": parsed.sheet_names[parsed.sheet - 1]}))
-    blocks.append(Table(rows, lambda row: row, heads, caption=Text("import-layout")))
-    return blocks
+    table = Table(rows, lambda row: row, heads, caption=Text("import-layout"))
+    meanings = Table(rows, lambda row: Row(row.title), caption=table.caption)
+    samples = replace(table, caption=Text("import-first-values"))
+    return [Unfolded(*blocks, replace(table, in_chat=meanings)), ChatOnly(Folded(samples))]
 
 
 def _join_first(texts: Sequence[str]) -> str:

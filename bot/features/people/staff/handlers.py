@@ -96,7 +96,7 @@ def show_organisers(request: Request) -> Screen:
     def to_row(organiser: Organiser) -> Row:
         if len(organisers) == 1:  # the last one cannot be removed
             return _staff_row(organiser, [])
-        label = Text.of("staff-remove", name=_title(organiser))
+        label = Text("staff-remove")
         if organiser.person_id == request.actor.id:
             label = Text("staff-step-down")
         remove = Button(label, callbacks.RemoveOrganiser(organiser.person_id)).as_destructive()
@@ -133,8 +133,7 @@ def _staff_row(organiser: Organiser, buttons: Sequence[Button]) -> Row:
 
 def _former_row(former: Organiser) -> Row:
     """Offer to erase a former organiser who has no other card from which to do it."""
-    label = Text.of("staff-erase", name=_title(former))
-    erase = Button(label, callbacks.ErasePerson(former.person_id)).as_destructive()
+    erase = Button(Text("staff-erase"), callbacks.ErasePerson(former.person_id)).as_destructive()
     return _staff_row(former, [erase])
 
 

@@ -22,7 +22,6 @@ from bot.features.people.spreadsheets.own_columns.models import (
 from bot.framework.screen import Block, Button, Callout, Figure, Row, Table, Text
 
 _MAX_NAMED_COLUMNS = 8
-_MIN_CHAT_ROWS = 2
 
 _ANSWER_LABELS: dict[int, Text] = {
     Answer.LEAVE_OUT: Text("import-column-leave-out"),
@@ -159,8 +158,8 @@ def _answer_label(offer: Offer, option: int) -> Text:
         return Text("import-column-separate")
     if option == Answer.NEW_COLUMN and offer.answer == Answer.NEW_TEXT_COLUMN:
         return Text("import-column-as-it-was")
-    if option == Answer.FILL and offer.fit is Fit.HAS_YEAR and offer.namesake:
-        return Text.of("import-column-fill-named", name=offer.namesake.name)
+    if option == Answer.FILL and offer.fit is Fit.HAS_YEAR:
+        return Text("import-column-fill-named")
     if option in _ANSWER_LABELS:
         return _ANSWER_LABELS[option]
     return Text.of("import-column-for-year", year=str(option))
