@@ -9,6 +9,7 @@ from dataclasses import asdict
 from typing import Any
 
 from bot.features.cooperation.models import Link, Project
+from bot.features.people.organisations.rules import name_sort_key
 from storage.sql import Repository, from_row
 
 
@@ -27,7 +28,10 @@ class LinkRepository(Repository):
 
     def list_current(self) -> list[Link]:
         """Return the links between participants that have not ended, by their sides' names."""
-        return self._sql.list_of("list_current_links", Link)
+        return sorted(
+            self._sql.list_of("list_current_links", Link),
+            key=lambda link: (name_sort_key(link.supplier_name), name_sort_key(link.customer_name)),
+        )
 
 
 class ProjectRepository(Repository):
@@ -65,7 +69,8 @@ class ProjectRepository(Repository):
         """Build projects from their rows, loading all their participants with one query."""
         names_by_project: dict[int, dict[int, str]] = defaultdict(dict)
         ids = json.dumps([row["id"] for row in rows])
-        for participant in self._sql.all("list_project_participants", ids=ids):
+        participants = self._sql.all("list_project_participants", ids=ids)
+        for participant in sorted(participants, key=lambda row: name_sort_key(row["short_name"])):
             names = names_by_project[participant["project_id"]]
             names[participant["id"]] = participant["short_name"]
         return [from_row(Project, row, ticked=names_by_project[row["id"]]) for row in rows]

@@ -12,6 +12,7 @@ from datetime import UTC, date, datetime, timedelta
 from functools import cache
 from typing import Any, Protocol, TypeVar
 
+from bot.lib.parsing.text_folding import pad_numbers
 from bot.lib.refusal import Refusal
 
 T = TypeVar("T")
@@ -100,6 +101,11 @@ class Sql:
     def list_of(self, name: str, convert: RowConverter[T], /, **params: object) -> list[T]:
         """Run the named query and return all its rows converted."""
         return [_convert(convert, row) for row in self._execute(name, params)]
+
+    def list_by_name(self, name: str, convert: RowConverter[T], /, **params: object) -> list[T]:
+        """Like `list_of`, sorted by the column "name" with numbers by value, unlike in SQL."""
+        rows = sorted(self.all(name, **params), key=lambda row: pad_numbers(row["name"]))
+        return [_convert(convert, row) for row in rows]
 
     def value(self, name: str, /, **params: object) -> Any:  # noqa: ANN401 - the type depends on the query
         """Run the named query and return the first column of its first row, or None."""

@@ -25,7 +25,7 @@ from bot.framework.screen import (
     TextInput,
     screen,
 )
-from bot.lib.parsing.text_folding import contains_words
+from bot.lib.parsing.text_folding import contains_words, pad_numbers
 from bot.lib.refusal import Refusal
 
 if TYPE_CHECKING:
@@ -92,7 +92,7 @@ def _list_for_staff(
 ) -> list[Organisation]:
     if acting.with_former:
         concerned = request.store.organisations.get_many(concerned_ids or ())
-        return sorted(concerned.values(), key=lambda organisation: organisation.name)
+        return sorted(concerned.values(), key=lambda organisation: pad_numbers(organisation.name))
     organisations = request.store.organisations.list_all()
     return [organisation for organisation in organisations if organisation.is_participant]
 

@@ -154,7 +154,7 @@ class VoteRepository(Repository):
         That is enough to check a new vote. Never count such a box: most votes are missing from it.
         """
         params = {"ballot_id": ballot_id, "ids": json.dumps(list(ids))}
-        roll = self._sql.list_of("list_part_of_ballot_roll", _to_roll_entry, **params)
+        roll = self._sql.list_by_name("list_part_of_ballot_roll", _to_roll_entry, **params)
         votes = self._sql.list_of("list_part_of_votes", Vote, person_id=person_id, **params)
         return BallotBox(tuple(roll), {vote.organisation_id: vote for vote in votes})
 
@@ -183,7 +183,7 @@ class VoteRepository(Repository):
 
     def list_roll(self, ballot_id: int) -> list[RollEntry]:
         """Return a ballot's roll by name, with those who were left out; [] before the opening."""
-        return self._sql.list_of("list_ballot_roll", _to_roll_entry, ballot_id=ballot_id)
+        return self._sql.list_by_name("list_ballot_roll", _to_roll_entry, ballot_id=ballot_id)
 
     def add_roll(self, ballot_id: int, roll: Iterable[RollEntry]) -> None:
         rows = []

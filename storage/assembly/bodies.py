@@ -51,9 +51,9 @@ class BodyRepository(Repository):
     def list_members(self, body_id: int, only_ids: Collection[int] | None = None) -> list[Member]:
         """Return its present members by name; for the general assembly, every participant."""
         if only_ids is None:
-            return self._sql.list_of("list_body_members", Member, body_id=body_id)
+            return self._sql.list_by_name("list_body_members", Member, body_id=body_id)
         ids = json.dumps(list(only_ids))
-        return self._sql.list_of("list_body_members_among", Member, body_id=body_id, ids=ids)
+        return self._sql.list_by_name("list_body_members_among", Member, body_id=body_id, ids=ids)
 
     def replace_members(
         self,

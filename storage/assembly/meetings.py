@@ -136,9 +136,9 @@ class SeatRepository(Repository):
     def list_for(self, meeting_id: int, only_ids: Collection[int] | None = None) -> list[Seat]:
         """Return the stored seats. Until a meeting is closed, those who did nothing have none."""
         if only_ids is None:
-            return self._sql.list_of("list_seats", Seat, meeting_id=meeting_id)
+            return self._sql.list_by_name("list_seats", Seat, meeting_id=meeting_id)
         ids = json.dumps(list(only_ids))
-        return self._sql.list_of("list_seats_among", Seat, meeting_id=meeting_id, ids=ids)
+        return self._sql.list_by_name("list_seats_among", Seat, meeting_id=meeting_id, ids=ids)
 
     def save(self, meeting_id: int, seats: Iterable[Seat]) -> None:
         rows = to_json_rows(map(asdict, seats))

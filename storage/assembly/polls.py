@@ -9,6 +9,7 @@ from datetime import datetime
 from typing import Any
 
 from bot.features.assembly.polls.models import DroppedAnswer, Poll, PollAnswer, PollOption
+from bot.features.people.organisations.rules import name_sort_key
 from storage.sql import Repository, from_row
 
 
@@ -38,7 +39,8 @@ class PollRepository(Repository):
 
     def list_answers(self, poll_id: int) -> list[PollAnswer]:
         """Return a `PollAnswer`, empty or not, for each participant that was asked, by name."""
-        return self._sql.list_of("list_poll_answers", _answer_from_row, poll_id=poll_id)
+        answers = self._sql.list_of("list_poll_answers", _answer_from_row, poll_id=poll_id)
+        return sorted(answers, key=lambda answer: name_sort_key(answer.name))
 
     def replace_answers(self, poll_id: int, answers: Iterable[PollAnswer]) -> None:
         """Replace a poll's answers, and with them the list of the organisations that are asked."""

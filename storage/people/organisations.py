@@ -126,6 +126,7 @@ class OrganisationRepository(Repository):
     def list_unreachable(self, channels: Iterable[str]) -> dict[int, str]:
         """Return {id: name} of the participants where nobody gets messages, ordered by name."""
         rows = self._sql.all("list_unreachable_organisations", channels=json.dumps([*channels]))
+        rows.sort(key=lambda row: name_sort_key(row["name"]))
         return {row["id"]: row["name"] for row in rows}
 
     def list_for_person(self, person_id: int) -> list[Organisation]:

@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Collection, Sequence
 from datetime import datetime
 
+from bot.features.people.organisations.rules import name_sort_key
 from bot.framework.records.models import (
     Addressee,
     Audience,
@@ -100,7 +101,8 @@ class CopyRepository(Repository):
 
     def list_holders(self, subject: Subject) -> list[Holder]:
         """Return those who had a copy or file that was recalled, by organisation and name."""
-        return self._sql.list_of("list_recalled_copy_holders", Holder, **subject._asdict())
+        holders = self._sql.list_of("list_recalled_copy_holders", Holder, **subject._asdict())
+        return sorted(holders, key=lambda holder: name_sort_key(holder.organisation or ""))
 
     def list_delivered(
         self, subject: Subject, organisation_ids: Collection[int]

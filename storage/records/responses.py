@@ -6,6 +6,7 @@ import json
 from collections.abc import Collection
 from datetime import datetime
 
+from bot.features.people.organisations.rules import name_sort_key
 from bot.framework.records.models import Contact, Response, Subject, Turnout
 from storage.sql import EPOCH, Repository
 
@@ -102,4 +103,7 @@ class ResponseRepository(Repository):
 
     def list_contacts(self, organisation_ids: Collection[int]) -> list[Contact]:
         """Return whom to call at each of these organisations, by the organisation's name."""
-        return self._sql.list_of("list_call_contacts", Contact, ids=json.dumps([*organisation_ids]))
+        contacts = self._sql.list_of(
+            "list_call_contacts", Contact, ids=json.dumps([*organisation_ids])
+        )
+        return sorted(contacts, key=lambda contact: name_sort_key(contact.organisation))

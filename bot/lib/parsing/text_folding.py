@@ -101,6 +101,11 @@ def respell_in_lookalikes(word: str) -> str | None:
     return None
 
 
+def pad_numbers(name: str) -> str:
+    """Return a key that sorts the numbers in names by value: "Plant 12" before "Plant 108"."""
+    return re.sub(r"\d+", lambda number: number[0].zfill(12), name)
+
+
 def contains_words(text: str, words: str) -> bool:
     """Return whether each of the words occurs somewhere in the text, in any spelling.
 

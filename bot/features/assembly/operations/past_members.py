@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 from bot.features.assembly.models import ASSEMBLY_ID, Member
 from bot.features.people.models import Act, MembershipChange, OrganisationStatus
 from bot.framework.request import Context
+from bot.lib.parsing.text_folding import pad_numbers
 
 FIRST_LIST_PERIOD = timedelta(days=1)
 """Whoever was entered within this time of a body's first member is on its first list."""
@@ -52,7 +53,7 @@ def list_members_at(
         if not organisation.deleted_at:  # a deleted one was a mistake
             has_vote = has_vote_by_id[organisation.id]
             members.append(Member(organisation.id, organisation.name, has_vote))
-    return sorted(members, key=lambda member: member.name)
+    return sorted(members, key=lambda member: pad_numbers(member.name))
 
 
 def _find_first_list(body_id: int, changes: Sequence[MembershipChange]) -> dict[int, bool]:

@@ -8,6 +8,7 @@ from dataclasses import replace
 from bot.features.assembly.models import Ballot, Meeting, Member, RollEntry, Seat
 from bot.features.assembly.operations.past_members import list_members_at
 from bot.framework.request import Context
+from bot.lib.parsing.text_folding import pad_numbers
 
 
 def list_seats(
@@ -45,7 +46,7 @@ def to_seats(members: Sequence[Member], stored_seats: Sequence[Seat]) -> list[Se
     for seat in unmatched.values():  # these are no longer members
         if seat.is_present:
             seats.append(replace(seat, votes=False))
-    return sorted(seats, key=lambda seat: seat.name)
+    return sorted(seats, key=lambda seat: pad_numbers(seat.name))
 
 
 def build_roll(context: Context, meeting: Meeting, ballot: Ballot) -> list[RollEntry]:

@@ -17,7 +17,7 @@ from bot.features.people.models import (
     OrganisationStatus,
 )
 from bot.lib.parsing.legal_forms import ABBREVIATIONS_PATTERN, find_legal_form
-from bot.lib.parsing.text_folding import fold_case
+from bot.lib.parsing.text_folding import fold_case, pad_numbers
 from bot.lib.vocabulary.alphabet import CYRILLIC_BASIC_LOWER, FOLDED_LATIN_TO_CYRILLIC_LOOKALIKES
 from bot.lib.vocabulary.organisations import (
     ABBREVIATION_BY_SPELT_OUT_FORM,
@@ -69,7 +69,6 @@ MAX_NEEDS_CHARS = 500
 _SPELT_OUT_FORM = re.compile(rf"\b({'|'.join(ABBREVIATION_BY_SPELT_OUT_FORM)})\b")
 _CYRILLIC_LETTER = re.compile(f"[{CYRILLIC_BASIC_LOWER}]")
 _LEADING_FORM = re.compile(rf"({ABBREVIATIONS_PATTERN})\s+(.+)")
-_SORTED_NUMBER_DIGITS = 12
 _QUOTED = re.compile(r"[«\"„“](.+)[»\"“”]")
 
 
@@ -144,8 +143,7 @@ def name_sort_key(name: str) -> str:
     match = _LEADING_FORM.fullmatch(name)
     if match and match[1].isupper():
         name = match[2]
-    plain_name = normalise_name(name)
-    return re.sub(r"\d+", lambda number: number[0].zfill(_SORTED_NUMBER_DIGITS), plain_name)
+    return pad_numbers(normalise_name(name))
 
 
 def is_same(one: OrganisationDetails, other: OrganisationDetails) -> bool:
