@@ -28,10 +28,8 @@ answers-number-fix = { $field ->
        *[phone] There is a typo in the phone number. Did you mean { $number }? If so, confirm; if not, send the number again.
     }
 
-answers-inn-length = An organisation’s INN has 10 digits, an entrepreneur’s has 12. You entered { $count } { $count ->
-        [one] digit
-       *[other] digits
-    }. Check it and send it again.
+answers-inn-length = <b>An INN has 10 or 12 digits</b>
+    This has { $count }. Check it and send it again.
 answers-inn-is-ogrn = You entered { $count } digits: this looks like an { $count ->
         [15] OGRNIP
        *[13] OGRN

@@ -31,7 +31,7 @@ from tests.support.steps.invitations import extract_invitation_code
 from tests.support.steps.people import (
     as_organiser,
     list_by_email,
-    open_organisation,
+    open_person,
     register_organisers,
 )
 from tests.support.web_client import HtmlForm, WebClient, WebSite
@@ -149,9 +149,7 @@ async def test_code_sent_twice_in_the_chat_is_confirmed_twice(world: World) -> N
 
 
 async def invite(world: World) -> str:
-    return extract_invitation_code(
-        await open_organisation(world, LAD, NAME, ru("invitation-button"))
-    )
+    return extract_invitation_code(await open_person(world, LAD, NAME, ru("invitation-button")))
 
 
 async def test_invitation_survives_double_presses_in_the_chat(world: World) -> None:

@@ -14,6 +14,7 @@ from tests.support.steps.people import (
     add_colleague,
     admit_organisation,
     open_organisation,
+    open_person,
     register_organisers,
     submit_application,
 )
@@ -84,7 +85,7 @@ async def test_changing_the_people_of_an_organisation(counting: CallCountingWorl
     await register_organisers(counting)
     await admit_organisation(counting, participant)
     await add_colleague(counting, participant)
-    await open_organisation(counting, participant.short_name, "Напарник", ru("listing-make-main"))
+    await open_person(counting, participant.short_name, "Напарник", ru("listing-make-main"))
     await open_organisation(counting, participant.short_name, ru("listing-add"))
     await counting.says(users.ORGANISER, "Ким Олег, kim@example.org")
     await counting.presses(users.ORGANISER, ru("form-send-listing"), ru("invitation-button"))

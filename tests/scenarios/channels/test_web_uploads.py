@@ -14,7 +14,11 @@ from bot.runtime import file_quota
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.steps.emails import link_email
-from tests.support.steps.people import admit_organisation, open_organisation, register_organisers
+from tests.support.steps.people import (
+    admit_organisation,
+    open_person,
+    register_organisers,
+)
 from tests.support.steps.records import announce
 from tests.support.web_client import PUBLIC_URL, FakeMailer, WebClient, WebSite
 from tests.support.world import World, make_settings
@@ -100,7 +104,7 @@ async def test_channels_share_a_quota_that_lasts_a_day(
     monkeypatch.setattr(file_quota, "DAILY_BYTES", 150)
     await anna.attaches("wrong.bin", content=SCAN)
     assert OVER_QUOTA in await anna.attaches("page.pdf", content=SCAN)
-    await open_organisation(world, "Имплант", users.participant(2).name, person=ANNA)
+    await open_person(world, "Имплант", users.participant(2).name, person=ANNA)
     await world.presses(ANNA, ru("record-edit"), ru("form-resume"))
     send_scan = partial(world.sends_file, ANNA, "chat.pdf", SCAN + b"2", mime="application/pdf")
     assert OVER_QUOTA in await send_scan()

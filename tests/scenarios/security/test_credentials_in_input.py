@@ -32,7 +32,7 @@ from tests.support.steps.invitations import extract_invitation_code
 from tests.support.steps.people import (
     admit_organisation,
     list_by_email,
-    open_organisation,
+    open_person,
     register_organisers,
 )
 from tests.support.steps.records import announce, wait
@@ -65,7 +65,7 @@ async def test_pasted_links_and_codes_do_not_reach_the_inbox(
     cluster: EmailWorld, inbox: ImapInbox
 ) -> None:
     await list_by_email(cluster, "Ким Олег", None, organisation="АО «Луч»")
-    invitation = await open_organisation(cluster, "АО «Луч»", "Ким Олег", ru("invitation-button"))
+    invitation = await open_person(cluster, "АО «Луч»", "Ким Олег", ru("invitation-button"))
     invitation_code = extract_invitation_code(invitation)
     link = await website_link(cluster, ANNA)
     token = link.rpartition("/")[2]
@@ -206,7 +206,7 @@ async def test_word_file_is_searched_in_the_chat_as_in_an_email(
 
 async def make_invitation(world: EmailWorld) -> str:
     await list_by_email(world, "Ким Олег", None, organisation="АО «Луч»")
-    text = await open_organisation(world, "АО «Луч»", "Ким Олег", ru("invitation-button"))
+    text = await open_person(world, "АО «Луч»", "Ким Олег", ru("invitation-button"))
     return f"https://t.me/veche_bot?start={extract_invitation_code(text)}"
 
 

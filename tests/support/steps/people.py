@@ -193,6 +193,14 @@ async def open_organisation(
     return await world.presses(person, name, *labels)
 
 
+async def open_person(
+    world: World, organisation: str, *labels: str, person: int = users.ORGANISER
+) -> str:
+    """Open the list of an organisation's people, then press a name and any further buttons."""
+    people = ru("organisation-people-button")
+    return await open_organisation(world, organisation, people, *labels, person=person)
+
+
 async def list_people(world: World, organisation: str) -> list[tuple[object, ...]]:
     """Return (name, role, email) of those listed for the organisations whose names contain this."""
     return await world.rows(

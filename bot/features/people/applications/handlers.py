@@ -102,6 +102,8 @@ def load_earlier_answers(request: Request) -> Answers:
     permission=Permission.USE_OWN_DATA,
     refresh=show_applications,
     initial=load_earlier_answers,
+    preview=views.describe_draft,
+    is_reviewed_on_page=False,
 )
 def submit_application(request: Request, answers: Answers) -> Screen:
     application = services.send(request, {key: text for key, text in answers.items() if text})

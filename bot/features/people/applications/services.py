@@ -39,8 +39,25 @@ def _current_card(context: Context, _person_id: int, subject: Subject) -> Screen
     return _staff_notice(context, application)
 
 
+def _welcome(context: Context, organisation_id: int) -> Screen:
+    news: list[Block] = []
+    for hook in context.app.features.newcomer_news:
+        news += hook(context, organisation_id)
+    tasks = list_organisation_tasks(context, [organisation_id])[organisation_id]
+    organisation = context.store.organisations.get(organisation_id)
+    return views.acceptance_notice(organisation, news, len(tasks)).marked(Marker.ORGANISATION)
+
+
+def _current_welcome(context: Context, _person_id: int, subject: Subject) -> Screen | bool:
+    """Count the tasks again: jobs invite a new participant just after the acceptance."""
+    organisation_id = context.store.applications.get(subject.id).organisation_id
+    if organisation_id is None:
+        return True
+    return _welcome(context, organisation_id)
+
+
 SENT = MessageKind("application sent", before_send=_current_card)
-DECIDED = MessageKind("application decided")
+DECIDED = MessageKind("application decided", before_send=_current_welcome)
 COLLEAGUE_LISTED = MessageKind("applicant listed")
 
 
@@ -190,11 +207,7 @@ def admit(request: Request, application: Application, organisation_id: int) -> A
             mentions_id=person_id,
             exclude_id=request.actor.id,
         )
-    news: list[Block] = []
-    for hook in request.app.features.newcomer_news:
-        news += hook(request, organisation_id)
-    tasks = list_organisation_tasks(request, [organisation_id])[organisation_id]
-    tell_applicant(request, application, views.acceptance_notice(organisation, news, len(tasks)))
+    tell_applicant(request, application, _welcome(request, organisation_id))
     return close(request, application, ApplicationStatus.ACCEPTED, organisation_id=organisation_id)
 
 

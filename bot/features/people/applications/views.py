@@ -22,6 +22,7 @@ from bot.features.people.models import Organisation, OrganisationStatus
 from bot.features.people.organisations.views import describe_likely_match, describe_numbers
 from bot.framework.dates import local_day, short_day
 from bot.framework.forms.engine import Answers
+from bot.framework.forms.reviews import Review
 from bot.framework.forms.views import answer_facts
 from bot.framework.phones import phone_text
 from bot.framework.records.callbacks import EditRecord
@@ -139,6 +140,22 @@ def _describe_applicant(answers: Answers) -> Text:
 def _describe_company(answers: Answers) -> Text:
     numbers = describe_numbers(ogrn=answers.get(forms.OGRN), kpp=answers.get(forms.KPP))
     return lines(answers.get(forms.FULL_NAME), numbers, answers.get(forms.ADDRESS))
+
+
+def describe_draft(_request: Context, answers: Answers) -> Review:
+    """Quote an application that is about to be sent."""
+    company = lines(
+        describe_numbers(inn=answers.get(forms.INN)),
+        CLUSTER_ROLE_LABELS[answers[forms.ROLE]],
+        answers.get(forms.SPECIALISATION),
+        _describe_company(answers),
+    )
+    return Review(
+        Text("application-review"),
+        Text("application-review-who"),
+        [Heading(answers[forms.ORGANISATION]), company, _describe_applicant(answers)],
+        quoted_keys=answers.keys(),
+    )
 
 
 def card(context: Context, application: Application, panel: Block | None = None) -> Screen:

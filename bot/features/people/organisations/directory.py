@@ -100,11 +100,9 @@ def _register_screen(request: Request, arrangement: ArrangeRegister) -> Screen:
         arrangement = replace(arrangement, selection=Selection.ALL)
     own_columns = register.load_own_columns(request, arrangement, participants)
 
-    chosen_filter = None
-    if arrangement.selection is not Selection.ALL:
-        count = len(selections[arrangement.selection])
-        chosen_filter = joined(_FILTER_LABELS[arrangement.selection], count)
-    blocks: list[Block] = [directory_views.heading(participants, chosen_filter)]
+    blocks: list[Block] = [
+        directory_views.heading(participants, _describe_filter(arrangement.selection, selections))
+    ]
     if participants:
         figures = directory_views.list_public_figures(participants)
         if is_staff:
@@ -139,14 +137,22 @@ def _register_screen(request: Request, arrangement: ArrangeRegister) -> Screen:
     return screen(*blocks, buttons=buttons, source=own_columns.address(), text_input=_SEARCH_INPUT)
 
 
+def _describe_filter(
+    selection: Selection, selections: Mapping[Selection, Sequence[Organisation]]
+) -> Text | None:
+    if selection is Selection.ALL:
+        return None
+    return joined(_FILTER_LABELS[selection], len(selections[selection]))
+
+
 def search_register(
     request: Request, _callback: callbacks.ShowDirectory, message: FreeMessage
 ) -> Screen | None:
-    """List the organisations that typed words find. Without any, the text is an ordinary message."""
+    """List the organisations that typed words find. Without any, it is an ordinary message."""
     everybody = request.store.organisations.list_all()
     visible = _select(everybody, {}, is_staff=request.actor.is_organiser)[Selection.ALL]
     found = find_by_words(strip_html(message.content.html), visible)
-    if message.content.file or not found:
+    if message.content.file or not (found and message.content.html):
         return None
     rest = None
     if len(found) > views.MAX_FOUND:

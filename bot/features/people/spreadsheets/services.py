@@ -36,7 +36,7 @@ def _current_preview(context: Context, _person_id: int, subject: Subject) -> boo
     pending = context.store.imports.get(subject.id)
     if pending.parsed is None:
         return False
-    return show(context, pending)
+    return show(context, pending).marked(Marker.ORGANISATION)
 
 
 def _emailed_preview(context: Context, person_id: int, subject: Subject) -> bool | Screen:

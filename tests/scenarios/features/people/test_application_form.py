@@ -55,11 +55,10 @@ async def test_details_sent_unasked_also_give_the_head_and_the_telephone(world: 
     )
     review = await world.presses(APPLICANT, ru("application-me"))
     for line in (
-        "Название: ООО «СМС»",
+        "ООО «СМС»",
         "«Сибирские медицинские системы»",
-        "ФИО: Петров Пётр Петрович",
-        "Должность: Генеральный директор",
-        "Телефон: +7 383 000-00-01",
+        "Петров Пётр Петрович, Генеральный директор",
+        "+7 383 000-00-01",
     ):
         assert line in review
     assert "info@example.org" not in str(await world.rows("SELECT answers FROM drafts"))
@@ -71,7 +70,7 @@ async def test_application_in_english(world: World) -> None:
     await world.starts(FOREIGNER)
     await world.presses(FOREIGNER, en("consent-agree"))
     await world.says(FOREIGNER, ENGLISH)
-    assert "Check your answers" in await world.presses(
+    assert en("application-review") in await world.presses(
         FOREIGNER, en("cluster-role-supplier"), en("application-me")
     )
     await world.presses(FOREIGNER, en("form-send-application"))
@@ -146,10 +145,10 @@ async def test_details_can_be_pasted_later_and_replace_those_of_another_company(
 ) -> None:
     await fill_application_until(world, "inn")
     await world.says(APPLICANT, TABLE, ru("cluster-role-supplier"))
-    assert "ОГРН: 1165499000017" in await world.says(APPLICANT, "Анна Демидова")
+    assert "ОГРН 1165499000017" in await world.says(APPLICANT, "Анна Демидова")
     await world.presses(APPLICANT, ru("label-applicant_organisation"))
     review = await world.says(APPLICANT, "ООО «Лад», ИНН 5499000025")
-    assert "Название: ООО «Лад»\nИНН: 5499000025" in review
+    assert "ООО «Лад»\nИНН 5499000025" in review
     assert "1165499000017" not in review
     assert "Сибирские" not in review
 
@@ -157,7 +156,7 @@ async def test_details_can_be_pasted_later_and_replace_those_of_another_company(
 async def test_inn_is_asked_if_the_details_have_two(world: World) -> None:
     await fill_application_until(world, "organisation")
     two = "ООО «Обь-Имплант»\nИНН 5499000018 КПП 540701001\nИНН 5499000025 КПП 549901001"
-    assert "ИНН организации" in await world.says(APPLICANT, two)
+    assert "Какой ИНН" in await world.says(APPLICANT, two)
 
 
 async def test_details_are_not_saved_before_consent(world: World) -> None:
@@ -178,7 +177,7 @@ async def test_details_sent_by_a_member_or_an_applicant_start_nothing(world: Wor
     ("question", "typed", "error"),
     [
         ("organisation", "5499000019", "В ИНН ошибка: контрольное число не сходится"),
-        ("organisation", "ИНН 549900001", "Вы ввели 9 цифр"),
+        ("organisation", "ИНН 549900001", "Здесь их 9"),
         ("organisation", BANK, "не нашлось ни названия, ни верного ИНН"),
         ("organisation", "Рог" * 34, "до 100 знаков"),
         ("organisation", "\u200b\u200b \u2060", "Ответ пуст"),
@@ -192,14 +191,13 @@ async def test_details_sent_by_a_member_or_an_applicant_start_nothing(world: Wor
         ("phone", "позвоните мне", "В ответе нет цифр"),
     ],
 )
-async def test_invalid_answer_repeats_the_question_with_an_error(
+async def test_invalid_answer_keeps_the_question_open_with_an_error(
     world: World, question: str, typed: str, error: str
 ) -> None:
-    prompt = await fill_application_until(world, question)
+    await fill_application_until(world, question)
     answer = await world.says(APPLICANT, typed)
     assert error in answer
-    assert answer.endswith(prompt)
-    assert answer != prompt
+    assert await current_question(world, APPLICANT) == question
 
 
 @pytest.mark.parametrize("question", ["organisation", "inn"])
@@ -249,10 +247,10 @@ async def test_unexpected_input_at_review_points_to_the_buttons(world: World) ->
 
 
 async def test_tail_of_a_split_message_is_not_taken_as_an_answer(world: World) -> None:
-    prompt = await fill_application_until(world, "name")
+    await fill_application_until(world, "name")
     answer = await world.says(APPLICANT, "и" * 4097)
     assert "помещается до 100 знаков" in answer
-    assert answer.endswith(prompt)
+    assert await current_question(world, APPLICANT) == "name"
     world.clock.tick(seconds=5)
     assert "телефон" in await world.says(APPLICANT, "Анна Демидова")
 
@@ -270,20 +268,20 @@ async def test_tail_of_a_split_message_is_not_taken_as_an_answer(world: World) -
 async def test_typed_name_is_cleaned_and_shown_literally(
     world: World, typed: str, shown: str
 ) -> None:
-    assert f"Название: {shown}\n" in await fill_application(world, organisation=typed)
+    assert f"\n{shown}\n" in await fill_application(world, organisation=typed)
 
 
 async def test_account_with_an_invisible_name_can_apply(world: World) -> None:
     world.telegram.add_person("\u202e\u200b", person_id=777)
     await fill_application(world, person=777)
-    assert "Заявка № 1" in await world.presses(777, ru("form-send-application"))
+    assert "заявка № 1" in await world.presses(777, ru("form-send-application"))
 
 
 async def test_phone_typo_gets_a_suggestion(world: World) -> None:
     await fill_application_until(world, "phone")
     suggestion = await world.says(APPLICANT, "+7 383 OOO-OO-O2")
     assert "Похоже, вы имели в виду +7 383 000-00-02" in suggestion
-    assert "Проверьте ответы" in await world.presses(
+    assert ru("application-review") in await world.presses(
         APPLICANT, ru("form-accept-suggestion", value="+7 383 000-00-02")
     )
 

@@ -139,8 +139,7 @@ async def test_cell_is_changed_in_two_actions_from_the_card_in_the_chat(
 ) -> None:
     await cluster.execute(f"DELETE FROM register_cells WHERE organisation_id <> {IMPLANT}")
     await press(cluster, ORGANISER, ShowOrganisation(IMPLANT))
-    assert ru("cell-edit", name="Взнос") in cluster.labels(ORGANISER)
-    await cluster.presses(ORGANISER, ru("cell-edit", name="Взнос"))
+    await cluster.presses(ORGANISER, ru("column-values"), "Взнос")
     assert ru("column-for-staff") in await cluster.says(ORGANISER, typed)
     assert await stored(cluster, FEE, IMPLANT) == value
 
@@ -151,7 +150,7 @@ async def test_cell_is_changed_in_two_actions_from_the_card_in_the_chat(
 async def test_chat_numbers_values_whose_cut_names_would_be_alike(cluster: World) -> None:
     await add_column(cluster, "Соглашение о ЭДО")
     assert "5. Соглашение о ЭДО" in await press(cluster, ORGANISER, ShowOrganisation(IMPLANT))
-    await cluster.presses(ORGANISER, ru("fact-edit-number", number=5))
+    await cluster.presses(ORGANISER, ru("column-values"), "5")
     await cluster.says(ORGANISER, "7")
     assert await stored(cluster, 5, IMPLANT) == "7"
 
@@ -375,7 +374,7 @@ async def test_old_button_of_a_deleted_filter_does_not_write_to_everybody(cluste
 
 async def test_number_far_off_the_others_is_saved_only_by_its_button(cluster: World) -> None:
     await press(cluster, ORGANISER, ShowOrganisation(IMPLANT))
-    await cluster.presses(ORGANISER, ru("cell-edit", name="Взнос"))
+    await cluster.presses(ORGANISER, ru("column-values"), "Взнос")
     await cluster.says(ORGANISER, "12500000")
     assert await stored(cluster, FEE, IMPLANT) != "12500000"
 

@@ -33,6 +33,7 @@ from tests.support.steps.people import (
     list_by_email,
     list_people,
     open_organisation,
+    open_person,
     register_organisers,
 )
 from tests.support.steps.records import announce
@@ -78,7 +79,7 @@ async def add_person(world: World, organisation: str, text: str, *, person: int 
 async def edit(
     world: World, card: tuple[str, str], field: str, text: str, person: int = ORGANISER
 ) -> str:
-    await open_organisation(world, *card, ru("record-edit"), field, person=person)
+    await open_person(world, *card, ru("record-edit"), field, person=person)
     await world.says(person, text)
     return await world.presses(person, ru("record-save"))
 
@@ -157,7 +158,7 @@ async def test_a_replacement_cannot_inherit_the_address_and_with_it_the_account(
 ) -> None:
     await add_colleague(cluster, IMPLANT)
     await link_email(cluster, COLLEAGUE, "director@example.org", is_only_channel=False)
-    await open_organisation(cluster, IMPLANT.short_name, "Напарник", ru("listing-replace"))
+    await open_person(cluster, IMPLANT.short_name, "Напарник", ru("listing-replace"))
     await cluster.says(ORGANISER, "Ким Олег, director@example.org")
     assert "остался бы доступ" in await cluster.presses(ORGANISER, ru("form-send-replacement"))
 
@@ -182,7 +183,7 @@ async def test_a_mistyped_address_gets_nothing_after_it_is_mended(cluster: Email
 
 async def test_make_main_takes_one_press_and_is_told(cluster: EmailWorld) -> None:
     await add_colleague(cluster, IMPLANT)
-    await open_organisation(cluster, IMPLANT.short_name, "Напарник", ru("listing-make-main"))
+    await open_person(cluster, IMPLANT.short_name, "Напарник", ru("listing-make-main"))
     assert "Игорь Напарник теперь основной представитель" in cluster.screen(ANNA)
     assert [role for _, role, _ in await list_people(cluster, "Имплант")] == [
         "representative",
@@ -195,7 +196,7 @@ async def test_the_activity_log_has_names_but_no_addresses_or_telephones(
     cluster: EmailWorld,
 ) -> None:
     await add_person(cluster, LAD, "Ким Олег, kim@example.org, +7 913 123-45-67")
-    await open_organisation(cluster, LAD, ORLOVA, ru("record-delete"), ru("record-delete-yes"))
+    await open_person(cluster, LAD, ORLOVA, ru("record-delete"), ru("record-delete-yes"))
     log = await open_organisation(cluster, ru("activity-log"), person=ANNA)
     assert f"{LAD}: в списке Ким Олег, представитель" in log
     assert f"{LAD}: {ORLOVA} больше не в списке" in log
@@ -296,7 +297,7 @@ async def test_staff_who_mend_a_members_card_leave_the_addresss_real_owner_alone
     chair = await cluster.rows("SELECT chair_id FROM meetings")
     await add_person(cluster, IMPLANT.short_name, f"Ким Олек, {ORLOVAS_EMAIL}", person=ANNA)
     card = (IMPLANT.short_name, "Ким Олек")
-    assert f"известен под именем: {ORLOVA}" in await open_organisation(cluster, *card)
+    assert f"известен под именем: {ORLOVA}" in await open_person(cluster, *card)
     if correction == "merge":
         await cluster.presses(ORGANISER, ru("merge-button"), IMPLANT.name)
         assert "принадлежит другому человеку" in cluster.alert(ORGANISER)
@@ -411,7 +412,7 @@ async def test_merging_people_moves_listings_but_no_address_or_staff_rights(
     await add_colleague(cluster, IMPLANT, person=ORGANISER)
     await add_colleague(cluster, participant(3), person=COLLEAGUE)
     await link_email(cluster, ORGANISER, OFFICE, is_only_channel=False)
-    await open_organisation(cluster, LAD, ORLOVA, ru("merge-button"), IMPLANT.name, ru("merge-yes"))
+    await open_person(cluster, LAD, ORLOVA, ru("merge-button"), IMPLANT.name, ru("merge-yes"))
     assert await list_people(cluster, LAD) == [(IMPLANT.name, "main", None)]
     other = await ChatClient.connect(cluster, SECOND_ORGANISER)
     await other.send(callbacks.MergePeople(3, 3))
@@ -435,7 +436,7 @@ async def test_an_invitation_moves_one_listing_and_joins_no_addresses(cluster: E
     )
     assert await list_people(cluster, LAD) == [(ORLOVA, "main", None)]
     assert await list_people(cluster, LUCH) == [(ORLOVA, "main", ORLOVAS_EMAIL)]
-    assert "записи «Степан Прохожий»" in await open_organisation(cluster, LAD, ORLOVA)
+    assert "записи «Степан Прохожий»" in await open_person(cluster, LAD, ORLOVA)
     assert cluster.mail.received == []
 
     await start_and_consent(cluster, COLLEAGUE)
@@ -446,7 +447,7 @@ async def test_erasure_reaches_the_record_that_an_invitation_left_behind(
     cluster: EmailWorld,
 ) -> None:
     await take(cluster, STRANGER, await invite(cluster, LAD, ORLOVA))
-    await open_organisation(cluster, LAD, ORLOVA, ru("listing-erase"), ru("erase-yes"))
+    await open_person(cluster, LAD, ORLOVA, ru("listing-erase"), ru("erase-yes"))
     stored = [await cluster.rows(f"SELECT * FROM {each}") for each in ("people", "identities")]
     assert not re.search(f"Орлова|{ORLOVAS_EMAIL}", str(stored))
     assert "Орлова" not in await open_organisation(cluster, ru("activity-log"))
@@ -612,7 +613,7 @@ async def test_erasure_removes_a_listings_history_and_scan(
     assert "главный инженер" in str(await cluster.rows(history))
     assert len(await cluster.rows("SELECT * FROM files")) == 1
     if not is_still_listed:
-        await open_organisation(cluster, *card, ru("record-delete"), ru("record-delete-yes"))
+        await open_person(cluster, *card, ru("record-delete"), ru("record-delete-yes"))
     await cluster.says(COLLEAGUE, "/forget")
     await cluster.presses(COLLEAGUE, ru("erase-yes"))
 
@@ -643,7 +644,7 @@ async def test_a_scan_goes_with_its_listing(cluster: EmailWorld, ending: str) ->
     await add_colleague(cluster, IMPLANT)
     await enter_power(cluster, "2027-03-31")
     if ending == "replacement":
-        await open_organisation(cluster, IMPLANT.short_name, "Напарник", ru("listing-replace"))
+        await open_person(cluster, IMPLANT.short_name, "Напарник", ru("listing-replace"))
         await cluster.says(ORGANISER, "Ким Олег, kim@example.org")
         await cluster.presses(ORGANISER, ru("form-send-replacement"))
     else:

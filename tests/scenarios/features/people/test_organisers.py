@@ -15,7 +15,7 @@ from bot.framework.request import Context
 from bot.lib.address import telegram_address
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
-from tests.support.labels import ru, ru_prefix
+from tests.support.labels import ru
 from tests.support.steps.people import admit_organisation, list_by_email, register_organisers
 from tests.support.steps.staff import add_organiser, remove_organiser
 from tests.support.web_client import PUBLIC_URL, FakeMailer, WebSite, telegram_user_browser
@@ -130,19 +130,17 @@ async def test_a_mistyped_successor_does_not_lock_the_cluster(lone: World) -> No
     await lone.presses(OLGA, ru("staff-return"))
     await lone.says(OLGA, "/organisers")
     sent = len(lone.app.mailer.emails["vrea@ministry.example"])
-    await lone.presses(OLGA, ru("staff-remove", name="Вера"), ru("staff-remove-yes"))
+    await lone.presses(OLGA, f"{ru('staff-remove')}: Вера", ru("staff-remove-yes"))
     assert await list_organisers(lone) == {OLGA}
     assert len(lone.app.mailer.emails["vrea@ministry.example"]) == sent
-    assert ru("staff-erase", name="Вера Полевая") in lone.labels(OLGA)
+    assert ru("staff-erase") in lone.labels(OLGA)
 
 
 async def test_a_removed_organiser_cannot_return_when_the_remover_leaves(lone: World) -> None:
     await start_and_consent(lone, PETR)
     await add_organiser(lone, PETR)
     await lone.says(OLGA, "/organisers")
-    await lone.presses(
-        OLGA, ru_prefix("staff-remove", "name"), ru("staff-remove-yes"), ru("staff-add-by-email")
-    )
+    await lone.presses(OLGA, ru("staff-remove"), ru("staff-remove-yes"), ru("staff-add-by-email"))
     assert "Вы больше не организатор" in lone.screen(PETR)
     await lone.says(OLGA, f"Вера Полевая, {VERA}")
     lone.clock.tick(minutes=1)
@@ -274,5 +272,5 @@ async def test_the_setting_applies_only_until_an_organiser_signs_in(world: World
     assert await list_organisers(corrected) == {OLGA, ANNA}
     await start_and_consent(corrected, OLGA)
     await corrected.says(OLGA, "/organisers")
-    await corrected.presses(OLGA, ru_prefix("staff-remove", "name"), ru("staff-remove-yes"))
+    await corrected.presses(OLGA, ru("staff-remove"), ru("staff-remove-yes"))
     assert await list_organisers(await corrected.restart()) == {OLGA}
