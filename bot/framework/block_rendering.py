@@ -181,7 +181,7 @@ class BlockRenderer:
 
     def _facts(self, facts: Facts) -> RenderedBlock:
         rows = [self._cells(label, value) for label, value in facts.pairs if value is not None]
-        return RenderedBlock("facts", rows=tuple(rows), is_numbered=facts.is_numbered)
+        return RenderedBlock("facts", rows=tuple(rows))
 
     def table(self, table: Table[Any], positions: Iterable[int]) -> RenderedBlock:
         """Translate a table with only the items at these positions, counted from 0."""

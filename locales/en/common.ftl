@@ -33,7 +33,6 @@ error-clock-jump = <b>The server clock jumped by { $minutes } min. Tell whoever 
 lines = { $lines }
 joined = { $first } · { $second }
 of-total = of { $total }
-fact-edit-number = ✎ { $number }
 as-is = { $text }
 missing-value = { $variable ->
         [name] name not provided

@@ -33,7 +33,6 @@ error-clock-jump = <b>Часы сервера сдвинулись на { $minut
 lines = { $lines }
 joined = { $first } · { $second }
 of-total = из { $total }
-fact-edit-number = ✎ { $number }
 as-is = { $text }
 missing-value = { $variable ->
         [name] имя не указано

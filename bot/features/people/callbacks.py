@@ -394,6 +394,12 @@ class ShowFigureRequest(Callback, tag="fig"):
     figure_request_id: int
 
 
+class ShowFigureAnswers(Callback, tag="figans"):
+    """List the answers for staff in a chat. A page has them on the request's card."""
+
+    figure_request_id: int
+
+
 class AskForFigures(Callback, tag="fign"):
     column: int = 0
     """The id of the column that the form opens with; 0 for none."""

@@ -54,7 +54,7 @@ def compose_keyboard(
         is_notice: Whether to leave out "Back", "More" and all that would be under it.
     """
     actions = list(map(_with_count, actions))
-    options = [each for each in actions if each.kind in {ButtonKind.OPTION, ButtonKind.FACT}]
+    options = [each for each in actions if each.kind == ButtonKind.OPTION]
     exits = [each for each in actions if each.kind == ButtonKind.BACK]
     exits += filter(attrgetter("is_confirmation"), actions)
     others = [each for each in actions if each not in options + exits and not _is_current(each)]

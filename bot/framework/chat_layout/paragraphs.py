@@ -108,9 +108,6 @@ def _block_text(block: RenderedBlock) -> str:
             lines = _list_prompt_lines(block)
         case "figures":
             lines = list(_list_figure_lines(block))
-        case "facts" if block.is_numbered:
-            numbered_rows = enumerate(block.rows, 1)
-            lines = [f"<b>{number}.</b> {': '.join(row.cells)}" for number, row in numbered_rows]
         case _:
             lines = list_lines(block)
     return _join_lines(*lines)

@@ -139,21 +139,6 @@ class Facts:
 
     values: Mapping[str, Value] | Sequence[tuple[Value, Value]]
     """{locale key of the label: value}, or (label, value) pairs if the labels are data."""
-    edit_buttons: Sequence[Button] = ()
-    """One for each value, with which a chat changes it. A page uses a `Choice` instead."""
-    is_numbered: bool = False
-    """Whether a chat numbers the facts, and labels their buttons with the numbers."""
-
-    @property
-    def actions(self) -> list[Button]:
-        actions = []
-        for number, button in enumerate(self.edit_buttons, 1):
-            if self.is_numbered:
-                label = Text.of("fact-edit-number", number=number)
-                actions.append(replace(button, label=label, kind=ButtonKind.FACT))
-            else:
-                actions.append(replace(button, kind=ButtonKind.FACT))
-        return actions
 
     @property
     def pairs(self) -> Sequence[tuple[Value, Value]]:
@@ -336,7 +321,7 @@ def select_for_page(blocks: Sequence[Block]) -> Iterator[Block]:
                 yield block
 
 
-def list_block_buttons(block: Block) -> Sequence[Button]:  # noqa: PLR0911 - one case per block
+def list_block_buttons(block: Block) -> Sequence[Button]:
     """Return a block's own buttons, each with the kind that the block gives it."""
     match block:
         case Heading(link=Button() as link):
@@ -347,8 +332,6 @@ def list_block_buttons(block: Block) -> Sequence[Button]:  # noqa: PLR0911 - one
             return block.buttons
         case Section():
             return [block.button]
-        case Facts():
-            return block.actions
         case Table():
             return [*map(_as_filter, block.filters), *block.links]
     return []

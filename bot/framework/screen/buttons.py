@@ -20,8 +20,6 @@ class ButtonKind(StrEnum):
     `Options` gives its buttons this kind. Outside that block it is for what only a chat shows: a
     step of a form, or a new keyboard under an old text.
     """
-    FACT = "fact"
-    """Changes one of `Facts`, which gives its buttons this kind. It never goes under "More"."""
     PRIMARY = "primary"
     """The most likely next step; at most one per screen."""
     SECONDARY = "secondary"

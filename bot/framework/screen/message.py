@@ -10,7 +10,6 @@ from bot.framework.callbacks import Callback
 from bot.framework.screen.blocks import (
     Block,
     Callout,
-    Facts,
     Group,
     Heading,
     LazyFile,
@@ -290,8 +289,6 @@ def _keep_buttons(blocks: Sequence[Block], is_kept: Callable[[Button], bool]) ->
             links = [button for button in kept if button in block.links]
             filters = [button for button in kept if button not in block.links]
             yield replace(block, filters=filters, links=links)
-        elif isinstance(block, Facts):
-            yield replace(block, edit_buttons=(), is_numbered=False)
         elif isinstance(block, Callout) or (isinstance(block, Options) and kept):
             yield replace(block, buttons=kept)
 

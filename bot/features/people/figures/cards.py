@@ -41,11 +41,11 @@ from bot.framework.screen import (
     NotInChat,
     Row,
     Screen,
+    Section,
     Table,
     Text,
     Unfolded,
     Value,
-    by_channel,
     joined,
     lines,
     screen,
@@ -190,10 +190,26 @@ def _staff_blocks(
     for asked in figure_request.asked_columns:
         if asked.column.kind is not ColumnKind.TEXT:
             figures.append(_total_figure(asked, list(given), cells, len(all_responses)))
-    table = _answers_table(request, figure_request, given, cells)
+    blocks: list[Block] = [
+        NotInChat(_answers_table(request, figure_request, given, cells)),
+        ChatOnly(Section(Text("figures-answers"), callbacks.ShowFigureAnswers(figure_request.id))),
+    ]
     if not figures:
-        return [table]
-    return [Figures(figures), table]
+        return blocks
+    return [Figures(figures), *blocks]
+
+
+def answers_screen(request: Request, figure_request: FigureRequest) -> Screen:
+    all_responses = responses.list_for(request, figure_request)
+    given = {each.organisation_id: each for each in all_responses if each.answered_at}
+    cells = request.store.register_columns.load_cells_of_organisations(given)
+    back = Button(Text("form-back"), callbacks.ShowFigureRequest(figure_request.id))
+    return screen(
+        Heading(title(figure_request)),
+        _answers_table(request, figure_request, given, cells),
+        buttons=[back.as_back()],
+        source=callbacks.ShowFigureAnswers(figure_request.id),
+    )
 
 
 def _total_figure(
@@ -227,7 +243,7 @@ def _answers_table(
         values = [find_value(cells, asked.cell_of(organisation.id)) for asked in asked_columns]
         note = _describe_response(request, given[organisation.id], names.get(organisation.id))
         return Row(
-            by_channel(chat=organisation.name, elsewhere=lines(organisation.name, note)),
+            lines(organisation.name, note),
             [value_text(value) for value in values],
             callbacks.GiveFigures(figure_request.id, organisation.id),
         )

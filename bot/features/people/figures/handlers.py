@@ -72,6 +72,11 @@ FIGURE_REQUEST = RecordType[FigureRequest](
 routes = Routes(Permission.READ, section=callbacks.ShowDirectory, marker=Marker.DOCUMENT)
 
 
+@routes.page(callbacks.ShowFigureAnswers, permission=Permission.MANAGE)
+def show_answers(request: Request, figure_request: FigureRequest) -> Screen:
+    return cards.answers_screen(request, figure_request)
+
+
 @routes.page(callbacks.ShowFigureRequests, path="/figures")
 def show_requests(request: Request) -> Screen:
     return cards.list_screen(request)

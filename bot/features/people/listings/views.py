@@ -107,7 +107,7 @@ def people_blocks(
 
     link = None
     if add:
-        link = replace(add, label=Text("listing-add-short"))
+        link = replace(add, label=by_channel(chat=add.label, elsewhere=Text("listing-add-short")))
     return [Heading(Text("organisation-people"), link=link), Table(people, to_row)]
 
 
