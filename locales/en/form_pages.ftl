@@ -4,6 +4,7 @@ form-optional = optional
 form-other = Other
 form-other-time = Set a time
 form-save = Save draft
+form-defaults = More settings
 form-not-chosen = Not chosen
 form-chosen-count = Chosen
 form-shown-count = Showing

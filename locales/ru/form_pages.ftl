@@ -4,6 +4,7 @@ form-optional = необязательно
 form-other = Другое
 form-other-time = Указать время
 form-save = Сохранить черновик
+form-defaults = Дополнительно
 form-not-chosen = Не выбрано
 form-chosen-count = Выбрано
 form-shown-count = Показано

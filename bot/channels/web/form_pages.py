@@ -70,9 +70,10 @@ class FormPages:
         if saved and saved.draft_version == draft.version:
             reply = saved.reply
             entered = saved.entered
-        load = partial(load_form_view, draft=draft, entered=entered)
+        errors = reply.field_errors if reply else {}
+        load = partial(load_form_view, draft=draft, entered=entered, refused_keys=errors)
         view = await self.pages.read_as(visitor, load)
-        if "edit" in request.query_params or (reply and reply.field_errors):
+        if "edit" in request.query_params or errors:
             view = replace(view, last_step=None)
         subject_data = view.subject.source if view.subject else ""
         viewer = await self.pages.read_as(visitor, partial(load_viewer, callback_data=subject_data))

@@ -10,10 +10,11 @@ from bot.framework import email_preview
 from bot.framework.forms import engine, fields, pickers, services, text_keys, views
 from bot.framework.forms.callbacks import LeaveForm
 from bot.framework.forms.engine import Answers, Draft, Form, Question, Widget
+from bot.framework.forms.questions import NO
 from bot.framework.phones import spell_out_extension
 from bot.framework.rendered import RenderedBlock, RenderedScreen
 from bot.framework.request import Request
-from bot.framework.screen import Look, Text
+from bot.framework.screen import Look, Text, joined
 from bot.lib.refusal import Refusal
 from bot.runtime.inbound.reply import Reply
 from storage.database import suppress_write_attempt
@@ -49,6 +50,10 @@ class FormView:
     form: Form
     draft: Draft
     fields: list[Field]
+    folded_keys: Collection[str]
+    """The questions that stand in the fold, below the others."""
+    defaults: Text | None
+    """The line on the fold."""
     submit_label: Text
     cancel_label: Text
     cancel_data: str
@@ -64,7 +69,9 @@ class FormView:
     """The confirmation to show instead of the fields."""
 
 
-def load_form_view(request: Request, draft: Draft, entered: Mapping[str, str]) -> FormView:
+def load_form_view(
+    request: Request, draft: Draft, entered: Mapping[str, str], refused_keys: Collection[str]
+) -> FormView:
     """Describe the page of an authorised draft. `entered` is input that has not been saved."""
     route = services.load_route(request, draft)
     subject = None
@@ -83,10 +90,14 @@ def load_form_view(request: Request, draft: Draft, entered: Mapping[str, str]) -
         submit_label = Text("page-next")
     else:
         submit_label = route.form.submit_label or Text(submit_key)
+    retyped_keys = _list_retyped_keys(request, route.form, draft, entered)
+    folded_keys = fields.list_folded_keys(route.form, draft, [*refused_keys, *retyped_keys])
     return FormView(
         route.form,
         draft,
         [_load_field(request, route.form, draft, question, entered) for question in questions],
+        folded_keys,
+        _describe_defaults(request, route.form, draft, folded_keys),
         submit_label,
         cancel_label=views.leave_button(route.form, draft).label,
         cancel_data=request.app.renderer.codec.encode(LeaveForm(draft.version)),
@@ -96,6 +107,36 @@ def load_form_view(request: Request, draft: Draft, entered: Mapping[str, str]) -
         has_email_preview=not route.needs_confirmation and email_preview.is_offered(request, draft),
         last_step=_render_last_step(request, draft),
     )
+
+
+def _list_retyped_keys(
+    request: Request, form: Form, draft: Draft, entered: Mapping[str, str]
+) -> list[str]:
+    """Return the questions with a default whose field holds something that is not saved."""
+    keys = []
+    for question in form.questions:
+        saved_text = fields.field_text(question, draft, request.app.zone)
+        if question.is_review_only and entered.get(question.key, saved_text) != saved_text:
+            keys.append(question.key)
+    return keys
+
+
+def _describe_defaults(
+    request: Request, form: Form, draft: Draft, keys: Collection[str]
+) -> Text | None:
+    """State the answers to these questions or, if all are empty or off, name the questions."""
+    defaults = []
+    labels = []
+    for question in engine.applicable_questions(form, draft.answers):
+        if question.key not in keys:
+            continue
+        label = text_keys.label_of(question)
+        labels.append(label)
+        answer = draft.answers.get(question.key, "")
+        if answer not in {"", NO}:
+            value = question.display(pickers.in_words(request, question, answer, draft.subject))
+            defaults.append(Text.of("form-listed-answer", label=label, value=value))
+    return joined(*(defaults or labels))
 
 
 def _list_background(subject: RenderedScreen) -> list[RenderedBlock]:
@@ -121,8 +162,11 @@ def _load_field(
     value = fields.field_text(question, draft, request.app.zone) or question.preselected
     labels = pickers.list_draft_options(request, question, draft)
     options = {str(id_): Text.of("as-is", text=label) for id_, label in labels.items()}
-    options |= {choice: text_keys.choice_label(question, choice) for choice in question.choices}
     option_conditions = {}
+    for choice in question.list_choices(draft.answers):
+        options[choice] = text_keys.choice_label(question, choice)
+        if condition := fields.find_choice_condition(form, question, choice, draft.answers):
+            option_conditions[choice] = condition
     for key, choice in form.find_unusable_choices(request, draft):
         if key != question.key:
             continue

@@ -147,10 +147,12 @@ class Question:
     """Converts input to the stored value or raises Refusal. A stored value must parse to itself."""
     choices: tuple[str, ...] = ()
     """Values offered as buttons."""
+    former_choices: tuple[str, ...] = ()
+    """Those of `choices` that are offered only where one is the answer already."""
     choice_hints: Mapping[str, Text] = field(default_factory=dict, hash=False)
     """A line that explains a choice, for those that need one."""
     offers: Callable[[str, Answers], bool] = lambda _choice, _answers: True
-    """Whether a chat shows a choice, given the earlier answers. A page shows all choices."""
+    """Whether a choice is shown, given the earlier answers."""
     label_prefix: str = ""
     """The label of a choice is the locale message `<label_prefix>-<choice>`."""
     when: Callable[[Answers], bool] = always_ask
@@ -177,7 +179,7 @@ class Question:
     prompt_key: Callable[[Answers], str] | None = None
     """Chooses the `question-<name>` prompt from earlier answers; by default the name is `key`."""
     default: str | None = None
-    """The answer with which the form opens. The question then appears only in the review."""
+    """The answer with which the form opens. A chat then does not ask, and a page folds it."""
     options: Callable[[Context], Mapping[int, str]] | None = None
     """Returns {id: label} of a picker's options. Its answer is ids separated by spaces."""
     subject_options: Callable[[Context, int], Mapping[int, str]] | None = None
@@ -212,6 +214,10 @@ class Question:
     def applies(self, answers: Answers) -> bool:
         """Return whether it is asked: its condition holds, and it is not hidden."""
         return self.when(answers) and self.key not in list_hidden_keys(answers)
+
+    def list_choices(self, answers: Answers) -> list[str]:
+        withdrawn = set(self.former_choices) - {answers.get(self.key, "")}
+        return [choice for choice in self.choices if choice not in withdrawn]
 
     @property
     def is_picker(self) -> bool:

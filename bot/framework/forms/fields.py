@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
 from datetime import datetime, tzinfo
+from functools import partial
 
 from bot.framework.forms.engine import HIDDEN_KEY, Answers, Draft, Form, InputKind, Question, Widget
 from bot.lib.parsing.rich_text import RichText, html_to_text_with_urls, strip_html
@@ -22,14 +23,52 @@ def page_questions(form: Form, answers: Answers) -> list[Question]:
     return questions
 
 
+def list_folded_keys(form: Form, draft: Draft, keys_in_view: Collection[str]) -> list[str]:
+    """Return the questions whose default is untouched, and those that only they could bring up.
+
+    Files stay in view, since a chat takes them unasked too. A form that asks nothing, such as an
+    edit, is opened to change what it has, and so folds nothing. Nor is a single question folded.
+    """
+    questions = page_questions(form, draft.answers)
+    applicable_keys = {question.key for question in questions if question.when(draft.answers)}
+    if form.is_edit or form.build_for or applicable_keys <= draft.initial_answers.keys():
+        return []
+    keys: list[str] = []
+    for question in questions:
+        key = question.key
+        if question.is_file_list or key in (draft.step, *keys_in_view):
+            continue
+        if question.is_review_only:
+            is_folded = draft.answers.get(key) == draft.initial_answers.get(key)
+        else:
+            condition = find_condition(form, question, draft.answers)
+            is_folded = key not in applicable_keys and condition.keys() <= set(keys)
+        if is_folded:
+            keys.append(key)
+    return keys if len(keys) > 1 else []
+
+
+def find_choice_condition(
+    form: Form, question: Question, choice: str, answers: Answers
+) -> Mapping[str, list[str]]:
+    """Return {key: choices} under which a question offers a choice; {} if no choice affects it."""
+    return _find_enabling(form, question, partial(question.offers, choice), answers)
+
+
 def find_condition(form: Form, question: Question, answers: Answers) -> Mapping[str, list[str]]:
     """Return {key: choices} under which a question applies; {} if no choice affects it.
 
     The choice "" stands for a typed answer, or none.
     """
+    return _find_enabling(form, question, question.when, answers)
+
+
+def _find_enabling(
+    form: Form, question: Question, holds: Callable[[Answers], bool], answers: Answers
+) -> Mapping[str, list[str]]:
     for earlier in form.questions[: form.questions.index(question)]:
         values = dict.fromkeys((*earlier.choices, "", answers.get(earlier.key, "")))
-        enabling = [value for value in values if question.when({**answers, earlier.key: value})]
+        enabling = [value for value in values if holds({**answers, earlier.key: value})]
         if earlier.choices and 0 < len(enabling) < len(values):
             return {earlier.key: enabling}
     return {}

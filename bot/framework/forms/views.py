@@ -163,7 +163,7 @@ def _question_buttons(
         buttons.append(_answer_button(draft, label, correction))
     for suggestion_id, label in suggestion_labels(question, draft):
         buttons.append(_answer_button(draft, label, suggestion_id))
-    for choice in question.choices:
+    for choice in question.list_choices(draft.answers):
         if question.offers(choice, draft.answers):
             label = text_keys.choice_label(question, choice)
             button = _answer_button(draft, label, choice)

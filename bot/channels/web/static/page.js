@@ -85,6 +85,10 @@ function updateForm({ restore }) {
     option.control.disabled = isRuledOut;
   }
   form.querySelectorAll(".picker").forEach(updatePicker);
+  // A restored answer must not hide under a line that states the default.
+  for (const input of restore ? form.querySelectorAll(".defaults :is(input, textarea)") : []) {
+    if (input.value !== input.defaultValue || input.checked !== input.defaultChecked) input.closest(".defaults").open = true;
+  }
 }
 updateForm({ restore: true });
 document.addEventListener("input", ({ target }) => {
