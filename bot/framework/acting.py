@@ -17,6 +17,8 @@ from bot.framework.screen import (
     Avatar,
     Block,
     Button,
+    ChatOnly,
+    Closing,
     Heading,
     Row,
     Screen,
@@ -34,6 +36,7 @@ if TYPE_CHECKING:
 FIELD = "acting_for"
 """The name of the callback's field and the handler's parameter. The field is 0 until resolved."""
 _MAX_ROWS_WITHOUT_SEARCH = 10
+_MAX_MATCHES_SHOWN = 5
 
 
 @dataclass(frozen=True)
@@ -136,11 +139,17 @@ def show_picker(request: Request, callback: PickOrganisation, words: str = "") -
     if len(candidates) > _MAX_ROWS_WITHOUT_SEARCH:
         search = Text("page-filter")
     blocks: list[Block] = [Heading(Text("acting-which"), summary=summary)]
-    if matches:
+    if words and len(matches) > _MAX_MATCHES_SHOWN:  # a filtered list has no pages
+        blocks.append(Table(matches[:_MAX_MATCHES_SHOWN], to_row))
+        blocks.append(Text.of("pick-fitting", count=len(matches)))
+    elif matches:
         blocks.append(Table(matches, to_row, search=search))
     else:
         blocks.append(Text("pick-no-match"))
         blocks.append(Table(candidates, to_row))
+
+    if search and not words:
+        blocks.append(ChatOnly(Closing(Text("pick-hint"))))
 
     buttons = []
     origin = route.read_only_handler(request, action).source
@@ -149,4 +158,5 @@ def show_picker(request: Request, callback: PickOrganisation, words: str = "") -
 
     # The callback does not hold the words, so it cannot show a filtered list again.
     source = None if words and matches else callback
-    return screen(*blocks, buttons=buttons, source=source, text_input=TextInput(callback))
+    picker = screen(*blocks, buttons=buttons, source=source, text_input=TextInput(callback))
+    return picker.marked(route.marker)

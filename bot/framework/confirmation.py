@@ -15,7 +15,7 @@ from bot.framework.callbacks import Callback
 from bot.framework.email_preview import preview_button
 from bot.framework.feature import Route
 from bot.framework.request import Request
-from bot.framework.screen import Block, Button, Screen, Text, Unfolded, screen
+from bot.framework.screen import Block, Button, Marker, Screen, Text, Unfolded, screen
 
 
 @dataclass(frozen=True)
@@ -25,6 +25,12 @@ class Confirmation:
     blocks: Sequence[Block | None]
     yes: Text
     """The label of the button that agrees."""
+    no: Text | None = None
+    """Replaces "Back", as "Keep it" does beside "Delete"."""
+    is_destructive: bool = True
+    """False for an act that destroys nothing, such as sending. Its button is not red."""
+    marker: Marker | None = None
+    """Replaces that of the route."""
 
 
 class Confirm(Callback, tag="yes"):
@@ -45,7 +51,7 @@ def run_if_agreed(
     confirmation = warn(request, callback)
     if confirmation is None:
         return route.handler(request, callback)
-    question = screen(Unfolded(*confirmation.blocks)).marked(route.marker)
+    question = screen(Unfolded(*confirmation.blocks)).marked(confirmation.marker or route.marker)
     renderer = request.app.renderer
     digest = crc32(renderer.render_page(question, request.app.default_language).html.encode())
     if digest == agreed_digest:
@@ -53,9 +59,14 @@ def run_if_agreed(
     if agreed_digest is not None:
         question = question.prepend(Text("confirm-changed"))
     yes = Confirm(digest, renderer.codec.encode(callback))
-    question = question.append_buttons(Button(confirmation.yes, yes).as_confirmation())
+    agree = Button(confirmation.yes, yes).as_confirmation()
+    if not confirmation.is_destructive:
+        agree = agree.as_primary()
+    question = question.append_buttons(agree)
     if route.email_preview:
         question = question.append_buttons(preview_button(renderer.codec, yes))
     if origin := route.read_only_handler(request, callback).source:
-        question = question.append_buttons(Button(Text("form-back"), origin).as_back())
+        question = question.append_buttons(
+            Button(confirmation.no or Text("form-back"), origin).as_back()
+        )
     return question

@@ -26,8 +26,10 @@ from bot.framework.screen import (
     Facts,
     Heading,
     Icon,
+    Marker,
     Markup,
     Meta,
+    Quoted,
     Screen,
     Text,
     joined,
@@ -93,7 +95,7 @@ def show_email(
         if not deliveries:
             raise Refusal(preview.no_email_key)
         blocks = _describe(request, deliveries)
-    return screen(*blocks, buttons=buttons)
+    return screen(*blocks, buttons=buttons).marked(Marker.MESSAGE)
 
 
 class _RollBackError(Exception):
@@ -156,7 +158,7 @@ def _describe(request: Request, deliveries: Sequence[NewDelivery]) -> list[Block
             Heading(
                 Text("email-preview-chat-title"), summary=Text("email-preview-chat"), meta=meta
             ),
-            Text.of("as-is", text=message),
+            Quoted(Text.of("as-is", text=message)),
         ]
     email = request.app.write_sample_email(request, sample.id)
     return [

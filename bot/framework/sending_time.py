@@ -20,6 +20,12 @@ def describe(context: Context, at: datetime) -> Text:
     return line
 
 
+def warn_of_silence(context: Context) -> list[Text]:
+    """Return `describe` for a message that goes now, if it says more than "at once"."""
+    line = describe(context, context.now)
+    return [] if line == Text("sending-at-once") else [line]
+
+
 def label_button(context: Context, at: datetime, usual_label: Text) -> Text:
     """Return the label of the button that sends: with the time, if the sender chose a later one."""
     if at <= context.now:

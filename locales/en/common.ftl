@@ -108,6 +108,7 @@ delivery-without-file = <i>The file could not be generated, so here is the same 
 daily-quota = You have reached the daily limit for this ({ $limit }). Try again tomorrow, or ask the organisers.
 
 confirm-changed = Something has changed in the meantime. Please check again.
+confirm-keep = Keep it
 acting-which = For which organisation?
 acting-entered = An answer for another organisation is marked as entered by an organiser.
 acting-for-nobody = No answer is needed from your organisation here, or you may not answer for it.

@@ -17,6 +17,7 @@ form-keep = Keep as is
 form-remove = Delete
 form-cancel = Cancel
 form-correct = Edit
+form-mend = { $label }: correct it
 form-accept-suggestion = Yes, { $value }
 form-saved = Your answers have been saved as a draft.
 
@@ -43,9 +44,9 @@ form-start-over = Start over
 form-start-over-sure = Start over?
 form-yes-start-over = Yes, start over
 form-delete = Delete draft
-form-delete-sure = Delete the draft “{ $form }”?
+form-delete-sure = Delete the draft?
 form-answers-will-go = All the answers in this draft will be deleted.
-form-yes-delete = Yes, delete
+form-yes-delete = Delete
 form-deleted = The draft has been deleted.
 
 form-review-takes-buttons = All the questions are answered. Send the answers or change them with the buttons below.

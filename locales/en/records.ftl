@@ -51,8 +51,32 @@ record-changed-opening = Please note these changes.
 record-notice-changed-opening = Please note these changes to our message of { $day }.
 
 record-delete = Delete
-record-delete-sure = Delete “{ $title }”?
-record-delete-yes = Yes, delete
+record-delete-sure = Delete the { $kind ->
+        [absentee_vote] ballot
+        [action_item] action item
+        [agenda_item] agenda item
+        [announcement] announcement
+        [ballot] ballot
+        [body] body
+        [comment] comment
+        [document] document
+        [document_version] version
+        [figure_request] request for figures
+        [inbox_answer] answer
+        [inbox_item] message
+        [link] link
+        [listing] person from the list
+        [meeting] meeting
+        [milestone] milestone
+        [organisation] organisation
+        [poll] poll
+        [project] project
+        [register_column] column
+        [report] report
+        [review] review
+       *[other] record
+    }?
+record-delete-yes = Delete
 record-with-files = Its files will be deleted too: { $names }
 record-will-be-recalled = The messages will disappear from the chats where Telegram allows it, and the links will close. Recipients will be told at once.
 record-cannot-be-undone = This cannot be undone.

@@ -17,6 +17,7 @@ form-keep = Оставить как есть
 form-remove = Удалить
 form-cancel = Отмена
 form-correct = Изменить
+form-mend = { $label }: исправить
 form-accept-suggestion = Да, { $value }
 form-saved = Ваши ответы сохранены в черновике.
 
@@ -41,11 +42,11 @@ form-draft-changed-at = { $form }, { $at }. Продолжить с того ж�
 form-resume = Продолжить
 form-start-over = Начать заново
 form-start-over-sure = Начать заново?
-form-yes-start-over = Да, начать заново
+form-yes-start-over = Да, заново
 form-delete = Удалить черновик
-form-delete-sure = Удалить черновик «{ $form }»?
+form-delete-sure = Удалить черновик?
 form-answers-will-go = Все ответы этого черновика будут удалены.
-form-yes-delete = Да, удалить
+form-yes-delete = Удалить
 form-deleted = Черновик удалён.
 
 form-review-takes-buttons = Все ответы уже есть. Отправьте их или измените: кнопки ниже.

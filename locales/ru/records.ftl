@@ -51,8 +51,32 @@ record-changed-opening = Просим учесть изменения.
 record-notice-changed-opening = Просим учесть изменения в нашем сообщении от { $day }
 
 record-delete = Удалить
-record-delete-sure = Удалить «{ $title }»?
-record-delete-yes = Да, удалить
+record-delete-sure = Удалить { $kind ->
+        [absentee_vote] голосование
+        [action_item] поручение
+        [agenda_item] вопрос повестки
+        [announcement] объявление
+        [ballot] голосование
+        [body] орган
+        [comment] замечание
+        [document] документ
+        [document_version] редакцию
+        [figure_request] запрос сведений
+        [inbox_answer] ответ
+        [inbox_item] сообщение
+        [link] связь
+        [listing] человека из списка
+        [meeting] собрание
+        [milestone] мероприятие
+        [organisation] организацию
+        [poll] опрос
+        [project] проект
+        [register_column] столбец
+        [report] отчёт
+        [review] обсуждение
+       *[other] запись
+    }?
+record-delete-yes = Удалить
 record-with-files = Вместе с записью удалятся файлы: { $names }
 record-will-be-recalled = Сообщения исчезнут из чатов, если Telegram это позволит, а ссылки закроются. Получателям сразу придёт уведомление.
 record-cannot-be-undone = Восстановить будет нельзя.

@@ -107,7 +107,7 @@ def inline_keyboard(rendered: RenderedScreen) -> InlineKeyboardMarkup | None:
 def _choose_style(button: RenderedButton) -> str | None:
     if button.is_chosen:
         return KeyboardButtonStyle.SUCCESS
-    if button.is_confirmation:
+    if button.is_confirmation and button.kind == ButtonKind.DESTRUCTIVE:
         return KeyboardButtonStyle.DANGER
     if button.kind == ButtonKind.PRIMARY:
         return KeyboardButtonStyle.PRIMARY

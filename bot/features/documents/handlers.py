@@ -429,7 +429,7 @@ def confirm_publishing(request: Request, document_version: DocumentVersion) -> C
     question = _describe_publishing(request, views.version_title(version), version.file)
     if version.is_sent:
         return None
-    return Confirmation([question], Text("version-publish-yes"))
+    return Confirmation([question], Text("version-publish-yes"), is_destructive=False)
 
 
 @routes.button(

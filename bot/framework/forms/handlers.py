@@ -201,9 +201,10 @@ def restart_form(request: Request, callback: callbacks.RestartForm) -> Screen:
 
 def _confirm_deletion(request: Request, callback: callbacks.DeleteDraft) -> Confirmation:
     title = request.app.forms[_get_draft(request, callback).form].form.title
-    question = Text.of("form-delete-sure", form=Capitalised(title))
-    heading = Heading(question, summary=Text("form-answers-will-go"))
-    return Confirmation([heading], Text("form-yes-delete"))
+    heading = Heading(Text("form-delete-sure"), summary=Capitalised(title))
+    return Confirmation(
+        [heading, Text("form-answers-will-go")], Text("form-yes-delete"), no=Text("confirm-keep")
+    )
 
 
 @routes.button(callbacks.DeleteDraft, refresh=show_draft, confirm=_confirm_deletion)

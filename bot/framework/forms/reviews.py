@@ -51,6 +51,8 @@ class Review:
     """Replaces a chat's usual line under the quotation, "You can still send files here"."""
     buttons: Callable[[Draft], Sequence[Button]] = lambda _draft: ()
     """Returns other ways to submit, in the row of the blue button."""
+    refused_key: str = ""
+    """A question whose answer would be refused, as a warning says. Its button replaces "Send"."""
 
 
 def review_screen(
@@ -74,6 +76,10 @@ def review_screen(
     listed = [question for question in questions if _is_worth_listing(form, draft, question)]
     unquoted = [question for question in listed if question.key not in review.quoted_keys]
 
+    if review.refused_key:
+        label = Text.of("form-mend", label=Text(text_keys.label_key(review.refused_key)))
+        mend = Button(label, callbacks.EditAnswer(draft.version, review.refused_key))
+        buttons = [mend.as_primary().chat_only()]
     submit, *others = buttons
     keyboard = [button.in_row(1) for button in (submit, *review.buttons(draft))]
     keyboard += [button.in_row(2) for button in others]

@@ -87,6 +87,8 @@ class Removal(Generic[R]):
     """Who may remove it, if that differs from who may edit it."""
     delete: Callable[[Request, R], None]
     """Deletes its rows. The framework deletes its files and recalls its messages."""
+    kind: Callable[[R], str] = lambda _record: ""
+    """Selects the noun in `record-delete-sure`, where the name of the type does not."""
     describe_loss: Callable[[Context, R], Text | None] = lambda _context, _record: None
     """Returns a warning of what else is deleted with it."""
     is_relied_on: Callable[[Context, R], bool] = lambda _context, _record: False

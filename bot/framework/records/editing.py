@@ -19,7 +19,7 @@ from bot.framework.policies import authorise_callback
 from bot.framework.records import access, callbacks, copies, history, responses
 from bot.framework.records.answered import ReadersAnswers
 from bot.framework.records.corrections import build_correction
-from bot.framework.records.declaration import CancelText, RecordType, type_of
+from bot.framework.records.declaration import CancelText, RecordType, marker_of, type_of
 from bot.framework.records.models import (
     CORRECTION_WINDOW,
     MAX_DAILY_CORRECTIONS,
@@ -416,10 +416,16 @@ def warn_of_deletion(request: Request, callback: callbacks.RemoveRecord) -> Conf
     record = _get_removable(record_type, request, callback.record_id)
     if record_type.removal.is_relied_on(request, record):
         return None
-    heading = Heading(Text.of("record-delete-sure", title=record_type.title(record)))
+    kind = record_type.removal.kind(record) or record_type.name
+    heading = Heading(Text.of("record-delete-sure", kind=kind), summary=record_type.title(record))
     own_loss = record_type.removal.describe_loss(request, record)
     lines = (*_describe_loss(request, record), *responses.whom_to_call(request, record))
-    return Confirmation([heading, own_loss, *lines], Text("record-delete-yes"))
+    return Confirmation(
+        [heading, own_loss, *lines],
+        Text("record-delete-yes"),
+        no=Text("confirm-keep"),
+        marker=marker_of(request, record_type),
+    )
 
 
 def _describe_loss(request: Request, record: Record) -> list[Text]:

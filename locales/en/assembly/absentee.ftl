@@ -69,15 +69,17 @@ question-absentee_covering_text = <b>Covering text</b>
 
     The notice opens with it. It is not voted on, and stays out of the minutes. Without one it says “We ask your organisation to vote”.
 absentee-covering-text = We ask your organisation to vote.
-absentee-preview = <b>Check the ballot.</b> { $count ->
+absentee-preview = { $count ->
         [one] { $count } organisation votes
        *[other] { $count } organisations vote
     } { $until }.
+absentee-review = Put it to the vote?
+absentee-review-hint = You can still send files here. To add options, make it secret or choose the deadline, press “Edit”.
 absentee-preview-no-secret-vote = Unable to vote: { $names }. A secret vote cannot be taken by phone, so enter their representatives’ email addresses before sending.
 absentee-preview-questions = There are { $count } questions, each voted on separately.
 absentee-preview-resolutions = Each option has its own resolution. The first one’s is: <i>{ $example }</i>
 absentee-preview-charter = A charter or the law may reserve some questions for a meeting.
-absentee-preview-at-meeting = <b>Check the ballot.</b> It will be opened in the hall when its item is reached.
+absentee-preview-at-meeting = It will be opened in the hall when its item is reached.
 absentee-election = Election to { $body }
 
 # The notice and the card.

@@ -82,7 +82,7 @@ question-ballot_majority = <b>What majority is needed?</b>
 
     Usually the rules of the voting body apply.
 label-ballot_majority = Majority
-ballot-majority-body = Simple, or the body’s rule
+ballot-majority-body = The body’s rule
 ballot-majority-most_votes = Most votes
 ballot-majority-two_thirds = Two thirds
 ballot-majority-three_quarters = Three quarters

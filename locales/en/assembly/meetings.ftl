@@ -40,7 +40,7 @@ meeting-next = Next meeting
 meeting-next-none = No meeting is scheduled.
 
 form-name-meeting = new meeting
-form-send-meeting = Call the meeting
+form-send-meeting = Call it and invite
 meeting-record-past = Record the meeting
 label-meeting_title = Title
 question-meeting_title = <b>What is the meeting called?</b>
@@ -88,12 +88,15 @@ question-meeting_covering_text = <b>Covering text</b>
     The invitation opens with it; an email gets its greeting and signature automatically. Without one it says “We invite you to take part”.
 meeting-covering-text = We invite you to take part.
 
-meeting-preview = <b>Call the meeting?</b> { $when }. The invitation goes to { $count ->
-        [0] no organisation: the body has no members yet
-        [one] one organisation
-       *[other] { $count } organisations
+meeting-preview = { $count ->
+        [0] Nobody will be invited: the body has no members yet
+        [one] One organisation will be invited at once
+       *[other] { $count } organisations will be invited at once
     }.
-meeting-preview-past = <b>This date has passed.</b> The meeting will be recorded as held, without invitations. Only its minutes will be sent.
+meeting-review = Call the meeting?
+meeting-review-online = Online: { $link }
+meeting-review-past = Record a past meeting?
+meeting-preview-past = This date has passed. The meeting will be recorded as held, without invitations. Only its minutes will be sent.
 meeting-short-notice = The rules ask for { $required ->
         [one] one day’s
        *[other] { $required } days’

@@ -19,6 +19,8 @@ question-poll_options = <b>What are the options?</b>
 
     Words or dates, one option per line.
 field-poll_options = <b>Options or dates</b> One per line.
+poll-options-how-to-add = A single option is added to these; a list replaces them.
+poll-options-how-to-correct = An option whose words stay the same keeps its answers. Put a number that looks like a date in quotes: “1.05”.
 label-poll_several = Several answers
 question-poll_several = <b>Several options can be chosen</b>
 
@@ -35,11 +37,12 @@ poll-option-too-long = “{ $option }” is longer than { $longest } characters 
 poll-same-options = Two options are the same. Remove one and send the list again.
 poll-bad-date = “{ $option }” does not read as a future date. Write, for example, “12 March 15:00”, or remove this option.
 poll-nobody-to-ask = There is nobody to ask: this body has no members yet.
-poll-preview = <b>Check the poll.</b> It goes to { $count ->
-        [one] { $count } organisation
-       *[other] { $count } organisations
+poll-preview = { $count ->
+        [one] One organisation will be asked at once
+       *[other] { $count } organisations will be asked at once
     }.
 poll-on-dates = These are dates, so the results will show which would reach a quorum. The answer “None of these” is added for you.
+poll-review = Send the poll?
 poll-not-a-date = “{ $option }” does not read as a future date, so the results will not show a quorum for each date.
 
 poll-heading = Poll: { $question }

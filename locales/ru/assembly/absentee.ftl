@@ -69,11 +69,13 @@ question-absentee_covering_text = <b>Сопроводительный текст
 
     С него начнётся извещение. На голосование он не ставится и в протокол не входит. Если не указать: «Просим вашу организацию проголосовать».
 absentee-covering-text = Просим вашу организацию проголосовать.
-absentee-preview = <b>Проверьте голосование.</b> { $count ->
+absentee-preview = { $count ->
         [one] Голосует { $count } организация
         [few] Голосуют { $count } организации
        *[other] Голосуют { $count } организаций
     }, { $until }.
+absentee-review = Поставить на голосование?
+absentee-review-hint = Файлы можно прислать сюда. Чтобы добавить варианты, сделать голосование тайным или выбрать срок, нажмите «Изменить».
 absentee-preview-no-secret-vote = Не смогут проголосовать: { $names }. Тайный голос по телефону не принимается: внесите почту их представителей до отправки.
 absentee-preview-questions = В нём { $count ->
         [one] { $count } вопрос
@@ -82,7 +84,7 @@ absentee-preview-questions = В нём { $count ->
     }, по каждому голосуют отдельно.
 absentee-preview-resolutions = У каждого варианта свой текст решения. У первого: <i>{ $example }</i>
 absentee-preview-charter = Устав или закон могут требовать, чтобы отдельные вопросы решались только на собрании.
-absentee-preview-at-meeting = <b>Проверьте голосование.</b> Его откроют в зале, когда дойдёт очередь до вопроса.
+absentee-preview-at-meeting = Голосование откроют в зале, когда дойдёт очередь до вопроса.
 absentee-election = Выборы в { $body }
 
 # The notice and the card.

@@ -82,7 +82,7 @@ question-ballot_majority = <b>Какое нужно большинство?</b>
 
     Обычно действуют правила органа, который голосует.
 label-ballot_majority = Большинство
-ballot-majority-body = Простое или по правилам органа
+ballot-majority-body = По правилам органа
 ballot-majority-most_votes = Больше голосов
 ballot-majority-two_thirds = Две трети
 ballot-majority-three_quarters = Три четверти

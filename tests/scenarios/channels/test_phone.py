@@ -111,8 +111,8 @@ async def test_arrows_reach_every_item_of_a_long_list(world: World) -> None:
 
 async def test_form_counts_its_steps_until_the_review(world: World) -> None:
     await add_voters(world, 1, 2)
-    assert (await world.says(ORGANISER, "/poll")).startswith("Шаг 1 из 2\n")
-    assert (await world.says(ORGANISER, "Где встречаемся?")).startswith("Шаг 2 из 2\n")
+    assert (await world.says(ORGANISER, "/poll")).startswith("Опрос · шаг 1 из 2\n")
+    assert (await world.says(ORGANISER, "Где встречаемся?")).startswith("Опрос · шаг 2 из 2\n")
     assert "Шаг" not in await world.says(ORGANISER, "В Томске\nВ Омске")
     assert "Шаг" not in await world.presses(ORGANISER, ru("label-poll_question"))
 

@@ -18,7 +18,7 @@ from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo import assembly, cluster
 from bot.sandbox.demo.dates import DemoDates, plan_dates
 from tests.support.bot_process import free_port
-from tests.support.labels import has_text, ru
+from tests.support.labels import ru
 from tests.support.world import START_TIME, make_settings
 
 pytestmark = pytest.mark.sqlite_only
@@ -40,15 +40,15 @@ def start(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[[], Await
     return start
 
 
-async def test_script_stops_at_a_ballot_that_is_too_short(start, monkeypatch):
-    def plan_short_ballot(*arguments: object) -> DemoDates:
+async def test_script_stops_at_a_deadline_that_has_passed(start, monkeypatch):
+    def plan_past_deadline(*arguments: object) -> DemoDates:
         dates = plan_dates(*arguments)
-        return replace(dates, council=dates.first_assembly + timedelta(days=1))
+        return replace(dates, council=dates.first_assembly - timedelta(days=1))
 
-    monkeypatch.setattr(cluster, "plan_dates", plan_short_ballot)
+    monkeypatch.setattr(cluster, "plan_dates", plan_past_deadline)
     sentence = await start()
-    assert has_text(sentence, "send-at", day=..., time=...)
-    assert has_text(sentence, "absentee-too-short", days=2, earliest=...)
+    assert ':00" with "' in sentence, "it quotes the typed deadline"
+    assert "уже прош" in sentence
 
 
 async def test_next_start_tries_again(start, monkeypatch):

@@ -51,7 +51,7 @@ from tests.support.crawl.inputs import (
 )
 from tests.support.crawl.layout import LayoutCheck
 from tests.support.crawl.roles import CRAWLED_ROLES, Role
-from tests.support.crawl.states import STATES, OpenInvitationLink, Press, State, Step
+from tests.support.crawl.states import STATES, EditField, OpenInvitationLink, State, Step
 from tests.support.crawl.visits import Change, ChangeLog, Visit, reply_text
 from tests.support.steps.invitations import extract_invitation_code
 
@@ -164,10 +164,8 @@ class ChatCrawler:
             yield [self._resolve(button) for button in state.buttons]
 
     def _resolve(self, step: Step) -> Action:
-        if isinstance(step, Press):
-            actions = self._history[-1].reply.rendered.actions
-            data = next(action.data for action in actions if action.label == step.label)
-            return self._app.renderer.codec.decode(data)
+        if isinstance(step, EditField):
+            return forms.EditAnswer(self._history[-1].draft.version, step.key)
         if isinstance(step, OpenInvitationLink):
             return Command("start", extract_invitation_code(self._history[-1].text))
         if not isinstance(step, type):

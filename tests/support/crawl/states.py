@@ -34,7 +34,6 @@ from tests.support.crawl.assembly import (
 )
 from tests.support.crawl.cluster import SENT_NEWS, Action
 from tests.support.crawl.roles import ABSENT_LISTING, DELETED, LEFT, NEIGHBOUR, OWN, Role
-from tests.support.labels import ru
 
 
 class OpenInvitationLink:
@@ -42,13 +41,13 @@ class OpenInvitationLink:
 
 
 @dataclass(frozen=True)
-class Press:
-    """The step of pressing the button with this label in the previous reply."""
+class EditField:
+    """The step of choosing a question in the open form's list of answers."""
 
-    label: str
+    key: str
 
 
-Step = Action | OpenInvitationLink | Press | type[Callback]
+Step = Action | OpenInvitationLink | EditField | type[Callback]
 
 
 @dataclass(frozen=True)
@@ -152,8 +151,9 @@ STATES = (
     State([PreviewEmail], [NewAnnouncement(), "Новости кластера"]),
     State(
         [forms.PickOption, forms.ShowOptions],
-        [EditRecord(SENT_NEWS, "announcement"), Press(ru("label-announcement_recipients"))],
+        [EditRecord(SENT_NEWS, "announcement"), EditField("announcement_recipients"), "ООО"],
     ),
+    State([forms.ShowAnswers], [NewAnnouncement(), "Новости кластера"]),
     State(
         [home.SendHeldMessages(1), home.DiscardHeldMessages(1)],
         sql="""INSERT INTO restore_times (name, at)

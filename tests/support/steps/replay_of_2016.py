@@ -127,9 +127,9 @@ async def prepare_item_ballot(world: World, ballot: ReferenceBallot) -> None:
     await open_meeting(world, users.ORGANISER, ru("label-meeting_agenda"), title, title=SHORT_TITLE)
     await world.presses(users.ORGANISER, ru("item-other-ballot"))
     await world.says(users.ORGANISER, ballot.question)
-    saved = await world.presses(
-        users.ORGANISER, ru("label-ballot_majority"), ballot.threshold_label, ru("form-send-ballot")
-    )
+    await world.presses(users.ORGANISER, ru("label-ballot_majority"))
+    await world.says(users.ORGANISER, ballot.threshold_label)  # a share of all has no button
+    saved = await world.presses(users.ORGANISER, ru("form-send-ballot"))
     assert "Проект сохранён" in saved
 
 

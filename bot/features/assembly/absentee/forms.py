@@ -137,6 +137,7 @@ ABSENTEE_FORM = Form(
         questions.covering_text(COVERING_TEXT),
     ),
     find_unusable_choices=_find_unusable_choices,
+    short_title=Text("record-name-ballot"),
 )
 PROPOSAL_FORM = Form(
     "proposal",

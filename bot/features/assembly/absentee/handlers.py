@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from functools import partial
 
@@ -16,6 +16,7 @@ from bot.features.assembly.ballot_words import (
 from bot.features.assembly.ballots import election_form, record
 from bot.features.assembly.ballots import forms as ballot_forms
 from bot.features.assembly.ballots import views as ballot_views
+from bot.features.assembly.ballots.election_form import CANDIDATES
 from bot.features.assembly.ballots.new_body import add_new_body
 from bot.features.assembly.counting.majorities import fit_to_body
 from bot.features.assembly.decisions.wording import voted_resolution
@@ -31,6 +32,8 @@ from bot.framework.confirmation import Confirmation
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import Feature, merge_features
 from bot.framework.forms.engine import Answers, Draft, answers_to_submit
+from bot.framework.forms.reviews import Review
+from bot.framework.i18n import refusal_text
 from bot.framework.permissions import Permission
 from bot.framework.records import access, copies
 from bot.framework.records.declaration import (
@@ -47,9 +50,12 @@ from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
     Button,
+    Heading,
     Marker,
     Screen,
     Text,
+    Unfolded,
+    by_channel,
     screen,
 )
 from bot.lib.refusal import Refusal
@@ -141,17 +147,18 @@ def show_vote(request: Request, absentee_vote: AbsenteeVote) -> Screen:
 # Creating
 
 
-def describe_sending(request: Request, answers: Answers) -> Text:
+def describe_sending(request: Request, answers: Answers) -> Review:
     """Say what will be asked, of how many and until when, and name those it will not reach."""
     vote = services.draft_vote(request, answers_to_submit(forms.PROPOSAL_FORM, answers))
     first = vote.ballots[0]
-    lines = _describe_fixed_content(first)
+    lines = [by_channel(elsewhere=line) for line in _describe_fixed_content(first)]
     lines += _describe_round_and_resolution(request, first)
     subject = ballots.find_subject(request, first)
     if subject:
         lines += subject.list_preview_notes(request, first)
+    review = _quote_questions(vote.ballots)
     if answers.get(forms.ITEM):
-        return Text.of("lines", lines=(Text("absentee-preview-at-meeting"), *lines))
+        return replace(review, summary=Text("absentee-preview-at-meeting"), warnings=lines)
 
     roll = build_roll(request, vote, first)
     voter_ids = [entry.organisation_id for entry in roll if not entry.is_left_out]
@@ -162,13 +169,40 @@ def describe_sending(request: Request, answers: Answers) -> Text:
         lines.append(Text.of("absentee-preview-questions", count=len(vote.ballots)))
     if request.store.bodies.get(vote.body_id).terms.legal_force is LegalForce.STATUTORY:
         lines.append(Text("absentee-preview-charter"))
-    lines.append(sending_time.describe(request, vote.starts_at))
+    summary = Text.of("lines", lines=(preview, sending_time.describe(request, vote.starts_at)))
     unable_names = list_unable_to_vote(request, voter_ids)
     if unable_names and first.is_secret:
         lines.append(Text.of("absentee-preview-no-secret-vote", names=", ".join(unable_names)))
     else:
         lines += unreachable_names_lines(unable_names)
-    return Text.of("lines", lines=(preview, *lines))
+    if refusal := services.find_length_refusal(request, vote):
+        lines.append(refusal_text(refusal))
+        review = replace(review, refused_key=forms.DEADLINE)
+    elif forms.is_plain_motion(first) and not first.is_secret:
+        review = replace(review, hint=Text("absentee-review-hint"))
+    return replace(review, summary=summary, warnings=lines)
+
+
+def _quote_questions(questions: Sequence[Ballot]) -> Review:
+    """Return a review that quotes the words to be voted on, and the options."""
+    first = questions[0]
+    wording = forms.join_questions(questions) if questions[1:] else show_question(first.question)
+    options = Text.of("lines", lines=tuple(_list_options(first)))
+    return Review(
+        Text("absentee-review"),
+        quotation=[Unfolded(Heading(wording), options)],
+        quoted_keys=(
+            ballot_forms.QUESTION,
+            ballot_forms.OPTIONS,
+            CANDIDATES,
+            forms.DEADLINE,
+            forms.OPENS_AT,
+        ),
+    )
+
+
+def _list_options(ballot: Ballot) -> list[Text]:
+    return [Text.of("ballot-listed-option", option=show_title(option)) for option in ballot.options]
 
 
 def _submit_label(usual_label: Text, request: Request, answers: Answers) -> Text:
@@ -188,15 +222,13 @@ def _describe_round_and_resolution(context: Context, ballot: Ballot) -> list[Tex
 
 
 def _describe_fixed_content(ballot: Ballot) -> list[Text]:
-    """Return the question and options that the form does not ask for, and so does not review."""
+    """Return the question and options that the form does not ask for, and a page would not list."""
     fixed_keys = ballot_forms.list_fixed_keys(ballot)
     lines = []
     if ballot_forms.QUESTION in fixed_keys:
         lines.append(show_question(ballot.question))
     if ballot_forms.OPTIONS in fixed_keys:
-        lines += [
-            Text.of("ballot-listed-option", option=show_title(option)) for option in ballot.options
-        ]
+        lines += _list_options(ballot)
     return lines
 
 
@@ -269,7 +301,9 @@ def send_now(request: Request, absentee_vote: AbsenteeVote) -> Screen:
 def _confirm_closing(request: Request, absentee_vote: AbsenteeVote) -> Confirmation:
     if not services.may_close_early(request, absentee_vote):
         raise Refusal("absentee-not-all-voted")
-    return Confirmation([Text("absentee-close-sure")], Text("absentee-close-yes"))
+    return Confirmation(
+        [Text("absentee-close-sure")], Text("absentee-close-yes"), is_destructive=False
+    )
 
 
 @routes.button(callbacks.CloseEarly, refresh=show_vote, confirm=_confirm_closing)

@@ -111,13 +111,19 @@ def _earliest_deadline(context: Context, vote: AbsenteeVote) -> datetime:
     return rules.earliest_deadline(context.app.calendar, vote.starts_at, min_days)
 
 
-def _check_length(context: Context, vote: AbsenteeVote) -> None:
-    """Ask for the deadline again if the vote would be shorter than its body's minimum."""
+def find_length_refusal(context: Context, vote: AbsenteeVote) -> Refusal | None:
+    """Return the refusal of a vote that would be shorter than its body's minimum."""
     earliest = _earliest_deadline(context, vote)
-    if vote.ends_at < earliest:
-        days = context.store.bodies.get(vote.body_id).min_ballot_days
-        reason = Refusal("absentee-too-short", days=days, earliest=earliest)
-        raise QuestionNeededError(reason, {forms.DEADLINE: None})
+    if vote.ends_at >= earliest:
+        return None
+    days = context.store.bodies.get(vote.body_id).min_ballot_days
+    return Refusal("absentee-too-short", days=days, earliest=earliest)
+
+
+def _check_length(context: Context, vote: AbsenteeVote) -> None:
+    """Ask for the deadline again if it is too soon."""
+    if refusal := find_length_refusal(context, vote):
+        raise QuestionNeededError(refusal, {forms.DEADLINE: None})
 
 
 def add(request: Request, answers: Answers) -> int:

@@ -148,7 +148,7 @@ def warn_of_finishing(request: Request, meeting: Meeting) -> Confirmation:
         blocks.append(
             Text.of("item-finish-skipped", numbers=", ".join(skipped), count=len(skipped))
         )
-    return Confirmation(blocks, Text("item-finish-yes"))
+    return Confirmation(blocks, Text("item-finish-yes"), is_destructive=False)
 
 
 @routes.button(callbacks.FinishMeeting, refresh=show_meeting, confirm=warn_of_finishing)

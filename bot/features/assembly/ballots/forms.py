@@ -77,12 +77,12 @@ NO_SEATS = "order"
 _REPLACED_KEY = "ballot_replaced_options"
 """The entry of a draft that keeps typed look-alikes of built-in choices. It is not submitted."""
 _CONTENT_KEYS = (KIND, OPTIONS, SEATS, *election_form.KEYS, ELECTED_SEATS)
-_MAJORITIES = {
-    "body": VotingTerms(),
-    "two_thirds": VotingTerms(threshold=Threshold.TWO_THIRDS),
-    "unanimous": VotingTerms(threshold=Threshold.UNANIMOUS),
-    "most_votes": VotingTerms(threshold=Threshold.PLURALITY),
-    "three_quarters": VotingTerms(threshold=Threshold.THREE_QUARTERS),
+_STRICTER_THRESHOLDS = {
+    "two_thirds": Threshold.TWO_THIRDS,
+    "three_quarters": Threshold.THREE_QUARTERS,
+    "unanimous": Threshold.UNANIMOUS,
+}
+_FORMER_MAJORITIES = {
     "half_of_all": VotingTerms(base=ThresholdBase.ELIGIBLE),
     "two_thirds_of_all": VotingTerms(threshold=Threshold.TWO_THIRDS, base=ThresholdBase.ELIGIBLE),
     "three_quarters_of_all": VotingTerms(
@@ -90,7 +90,14 @@ _MAJORITIES = {
     ),
     "all": VotingTerms(threshold=Threshold.UNANIMOUS, base=ThresholdBase.ELIGIBLE),
 }
-"""The terms that each answer to the question about the majority asks for, the usual three first."""
+"""Drafts and ballots of version 1.1.0 may have these. Now the body alone sets the base."""
+_MAJORITIES = {
+    "body": VotingTerms(),
+    **{answer: VotingTerms(threshold=share) for answer, share in _STRICTER_THRESHOLDS.items()},
+    "most_votes": VotingTerms(threshold=Threshold.PLURALITY),
+    **_FORMER_MAJORITIES,
+}
+"""The terms that each answer to the question about the majority asks for."""
 _IMPOSSIBLE_CHOICE_TEXT_KEYS = {
     ELECTION: "ballot-impossible-election",
     "most_votes": "ballot-impossible-most_votes",
@@ -282,10 +289,9 @@ REMOTE_PROCEDURE_QUESTION = questions.choice_question(
 )
 RULE_QUESTIONS = (
     _limit_choice(
-        questions.choice_question(
-            MAJORITY,
-            tuple(_MAJORITIES),
-            default="body",
+        replace(
+            questions.choice_question(MAJORITY, tuple(_MAJORITIES), default="body"),
+            former_choices=tuple(_FORMER_MAJORITIES),
             when=lambda answers: answers.get(KIND) != BallotKind.RANKING,
         ),
         "most_votes",
@@ -309,6 +315,8 @@ def list_too_weak_choices(
 ) -> UnusableChoices:
     """Return the ranking and "Most votes", if the body that votes needs more than they give.
 
+    So too a majority that is no stricter than the body's, unless it is chosen: it does no harm.
+
     Args:
         base: The ballot that the form began with. It says what the form does not ask.
     """
@@ -320,6 +328,11 @@ def list_too_weak_choices(
         unusable[KIND, str(BallotKind.RANKING)] = Refusal("ballot-ranking-too-weak")
     if not allows_most_votes(body_terms, is_election=is_election):
         unusable[MAJORITY, "most_votes"] = Refusal("ballot-most-votes-too-weak")
+    strictness = list(Threshold).index
+    for answer, threshold in _STRICTER_THRESHOLDS.items():
+        is_stricter = strictness(threshold) > strictness(body_terms.threshold)
+        if not is_stricter and answer != answers.get(MAJORITY):
+            unusable[MAJORITY, answer] = Refusal("form-choose-button")
     return unusable
 
 

@@ -108,9 +108,12 @@ def describe_line(number: int, line: AgendaLine, *, is_late: bool = False) -> Te
     )
 
 
+def describe_lines(stored: str) -> list[Text]:
+    return [describe_line(number, line) for number, line in enumerate(decode_agenda(stored), 1)]
+
+
 def _display(stored: str) -> Text:
-    lines = [describe_line(number, line) for number, line in enumerate(decode_agenda(stored), 1)]
-    return Text.of("meeting-agenda-lines", lines=tuple(lines))
+    return Text.of("meeting-agenda-lines", lines=tuple(describe_lines(stored)))
 
 
 AGENDA_QUESTION = Question(

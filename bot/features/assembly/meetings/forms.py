@@ -20,7 +20,7 @@ from bot.features.assembly.models import Meeting
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Tell, Widget
 from bot.framework.request import Context, Request
-from bot.framework.screen import Linkified
+from bot.framework.screen import Linkified, Text
 from bot.lib.parsing.datetimes import parse_period
 from bot.lib.parsing.phone_and_email import parse_email
 from bot.lib.parsing.text import line_parser, name_parser, paragraph_parser, strip_list_markers
@@ -226,6 +226,7 @@ MEETING_FORM = Form(
         ),
         questions.covering_text(COVERING_TEXT),
     ),
+    short_title=Text("record-name-meeting"),
 )
 
 

@@ -8,7 +8,9 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.agenda.overview import agenda_screen
 from bot.features.assembly.attendance import cards as attendance
 from bot.features.assembly.attendance import replies
+from bot.features.assembly.bodies.forms import name_unless_assembly
 from bot.features.assembly.meetings import forms, lists, papers, services, views
+from bot.features.assembly.meetings.agenda_question import AGENDA, describe_lines
 from bot.features.assembly.meetings.card import meeting_card, next_meeting_screen
 from bot.features.assembly.models import Body, Meeting
 from bot.features.assembly.operations.meetings import has_final_result
@@ -20,6 +22,7 @@ from bot.framework.dates import local_day
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import Feature, MenuSection
 from bot.framework.forms.engine import Answers, Draft, ParseContext
+from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.permissions import Permission
 from bot.framework.records.declaration import (
@@ -33,7 +36,18 @@ from bot.framework.records.declaration import (
 from bot.framework.records.editing import created
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Capitalised, Heading, Marker, Screen, Text, screen
+from bot.framework.screen import (
+    Capitalised,
+    Heading,
+    Linkified,
+    Marker,
+    Screen,
+    Text,
+    by_channel,
+    joined,
+    lines,
+    screen,
+)
 from bot.lib.refusal import Refusal
 from bot.lib.reports.ical import CALENDAR_DOWNLOAD
 
@@ -141,19 +155,34 @@ def show_next_meeting(request: Request) -> Screen:
 # Calling a meeting
 
 
-def describe_calling(request: Request, answers: Answers) -> Text:
-    """Say who gets the notice, whom it will not reach, and whether it is late."""
+def describe_calling(request: Request, answers: Answers) -> Review:
+    """Quote the notice, and say who gets it, whom it will not reach, and whether it is late."""
     meeting = forms.from_answers(answers)
     if meeting.ends_at <= request.now:
-        return Text("meeting-preview-past")
+        return Review(Text("meeting-review-past"), Text("meeting-preview-past"))
     body = request.store.bodies.get(meeting.body_id)
     member_ids = [member.organisation_id for member in request.store.bodies.list_members(body.id)]
-    when = Capitalised(views.short_period(request, meeting))
-    lines = [Text.of("meeting-preview", when=when, count=len(member_ids))]
-    lines.append(sending_time.describe(request, request.now))
+    warnings = sending_time.warn_of_silence(request)
     if warning := _warn_of_short_notice(request, meeting):
-        lines.append(warning)
-    return Text.of("lines", lines=(*lines, *unreachable_lines(request, member_ids)))
+        warnings.append(warning)
+    quoted_keys = [forms.TITLE, forms.BODY, forms.START, forms.END, forms.PLACE, forms.LINK, AGENDA]
+    if meeting.secretary_id == request.actor.id:  # the default
+        quoted_keys.append(forms.SECRETARY)
+    when = Capitalised(views.short_period(request, meeting))
+    online = None
+    if meeting.link:
+        online = Text.of("meeting-review-online", link=Linkified(meeting.link))
+    audience = joined(name_unless_assembly(body), Text.of("meeting-preview", count=len(member_ids)))
+    return Review(
+        Text("meeting-review"),
+        by_channel(chat=audience, elsewhere=lines(when, audience)),
+        quotation=[
+            Heading(meeting.title, summary=lines(when, meeting.place, online)),
+            lines(*describe_lines(answers[AGENDA])),
+        ],
+        quoted_keys=quoted_keys,
+        warnings=[*warnings, *unreachable_lines(request, member_ids)],
+    )
 
 
 def _submit_label(request: Request, answers: Answers) -> Text:

@@ -15,10 +15,18 @@ from bot.features.assembly.polls import rules
 from bot.features.assembly.polls.models import Poll
 from bot.features.assembly.polls.wording import option_labels
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Tell, Widget
+from bot.framework.forms.engine import (
+    Answers,
+    Form,
+    ParseContext,
+    Question,
+    Suggestions,
+    Tell,
+    Widget,
+)
 from bot.framework.forms.questions import NO, YES
 from bot.framework.request import Context
-from bot.framework.screen import Text
+from bot.framework.screen import Text, by_channel, lines
 from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_period
 from bot.lib.parsing.text import paragraph_parser, parse_line, strip_list_markers
@@ -148,6 +156,13 @@ def _display_options(answer: str) -> object:
     return Text.of("lines", lines=tuple(option_labels(titles)))
 
 
+def _explain_editing(answers: Answers) -> Suggestions:
+    if not answers.get(OPTIONS):
+        return Suggestions()
+    adding = by_channel(chat=Text("poll-options-how-to-add"))
+    return Suggestions(hint=lines(adding, Text("poll-options-how-to-correct")))
+
+
 def _parse_deadline(text: str, context: ParseContext) -> str:
     if text == USUAL:
         return text
@@ -173,6 +188,7 @@ POLL_FORM = Form(
             _parse_options,
             widget=Widget.TEXTAREA,
             display=_display_options,
+            suggest=_explain_editing,
             tell=Tell.ALWAYS,
         ),
         pick_body(BODY, tell=Tell.NEVER),
@@ -188,6 +204,7 @@ POLL_FORM = Form(
             tell=Tell.ALWAYS,
         ),
     ),
+    short_title=Text("record-name-poll"),
 )
 
 

@@ -5,14 +5,17 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.bodies.forms import name_unless_assembly
 from bot.features.assembly.polls import cards, forms, rules, services, views
 from bot.features.assembly.polls.models import Poll
+from bot.features.assembly.polls.wording import option_labels
 from bot.features.people.reachability import unreachable_lines
 from bot.framework import sending_time
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import Feature
 from bot.framework.forms.engine import Answers
+from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import find_open_draft, handle_answer, open_form_with_defaults
 from bot.framework.permissions import Permission
 from bot.framework.policies import Policy
@@ -28,7 +31,7 @@ from bot.framework.records.editing import created
 from bot.framework.records.filing import Filing
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Marker, Screen, Text
+from bot.framework.screen import Heading, Marker, Screen, Text, Unfolded, joined, lines
 from bot.lib.refusal import Refusal
 
 
@@ -146,21 +149,28 @@ def close_poll(request: Request, poll: Poll) -> Screen:
     return replace(show_poll(request, POLL.get(request, poll.id)), edit_in_place=True)
 
 
-def describe_sending(request: Request, answers: Answers) -> Text:
+def describe_sending(request: Request, answers: Answers) -> Review:
     """Say how many will be asked and until when, and whether the options were read as dates."""
     poll = forms.from_answers(request, answers)
     member_ids = services.list_member_ids(request, poll.body_id)
-    lines = [Text.of("poll-preview", count=len(member_ids)), views.terms_text(poll)]
+    titles = [option.title for option in poll.options]
+    notes = [views.terms_text(poll)]
     if rules.option_dates(poll):
-        lines.append(Text("poll-on-dates"))
+        notes.append(Text("poll-on-dates"))
     else:
-        titles = [option.title for option in poll.options]
         not_dates = [title for title in titles if not forms.read_date(title, request.local_now)]
         if 0 < len(not_dates) < len(titles):
-            lines.append(Text.of("poll-not-a-date", option=not_dates[0]))
-    lines.append(sending_time.describe(request, request.now))
-    lines += unreachable_lines(request, member_ids)
-    return Text.of("lines", lines=tuple(lines))
+            notes.append(Text.of("poll-not-a-date", option=not_dates[0]))
+    notes += sending_time.warn_of_silence(request)
+    notes += unreachable_lines(request, member_ids)
+    body = request.store.bodies.get(poll.body_id)
+    return Review(
+        Text("poll-review"),
+        joined(name_unless_assembly(body), Text.of("poll-preview", count=len(member_ids))),
+        quotation=[Unfolded(Heading(poll.question), lines(*option_labels(titles)))],
+        quoted_keys=answers.keys(),
+        warnings=notes,
+    )
 
 
 @routes.form(

@@ -14,7 +14,7 @@ from tests.support.world import World
 
 APPLICANT = users.APPLICANT
 ORGANISER = users.ORGANISER
-PLACE_PROMPT = "Где? Напишите место"
+PLACE_PROMPT = "Где соберёмся?"
 
 
 async def interrupt_organiser_form(world: World) -> str:

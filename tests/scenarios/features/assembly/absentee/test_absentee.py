@@ -254,17 +254,6 @@ async def test_tabs_list_polls_too_and_show_outcomes(cluster: World):
     assert f"Когда обедаем? — {ru('ballots-poll-closed')}" in shown
 
 
-async def test_the_three_usual_majorities_come_first(cluster: World):
-    await compose_vote(cluster)
-    await cluster.presses(ORGANISER, ru("label-ballot_majority"))
-
-    assert [label.removeprefix("✓ ") for label in cluster.labels(ORGANISER)[:3]] == [
-        ru("ballot-majority-body"),
-        ru("ballot-majority-two_thirds"),
-        ru("ballot-majority-unanimous"),
-    ]
-
-
 @pytest.mark.essential
 async def test_ballot_is_sent_and_voted_on_the_website(cluster: World):
     staff = await PageClient.connect(cluster, ORGANISER)

@@ -158,6 +158,15 @@ async def test_most_votes_is_asked_again_when_the_body_needs_more(cluster, is_pi
     assert ballot.terms == replace(VotingTerms(), threshold=Threshold.THREE_QUARTERS)
 
 
+async def test_form_offers_only_majorities_that_are_stricter(cluster: World):
+    await set_rule(cluster)
+    await compose_vote(cluster)
+    await cluster.presses_keys(ORGANISER, "label-ballot_majority")
+
+    keys = ("ballot-majority-body", "ballot-majority-unanimous", "form-keep", "form-cancel")
+    assert cluster.labels(ORGANISER) == [ru(key) for key in keys]
+
+
 async def test_page_offers_a_ranking_only_for_a_body_that_allows_it(cluster: World):
     await set_rule(cluster)
     staff = await PageClient.connect(cluster, ORGANISER)
@@ -169,4 +178,4 @@ async def test_page_offers_a_ranking_only_for_a_body_that_allows_it(cluster: Wor
     assert f"""data-when-any='{{"absentee_body": ["{council_id}"]}}'""" in staff.page.html
     fields = {"ballot_question": "Где?", "ballot_kind": "ranking", "ballot_options": "Омск\nТомск"}
     assert ru("ballot-ranking-too-weak") in await staff.page.fills(**fields)
-    assert "Проверьте" in await staff.page.fills(**fields, absentee_body=str(council_id))
+    assert ru("absentee-review") in await staff.page.fills(**fields, absentee_body=str(council_id))

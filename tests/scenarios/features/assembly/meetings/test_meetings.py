@@ -62,7 +62,7 @@ async def calendar_lines(world: World, label: str = ru("meeting-calendar")) -> s
 @pytest.mark.essential
 async def test_notice_has_the_plan_the_agenda_and_rsvp_buttons(cluster: World) -> None:
     review = await fill_meeting_form(cluster)
-    assert "Приглашаются 3 организации" in review
+    assert "Сразу пригласим 3 организации" in review
     assert "По правилам" not in review
     assert len(cluster.messages(ORGANISER)[-1]["buttons"]) <= 6
     card = await cluster.presses(ORGANISER, ru("form-send-meeting"))
@@ -82,7 +82,7 @@ async def test_notice_has_the_plan_the_agenda_and_rsvp_buttons(cluster: World) -
 
 @pytest.mark.essential
 async def test_only_the_members_of_a_body_are_invited_but_all_can_read(cluster: World) -> None:
-    assert "Приглашаются 2 организации" in await fill_meeting_form(cluster, body=COUNCIL)
+    assert "Сразу пригласим 2 организации" in await fill_meeting_form(cluster, body=COUNCIL)
     await cluster.presses(ORGANISER, ru("form-send-meeting"))
     assert [len(texts(cluster, each, INVITATION)) for each in (FIRST, SECOND, THIRD)] == [1, 1, 0]
     assert PLACE in await open_meeting(cluster, THIRD)
