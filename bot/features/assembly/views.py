@@ -8,7 +8,7 @@ from datetime import datetime
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import AgendaItem, Body, Meeting, Stage
 from bot.framework.callbacks import Callback
-from bot.framework.screen import Icon, Linkified, Meta, Status, Text
+from bot.framework.screen import Icon, Linkified, Meta, Status, Text, by_channel
 from bot.lib.vocabulary.ballots import UNDECLINED_BODY_PATTERN
 
 
@@ -35,6 +35,11 @@ def meeting_status(meeting: Meeting, now: datetime) -> Status | None:
     if now < meeting.starts_at and not meeting.began_at:
         return Status(Text("meeting-status-check-in"), "active")
     return Status(Text("meeting-status-running"), "active")
+
+
+def name_meeting(meeting: Meeting) -> Meta:
+    """Return the second line of a chat screen that a page shows as a part of the meeting."""
+    return Meta(Icon.CALENDAR, by_channel(chat=meeting.title))
 
 
 def speaker_meta(item: AgendaItem) -> list[Meta]:

@@ -104,7 +104,7 @@ LINK = RecordType[Link](
     messages=Messages(
         audience=services.link_audience,
         notice=views.link_notice,
-        cancellation_notice=views.link_ended_notice,
+        cancellation_notice=lambda _context, link: views.link_ended_notice(link),
     ),
     responding=Responding(entry_button=_entry_button, has_turnout=False),
 )

@@ -99,7 +99,7 @@ def build_recalls(context: Context, record: Record, copies: Sequence[Copy]) -> d
     is_loaded = not isinstance(record, Subject)
     cancellation = context.store.changes.find(subject, Action.CANCELLED)
     if is_loaded and cancellation and messages.cancellation_notice:
-        cancellation_notice = messages.cancellation_notice(record).marked(marker)
+        cancellation_notice = messages.cancellation_notice(context, record).marked(marker)
         return {copy.id: cancellation_notice for copy in copies}
 
     explanation = Text("record-no-longer-yours")

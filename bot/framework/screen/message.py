@@ -45,8 +45,8 @@ class TextInput:
     """
     submit_label: Text | None = None
     """That of the field's button, unless the screen has a button for `target` itself."""
-    is_in_aside: bool = False
-    """Whether a page puts the field at the end of the `Aside`, not of the main blocks."""
+    is_first: bool = False
+    """Whether a page puts the field above the blocks, not below them."""
 
 
 @dataclass(frozen=True)

@@ -109,11 +109,13 @@ question-amendment = <b>What is the amendment?</b>
 hall-title = The item’s subject is “{ $title }”.
 hall-is-prepared = Draft motion
 hall-is-open = Put to the vote
-hall-is-counted = The votes are counted
 hall-option = • { $option }
 hall-use-title = Use the item’s subject
 hall-prepared = The draft is saved. It can be put to the vote at the meeting.
-hall-quorum = { $present } of { $eligible } present, which is a quorum.
+hall-quorum = { $present } of { $eligible } { $present ->
+        [one] is
+       *[other] are
+    } present: a quorum.
 hall-no-quorum = <b>There is no quorum:</b> { $present ->
         [0] nobody is checked in
         [one] one is present
@@ -129,13 +131,10 @@ hall-pressed-count = Voted themselves
 hall-needed = of { $needed } needed
 hall-on-paper = Hand out the papers, count them and enter the numbers.
 hall-secret-too-late = The meeting is over, so nobody can cast a secret vote now. If the vote was on paper, choose that with “Edit”.
-hall-hint-prepared = “Vote” sends the question to those present. For a show of hands, press “Unanimously” or tick who is against.
 hall-hint = Tick the raised hands, and press “Close and count”.
 hall-hint-hands = Tick who is against and who abstains, then enter the others with one press.
 hall-hint-counted = Raised hands can be corrected until the minutes are signed.
-hall-asking-for = You are now ticking “{ $mark }”
 hall-hint-open = Votes from phones come in by themselves. Tick any raised hands, and press “Close and count”.
-hall-hint-search = To find an organisation, type part of its name.
 hall-nobody-found = No such organisation votes in this ballot. Try another part of its name.
 hall-column-name = Organisation
 hall-column-vote = Vote
@@ -151,9 +150,27 @@ hall-absent = Was not present
 hall-pressed = Cast its own vote
 hall-pressed-choice = <b>{ $choice }</b> · its own vote
 hall-untick = Undo “{ $mark }”
-hall-unanimously = Unanimously
-hall-vote = Vote
-hall-amend = Move an amendment
+hall-unanimously = Unanimously for
+hall-vote = Send to their phones
+hall-open = Open the vote
+hall-mark-hands = Mark the raised hands
+hall-how = <b>How do they vote?</b> Marks can be corrected until the minutes are signed.
+hall-hands = { $against } against, { $abstaining } abstaining
+hall-abstaining = Abstaining
+hall-tick = Mark
+hall-who-against = Who is against?
+hall-who-abstain = Who abstains?
+hall-who-for = Who is for?
+hall-who-absent = Who was away for this vote?
+hall-who-option = Who is for “{ $option }”?
+hall-option-number = Option { $number }
+hall-legend = <b>{ $label }:</b> { $option }
+hall-mark-for = for
+hall-mark-against = against
+hall-mark-abstain = abstains
+hall-mark-absent = away
+hall-mark-pressed = own vote
+hall-amend = Amend
 hall-others = { $count ->
         [1] The last one
        *[other] The other { $count }

@@ -7,7 +7,13 @@ rsvp-not_coming = Cannot attend
 rsvp-question = Will you come?
 rsvp-question-again = If your plans have changed, reply again
 rsvp-due = We await your reply { $until }.
-rsvp-may-change = You can change your reply until the meeting starts.
+rsvp-by = Please reply { $by }.
+rsvp-may-change = You can change this until it starts.
+rsvp-if-changed = If your plans have changed, reply again.
+rsvp-receipt-coming = You are coming in person
+rsvp-receipt-online = You are joining online
+rsvp-receipt-colleague = A colleague is coming
+rsvp-receipt-not_coming = You are not coming
 rsvp-is-coming = Coming
 rsvp-is-online = Joining online
 rsvp-is-colleague = Sending a colleague
@@ -20,8 +26,7 @@ rsvp-count-online = { $count } online
 rsvp-count-colleague = { $count } sending a colleague
 rsvp-count-not_coming = { $count } not coming
 rsvp-count-silent = { $count } yet to reply
-rsvp-saved = <b>RSVP recorded: { $name } — “{ $answer }”.</b>
-    { $title }, { $at }
+rsvp-saved = Answer recorded
 rsvp-own = Your reply for { $name } is “{ $answer }”.
 rsvp-column = RSVP
 table-replies = RSVPs and attendance
@@ -49,7 +54,7 @@ rsvp-from-calendar = Reply from a calendar: { $status ->
 
 attendance-who-comes = Who is coming
 attendance-who-came = Who came
-attendance-who-came-question = Who came?
+attendance-who-came-question = Who has come?
 attendance-promised = Expected
 attendance-present = Present
 attendance-were-present = Attended
@@ -66,6 +71,20 @@ attendance-count = { $count ->
            *[after] attended
         }.
     } { $verdict }
+attendance-so-far = { $count ->
+        [0] Nobody yet
+       *[other] { $count } so far
+    }. A quorum is { $needed } of { $eligible }.
+attendance-enough = { $count } of { $eligible } { $count ->
+        [one] is
+       *[other] are
+    } present: <b>a quorum.</b>
+attendance-bar = { $count } of { $eligible } { $stage ->
+        [before] expected
+        [running] present
+       *[after] attended
+    }
+    <b>{ $verdict }</b>
 attendance-forecast = { $missing ->
         [0] That is enough for a quorum.
         [1] A quorum needs one more organisation.
@@ -104,6 +123,8 @@ attendance-is-absent = Absent
 attendance-cell-in_person = ✓ in person
 attendance-cell-online = ✓ online
 attendance-cell-left = left early
+attendance-mark-in_person = here
+attendance-mark-online = online
 attendance-own = Your organisation, { $name }, is recorded as { $presence ->
         [online] attending online
         [left] having left early
@@ -126,22 +147,29 @@ attendance-not-invited = This organisation is not invited to the meeting.
 
 # Who came?
 
-attendance-all-promised = All who promised came ({ $count })
-attendance-all-everybody = All organisations came ({ $count })
+attendance-all-promised = All who promised are here · { $count }
+attendance-all-everybody = Everybody is here · { $count }
 attendance-all-title = Check them in with one press
 attendance-all-hint = If somebody is missing, use “Tick off”. You can correct any of them afterwards.
 attendance-tick = Tick off
 attendance-correct = Correct
-attendance-to-agenda = To the agenda
+attendance-press-number = Press a number, or type part of a name.
 attendance-entered = <b>{ $count ->
         [0] Nobody is
         [one] One organisation is
        *[other] { $count } organisations are
     } checked in.</b>
+attendance-marked = { $count } { $count ->
+        [one] organisation
+       *[other] organisations
+    } marked{ $unnamed ->
+        [0] {""}
+       *[other] , { $unnamed } without a name: see “Correct”
+    }
 attendance-unnamed = No attendee is named for { $names }{ $others ->
         [0] {""}
        *[other] {" "}and { $others } more
-    }. You can add names under “Who came?”.
+    }. You can add names under “Who has come?”.
 attendance-saved = The attendance is saved.
 form-name-attendance = who came
 form-send-attendance = Save
@@ -183,7 +211,7 @@ sign-in-secretary = Secretary
 
 # The projector.
 
-projector = Projector view
+projector = Hall screen
 projector-summary = It shows the QR code for checking in, the quorum, the current item and the results.
 projector-link = Open this link on the computer in the hall
 projector-link-terms = It needs no sign-in and cannot change anything. It stops working when the meeting ends.

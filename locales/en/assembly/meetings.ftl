@@ -17,7 +17,7 @@ meeting-minutes-number = Minutes No. { $number }
 meeting-new = Call a meeting
 meeting-copy = Call one like it
 meeting-open = View meeting
-meeting-agenda-and-files = Agenda, files
+meeting-agenda-and-files = Agenda and files
 meeting-calendar = Add to calendar
 meeting-calendar-add = Add to your calendar
 meeting-calendar-remove = Remove from calendar
@@ -26,6 +26,7 @@ meeting-hours = { $day }, { $start }–{ $end }
 meeting-days = { $start } to { $end }
 meeting-time = <b>{ $when }</b>
 meeting-join = Join online at { $link }
+meeting-online-at = Online: { $link }
 meeting-format-both = In person and online
 meeting-format-online = Online
 meeting-format-in-person = In person
@@ -131,9 +132,35 @@ meeting-agenda-is-numbered = The minutes are issued, and decisions are cited by 
 meeting-agenda-item-in-use = The item “{ $title }” has notes, ballots or action items, so it cannot be removed here. Put it back on the agenda; an item can be deleted on its own page.
 
 meeting-notice-title = Invitation for { $day }: { $title }
+meeting-agenda-count = <b>{ $count } { $count ->
+        [one] item
+       *[other] items
+    } on the agenda</b>
 meeting-reminder = We look forward to seeing you. If your plans have changed, please let us know.
+meeting-see-you = See you { $on }
+meeting-on-time = on { $weekday ->
+        [1] Monday
+        [2] Tuesday
+        [3] Wednesday
+        [4] Thursday
+        [5] Friday
+        [6] Saturday
+       *[7] Sunday
+    } { $day } at { $time }
+meeting-moved = The meeting has moved { $to }
+meeting-to-time = to { $weekday ->
+        [1] Monday
+        [2] Tuesday
+        [3] Wednesday
+        [4] Thursday
+        [5] Friday
+        [6] Saturday
+       *[7] Sunday
+    } { $day }, { $time }
+meeting-was-at = It was: <s>{ $when }</s>
 meeting-asked-again = <b>The date has changed, so earlier RSVPs no longer count.</b>
 meeting-cancelled-title = Meeting cancelled: { $title }
+meeting-cancelled-news = The meeting of { $day } is cancelled
 meeting-was-planned = The meeting will not take place. It was planned for { $at }.
 item-on-agenda = Item { $number } of the agenda. { $title }, { $at }
 meeting-cancelled-advice = There is no need to come. If the meeting is still in your calendar, remove it.

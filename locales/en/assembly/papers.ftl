@@ -11,7 +11,6 @@ papers-archive-size = { $paper } and { $count } { $count ->
         [one] file
        *[other] files
     }, ZIP
-papers-chat = { $paper } in Word, by itself or in an archive with the materials.
 papers-will-lack = { $count ->
         [one] The archive will lack one file, as the server has no copy of it.
        *[other] The archive will lack { $count } files, as the server has no copies of them.

@@ -110,14 +110,13 @@ question-amendment = <b>Какую поправку предлагают?</b>
 hall-title = Тема вопроса — «{ $title }».
 hall-is-prepared = Проект решения
 hall-is-open = На голосовании
-hall-is-counted = Голоса подсчитаны
 hall-option = • { $option }
 hall-use-title = Взять тему вопроса
 hall-prepared = Проект сохранён. На собрании его можно будет поставить на голосование.
 hall-quorum = { $present ->
         [one] Присутствует
        *[other] Присутствуют
-    } { $present } из { $eligible }, кворум есть.
+    } { $present } из { $eligible }. Кворум есть.
 hall-no-quorum = <b>Кворума нет:</b> { $present ->
         [0] никто не отмечен
         [one] присутствует { $present }
@@ -133,13 +132,10 @@ hall-pressed-count = Голосовали сами
 hall-needed = нужно { $needed }
 hall-on-paper = Раздайте бюллетени, подсчитайте их и внесите числа.
 hall-secret-too-late = Собрание закончилось, и тайно проголосовать уже нельзя. Если голосовали бюллетенями, выберите этот способ кнопкой «Изменить».
-hall-hint-prepared = «Голосовать» разошлёт вопрос присутствующим. Если голосуют руками, нажмите «Единогласно» или отметьте, кто против.
 hall-hint = Отметьте поднятые руки и нажмите «Подсчитать».
 hall-hint-hands = Отметьте, кто против и кто воздержался, а затем остальных — одной кнопкой.
 hall-hint-counted = Поднятые руки можно исправить, пока протокол не подписан.
-hall-asking-for = Сейчас вы отмечаете «{ $mark }»
 hall-hint-open = Голоса с телефонов учитываются сами. Отметьте поднятые руки, если они есть, и нажмите «Подсчитать».
-hall-hint-search = Чтобы найти организацию, напишите часть названия.
 hall-nobody-found = В списке голосующих нет такой организации. Напишите часть названия иначе.
 hall-column-name = Организация
 hall-column-vote = Голос
@@ -155,8 +151,26 @@ hall-absent = Не было в зале
 hall-pressed = Проголосовала сама
 hall-pressed-choice = <b>{ $choice }</b> · голосовала сама
 hall-untick = Снять «{ $mark }»
-hall-unanimously = Единогласно
-hall-vote = Голосовать
+hall-unanimously = Единогласно «за»
+hall-vote = Разослать на телефоны
+hall-open = Открыть голосование
+hall-mark-hands = Отметить поднятые руки
+hall-how = <b>Как голосуют?</b> Отметки можно исправить, пока протокол не подписан.
+hall-hands = Против — { $against }, воздержались — { $abstaining }
+hall-abstaining = Воздержались
+hall-tick = Отметить
+hall-who-against = Кто против?
+hall-who-abstain = Кто воздержался?
+hall-who-for = Кто за?
+hall-who-absent = Кого не было при голосовании?
+hall-who-option = Кто за вариант «{ $option }»?
+hall-option-number = Вариант { $number }
+hall-legend = <b>{ $label }:</b> { $option }
+hall-mark-for = за
+hall-mark-against = против
+hall-mark-abstain = воздержались
+hall-mark-absent = не было
+hall-mark-pressed = свой голос
 hall-amend = Внести поправку
 hall-others = { $count ->
         [1] Ещё одна

@@ -7,7 +7,13 @@ rsvp-not_coming = Не смогу
 rsvp-question = Вы придёте?
 rsvp-question-again = Если планы изменились, ответьте заново
 rsvp-due = Ответьте, пожалуйста, { $until }.
+rsvp-by = Ответьте, пожалуйста, { $by }.
 rsvp-may-change = Ответ можно изменить до начала собрания.
+rsvp-if-changed = Если планы изменились, ответьте заново.
+rsvp-receipt-coming = Вы будете очно
+rsvp-receipt-online = Вы будете онлайн
+rsvp-receipt-colleague = Придёт коллега
+rsvp-receipt-not_coming = Вас не будет
 rsvp-is-coming = Придут очно
 rsvp-is-online = Будут онлайн
 rsvp-is-colleague = Придёт коллега
@@ -26,8 +32,7 @@ rsvp-count-not_coming = { $count } не { $count ->
        *[other] смогут
     }
 rsvp-count-silent = { $count } без ответа
-rsvp-saved = <b>Ответ записан: { $name } — «{ $answer }».</b>
-    { $title }, { $at }
+rsvp-saved = Ответ записан
 rsvp-own = Ваш ответ записан: { $name } — «{ $answer }».
 rsvp-column = Ответ
 table-replies = Ответы и явка
@@ -77,6 +82,20 @@ attendance-count = { $count ->
            *[after] Присутствовали
         } { $count } из { $eligible } с правом голоса.
     } { $verdict }
+attendance-so-far = Пока { $count ->
+        [0] никого
+       *[other] { $count }
+    }. Для кворума нужно { $needed } из { $eligible }.
+attendance-enough = { $count ->
+        [one] Присутствует
+       *[other] Присутствуют
+    } { $count } из { $eligible }. <b>Кворум есть.</b>
+attendance-bar = { $stage ->
+        [before] Обещали быть
+        [running] Присутствуют
+       *[after] Присутствовали
+    } { $count } из { $eligible }
+    <b>{ $verdict }</b>
 attendance-forecast = { $missing ->
         [0] Для кворума достаточно.
         [1] Для кворума нужна ещё одна организация.
@@ -120,6 +139,8 @@ attendance-is-absent = Не было
 attendance-cell-in_person = ✓ очно
 attendance-cell-online = ✓ онлайн
 attendance-cell-left = ушли раньше
+attendance-mark-in_person = очно
+attendance-mark-online = онлайн
 attendance-own = Ваша организация, { $name }, отмечена { $presence ->
         [online] как участник онлайн
         [left] как ушедшая раньше
@@ -142,19 +163,27 @@ attendance-not-invited = Этой организации нет среди пр�
 
 # Who came?
 
-attendance-all-promised = Пришли все, кто обещал ({ $count })
-attendance-all-everybody = Пришли все организации ({ $count })
+attendance-all-promised = Пришли все, кто обещал · { $count }
+attendance-all-everybody = Пришли все организации · { $count }
 attendance-all-title = Отметьте пришедших одним нажатием
 attendance-all-hint = Если кого-то нет, нажмите «Отметить». Любую отметку потом можно исправить.
 attendance-tick = Отметить
 attendance-correct = Исправить
-attendance-to-agenda = К повестке
+attendance-press-number = Нажмите номер или напишите часть названия.
 attendance-entered = <b>{ $count ->
         [0] Никто не отмечен
         [one] Отмечена { $count } организация
         [few] Отмечены { $count } организации
        *[other] Отмечено { $count } организаций
     }.</b>
+attendance-marked = { $count ->
+        [one] Отмечена { $count } организация
+        [few] Отмечены { $count } организации
+       *[other] Отмечены { $count } организаций
+    }{ $unnamed ->
+        [0] {""}
+       *[other] . Без имени — { $unnamed }, см. «Исправить»
+    }
 attendance-unnamed = Не указано, кто пришёл: { $names }{ $others ->
         [0] {""}
        *[other] {" "}и ещё { $others }

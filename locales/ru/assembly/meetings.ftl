@@ -26,6 +26,7 @@ meeting-hours = { $day }, { $start }–{ $end }
 meeting-days = { $start } — { $end }
 meeting-time = <b>{ $when }</b>
 meeting-join = Подключиться можно по ссылке { $link }
+meeting-online-at = Онлайн: { $link }
 meeting-format-both = Очно и онлайн
 meeting-format-online = Онлайн
 meeting-format-in-person = Очно
@@ -138,9 +139,36 @@ meeting-agenda-is-numbered = Протокол уже оформлен, и на �
 meeting-agenda-item-in-use = У вопроса «{ $title }» есть записи, голосования или поручения, поэтому убрать его здесь нельзя. Верните его в повестку; удалить вопрос можно на его странице.
 
 meeting-notice-title = Приглашение на { $day }: { $title }
+meeting-agenda-count = <b>В повестке { $count } { $count ->
+        [one] вопрос
+        [few] вопроса
+       *[other] вопросов
+    }</b>
 meeting-reminder = Ждём вас на собрании. Если планы изменились, сообщите об этом, пожалуйста.
+meeting-see-you = Ждём вас { $on }
+meeting-on-time = { $weekday ->
+        [1] в понедельник
+        [2] во вторник
+        [3] в среду
+        [4] в четверг
+        [5] в пятницу
+        [6] в субботу
+       *[7] в воскресенье
+    }, { $day }, в { $time }
+meeting-moved = Собрание перенесено { $to }
+meeting-to-time = на { $weekday ->
+        [1] понедельник
+        [2] вторник
+        [3] среду
+        [4] четверг
+        [5] пятницу
+        [6] субботу
+       *[7] воскресенье
+    }, { $day }, { $time }
+meeting-was-at = Было: <s>{ $when }</s>
 meeting-asked-again = <b>Дата изменилась, прежние ответы об участии больше не действуют.</b>
 meeting-cancelled-title = Собрание отменено: { $title }
+meeting-cancelled-news = Собрание { $day } отменено
 meeting-was-planned = Собрание не состоится. Оно было назначено на { $at }.
 item-on-agenda = Вопрос { $number } повестки. { $title }, { $at }
 meeting-cancelled-advice = Приходить не нужно. Если собрание осталось в вашем календаре, удалите его.

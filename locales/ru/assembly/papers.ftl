@@ -12,7 +12,6 @@ papers-archive-size = { $paper } и { $count } { $count ->
         [few] файла
        *[many] файлов
     }, ZIP
-papers-chat = { $paper } в Word — отдельно или в архиве с материалами.
 papers-will-lack = { $count ->
         [1] Один файл в архив не войдёт: его копии нет на сервере.
         [one] { $count } файл в архив не войдёт: копий нет на сервере.

@@ -113,7 +113,7 @@ ABSENTEE_VOTE = RecordType[AbsenteeVote](
         audience=services.audience,
         notice=views.notice,
         amend_correction=views.amend_correction,
-        cancellation_notice=views.cancellation_notice,
+        cancellation_notice=lambda _context, vote: views.cancellation_notice(vote),
     ),
     responding=Responding(
         entry_button=_entry_button,

@@ -7,8 +7,9 @@
 * `cards`, `handlers`: an item's screen, its notes, and moving on to the next item.
 * `item_state`, `item_buttons`: what that screen depends on, and what it offers.
 * `hall`, `hall_state`: holding a ballot in the hall, from the motion to the count.
-* `hall_views`, `hall_page`: its screen in a chat, which asks for one mark at a time, and its page,
-  which has all the marks in each row and the rest of the item beside them.
+* `hall_chat`, `hall_page`: its screen in a chat, which asks for one mark at a time, and its page,
+  which has all the marks in each row and the rest of the item beside them. `hall_views` has what
+  they share.
 * `paper`: entering the totals of a ballot that was held on paper.
 
 An item has one screen for all readers and all stages. While the meeting is being minuted, whatever

@@ -1,7 +1,7 @@
 """The screen of an agenda item, and the current item on the meeting's card.
 
-A page has room for more than a chat: the agenda and the turnout beside the item, the last result,
-and links in the list of ballots. A chat has buttons for the ballots, after the next step.
+A page has room for more than a chat: the agenda and the turnout beside the item, and the last
+result.
 """
 
 from __future__ import annotations
@@ -13,7 +13,10 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.agenda import item_buttons, rules, services
 from bot.features.assembly.agenda.item_state import ItemState, is_on_web, load_item_state
 from bot.features.assembly.agenda.overview import short_agenda
-from bot.features.assembly.attendance.quorum import quorum_figures, quorum_sentence
+from bot.features.assembly.attendance.quorum import (
+    quorum_figures,
+    short_quorum_sentence,
+)
 from bot.features.assembly.attendance.seats import count_quorum
 from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.ballots import views as ballot_views
@@ -44,6 +47,7 @@ from bot.framework.screen import (
     Text,
     TextInput,
     Value,
+    by_channel,
     lines,
     screen,
 )
@@ -95,27 +99,22 @@ def item_screen(request: Request, item: AgendaItem) -> Screen:
     """Return the one screen of an item, for any reader at any stage of its meeting."""
     state = load_item_state(request, item)
     blocks: list[Block | None] = [_other_item_note(state)]
-    buttons: list[Button] = []
     if is_on_web(request):
         blocks += _last_result(request, state)
-    else:
-        buttons = item_buttons.ballot_buttons(state)
     blocks += _ballot_blocks(request, state)
     blocks += _action_item_blocks(request, state)
     if is_on_web(request):
         if not any(blocks):
             blocks.append(_nothing_yet(request, state))
         blocks.append(item_aside(request, state))
-    blocks += notes_blocks(request, state)  # last, next to where they are typed
-    return item_card(request, state, blocks, buttons)
+    # They stand next to where they are typed: at the top of a page, at the bottom of a chat.
+    if is_on_web(request) and state.is_minuting:
+        return item_card(request, state, [*notes_blocks(request, state), *blocks])
+    blocks += notes_blocks(request, state)
+    return item_card(request, state, blocks)
 
 
-def item_card(
-    request: Request,
-    state: ItemState,
-    blocks: Sequence[Block | None],
-    ballot_buttons: Sequence[Button],
-) -> Screen:
+def item_card(request: Request, state: ItemState, blocks: Sequence[Block | None]) -> Screen:
     """Put an item's heading, buttons and field for notes around these blocks."""
     item = state.item
     record_card = card(
@@ -123,12 +122,15 @@ def item_card(
         item,
         *blocks,
         heading=_heading(request, state),
-        buttons=[*ballot_buttons, *item_buttons.other_buttons(request, state)],
+        buttons=item_buttons.other_buttons(request, state),
     )
     if state.is_minuting:
         leading = item_buttons.minuting_buttons(request, state)
         note_input = TextInput(
-            callbacks.AddNote(item.id), Text("item-note-field"), Text("item-note-save")
+            callbacks.AddNote(item.id),
+            Text("item-note-field"),
+            Text("item-note-save"),
+            is_first=True,
         )
     else:
         leading = item_buttons.reading_buttons(request, state)
@@ -143,7 +145,8 @@ def item_card(
 
 def _heading(request: Request, state: ItemState) -> Heading:
     item = state.item
-    meta = []
+    position = Text.of("item-position", number=item.number, total=len(state.agenda))
+    meta = [Meta(Icon.INFO, by_channel(chat=position))]
     if state.is_minuting:
         meta.append(Meta(Icon.PEOPLE, _quorum_text(request, state.meeting)))
     meta += speaker_meta(item)
@@ -151,7 +154,6 @@ def _heading(request: Request, state: ItemState) -> Heading:
         meta.append(Meta(Icon.CLOCK, Text.of("item-minutes", count=item.duration_minutes)))
     if item.is_late:
         meta.append(Meta(Icon.INFO, Text("item-late")))
-    position = Text.of("item-position", number=item.number, total=len(state.agenda))
     return Heading(item.title, eyebrow=position, status=_status(request, state), meta=meta)
 
 
@@ -159,7 +161,7 @@ def _quorum_text(request: Request, meeting: Meeting) -> Text:
     """Say whether there is a quorum; in a chat with the numbers, which a page has in its aside."""
     quorum = count_quorum(request, meeting)
     if not is_on_web(request):
-        return quorum_sentence(quorum)
+        return short_quorum_sentence(quorum)
     if quorum.missing:
         return Text("item-no-quorum")
     return Text("item-has-quorum")
@@ -228,13 +230,12 @@ def notes_blocks(request: Request, state: ItemState) -> list[Block]:
     return []
 
 
-def _ballot_blocks(request: Request, state: ItemState) -> list[Block]:
-    def to_row(ballot: Ballot) -> Row:
-        row = Row(_wording(ballot), status=ballot_views.status(ballot), lead=Icon.VOTE)
-        if is_on_web(request):
-            return replace(row, link=callbacks.ShowBallot(ballot.id))
-        return row
+def ballot_row(ballot: Ballot) -> Row:
+    show = callbacks.ShowBallot(ballot.id)
+    return Row(_wording(ballot), link=show, status=ballot_views.status(ballot), lead=Icon.VOTE)
 
+
+def _ballot_blocks(request: Request, state: ItemState) -> list[Block]:
     blocks: list[Block] = []
     add = None
     if state.is_runner:
@@ -242,7 +243,7 @@ def _ballot_blocks(request: Request, state: ItemState) -> list[Block]:
     title = Text("item-ballots")
     if state.ballots:
         caption = Heading(title, link=add)
-        blocks += [caption, Table(state.ballots, to_row, is_numbered=len(state.ballots) > 1)]
+        blocks += [caption, Table(state.ballots, ballot_row, is_numbered=len(state.ballots) > 1)]
     elif add and is_on_web(request):
         other = Button(Text("item-other-ballot"), callbacks.NewBallot(state.item.id))
         blocks += [
@@ -250,7 +251,7 @@ def _ballot_blocks(request: Request, state: ItemState) -> list[Block]:
             Callout("neutral", Text("item-no-ballots"), buttons=[add, other]),
         ]
     if state.ballots_left_open:
-        blocks.append(Table(state.ballots_left_open, to_row, caption=Text("item-left-open")))
+        blocks.append(Table(state.ballots_left_open, ballot_row, caption=Text("item-left-open")))
     return blocks
 
 

@@ -6,9 +6,9 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.agenda import cards, rules, services
+from bot.features.assembly.agenda.hall_chat import chat_screen
 from bot.features.assembly.agenda.hall_page import hall_page
 from bot.features.assembly.agenda.hall_state import Hall, load_hall
-from bot.features.assembly.agenda.hall_views import chat_screen
 from bot.features.assembly.agenda.handlers import show_item, take_note
 from bot.features.assembly.agenda.item_buttons import has_legal_form_ballot
 from bot.features.assembly.agenda.item_state import is_on_web
@@ -47,6 +47,8 @@ from bot.lib.parsing.rich_text import html_to_text_with_urls
 from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
 
+MAX_MATCHES = 5
+"""How many organisations are offered for a typed name."""
 MAX_NAME_WORDS = 2
 """The longest typed text that counts as a failed search for a name. A longer one is a note."""
 
@@ -105,7 +107,7 @@ def find_voter(
     if hall.has_table:
         matches = [entry for entry in hall.box.voters if contains_words(entry.name, text)]
         if matches:
-            found_ids = [entry.organisation_id for entry in matches]
+            found_ids = [entry.organisation_id for entry in matches[:MAX_MATCHES]]
             return chat_screen(request, hall, callback.mark, found_ids)
         if len(text.split()) <= MAX_NAME_WORDS:
             return chat_screen(request, hall, callback.mark).prepend(Text("hall-nobody-found"))
@@ -271,7 +273,7 @@ def enter_other_hands(
     if mark == rules.ABSENT:
         raise Refusal("ballot-no-such-choice")
     if not ballot.opened_at:
-        if not (hall.may_be_unanimous and mark == FOR):
+        if not hall.has_table or (ballot.is_for_or_against and mark != FOR):
             raise Refusal("button-expired")
         hall = _open(request, hall)
 

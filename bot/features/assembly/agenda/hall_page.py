@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.agenda import cards, hall_views, item_buttons, rules
+from bot.features.assembly.agenda import cards, hall_views, rules
 from bot.features.assembly.agenda.hall_state import Hall
 from bot.features.assembly.agenda.item_state import load_item_state
 from bot.features.assembly.agenda.rules import ABSENT
@@ -13,7 +13,7 @@ from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.ballots.results import worded_result
 from bot.features.assembly.counting.rules import count_box
-from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, RollEntry, Threshold
+from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, RollEntry, Stage, Threshold
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.framework.request import Request
 from bot.framework.screen import (
@@ -23,6 +23,7 @@ from bot.framework.screen import (
     ButtonKind,
     Callout,
     Choice,
+    Column,
     Figure,
     Figures,
     Look,
@@ -38,6 +39,7 @@ from bot.framework.screen import (
 UNMARKED = "unmarked"
 """In place of a mark, it narrows the list to those who are present and have no vote yet."""
 
+_COLUMNS = (Column(Text("hall-column-name")), Column(Text("hall-column-vote")))
 _SEGMENT_LABELS = {
     FOR: Text("hall-segment-for"),
     AGAINST: Text("hall-segment-against"),
@@ -53,23 +55,26 @@ def hall_page(request: Request, hall: Hall, mark: str = "") -> Screen:
     is_filtered = mark == UNMARKED and ballot.is_open
     state = load_item_state(request, request.store.agenda.get(ballot.agenda_item_id))
 
-    blocks = _list_ballot_blocks(request, hall)
-    if hall.has_table:
-        blocks.append(_hands_table(hall, is_filtered=is_filtered))
+    source: callbacks.ShowHands | callbacks.AskForHands = callbacks.ShowHands(ballot.id)
+    if mark:
+        source = callbacks.AskForHands(ballot.id, mark)
+
+    blocks = _list_ballot_blocks(request, hall, mark)
+    if hall.is_marking(mark):
+        mark = rules.mark_or_first(ballot, mark)
+        if not ballot.is_for_or_against:
+            blocks.append(hall_views.mark_options(ballot, hall_views.name_marks(ballot), mark))
+        blocks.append(_hands_table(hall, mark, is_filtered=is_filtered))
         if ballot.opened_at and not is_filtered:
             blocks.append(_absent_table(hall))
     notes = []
     if rules.has_notes(state.item):
         notes = cards.notes_blocks(request, state)
-    blocks.append(cards.item_aside(request, state, *notes))
-    page = cards.item_card(request, state, blocks, item_buttons.ballot_buttons(state))
-
-    source: callbacks.ShowHands | callbacks.AskForHands = callbacks.ShowHands(ballot.id)
-    if is_filtered:
-        source = callbacks.AskForHands(ballot.id, UNMARKED)
-    note_input = page.text_input and replace(page.text_input, is_in_aside=True)
-    buttons = _list_head_buttons(hall, page)
-    page = replace(page, buttons=buttons, source=source, live=None, text_input=note_input)
+    ballots = [*state.ballots, *state.ballots_left_open]
+    ballot_list = Table(ballots, cards.ballot_row, caption=Text("item-ballots"))
+    blocks.append(cards.item_aside(request, state, *notes, ballot_list))
+    page = cards.item_card(request, state, blocks)
+    page = replace(page, buttons=_list_head_buttons(hall, page), source=source, live=None)
     if ballot.opened_at:
         return page
     # Here "Edit" means the motion, so the item's own is left to its page.
@@ -82,7 +87,9 @@ def _list_head_buttons(hall: Hall, item_page: Screen) -> tuple[Button, ...]:
     ballot = hall.ballot
     buttons = []
     if not ballot.is_open:  # while it is open, this is the item's page
-        buttons.append(hall_views.item_button(ballot))
+        buttons.append(
+            Button(Text("hall-to-item"), callbacks.ShowAgendaItem(ballot.agenda_item_id))
+        )
     if not ballot.opened_at:
         buttons += ballot_views.reading_buttons(ballot)
     for button in item_page.buttons:
@@ -95,31 +102,49 @@ def _list_head_buttons(hall: Hall, item_page: Screen) -> tuple[Button, ...]:
     return tuple(buttons)
 
 
-def _list_ballot_blocks(request: Request, hall: Hall) -> list[Block]:
+def _list_ballot_blocks(request: Request, hall: Hall, mark: str) -> list[Block]:
     """Return the motion with the figures so far or, once it is counted, the verdict."""
     ballot = hall.ballot
-    buttons = _list_next_steps(request, hall)
+    buttons = _list_next_steps(request, hall, mark)
     hints = hall_views.list_hints(hall)
+    if hall.has_table:
+        hints.append(_hint_on_hands(hall, mark))
     if ballot.verdict:
         verdict, numbers = worded_result(ballot, count_box(ballot, hall.box))
         return [replace(verdict, text=lines(verdict.text, *hints), buttons=buttons), *numbers]
 
-    notes = hall_views.list_question_notes(request, ballot, has_terms=not _shows_needed(hall))
+    notes = hall_views.list_question_notes(
+        request, ballot, has_terms=not _shows_needed(hall), has_options=not hall.is_marking(mark)
+    )
     tone: StatusTone = "active" if ballot.is_open else "neutral"
-    title = hall_views.state_title(hall)
+    title = Text("hall-is-open") if ballot.is_open or mark else Text("hall-is-prepared")
     motion = Callout(tone, title, show_question(ballot.question), lines(*notes, *hints), buttons)
     if ballot.is_open and not ballot.is_on_paper and hall.present:
         return [motion, _figures(hall)]
     return [motion]
 
 
-def _list_next_steps(request: Request, hall: Hall) -> list[Button]:
+def _hint_on_hands(hall: Hall, mark: str) -> Text:
+    ballot = hall.ballot
+    if not hall.is_marking(mark):
+        return Text("hall-how")
+    if ballot.verdict:
+        return Text("hall-hint-counted")
+    if hall.awaits_hands_for or (ballot.is_for_or_against and not ballot.opened_at):
+        return Text("hall-hint-hands")
+    if ballot.is_open and hall.stage is Stage.RUNNING:
+        return Text("hall-hint-open")
+    return Text("hall-hint")
+
+
+def _list_next_steps(request: Request, hall: Hall, mark: str) -> list[Button]:
     """Return the buttons under the motion, the primary one first."""
-    actions = hall_views.list_actions(request, hall, rules.list_marks(hall.ballot))
-    closing = hall_views.closing_button(hall)
-    if actions and closing.kind is not ButtonKind.PRIMARY:
-        return [actions[0].as_primary(), *actions[1:], closing]
-    return [closing, *actions]
+    if hall.is_marking(mark):
+        mark = rules.mark_or_first(hall.ballot, mark)
+        label = hall_views.name_marks(hall.ballot)[mark]
+        return hall_views.list_marking_steps(request, hall, mark, label)
+    actions = [*hall_views.list_actions(request, hall), *hall_views.list_amend_buttons(hall)]
+    return hall_views.with_primary_first([*actions, hall_views.closing_button(hall)])
 
 
 def _shows_needed(hall: Hall) -> bool:
@@ -160,7 +185,7 @@ def _list_unmarked(hall: Hall) -> list[RollEntry]:
     return [entry for entry in hall.present if entry.organisation_id not in hall.box.votes]
 
 
-def _hands_table(hall: Hall, *, is_filtered: bool) -> Table[RollEntry]:
+def _hands_table(hall: Hall, mark: str, *, is_filtered: bool) -> Table[RollEntry]:
     """Return the voters who are present, by name. A hand moves no row."""
     ballot = hall.ballot
     entries = hall.present
@@ -179,8 +204,8 @@ def _hands_table(hall: Hall, *, is_filtered: bool) -> Table[RollEntry]:
     look = Look.GRID if ballot.is_for_or_against else Look.PLAIN
     return Table(
         entries,
-        lambda entry: _row(hall, entry),
-        hall_views.COLUMNS,
+        lambda entry: _row(hall, entry, mark),
+        _COLUMNS,
         look=look,
         filters=filters,
         search=Text("attendance-search"),
@@ -191,7 +216,7 @@ def _absent_table(hall: Hall) -> Table[RollEntry]:
     """Return the other voters, each with a menu: a latecomer's hand can still be entered."""
 
     def to_row(entry: RollEntry) -> Row:
-        menu = hall_views.list_hand_buttons(hall, entry, rules.list_marks(hall.ballot))
+        menu = hall_views.list_hand_buttons(hall, entry, hall_views.name_marks(hall.ballot))
         avatar = Avatar(entry.name, is_organisation=True)
         return Row(entry.name, lead=avatar, status=Choice(Text("hall-enter-late"), menu))
 
@@ -199,20 +224,23 @@ def _absent_table(hall: Hall) -> Table[RollEntry]:
     return Table(absent, to_row, caption=Text("hall-absent-voters"))
 
 
-def _row(hall: Hall, entry: RollEntry) -> Row:
+def _row(hall: Hall, entry: RollEntry, asked_mark: str) -> Row:
     ballot = hall.ballot
     avatar = Avatar(entry.name, is_organisation=True)
     vote = hall_views.describe_vote(hall, entry)
     if hall.has_pressed(entry):
         return Row(entry.name, [vote], lead=avatar)
     if not ballot.is_for_or_against:
-        menu = hall_views.list_hand_buttons(hall, entry, rules.list_marks(ballot))
-        return Row(entry.name, [Choice(vote, menu)], lead=avatar)
+        menu = hall_views.list_hand_buttons(hall, entry, hall_views.name_marks(ballot))
+        tick = []
+        if not rules.has_mark(hall.get_choice(entry), asked_mark):
+            tick = hall_views.list_hand_buttons(hall, entry, {asked_mark: Text("hall-tick")})
+        return Row(entry.name, [Choice(vote, menu)], buttons=tick, lead=avatar)
 
     choice = hall.get_choice(entry)
     segments = []
     for mark, label in _SEGMENT_LABELS.items():
-        for button in hall_views.list_hand_buttons(hall, entry, [mark]):
+        for button in hall_views.list_hand_buttons(hall, entry, {mark: label}):
             segments.append(replace(button, label=label, is_chosen=mark == choice))
     state = Status(vote, _TONES.get(choice, "neutral"))
     return Row(entry.name, [Choice(state, segments)], lead=avatar)

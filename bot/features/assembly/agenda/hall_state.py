@@ -35,8 +35,7 @@ class Hall:
     @property
     def may_be_unanimous(self) -> bool:
         """Whether one press can enter everybody who is present as for the motion."""
-        is_plain_motion = self.ballot.is_for_or_against and not self.ballot.is_secret
-        return is_plain_motion and self.has_quorum and self.stage is not Stage.BEFORE
+        return self.ballot.is_for_or_against and self.has_table
 
     @property
     def may_be_amended(self) -> bool:
@@ -48,10 +47,13 @@ class Hall:
 
     @property
     def has_table(self) -> bool:
-        """Whether hands can be entered. A plain motion takes them before it is opened."""
-        if self.ballot.opened_at:
-            return not self.ballot.is_secret
-        return self.may_be_unanimous
+        """Whether hands can be entered. With a quorum, the first one opens a prepared ballot."""
+        may_open = self.has_quorum and self.stage is not Stage.BEFORE
+        return not self.ballot.is_secret and (bool(self.ballot.opened_at) or may_open)
+
+    def is_marking(self, mark: str) -> bool:
+        """Return whether to list the voters. A prepared ballot first asks how they vote."""
+        return self.has_table and bool(self.ballot.opened_at or mark)
 
     @property
     def is_counted_with_others_for(self) -> bool:

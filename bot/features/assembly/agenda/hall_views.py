@@ -1,115 +1,45 @@
-"""The chat's screen of a ballot in the hall, and the parts that it shares with `hall_page`."""
+"""The texts and buttons of a ballot in the hall that `hall_chat` and `hall_page` share."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import replace
+from collections.abc import Mapping, Sequence
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.agenda import rules
 from bot.features.assembly.agenda.hall_state import Hall
 from bot.features.assembly.agenda.rules import ABSENT
 from bot.features.assembly.attendance.cards import who_came_button
-from bot.features.assembly.ballot_words import show_question, show_title
 from bot.features.assembly.ballots import views as ballot_views
-from bot.features.assembly.ballots.results import result_blocks
 from bot.features.assembly.counting.choices import selected_keys
 from bot.features.assembly.counting.rules import count_box, may_have_next_round
-from bot.features.assembly.models import FOR, Ballot, Procedure, RollEntry, Stage
+from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, Ballot, Procedure, RollEntry, Stage
 from bot.features.assembly.operations.ballots import must_be_edited
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Request
 from bot.framework.screen import (
-    Block,
     Button,
     ButtonKind,
-    Callout,
-    Column,
-    Heading,
     Options,
-    Row,
-    Screen,
-    Table,
     Text,
-    TextInput,
-    lines,
-    screen,
 )
 
-ORGANISATIONS_PER_CHAT_PAGE = 3
-"""The rows that a chat's six leave beside the actions, the page buttons and the way back."""
-COLUMNS = (Column(Text("hall-column-name")), Column(Text("hall-column-vote")))
+_MOTION_LABELS = {
+    AGAINST: Text("hall-segment-against"),
+    ABSTAIN: Text("hall-abstaining"),
+    FOR: Text("hall-segment-for"),
+    ABSENT: Text("hall-absent"),
+}
+_PROMPTS = {
+    AGAINST: Text("hall-who-against"),
+    ABSTAIN: Text("hall-who-abstain"),
+    FOR: Text("hall-who-for"),
+    ABSENT: Text("hall-who-absent"),
+}
 
 
-def chat_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[int] = ()) -> Screen:
-    """Return the screen of a ballot that is neither final nor cancelled.
-
-    Args:
-        mark: What the buttons of the rows enter; by default the first of `list_marks`.
-        found: The ids of the only organisations to list, after a search.
-    """
-    ballot = hall.ballot
-    marks = rules.list_marks(ballot)
-    if mark not in marks:
-        mark = marks[0]
-    entries = _list_entries(hall, found) if hall.has_table else []
-    row_marks = marks if len(found) == 1 else (mark,)
-    actions = list_actions(request, hall, [mark])
-    page_rows = ORGANISATIONS_PER_CHAT_PAGE
-    if len(actions) > 1:  # they take a second row
-        page_rows -= 1
-
-    blocks: list[Block | None] = [Heading(show_question(ballot.question))]
-    if notes := list_question_notes(request, ballot):
-        blocks.append(lines(*notes))
-    state = _list_counts(hall)
-    if ballot.verdict:
-        blocks += result_blocks(ballot, count_box(ballot, hall.box))
-    state += list_hints(hall)
-    if len(entries) > page_rows:
-        state.append(Text("hall-hint-search"))
-    # As options the actions lead the keyboard, and never go under "More".
-    actions = [replace(action, kind=ButtonKind.OPTION) for action in actions]
-    blocks.append(Callout("active", state_title(hall), text=lines(*state), buttons=actions))
-
-    def to_row(entry: RollEntry) -> Row:
-        buttons = list_hand_buttons(hall, entry, row_marks)
-        return Row(entry.name, [describe_vote(hall, entry)], buttons=buttons)
-
-    blocks.append(Table(entries, to_row, COLUMNS))
-    if hall.has_table and ballot.opened_at and len(row_marks) == 1:
-        blocks.append(_mark_options(ballot, chosen_mark=mark))
-
-    buttons: list[Button | None] = [closing_button(hall)]
-    if not ballot.opened_at and not entries:
-        buttons += ballot_views.reading_buttons(ballot)
-    to_item = item_button(ballot)
-    if ballot.is_open:  # it then shares the last row with the page buttons
-        to_item = to_item.as_back()
-    buttons.append(to_item)
-
-    ask_for_mark = callbacks.AskForHands(ballot.id, mark)
-    source = callbacks.ShowHands(ballot.id) if mark == marks[0] else ask_for_mark
-    # A refresh would replace what a search found with the whole list.
-    live = source if ballot.is_open and not found else None
-    return screen(
-        *blocks, buttons=buttons, source=source, live=live, text_input=TextInput(ask_for_mark)
-    )
-
-
-def item_button(ballot: Ballot) -> Button:
-    return Button(Text("hall-to-item"), callbacks.ShowAgendaItem(ballot.agenda_item_id))
-
-
-def state_title(hall: Hall) -> Text:
-    if hall.ballot.verdict:
-        return Text("hall-is-counted")
-    if hall.ballot.opened_at:
-        return Text("hall-is-open")
-    return Text("hall-is-prepared")
-
-
-def list_question_notes(request: Request, ballot: Ballot, *, has_terms: bool = True) -> list[Text]:
+def list_question_notes(
+    request: Request, ballot: Ballot, *, has_terms: bool, has_options: bool
+) -> list[Text]:
     """Return what goes with the wording: its correction, its terms and its options."""
     notes = []
     if ballot.correction:
@@ -119,24 +49,9 @@ def list_question_notes(request: Request, ballot: Ballot, *, has_terms: bool = T
     notes += ballot_views.list_notes(request, ballot)
     if has_terms and (terms := ballot_views.terms_note(request, ballot)):
         notes.append(terms)
-    for option in ballot.options:
-        if ballot.opened_at:  # whoever enters hands needs room, and no help in choosing
-            notes.append(Text.of("hall-option", option=show_title(option)))
-        else:
-            notes.append(ballot_views.option_line(option))
+    if has_options:
+        notes += map(ballot_views.option_line, ballot.options)
     return notes
-
-
-def _list_counts(hall: Hall) -> list[Text]:
-    """Return the quorum and the turnout, from the start of the meeting until the count."""
-    ballot = hall.ballot
-    if ballot.verdict or hall.stage is Stage.BEFORE or not hall.has_quorum:
-        return []
-    present = len(hall.present)
-    counts = [Text.of("hall-quorum", present=present, eligible=len(hall.box.voters))]
-    if ballot.is_open and not ballot.is_on_paper:
-        counts.append(Text.of("hall-turnout", voted=len(hall.box.votes), present=present))
-    return counts
 
 
 def list_hints(hall: Hall) -> list[Text]:
@@ -152,38 +67,34 @@ def list_hints(hall: Hall) -> list[Text]:
         hints.append(Text("hall-on-paper"))
     if not ballot.verdict and ballot.procedure is Procedure.SECRET and hall.stage is Stage.AFTER:
         hints.append(Text("hall-secret-too-late"))
-    if hall.has_table:
-        hints.append(_hint_on_hands(hall))
     return hints
 
 
-def _hint_on_hands(hall: Hall) -> Text:
-    if not hall.ballot.opened_at:
-        return Text("hall-hint-prepared")
-    if hall.ballot.verdict:
-        return Text("hall-hint-counted")
-    if hall.awaits_hands_for:
-        return Text("hall-hint-hands")
-    if hall.stage is Stage.RUNNING:
-        return Text("hall-hint-open")
-    return Text("hall-hint")
-
-
-def _mark_options(ballot: Ballot, *, chosen_mark: str) -> Options:
-    """Return the choice of the mark that the rows enter."""
-    buttons = []
+def name_marks(ballot: Ballot) -> dict[str, Text]:
+    """Return the label of each mark, in the order in which a chair asks."""
+    labels = {}
     for mark in rules.list_marks(ballot):
+        if ballot.is_for_or_against or mark in {ABSTAIN, ABSENT}:
+            labels[mark] = _MOTION_LABELS[mark]
+        else:
+            labels[mark] = ballot_views.key_text(ballot, selected_keys(ballot, mark)[0])
+    return labels
+
+
+def mark_options(ballot: Ballot, labels: Mapping[str, Text], chosen_mark: str) -> Options:
+    """Ask whose hands are raised, above the choice of the mark that the rows enter."""
+    buttons = []
+    for mark, label in labels.items():
         ask = callbacks.AskForHands(ballot.id, mark)
-        buttons.append(Button(_mark_text(ballot, mark), ask, is_chosen=mark == chosen_mark))
-    prompt = Text.of("hall-asking-for", mark=_mark_text(ballot, chosen_mark))
-    return Options(prompt, buttons, is_ballot=True)
+        buttons.append(Button(label, ask, is_chosen=mark == chosen_mark))
+    for_option = Text.of("hall-who-option", option=name_marks(ballot)[chosen_mark])
+    return Options(_PROMPTS.get(chosen_mark, for_option), buttons)
 
 
 def closing_button(hall: Hall) -> Button:
     """Return "Close and count" if the ballot can be counted, or else the way to its words.
 
-    Counting is the primary step, except where "The others: For" counts. Either way, a chat never
-    puts it under "More".
+    Counting is the primary step, except where "The others: For" counts.
     """
     ballot = hall.ballot
     if not ballot.opened_at:
@@ -191,17 +102,13 @@ def closing_button(hall: Hall) -> Button:
     if ballot.is_open and not ballot.is_on_paper:
         close = Button(Text("hall-close"), callbacks.CloseInHall(ballot.id))
         if hall.awaits_hands_for:
-            return close.as_fallback()
+            return close
         return close.as_primary()
     return Button(Text("hall-to-ballot"), callbacks.ShowBallot(ballot.id))
 
 
-def list_actions(request: Request, hall: Hall, marks: Sequence[str]) -> list[Button]:
-    """Return the ways to go on with a ballot.
-
-    Args:
-        marks: The options that can be given to all the others. For a motion it is always "for".
-    """
+def list_actions(request: Request, hall: Hall) -> list[Button]:
+    """Return the ways to go on with a ballot, apart from its hands and its count."""
     ballot = hall.ballot
     if not ballot.opened_at:
         if must_be_edited(request, ballot):
@@ -209,8 +116,6 @@ def list_actions(request: Request, hall: Hall, marks: Sequence[str]) -> list[But
         return _prepared_actions(hall)
 
     actions = []
-    if not ballot.is_secret:
-        actions += _other_hands_buttons(hall, marks)
     if ballot.is_on_paper:
         label = Text("paper-correct") if ballot.verdict else Text("paper-enter")
         actions.append(Button(label, callbacks.EnterPaperCount(ballot.id)))
@@ -230,49 +135,50 @@ def _prepared_actions(hall: Hall) -> list[Button]:
         checksum = rules.attendance_checksum(hall.box.voters)
         all_for = callbacks.EnterOtherHands(ballot.id, checksum, FOR)
         actions.append(Button(Text("hall-unanimously"), all_for))
+    if hall.has_table:
+        mark_hands = callbacks.AskForHands(ballot.id, rules.list_marks(ballot)[0])
+        actions.append(Button(Text("hall-mark-hands"), mark_hands))
     if not hall.has_quorum:
         actions.append(who_came_button(hall.meeting))
-    if hall.stage is Stage.RUNNING or ballot.procedure is not Procedure.SECRET:
+    if hall.stage is Stage.RUNNING and not ballot.is_on_paper:
         actions.append(Button(Text("hall-vote"), callbacks.PutToVote(ballot.id)))
-    if hall.may_be_amended:
-        actions.append(Button(Text("hall-amend"), callbacks.NewAmendment(ballot.id)))
+    elif not hall.has_table and ballot.procedure is not Procedure.SECRET:
+        actions.append(Button(Text("hall-open"), callbacks.PutToVote(ballot.id)))
     return actions
 
 
-def _other_hands_buttons(hall: Hall, marks: Sequence[str]) -> list[Button]:
-    """Return the buttons that give one mark to all who are present and have room for it."""
+def list_amend_buttons(hall: Hall) -> list[Button]:
+    if not hall.may_be_amended:
+        return []
+    return [Button(Text("hall-amend"), callbacks.NewAmendment(hall.ballot.id))]
+
+
+def list_marking_steps(request: Request, hall: Hall, mark: str, label: Text) -> list[Button]:
+    """Return the buttons beside the list of hands, of which the first is the primary one.
+
+    One of them gives `mark`, which it names by `label`, to all the others who are present. For a
+    motion that mark is always "for".
+    """
     ballot = hall.ballot
     if ballot.is_for_or_against:
-        marks = [FOR]
-    checksum = rules.attendance_checksum(hall.box.voters)
+        mark = FOR
+    count = len(hall.list_others(mark))
     buttons = []
-    for mark in marks:
-        count = len(hall.list_others(mark))
-        if mark == ABSENT or not count:
-            continue
+    if count and mark != ABSENT:
+        words = Text.of("hall-others", count=count, choice=label)
         if mark == FOR:
-            label = Text.of("hall-others-for", count=count)
-        else:
-            label = Text.of("hall-others", count=count, choice=_mark_text(ballot, mark))
-        buttons.append(Button(label, callbacks.EnterOtherHands(ballot.id, checksum, mark)))
-    return buttons
+            words = Text.of("hall-others-for", count=count)
+        checksum = rules.attendance_checksum(hall.box.voters)
+        buttons.append(Button(words, callbacks.EnterOtherHands(ballot.id, checksum, mark)))
+    if ballot.opened_at:
+        buttons += [*list_actions(request, hall), closing_button(hall)]
+    return with_primary_first(buttons)
 
 
-def _list_entries(hall: Hall, found: Sequence[int]) -> list[RollEntry]:
-    """Return the organisations that the table lists, or only those that a search found.
-
-    Those that can be ticked come first. After the count, those that were not for a motion lead.
-    """
-    if found:
-        return [entry for entry in hall.box.voters if entry.organisation_id in found]
-    if not hall.ballot.opened_at:
-        return hall.present
-
-    def sort_key(entry: RollEntry) -> tuple[bool, bool, bool]:
-        was_for = bool(hall.ballot.verdict) and hall.get_choice(entry) == FOR
-        return hall.has_pressed(entry), not entry.is_present, was_for
-
-    return sorted(hall.box.voters, key=sort_key)
+def with_primary_first(buttons: Sequence[Button]) -> list[Button]:
+    """Move the primary button to the front. If there is none, the first becomes it."""
+    ordered = sorted(buttons, key=lambda button: button.kind is not ButtonKind.PRIMARY)
+    return [*map(Button.as_primary, ordered[:1]), *ordered[1:]]
 
 
 def describe_vote(hall: Hall, entry: RollEntry) -> Text:
@@ -290,16 +196,16 @@ def describe_vote(hall: Hall, entry: RollEntry) -> Text:
     return Text("hall-absent")
 
 
-def list_hand_buttons(hall: Hall, entry: RollEntry, marks: Sequence[str]) -> list[Button]:
+def list_hand_buttons(hall: Hall, entry: RollEntry, labels: Mapping[str, Text]) -> list[Button]:
     """Return a button for each mark: it ticks the mark, or unticks one that is ticked."""
     if hall.has_pressed(entry):
         return []
     buttons = []
-    for mark in marks:
+    for mark, name in labels.items():
         if mark == ABSENT and not entry.is_present:
             continue
         is_ticked = rules.has_mark(hall.get_choice(entry), mark)
-        label = _mark_text(hall.ballot, mark)
+        label = name
         if is_ticked:
             label = Text.of("hall-untick", mark=label)
         toggle = callbacks.EnterHand(
@@ -307,9 +213,3 @@ def list_hand_buttons(hall: Hall, entry: RollEntry, marks: Sequence[str]) -> lis
         )
         buttons.append(Button(label, toggle))
     return buttons
-
-
-def _mark_text(ballot: Ballot, mark: str) -> Text:
-    if mark == ABSENT:
-        return Text("hall-absent")
-    return ballot_views.key_text(ballot, selected_keys(ballot, mark)[0])

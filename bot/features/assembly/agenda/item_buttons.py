@@ -7,18 +7,15 @@ from collections.abc import Sequence
 from bot.features.assembly import callbacks
 from bot.features.assembly.agenda.item_state import ItemState
 from bot.features.assembly.attendance import cards as attendance_cards
-from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.counting.rules import is_unsettled, needs_next_round
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting
 from bot.features.assembly.operations.ballots import count
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.roadmap.callbacks import ShowActionItems
-from bot.framework.chat_layout.sizes import MAX_LABEL_WIDTH
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.framework.request import Context, Request
 from bot.framework.screen import Button, Text
-from bot.lib.parsing.text import shorten_line
 
 
 def finish_button(meeting: Meeting) -> Button:
@@ -124,7 +121,7 @@ def reading_buttons(request: Request, state: ItemState) -> list[Button]:
 
 
 def other_buttons(request: Request, state: ItemState) -> list[Button | None]:
-    """Return the buttons that follow the leading ones and those of the ballots."""
+    """Return the buttons that follow the leading ones."""
     item = state.item
     buttons: list[Button | None] = []
     if state.is_minuting:
@@ -153,19 +150,3 @@ def has_legal_form_ballot(ballots: Sequence[Ballot]) -> bool:
 
 def _show(item: AgendaItem) -> callbacks.ShowAgendaItem:
     return callbacks.ShowAgendaItem(item.id)
-
-
-def ballot_buttons(state: ItemState) -> list[Button]:
-    """Return a button for each ballot, the latest first. Several are numbered as in their list."""
-    buttons = [_ballot_button(ballot, "") for ballot in state.ballots_left_open]
-    for number, ballot in reversed(list(enumerate(state.ballots, 1))):
-        prefix = f"{number}. " if len(state.ballots) > 1 else ""
-        buttons.append(_ballot_button(ballot, prefix))
-    return buttons
-
-
-def _ballot_button(ballot: Ballot, prefix: str) -> Button:
-    def to_label(question: str) -> str:
-        return shorten_line(prefix + " ".join(question.split()), MAX_LABEL_WIDTH)
-
-    return Button(show_question(ballot.question, to_label), callbacks.ShowBallot(ballot.id))

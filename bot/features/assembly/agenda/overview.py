@@ -11,6 +11,7 @@ from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage
 from bot.features.assembly.operations.agenda import find_current
 from bot.features.assembly.policies import runs_meeting
+from bot.features.assembly.views import name_meeting
 from bot.framework.dates import clock_time
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.records.files import file_table
@@ -20,6 +21,7 @@ from bot.framework.screen import (
     Button,
     Capitalised,
     Heading,
+    NotInChat,
     Row,
     Screen,
     Section,
@@ -27,6 +29,7 @@ from bot.framework.screen import (
     Table,
     Text,
     Value,
+    by_channel,
     joined,
     screen,
 )
@@ -45,11 +48,14 @@ def agenda_screen(request: Request, meeting: Meeting, downloads: Table[Row] | No
         link = Button(Text("item-new"), callbacks.NewAgendaItem(meeting.id))
     elif meeting.stage(request.now) is Stage.BEFORE:
         link = Button(Text("meeting-calendar-add"), GetGeneratedFile.of(meeting, CALENDAR_DOWNLOAD))
-    back = Button(Text("meeting-open"), callbacks.ShowMeeting(meeting.id)).as_back()
+    back = Button(
+        by_channel(chat=Text("form-back"), elsewhere=Text("meeting-open")),
+        callbacks.ShowMeeting(meeting.id),
+    ).as_back()
     return screen(
-        Heading(Text("label-meeting_agenda"), link=link),
+        Heading(Text("label-meeting_agenda"), meta=[name_meeting(meeting)], link=link),
         _agenda_table(request, meeting, items),
-        Aside(_materials_table(request, meeting, items), downloads),
+        Aside(_materials_table(request, meeting, items), NotInChat(downloads)),
         buttons=[back],
         source=callbacks.ShowAgenda(meeting.id),
     )

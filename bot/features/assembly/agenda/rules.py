@@ -173,6 +173,12 @@ def list_marks(ballot: Ballot) -> tuple[str, ...]:
     return (*choices, ABSENT)
 
 
+def mark_or_first(ballot: Ballot, mark: str) -> str:
+    """Return this mark if the ballot has it, or else the one that a chair asks for first."""
+    marks = list_marks(ballot)
+    return mark if mark in marks else marks[0]
+
+
 def has_mark(choice: str | None, mark: str) -> bool:
     """Return whether a vote's choice is this mark, or has this option among its letters."""
     if choice is None or choice in BUILT_IN_CHOICES:

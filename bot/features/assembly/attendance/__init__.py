@@ -6,7 +6,8 @@ else, and can correct the list even after the meeting.
 
 * `rules`: which answers and check-ins a meeting takes, and who is assumed to have come.
 * `seats`: reading the seats, and counting the quorum.
-* `labels`, `views`, `forms`: the list "Who came?", its rows and its forms.
+* `labels`, `views`, `forms`: the list "Who has come?", its rows and its forms.
+* `check_in`: that list in a chat, where one press marks an organisation.
 * `guests`: the RSVPs of guests, who have no seat and answer for themselves.
 * `quorum`: the quorum as a sentence and as a figure.
 * `cards`: the parts that the meeting's card and other screens include.

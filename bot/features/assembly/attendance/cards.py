@@ -7,18 +7,30 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.attendance import guests, rules, views
-from bot.features.assembly.attendance.labels import RSVP_LABELS
-from bot.features.assembly.attendance.quorum import quorum_figures
+from bot.features.assembly.attendance.labels import RSVP_LABELS, RSVP_RECEIPTS
+from bot.features.assembly.attendance.quorum import quorum_bar, quorum_figures
 from bot.features.assembly.attendance.seats import count_quorum
 from bot.features.assembly.attendance.sign_in_sheet import build_sign_in_sheet
 from bot.features.assembly.models import Meeting, Rsvp, Seat, Stage
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.policies import runs_meeting
-from bot.framework.dates import local_day, until_day
+from bot.framework.dates import by_time, local_day, until_day
 from bot.framework.records import responses
-from bot.framework.records.models import Response, Subject
-from bot.framework.request import Request
-from bot.framework.screen import Button, Figure, Figures, Options, Section, Text, lines
+from bot.framework.records.declaration import GivenAnswer
+from bot.framework.records.models import Audience, Response, Subject
+from bot.framework.request import Context, Request
+from bot.framework.screen import (
+    Button,
+    ChatOnly,
+    Figure,
+    NotInChat,
+    Options,
+    Section,
+    Text,
+    Unfolded,
+    by_channel,
+    lines,
+)
 
 DOWNLOADS = {views.SIGN_IN_SHEET: build_sign_in_sheet}
 EXCERPT_ROWS = 5
@@ -37,10 +49,15 @@ def own_answer(request: Request, meeting: Meeting) -> Options | Text | None:
     if stage is Stage.RUNNING and request.actor.link_subject is None:
         acting_ids = request.list_acting_ids()
         if any(seat.organisation_id in acting_ids and not seat.is_in_hall for seat in own_seats):
-            return replace(views.check_in_options(meeting), receipt=receipt)
+            on_page = receipt and by_channel(
+                elsewhere=receipt
+            )  # in a chat it would hide the prompt
+            return replace(views.check_in_options(meeting), receipt=on_page)
     if rules.takes_rsvps(meeting, request.now) and any(not seat.is_present for seat in own_seats):
         chosen = own_seats[0].rsvp if len(own_seats) == 1 else None
         options = views.rsvp_options(meeting, chosen)
+        if chosen:
+            receipt = by_channel(chat=options.receipt, elsewhere=receipt)
         return replace(options, note=_rsvp_note(request, meeting, own_seats), receipt=receipt)
     return receipt
 
@@ -51,7 +68,10 @@ def _rsvp_note(request: Request, meeting: Meeting, own_seats: Sequence[Seat]) ->
     for response in responses.list_owed_by(request, request.actor.id):
         if response.subject == Subject.of(meeting) and response.due_at > request.now:
             due_day = local_day(request, response.due_at)
-            return Text.of("rsvp-due", until=until_day(request, due_day))
+            return by_channel(
+                chat=Text.of("rsvp-by", by=by_time(response.due_at)),
+                elsewhere=Text.of("rsvp-due", until=until_day(request, due_day)),
+            )
     return None
 
 
@@ -69,18 +89,36 @@ def _describe_own_seats(own_seats: Sequence[Seat], stage: Stage) -> Text | None:
     return lines(*sentences)
 
 
-def turnout(request: Request, meeting: Meeting) -> Figures | Text:
+def turnout(request: Request, meeting: Meeting) -> Unfolded:
     """Return the quorum's meter. Those who run a coming meeting also get the other answers."""
     quorum = count_quorum(request, meeting)
-    if quorum.stage is not Stage.BEFORE or not runs_meeting(request, meeting):
-        return quorum_figures(quorum)
-    answers = [seat.rsvp for seat in list_seats(request, meeting) if seat.votes]
+    voters = []
+    if quorum.stage is Stage.BEFORE and runs_meeting(request, meeting):
+        voters = [seat for seat in list_seats(request, meeting) if seat.votes]
+    answers = [seat.rsvp for seat in voters]
     figures = []
     if refused_count := answers.count(Rsvp.NOT_COMING):
         figures.append(Figure(Text("rsvp-is-not_coming"), refused_count))
     if silent_count := answers.count(None):
         figures.append(Figure(Text("rsvp-silent"), silent_count))
-    return quorum_figures(quorum, *figures)
+    bar = quorum_bar(quorum, views.count_rsvps([seat for seat in voters if seat.rsvp]))
+    return Unfolded(NotInChat(quorum_figures(quorum, *figures)), ChatOnly(bar))
+
+
+def list_answers(context: Context, meeting: Meeting) -> list[tuple[Audience, GivenAnswer]]:
+    """Return each RSVP that was given, with the organisations or the guest who gave it."""
+    seats = context.store.seats.list_for(meeting.id)
+    answers = []
+    for answer, receipt in RSVP_RECEIPTS.items():
+        if ids := [seat.organisation_id for seat in seats if seat.rsvp is answer]:
+            given = GivenAnswer(receipt, callbacks.RecordRsvp(meeting.id, answer))
+            answers.append((Audience(ids), given))
+    for guest in context.store.meetings.list_guests(meeting.id):
+        if guest.rsvp:
+            press = callbacks.RecordGuestRsvp(meeting.id, guest.rsvp)
+            given = GivenAnswer(RSVP_RECEIPTS[guest.rsvp], press)
+            answers.append((Audience(person_ids=[guest.person_id]), given))
+    return answers
 
 
 def list_section(request: Request, meeting: Meeting) -> Section:

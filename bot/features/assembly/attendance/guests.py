@@ -8,12 +8,23 @@ from datetime import datetime
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.attendance import rules
-from bot.features.assembly.attendance.labels import GUEST_STATUS_LABELS, RSVP_LABELS
+from bot.features.assembly.attendance.labels import GUEST_STATUS_LABELS, RSVP_LABELS, ask_for_rsvp
 from bot.features.assembly.attendance.seats import rsvp_version
 from bot.features.assembly.models import Guest, Meeting, Rsvp, Stage
 from bot.features.assembly.policies import runs_meeting
 from bot.framework.request import Context, Request
-from bot.framework.screen import Avatar, Button, Choice, Options, Row, Status, Table, Text, Value
+from bot.framework.screen import (
+    Avatar,
+    Button,
+    Choice,
+    Options,
+    Row,
+    Status,
+    Table,
+    Text,
+    Value,
+    by_channel,
+)
 from bot.lib.refusal import Refusal
 
 
@@ -55,7 +66,7 @@ def guest_options(meeting: Meeting, chosen: Rsvp | None = None) -> Options:
     for answer in rules.list_guest_answers(meeting):
         callback = callbacks.RecordGuestRsvp(meeting.id, answer)
         buttons.append(Button(RSVP_LABELS[answer], callback, is_chosen=answer is chosen))
-    return Options(Text("rsvp-question"), buttons)
+    return ask_for_rsvp(buttons, chosen)
 
 
 def own_answer(request: Request, meeting: Meeting) -> Options | None:
@@ -69,7 +80,7 @@ def own_answer(request: Request, meeting: Meeting) -> Options | None:
     if guest.rsvp is None:
         return options
     receipt = Text.of("rsvp-own", name=guest.name, answer=RSVP_LABELS[guest.rsvp])
-    return replace(options, note=Text("rsvp-may-change"), receipt=receipt)
+    return replace(options, receipt=by_channel(chat=options.receipt, elsewhere=receipt))
 
 
 def may_enter_rsvps(request: Request, meeting: Meeting) -> bool:

@@ -4,22 +4,24 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.attendance import forms, guests, projector, rules, services, views
+from bot.features.assembly.attendance.check_in import check_in_screen
 from bot.features.assembly.attendance.export import export_rsvps
 from bot.features.assembly.attendance.labels import (
     GUEST_STATUS_LABELS,
     PRESENCE_LABELS,
     RSVP_STATUS_LABELS,
 )
-from bot.features.assembly.attendance.seats import get_seat, list_invited_ids
+from bot.features.assembly.attendance.seats import get_seat, list_invited_ids, name_expected
 from bot.features.assembly.callbacks import Arrivals
 from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
 from bot.features.assembly.operations import attendance
 from bot.features.assembly.operations.meetings import correct_roll, list_later_seats
 from bot.features.assembly.operations.roll import list_seats
-from bot.features.assembly.policies import may_see
+from bot.features.assembly.policies import may_see, runs_meeting
 from bot.features.people.callbacks import NewListing
 from bot.features.people.policies import may_manage_people
 from bot.framework.acting import Acting, ActingFor
@@ -32,13 +34,28 @@ from bot.framework.policies import authorise_callback
 from bot.framework.records import responses
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Callout, Heading, Linkified, Marker, Screen, Text, screen
+from bot.framework.screen import (
+    Button,
+    Callout,
+    ChatOnly,
+    Closing,
+    Heading,
+    Linkified,
+    Marker,
+    NotInChat,
+    Screen,
+    Text,
+    joined,
+    screen,
+)
 from bot.lib.parsing.rich_text import strip_html
+from bot.lib.parsing.text import shorten_line
 from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
 
 MAX_MATCHES = 5
 """How many organisations are offered for a typed name."""
+MAX_TOAST_NAME_CHARS = 50
 MAX_UNNAMED_LISTED = 3
 """How many of the organisations whose attendee is unknown a receipt names."""
 
@@ -59,6 +76,9 @@ def show_card(request: Request, meeting: Meeting) -> Screen:
     callbacks.ShowAttendance, permission=Permission.SEE_MEETINGS, path="/meetings/{}/attendance"
 )
 def show_attendance(request: Request, meeting: Meeting) -> Screen:
+    may_check_in = rules.takes_attendance(meeting, request.now) and runs_meeting(request, meeting)
+    if may_check_in and request.is_in_chat:
+        return check_in_screen(request, meeting)
     return views.list_screen(request, meeting)
 
 
@@ -70,6 +90,7 @@ def show_attendance(request: Request, meeting: Meeting) -> Screen:
     permission=Permission.READ,
     refresh=show_card,
     acting=Acting(among=list_invited_ids, by_contacts=True),
+    is_answer=True,
     allows_email_link=True,
 )
 def record_rsvp(
@@ -79,33 +100,29 @@ def record_rsvp(
     if acting_for.is_entered:
         entered = Text.of("rsvp-entered", name=acting_for.name, answer=RSVP_STATUS_LABELS[answer])
         return responses.call_list_screen(request, meeting).prepend(entered)
-    receipt = _confirm_rsvp(request, meeting, acting_for.name, answer)
+    card = show_card(request, meeting).with_toast(Text("rsvp-saved"))
     if answer is not Rsvp.COLLEAGUE:
-        return receipt
+        return card
     if not may_manage_people(request, request.actor.id, acting_for.organisation_id):
-        return _with_advice(receipt, Text("rsvp-colleague-ask"))
+        return _with_advice(card, Text("rsvp-colleague-ask"))
     add = Button(Text("listing-add"), NewListing(acting_for.organisation_id))
-    return _with_advice(receipt, Text("rsvp-colleague-add")).prepend_buttons(add)
+    return _with_advice(card, Text("rsvp-colleague-add")).prepend_buttons(add.in_row(2))
 
 
-def _confirm_rsvp(request: Request, meeting: Meeting, name: str, answer: Rsvp) -> Screen:
-    """Return a receipt or, on the website, the card, which has the receipt under its answers."""
-    if request.sender.session or request.actor.link_subject:
-        return show_card(request, meeting)
-    return views.rsvp_receipt(meeting, name, answer)
+def _with_advice(card: Screen, advice: Text) -> Screen:
+    """Put advice under a chat's receipt, and above a page, which shows it once."""
+    return card.prepend(NotInChat(advice)).append(ChatOnly(Closing(advice)))
 
 
-def _with_advice(confirmation: Screen, advice: Text) -> Screen:
-    """Put advice under a receipt, or above a card, where the website shows it once."""
-    if confirmation.source:
-        return confirmation.prepend(advice)
-    return confirmation.append(advice)
+def redraw_for_guest(request: Request, meeting: Meeting, guest: int) -> Screen:
+    """Redraw a guest's invitation, but not the inbox message under which staff pressed."""
+    return replace(show_card(request, meeting), edit_in_place=not guest)
 
 
 @routes.button(
     callbacks.RecordGuestRsvp,
     permission=Permission.SEE_MEETINGS,
-    refresh=show_card,
+    refresh=redraw_for_guest,
     allows_email_link=True,
 )
 def record_guest_rsvp(
@@ -119,7 +136,7 @@ def record_guest_rsvp(
         raise Refusal("rsvp-not-a-guest")
     guests.save_rsvp(request, meeting, invited, answer, version)
     if not guest:
-        return _confirm_rsvp(request, meeting, invited.name, answer)
+        return redraw_for_guest(request, meeting, guest).with_toast(Text("rsvp-saved"))
     entered = Text.of("rsvp-entered", name=invited.name, answer=GUEST_STATUS_LABELS[answer])
     return show_attendance(request, meeting).prepend(entered)
 
@@ -137,6 +154,7 @@ def list_own_invited_ids(request: Request, meeting: Meeting) -> list[int]:
     permission=Permission.REPRESENT,
     refresh=show_card,
     acting=Acting(among=list_own_invited_ids),
+    is_answer=True,
 )
 def check_in(request: Request, meeting: Meeting, mode: Presence, acting_for: ActingFor) -> Screen:
     services.check_is_open(request, meeting)
@@ -198,7 +216,15 @@ def check_in_all(request: Request, meeting: Meeting, who: Arrivals) -> Screen:
         guest_ids = [guest.person_id for guest in promised]
         services.set_guests_present(request, meeting, guest_ids, is_present=True)
     services.enter_all(request, meeting, arrived)
-    return _show_after_entry(request, meeting, seats)
+    if not request.is_in_chat:
+        return _show_after_entry(request, meeting, seats)
+    present = [seat for seat in list_seats(request, meeting) if seat.is_present]
+    toast = Text.of("attendance-marked", count=len(present), unnamed=len(_list_unnamed(present)))
+    return show_attendance(request, meeting).with_toast(toast)
+
+
+def _list_unnamed(present: Sequence[Seat]) -> list[str]:
+    return [seat.name for seat in present if not (seat.attendee_id or seat.attendee_name)]
 
 
 def default_ticks(request: Request, meeting: Meeting) -> Answers:
@@ -248,7 +274,7 @@ def _show_after_entry(request: Request, meeting: Meeting, seats_before: Sequence
     if rules.is_correction(meeting, seats_before):
         return show_attendance(request, meeting).prepend(Text("attendance-saved"))
     present = [seat for seat in list_seats(request, meeting) if seat.is_present]
-    unnamed = [seat.name for seat in present if not (seat.attendee_id or seat.attendee_name)]
+    unnamed = _list_unnamed(present)
     lines = [Text.of("attendance-entered", count=len(present))]
     if unnamed:
         names = ", ".join(unnamed[:MAX_UNNAMED_LISTED])
@@ -270,7 +296,7 @@ def show_seat(request: Request, meeting: Meeting, invitee: int) -> Screen:
         return views.seat_screen(request, meeting, get_seat(request, meeting, invitee))
     invited = _list_enterable_guests(request, meeting)
     return views.seat_picker_screen(
-        meeting, list_seats(request, meeting), invited, is_filtered=False
+        request, meeting, list_seats(request, meeting), invited, is_filtered=False
     )
 
 
@@ -292,7 +318,7 @@ def find_seat(request: Request, target: callbacks.ShowSeat, message: FreeMessage
     if len(matches) == 1 and not invited:
         return show_seat(request, meeting, matches[0].organisation_id)
     return views.seat_picker_screen(
-        meeting, matches[:MAX_MATCHES], invited[:MAX_MATCHES], is_filtered=True
+        request, meeting, matches[:MAX_MATCHES], invited[:MAX_MATCHES], is_filtered=True
     )
 
 
@@ -302,7 +328,15 @@ def set_presence(request: Request, meeting: Meeting, invitee: int, presence: Pre
     seat = get_seat(request, meeting, invitee)
     services.enter_presence(request, meeting, seat, presence)
     receipt = Text.of("attendance-row", name=seat.name, status=PRESENCE_LABELS[presence])
-    return show_attendance(request, meeting).prepend(receipt)
+    attendee = None
+    if presence is not Presence.ABSENT:  # a chat's list has no room to say whom a mark records
+        attendee = name_expected(request, [seat]).get(invitee)
+    toast = Text.of(
+        "attendance-row",
+        name=shorten_line(seat.name, MAX_TOAST_NAME_CHARS),
+        status=joined(PRESENCE_LABELS[presence], attendee),
+    )
+    return show_attendance(request, meeting).prepend(NotInChat(receipt)).with_toast(toast)
 
 
 def list_people(request: Request, meeting: Meeting, invitee: int) -> Answers:

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from bot.features.assembly.models import Presence, Rsvp
-from bot.framework.screen import Text
+from bot.framework.screen import Button, Options, Text
 
 RSVP_LABELS = {
     Rsvp.COMING: Text("rsvp-coming"),
@@ -12,6 +14,14 @@ RSVP_LABELS = {
     Rsvp.NOT_COMING: Text("rsvp-not_coming"),
 }
 """An answer as the organisation gives it, such as "Cannot attend"."""
+
+RSVP_RECEIPTS = {
+    Rsvp.COMING: Text("rsvp-receipt-coming"),
+    Rsvp.ONLINE: Text("rsvp-receipt-online"),
+    Rsvp.COLLEAGUE: Text("rsvp-receipt-colleague"),
+    Rsvp.NOT_COMING: Text("rsvp-receipt-not_coming"),
+}
+"""An answer as a chat confirms it, such as "You are coming in person"."""
 
 RSVP_STATUS_LABELS = {
     Rsvp.COMING: Text("rsvp-is-coming"),
@@ -37,3 +47,10 @@ PRESENCE_LABELS = {
     Presence.ABSENT: Text("attendance-is-absent"),
 }
 """An organisation's attendance in a list, such as "Left early"."""
+
+
+def ask_for_rsvp(buttons: Sequence[Button], chosen: Rsvp | None) -> Options:
+    """Return the question, with the receipt of the answer in force."""
+    if chosen is None:
+        return Options(Text("rsvp-question"), buttons)
+    return Options(Text("rsvp-question"), buttons, Text("rsvp-may-change"), RSVP_RECEIPTS[chosen])

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.features.assembly.attendance.seats import Quorum
 from bot.features.assembly.models import Stage
-from bot.framework.screen import Figure, Figures, Mark, StatusTone, Text
+from bot.framework.screen import Figure, Figures, Mark, StatusTone, Text, Value
 
 _LABELS = {
     Stage.BEFORE: Text("attendance-promised"),
@@ -29,6 +29,31 @@ def quorum_sentence(quorum: Quorum) -> Text:
         eligible=quorum.eligible,
         verdict=_verdict(quorum),
     )
+
+
+def short_quorum_sentence(quorum: Quorum) -> Text:
+    """Return `quorum_sentence` in one line of a phone, for use in the hall."""
+    if quorum.stage is not Stage.RUNNING or not quorum.eligible:
+        return quorum_sentence(quorum)
+    if quorum.missing:
+        return Text.of(
+            "attendance-so-far", count=quorum.count, eligible=quorum.eligible, needed=quorum.needed
+        )
+    return Text.of("attendance-enough", count=quorum.count, eligible=quorum.eligible)
+
+
+def quorum_bar(quorum: Quorum, detail: Value) -> Figures | Text:
+    """Return the meter as a chat draws it, with the verdict and `detail` below."""
+    if reason := _explain_no_numbers(quorum):
+        return reason
+    phrase = Text.of(
+        "attendance-bar",
+        stage=quorum.stage.value,
+        count=quorum.count,
+        eligible=quorum.eligible,
+        verdict=_verdict(quorum),
+    )
+    return Figures([Figure(phrase, "", note=detail, done=quorum.count, total=quorum.eligible)])
 
 
 def quorum_figures(quorum: Quorum, *others: Figure) -> Figures | Text:

@@ -8,7 +8,12 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.attendance import guests, rules
-from bot.features.assembly.attendance.labels import PRESENCE_LABELS, RSVP_LABELS, RSVP_STATUS_LABELS
+from bot.features.assembly.attendance.labels import (
+    PRESENCE_LABELS,
+    RSVP_LABELS,
+    RSVP_STATUS_LABELS,
+    ask_for_rsvp,
+)
 from bot.features.assembly.attendance.quorum import quorum_sentence
 from bot.features.assembly.attendance.seats import (
     count_quorum,
@@ -21,6 +26,7 @@ from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, S
 from bot.features.assembly.operations.agenda import find_current
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.policies import runs_meeting
+from bot.features.assembly.views import name_meeting
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.request import Request
 from bot.framework.screen import (
@@ -32,7 +38,6 @@ from bot.framework.screen import (
     Choice,
     Heading,
     Icon,
-    Linkified,
     Meta,
     Options,
     Row,
@@ -79,7 +84,7 @@ _RSVP_COUNT_KEYS = {
 }
 
 
-def _count_rsvps(seats: Sequence[Seat]) -> Text | None:
+def count_rsvps(seats: Sequence[Seat]) -> Text | None:
     """Say how many gave each answer, leaving out those that nobody gave."""
     counts = Counter(seat.rsvp for seat in seats)
     parts = []
@@ -95,22 +100,7 @@ def rsvp_options(meeting: Meeting, chosen: Rsvp | None = None) -> Options:
     for answer in rules.list_answers(meeting):
         callback = callbacks.RecordRsvp(meeting.id, answer)
         buttons.append(Button(RSVP_LABELS[answer], callback, is_chosen=answer is chosen))
-    return Options(Text("rsvp-question"), buttons)
-
-
-def rsvp_receipt(meeting: Meeting, name: str, answer: Rsvp) -> Screen:
-    """Confirm an RSVP.
-
-    For "online" it repeats the meeting's link, because a late answer may have missed the reminder.
-    """
-    label = RSVP_LABELS[answer]
-    receipt = screen(
-        Text.of("rsvp-saved", name=name, answer=label, title=meeting.title, at=meeting.starts_at),
-        buttons=[Button(Text("meeting-open"), callbacks.ShowMeeting(meeting.id))],
-    )
-    if answer is Rsvp.ONLINE and meeting.link:
-        return receipt.append(Text.of("meeting-join", link=Linkified(meeting.link)))
-    return receipt
+    return ask_for_rsvp(buttons, chosen)
 
 
 def check_in_options(meeting: Meeting) -> Options:
@@ -183,11 +173,11 @@ def list_screen(request: Request, meeting: Meeting) -> Screen:
 
     meta = [Meta(Icon.PEOPLE, quorum_sentence(count_quorum(request, meeting)))]
     if is_runner and stage is Stage.BEFORE:
-        meta.append(Meta(Icon.MAIL, _count_rsvps(seats)))
+        meta.append(Meta(Icon.MAIL, count_rsvps(seats)))
     buttons = []
     sheet = None
     if is_runner and not meeting.cancel_reason:
-        sheet = Button(Text("sign-in-sheet"), GetGeneratedFile.of(meeting, SIGN_IN_SHEET))
+        sheet = sheet_button(meeting)
         buttons = [*_runner_buttons(request, meeting, seats), sheet]
     buttons.append(Button(Text("form-back"), callbacks.ShowMeeting(meeting.id)).as_back())
 
@@ -226,7 +216,9 @@ def _seat_table(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> Ta
 
     def to_row(invitee: Seat) -> Row:
         state: Value = _status(invitee, stage)
+        show_seat = None
         if is_editable:
+            show_seat = callbacks.ShowSeat(meeting.id, invitee.organisation_id)
             options = _entry_buttons(request, meeting, invitee)
             state = Choice(state, options + _attendee_buttons(request, meeting, invitee))
         elif not is_runner and _is_as_usual(invitee, stage):
@@ -240,7 +232,7 @@ def _seat_table(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> Ta
         if shows_rsvp and invitee.organisation_id in entered_ids:
             notes.append(Text("rsvp-is-entered"))
         avatar = Avatar(invitee.name, is_organisation=True)
-        return Row(invitee.name, [joined(*notes)], lead=avatar, status=state)
+        return Row(invitee.name, [joined(*notes)], lead=avatar, status=state, chat_link=show_seat)
 
     invitees = list(seats)
     if not is_runner:
@@ -282,18 +274,22 @@ def _attendance_buttons(request: Request, meeting: Meeting, seats: Sequence[Seat
 
     buttons = []
     if is_anybody_present and (are_promised_in or not is_first_entry) and not meeting.closed_at:
-        to_agenda = Button(Text("attendance-to-agenda"), show_current_item(request, meeting))
+        to_agenda = Button(Text("item-run"), show_current_item(request, meeting))
         buttons.append(to_agenda.as_primary())
     if seats and not _has_check_in_callout(meeting, seats):
-        buttons.append(_tick_off_button(meeting))
+        buttons.append(tick_off_button(meeting))
     if seats:
         buttons.append(Button(Text("attendance-correct"), callbacks.ShowSeat(meeting.id)))
     if not is_first_entry and not rules.is_correction(meeting, seats):
-        buttons += _check_in_all_buttons(meeting, seats)
+        buttons += check_in_all_buttons(meeting, seats)
     return buttons
 
 
-def _tick_off_button(meeting: Meeting) -> Button:
+def sheet_button(meeting: Meeting) -> Button:
+    return Button(Text("sign-in-sheet"), GetGeneratedFile.of(meeting, SIGN_IN_SHEET))
+
+
+def tick_off_button(meeting: Meeting) -> Button:
     return Button(Text("attendance-tick"), callbacks.TickAttendance(meeting.id))
 
 
@@ -306,14 +302,13 @@ def _check_in_all_callout(meeting: Meeting, seats: Sequence[Seat]) -> Callout | 
     """Offer to check many in at once, until staff have entered anybody."""
     if not _has_check_in_callout(meeting, seats):
         return None
-    buttons = [*_check_in_all_buttons(meeting, seats), _tick_off_button(meeting)]
-    # As options they lead the chat's keyboard, and never go under "More".
+    buttons = [*check_in_all_buttons(meeting, seats), tick_off_button(meeting)]
     buttons = [replace(button, kind=ButtonKind.OPTION) for button in buttons]
     hint = Text("attendance-all-hint")
     return Callout("active", Text("attendance-all-title"), text=hint, buttons=buttons)
 
 
-def _check_in_all_buttons(meeting: Meeting, seats: Sequence[Seat]) -> list[Button]:
+def check_in_all_buttons(meeting: Meeting, seats: Sequence[Seat]) -> list[Button]:
     """Return the buttons that would check somebody in, each with how many it would add."""
     groups = {
         callbacks.Arrivals.PROMISED: rules.filter_promised(seats),
@@ -343,7 +338,12 @@ def _back_to_list(meeting: Meeting) -> Button:
 
 
 def seat_picker_screen(
-    meeting: Meeting, seats: Sequence[Seat], invited: Sequence[Guest], *, is_filtered: bool
+    request: Request,
+    meeting: Meeting,
+    seats: Sequence[Seat],
+    invited: Sequence[Guest],
+    *,
+    is_filtered: bool,
 ) -> Screen:
     """Ask which organisation is meant.
 
@@ -360,7 +360,12 @@ def seat_picker_screen(
     source = None if is_filtered else show_picker
     return screen(
         Heading(Text("attendance-which"), summary=Text("attendance-which-hint")),
-        Table(seats, to_row, search=Text("attendance-search")),
+        Table(
+            seats,
+            to_row,
+            search=Text("attendance-search"),
+            in_chat=_seat_table(request, meeting, seats),
+        ),
         guests.entry_table(meeting, invited),
         buttons=[_back_to_list(meeting)],
         source=source,
@@ -377,7 +382,7 @@ def seat_screen(request: Request, meeting: Meeting, seat: Seat) -> Screen:
         seat.name,
         eyebrow=meeting.title,
         status=_status(seat, meeting.stage(request.now)),
-        meta=[Meta(Icon.PERSON, joined(attendee, seat.attendee_position))],
+        meta=[name_meeting(meeting), Meta(Icon.PERSON, joined(attendee, seat.attendee_position))],
         lead=Avatar(seat.name, is_organisation=True),
     )
     options = Options(Text("attendance-set-question"), _entry_buttons(request, meeting, seat))

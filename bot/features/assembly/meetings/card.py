@@ -28,58 +28,93 @@ from bot.framework.screen import (
     ButtonKind,
     Callout,
     Heading,
+    NotInChat,
     Options,
     Row,
     Screen,
+    Section,
     Table,
     Text,
     screen,
 )
 
+_EDIT_ROWS = {Stage.BEFORE: 2, Stage.RUNNING: 2, Stage.AFTER: 0}
+"""After the meeting no row is fixed: the buttons depend on the state of its minutes."""
+
 
 def meeting_card(request: Request, meeting: Meeting) -> Screen:
-    is_ahead = meeting.stage(request.now) is Stage.BEFORE
+    stage = meeting.stage(request.now)
+    is_ahead = stage is Stage.BEFORE
     lead = _leading_part(request, meeting)
-    agenda = agenda_section(meeting)
     attendees = None
     has_list = not meeting.cancel_reason and request.actor.link_subject is None
     if has_list and not attendance.is_entry_next_step(request, meeting):
         attendees = attendance.list_section(request, meeting)
     people = _people_blocks(request, meeting)
     downloads = None
-    has_calendar_button = is_ahead or bool(meeting.cancel_reason and meeting.called_at)
     if papers.is_on_card(request, meeting):
-        downloads = papers.download_table(request, meeting)
-    elif is_ahead and not meeting.cancel_reason:
-        downloads = papers.beside_calendar(request, meeting)
-        has_calendar_button = False
+        downloads = NotInChat(papers.download_table(request, meeting))
     if attendees and attendees.max_rows:
-        blocks: list[Block | None] = [agenda, Aside(downloads, attendees, *people)]
+        blocks: list[Block | None] = [Aside(downloads, attendees, *people)]
     else:
-        blocks = [agenda, Aside(downloads, *people), attendees]
+        blocks = [Aside(downloads, *people), attendees]
 
-    buttons: list[Button | None] = []
-    if has_calendar_button:
-        buttons.append(views.calendar_button(meeting))
-    if is_ahead:
-        buttons.append(_copy_button(request, meeting))
-        buttons.append(attendance.projector_button(request, meeting))
-    if not request.actor.is_organiser:
-        buttons.append(write_button(Topic.MEETING, meeting.id).as_fallback())
     record_card = card(
         request,
         meeting,
         *lead.blocks,
+        views.chat_fold(request, meeting),
+        agenda_section(meeting),
         *blocks,
         heading=views.card_heading(request, meeting),
-        buttons=buttons,
+        buttons=_list_other_buttons(request, meeting),
         has_file_table=False,
         has_progress=is_ahead,
+        has_own_turnout=True,
+        edit_row=_EDIT_ROWS[stage],
     )
-    # The sections are repeated, so that a chat has them ahead of the card's own buttons.
-    if attendees:
-        record_card = record_card.prepend_buttons(attendees.button)
-    return record_card.prepend_buttons(*lead.buttons, agenda.button)
+    record_card = record_card.prepend_buttons(
+        *lead.buttons, *_list_section_buttons(request, meeting, attendees)
+    )
+    if meeting.cancel_reason and request.is_in_chat:
+        return replace(record_card, blocks=tuple(views.list_cancelled_blocks(request, meeting)))
+    if is_ahead:
+        return papers.offer_in_chat(request, meeting, record_card)
+    return record_card
+
+
+def _list_section_buttons(
+    request: Request, meeting: Meeting, attendees: Section | None
+) -> list[Button]:
+    """Return the sections as a chat has them: ahead of the card's own buttons, and in their row."""
+    stage = meeting.stage(request.now)
+    if stage is Stage.BEFORE and not request.actor.is_organiser:
+        return views.invitation_buttons(meeting)
+    sections = [attendees]
+    if not (stage is Stage.RUNNING and runs_meeting(request, meeting)):
+        sections.append(agenda_section(meeting))
+    buttons = [section.button.chat_only() for section in sections if section]
+    if stage is Stage.AFTER:
+        return buttons
+    return [button.in_row(1) for button in buttons]
+
+
+def _list_other_buttons(request: Request, meeting: Meeting) -> list[Button | None]:
+    buttons: list[Button | None] = []
+    if meeting.cancel_reason and meeting.called_at:
+        buttons.append(views.calendar_button(meeting))
+    if papers.is_on_card(request, meeting):
+        # A chair who is no organiser has it in the invitation's row.
+        calendar = replace(views.calendar_button(meeting), is_in_chat=request.actor.is_organiser)
+        projector = attendance.projector_button(request, meeting)
+        buttons += [calendar, _copy_button(request, meeting), projector]
+    if not request.actor.is_organiser:
+        write = write_button(Topic.MEETING, meeting.id)
+        buttons.append(write.as_fallback().not_in_chat())
+        if meeting.cancel_reason:
+            write = write.in_row(1)
+        buttons.append(write.chat_only())
+    return buttons
 
 
 def _leading_part(request: Request, meeting: Meeting) -> Screen:
@@ -91,13 +126,16 @@ def _leading_part(request: Request, meeting: Meeting) -> Screen:
 
     stage = meeting.stage(request.now)
     own_answer = attendance.own_answer(request, meeting)
-    turnout = attendance.turnout(request, meeting)
+    turnout: Block = attendance.turnout(request, meeting)
     if stage is Stage.BEFORE:
-        return screen(covering_text(meeting), own_answer, turnout)
+        if not runs_meeting(request, meeting):
+            turnout = NotInChat(turnout)
+        return screen(NotInChat(covering_text(meeting)), own_answer, turnout)
 
     item_part = current_item_part(request, meeting)
     if stage is Stage.RUNNING:
-        buttons = [attendance.projector_button(request, meeting)]
+        projector = attendance.projector_button(request, meeting)
+        buttons = [projector and projector.in_row(1)]
         if runs_meeting(request, meeting):
             buttons.append(finish_button(meeting))
         part = screen(own_answer, *item_part.blocks, turnout, buttons=buttons)
@@ -108,16 +146,16 @@ def _leading_part(request: Request, meeting: Meeting) -> Screen:
 
     if attendance.is_entry_next_step(request, meeting):
         who_came = attendance.who_came_button(meeting).as_primary()
-        return _without_primary(part).prepend_buttons(who_came)
+        return _without_primary(part, row=int(stage is Stage.RUNNING)).prepend_buttons(who_came)
     return part
 
 
-def _without_primary(part: Screen) -> Screen:
+def _without_primary(part: Screen, *, row: int) -> Screen:
     """Return a part with its primary button made secondary, whether it is loose or in a callout."""
 
     def demote(button: Button) -> Button:
         if button.kind is ButtonKind.PRIMARY:
-            return replace(button, kind=ButtonKind.SECONDARY)
+            return replace(button, kind=ButtonKind.SECONDARY, row=row)
         return button
 
     blocks: list[Block] = []
@@ -131,16 +169,11 @@ def _without_primary(part: Screen) -> Screen:
 
 def _people_blocks(request: Request, meeting: Meeting) -> list[Block]:
     """Name the chair, the secretary and the guests. Only the form has addresses."""
-    rows = []
-    officers = (
-        (meeting.chair_id, Text("label-meeting_chair")),
-        (meeting.secretary_id, Text("label-meeting_secretary")),
-    )
-    for person_id, role in officers:
-        name = request.store.people.get(person_id).name if person_id else None
-        if name:
-            rows.append(Row(name, [role], lead=Avatar(name)))
-    blocks: list[Block] = [Table(rows, lambda row: row, caption=Text("meeting-officers"))]
+    officers = views.list_officers(request, meeting)
+    rows = [Row(name, [role], lead=Avatar(name)) for role, name in officers]
+    blocks: list[Block] = [
+        NotInChat(Table(rows, lambda row: row, caption=Text("meeting-officers")))
+    ]
 
     guests = request.store.meetings.list_guests(meeting.id)
     if guests:
@@ -157,6 +190,8 @@ def _copy_button(request: Request, meeting: Meeting) -> Button | None:
 
 def next_meeting_screen(request: Request, meeting: Meeting) -> Screen:
     """Summarise a meeting, with the buttons to RSVP or check in until one of them is chosen."""
+    if request.is_in_chat:  # the card is no longer than a summary there
+        return meeting_card(request, meeting)
     own_answer: Block | None = attendance.own_answer(request, meeting)
     if isinstance(own_answer, Options) and any(button.is_chosen for button in own_answer.buttons):
         own_answer = Text.of("as-is", text=own_answer.receipt)

@@ -97,12 +97,17 @@ MEETING = RecordType[Meeting](
         audience=services.audience,
         notice=views.notice,
         useful_until=lambda meeting: meeting.ends_at,
+        correction_news=services.word_correction,
         amend_correction=services.amend_correction,
         cancellation_notice=views.cancellation_notice,
         amend_recall=views.amend_recall,
         for_invited=views.for_guest,
     ),
-    responding=Responding(entry_button=attendance.entry_button, filing=replies.FILING),
+    responding=Responding(
+        entry_button=attendance.entry_button,
+        filing=replies.FILING,
+        list_answers=attendance.list_answers,
+    ),
     rescheduling=Rescheduling(list_scheduled_ids=services.list_future_ids),
     files=lambda meeting: meeting.files.split(),
     downloads={CALENDAR_DOWNLOAD: views.calendar_file, **papers.DOWNLOADS, **attendance.DOWNLOADS},
@@ -137,7 +142,7 @@ def show_agenda(request: Request, meeting: Meeting) -> Screen:
     downloads = None
     if not papers.is_on_card(request, meeting):
         downloads = papers.download_table(request, meeting)
-    return agenda_screen(request, meeting, downloads)
+    return papers.offer_in_chat(request, meeting, agenda_screen(request, meeting, downloads))
 
 
 @routes.page(callbacks.ShowNextMeeting, path="/meetings/next")

@@ -13,7 +13,7 @@ from bot.features.assembly.models import Body, Meeting, Rsvp, Stage
 from bot.features.assembly.views import meeting_status
 from bot.features.home.views import menu_button
 from bot.framework.callbacks import Callback
-from bot.framework.dates import clock_time, local_day, month_and_year
+from bot.framework.dates import clock_time, local_day, month_and_year, weekday_and_time
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
 from bot.framework.records import responses
@@ -144,9 +144,15 @@ def _table(
             return replace(row, group=month_and_year(day))
         return row
 
+    def to_chat_row(meeting: Meeting) -> Row:
+        when = Capitalised(weekday_and_time(request, meeting.starts_at).words)
+        detail = joined(when, bodies[meeting.body_id].name, statuses[meeting.id])
+        return Row(meeting.title, [detail], link=callbacks.ShowMeeting(meeting.id))
+
+    table = Table(meetings, to_row, in_chat=Table(meetings, to_chat_row))
     if is_long:
-        return Table(meetings, to_row, search=Text("meetings-search"))
-    return Table(meetings, to_row)
+        return replace(table, search=Text("meetings-search"))
+    return table
 
 
 def _details(request: Request, meeting: Meeting, body: Body) -> Text | None:

@@ -10,13 +10,21 @@ from functools import partial
 
 from bot.features.assembly.meetings.invitation import Invitation, is_still_ahead, load_invitation
 from bot.features.assembly.meetings.materials import Material, list_materials, name_in_archive
-from bot.features.assembly.meetings.views import calendar_button
 from bot.features.assembly.models import Meeting, Stage
 from bot.features.assembly.policies import runs_meeting
 from bot.framework.dates import local_day
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.request import Request
-from bot.framework.screen import Button, Icon, LazyFile, Row, Table, Text
+from bot.framework.screen import (
+    Button,
+    Icon,
+    LazyFile,
+    Row,
+    Screen,
+    Table,
+    Text,
+    Unfolded,
+)
 from bot.lib.archives import ZipArchive, file_name
 from bot.lib.refusal import Refusal
 
@@ -27,16 +35,12 @@ MAX_ARCHIVE_BYTES = 200 * 1024 * 1024
 
 
 def is_on_card(request: Request, meeting: Meeting) -> bool:
-    """Return whether the downloads are on the card, rather than beside the files of the agenda.
-
-    A page shows both. In a chat only the card of those who run the meeting has a row to spare,
-    until check-in opens. The others get `beside_calendar`.
-    """
+    """Return whether a page has the downloads on the card, rather than beside the agenda."""
     return runs_meeting(request, meeting) and meeting.stage(request.now) is Stage.BEFORE
 
 
 def download_table(request: Request, meeting: Meeting) -> Table[Row] | None:
-    """Return the downloads: two lines on a page, and one row of buttons in a chat."""
+    """Return the downloads as a page lists them."""
     if meeting.cancel_reason:
         return None
     materials = list_materials(request, meeting)
@@ -45,33 +49,23 @@ def download_table(request: Request, meeting: Meeting) -> Table[Row] | None:
     get_archive = GetGeneratedFile.of(meeting, ARCHIVE)
 
     rows = [Row(label, [Text("papers-in-word")], link=get_word_file, lead=Icon.FILE)]
-    chat_row = Row(Text.of("papers-word-only", paper=label), link=get_word_file)
     if materials:
         warning = _warn_of_missing(materials)
         size = Text.of("papers-archive-size", paper=label, count=len(materials))
         rows.append(Row(Text("papers-all"), [size, warning], link=get_archive, lead=Icon.FILE))
-        buttons = [Button(label, get_word_file), Button(Text("papers-all-short"), get_archive)]
-        words = Text.of("papers-chat", paper=label)
-        chat_row = Row(words, [warning], buttons=buttons)
-    in_chat = Table([chat_row], lambda row: row)
-    return Table(rows, lambda row: row, caption=Text("papers"), in_chat=in_chat)
+    return Table(rows, lambda row: row, caption=Text("papers"))
 
 
-def beside_calendar(request: Request, meeting: Meeting) -> Table[Row]:
-    """Return one row of a chat's buttons: the fullest download, and the calendar file.
-
-    A page shows nothing for it, because its agenda has both.
-    """
+def offer_in_chat(request: Request, meeting: Meeting, screen: Screen) -> Screen:
+    """Add the downloads as a chat's buttons, and say if the archive will lack anything."""
+    if meeting.cancel_reason or not request.is_in_chat:
+        return screen
+    label = Text.of("papers-word-only", paper=_name_word_file(request, meeting))
+    buttons = [Button(label, GetGeneratedFile.of(meeting, INVITATION))]
     materials = list_materials(request, meeting)
-    label = _name_word_file(request, meeting)
-    words = Text.of("papers-word-only", paper=label)
-    download = Button(label, GetGeneratedFile.of(meeting, INVITATION))
     if materials:
-        words = Text.of("papers-archive-size", paper=label, count=len(materials))
-        download = Button(Text("papers-all-short"), GetGeneratedFile.of(meeting, ARCHIVE))
-    buttons = [download, calendar_button(meeting)]
-    chat_row = Row(words, [_warn_of_missing(materials)], buttons=buttons)
-    return Table([], lambda row: row, in_chat=Table([chat_row], lambda row: row))
+        buttons.append(Button(Text("papers-all-short"), GetGeneratedFile.of(meeting, ARCHIVE)))
+    return screen.append(Unfolded(_warn_of_missing(materials))).append_buttons(*buttons)
 
 
 def _name_word_file(request: Request, meeting: Meeting) -> Text:

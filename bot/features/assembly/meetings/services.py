@@ -13,7 +13,8 @@ from bot.features.assembly.agenda import rules as item_rules
 from bot.features.assembly.agenda import services as item_services
 from bot.features.assembly.agenda.parser import decode_agenda
 from bot.features.assembly.attendance.guests import guest_options
-from bot.features.assembly.attendance.rules import filter_promised
+from bot.features.assembly.attendance.rules import PROMISES
+from bot.features.assembly.attendance.views import rsvp_options
 from bot.features.assembly.meetings import forms, rules, views
 from bot.features.assembly.meetings.agenda_question import AGENDA
 from bot.features.assembly.meetings.rules import GuestLine
@@ -26,9 +27,9 @@ from bot.features.roadmap.template import follow_moved_meeting
 from bot.framework.forms.engine import Answers
 from bot.framework.messages import MessageKind
 from bot.framework.records import copies, editing, responses
-from bot.framework.records.models import Action, Audience, Change, Subject
+from bot.framework.records.models import Action, Addressee, Audience, Change, Subject
 from bot.framework.request import Context, JobContext, Notification, Request
-from bot.framework.screen import Screen
+from bot.framework.screen import ChatOnly, Screen, Text
 from bot.lib.refusal import Refusal
 
 REMIND_JOB = "remind of meeting"
@@ -143,6 +144,24 @@ def save_edit(request: Request, old: Meeting, answers: Answers) -> None:
     _save(request, meeting, answers, old=old)
 
 
+def _find_old_start(meeting: Meeting, changes: Sequence[Change]) -> datetime | None:
+    """Return the start that people were last told, if nothing but the time has changed."""
+    old_values = {change.field: change.old_value for change in reversed(changes)}
+    old_value = old_values.get(forms.START)
+    if not old_value or old_values.keys() - {forms.START, forms.END}:
+        return None
+    old_start = datetime.fromisoformat(old_value)
+    if old_start == meeting.starts_at:
+        return None
+    return old_start
+
+
+def word_correction(context: Context, meeting: Meeting, changes: Sequence[Change]) -> Text | None:
+    if _find_old_start(meeting, changes):
+        return views.moved_news(context, meeting)
+    return None
+
+
 def amend_correction(
     context: Context, meeting: Meeting, changes: Sequence[Change], message: Screen
 ) -> Screen:
@@ -150,6 +169,8 @@ def amend_correction(
 
     They are dropped only now, so that a date that is mistyped and mended at once loses none.
     """
+    if told_start := _find_old_start(meeting, changes):
+        message = views.with_old_start(context, meeting, message, told_start)
     if meeting.starts_at <= context.now:
         return message
 
@@ -418,21 +439,9 @@ def remind_those_coming(job: JobContext) -> None:
     meeting = find(job, int(job.key))
     if meeting is None or not _is_ahead(job, meeting):
         return
-    seats = list_seats(job, meeting)
-    coming_ids = [seat.organisation_id for seat in filter_promised(seats)]
-    guests = job.store.meetings.list_guests(meeting.id)
-    guest_ids = [guest.person_id for guest in guests if guest.rsvp is not Rsvp.NOT_COMING]
-    silent_ids = copies.list_invited_ids(job, meeting, copies.list_guest_ids(job, meeting))
-    silent_ids -= {guest.person_id for guest in guests if guest.rsvp}
-
-    reminder = views.reminder(job, meeting)
-    reminder_with_question = reminder.append(guest_options(meeting))
     key = _local_day(job, meeting).isoformat()
     notifications = []
-    for addressee in job.store.copies.list_addressees(Audience(coming_ids, guest_ids)):
-        message = reminder
-        if addressee.person_id in silent_ids:
-            message = reminder_with_question
+    for addressee, message in _build_reminders(job, meeting).items():
         notifications.append(
             Notification(
                 addressee,
@@ -444,6 +453,36 @@ def remind_those_coming(job: JobContext) -> None:
             )
         )
     job.notify_each(notifications)
+
+
+def _build_reminders(context: Context, meeting: Meeting) -> dict[Addressee, Screen]:
+    """Return each person's reminder, with their answer. Whoever gave several sees none of them."""
+    reminder = views.reminder(context, meeting)
+    list_addressees = context.store.copies.list_addressees
+    seats = list_seats(context, meeting)
+    reminders: dict[Addressee, Screen] = {}
+    for answer in sorted(PROMISES):
+        answered = reminder.append(ChatOnly(rsvp_options(meeting, answer)))
+        ids = [seat.organisation_id for seat in seats if seat.rsvp is answer]
+        for addressee in list_addressees(Audience(ids)):
+            if addressee in reminders:
+                reminders[addressee] = reminder.append(ChatOnly(rsvp_options(meeting)))
+            else:
+                reminders[addressee] = answered
+
+    guests = context.store.meetings.list_guests(meeting.id)
+    answers = {guest.person_id: guest.rsvp for guest in guests if guest.rsvp is not Rsvp.NOT_COMING}
+    invited_ids = copies.list_invited_ids(context, meeting, copies.list_guest_ids(context, meeting))
+    for addressee in list_addressees(Audience(person_ids=list(answers))):
+        if addressee.person_id not in invited_ids:  # their organisation answers for them
+            reminders.setdefault(addressee, reminder)
+        elif given := answers[addressee.person_id]:
+            reminders[addressee] = reminder.append(ChatOnly(guest_options(meeting, given)))
+        else:  # an email asks too
+            reminders[addressee] = replace(
+                reminder, blocks=(*reminder.blocks, guest_options(meeting))
+            )
+    return reminders
 
 
 def close_overrun(job: JobContext) -> None:

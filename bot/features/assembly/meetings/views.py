@@ -5,16 +5,20 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
+from html import escape
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.agenda.overview import agenda_section
 from bot.features.assembly.agenda.parser import format_agenda
 from bot.features.assembly.attendance.guests import guest_options
 from bot.features.assembly.attendance.views import rsvp_options
 from bot.features.assembly.meetings import rules
-from bot.features.assembly.meetings.agenda_question import describe_line
 from bot.features.assembly.models import AgendaItem, Meeting, Stage
 from bot.features.assembly.views import body_name, covering_text, meeting_status
+from bot.features.inbox.callbacks import Topic
+from bot.features.inbox.views import write_button
 from bot.framework.dates import (
+    by_time,
     clock_time,
     due_time,
     local_day,
@@ -26,21 +30,30 @@ from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
+    Block,
     Button,
     Capitalised,
+    ChatOnly,
     Deadline,
     Facts,
+    Folded,
     Heading,
     Hours,
     Icon,
     Linkified,
+    Marker,
+    Markup,
     Meta,
+    NotInChat,
+    Quoted,
     Row,
     Screen,
     Table,
     Text,
     TextFile,
+    Unfolded,
     Value,
+    by_channel,
     joined,
     lines,
     screen,
@@ -79,14 +92,27 @@ def _is_of_one_day(context: Context, meeting: Meeting) -> bool:
     return local_day(context, meeting.starts_at) == local_day(context, meeting.ends_at)
 
 
-def _plan_meta(meeting: Meeting, when: Value) -> list[Meta]:
-    meta = [Meta(Icon.CLOCK, Text.of("meeting-time", when=Capitalised(when)), Text("email-when"))]
+def _list_place_meta(context: Context, meeting: Meeting) -> list[Meta]:
+    """Return the place and the link and, for a chat, which has no eyebrow, the body."""
+    meta = []
+    if body := _name_other_body(context, meeting):
+        meta.append(Meta(Icon.BODY, by_channel(chat=body)))
     if meeting.place:
         meta.append(Meta(Icon.PLACE, Linkified(meeting.place), Text("email-where")))
     if meeting.link:
-        join = Text.of("meeting-join", link=Linkified(meeting.link))
+        address = escape(meeting.link.removeprefix("https://"))
+        short_link = Markup(f'<a href="{escape(meeting.link)}">{address}</a>')
+        join = by_channel(
+            chat=Text.of("meeting-online-at", link=short_link),
+            elsewhere=Text.of("meeting-join", link=Linkified(meeting.link)),
+        )
         meta.append(Meta(Icon.VIDEO, join, Text("meeting-format-online")))
     return meta
+
+
+def _time_meta(when: Value, *, in_chat: Value) -> Meta:
+    in_bold = Text.of("meeting-time", when=Capitalised(when))
+    return Meta(Icon.CLOCK, by_channel(chat=in_chat, elsewhere=in_bold), Text("email-when"))
 
 
 def _name_other_body(context: Context, meeting: Meeting) -> str | Text | None:
@@ -109,10 +135,11 @@ def _describe_format(meeting: Meeting) -> Text | None:
 
 def _list_card_meta(context: Context, meeting: Meeting) -> list[Meta]:
     """Return the plan. Once the meeting is over, its hours and its link would only mislead."""
-    if meeting.cancel_reason or meeting.stage(context.now) is not Stage.AFTER:
-        return _plan_meta(meeting, short_period(context, meeting))
-    day = weekday_and_day(context, local_day(context, meeting.held_at))
-    return _plan_meta(replace(meeting, link=""), day)
+    when: Value = short_period(context, meeting)
+    if not meeting.cancel_reason and meeting.stage(context.now) is Stage.AFTER:
+        when = weekday_and_day(context, local_day(context, meeting.held_at))
+        meeting = replace(meeting, link="")
+    return [_time_meta(when, in_chat=Capitalised(when)), *_list_place_meta(context, meeting)]
 
 
 def card_heading(context: Context, meeting: Meeting) -> Heading:
@@ -125,9 +152,53 @@ def card_heading(context: Context, meeting: Meeting) -> Heading:
     )
 
 
-def _message_heading(context: Context, meeting: Meeting, title: Text) -> Heading:
-    meta = _plan_meta(meeting, period(context, meeting))
-    return Heading(title, eyebrow=_name_other_body(context, meeting), meta=meta)
+def _message_heading(context: Context, meeting: Meeting, *, time_in_chat: Value) -> Heading:
+    when = _time_meta(period(context, meeting), in_chat=time_in_chat)
+    meta = [when, *_list_place_meta(context, meeting)]
+    return Heading(meeting.title, eyebrow=_name_other_body(context, meeting), meta=meta)
+
+
+def _word_start(context: Context, meeting: Meeting, key: str) -> Deadline:
+    """Return the start as a part of a sentence, such as "on Friday 19 March at 10:00"."""
+    day = local_day(context, meeting.starts_at)
+    words = Text.of(
+        key,
+        weekday=day.isoweekday(),
+        day=short_day(context, day),
+        time=clock_time(context, meeting.starts_at),
+    )
+    return Deadline(meeting.starts_at, words)
+
+
+def list_officers(context: Context, meeting: Meeting) -> list[tuple[Text, str]]:
+    """Return the role and the name of the chair and of the secretary, as far as they are known."""
+    officers = []
+    for person_id, role in (
+        (meeting.chair_id, Text("label-meeting_chair")),
+        (meeting.secretary_id, Text("label-meeting_secretary")),
+    ):
+        if person_id and (name := context.store.people.get(person_id).name):
+            officers.append((role, name))
+    return officers
+
+
+def chat_fold(context: Context, meeting: Meeting) -> ChatOnly:
+    """Return the agenda, the covering text and the officers, as a chat folds them."""
+    officers = list_officers(context, meeting)
+    items = context.store.agenda.list_for(meeting.id)
+    agenda = lines(Text.of("meeting-agenda-count", count=len(items)), *_list_entries(items))
+    return ChatOnly(Folded(agenda, covering_text(meeting), Facts(officers)))
+
+
+def invitation_buttons(meeting: Meeting) -> list[Button]:
+    """Return the row under the answers in a chat, which the notice and the card share."""
+    buttons = [calendar_button(meeting), agenda_section(meeting).button]
+    return [button.in_row(1).chat_only() for button in buttons]
+
+
+def _notice_buttons(meeting: Meeting) -> tuple[Button, ...]:
+    in_email = (calendar_button(meeting).not_in_chat(), open_button(meeting).not_in_chat())
+    return (*invitation_buttons(meeting), *in_email)
 
 
 def open_button(meeting: Meeting) -> Button:
@@ -143,21 +214,23 @@ def calendar_button(meeting: Meeting) -> Button:
 def notice(context: Context, meeting: Meeting) -> Screen:
     day = short_day(context, local_day(context, meeting.starts_at))
     title = Text.of("meeting-notice-title", day=day, title=meeting.title)
-    heading = _message_heading(context, meeting, title)
+    when = Capitalised(short_period(context, meeting))
+    heading = _message_heading(context, meeting, time_in_chat=when)
     kind = joined(Text("email-kind-invitation"), heading.eyebrow)
     opening = covering_text(meeting) or Text("meeting-covering-text")
     agenda = context.store.agenda.list_for(meeting.id)
     message = screen(
         heading,
-        opening,
-        Heading(Text("label-meeting_agenda")),
-        _agenda_text(agenda),
+        chat_fold(context, meeting),
+        NotInChat(opening, Heading(Text("label-meeting_agenda")), lines(*_list_entries(agenda))),
         rsvp_options(meeting),
-        buttons=[calendar_button(meeting), open_button(meeting)],
+        buttons=_notice_buttons(meeting),
     )
     meta = list(heading.meta)
     if due_at := find_rsvp_deadline(context, meeting):
         meta.append(Meta(Icon.CALENDAR, due_time(context, due_at), Text("email-answer-by")))
+        note = by_channel(chat=Text.of("rsvp-by", by=by_time(due_at)))
+        message = message.amend_options(note=note)
     return message.reworded_for_email(
         Heading(meeting.title, eyebrow=kind, meta=meta),
         opening,
@@ -186,26 +259,47 @@ def _agenda_row(item: AgendaItem) -> Row:
     return Row(item.title, [joined(*details)])
 
 
-def _agenda_text(items: Sequence[AgendaItem]) -> Text:
+def _list_entries(items: Sequence[AgendaItem]) -> list[Text]:
     entries = []
     length = 0
-    for item, line in zip(items, rules.to_lines(items), strict=True):
+    for item in items:
         length += len(item.title) + len(item.speaker or "")
         if length > MAX_NOTICE_AGENDA_CHARS:
             break
-        entries.append(describe_line(item.number, line, is_late=item.is_late))
+        entry = Text.of(
+            "meeting-agenda-line",
+            number=item.number,
+            title=" — ".join(filter(None, [item.title, item.speaker])),
+            speaker="",
+            minutes=item.duration_minutes or 0,
+            is_late=int(item.is_late),
+        )
+        entries.append(entry)
     omitted_count = len(items) - len(entries)
     if omitted_count:
         entries.append(Text.of("meeting-agenda-more", count=omitted_count))
-    return lines(*entries)
+    return entries
+
+
+def moved_news(context: Context, meeting: Meeting) -> Text:
+    return Text.of("meeting-moved", to=_word_start(context, meeting, "meeting-to-time"))
+
+
+def with_old_start(
+    context: Context, meeting: Meeting, message: Screen, old_start: datetime
+) -> Screen:
+    """Put the old time in place of the new one, which the first line of a chat message has."""
+    was = Text.of("meeting-was-at", when=weekday_and_time(context, old_start).words)
+    return message.amend_heading(meta=_message_heading(context, meeting, time_in_chat=was).meta)
 
 
 def amend_correction(meeting: Meeting, message: Screen, *, asks_again: bool) -> Screen:
     """Add the ways to answer anew and to correct one's calendar."""
-    message = replace(message, buttons=(calendar_button(meeting), open_button(meeting)))
+    message = replace(message, buttons=_notice_buttons(meeting))
     if asks_again:
         return message.amend_options(note=Text("meeting-asked-again"))
-    return message.amend_options(prompt=Text("rsvp-question-again"))
+    prompt = by_channel(chat=Text("rsvp-question"), elsewhere=Text("rsvp-question-again"))
+    return message.amend_options(prompt=prompt, note=by_channel(chat=Text("rsvp-if-changed")))
 
 
 def for_guest(meeting: Meeting, message: Screen) -> Screen:
@@ -214,25 +308,34 @@ def for_guest(meeting: Meeting, message: Screen) -> Screen:
 
 
 def reminder(context: Context, meeting: Meeting) -> Screen:
-    title = Text.of("reminder-title", title=meeting.title)
-    heading = _message_heading(context, meeting, title)
-    message = screen(heading, Text("meeting-reminder"), buttons=[open_button(meeting)])
-    kind = joined(Text("email-kind-reminder"), heading.eyebrow)
-    email_heading = replace(heading, text=meeting.title, eyebrow=kind)
-    return replace(message, email_subject=title, email_heading=email_heading)
-
-
-def cancellation_notice(meeting: Meeting) -> Screen:
-    heading = Heading(Text.of("meeting-cancelled-title", title=meeting.title))
-    message = screen(
-        heading,
-        Text.of("meeting-was-planned", at=meeting.starts_at),
-        Text.of("record-reason", reason=meeting.cancel_reason),
-        Text("meeting-cancelled-advice"),
-        buttons=[calendar_button(meeting)],
+    """Return the reminder of the day before, still without the reader's answer."""
+    news = Text.of("meeting-see-you", on=_word_start(context, meeting, "meeting-on-time"))
+    heading = _message_heading(context, meeting, time_in_chat=None)
+    buttons = [*invitation_buttons(meeting), open_button(meeting).not_in_chat()]
+    message = screen(news, heading, chat_fold(context, meeting), buttons=buttons)
+    return message.marked(Marker.MEETING).reworded_for_email(
+        replace(heading, eyebrow=joined(Text("email-kind-reminder"), heading.eyebrow)),
+        Text("meeting-reminder"),
+        subject=Text.of("reminder-title", title=meeting.title),
     )
-    return message.reworded_for_email(
-        heading,
+
+
+def list_cancelled_blocks(context: Context, meeting: Meeting) -> list[Block]:
+    """Return all that a chat says of a cancelled meeting, in its notice and on its card."""
+    day = short_day(context, local_day(context, meeting.starts_at))
+    return [
+        Text.of("meeting-cancelled-news", day=day),
+        Heading(meeting.title),
+        Unfolded(Quoted(lines(meeting.cancel_reason))),
+    ]
+
+
+def cancellation_notice(context: Context, meeting: Meeting) -> Screen:
+    write = write_button(Topic.MEETING, meeting.id).chat_only()
+    buttons = [write, calendar_button(meeting).not_in_chat()]
+    message = screen(*list_cancelled_blocks(context, meeting), buttons=buttons)
+    return message.marked(Marker.MEETING).reworded_for_email(
+        Heading(Text.of("meeting-cancelled-title", title=meeting.title)),
         Text("email-meeting-cancelled"),
         Facts({"email-was-planned": meeting.starts_at, "email-reason": meeting.cancel_reason}),
         Text("meeting-cancelled-advice"),

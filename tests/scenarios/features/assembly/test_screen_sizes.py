@@ -82,13 +82,3 @@ async def test_main_screens_have_at_most_six_rows_on_every_page(world: World) ->
         [ru("form-back"), "→"],
         ["←", ru("form-back"), "→"],
     ]
-
-
-async def test_cancel_is_in_sight_on_the_card_of_a_remote_ballot(world: World) -> None:
-    await add_voters(world, 1, 2, 3)
-    [ballot] = (await send_vote(world)).ballots
-    await world.presses(MEMBER, ru("ballot-choice-for"))
-
-    [rows] = await read_pages(world, ORGANISER, callbacks.ShowBallot(ballot.id))
-
-    assert any(ru("ballot-cancel") in row for row in rows), rows

@@ -10,7 +10,7 @@ from httpx import URL
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import AGAINST, Ballot, BallotKind, Meeting, Procedure, Verdict
 from bot.features.assembly.operations.meetings import close_meeting
-from tests.support.labels import ru, ru_prefix
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.agenda import adopt_unanimously, move, open_hands, open_item
@@ -28,13 +28,7 @@ MEMBER = VOTER_BASE + 1
 NAMES = {number: participant(number).short_name for number in NUMBERS}
 FIRST, SECOND = sorted(PRESENT, key=NAMES.__getitem__)[:2]
 LAST = max(PRESENT, key=NAMES.__getitem__)
-"""On the second page of the chat's table."""
-UNTICK_AGAINST = ru("hall-untick", mark=ru("ballot-choice-against"))
-
-
-def row_label(label: str, number: int) -> str:
-    """Return the label of a button in an organisation's row, as the chat shows it."""
-    return f"{label}: {NAMES[number]}"
+MARK_HANDS = ru("hall-mark-hands")
 
 
 @pytest.fixture
@@ -94,7 +88,8 @@ async def test_a_show_of_hands_with_one_against_sends_nothing(world, meeting):
     await move(world, "Ввести взносы")
     await world.presses(
         ORGANISER,
-        row_label(ru("ballot-choice-against"), FIRST),
+        MARK_HANDS,
+        NAMES[FIRST],
         ru("hall-others-for", count=5),
     )
     assert await read_votes(world) == all_for() | {FIRST: AGAINST}
@@ -149,14 +144,14 @@ async def test_without_a_quorum_the_wording_is_kept_and_nothing_is_unanimous(wor
     await open_item(world, small)
     assert "Кворума нет" in await move(world, "Ввести взносы")
     assert ru("hall-unanimously") not in world.labels(ORGANISER)
-    assert "Ввести взносы" in await world.presses(ORGANISER, ru("hall-to-item"))
+    assert "Ввести взносы" in await world.presses(ORGANISER, ru("form-back"))
 
 
 async def test_a_vote_recorded_after_the_meeting_sends_nothing(world, meeting):
     await as_organiser(world, lambda request: close_meeting(request, meeting))
     before = count_messages(world)
     await move(world, "Ввести взносы")
-    await world.presses(ORGANISER, ru("hall-vote"), ru("hall-others-for", count=6))
+    await world.presses(ORGANISER, MARK_HANDS, ru("hall-others-for", count=6))
     assert await read_votes(world) == all_for()
     assert count_messages(world) == before
 
@@ -164,18 +159,18 @@ async def test_a_vote_recorded_after_the_meeting_sends_nothing(world, meeting):
 @pytest.mark.parametrize(
     ("steps", "changes"),
     [
-        ([row_label(UNTICK_AGAINST, FIRST)], {}),
+        ([NAMES[FIRST]], {}),
         (
-            [row_label(UNTICK_AGAINST, FIRST), row_label(ru("ballot-choice-against"), SECOND)],
+            [NAMES[FIRST], NAMES[SECOND]],
             {SECOND: AGAINST},
         ),
-        ([ru("ballot-choice-for"), row_label(ru("ballot-choice-for"), FIRST)], {}),
+        ([ru("ballot-choice-for"), NAMES[FIRST]], {}),
         (
-            [ru("ballot-choice-abstain"), row_label(ru("ballot-choice-abstain"), FIRST)],
+            [ru("hall-abstaining"), NAMES[FIRST]],
             {FIRST: "abstain"},
         ),
-        ([ru("hall-absent"), row_label(ru("hall-absent"), FIRST)], {FIRST: None}),
-        ([None, row_label(ru("ballot-choice-against"), LAST)], {FIRST: AGAINST, LAST: AGAINST}),
+        ([ru("hall-absent"), NAMES[FIRST]], {FIRST: None}),
+        ([None, ru("hall-segment-against")], {FIRST: AGAINST, LAST: AGAINST}),
         ([None, ru("hall-absent")], {FIRST: AGAINST, LAST: None}),
     ],
 )
@@ -183,7 +178,8 @@ async def test_a_mis_ticked_hand_is_corrected_in_three_actions(world, meeting, s
     await move(world, "Ввести взносы")
     await world.presses(
         ORGANISER,
-        row_label(ru("ballot-choice-against"), FIRST),
+        MARK_HANDS,
+        NAMES[FIRST],
         ru("hall-others-for", count=5),
     )
     await send_callback(world, ORGANISER, callbacks.ShowBallot(1))
@@ -235,9 +231,7 @@ async def test_an_amendment_is_only_minuted_and_its_motion_stays_under_the_item(
     await world.presses(ORGANISER, ru("hall-amend"))
     assert "только в протокол" in await world.says(ORGANISER, "Снизить взнос вдвое")
     assert ru("hall-amend") not in world.labels(ORGANISER)
-    assert "только в протокол" in await world.presses(
-        ORGANISER, row_label(ru("ballot-choice-against"), FIRST)
-    )
+    assert "только в протокол" in await world.presses(ORGANISER, MARK_HANDS, NAMES[FIRST])
     counted = await world.presses(ORGANISER, ru("hall-others-for", count=5))
     assert "вдвое (поправка или порядок ведения) — Предложение принято" in counted
     assert "Решение принято" not in counted
@@ -253,7 +247,7 @@ async def test_an_amendment_is_only_minuted_and_its_motion_stays_under_the_item(
 
 async def test_a_ballot_left_open_is_shown_under_a_later_item(world, meeting):
     await move(world, "Ввести взносы")
-    await world.presses(ORGANISER, ru("hall-vote"), ru("hall-to-item"))
+    await world.presses(ORGANISER, ru("hall-vote"), ru("form-back"))
     assert "Ещё не закрыто" in await world.presses(ORGANISER, ru("item-next"))
     await world.presses(ORGANISER, "Ввести взносы")
     await world.presses_keys(ORGANISER, "ballot-hold", "hall-close")
@@ -283,7 +277,7 @@ async def test_several_seats_are_filled_by_hands_candidate_by_candidate(world, m
     )
     await open_hands(world, ballot)
     await world.presses(
-        ORGANISER, ru("hall-others", count=6, choice="Орлова"), "Петров", "Петров: ", "Ким"
+        ORGANISER, ru("hall-others", count=6, choice="Орлова"), "Петров", NAMES[FIRST], "Ким"
     )
     await world.presses(ORGANISER, ru("hall-others", count=5, choice="Ким"), ru("hall-close"))
     assert await read_votes(world) == dict.fromkeys(PRESENT, "AB") | {FIRST: "AC"}
@@ -294,13 +288,13 @@ async def test_a_mistyped_ballot_is_cancelled_from_its_item(world, meeting):
     await move(world, "Взнос 500 000")
     await world.presses(ORGANISER, ru("hall-vote"))
     await world.presses(MEMBER, ru("ballot-choice-for"))
-    await world.presses(ORGANISER, ru("hall-to-item"), "Взнос 500 000")
+    await world.presses(ORGANISER, ru("form-back"), "Взнос 500 000")
     await world.presses_keys(ORGANISER, "ballot-cancel")
     await world.says(ORGANISER, "Опечатка в сумме")
     await world.presses_keys(ORGANISER, "ballot-cancel-yes")
     assert (await assembly.load_ballot(world, 1)).cancel_reason == "Опечатка в сумме"
     await open_item(world, meeting)
-    assert world.labels(ORGANISER)[0] == ru("item-next")
+    assert world.labels(ORGANISER)[1] == ru("item-next")
 
 
 async def test_an_election_closed_after_one_vote_waits_for_a_signature(world, meeting):
@@ -323,7 +317,7 @@ async def test_a_secret_election_has_no_hands_and_closed_early_decides_nothing(w
     )
     await assembly.cast_vote(world, ballot, MEMBER, "A")
     await send_callback(world, ORGANISER, callbacks.EnterHand(1, 2, 1, "A"))
-    assert world.labels(ORGANISER) == [ru("hall-close"), ru("hall-to-item")]
+    assert world.labels(ORGANISER) == [ru("hall-close"), ru("form-back")]
     warning = await world.presses(ORGANISER, ru("hall-close"))
     assert warning.startswith(ballot.question)
     assert "голосование не состоится" in warning
@@ -394,31 +388,41 @@ async def test_the_pages_figures_do_not_show_a_pressed_vote(world, meeting):
     assert await page.reloads() == shown
 
 
-async def test_no_screen_has_more_than_six_rows_apart_from_the_choices(world, meeting):
-    choices = (
-        ru("hall-unanimously"),
-        ru("hall-amend"),
-        ru_prefix("hall-others", "count", "choice"),
-        "✓",
-        ru("ballot-choice-abstain"),
-        ru("ballot-choice-for"),
-        ru("hall-absent"),
-    )
-
-    def count_rows() -> int:
-        rows = world.messages(ORGANISER)[-1]["buttons"]
-        return sum(not row[0]["text"].startswith(choices) for row in rows)
-
+async def test_marks_move_no_row_and_one_who_was_away_is_not_filled_in(world, meeting):
     await move(world, "Ввести взносы")
-    for label in (
-        ru("hall-vote"),
-        ru("hall-others-for", count=6),
-        "Ввести взносы",
-        ru("ballot-correct-count"),
-        ru("hall-to-item"),
-    ):
-        assert count_rows() <= 6
-        await world.presses(ORGANISER, label)
+    await world.presses(ORGANISER, MARK_HANDS)
+    keyboard = world.keyboard(ORGANISER)
+    shown = await world.presses(ORGANISER, NAMES[FIRST])
+    assert f"1. {NAMES[FIRST]} — против" in shown
+    assert NAMES[7] not in shown
+    assert list(map(len, world.keyboard(ORGANISER))) == list(map(len, keyboard))
+    shown = await world.presses(ORGANISER, ru("hall-absent"), NAMES[SECOND])
+    assert f"2. {NAMES[SECOND]} — не было" in shown
+    await world.presses(ORGANISER, ru("hall-others-for", count=4))
+    assert (await read_votes(world)).keys() == set(PRESENT) - {SECOND}
+
+
+async def test_a_long_option_is_named_in_the_prompt_and_numbered_on_buttons(world, meeting):
+    long_title = "Автономная некоммерческая организация при технопарке"
+    await put_choice_to_vote(world, meeting, "Фонд", long_title)
+    second = ru("hall-option-number", number=2)
+    await world.presses(ORGANISER, second)
+    assert long_title in world.unfolded(ORGANISER)
+    await world.presses(ORGANISER, ru("hall-others", count=6, choice=second))
+    assert await read_votes(world) == dict.fromkeys(PRESENT, "B")
+
+
+async def test_the_page_takes_a_choice_by_hands_one_option_at_a_time(world, meeting):
+    names = assembly.options("Орлова", "Ким")
+    await assembly.add_ballot(world, meeting, is_open=False, kind=BallotKind.CHOICE, options=names)
+    page = await telegram_user_browser(world, ORGANISER)
+    await page.opens("/agenda/1")
+    shown = await page.presses(ru("item-put"), MARK_HANDS, ru("hall-tick"), "Ким")
+    assert shown.count("Остальные") == 1
+    assert shown.index(ru("item-note-field")) < shown.index(NAMES[FIRST])
+    await page.presses(ru("hall-others", count=5, choice="Ким"))
+    assert await read_votes(world) == dict.fromkeys(PRESENT, "B") | {FIRST: "A"}
+    assert await list_informed(world) == []
 
 
 async def put_choice_to_vote(world: World, meeting: Meeting, *titles: str) -> Ballot:
@@ -455,7 +459,7 @@ def list_rows(world: World) -> list[list[str]]:
 
 
 async def test_a_vote_does_not_turn_the_secretarys_page_back(world, meeting):
-    ballot = await put_choice_to_vote(world, meeting, "Орлова", "Ким")
+    ballot = await put_choice_to_vote(world, meeting, *(f"Кандидат {n}" for n in range(9)))
     second_page = await world.presses(ORGANISER, ru("page-later-arrow"))
     await assembly.cast_vote(world, ballot, MEMBER, "A")
     assert await wait_for_refresh(world) == second_page
@@ -470,7 +474,7 @@ async def test_equal_votes_for_two_options_are_called_a_tie_and_get_a_next_round
         await assembly.cast_vote(world, ballot, VOTER_BASE + number, choice)
     tie = ru("result-evenly-split", options="Орлова и Ким")
     assert tie in await world.presses(ORGANISER, ru("hall-close"))
-    assert world.labels(ORGANISER)[0] == ru("hall-next-round")
+    assert world.labels(ORGANISER)[1] == ru("hall-next-round")
     assert (await assembly.load_ballot(world, 1)).verdict is Verdict.NOT_ADOPTED
 
     await send_callback(world, ORGANISER, callbacks.ShowBallot(1))
@@ -496,7 +500,7 @@ async def test_a_motion_is_offered_again_unless_it_was_voted_down(
     await assembly.enter_hands(world, ballot, hands)
     await open_hands(world, ballot)
     await world.presses(ORGANISER, ru("hall-close"))
-    assert world.labels(ORGANISER)[0] == ru("item-next")
+    assert world.labels(ORGANISER)[1] == ru("item-next")
     assert (ru("hall-next-round") in world.labels(ORGANISER)) == is_offered
 
 
@@ -518,7 +522,7 @@ async def put_on_paper(world: World, meeting: Meeting) -> None:
     ballot = await assembly.add_ballot(world, meeting, is_open=False, procedure=Procedure.PAPER)
     await open_hands(world, ballot)
     assert ru("hall-unanimously") not in world.labels(ORGANISER)
-    await world.presses(ORGANISER, ru("hall-vote"))
+    await world.presses(ORGANISER, ru("hall-open"))
 
 
 async def test_paper_totals_are_checked_and_wait_for_a_signature(world, meeting):
@@ -564,7 +568,7 @@ async def test_paper_totals_are_corrected_until_they_are_final(world, meeting):
 
 
 @pytest.mark.parametrize("is_one_against", [False, True])
-async def test_six_items_and_two_decisions_reach_issued_minutes_in_16_actions(
+async def test_six_items_and_two_decisions_reach_issued_minutes_in_18_actions(
     world: World, is_one_against: bool
 ) -> None:
     await add_voters(world, *NUMBERS)
@@ -578,6 +582,7 @@ async def test_six_items_and_two_decisions_reach_issued_minutes_in_16_actions(
     await chat.presses(
         ru("attendance-who-came-question"),
         ru("attendance-all-everybody", count=7),
+        ru("item-run"),
         ru("item-next"),
         ru("item-motion"),
     )
@@ -587,7 +592,8 @@ async def test_six_items_and_two_decisions_reach_issued_minutes_in_16_actions(
     await chat.presses(
         *(
             [
-                f"{ru('ballot-choice-against')}: ",
+                MARK_HANDS,
+                NAMES[FIRST],
                 ru("hall-others-for", count=6),
             ]
             if is_one_against
@@ -596,7 +602,7 @@ async def test_six_items_and_two_decisions_reach_issued_minutes_in_16_actions(
     )
     await chat.presses(*[ru("item-next")] * 3, ru("item-issue"), ru("form-send-minutes_issue"))
 
-    assert chat.actions <= 16
+    assert chat.actions <= 18
     assert await world.app.database.read(lambda store: store.minutes.find_latest(meeting.id))
     assert await world.rows("SELECT verdict FROM ballots") == [("adopted",)] * 2
     assert await world.rows("SELECT is_reached FROM agenda_items") == [(1,)] * 6

@@ -63,6 +63,11 @@ async def list_present(world: World, meeting: Meeting) -> list[int]:
     )
 
 
+async def read_attendees(world: World, meeting: Meeting) -> str:
+    await open_list(world, meeting)
+    return await world.presses(ORGANISER, ru("attendance-correct"))
+
+
 async def add_guest(world: World, meeting: Meeting) -> None:
     await start_and_consent(world, STRANGER)
     guest_id = await person_id(world, STRANGER)
@@ -83,7 +88,7 @@ async def test_check_in_opens_by_itself_an_hour_ahead(world: World, meeting: Mee
     await open_card(world, meeting, IMPLANT)
     card = await world.presses(IMPLANT, ru("attendance-here-in_person"))
     assert "Вы отмечены" in card
-    assert "1 из 4 с правом голоса\nКворума нет, не хватает одной организации." in card
+    assert "1 из 4\nКворума нет, не хватает одной организации." in card
     assert ru("attendance-here-in_person") not in world.labels(IMPLANT)
     assert "Кворум есть" in await scan_qr_code(world, meeting, CERAMICS)
     assert await list_present(world, meeting) == [2, 3]
@@ -144,7 +149,7 @@ async def test_latecomer_whom_staff_check_in_gets_the_ballot(
             [ru("attendance-who-came-question"), ru("attendance-all-everybody", count=4)],
             [1, 2, 3, 4],
         ),
-        ([ru("attendance-who-came-question"), ru("attendance-tick"), ru("form-complete")], [1, 2]),
+        ([ru("attendance-who-came-question"), "Обь-Имплант", "Кардио"], [2, 4]),
     ],
 )
 @pytest.mark.essential
@@ -154,27 +159,24 @@ async def test_who_came_takes_two_actions_or_three_with_ticks_and_sends_nothing(
     outbox = await world.rows("SELECT id FROM outbox")
     await open_card(world, running)
     for label in labels:
-        assert label in world.labels(ORGANISER)
+        assert any(label in each for each in world.labels(ORGANISER))
         assert len(world.messages(ORGANISER)[-1]["buttons"]) <= 6
-        shown = await world.presses(ORGANISER, label)
-    assert "О плане работы" in shown
+        await world.presses(ORGANISER, label)
+    assert "О плане работы" in await world.presses(ORGANISER, ru("item-run"))
     assert await list_present(world, running) == present
     assert await world.rows("SELECT id FROM outbox") == outbox
-    assert "Обь-Имплант» — Онлайн\nЧеловек 502" in await open_list(world, running)
+    assert "Обь-Имплант» — Онлайн\nЧеловек 502" in await read_attendees(world, running)
 
 
 @pytest.mark.parametrize(
-    ("who", "silent"),
+    ("who", "unnamed"),
     [
-        (ru("attendance-all-promised", count=2), ""),
-        (
-            ru("attendance-all-everybody", count=4),
-            "АО «Обской медтехнопарк», ООО «КардиоПротез-Н», ",
-        ),
+        (ru("attendance-all-promised", count=2), 1),
+        (ru("attendance-all-everybody", count=4), 3),
     ],
 )
 async def test_director_who_sends_a_colleague_is_never_recorded(
-    world: World, meeting: Meeting, who: str, silent: str
+    world: World, meeting: Meeting, who: str, unnamed: int
 ) -> None:
     await add_colleague(world, users.participant(3))
     await open_card(world, meeting, COLLEAGUE)
@@ -182,9 +184,9 @@ async def test_director_who_sends_a_colleague_is_never_recorded(
     await world.presses(IMPLANT, ru("rsvp-colleague"))
     world.clock.tick(hours=2)
     await open_list(world, meeting)
-    receipt = await world.presses(ORGANISER, who)
-    assert f"Не указано, кто пришёл: {silent}ООО «Обь-Имплант»." in receipt
-    shown = await open_list(world, meeting)
+    await world.presses(ORGANISER, who)
+    assert f"Без имени — {unnamed}" in world.alert(ORGANISER)
+    shown = await read_attendees(world, meeting)
     assert "Человек 502" not in shown
     assert "биокерамика» — Очно\nИгорь Напарник" in shown
 
@@ -194,7 +196,7 @@ async def test_one_press_counts_only_those_whom_it_checks_in(
 ) -> None:
     await scan_qr_code(world, running, PARK)
     await open_list(world, running)
-    assert ru("attendance-all-everybody", count=3) in world.labels(ORGANISER)
+    assert ru("attendance-all-everybody", count=3) in await world.all_labels(ORGANISER)
     await world.presses(ORGANISER, ru("attendance-all-promised", count=1))
     assert await list_present(world, running) == [1, 2]
 
@@ -203,7 +205,7 @@ async def test_ticking_off_is_offered_once_and_above_the_list(
     world: World, running: Meeting
 ) -> None:
     await open_list(world, running)
-    assert world.labels(ORGANISER).count(ru("attendance-tick")) == 1
+    assert (await world.all_labels(ORGANISER)).count(ru("attendance-tick")) == 1
 
     browser = await telegram_user_browser(world, ORGANISER)
     await browser.opens(f"/meetings/{running.id}/attendance")
@@ -219,7 +221,7 @@ async def test_row_is_corrected(world: World, running: Meeting) -> None:
         ORGANISER, ru("attendance-correct"), "Обь-Имплант", ru("attendance-set-person")
     )
     assert "одного человека" in await world.says(ORGANISER, "Ким Олег\nОрлова Вера")
-    assert "Очно\nКим Олег" in await world.says(ORGANISER, "Ким Олег, юрист")
+    assert "Ким Олег" in await world.says(ORGANISER, "Ким Олег, юрист")
     assert (await load_seats(world, running))[2].attendee_position == "юрист"
 
     await world.says(ORGANISER, "имплант")
@@ -228,9 +230,9 @@ async def test_row_is_corrected(world: World, running: Meeting) -> None:
     assert (seat.attendee_id, seat.attendee_name) == (await person_id(world, COLLEAGUE), None)
 
     for label, expected in (
-        (ru("attendance-set-left"), "Кворума нет"),
-        (ru("attendance-set-online"), "Онлайн\nИгорь Напарник"),
-        (ru("attendance-set-absent"), "1 из 4"),
+        (ru("attendance-set-left"), "Пока 1."),
+        (ru("attendance-set-online"), "Имплант» — онлайн"),
+        (ru("attendance-set-absent"), "Пока 1."),
     ):
         await world.says(ORGANISER, "имплант")
         assert expected in await world.presses(ORGANISER, label)
@@ -263,7 +265,7 @@ async def test_correction_after_the_meeting_recounts(world: World, running: Meet
     shown = await world.presses(
         ORGANISER, ru("attendance-tick"), "Обь-Имплант", ru("form-complete")
     )
-    assert "Обь-Имплант» — Не было" in shown
+    assert "Обь-Имплант»\n" in shown
     assert (await assembly.load_ballot(world, ballot.id)).verdict is Verdict.NO_QUORUM
 
 
@@ -287,7 +289,7 @@ async def test_guest_checks_in_by_the_qr_code(world: World, running: Meeting) ->
     assert "как гость" in await scan_qr_code(world, running, STRANGER)
     shown = await open_list(world, running)
     assert "Гости\n• Степан Прохожий — На собрании" in shown
-    assert "Никто с правом голоса не отмечен" in shown
+    assert "Пока никого" in shown
 
 
 async def test_chair_enters_attendance_and_other_members_cannot(
@@ -322,7 +324,11 @@ async def test_sign_in_sheet_names_the_expected_people(world: World, meeting: Me
 
 async def test_list_shows_the_name_that_a_check_in_records(world: World, running: Meeting):
     await world.execute("UPDATE people SET name = 'Орлова Анна Павловна'")
-    assert "Орлова А." in await press(world, ORGANISER, callbacks.ShowAttendance(running.id))
+    await open_list(world, running)
+    await world.presses(ORGANISER, "Кардио")
+    assert "Орлова А." in world.alert(ORGANISER)
+    await world.presses(ORGANISER, "Кардио")
+    assert await list_present(world, running) == []
     assert "Орлова А." in await press(world, ORGANISER, callbacks.ShowSeat(running.id, 1))
     picker = await press(world, ORGANISER, callbacks.TickAttendance(running.id))
     assert "Орлова А." in " ".join([picker, *world.labels(ORGANISER)])

@@ -14,7 +14,6 @@ from tests.support import users
 from tests.support.labels import ru, ticked
 from tests.support.steps.assembly import add_body, check_in
 from tests.support.steps.attendance import (
-    LINK,
     call_meeting,
     load_seats,
     open_card,
@@ -43,15 +42,33 @@ async def list_answers(world: World, meeting: Meeting) -> list[Rsvp | None]:
 @pytest.mark.essential
 async def test_rsvp_takes_one_press_and_can_be_changed(world: World, meeting: Meeting) -> None:
     assert "Ответить до" in await press(world, IMPLANT, ShowTasks())
-    receipt = await world.presses(IMPLANT, ru("rsvp-coming"))
-    assert "Ответ записан: ООО «Обь-Имплант» — «Буду очно»" in receipt
-    assert len(receipt.splitlines()) == 2
-    assert LINK in await world.presses(IMPLANT, ru("rsvp-online"))
-    assert "Ваш ответ записан: ООО «Обь-Имплант» — «Буду онлайн»" in await open_card(
-        world, meeting, IMPLANT
-    )
+    count = len(world.messages(IMPLANT))
+    await world.presses(IMPLANT, ru("rsvp-coming"))
+    assert world.alert(IMPLANT) == ru("rsvp-saved")
+    assert len(world.messages(IMPLANT)) == count
+    await world.presses(IMPLANT, ru("rsvp-online"))
+    assert ticked(ru("rsvp-receipt-online")) in await open_card(world, meeting, IMPLANT)
     assert ticked(ru("rsvp-online")) in world.labels(IMPLANT)
     assert "Ответить до" not in await press(world, IMPLANT, ShowTasks())
+
+
+async def test_answer_changes_only_the_end_of_the_invitation(
+    world: World, meeting: Meeting
+) -> None:
+    invitation = world.screen(IMPLANT).partition(ru("rsvp-question"))[0]
+    first, *others = world.labels(IMPLANT)
+    shown = await world.presses(IMPLANT, first)
+    assert shown.startswith(invitation + ticked(ru("rsvp-receipt-coming")))
+    assert world.labels(IMPLANT) == [ticked(first), *others]
+
+
+async def test_colleagues_each_see_the_present_answer(world: World, meeting: Meeting) -> None:
+    await add_colleague(world, users.participant(2))
+    await world.presses(IMPLANT, ru("rsvp-coming"))
+    assert ru("rsvp-receipt-coming") in await open_card(world, meeting, COLLEAGUE)
+    await world.presses(COLLEAGUE, ru("rsvp-not_coming"))
+    assert ru("rsvp-receipt-coming") in await world.presses(IMPLANT, ru("rsvp-coming"))
+    assert await list_answers(world, meeting) == [None, Rsvp.COMING, None]
 
 
 async def test_repeated_rsvp_is_journalled_once(world: World, meeting: Meeting) -> None:

@@ -1,0 +1,195 @@
+"""The chat's two screens of a ballot in the hall: how they vote, and whose hands are raised."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.agenda import hall_views, rules
+from bot.features.assembly.agenda.hall_state import Hall
+from bot.features.assembly.agenda.rules import ABSENT
+from bot.features.assembly.ballot_words import show_question, show_title
+from bot.features.assembly.ballots import views as ballot_views
+from bot.features.assembly.ballots.results import result_blocks
+from bot.features.assembly.counting.rules import count_box
+from bot.features.assembly.models import (
+    ABSTAIN,
+    AGAINST,
+    BUILT_IN_CHOICES,
+    FOR,
+    Ballot,
+    RollEntry,
+    Stage,
+)
+from bot.framework.callbacks import Callback
+from bot.framework.chat_layout.sizes import label_width, max_label_width
+from bot.framework.forms.questions import in_user_language
+from bot.framework.request import Request
+from bot.framework.screen import (
+    Block,
+    Button,
+    Closing,
+    Folded,
+    Heading,
+    Row,
+    Screen,
+    Table,
+    Text,
+    TextInput,
+    Unfolded,
+    joined,
+    lines,
+    screen,
+)
+
+MAX_NAMED_OPTIONS = 6
+"""More options than this are called "Option 1" on their buttons, which fits three to a row."""
+
+_MOTION_MARKS = {
+    FOR: Text("hall-mark-for"),
+    AGAINST: Text("hall-mark-against"),
+    ABSTAIN: Text("hall-mark-abstain"),
+}
+
+
+def chat_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[int] = ()) -> Screen:
+    """Return the screen of a ballot that is neither final nor cancelled.
+
+    Args:
+        mark: What a number enters; by default the first of `list_marks`.
+        found: The ids of the only organisations to list, after a search.
+    """
+    ballot = hall.ballot
+    if found or hall.is_marking(mark):
+        mark = rules.mark_or_first(ballot, mark)
+        shown = _marking_screen(request, hall, mark, found)
+    else:
+        shown = _steps_screen(request, hall)
+    if ballot.is_open and not found:  # a refresh would replace what was found with the whole list
+        shown = replace(shown, live=shown.source)
+    search = callbacks.AskForHands(ballot.id, rules.mark_or_first(ballot, mark))
+    return replace(shown, text_input=TextInput(search))
+
+
+def _steps_screen(request: Request, hall: Hall) -> Screen:
+    """Ask how a prepared ballot is held, or offer the count of one that takes no hands."""
+    ballot = hall.ballot
+    notes = hall_views.list_question_notes(request, ballot, has_terms=True, has_options=False)
+    notes += [Text.of("hall-option", option=show_title(option)) for option in ballot.options]
+    blocks: list[Block] = [
+        Heading(show_question(ballot.question), summary=_describe_turnout(hall)),
+        Unfolded(lines(*notes)),
+        Closing(lines(*hall_views.list_hints(hall))),
+    ]
+    if ballot.verdict:
+        blocks += result_blocks(ballot, count_box(ballot, hall.box))
+    actions = hall_views.list_actions(request, hall)
+    if hall.has_table and actions:
+        blocks.append(Closing(Text("hall-how")))
+
+    buttons = [action.in_row(row) for row, action in enumerate(actions, 1)]
+    for button in [*hall_views.list_amend_buttons(hall), hall_views.closing_button(hall)]:
+        buttons.append(button.in_row(len(actions) + 1))
+    if not ballot.opened_at:
+        buttons += [button.in_row(0) for button in ballot_views.reading_buttons(ballot)]
+    buttons.append(_back_button(callbacks.ShowAgendaItem(ballot.agenda_item_id)))
+    return screen(*blocks, buttons=buttons, source=callbacks.ShowHands(ballot.id))
+
+
+def _back_button(parent: Callback) -> Button:
+    return Button(Text("form-back"), parent).as_back()
+
+
+def _describe_turnout(hall: Hall) -> Text | None:
+    """Return the quorum or, once votes come in, their number; nothing after the count."""
+    ballot = hall.ballot
+    if ballot.verdict or hall.stage is Stage.BEFORE or not hall.has_quorum:
+        return None
+    present = len(hall.present)
+    if hall.awaits_hands_for:
+        hands = [vote.choice for vote in hall.box.votes.values()]
+        return Text.of("hall-hands", against=hands.count(AGAINST), abstaining=hands.count(ABSTAIN))
+    if ballot.is_open and not ballot.is_on_paper:
+        return Text.of("hall-turnout", voted=len(hall.box.votes), present=present)
+    return Text.of("hall-quorum", present=present, eligible=len(hall.box.voters))
+
+
+def _marking_screen(request: Request, hall: Hall, mark: str, found: Sequence[int]) -> Screen:
+    ballot = hall.ballot
+    labels, legend = _fit_labels(request, ballot)
+    notes = hall_views.list_question_notes(request, ballot, has_terms=False, has_options=False)
+    heading = Heading(show_question(ballot.question), summary=_describe_turnout(hall))
+    if ballot.verdict:
+        heading = replace(heading, status=ballot_views.status(ballot))
+    blocks: list[Block] = [heading, Unfolded(lines(*notes, *hall_views.list_hints(hall)))]
+    if not ballot.is_for_or_against:
+        blocks.append(Folded(lines(*legend, ballot_views.terms_note(request, ballot))))
+
+    buttons = hall_views.list_marking_steps(request, hall, mark, labels[mark])
+    if ballot.is_open and hall.awaits_hands_for:  # "The others are for" counts it
+        buttons[1:] = map(Button.as_rare, buttons[1:])
+    entries = _list_entries(request, hall, found)
+    if len(found) == 1:
+        [entry] = entries
+        blocks.append(Closing(joined(entry.name, hall_views.describe_vote(hall, entry))))
+        buttons += map(Button.as_option, hall_views.list_hand_buttons(hall, entry, labels))
+    else:
+        options = hall_views.mark_options(ballot, labels, mark)
+        if ballot.is_for_or_against and not ballot.verdict and mark in {AGAINST, ABSTAIN}:
+            against, abstain, *seldom_used = options.buttons
+            options = replace(options, buttons=[against, abstain])
+            buttons += map(Button.as_rare, seldom_used)
+        blocks.append(Table(entries, lambda each: _row(hall, each, mark, labels), is_numbered=True))
+        blocks.append(replace(options, note=Text("attendance-press-number")))
+
+    parent: Callback = callbacks.ShowHands(ballot.id)
+    if ballot.opened_at:
+        parent = callbacks.ShowAgendaItem(ballot.agenda_item_id)
+    source = callbacks.AskForHands(ballot.id, mark)
+    return screen(*blocks, buttons=[*buttons, _back_button(parent)], source=source)
+
+
+def _fit_labels(request: Request, ballot: Ballot) -> tuple[dict[str, Text], list[Text]]:
+    """Return the marks' labels and, if options had to become "Option 1", what these stand for.
+
+    Bare numbers would be taken for those of the organisations.
+    """
+    labels = hall_views.name_marks(ballot)
+    option_marks = [mark for mark in labels if mark not in {*BUILT_IN_CHOICES, ABSENT}]
+    widths = [label_width(in_user_language(request, labels[mark])) for mark in option_marks]
+    legend = []
+    if len(widths) > MAX_NAMED_OPTIONS or max(widths, default=0) > max_label_width(2):
+        for number, mark in enumerate(option_marks, 1):
+            label = Text.of("hall-option-number", number=number)
+            legend.append(Text.of("hall-legend", label=label, option=labels[mark]))
+            labels[mark] = label
+    return labels, legend
+
+
+def _list_entries(request: Request, hall: Hall, found: Sequence[int]) -> list[RollEntry]:
+    """Return those who were found, or else those present. One marked as away keeps its number."""
+    listed_ids = set(found)
+    if not found:
+        seats = request.store.seats.list_for(hall.meeting.id)
+        listed_ids = {seat.organisation_id for seat in seats if seat.is_in_hall}
+        listed_ids |= {entry.organisation_id for entry in hall.present}
+    return [entry for entry in hall.box.voters if entry.organisation_id in listed_ids]
+
+
+def _row(hall: Hall, entry: RollEntry, mark: str, labels: Mapping[str, Text]) -> Row:
+    """Return a row whose number sets `mark`, or takes it off. A pressed vote has no number."""
+    if hall.has_pressed(entry):
+        return Row(entry.name, status=Text("hall-mark-pressed"), is_chosen=False)
+    choice = hall.get_choice(entry)
+    is_ticked = rules.has_mark(choice, mark)
+    names = _MOTION_MARKS if hall.ballot.is_for_or_against else labels
+    status = joined(*(name for each, name in names.items() if rules.has_mark(choice, each)))
+    if not entry.is_present:
+        status = Text("hall-mark-absent")
+    return Row(
+        entry.name,
+        link=callbacks.EnterHand(hall.ballot.id, entry.organisation_id, int(not is_ticked), mark),
+        status=status,
+        is_chosen=is_ticked or choice in {AGAINST, ABSTAIN},
+    )
