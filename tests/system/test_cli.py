@@ -312,7 +312,7 @@ def test_backup_can_be_restored_only_while_the_bot_is_stopped(console):
 
 def test_check_reports_a_telegram_failure_without_creating_data(console):
     result = console.run("check", BOT_TOKEN=TOKEN, TELEGRAM_API_URL="http://127.0.0.1:9")
-    assert "telegram-down: Нет связи с Telegram" in result.stdout
+    assert "telegram-down: Telegram cannot be used" in result.stdout
     assert not (console.folder / "data").exists()
 
 

@@ -59,7 +59,11 @@ def card(  # noqa: PLR0913 - keywords for the parts that a type can shape
     is_editable = access.may_edit(request, record) and not access.is_cancelled(request, record)
     if is_editable:
         content = content.append(Unfolded(*_describe_waiting_correction(request, record)))
-        edit = Button(Text("record-edit"), callbacks.EditRecord.of(record))
+        edit = Button(
+            Text("record-edit"),
+            callbacks.EditRecord.of(record),
+            long_job=record_type.editing.long_job,
+        )
         if edit_row:
             all_buttons.append(edit.in_row(edit_row).chat_only())
             edit = edit.not_in_chat()

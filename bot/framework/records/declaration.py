@@ -8,7 +8,7 @@ from datetime import datetime
 from enum import StrEnum
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
-from bot.framework.callbacks import Callback
+from bot.framework.callbacks import Callback, LongJob
 from bot.framework.forms.engine import Answers, Form
 from bot.framework.permissions import Permission
 from bot.framework.policies import Policy
@@ -77,6 +77,8 @@ class Editing(Generic[R]):
         lambda _context, _record: lambda _change: None
     )
     """Returns what words an entry of its history that is about no question, such as a cell."""
+    long_job: LongJob | None = None
+    """Set if a chat first offers to edit it on the website."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -17,6 +17,7 @@ from bot.features.assembly.models import (
 from bot.features.assembly.policies import BODY_POLICY, may_see
 from bot.features.assembly.views import body_name, show_meeting
 from bot.features.home.views import menu_button
+from bot.framework.callbacks import LongJob
 from bot.framework.dates import local_day, month_and_year, with_days_as_details
 from bot.framework.feature import BallotSubject, Feature, MenuSection
 from bot.framework.forms.engine import Answers
@@ -71,6 +72,7 @@ BODY = RecordType[Body](
         form=forms.BODY_FORM,
         to_answers=forms.to_answers,
         save=_save_edit,
+        long_job=LongJob.RULES,
     ),
     removal=Removal(
         delete=services.delete,

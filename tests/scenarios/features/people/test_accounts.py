@@ -11,6 +11,8 @@ import pytest
 from bot.channels.email.rendering import OutgoingEmail
 from bot.channels.web.login import EmailLogin
 from bot.features.home.callbacks import SwitchLanguage
+from bot.features.people.callbacks import ImportList
+from bot.framework.callbacks import LongJob, StartLongJob
 from bot.framework.i18n import Language
 from bot.lib.address import Address
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
@@ -293,3 +295,18 @@ async def test_press_that_asked_for_the_code_is_made_once_after_it(
     assert en("menu-organisation") in vera.text
     await vera.opens("/language")
     assert ru("menu-organisation") in await vera.presses(en("language-ru"))
+
+
+async def test_a_long_job_opens_on_the_website_or_continues_in_the_chat(world: World) -> None:
+    browser = WebSite(world).new_client()
+    for _signed_out_then_signed_in in range(2):
+        await world.says(users.ORGANISER, "/menu")
+        await world.all_trigger({users.ORGANISER: StartLongJob(LongJob.IMPORT, ImportList.TAG)})
+        link = world.messages(users.ORGANISER)[-1]["buttons"][0][0]["url"]
+        altered = await WebSite(world).new_client().opens(link.replace("/import", "/newcol"))
+        assert ru("page-link-expired") in altered
+        await browser.opens(link)
+        await browser.presses(ru("page-login"))
+        assert browser.url.startswith("/forms/import")
+    await world.presses(users.ORGANISER, ru("long-job-continue"))
+    assert ru("form-cancel") in world.labels(users.ORGANISER)

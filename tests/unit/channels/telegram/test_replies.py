@@ -23,7 +23,7 @@ async def test_unconfirmed_reply_is_resent_and_marked_as_a_repeat(world: World) 
     world.telegram.faults.add(Fault("lost", method="sendmessage", times=1))
     await world.says(users.STRANGER, "5499000018")
     first, second = world.messages(users.STRANGER)[-2:]
-    assert "Название организации" in first["text"]
+    assert "шаг 2 из 5" in first["text"]
     assert second["text"].startswith("Повтор")
     assert first["text"] in second["text"]
 

@@ -14,7 +14,7 @@ KINDS = ("voice", "audio", "video", "video_note", "photo", "photo", "document", 
 
 
 @pytest.mark.parametrize("is_silent", [True, False])
-async def test_every_part_and_fallback_is_as_silent_as_its_screen(
+async def test_files_are_silent_and_every_text_is_as_silent_as_its_screen(
     world: World, is_silent: bool
 ) -> None:
     await world.says(ORGANISER, "/start")
@@ -29,4 +29,5 @@ async def test_every_part_and_fallback_is_as_silent_as_its_screen(
 
     messages = world.telegram.history(ORGANISER, group.id)
     assert {message["kind"] for message in messages} == {"text", *KINDS}
-    assert {message["is_silent"] for message in messages} == {is_silent}
+    for message in messages:
+        assert message["is_silent"] == (is_silent or message["kind"] != "text")

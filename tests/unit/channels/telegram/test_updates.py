@@ -118,7 +118,7 @@ async def test_unknown_update_types_and_fields_are_ignored(
 ) -> None:
     new_kind = {"update_id": 5, "brand_new": {"a": [1]}}
     assert await poll_batch(world, server, new_kind, start_update(6, future={"b": 2})) == "7"
-    assert "находит партнёров" in world.screen(users.STRANGER)
+    assert "находят партнёров" in world.screen(users.STRANGER)
 
 
 async def test_offset_follows_the_highest_update_id(world: World, server: StubHttpServer) -> None:
