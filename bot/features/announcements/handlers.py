@@ -187,7 +187,10 @@ def _show_notice(request: Request, announcement: Announcement, place: Place) -> 
     notice = views.notice(request, announcement, place)
     if _awaits_acknowledgement(request, announcement):
         return notice
-    return with_answer(notice, views.CONFIRMED)
+    own_ids = {organisation.id for organisation in request.list_own_organisations()}
+    if any(each.organisation_id in own_ids for each in responses.list_for(request, announcement)):
+        return with_answer(notice, views.CONFIRMED)
+    return views.notice(request, replace(announcement, acknowledge_by=None))  # they were not asked
 
 
 def _show_progress(request: Request, announcement: Announcement) -> Screen:

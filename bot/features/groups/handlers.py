@@ -80,7 +80,7 @@ def show_chats(request: Request) -> Screen:
         no_chats,
         Table(chats, lambda chat: _to_row(chat, bodies)),
         NotInChat(Aside(Callout("neutral", Text("group-links"), buttons=links))),
-        ChatOnly(Table(link_rows, lambda row: row, caption=Text("group-links-caption"))),
+        ChatOnly(Aside(Table(link_rows, lambda row: row, caption=Text("group-links-caption")))),
         buttons=buttons,
         source=callbacks.ShowGroupChats(),
     )

@@ -259,15 +259,17 @@ def _has_public_result(meeting: Meeting, ballot: Ballot) -> bool:
 def _poll_card(context: Context, poll: Poll) -> Screen | None:
     if poll.cancel_reason:
         return None
-    terms: Block = Text("poll-is-closed")
+    terms = Text("poll-is-closed")
+    options = None
     if poll.is_open(context.now):
-        options = poll_views.options(_with_public_options(poll))
-        terms = replace(options, prompt=None, note=poll_views.terms_text(poll))
+        terms = poll_views.terms_text(poll)
+        options = replace(poll_views.options(_with_public_options(poll)), prompt=None, note=None)
     answers = context.store.polls.list_answers(poll.id)
     answered_count = sum(bool(answer.keys) for answer in answers)
     return screen(
-        Heading(Text.of("poll-heading", question=_public(poll.question))),
+        Heading(_public(poll.question)),
         terms,
+        options,
         Text.of("group-answered", count=answered_count, total=len(answers)),
         buttons=[_open_button(context, poll)],
     )

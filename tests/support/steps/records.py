@@ -10,6 +10,7 @@ from bot.features.people.models import ListingDetails, ListingRole
 from bot.framework.request import Request
 from bot.lib.address import telegram_address
 from bot.sandbox.telegram.models import Upload
+from bot.sandbox.telegram.text import plain_spaces
 from tests.support.labels import ru
 from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, ORGANISER
 from tests.support.steps.people import as_organiser
@@ -156,7 +157,8 @@ async def send_formatted(world: World, text: str, **entities: str) -> None:
 def formatting(world: World, person: int) -> list[tuple[str, str]]:
     """Return (kind, text) of each formatted part of the bot's newest message."""
     message = next(m for m in world.telegram.newest_first(person) if m["from"]["is_bot"])
+    text = plain_spaces(message["text"]).encode("utf-16-le")  # entities count UTF-16 units
     return [
-        (entity["type"], message["text"][entity["offset"] :][: entity["length"]])
+        (entity["type"], text[2 * entity["offset"] :][: 2 * entity["length"]].decode("utf-16-le"))
         for entity in message["entities"]
     ]

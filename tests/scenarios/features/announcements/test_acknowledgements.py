@@ -86,16 +86,14 @@ async def test_a_contact_may_acknowledge(cluster: World) -> None:
 
 async def test_a_person_of_two_organisations_is_asked_for_which(asked: World) -> None:
     await list_person(asked, ANNA, BORISS_ORGANISATION)
-    notice_id = asked.messages(ANNA)[-1]["message_id"]
     assert (await asked.presses(ANNA, ru("announcement-acknowledge"))).startswith(
         "За какую организацию?"
     )
     assert ANNAS_ORGANISATION not in await asked.says(ANNA, "стери")
     card = await asked.presses(ANNA, BORISS_ORGANISATION)
     assert card.startswith(f"Прочтение отмечено: {BORISS_ORGANISATION}")
-    asked.telegram.press_label(ANNA, notice_id, ru("announcement-acknowledge"))
-    await asked.settle()
-    card = await asked.presses(ANNA, ANNAS_ORGANISATION)
+    assert ru("announcement-confirmed") not in card
+    card = await asked.presses(ANNA, ru("announcement-acknowledge"), ANNAS_ORGANISATION)
     assert card.startswith(f"Прочтение отмечено: {ANNAS_ORGANISATION}")
     assert "Прочитали 2 из 2" in await open_card(asked)
 

@@ -224,7 +224,7 @@ async def test_only_ticked_organisations_get_it_and_can_read_it(cluster: World) 
         ru("announcement-audience-0"),
         BORISS_ORGANISATION,
     )
-    assert f"✓ {BORISS_ORGANISATION}" in cluster.labels(ORGANISER)
+    assert f"✓ {BORISS_ORGANISATION} — выбрано" in cluster.labels(ORGANISER)
     await cluster.presses(ORGANISER, BORISS_ORGANISATION)
     assert ru("form-complete") not in cluster.labels(ORGANISER)
     assert "получит 1 организация" in await cluster.presses(
@@ -240,16 +240,16 @@ async def test_only_ticked_organisations_get_it_and_can_read_it(cluster: World) 
 
 
 async def test_ticks_are_kept_across_pages(cluster: World) -> None:
-    await add_organisations(cluster, *(f"Завод {n}" for n in range(1, 6)))
+    await add_organisations(cluster, *(f"Завод {n}" for n in range(1, 12)))
     await compose_announcement(cluster)
-    assert "В списке 7 вариантов" in await cluster.presses(
+    assert "Страница 1 из 2" in await cluster.presses(
         ORGANISER, ru("label-announcement_audience"), ru("announcement-audience-0")
     )
     assert BORISS_ORGANISATION not in cluster.labels(ORGANISER)
     await cluster.presses(ORGANISER, "Завод 2")
-    await cluster.presses_keys(ORGANISER, "page-later")
+    await cluster.presses_keys(ORGANISER, "page-later-arrow")
     await cluster.presses(ORGANISER, BORISS_ORGANISATION)
-    assert f"✓ {BORISS_ORGANISATION}" in cluster.labels(ORGANISER), "the page stays"
+    assert f"✓ {BORISS_ORGANISATION} — выбрано" in cluster.labels(ORGANISER), "the page stays"
     assert len(cluster.messages(ORGANISER)[-1]["buttons"]) <= 6
     review = await cluster.presses(ORGANISER, ru("form-complete"))
     assert f"Организации: {BORISS_ORGANISATION}, Завод 2\n" in review
@@ -264,7 +264,7 @@ async def test_typing_ticks_clear_names_and_filters_by_the_others(cluster: World
     assert "«гамма» нет в списке" in await cluster.says(ORGANISER, "имплант, гамма")
 
     picker = await cluster.says(ORGANISER, "имплант, стериупак\nбета")
-    assert picker.endswith(f"Выбрано: {ANNAS_ORGANISATION}, {BORISS_ORGANISATION}, Бета")
+    assert f"Выбрано: {ANNAS_ORGANISATION}, {BORISS_ORGANISATION}, Бета\n" in picker
     assert "Подходят 2 варианта" in await cluster.says(ORGANISER, "завод")
     assert cluster.labels(ORGANISER)[:2] == ["Завод Альфа", "Завод Бета"]
     assert "получат 4 организации" in await cluster.presses(
@@ -293,7 +293,7 @@ async def test_an_organisation_that_left_before_submission_is_asked_about(cluste
     await make_former(cluster, BORISS_ORGANISATION)
     picker = await cluster.presses(ORGANISER, ru("form-send-announcement"))
     assert "Одного из выбранных вариантов больше нет" in picker
-    assert picker.endswith(f"Выбрано: {ANNAS_ORGANISATION}")
+    assert f"{ANNAS_ORGANISATION} — выбрано" in picker
     assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
     await cluster.presses(ORGANISER, ru("form-complete"), ru("form-send-announcement"))
     assert cluster.screen(ANNA) == NOTICE
@@ -364,10 +364,7 @@ async def test_files_of_one_name_are_told_apart(cluster: World) -> None:
     await compose_announcement(cluster)
     await attach(cluster, "scan.pdf", "scan.pdf")
     await cluster.presses(ORGANISER, ru("label-announcement_files"))
-    assert cluster.labels(ORGANISER)[:2] == [
-        ru("files-remove", name="1. scan.pdf"),
-        ru("files-remove", name="2. scan.pdf"),
-    ]
+    assert cluster.keyboard(ORGANISER)[0] == ["1. Убрать", "2. Убрать"]
 
 
 async def test_files_outlast_the_erasure_of_their_sender(cluster: World) -> None:
@@ -391,7 +388,7 @@ async def test_at_night_one_press_puts_it_off_until_the_morning(cluster: World) 
     cluster.clock.tick(hours=13)
     assert "без звука" in await compose_announcement(cluster)
     now, morning, *_others = cluster.labels(ORGANISER)
-    assert (now, morning) == (ru("send-now"), "3 марта, 9:00")
+    assert (now, morning) == (ru("send-now"), "3 марта, 09:00")
     assert morning in await cluster.presses(ORGANISER, morning)
     await wait(cluster, hours=9, minutes=59)
     assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)

@@ -6,6 +6,7 @@ import pytest
 
 from bot.features.groups.callbacks import ShowGroupChats
 from bot.sandbox.telegram.faults import Fault
+from bot.sandbox.telegram.text import plain_spaces
 from tests.support.labels import ru
 from tests.support.steps.announcements import ANNA, ORGANISER, SECOND_ORGANISER
 from tests.support.steps.assembly import add_body
@@ -184,7 +185,7 @@ async def test_a_lost_group_is_reported_once(cluster: World, group: int, status:
     assert len(texts(cluster, SECOND_ORGANISER, FAILED)) == 1
     cluster.telegram.set_bot_status(ORGANISER, group, "member")
     await wait(cluster)
-    assert len(list_posts(cluster, group, "Собрание")) == 1
+    assert len(list_posts(cluster, group, "Общее собрание")) == 1
 
 
 async def test_changes_made_while_the_bot_was_out_arrive_on_resuming(
@@ -320,9 +321,9 @@ async def test_a_link_that_loses_its_code_leads_to_the_command(cluster: World, k
     greeting = await open_link(
         cluster, ORGANISER, await get_link(cluster), chat.id, loses_code=True
     )
-    assert "«Настройки», «Группа в Telegram», «Ссылка»" in greeting
+    assert "«Настройки», «Группа в Telegram», выбрать орган" in plain_spaces(greeting)
     await cluster.says(ORGANISER, "/menu")
-    screen = await cluster.presses(ORGANISER, "Настройки", "Группа в Telegram", "Ссылка")
+    screen = await cluster.presses(ORGANISER, "Настройки", "Группа в Telegram", "Общее собрание")
     cluster.telegram.say(ORGANISER, screen.splitlines()[-1], chat_id=chat.id)
     await wait(cluster)
     assert "Подключено" in list_messages(cluster, chat.id)[-1]["text"]

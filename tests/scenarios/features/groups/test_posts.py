@@ -13,6 +13,7 @@ from bot.features.assembly.models import Ballot, Meeting, Rsvp
 from bot.features.assembly.operations.ballots import cancel_ballot
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.groups.posts import POSTS
+from bot.framework.screen import Marker
 from bot.runtime.delivery import outbox
 from tests.support.labels import ru
 from tests.support.steps import absentee, assembly, roadmap
@@ -228,9 +229,7 @@ async def test_a_reached_milestone_is_posted_with_the_members_news(
     cluster: World, group: int
 ) -> None:
     await reach_milestone(cluster)
-    assert list_posts(cluster, group) == [
-        f"Мероприятие выполнено: Устав готов\n\n{ru('news-last')}"
-    ]
+    assert list_posts(cluster, group) == [f"Мероприятие выполнено\nУстав готов\n{ru('news-last')}"]
     await cluster.presses(ORGANISER, ru("action-reopen"))
     await wait(cluster)
     assert list_posts(cluster, group) == []
@@ -378,7 +377,7 @@ async def test_a_new_date_gets_one_short_post(cluster: World, group: int) -> Non
         await wait(cluster, seconds=10)
         card, post = list_posts(cluster, group)
         assert f"{day} марта" in card
-        assert post.startswith("Новое время собрания")
+        assert post.startswith("Новое время: ")
         assert f"{day} марта" in post
         assert list_messages(cluster, group)[-1]["message_id"] > newest_id
 
@@ -428,3 +427,12 @@ async def test_a_deleted_card_is_posted_anew_after_an_edit(
     [card] = list_posts(cluster, group)
     assert shown in card
     assert "Ответ" in card
+
+
+async def test_a_long_post_has_its_marker_and_nothing_folded(cluster: World, group: int) -> None:
+    await call_meeting(cluster, agenda="\n".join(f"{'Вопрос ' * 20}{n}" for n in range(10)))
+    await wait(cluster)
+    post = cluster.telegram.data.messages[list_messages(cluster, group)[-1]["message_id"]]
+    assert post.text.startswith(Marker.MEETING)
+    assert "\n10. " in post.text
+    assert "expandable_blockquote" not in {entity["type"] for entity in post.entities}

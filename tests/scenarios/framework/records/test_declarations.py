@@ -272,7 +272,7 @@ async def test_only_changed_fields_are_checked_in_the_chat(cluster: World) -> No
     saved = {"visit_title": "Осмотр", "visit_day": "2026-03-03", "visit_host": "1"}
     assert VISITS[1].answers == saved
     await cluster.presses(ORGANISER, ru("record-edit"), "Дата")
-    assert "Когда?" in await cluster.says(ORGANISER, "04.03.2026")
+    assert "уже прошёл" in await cluster.says(ORGANISER, "04.03.2026")
 
 
 async def test_only_changed_fields_are_checked_on_the_page(cluster: World) -> None:
@@ -298,7 +298,7 @@ async def test_a_new_date_is_told_unasked_and_a_new_title_is_not(cluster: World)
     notice, correction = texts(cluster, ANNA)[-2:]
     assert notice == "Визит: Осмотр"
     assert correction.startswith("Исправлено\nОсмотр\n")
-    assert "\n\nДата\nБыло: 20 марта" in correction
+    assert "\nДата\nБыло: 20 марта" in correction
     assert "Стало: 23 марта" in correction
     assert "Название" not in correction
 
@@ -308,7 +308,7 @@ async def test_a_notice_goes_at_night_and_is_recalled_by_that_time(cluster: Worl
     await plan_visit(cluster)
     assert cluster.screen(ANNA) == "Визит: Экскурсия"
     await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
-    assert "направили вам сообщение 2 марта 2026 г., понедельник, 23:00" in cluster.screen(ANNA)
+    assert "направили вам сообщение 2 марта, 23:00" in cluster.screen(ANNA)
 
 
 # Reminders

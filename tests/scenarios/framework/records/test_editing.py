@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from unittest.mock import patch
+
 import pytest
 
 from bot.sandbox.telegram.faults import Fault
+from bot.sandbox.telegram.text import plain_spaces
 from tests.support.labels import has_text, ru
 from tests.support.steps.announcements import (
     ANNA,
@@ -74,7 +77,8 @@ async def test_a_queued_copy_goes_out_corrected(cluster: World) -> None:
     await wait(cluster, minutes=10)
     await wait(cluster, minutes=10)
     [notice] = [a.text for a in cluster.telegram.accepted_messages if a.chat_id == BORIS][-1:]
-    assert notice.startswith(NEW_TEXT)
+    assert NEW_TEXT in plain_spaces(notice)
+    assert CHANGED not in notice
     assert not texts(cluster, BORIS, ANNOUNCEMENT_TEXT)
 
 
@@ -89,18 +93,16 @@ async def test_the_last_of_two_delayed_corrections_wins(cluster: World) -> None:
 
 
 @pytest.mark.parametrize(
-    ("old", "new", "is_in_place"),
-    [("а" * 10, "б" * 10, True), ("а" * 10, "б" * 1100, False), ("а" * 1100, "б" * 10, True)],
-    ids=["caption", "outgrows the caption", "would fit a caption"],
+    ("old", "new"), [("а" * 10, "б" * 1100), ("а" * 1100, "б" * 10)], ids=["longer", "shorter"]
 )
 async def test_a_text_beside_a_file_is_corrected_at_any_length(
-    cluster: World, old: str, new: str, is_in_place: bool
+    cluster: World, old: str, new: str
 ) -> None:
     await announce(cluster, text=old, files=("agenda.pdf",))
     notice_id = cluster.messages(ANNA)[-1]["message_id"]
     await edit(cluster, text=new)
     assert cluster.screen(ANNA).startswith(new)
-    assert (cluster.messages(ANNA)[-1]["message_id"] == notice_id) == is_in_place
+    assert cluster.messages(ANNA)[-1]["message_id"] == notice_id
     assert (file_names(cluster, ANNA), texts(cluster, ANNA, old)) == (["agenda.pdf"], [])
     await delete(cluster)
     assert (file_names(cluster, ANNA), texts(cluster, ANNA, new)) == ([], [])
@@ -176,7 +178,7 @@ async def test_widening_sends_only_the_notice_and_only_to_those_added(cluster: W
         text=NEW_TEXT,
     )
     await wait(cluster, minutes=10)
-    assert [len(texts(cluster, person, "\n\nОбъявление № 1")) for person in (ANNA, BORIS)] == [1, 1]
+    assert [len(texts(cluster, person, NEW_TEXT)) for person in (ANNA, BORIS)] == [2, 1]
     assert [len(texts(cluster, person, CHANGED)) for person in (ANNA, BORIS)] == [1, 0]
 
 
@@ -216,7 +218,7 @@ async def test_the_only_option_is_saved_when_an_edit_makes_it_apply(cluster: Wor
         ANNAS_ORGANISATION,
         ru("form-complete"),
     )
-    assert f"\n{ANNAS_ORGANISATION}\n" in await cluster.presses(ORGANISER, ru("record-save"))
+    assert f"· {ANNAS_ORGANISATION}" in await cluster.presses(ORGANISER, ru("record-save"))
 
 
 # Telling the recipients
@@ -234,10 +236,8 @@ async def test_corrections_within_ten_minutes_make_one_message(cluster: World) -
     await wait(cluster, minutes=3)
     assert texts(cluster, ANNA, CHANGED) == [
         (
-            f"{CHANGED}Собрание переносится на субботу\nОбъявление № 1\n\n"
-            "Просим учесть изменения в нашем сообщении от 2 марта 2026 г.\n\n"
-            f"Текст: {NEW_TEXT}\nПодтверждение\nБыло: нет\nСтало: да\n\n"
-            "Подтвердите прочтение не позже 5 марта 2026 г., четверг, 18:00 (НСК)"
+            f"{CHANGED}\n{NEW_TEXT}\n\nИсправлено 2 марта, 10:08\n\n"
+            "Подтвердите, что прочитали, до 5 марта, 18:00."
         )
     ]
 
@@ -280,7 +280,7 @@ async def test_history_shows_the_difference_until_it_is_erased(cluster: World) -
     await announce(cluster, text=f"{filler}пароль 1234 {filler}конец")
     await edit(cluster, text=f"{filler}пароль у секретаря {filler}конец", person=SECOND_ORGANISER)
     history = await open_card(cluster, ru("record-history"))
-    assert "Пётр Кластеров\nТекст\nБыло: …Слово" in history
+    assert "Пётр Кластеров\nТекст · Было: …Слово" in history
     assert "1234" in history
     assert "конец" not in history
 
@@ -316,3 +316,17 @@ async def test_erasing_old_values_takes_back_the_messages_that_quote_them(cluste
         ORGANISER, ru("record-history"), ru("history-erase"), ru("history-erase-yes")
     )
     assert not texts(cluster, ANNA, "1234")
+
+
+@pytest.mark.parametrize(("length", "is_in_place"), [(10, True), (1100, False)])
+async def test_a_captioned_notice_of_an_older_version_is_corrected(
+    cluster: World, length: int, is_in_place: bool
+) -> None:
+    with patch("bot.channels.telegram.message_layout.inline_keyboard", return_value=None):
+        await announce(cluster, files=("agenda.pdf",))
+    notice = cluster.messages(ANNA)[-1]
+    assert notice["kind"] == "document"
+    await edit(cluster, text="б" * length)
+    assert cluster.screen(ANNA).startswith("б" * length)
+    assert (cluster.messages(ANNA)[-1]["message_id"] == notice["message_id"]) == is_in_place
+    assert file_names(cluster, ANNA) == ["agenda.pdf"]

@@ -76,8 +76,7 @@ async def test_staff_copy_a_notice_as_text(cluster: World, is_awaited: bool) -> 
         if is_awaited
         else announce(cluster, *ONLY_ANNA)
     )
-    way = [ru("call-list-button")] if is_awaited else []
-    await open_card(cluster, *way, ru("record-as-text"), person=SECOND_ORGANISER)
+    await open_card(cluster, ru("record-as-text"), person=SECOND_ORGANISER)
     assert ANNOUNCEMENT_TEXT in cluster.screen(SECOND_ORGANISER)
     [(alert, _)] = await dispatch_callbacks(cluster, ANNA, [AS_TEXT])
     assert alert
@@ -86,15 +85,13 @@ async def test_staff_copy_a_notice_as_text(cluster: World, is_awaited: bool) -> 
 async def test_copied_text_has_no_invisible_characters_in_its_links(cluster: World) -> None:
     await send_poll(cluster)
     await cluster.execute("UPDATE polls SET question = 'Читали https://example.org/a?'")
-    await cluster.presses(ORGANISER, ru("call-list-button"), ru("record-as-text"))
+    await cluster.presses(ORGANISER, ru("record-as-text"))
     assert "https://example.org/a" in cluster.telegram.history(ORGANISER)[-1]["text"]
 
 
 async def test_copied_poll_lists_its_options(cluster: World) -> None:
     await send_poll(cluster)
-    assert "• В парке" in await cluster.presses(
-        ORGANISER, ru("call-list-button"), ru("record-as-text")
-    )
+    assert "• В парке" in await cluster.presses(ORGANISER, ru("record-as-text"))
 
 
 async def test_nobody_else_gets_them(cluster: World) -> None:

@@ -14,6 +14,7 @@ import pytest
 from bot.framework.rendered import RenderedScreen
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.sandbox.telegram.faults import Fault
+from bot.sandbox.telegram.text import plain_spaces
 from tests.support.labels import ru
 from tests.support.steps.announcements import (
     ANNA,
@@ -70,9 +71,7 @@ async def test_deleting_removes_copies_and_tells_who_had_one(cluster: World) -> 
 
     await wait(cluster, hours=1)
     assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
-    assert cluster.screen(ANNA).startswith(
-        f"{RECALLED}\nОбъявление\n\nМы направили вам сообщение 2 марта"
-    )
+    assert cluster.screen(ANNA).startswith(f"{RECALLED}\nМы направили вам сообщение 2 марта")
     assert texts(cluster, BORIS) == boriss_chat, "his copy was still queued"
     assert ANNOUNCEMENT_TEXT not in str(await cluster.rows("SELECT body FROM outbox"))
 
@@ -177,7 +176,7 @@ async def test_an_email_links_to_its_files_and_the_links_close(tmp_path: Path) -
         history = await delete(world)
         assert "письмо не удалить" in history.partition(ANNAS_ORGANISATION)[2]
         assert (await page.client.get(link)).status_code == httpx.codes.NOT_FOUND
-        assert RECALLED in email_text(world.mail.emails_to(ANNA_EMAIL)[-1])
+        assert RECALLED.replace("\n", ": ") in email_text(world.mail.emails_to(ANNA_EMAIL)[-1])
 
 
 # A copy that is on its way
@@ -230,7 +229,11 @@ async def test_a_copy_deleted_on_its_way_is_not_retried(
         await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     accepted = [a.text for a in cluster.telegram.accepted_messages if a.chat_id == ANNA]
     has_arrived = outcome is not SendOutcome.NOT_SENT
-    assert accepted.count(NOTICE) == len(texts(cluster, ANNA, RECALLED)) == has_arrived
+    assert (
+        sum(NOTICE in plain_spaces(text) for text in accepted)
+        == len(texts(cluster, ANNA, RECALLED))
+        == has_arrived
+    )
     remains = outcome is SendOutcome.MAYBE_SENT
     assert bool(texts(cluster, ANNA, NOTICE)) == remains
     assert (ANNAS_ORGANISATION in cluster.screen(ORGANISER)) == remains
@@ -264,7 +267,7 @@ async def test_the_confirmation_is_asked_again_if_it_would_read_differently(clus
 async def test_back_from_the_confirmation_deletes_nothing(cluster: World) -> None:
     await announce(cluster)
     assert (await open_card(cluster, ru("record-delete"), ru("form-back"))).startswith(
-        "Собрание переносится на пятницу\nОбъявление № 1"
+        ru("announcement-is-sent")
     )
     assert cluster.screen(ANNA) == NOTICE
 
