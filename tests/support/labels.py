@@ -11,6 +11,7 @@ import re
 from datetime import date
 from zoneinfo import ZoneInfo
 
+from bot.app.registry import ALL_FEATURES
 from bot.framework.i18n import Language, Translator
 from bot.framework.screen import Text
 from bot.sandbox.telegram.text import plain_spaces
@@ -62,6 +63,14 @@ def has_text(shown: str, key: str, language: Language = Language.RU, /, **values
     translators = (_TRANSLATOR, _CHAT_TRANSLATOR, _TRANSLATOR.for_chat(None))
     wordings = {translator.to_plain_text(text, language) for translator in translators}
     return any(_has_wording(shown, key, " ".join(wording.split())) for wording in wordings)
+
+
+def has_reminder(shown: str) -> bool:
+    """Return whether the text of chat messages has a reminder's first line, in Russian."""
+    keys = {each.responding.reminder_news for each in ALL_FEATURES.record_types.values()}
+    openings = [ru_prefix(key, "by") for key in keys]
+    openings += [ru_prefix("meeting-see-you", "on"), ru_prefix("reminder-late-news", "day")]
+    return any(opening in plain_spaces(shown) for opening in openings)
 
 
 def _has_wording(shown: str, key: str, wording: str) -> bool:

@@ -7,9 +7,10 @@ from contextlib import asynccontextmanager
 from dataclasses import replace
 from pathlib import Path
 
+from bot.sandbox.telegram.text import plain_spaces
 from tests.support import users
 from tests.support.bot_process import ProcessHarness, WorldTemplate, process_harness
-from tests.support.labels import ru
+from tests.support.labels import ru, ru_prefix
 from tests.support.steps import absentee, announcements, meetings
 from tests.support.steps.people import as_organiser
 from tests.support.steps.roadmap import add_item
@@ -20,8 +21,8 @@ ORGANISERS = (users.ORGANISER, users.SECOND_ORGANISER)
 ADOPTED_NOTICE = f"Итог голосования: {absentee.QUESTION}"
 RUN_OFF_NOTICE = "Итог голосования: Где собраться?"
 ANNOUNCEMENT_NOTICE, MEETING_REMINDER, ACTION_ITEM_REMINDER = (
-    "Объявление № 1",
-    f"Напоминание: {meetings.TITLE}",
+    announcements.ANNOUNCEMENT_TEXT,
+    ru_prefix("meeting-see-you", "on"),
     "Напоминание: Каталог",
 )
 CHOICE_FIELDS = {
@@ -83,7 +84,7 @@ def delivered_copies(harness: ProcessHarness, person: int, fragment: str) -> lis
     return [
         message.text
         for message in accepted
-        if message.chat_id == person and fragment in message.text
+        if message.chat_id == person and fragment in plain_spaces(message.text)
     ]
 
 

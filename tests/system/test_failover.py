@@ -53,7 +53,7 @@ async def prepared(tmp_path_factory: pytest.TempPathFactory) -> Prepared:
         await send_vote_with_firm_deadline(world, f"{day} 18:00", f"Утвердить смету № {number}")
         for voter in VOTERS:
             buttons[number, voter] = await world._find_button(voter, ru("ballot-choice-for"))
-        await schedule_announcement(world, f"{day} 10:00")
+        await schedule_announcement(world, f"{day} 10:00", f"Объявление № {number}")
     await world.app.close()
     return Prepared(WorldTemplate(world), buttons)
 

@@ -65,6 +65,8 @@ def _step_position(form: Form, draft: Draft) -> Text | None:
 
 def refused_answer_screen(step: Screen, question: Question, refusal: Refusal) -> Screen:
     """Say what is wrong above the step's own buttons. The question is in the message before."""
+    if question.is_file_list:  # its buttons are those of the listed files
+        return step
     blocks = [refusal_text(refusal)]
     if question.optional and refusal.key == "answers-number-absent":
         blocks.append(Text("form-may-skip"))

@@ -45,7 +45,6 @@ poll-on-dates = These are dates, so the results will show which would reach a qu
 poll-review = Send the poll?
 poll-not-a-date = “{ $option }” does not read as a future date, so the results will not show a quorum for each date.
 
-poll-heading = Poll: { $question }
 poll-kind-dates = Choosing a date
 poll-state-open = Poll open
 poll-state-closed = Poll closed

@@ -10,7 +10,7 @@ import pytest
 from bot.runtime.clock import SteadyClock
 from bot.runtime.workers.watchdog import ClockMonitor
 from tests.support import users
-from tests.support.labels import ru
+from tests.support.labels import has_reminder, ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import absentee, meetings, roadmap
 from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, schedule_announcement
@@ -55,7 +55,7 @@ async def test_after_a_week_of_downtime_only_relevant_notices_are_sent_once(
     restarted = await cluster.restart()
     await restarted.settle()
     news = "\n".join(_new_texts(restarted, ANNA, before))
-    assert "Напоминание" not in news, "the deadline is past"
+    assert not has_reminder(news), "the deadline is past"
     assert meetings.TITLE not in news, "the meeting is past"
     assert news.count(ANNOUNCEMENT_TEXT) == 1
 

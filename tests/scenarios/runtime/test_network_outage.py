@@ -6,7 +6,7 @@ import pytest
 
 from bot.sandbox.telegram.faults import Fault
 from tests.support import users
-from tests.support.labels import ru
+from tests.support.labels import has_reminder, ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import absentee, meetings
 from tests.support.steps.meetings import CERAMICS, MANUFACTURER, REPRESENTATIVES
@@ -71,8 +71,7 @@ async def test_outdated_notices_are_dropped_after_an_outage(offline_world: World
     assert "Голосование завершено" in notice, "it closed yesterday"
     assert "продлено" not in received
     assert "Итог голосования: Принять устав" in received
-    assert f"Напоминание: {absentee.QUESTION}" in received
-    assert "до среды, 11 марта, 17:30" in received
+    assert f"Проголосуйте до 11 марта, 17:30\n{absentee.QUESTION}" in received
     assert "Голос принят" in await offline_world.presses(ANNA, ru("ballot-choice-for"))
 
 
@@ -102,7 +101,7 @@ async def test_unconfirmed_reminder_is_resent_as_a_repeat(
     world.clock.tick(seconds=10)
     await world.settle()
     first, repeat = texts(world, ANNA)[before:]
-    assert first.startswith("Напоминание")
+    assert has_reminder(first)
     assert repeat.startswith("Повтор")
     assert first in repeat
 
@@ -119,11 +118,11 @@ async def test_delayed_vote_reminder_is_dropped_after_the_vote(world: World) -> 
     world.clock.tick(hours=2)
     await world.settle()
     assert len(world.messages(ANNA)) == before
-    assert texts(world, VERA, "Напоминание")
+    assert has_reminder(world.screen(VERA))
     await world.presses(ANNA, ru("ballot-choice-for"))
     world.clock.tick(minutes=15)
     await world.settle()
-    assert "Напоминание" not in texts_since(world, ANNA, before)
+    assert not has_reminder(texts_since(world, ANNA, before))
 
 
 async def test_questions_of_one_vote_share_one_reminder(world: World) -> None:
@@ -138,5 +137,5 @@ async def test_questions_of_one_vote_share_one_reminder(world: World) -> None:
     await pass_days(world, 2)
     for person, next_question in ((ANNA, "Принять устав"), (VERA, "Ввести взносы")):
         [reminder] = texts(world, person)[before[person] :]
-        assert reminder.startswith("Напоминание")
+        assert has_reminder(reminder)
         assert next_question in await world.presses(person, ru("ballot-go-vote"))

@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 import pytest
 
 from bot.features.roadmap.models import Phase
-from tests.support.labels import has_text, ru
+from tests.support.labels import has_reminder, has_text, ru
 from tests.support.steps import groups
 from tests.support.steps.absentee import answer, compose_vote, send_vote
 from tests.support.steps.announcements import (
@@ -98,7 +98,7 @@ async def test_poll_runs_five_working_days_and_is_reminded_of(cluster: World):
     assert "15 января" in await send_poll(cluster)
     assert await wait_until(cluster, "2027-01-11 09:00") == []
     [reminder] = await wait_until(cluster, "2027-01-12 09:00")
-    assert has_text(reminder["text"], "reminder-title", title=...)
+    assert has_reminder(reminder["text"])
 
 
 async def test_result_counted_at_night_waits_for_members_and_for_the_group(cluster: World):
@@ -128,7 +128,7 @@ async def test_late_reminder_waits_for_the_morning_but_not_past_its_use(
         assert arrived == []
         arrived = await wait_until(cluster, MONDAY_MORNING)
     [reminder] = arrived
-    assert has_text(reminder["text"], "reminder-title", title=...)
+    assert has_reminder(reminder["text"])
     assert reminder["is_silent"] != waits
 
 
@@ -154,8 +154,8 @@ async def test_reminder_names_the_question_that_is_still_open(cluster: World):
     [reminder] = await wait_until(cluster, "2026-03-05 09:00")
     opening = ru("absentee-reminder-open-questions", count=1)
     assert f"{opening}\n2. Принять устав" in reminder["text"]
-    assert not has_text(reminder["text"], "reminder-due", type="absentee_vote", deadline=...)
-    assert has_text(cluster.screen(OTHER), "reminder-due", type="absentee_vote", deadline=...)
+    assert has_reminder(cluster.screen(OTHER))
+    assert opening not in cluster.screen(OTHER)
 
 
 @pytest.mark.parametrize(
@@ -256,7 +256,7 @@ async def test_meeting_called_just_before_the_holidays_is_still_reminded_of(clus
     assert await wait_until(cluster, "2026-12-30 15:00") == []
     assert await wait_until(cluster, "2027-01-10 15:00") == []
     [reminder] = await wait_until(cluster, "2027-01-11 09:00")
-    assert ru("reminder-title", title=TITLE) in reminder["text"]
+    assert has_text(reminder["text"], "meeting-see-you", on=...)
 
 
 async def test_outcome_of_a_poll_on_the_weekend_does_not_wait_for_monday(cluster: World):
@@ -325,5 +325,5 @@ async def test_deadline_in_the_holidays_is_reminded_of_on_its_day(cluster: World
     await edit_poll(cluster, ru("label-poll_until"), "06.01.2027 18:00")
     await wait(cluster, minutes=10)
     [reminder] = await wait_until(cluster, "2027-01-06 09:00")
-    assert has_text(reminder["text"], "reminder-title", title=...)
+    assert has_reminder(reminder["text"])
     assert reminder["is_silent"]

@@ -23,7 +23,7 @@ from bot.framework.callbacks import Callback
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.framework.rendered import RenderedScreen
 from bot.lib.address import Address
-from tests.support.labels import has_text
+from tests.support.labels import has_reminder
 from tests.support.simulation.actions import ZONE, Actions, Proposal
 from tests.support.simulation.cluster import Chats, Cluster
 from tests.support.simulation.model import Model
@@ -155,7 +155,7 @@ class TimingSimulation:
         self.promises = [promise for promise in self.promises if promise.at > self.now]
         for message in self.chats.messages[self._checked_count :]:
             assert message.is_silent or is_working_time(message.at), f"a sound: {message}"
-            if has_text(message.text.splitlines()[0], "reminder-title", title=...):
+            if has_reminder(message.text.splitlines()[0]):
                 self._check_reminder(message)
         self._checked_count = len(self.chats.messages)
         for meeting in self.meetings:
