@@ -37,6 +37,7 @@ form-send-absentee_question = Add
 question-absentee_text = <b>What is put to the vote?</b>
 
     Word it as it should stand in the minutes: “Approve the budget”. Number several questions. Options or candidates come next.
+field-absentee_text = <b>What is put to the vote?</b> Word it as it should stand in the minutes: “Approve the budget”. Number several questions. For options or an election, change the kind of ballot below.
 absentee-too-many-questions = One vote can have at most { $most } questions. Send the others separately.
 question-absentee_open_until = <b>When does voting close?</b>
 

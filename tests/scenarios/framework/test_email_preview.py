@@ -209,10 +209,10 @@ async def test_sending_takes_one_press_with_or_without_the_preview(cluster):
     secretary = InChat(cluster, ORGANISER)
     await secretary.send(NewAnnouncement())
     await cluster.says(ORGANISER, "Новости кластера")
-    assert ru("form-send-announcement") in cluster.labels(ORGANISER)
+    assert ru("send-now") in cluster.labels(ORGANISER)
 
     await cluster.presses(ORGANISER, ru("email-preview-button"))
-    assert cluster.labels(ORGANISER) == [ru("form-send-announcement"), ru("form-back")]
+    assert cluster.labels(ORGANISER) == [ru("send-now"), ru("form-back")]
     await cluster.presses(ORGANISER, ru("form-send-announcement"))
     assert cluster.app.mailer.emails.keys() == set(READERS.values())
 

@@ -43,7 +43,7 @@ def start(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[[], Await
 async def test_script_stops_at_a_deadline_that_has_passed(start, monkeypatch):
     def plan_past_deadline(*arguments: object) -> DemoDates:
         dates = plan_dates(*arguments)
-        return replace(dates, council=dates.first_assembly - timedelta(days=1))
+        return replace(dates, ballot_end=dates.first_assembly)
 
     monkeypatch.setattr(cluster, "plan_dates", plan_past_deadline)
     sentence = await start()

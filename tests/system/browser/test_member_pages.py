@@ -265,7 +265,6 @@ async def test_picker_filters_and_keeps_the_chosen_in_sight(
     page = await open_page(users.ORGANISER, width=PHONE_WIDTH)
     await page.goto(f"{page.url}bodies")
     await button(page, ru("body-new")).first.click()
-    await page.locator(".defaults > summary").click()
     picker = page.locator("#body_members-field")
     first_name = users.participant(2).short_name
     await picker.get_by_role("checkbox", name=first_name).check()

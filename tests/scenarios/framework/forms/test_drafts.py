@@ -31,7 +31,7 @@ async def test_draft_can_be_resumed_after_any_command(world: World, command: str
     await world.says(APPLICANT, command)
     assert "никому не ушло" in await world.says(APPLICANT, "630000")
     menu = await world.says(APPLICANT, "/menu")
-    assert "Остался черновик\nЗаявка организации" in menu
+    assert "Остался черновик\nЗаявка" in menu
     assert await world.presses(APPLICANT, ru("form-resume")) == prompt
     assert "телефон" in await world.says(APPLICANT, "Анна Демидова")
 
@@ -42,7 +42,7 @@ async def test_cancel_saves_the_draft(world: World) -> None:
     assert "Отменено" in await world.says(APPLICANT, "/cancel")
     assert ru("task-draft") in world.screen(APPLICANT)
     prompt = await world.presses(APPLICANT, ru("form-resume"))
-    assert "Ваши ФИО" in prompt
+    assert "Как вас зовут" in prompt
     reply = await world.presses(APPLICANT, ru("form-cancel"))
     assert "ответы сохранены в черновике" in reply
     assert await world.presses(APPLICANT, ru("form-resume")) == prompt
@@ -53,7 +53,7 @@ async def test_draft_in_english(world: World) -> None:
     await world.starts(foreigner)
     await world.presses(foreigner, en("consent-agree"), en("newcomer-apply"))
     prompt = await world.says(foreigner, "5499000025")
-    assert "Organisation’s name" in prompt
+    assert "What is the organisation called?" in prompt
     assert "draft" in await world.says(foreigner, "/cancel")
     assert await world.presses(foreigner, en("form-resume")) == prompt
 
@@ -62,7 +62,7 @@ async def test_applying_again_offers_the_draft(world: World) -> None:
     prompt = await fill_application_until(world, "name")
     await world.says(APPLICANT, "/menu")
     offer = await world.presses(APPLICANT, ru("newcomer-apply"))
-    assert "Остался черновик\nЗаявка организации" in offer
+    assert "Остался черновик\nЗаявка" in offer
     assert world.labels(APPLICANT) == [ru("form-resume"), ru("form-start-over"), ru("form-delete")]
     assert await world.presses(APPLICANT, ru("form-resume")) == prompt
 
@@ -73,7 +73,7 @@ async def test_form_survives_a_restart(world: World) -> None:
     try:
         assert "телефон" in await restarted.says(APPLICANT, "Анна Демидова")
         await restarted.says(APPLICANT, ru("form-back"))
-        assert "Ваши ФИО" in restarted.screen(APPLICANT)
+        assert "Как вас зовут" in restarted.screen(APPLICANT)
     finally:
         await restarted.app.close()
 
@@ -101,8 +101,8 @@ async def test_starting_over_needs_confirmation_and_discards_the_answers(world: 
     assert await world.presses(APPLICANT, ru("form-back")) == prompt
     await world.says(APPLICANT, "/start")
     await world.presses(APPLICANT, ru("newcomer-apply"), ru("form-start-over"))
-    assert "Вставьте реквизиты" in await world.presses(APPLICANT, ru("form-yes-start-over"))
-    assert "Название организации" in await world.says(APPLICANT, "5499000025")
+    assert "Какой ИНН" in await world.presses(APPLICANT, ru("form-yes-start-over"))
+    assert "Как называется организация?" in await world.says(APPLICANT, "5499000025")
     assert users.participant(2).short_name not in str(
         await world.rows("SELECT answers FROM drafts")
     )
@@ -133,8 +133,8 @@ async def test_button_of_a_discarded_draft_is_out_of_date(world: World) -> None:
 
 async def test_back_preserves_the_answers(world: World) -> None:
     prompt = await fill_application_until(world, "name")
-    assert "Роль организации" in await world.presses(APPLICANT, ru("form-back"))
-    assert "ИНН организации" in await world.presses(APPLICANT, ru("form-back"))
+    assert "роль в кластере" in await world.presses(APPLICANT, ru("form-back"))
+    assert "шаг 2 из 5" in await world.presses(APPLICANT, ru("form-back"))
     assert await world.says(APPLICANT, users.participant(3).inn) == prompt, "other answers remain"
 
 
@@ -166,12 +166,14 @@ async def test_forged_navigation_at_the_first_question_is_refused(world: World) 
         (f"fb:{version}", "Это первый вопрос"),
         (f"fs:{version}", "Этот вопрос пропустить нельзя"),
         (f"fc:{version}:unknown", "Теперь этот вопрос не задаётся"),
-        (f"fa:{version}:5499000026", ""),
     ):
         world.telegram.press(APPLICANT, message["message_id"], data)
         await world.settle()
         assert world.alert(APPLICANT).startswith(expected_alert)
         assert world.screen(APPLICANT).endswith(prompt)
+    world.telegram.press(APPLICANT, message["message_id"], f"fa:{version}:5499000026")
+    await world.settle()
+    assert world.labels(APPLICANT) == [ru("form-cancel")]
     assert "контрольное число не сходится" in world.screen(APPLICANT)
 
 
@@ -184,9 +186,9 @@ async def test_several_fields_can_be_edited_at_review(world: World) -> None:
     await world.presses(APPLICANT, ru("label-applicant_phone"))
     review = await world.says(APPLICANT, "8 383 000-00-77 доб. 5")
     for line in (
-        "Название: ООО «Ромашка»",
-        "Роль в кластере: Наука",
-        "Телефон: +7 383 000-00-77, доб. 5",
+        "ООО «Ромашка»",
+        "Наука",
+        "+7 383 000-00-77, доб. 5",
     ):
         assert line in review
     assert await world.presses(APPLICANT, ru("label-applicant_inn")) != review
@@ -206,7 +208,7 @@ async def test_button_of_an_earlier_step_shows_the_current_question(world: World
     assert next(
         m for m in world.messages(APPLICANT) if m["message_id"] == old_message["message_id"]
     )["text"].endswith(prompt)
-    assert "Ваши ФИО" in await world.presses(APPLICANT, ru("cluster-role-supplier"))
+    assert "Как вас зовут" in await world.presses(APPLICANT, ru("cluster-role-supplier"))
 
 
 async def test_old_submit_button_shows_the_application(
@@ -254,7 +256,7 @@ async def test_late_rejection_reason_shows_the_decision(world: World) -> None:
     await world.says(users.ORGANISER, "не подходит")
     late_reply = await world.presses(users.ORGANISER, ru("form-send-application_refusal"))
     assert "заявка уже принята" in late_reply
-    assert ru("application-status-accepted") in late_reply
+    assert "✓ Заявка принята" in late_reply
     assert "никому не ушло" in await world.says(users.ORGANISER, "а всё же")
     assert "отклонена" not in world.screen(APPLICANT)
 
@@ -273,9 +275,7 @@ async def test_saved_draft_can_be_deleted(world: World) -> None:
     await world.presses(APPLICANT, ru("newcomer-apply"))
     await world.says(APPLICANT, users.participant(3).inn)
     assert "ответы сохранены в черновике" in await world.says(APPLICANT, ru("form-cancel").lower())
-    assert "Удалить черновик «Заявка организации»?" in await world.presses(
-        APPLICANT, ru("form-delete")
-    )
+    assert "Удалить черновик?\nЗаявка" in await world.presses(APPLICANT, ru("form-delete"))
     assert "Черновик удалён" in await world.presses(APPLICANT, ru("form-yes-delete"))
     assert ru("form-resume") not in await world.all_labels(APPLICANT)
 

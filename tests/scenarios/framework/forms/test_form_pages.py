@@ -148,7 +148,7 @@ async def test_answer_to_a_question_that_does_not_apply_is_dropped(world: World)
     assert "Лишний" not in review
 
 
-async def test_answer_refused_at_sending_keeps_the_other_answers(world: World) -> None:
+async def test_answer_refused_at_the_review_keeps_the_other_answers(world: World) -> None:
     await meetings.set_up_members(world)
     page = await open_form(world, "/ballots", ru("absentee-new"))
     await page.fills(
@@ -156,8 +156,9 @@ async def test_answer_refused_at_sending_keeps_the_other_answers(world: World) -
         ballot_procedure="secret",
         absentee_open_until="2026-03-02T18:00",
     )
-    await page.presses(ru("form-send-absentee_vote"))
-    assert await world.rows("SELECT 1 FROM ballots") == []
+    assert "Слишком короткий срок" in page.html
+    assert ru("form-send-absentee_vote") not in [form.label for form in page.forms]
+    await page.presses(ru("form-correct"))
     await page.fills(absentee_open_until="2026-03-20T18:00")
     assert "20 марта" in await page.presses(ru("form-send-absentee_vote"))
     saved = await world.rows("SELECT question, procedure FROM ballots")
@@ -190,9 +191,9 @@ async def test_pasted_requisites_are_shown_for_checking_before_sending(world: Wo
 async def test_chat_review_offers_to_attach_files(world: World) -> None:
     await meetings.set_up_members(world)
     await meetings.fill_meeting_form(world)
-    assert "Чтобы приложить файлы" in world.screen(users.ORGANISER)
+    assert ru("form-may-attach") in world.screen(users.ORGANISER)
     await world.presses(users.ORGANISER, ru("form-correct"))
-    assert ru("label-meeting_files") in world.labels(users.ORGANISER)
+    assert "Файлы: не указано" in world.labels(users.ORGANISER)
 
 
 @pytest.mark.parametrize(
