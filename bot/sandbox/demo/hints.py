@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from itertools import chain
 
 from bot.features.assembly.callbacks import NewMeeting, ShowBallot
 from bot.features.people.callbacks import AcceptApplication, GiveConsent, StartApplication
@@ -114,10 +115,20 @@ async def _accept_newcomer(telegram: FakeTelegram, database: Database) -> int:
     person = await database.read(lambda store: store.people.find_by_address(address))
     for application in await database.read(lambda store: store.applications.list_pending()):
         if person and application.person_id == person.id:
-            accept = CallbackCodec([AcceptApplication]).encode(AcceptApplication(application.id))
             telegram.open_chat(newcomer)
-            telegram.press(ORGANISERS[0], telegram.next_id("message"), accept)
+            _press_accept(telegram, application.id)
     return newcomer
+
+
+def _press_accept(telegram: FakeTelegram, application_id: int) -> None:
+    """Press the first way to accept an application, under the secretary's notice of it."""
+    codec = CallbackCodec([AcceptApplication])
+    for message in telegram.newest_first(ORGANISERS[0]):
+        for button in chain(*message["buttons"]):
+            pressed = codec.find(button.get("data") or "")
+            if isinstance(pressed, AcceptApplication) and pressed.application_id == application_id:
+                telegram.press(ORGANISERS[0], message["message_id"], button["data"])
+                return
 
 
 def _get_end_of_ballot(store: Store) -> datetime:
