@@ -44,6 +44,7 @@ from tests.support.steps.roadmap import (
     fill_roadmap_template,
     open_milestone,
 )
+from tests.support.web_client import telegram_user_browser
 from tests.support.word_text import text_lines
 from tests.support.world import Clock, World, make_settings
 
@@ -270,13 +271,12 @@ async def hold_run_off(world: World) -> None:
     result = _latest_message(world, head, "Решение принято")
     for line in ("Ассоциация: 11", "АНО: 7", "Воздержались: 1"):
         assert line in result
-    await world.says(head, "/menu")
-    register = await world.presses(head, ru("menu-decisions"))
-    assert f"в форме ассоциации (союза).\n{LEGAL_FORM_CITATION.capitalize()}" in register
-    assert "к сведению.\nПротокол № 1 от 05.07.2016, п. 3.1 · без голосования" in register
-    register += await world.presses(head, ru("page-later-arrow"))
+    browser = await telegram_user_browser(world, head)
+    register = await browser.opens("/decisions")
+    assert f"в форме ассоциации (союза). {LEGAL_FORM_CITATION.capitalize()}" in register
+    assert "к сведению. Протокол № 1 от 05.07.2016, п. 3.1 · без голосования" in register
     for ballot in MEETING_BALLOTS:
-        assert f"{ballot.question.rstrip('?')}.\nПротокол № 1 от 05.07.2016, п. " in register
+        assert f"{ballot.question.rstrip('?')}. Протокол № 1 от 05.07.2016, п. " in register
 
 
 async def check_september_roadmap(world: World) -> None:

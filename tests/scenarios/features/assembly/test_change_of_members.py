@@ -225,7 +225,7 @@ async def test_newcomer_is_sent_the_open_poll_and_can_answer(cluster: World):
     await accept_newcomer(cluster)
     assert await list_awaited_ids(cluster) == {2, 3, 4}
     await press(cluster, NEWCOMER, callbacks.ShowPoll(1))
-    assert "Ответили: 2 из 4" in await cluster.presses(NEWCOMER, "В парке")
+    assert "Ответили 2 из 4" in await cluster.presses(NEWCOMER, "В парке")
     assert len(texts(cluster, NEWCOMER, QUESTION)) == 2  # the notice and the card
 
 
@@ -233,7 +233,7 @@ async def test_poll_neither_awaits_nor_counts_those_who_left(cluster: World):
     await send_poll(cluster, PLACES, ru("label-body"), COUNCIL)
     await cluster.presses(SECOND, "В зале")
     await set_council(cluster, 1, 3)
-    assert ru("poll-no-answers-yet") in await press(cluster, THIRD, callbacks.ShowPoll(1))
+    assert ru("poll-no-answers-yet") in await press(cluster, THIRD, callbacks.ShowPollAnswers(1))
     answers = await cluster.presses(THIRD, ru("poll-answers"))
     assert [name in answers for name in NAMES[:3]] == [True, False, True]
     await change_status(cluster, NAMES[0], OrganisationStatus.FORMER)

@@ -75,7 +75,7 @@ async def test_later_reply_replaces_their_own_poll_answer(cluster: World) -> Non
     assert "В парке" in await cluster.presses(
         ORGANISER,
         ru("record-name-poll"),
-        ru("poll-enter"),
+        ru("poll-answers"),
     )
 
 

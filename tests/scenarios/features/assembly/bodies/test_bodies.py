@@ -115,7 +115,7 @@ async def test_change_of_list_is_told_only_to_those_concerned(cluster: World):
 
 async def test_assembly_has_editable_rules_and_cannot_be_removed(cluster: World):
     card = await open_body(cluster, ru("body-assembly"))
-    assert "все участники кластера.\n7 организаций\n7 с правом голоса" in card
+    assert "7 организаций\n7 с правом голоса\nВ него входят все участники" in card
     assert not {ru("record-delete"), ru("body-cancel"), ru("body-elect")} & {
         *await cluster.all_labels(ORGANISER)
     }
@@ -151,7 +151,7 @@ async def test_body_that_has_met_is_dissolved_and_leaves_the_pickers(cluster: Wo
     await cluster.says(ORGANISER, "Задача выполнена")
     assert "Орган распущен" in await cluster.presses(ORGANISER, ru("body-cancel-yes"))
 
-    assert count_messages(cluster, PEOPLE[0], "распущен. Причина: Задача выполнена") == 1
+    assert count_messages(cluster, PEOPLE[0], "Причина — Задача выполнена") == 1
     await open_body(cluster, "Совет")
     assert await cluster.all_labels(ORGANISER) == [
         ru("body-meetings"),
@@ -181,7 +181,7 @@ async def test_membership_follows_a_merge(cluster: World):
 
 async def test_announcement_to_a_body_reaches_only_its_members(cluster: World):
     await create_body(cluster, "Совет", *NAMES[:2])
-    assert "\nСовет\n" in await send_announcement(
+    assert " · Совет" in await send_announcement(
         cluster, ANNOUNCEMENT_TEXT, ru("label-announcement_audience"), "Совет"
     )
     assert [count_messages(cluster, each, ANNOUNCEMENT_TEXT) for each in PEOPLE[:3]] == [1, 1, 0]
@@ -224,7 +224,8 @@ async def test_election_fills_the_body_only_once_it_is_final(cluster: World):
     await assembly.finalise(cluster, ballot)
     assert await list_member_ids(cluster) == (3, 5)
     await cluster.settle()
-    assert (await open_body(cluster, "Совет")).count("По итогам выборов 2 марта 2026") == 2
+    card = await open_body(cluster, "Совет")
+    assert card.partition("По итогам выборов 2 марта")[2].count("•") == 2
     assert ru("body-election") in await cluster.all_labels(ORGANISER)
     assert f"Совет: в состав избрана организация {NAMES[2]}" in await read_log(cluster)
 
@@ -235,8 +236,8 @@ async def test_election_fills_the_body_only_once_it_is_final(cluster: World):
     await cluster.presses(ORGANISER, ru("record-edit"), ru("label-body_members"))
     await cluster.says(ORGANISER, NAMES[0])
     card = await cluster.presses(ORGANISER, ru("form-complete"), ru("record-save"))
-    assert f"{NAMES[0]}\n{ru('body-member-added')}" in card
-    assert card.count("По итогам выборов") == 2
+    assert f"{ru('body-member-added')}\n• {NAMES[0]}" in card
+    assert card.partition("По итогам выборов")[2].count("•") == 2
 
 
 @pytest.mark.parametrize("order", [(0, 1), (1, 0)])

@@ -126,9 +126,9 @@ async def test_remote_by_election_adds_its_winner_and_the_card_says_how_each_cam
     await reach_deadline(cluster, await latest_vote(cluster))
 
     card = await open_body(cluster, COUNCIL)
-    assert f"{NAMES[0]}\nПо итогам выборов 3 марта 2026" in card
-    assert f"{NAMES[1]}\nВнесли организаторы" in card
-    assert f"{NAMES[2]}\nПо итогам довыборов " in card
+    assert f"По итогам выборов 3 марта\n• {NAMES[0]}" in card
+    assert f"Внесли организаторы\n• {NAMES[1]}" in card
+    assert NAMES[2] in card.partition("По итогам довыборов ")[2]
     assert NAMES[3] not in card
     resolution = await as_organiser(
         cluster, lambda r: r.app.in_default_language(decision_text(r.store.decisions.get(2)))
@@ -303,7 +303,7 @@ async def test_chair_who_is_no_organiser_cannot_create_a_body(cluster: World):
     await press(cluster, PEOPLE[0], callbacks.NewBallot(item.id))
     await cluster.says(PEOPLE[0], "Избрать в совет кластера")
     await cluster.presses(PEOPLE[0], *ELECTION_KIND, ru("form-back"))
-    assert f"✓ {COUNCIL}" in cluster.labels(PEOPLE[0])
+    assert cluster.labels(PEOPLE[0])[0].startswith(f"✓ {COUNCIL}")
     assert ru("body-new") not in cluster.labels(PEOPLE[0])
 
 

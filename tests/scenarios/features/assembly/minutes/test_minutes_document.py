@@ -137,7 +137,7 @@ async def test_draft_is_marked_and_is_only_for_those_who_run_the_meeting(world: 
         assert file_names(world, account) == ["Проект протокола от 2026-03-02.docx"]
 
     member = CHAIR + 1
-    assert "«за» — 7" in await open_minutes(world, meeting, member)
+    assert "Принято единогласно" in await open_minutes(world, meeting, member)
     assert world.labels(member) == [ru("form-back")]
     await press(world, member, callbacks.GetMinutesFile(meeting.id, 0, Language.RU))
     assert file_names(world, member) == []
@@ -295,7 +295,7 @@ async def test_amendment_is_printed_before_its_motion(world: World, pause_minute
     await steps.close_ballot(world, motion)
 
     shown = await issue_minutes(world, meeting)
-    assert "1.1. Ввести взнос." in shown
+    assert re.search(r"1\.1\. Принято.*\nВвести взнос\.", shown)
     assert "\nСнизить вдвое (поправка" in shown
     text = " ".join(await read_minutes(world, meeting))
     assert text.index("по предложению «Снизить вдвое»") < text.index("1.1.\tВвести взнос.")
@@ -321,8 +321,8 @@ async def test_election_has_its_rounds_and_a_clause_for_each(world: World) -> No
 
     await as_organiser(world, hold_both_rounds)
     shown = await issue_minutes(world, meeting)
-    assert "1.1. Избрать совет: Лад." in shown
-    assert "1.2. Избрать совет: Обь." in shown
+    assert "1.1. Принято тайным голосованием\nИзбрать совет: Лад." in shown
+    assert "1.2. Принято тайным голосованием\nИзбрать совет: Обь." in shown
 
     header = ("№", "Вариант", "Голосов", "Выбран")
     needed = (

@@ -122,7 +122,7 @@ async def test_signer_is_shown_typed_resolutions_and_they_stay_out_of_the_regist
     count_before = len(await upgraded.rows("SELECT id FROM decisions"))
 
     await press(upgraded, CHAIR, callbacks.ShowMinutes(UNSIGNED_MEETING_ID))
-    assert f"{typed.rstrip('.')}. (Без голосования.)" in " ".join(texts(upgraded, CHAIR)[-3:])
+    assert f"без голосования\n{typed}" in " ".join(texts(upgraded, CHAIR)[-3:])
     await upgraded.presses(CHAIR, ru("minutes-sign"))
 
     assert len(await upgraded.rows("SELECT id FROM decisions")) > count_before

@@ -98,9 +98,7 @@ async def test_dates_show_the_quorum_of_voters_and_open_the_meeting_form(cluster
     assert "вт, 10 марта, 15:00 — 2\n" in card
     assert "ср, 11 марта — 2" in card
     await cluster.presses(ORGANISER, ru("poll-close"), CALL_MEETING)
-    assert "11 марта 2026 г., среда, 10:00" in await cluster.says(
-        ORGANISER, "Совет", "Зал", "Разное"
-    )
+    assert "11 марта, 10:00" in await cluster.says(ORGANISER, "Совет", "Зал", "Разное")
 
 
 async def test_page_has_the_grid_with_the_readers_organisation_first(cluster: World):
@@ -121,14 +119,14 @@ async def test_the_meeting_gets_the_end_of_the_winning_option(cluster: World):
     await cluster.presses(FIRST, "11 марта")
     await cluster.presses(ORGANISER, ru("poll-close"), CALL_MEETING)
     review = await cluster.says(ORGANISER, "Совет", "Зал", "Разное")
-    assert "среда, 14:00" in review
+    assert "11 марта, 14:00" in review
     assert "17:30" in review
 
 
 async def test_none_suits_is_an_answer_that_excludes_the_dates(cluster: World):
     await send_poll(cluster, f"{DATES}\nНе смогу ни в один из дней")
     card = await cluster.presses(FIRST, "10 марта", ru("poll-none-suits"))
-    assert "10 марта" not in card
+    assert "вт, 10 марта" not in card
     assert cluster.labels(FIRST)[:3] == [
         "Вт, 10 марта, 15:00",
         "Ср, 11 марта",
@@ -182,7 +180,7 @@ async def test_running_poll_gets_another_date_and_keeps_its_answers(cluster: Wor
     assert {"✓ Ср, 11 марта", "Чт, 12 марта, 16:00"} <= {*cluster.labels(FIRST)}
     assert await is_awaited(cluster, SECOND)
     await advance_time(cluster, minutes=11)
-    assert "Исправлено: Когда?" in cluster.screen(FIRST)
+    assert "Исправлено\nКогда?" in cluster.screen(FIRST)
     assert "12 марта" in cluster.screen(FIRST)
 
 
@@ -299,7 +297,7 @@ async def test_poll_of_a_body_asks_and_counts_only_its_members(cluster: World):
 async def test_staff_enter_an_answer_but_never_over_an_own_one(cluster: World):
     await send_poll(cluster)
     await cluster.presses(ORGANISER, ru("poll-answers"), FIRST_NAME, "В зале")
-    assert "Организаторы внесли ответ" in cluster.screen(FIRST)
+    assert "Организаторы внесли ваш ответ" in cluster.screen(FIRST)
     assert "В зале · внесено организаторами" in await cluster.presses(ORGANISER, ru("form-back"))
 
     assert "В парке — 1" in await cluster.presses(FIRST, "В парке")
@@ -357,8 +355,8 @@ async def test_answered_poll_is_withdrawn_with_a_reason(cluster: World):
     await advance_time(cluster, days=9)
     assert "Место уже выбрано" in cluster.screen(SECOND)
     assert str(cluster.messages(SECOND)).count("Где встретимся?") == 1
-    title = cluster.screen(SECOND).splitlines()[0]
-    assert title.startswith("Отозвано: ")
+    news, title = cluster.screen(SECOND).splitlines()[:2]
+    assert news == "Отозвано"
     assert title.endswith("Где встретимся?")
 
 
