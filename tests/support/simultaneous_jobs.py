@@ -23,7 +23,7 @@ RUN_OFF_NOTICE = "Итог голосования: Где собраться?"
 ANNOUNCEMENT_NOTICE, MEETING_REMINDER, ACTION_ITEM_REMINDER = (
     announcements.ANNOUNCEMENT_TEXT,
     ru_prefix("meeting-see-you", "on"),
-    "Напоминание: Каталог",
+    ru_prefix("action-reminder-news", "by"),
 )
 CHOICE_FIELDS = {
     ru("label-ballot_kind"): ru("ballot-kind-choice"),

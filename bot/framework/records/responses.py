@@ -589,7 +589,7 @@ def show_as_text(request: Request, callback: callbacks.CopyAsText) -> Screen:
             text += f"\n• {button.label}"
     return screen(
         Heading(Text("record-as-text-title"), summary=Text("record-as-text-hint")),
-        Unfolded(Text.of("record-text", text=Linkified(text))),
+        Text.of("record-text", text=Linkified(text)),
         buttons=[Button(Text("form-back"), record_type.show(record.id)).as_back()],
         source=callback,
     ).marked(marker_of(request, record_type))

@@ -26,6 +26,7 @@ from tests.support.steps.records import (
     RECALLED,
     announce,
     attach,
+    delayed_delivery,
     delete,
     edit,
     file_names,
@@ -322,8 +323,10 @@ async def test_erasing_old_values_takes_back_the_messages_that_quote_them(cluste
 async def test_a_captioned_notice_of_an_older_version_is_corrected(
     cluster: World, length: int, is_in_place: bool
 ) -> None:
-    with patch("bot.channels.telegram.message_layout.inline_keyboard", return_value=None):
+    with delayed_delivery(cluster):
         await announce(cluster, files=("agenda.pdf",))
+    with patch("bot.channels.telegram.message_layout.inline_keyboard", return_value=None):
+        await wait(cluster)
     notice = cluster.messages(ANNA)[-1]
     assert notice["kind"] == "document"
     await edit(cluster, text="б" * length)

@@ -266,7 +266,7 @@ async def test_the_confirmation_is_asked_again_if_it_would_read_differently(clus
 
 async def test_back_from_the_confirmation_deletes_nothing(cluster: World) -> None:
     await announce(cluster)
-    assert (await open_card(cluster, ru("record-delete"), ru("form-back"))).startswith(
+    assert (await open_card(cluster, ru("record-delete"), ru("confirm-keep"))).startswith(
         ru("announcement-is-sent")
     )
     assert cluster.screen(ANNA) == NOTICE
