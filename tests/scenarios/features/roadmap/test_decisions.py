@@ -66,7 +66,7 @@ async def test_choosing_the_legal_form_completes_its_milestone(planned: World) -
     [news] = [text for text in messages if "Опрос об" in text]
     assert "Мероприятие выполнено" in news
     assert "в форме автономной некоммерческой организации" in news
-    assert "Что дальше. Матрица" in news
+    assert "\nМатрица" in news.partition("Дальше, до ")[2]
 
 
 @pytest.mark.parametrize(
