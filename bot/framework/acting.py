@@ -49,6 +49,8 @@ class Acting:
     """Whether a contact may do it too, and not only those who may act for the organisation."""
     with_former: bool = False
     """Whether staff may also act for those of `among` that have since left or been merged."""
+    secret_fields: tuple[str, ...] = ()
+    """The callback's fields to empty if the user must be asked, since that question is stored."""
 
 
 @dataclass(frozen=True)

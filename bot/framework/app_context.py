@@ -18,6 +18,7 @@ from bot.framework.rendering import Renderer
 from bot.framework.request import Context
 from bot.framework.screen import Text
 from bot.lib.address import TELEGRAM
+from bot.lib.expiring_cache import ExpiringCache
 from bot.lib.work_calendar import WorkCalendar
 
 
@@ -78,6 +79,8 @@ class AppContext:
     sender_email: str | None = None
     """The bare address that our emails come from."""
     availability: Availability = field(default_factory=Availability)
+    cache: ExpiringCache = field(default_factory=ExpiringCache)
+    """For wording that is costly to build and may be a little late. Never decide anything by it."""
 
     @property
     def cluster_name(self) -> str:

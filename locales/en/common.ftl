@@ -99,6 +99,7 @@ weekday-7 = Sunday
 delivery-repeat = <i>Repeat: you may have received this message already.</i>
 
 # Stands above buttons that could not be put under the message that was pressed.
+delivery-erased = Continued below.
 delivery-buttons = The earlier message cannot be changed, so its buttons are here.
 
 # Shown when a file could not be generated.

@@ -99,6 +99,7 @@ weekday-7 = воскресенье
 delivery-repeat = <i>Повтор: возможно, вы уже получили это сообщение.</i>
 
 # Stands above buttons that could not be put under the message that was pressed.
+delivery-erased = Продолжение — ниже.
 delivery-buttons = Прежнее сообщение изменить нельзя, поэтому его кнопки здесь.
 
 # Shown when a file could not be generated.

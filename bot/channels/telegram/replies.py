@@ -142,7 +142,7 @@ class ReplySender:
                 await self._answer_in_group(pending)
                 return
             with self.live_cards.edit_locks.replying(pending.incoming.chat_id):
-                is_shown = await self._show_or_apologise(pending, self._edit_or_send)
+                is_shown = await self._show_or_apologise(pending, self._show)
             if not is_shown:
                 return
             if pending.reply.receipt_ids:
@@ -187,6 +187,16 @@ class ReplySender:
             pending.reply = replace(reply, rendered=rendered)
             await self._retry(pending, lambda: self._send_once(pending))
 
+    async def _show(self, pending: PendingReply) -> None:
+        """Show the reply and then, even if that fails, the only copy of a secret vote's code."""
+        receipt = pending.reply.secret_receipt
+        if receipt is None:
+            await self._edit_or_send(pending)
+            return
+        with _log_delivery_failure(pending.incoming):
+            await self._edit_or_send(pending)
+        await self._send(pending.follow_up(Reply(receipt, language=pending.reply.language)))
+
     async def _edit_or_send(self, pending: PendingReply) -> None:
         event = pending.incoming.event
         rendered = pending.reply.rendered
@@ -196,7 +206,16 @@ class ReplySender:
         elif rendered.has_only_buttons:
             await self._replace_buttons(pending, event.message_id)
         elif rendered.html and not await self._try_edit_pressed_message(pending, event):
+            if pending.reply.erases_pressed and event.message_id:
+                await self._erase(pending, event.message_id)
             await self._send(pending)
+
+    async def _erase(self, pending: PendingReply, message_id: int) -> None:
+        """Delete a message or, if it is too old for that, overwrite it."""
+        text = self.translator.to_html(Text("delivery-erased"), pending.reply.language)
+        chat_id = pending.incoming.chat_id
+        erase = partial(self.sender.delete_or_replace, chat_id, message_id, RenderedScreen(text))
+        await self._try_call(pending, erase)
 
     async def _try_edit_album_reply(self, pending: PendingReply) -> bool:
         """Reuse one reply for all files of an album; False if a new message is needed."""

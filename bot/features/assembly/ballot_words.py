@@ -26,6 +26,8 @@ LEGAL_FORM_TITLES = {
     "existing_organisation": Text("guide-option-existing_organisation"),
     "other": Text("guide-option-other"),
 }
+_FORMER_ENGLISH_WORDS = {"guide-option-nao": "Non-public JSC (AO)"}
+"""Ready-made words, by locale key, that ballots of version 1.1.0 have stored."""
 
 
 def show_question(question: str, shorten: Callable[[str], str] = str) -> Text:
@@ -95,6 +97,8 @@ def _recognise(stored: str, ready_made: Text | None) -> Bilingual:
         words = in_both_languages(ready_made.key)
         if stored in {words.ru, words.en}:
             return words
+        if stored == _FORMER_ENGLISH_WORDS.get(ready_made.key):
+            return Bilingual(ru=words.ru, en=stored)
     return Bilingual(ru=stored, en=stored)
 
 

@@ -130,7 +130,7 @@ def _list_figure_lines(block: RenderedBlock) -> Iterator[str]:
     for figure in block.figures:
         bar = _draw_bar(figure.done, figure.total)
         if block.look == "bars":
-            if figure.done:
+            if figure.done or not figure.number.isdecimal():  # a ranking's last place stays
                 yield f"{bar} {figure.label} — {bold(figure.number)} {figure.unit}".rstrip()
                 yield figure.note
         elif figure.total:

@@ -96,6 +96,10 @@ class Screen:
 
     The database's write-ahead log is emptied before it is sent, and a page shows it only once.
     """
+    secret_receipt: Screen | None = None
+    """A second chat message, with a secret vote's code. It is sent directly and never stored."""
+    erases_pressed: bool = False
+    """Whether the pressed message may show a secret choice, and must go if it cannot be edited."""
     edit_in_place: bool = False
     """Whether this is the pressed card, updated, and so replaces even a permanent message."""
     version: int = 0

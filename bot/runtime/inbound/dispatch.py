@@ -363,6 +363,9 @@ class Dispatcher:
         permanent = is_permanent_reply(request, response, rendered, event)
         if permanent:
             rendered = rendered.as_permanent()
+        secret_receipt = None
+        if response.secret_receipt:
+            secret_receipt = request.render(response.secret_receipt, language)
         return Reply(
             rendered=rendered,
             send_as_new=response.send_as_new or response.permanent,
@@ -372,6 +375,8 @@ class Dispatcher:
             language=language,
             permanent=permanent,
             has_secret=response.has_secret,
+            secret_receipt=secret_receipt,
+            erases_pressed=response.erases_pressed,
             edit_in_place=response.edit_in_place,
             refused=response.is_refusal,
             field_errors=response.field_errors,

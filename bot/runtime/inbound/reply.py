@@ -46,6 +46,10 @@ class Reply:
     """Whether later screens must leave this message as it is."""
     has_secret: bool = False
     """Whether this is the receipt of a secret vote; see `Screen.has_secret`."""
+    secret_receipt: RenderedScreen | None = None
+    """A message to send after this one; see `Screen.secret_receipt`."""
+    erases_pressed: bool = False
+    """Whether to delete the pressed message if the reply cannot replace it."""
     edit_in_place: bool = False
     """Whether this is the pressed card, updated, and so may replace a permanent message."""
     field_errors: Mapping[str, Refusal] = field(default_factory=dict)

@@ -91,6 +91,7 @@ absentee-heading = { $count ->
     }
 absentee-question-withdrawn = The ballot on this question was cancelled
 absentee-numbered = <b>{ $number }.</b> { $question }
+absentee-reminder-news = Please vote { $by }
 absentee-reminder-open-questions = { $count ->
         [1] One question still awaits your organisation’s vote:
        *[other] These questions still await your organisation’s vote:
@@ -136,7 +137,6 @@ absentee-task-call = It is the last day of voting, and { $count ->
 
 # The result.
 
-absentee-result-title = Result of the ballot: { $question }
 absentee-results-title = Results of the absentee vote
 absentee-verdict = <b>{ $verdict }</b>
 absentee-awaits-signature = The result becomes final when the minutes are signed.

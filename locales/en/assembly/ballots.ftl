@@ -6,6 +6,9 @@ ballot-numbered-option = { $place }. { $option }
 ballot-listed-option = • { $option }
 ballot-hinted-option = • <b>{ $option }.</b> { $hint }
 ballot-option-title = <b>{ $option }</b>
+ballot-captioned = <b>{ $caption }.</b> { $text }
+ballot-strong = <b>{ $text }</b>
+ballot-ticked = <b>✓ { $text }</b>
 ballot-resolution = Draft resolution: { $text }
 ballot-draft = Draft resolution
 ballot-draft-place = The result of the vote takes the place of the blank.
@@ -73,6 +76,15 @@ ballot-is-prepared = Voting has not begun yet
 ballot-remote = { $body }, absentee vote
 ballot-in-hall = { $body }, in the hall
 ballot-notice-in-hall = A ballot in the hall
+ballot-kind-open = Voting
+ballot-kind-secret = Secret ballot
+ballot-kind-in-hall = { $kind } in the hall
+ballot-seat-count = { $seats } { $seats ->
+        [one] seat
+       *[other] seats
+    }
+ballot-closed-on = Voting closed on { $day }
+ballot-turnout = { $voted } of { $total } have voted
 ballot-meta-open = Votes will be published by name
 ballot-meta-secret = Secret ballot: it shows only who took part
 ballot-meta-paper = Secret ballot on paper
@@ -115,6 +127,8 @@ ballot-details = Details
 ballot-to-card = To the ballot
 ballot-to-next-round = Next round
 ballot-to-minutes = Open the minutes
+ballot-minutes = Minutes
+ballot-all-votes = All votes
 ballot-get-minutes = Download the minutes
 ballot-to-decision = Decision in the register
 ballot-call-next-round = Call the next round
@@ -128,13 +142,41 @@ ballot-your-vote = Your organisation’s vote
 ballot-vote-of = The vote of { $name }
 ballot-for-whom = On whose behalf are you voting?
 ballot-vote-for = On behalf of { $name }
+ballot-next-organisation = For another organisation
+ballot-prompt-motion = How do you vote?
+ballot-prompt-choice = Choose one.
+ballot-prompt-mark = Mark up to { $most }, then confirm.
+ballot-prompt-rank = Press them in order, the best first, then confirm.
+ballot-can-change = You can change it until the deadline.
+ballot-can-change-in-hall = You can change it until the count.
+ballot-published-by-name = Votes are published by name.
+ballot-marked = <b>{ $count } of { $most } marked:</b> { $choice }
+ballot-mark-first = Mark an option first
+ballot-is-over = Voting has already closed
+ballot-vote-recorded = Vote recorded
+ballot-vote-line = { $source ->
+        [entered] Vote entered by an organiser
+        [hand] Vote by a show of hands
+       *[other] Your vote
+    }: { $key ->
+        [for] for
+        [against] against
+       *[other] { $choice }
+    } · { $name }
+ballot-code-line = Tracking code <code>{ $code }</code>
+ballot-secret-cast = <b>✓ Your vote is recorded: { $name }</b>
+    Others see only that you took part.
+ballot-keep-code = Keep the code of your secret vote
+ballot-secret-code = <code>{ $code }</code>
+
+    It finds your vote in the result. We cannot show it a second time.
 ballot-how-to-vote = A vote counts at once, and can be changed until the close.
 ballot-how-to-vote-secret = Choose and confirm. A secret vote cannot be changed.
 ballot-how-to-mark = Mark up to { $most } and confirm. A second press removes a mark.
 ballot-how-to-rank = Press the options in order, the best first, and confirm. A second press removes an option. Those that you leave out share the last place.
 ballot-chosen = You chose: { $choice }
-ballot-confirm-open = The vote is not cast until you confirm it.
-ballot-confirm-secret = The vote is not cast yet. Once confirmed, it cannot be changed.
+ballot-confirm-open = <b>Your vote is not cast</b> until you confirm it.
+ballot-confirm-secret = <b>Your vote is not cast yet.</b> Once confirmed, it cannot be changed.
 ballot-panel-receipt = <b>{ $source ->
         [entered] Vote entered by an organiser
         [hand] Vote taken by a show of hands
@@ -147,7 +189,7 @@ ballot-receipt-entered = Vote entered: { $name } — <b>{ $choice }</b>.
     “{ $question }”, tracking code <code>{ $code }</code>
 ballot-receipt-secret = Vote recorded: { $name }, “{ $question }”.
     The tracking code <code>{ $code }</code> is shown only once: it finds your vote in the result.
-ballot-secret-counted = The ballot “{ $question }” is secret: your vote counts, but its tracking code cannot be shown again.
+ballot-secret-counted = The ballot is secret: your vote counts, but its tracking code cannot be shown again.
 ballot-not-own-listed_late = You were listed after the ballot opened, so the vote counts as entered by an organiser.
 ballot-not-own-expired_power = Your power of attorney has expired, so the vote counts as entered by an organiser. Please give the organisers a new one.
 ballot-not-own-organiser = You are an organiser and have voted for another organisation, so this vote counts as entered.
@@ -156,9 +198,9 @@ ballot-questions-remain = { $count ->
         [one] { $count } question remains
        *[other] { $count } questions remain
     }
-ballot-change-vote = Change the vote
 ballot-all-answered = Every question has an answer. An open vote can be changed until the close.
-ballot-vote-replaced = Your vote on “{ $question }” was replaced by a colleague, { $person }.
+ballot-replaced-title = Your vote was replaced
+ballot-vote-replaced = It was replaced by a colleague, { $person }.
 ballot-vote-now = The vote is now <b>{ $choice }</b>.
 
 # Votes that staff enter.
@@ -168,14 +210,15 @@ ballot-correct-entry = Correct a vote
 ballot-entering = You are entering a vote for the organisation. It will be marked, and they will be told.
 ballot-take-back = Remove the entered vote
 ballot-taken-back = The vote entered for { $name } is removed.
-ballot-entered-title = Your vote was entered: { $title }
+ballot-entered-title = Your vote was entered
 ballot-vote-entered = An organiser has entered { $count ->
         [1] a vote
        *[other] votes
     } for your organisation: { $name }.
 ballot-entered-answer = “{ $question }” — <b>{ $choice }</b>
 ballot-entered-if-wrong = If that is wrong, vote yourself or, after the close, add a dissent.
-ballot-vote-taken-back = An organiser has removed the vote on “{ $question }” that was entered for your organisation, { $name }.
+ballot-taken-back-title = The entered vote was removed
+ballot-vote-taken-back = An organiser has removed the vote that was entered for your organisation, { $name }.
 
 # Typed votes and codes.
 
@@ -246,16 +289,27 @@ result-turnout = { $took_part } of { $eligible } took part{ $quorum ->
         [0] .
        *[other] ; the quorum is { $quorum }.
     }
+result-voted = { $took_part } of { $eligible } voted{ $quorum ->
+        [0] .
+       *[other] ; the quorum is { $quorum }.
+    }
+result-news = { $verdict ->
+        [adopted] Decided
+        [no_quorum] Failed: no quorum
+       *[other] { $label }
+    }
+result-others-unvoted = The other options got no votes.
+result-is-final = The result is final.
 result-silent = Of those present, { $count } did not vote.
-result-too-few-voted = Everybody present counts as taking part, but too few of them voted.
+result-too-few-voted = { $present } were present, but a secret ballot needs a quorum of votes cast.
 result-invalid = { $count ->
         [one] { $count } paper is
        *[other] { $count } papers are
     } invalid.
-result-needed = It took { $needed ->
+result-needed = A decision needed { $needed ->
         [one] { $needed } vote
        *[other] { $needed } votes
-    } to win.
+    }.
 result-empty-seats = { $count ->
         [one] { $count } seat is
        *[other] { $count } seats are

@@ -29,14 +29,34 @@ guide-forms-in-hall = { question-offered_legal_forms } If an organiser adds the 
 guide-too-few-forms = Tick at least two forms, so that there is a choice.
 guide-compare = Compare forms
 guide-resolution-gist = To create the cluster’s specialised organisation in the form that wins, or to assign its functions to an existing one.
-guide-comparison = The legal forms compared
+guide-comparison = How the forms differ
+guide-compare-short = Compare
+guide-is-no-advice = This is a guide, not legal advice.
+guide-to-forms = Guide to forms
+guide-in-brief = <b>{ $name }</b>
+    { $form ->
+        [association] + Every participant has a vote
+            − No profit to share; relies on fees
+        [ano] + Decides fast; suits grants
+            − Participants are not its members
+        [ooo] + Simple to set up; may earn a profit
+            − Votes follow stakes; 50 members at most
+        [nao] + Open to investors and the region
+            − Votes follow shares; needs a registrar
+        [fund] + Suits raising and giving grants
+            − No members; only a court can close it
+        [economic_partnership] + Very flexible management
+            − Rare; 50 members at most
+       *[existing_organisation] + No registration; staff in place
+            − Conflicts with its own business
+    }
 guide-back-to-comparison = To the comparison
 guide-question = In what legal form should the cluster’s specialised organisation be created?
 guide-agenda-item = The legal form of the cluster's specialised organisation
 guide-option-association = Association
 guide-option-ano = Non-profit (ANO)
 guide-option-ooo = LLC (OOO)
-guide-option-nao = Non-public JSC (AO)
+guide-option-nao = Non-public JSC
 guide-option-fund = Foundation
 guide-option-economic_partnership = Economic partnership
 guide-option-existing_organisation = Existing organisation

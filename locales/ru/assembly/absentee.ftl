@@ -98,6 +98,7 @@ absentee-heading = { $count ->
     }
 absentee-question-withdrawn = Голосование по вопросу отменено
 absentee-numbered = <b>{ $number }.</b> { $question }
+absentee-reminder-news = Проголосуйте { $by }
 absentee-reminder-open-questions = { $count ->
         [1] Вашей организации осталось проголосовать по одному вопросу:
        *[other] Вашей организации осталось проголосовать по этим вопросам:
@@ -144,7 +145,6 @@ absentee-task-call = Идёт последний день голосования
 
 # The result.
 
-absentee-result-title = Итог голосования: { $question }
 absentee-results-title = Итоги заочного голосования
 absentee-verdict = <b>{ $verdict }</b>
 absentee-awaits-signature = Итог станет окончательным, когда протокол подпишут.

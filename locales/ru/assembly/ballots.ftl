@@ -6,6 +6,9 @@ ballot-numbered-option = { $place }. { $option }
 ballot-listed-option = • { $option }
 ballot-hinted-option = • <b>{ $option }.</b> { $hint }
 ballot-option-title = <b>{ $option }</b>
+ballot-captioned = <b>{ $caption }.</b> { $text }
+ballot-strong = <b>{ $text }</b>
+ballot-ticked = <b>✓ { $text }</b>
 ballot-resolution = Проект решения: { $text }
 ballot-draft = Проект решения
 ballot-draft-place = Вместо черты будет вписан итог голосования.
@@ -75,6 +78,16 @@ ballot-is-prepared = Голосование ещё не началось
 ballot-remote = { $body }, заочно
 ballot-in-hall = { $body }, в зале
 ballot-notice-in-hall = Голосование в зале
+ballot-kind-open = Голосование
+ballot-kind-secret = Тайное голосование
+ballot-kind-in-hall = { $kind } в зале
+ballot-seat-count = { $seats } { $seats ->
+        [one] место
+        [few] места
+       *[other] мест
+    }
+ballot-closed-on = Голосование завершено { $day }
+ballot-turnout = Проголосовали { $voted } из { $total }
 ballot-meta-open = Итоги опубликуем поимённо
 ballot-meta-secret = Тайное голосование: видно только, кто участвовал
 ballot-meta-paper = Тайное голосование бумажными бюллетенями
@@ -121,6 +134,8 @@ ballot-details = Подробнее
 ballot-to-card = К голосованию
 ballot-to-next-round = Следующий тур
 ballot-to-minutes = Открыть протокол
+ballot-minutes = Протокол
+ballot-all-votes = Все голоса
 ballot-get-minutes = Скачать протокол
 ballot-to-decision = Решение в реестре
 ballot-call-next-round = Назначить следующий тур
@@ -134,13 +149,41 @@ ballot-your-vote = Голос вашей организации
 ballot-vote-of = Голосует { $name }
 ballot-for-whom = От чьего имени вы голосуете?
 ballot-vote-for = От имени: { $name }
+ballot-next-organisation = За другую организацию
+ballot-prompt-motion = Как вы голосуете?
+ballot-prompt-choice = Выберите вариант.
+ballot-prompt-mark = Отметьте не больше { $most } и подтвердите.
+ballot-prompt-rank = Нажимайте по порядку, начиная с лучшего, и подтвердите.
+ballot-can-change = До срока голос можно изменить.
+ballot-can-change-in-hall = До подсчёта голос можно изменить.
+ballot-published-by-name = Итоги опубликуем поимённо.
+ballot-marked = <b>Отмечено { $count } из { $most }:</b> { $choice }
+ballot-mark-first = Сначала отметьте вариант
+ballot-is-over = Голосование уже завершено
+ballot-vote-recorded = Голос принят
+ballot-vote-line = { $source ->
+        [entered] Голос внесён организатором
+        [hand] Голос по поднятой руке
+       *[other] Ваш голос
+    }: { $key ->
+        [for] за
+        [against] против
+       *[other] { $choice }
+    } · { $name }
+ballot-code-line = Код голоса <code>{ $code }</code>
+ballot-secret-cast = <b>✓ Голос принят: { $name }</b>
+    Видно только, что вы участвовали.
+ballot-keep-code = Сохраните код тайного голоса
+ballot-secret-code = <code>{ $code }</code>
+
+    По нему вы найдёте свой голос в итогах. Второй раз показать его мы не сможем.
 ballot-how-to-vote = Голос учитывается сразу. До закрытия его можно изменить.
 ballot-how-to-vote-secret = Выберите и подтвердите. Изменить тайный голос нельзя.
 ballot-how-to-mark = Отметьте не больше { $most } и подтвердите. Повторное нажатие снимает отметку.
 ballot-how-to-rank = Нажимайте варианты по порядку, начиная с лучшего, и подтвердите. Повторное нажатие убирает вариант. Невыбранные делят последнее место.
 ballot-chosen = Вы выбрали: { $choice }
-ballot-confirm-open = Голос ещё не подан, осталось его подтвердить.
-ballot-confirm-secret = Голос ещё не подан. После подтверждения изменить его будет нельзя.
+ballot-confirm-open = <b>Голос ещё не подан.</b> Осталось его подтвердить.
+ballot-confirm-secret = <b>Голос ещё не подан.</b> После подтверждения изменить его нельзя.
 ballot-panel-receipt = <b>{ $source ->
         [entered] Голос внесён организатором
         [hand] Голос записан по поднятой руке
@@ -153,7 +196,7 @@ ballot-receipt-entered = Голос внесён: { $name } — <b>{ $choice }</
     «{ $question }», код голоса <code>{ $code }</code>
 ballot-receipt-secret = Голос принят: { $name }, «{ $question }».
     Код голоса <code>{ $code }</code> показан один раз: по нему вы найдёте свой голос в итогах.
-ballot-secret-counted = Голосование «{ $question }» тайное: ваш голос учтён, но код голоса повторно показать нельзя.
+ballot-secret-counted = Голосование тайное: ваш голос учтён, но код голоса повторно показать нельзя.
 ballot-not-own-listed_late = Вас внесли в список после начала голосования, поэтому голос считается внесённым организатором.
 ballot-not-own-expired_power = Срок вашей доверенности истёк, поэтому голос считается внесённым организатором. Передайте организаторам новую.
 ballot-not-own-organiser = Вы организатор и уже голосовали от имени другой организации, поэтому этот голос считается внесённым.
@@ -163,9 +206,9 @@ ballot-questions-remain = { $count ->
         [few] Осталось { $count } вопроса
        *[other] Осталось { $count } вопросов
     }
-ballot-change-vote = Изменить голос
 ballot-all-answered = На все вопросы есть ответ. Открытый голос можно изменить до закрытия.
-ballot-vote-replaced = Ваш голос по вопросу «{ $question }» заменил другой представитель, { $person }.
+ballot-replaced-title = Ваш голос заменён
+ballot-vote-replaced = Его заменил другой представитель, { $person }.
 ballot-vote-now = Теперь голос организации — <b>{ $choice }</b>.
 
 # Votes that staff enter.
@@ -175,14 +218,15 @@ ballot-correct-entry = Исправить голос
 ballot-entering = Вы вносите голос за организацию. Он будет помечен, и она об этом узнает.
 ballot-take-back = Убрать внесённый голос
 ballot-taken-back = { $name }: внесённый голос убран.
-ballot-entered-title = Внесён ваш голос: { $title }
+ballot-entered-title = Внесён ваш голос
 ballot-vote-entered = Организатор внёс { $count ->
         [1] голос
        *[other] голоса
     } за вашу организацию: { $name }.
 ballot-entered-answer = «{ $question }» — <b>{ $choice }</b>
 ballot-entered-if-wrong = Если это ошибка, проголосуйте сами, а после закрытия добавьте особое мнение.
-ballot-vote-taken-back = Организатор убрал голос по вопросу «{ $question }», внесённый за вашу организацию, { $name }.
+ballot-taken-back-title = Внесённый голос убран
+ballot-vote-taken-back = Организатор убрал голос, внесённый за вашу организацию, { $name }.
 
 # Typed votes and codes.
 
@@ -254,20 +298,34 @@ result-turnout = { $took_part ->
         [0] .
        *[other] , кворум — { $quorum }.
     }
+result-voted = { $took_part ->
+        [one] Проголосовала
+       *[other] Проголосовали
+    } { $took_part } из { $eligible }{ $quorum ->
+        [0] .
+       *[other] , кворум — { $quorum }.
+    }
+result-news = { $verdict ->
+        [adopted] Решение принято
+        [no_quorum] Не состоялось: нет кворума
+       *[other] { $label }
+    }
+result-others-unvoted = Остальные варианты — без голосов.
+result-is-final = Итог окончательный.
 result-silent = Из присутствовавших { $count ->
         [one] { $count } не голосовала
        *[other] { $count } не голосовали
     }.
-result-too-few-voted = Участвовавшими считаются все присутствовавшие, но голосов подано слишком мало.
+result-too-few-voted = Присутствующих — { $present }, но для тайного голосования важны поданные голоса.
 result-invalid = { $count ->
         [one] { $count } бюллетень недействителен
         [few] { $count } бюллетеня недействительны
        *[other] { $count } бюллетеней недействительны
     }.
-result-needed = Для победы нужно было набрать { $needed ->
-        [one] { $needed } голос
-        [few] { $needed } голоса
-       *[other] { $needed } голосов
+result-needed = Для решения { $needed ->
+        [one] нужен был { $needed } голос
+        [few] нужно было { $needed } голоса
+       *[other] нужно было { $needed } голосов
     }.
 result-empty-seats = { $count ->
         [one] { $count } место не занято

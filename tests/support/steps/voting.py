@@ -36,9 +36,13 @@ async def open_details(world: World, account: int, ballot: Ballot) -> str:
 async def vote(world: World, account: int, ballot: Ballot, *labels: str) -> str:
     """Press these choices on the card, confirm if that is asked, and return the receipt."""
     await open_card(world, account, ballot)
+    if ru("ballot-go-vote") in world.labels(account) and labels[0] not in world.labels(account):
+        await world.presses_keys(account, "ballot-go-vote")  # staff's card has no choices
     await world.presses(account, *labels)
     if CONFIRM in world.labels(account):
         await world.presses(account, CONFIRM)
+    if ru("ballot-keep-code") in world.screen(account):
+        return "\n".join(message["text"] for message in world.messages(account)[-2:])
     return world.screen(account)
 
 

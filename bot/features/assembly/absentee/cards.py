@@ -48,15 +48,17 @@ def _part_for_ballot(request: Request, vote: AbsenteeVote) -> Screen:
     close only the result can be cancelled.
     """
     [ballot] = vote.ballots
-    vote_card = card(request, vote, has_file_table=False, has_progress=not vote.closed_at)
-    blocks = _describe_delivery(vote_card)
+    vote_card = card(
+        request, vote, has_file_table=False, has_progress=not vote.closed_at, has_own_turnout=True
+    )
+    blocks = _describe_delivery(request, vote_card)
     buttons = _list_staff_buttons(request, vote)
     if vote.closed_at:
         minutes = card_part(request, vote)
         if ballot.awaits_signature:
             buttons += minutes.buttons
             if request.store.minutes.find_latest(vote.id):  # it says who is to sign
-                blocks += minutes.flat_blocks
+                blocks += minutes.blocks if request.is_in_chat else minutes.for_page().flat_blocks
         else:
             buttons += [replace(button, kind=ButtonKind.SECONDARY) for button in minutes.actions]
         ballot_buttons = card(request, ballot).buttons
@@ -66,10 +68,12 @@ def _part_for_ballot(request: Request, vote: AbsenteeVote) -> Screen:
     return screen(*blocks, buttons=[*buttons, *vote_card.buttons])
 
 
-def _describe_delivery(vote_card: Screen) -> list[Block]:
+def _describe_delivery(request: Request, vote_card: Screen) -> list[Block]:
     """Return staff's figures without the number of answers, which is the ballot's turnout."""
+    if request.is_in_chat:
+        return list(vote_card.blocks[1:])
     blocks: list[Block] = []
-    for block in vote_card.flat_blocks:
+    for block in vote_card.for_page().flat_blocks:
         if isinstance(block, Figures):
             blocks.append(replace(block, items=block.items[:1]))
         elif block is not vote_card.heading:
@@ -90,7 +94,13 @@ def _list_staff_buttons(request: Request, vote: AbsenteeVote) -> list[Button]:
             buttons.append(Button(Text("send-now"), send_now).as_primary())
             buttons.append(preview_button(request.app.renderer.codec, send_now).as_rare())
         if len(vote.ballots) < forms.MAX_QUESTIONS:
-            buttons.append(Button(Text("absentee-add-question"), callbacks.AddQuestion(vote.id)))
+            buttons.append(
+                Button(
+                    Text("absentee-add-question"),
+                    callbacks.AddQuestion(vote.id),
+                    row=int(len(vote.ballots) == 1),
+                )
+            )
     elif services.may_close_early(request, vote):
         buttons.append(Button(Text("absentee-close"), callbacks.CloseEarly(vote.id)).as_primary())
     return buttons
@@ -131,9 +141,8 @@ def _show_questions(request: Request, vote: AbsenteeVote) -> Screen:
 
 def _question_row(ballot: Ballot, outcome: Outcome | None, own_state: Status | None) -> Row:
     link = callbacks.ShowBallot(ballot.id)
-    if ballot.cancel_reason:  # its words may have been the mistake
-        reason = Text.of("ballot-reason", reason=ballot.cancel_reason)
-        return Row(Text("absentee-question-withdrawn"), [reason], link=link)
+    if ballot.cancel_reason:
+        return views.withdrawn_row(ballot)
     details: list[Value] = [question.summary(ballot)]
     if outcome is None:
         return Row(question.title(ballot), details, link=link, status=own_state)

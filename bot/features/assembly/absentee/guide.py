@@ -5,6 +5,7 @@ from __future__ import annotations
 from bot.features.assembly import callbacks
 from bot.features.assembly.absentee.legal_forms import LegalForm, load_guide
 from bot.features.assembly.absentee.proposals import propose
+from bot.features.assembly.ballot_words import LEGAL_FORM_TITLES
 from bot.features.assembly.ballots import legal_form
 from bot.features.assembly.ballots.views import card_button
 from bot.features.assembly.models import Ballot
@@ -16,14 +17,19 @@ from bot.framework.screen import (
     Aside,
     Block,
     Button,
+    ChatOnly,
     Column,
     Facts,
     Heading,
     Marker,
+    NotInChat,
     Row,
     Screen,
     Table,
     Text,
+    Unfolded,
+    by_channel,
+    lines,
     screen,
 )
 from bot.lib.refusal import Refusal
@@ -39,7 +45,7 @@ def show_guide(request: Request) -> Screen:
     def to_row(form: LegalForm) -> Row:
         return Row(
             form.short_name[language],
-            [form.summary[language]],
+            [by_channel(elsewhere=form.summary[language])],
             link=callbacks.ShowLegalForm(guide.forms.index(form)),
         )
 
@@ -47,7 +53,12 @@ def show_guide(request: Request) -> Screen:
     if request.actor.is_organiser:
         put_to_vote = Button(Text("guide-put-to-vote"), callbacks.NewLegalFormBallot())
         buttons.append(put_to_vote.as_primary())
-    buttons.append(Button(Text("menu-ballots"), callbacks.ShowBallots()).as_back())
+    buttons.append(
+        Button(
+            by_channel(chat=Text("form-back"), elsewhere=Text("menu-ballots")),
+            callbacks.ShowBallots(),
+        ).as_back()
+    )
     return screen(
         Heading(Text("guide"), summary=Text("guide-body")),
         Table(guide.forms, to_row),
@@ -61,7 +72,12 @@ def show_guide(request: Request) -> Screen:
 def show_legal_form(request: Request, index: int) -> Screen:
     return screen(
         *_describe_form(request, index),
-        buttons=[Button(Text("guide-back"), callbacks.ShowGuide()).as_back()],
+        buttons=[
+            Button(
+                by_channel(chat=Text("form-back"), elsewhere=Text("guide-back")),
+                callbacks.ShowGuide(),
+            ).as_back()
+        ],
         source=callbacks.ShowLegalForm(index),
     )
 
@@ -97,10 +113,7 @@ def _describe_form(request: Request, index: int) -> list[Block]:
     allows_email_link=True,
 )
 def compare_forms(request: Request, ballot: Ballot) -> Screen:
-    """Show the forms that a ballot offers side by side, to anybody who can see the ballot.
-
-    In a chat the forms' buttons follow the list: in its rows they would split it into pages.
-    """
+    """Show the forms that a ballot offers side by side, to anybody who can see the ballot."""
     guide = load_guide()
     language = request.language
     offered_keys = {option.key for option in ballot.options}
@@ -114,29 +127,26 @@ def compare_forms(request: Request, ballot: Ballot) -> Screen:
         more = Button(Text("guide-more"), show_form(form))  # a link would hide cells on a phone
         return Row(form.short_name[language], cells, buttons=[more])
 
-    def to_chat_row(form: LegalForm) -> Row:
-        title = Text.of("ballot-option-title", option=form.short_name[language])
-        return Row(title, [form.summary[language]])
-
-    buttons = []
-    if request.sender.session or request.actor.link_subject:
-        columns = [
-            Column(Text("guide-column-form")),
-            Column(Text("guide-summary"), is_main=False),
-            Column(Text("guide-profit"), is_main=False),
-            Column(Text("guide-founders"), is_main=False),
-        ]
-        table = Table(forms, to_page_row, columns)
-    else:
-        table = Table(forms, to_chat_row)
-        for form in forms:
-            label = Text.of("as-is", text=form.short_name[language])
-            buttons.append(Button(label, show_form(form)).as_option())
+    columns = [
+        Column(Text("guide-column-form")),
+        Column(Text("guide-summary")),
+        Column(Text("guide-profit")),
+        Column(Text("guide-founders"), is_main=False),
+    ]
+    briefs = [
+        Text.of("guide-in-brief", form=form.id, name=LEGAL_FORM_TITLES.get(form.id))
+        for form in forms
+    ]
+    buttons = [card_button(ballot).as_back()]
+    if request.has_permission(Permission.READ):
+        buttons.append(Button(Text("guide-to-forms"), callbacks.ShowGuide()).as_back().chat_only())
     return screen(
-        Heading(Text("guide-comparison")),
-        table,
-        Text.of("as-is", text=guide.disclaimer[language]),
-        buttons=[*buttons, card_button(ballot).as_back()],
+        Heading(Text("guide-comparison"), summary=by_channel(chat=Text("guide-is-no-advice"))),
+        NotInChat(
+            Table(forms, to_page_row, columns), Text.of("as-is", text=guide.disclaimer[language])
+        ),
+        ChatOnly(Unfolded(lines(*briefs))),
+        buttons=buttons,
         source=callbacks.CompareLegalForms(ballot.id),
     )
 

@@ -117,6 +117,8 @@ ABSENTEE_VOTE = RecordType[AbsenteeVote](
     ),
     responding=Responding(
         entry_button=_entry_button,
+        list_answers=views.list_receipts,
+        reminder_news="absentee-reminder-news",
         reminder_part=_reminder_part,
         describe_remainder=views.describe_open_questions,
     ),

@@ -38,11 +38,13 @@ from bot.framework.screen import (
     Heading,
     Icon,
     Marker,
+    NotInChat,
     Row,
     Screen,
     Status,
     Table,
     Text,
+    by_channel,
     joined,
     screen,
 )
@@ -155,8 +157,10 @@ def show_ballots(request: Request) -> Screen:
     rows += _list_unsigned_rows(request, all_votes)
     blocks.append(Table(rows, lambda row: row))
     guide = Button(Text("guide"), callbacks.ShowGuide())
-    blocks.append(Aside(Heading(Text("guide-aside"), link=guide), Text("guide-aside-text")))
-    return _list_screen(request, callbacks.ShowBallots(), blocks)
+    blocks.append(
+        NotInChat(Aside(Heading(Text("guide-aside"), link=guide), Text("guide-aside-text")))
+    )
+    return _list_screen(request, callbacks.ShowBallots(), blocks).append_buttons(guide.chat_only())
 
 
 def _empty_callout(request: Request) -> Callout:
@@ -207,7 +211,7 @@ def _closed_row(item: ClosedBallot | Poll) -> Row:
         winners = ballot_views.join_texts(map(show_stored_title, item.winners.splitlines()))
     return Row(
         _row_title(ballot),
-        [joined(winners, item.body, kind)],
+        [by_channel(chat=item.body, elsewhere=joined(winners, item.body, kind))],
         link=callbacks.ShowBallot(ballot.id),
         status=ballot_views.status(ballot),
     )

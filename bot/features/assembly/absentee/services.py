@@ -27,7 +27,7 @@ from bot.framework.messages import MessageKind, Sound
 from bot.framework.records import copies
 from bot.framework.records.models import Action, Audience, Subject
 from bot.framework.request import Context, JobContext, Notification, Request
-from bot.framework.screen import Button
+from bot.framework.screen import Attachments, Button, Marker
 from bot.lib.refusal import Refusal
 
 OPEN_JOB = "open absentee vote"
@@ -359,11 +359,22 @@ def may_close_early(context: Context, vote: AbsenteeVote) -> bool:
 
 
 def close(context: Context, vote: AbsenteeVote) -> None:
-    """Count every question, take the buttons out of the notices, and tell the result."""
+    """Count every question, mark the notices as closed, and tell the result.
+
+    A chat message that may hold an open vote's receipt is left alone until it is pressed.
+    """
     meetings.close_meeting(context, vote)
     context.store.responses.delete_all(Subject.of(vote))
-    copies.update_copies(context, vote)
-    tell_result(context, _reload(context, vote))
+    vote = _reload(context, vote)
+    if views.has_receipt_on_notice(vote):
+        outside_chats = [copy for copy in copies.list_notices(context, vote) if not copy.message_id]
+        closed = views.notice(context, vote).append(Attachments(vote.files)).marked(Marker.BALLOT)
+        copies.edit_messages(context, Subject.of(vote), outside_chats, lambda _copy: closed)
+        copies.update_posts(context, vote)
+        copies.schedule_posts(context, vote)
+    else:
+        copies.update_copies(context, vote)
+    tell_result(context, vote)
 
 
 def tell_result(context: Context, vote: AbsenteeVote) -> None:
@@ -381,13 +392,18 @@ def tell_result(context: Context, vote: AbsenteeVote) -> None:
     member_ids = {member.organisation_id for member in store.bodies.list_members(vote.body_id)}
     roll_ids = store.absentee_votes.list_roll(vote.id).keys()
     everybody = _with_staff(context, Audience(member_ids | roll_ids))
+    for_others = copies.for_guest(context, for_members)
+    voter_ids = copies.list_addressees(context, vote).keys() - copies.list_guest_ids(context, vote)
     key = context.app.new_ref()
     notifications = []
     for addressee in store.copies.list_addressees(everybody):
         if addressee.person_id == context.actor_id:
             continue
-        is_staff = addressee.person_id in everybody.person_ids
-        notice = for_staff if is_staff else for_members
+        notice = for_others
+        if addressee.person_id in everybody.person_ids:
+            notice = for_staff
+        elif addressee.person_id in voter_ids:
+            notice = for_members
         notifications.append(Notification(addressee, notice, RESULT, key, about=vote))
     context.notify_each(notifications)
 

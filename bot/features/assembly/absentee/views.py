@@ -9,28 +9,42 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import (
     show_question,
     show_titles,
+    show_wording,
 )
 from bot.features.assembly.ballots import question, results
 from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.ballots.roll_changes import roll_change_line
 from bot.features.assembly.ballots.views import lines
+from bot.features.assembly.ballots.voting_page import NOT_OWN_EXPLANATIONS, code_line, vote_line
+from bot.features.assembly.counting.choices import winning_options
 from bot.features.assembly.counting.rules import list_evenly_split, may_have_next_round
+from bot.features.assembly.decisions.wording import voted_resolution
 from bot.features.assembly.models import AbsenteeVote, Ballot, Meeting, Outcome, Stage, Verdict
 from bot.features.assembly.views import body_name, covering_text
 from bot.framework import dates
 from bot.framework.i18n import refusal_text
-from bot.framework.records.models import Change, Response
+from bot.framework.records.declaration import GivenAnswer
+from bot.framework.records.models import Audience, Change, Response
 from bot.framework.request import Context
 from bot.framework.screen import (
     Aside,
     Block,
     Button,
+    ChatOnly,
     Facts,
+    Folded,
     Heading,
+    Icon,
+    Marker,
     Meta,
+    NotInChat,
+    Row,
     Screen,
     Status,
+    Table,
     Text,
+    Unfolded,
+    by_channel,
     joined,
     screen,
 )
@@ -46,7 +60,8 @@ def list_standing(vote: AbsenteeVote) -> list[Ballot]:
 
 
 def open_button(vote: Meeting) -> Button:
-    return Button(Text("record-open"), callbacks.ShowAbsenteeVote(vote.id))
+    label = by_channel(chat=Text("ballot-to-card"), elsewhere=Text("record-open"))
+    return Button(label, callbacks.ShowAbsenteeVote(vote.id))
 
 
 def status(context: Context, vote: Meeting) -> Status:
@@ -124,7 +139,8 @@ def heading(vote: AbsenteeVote) -> Heading:
 
 def list_meta(context: Context, vote: AbsenteeVote) -> list[Meta]:
     """Return the deadline and, if that is the same for all questions, how votes are published."""
-    meta = [question.deadline_meta(context, vote)]
+    body = Meta(Icon.BODY, by_channel(chat=_find_body_name(context, vote)))
+    meta = [question.deadline_meta(context, vote), body]
     first, *others = list_standing(vote) or vote.ballots
     if all(ballot.procedure is first.procedure for ballot in others):
         meta.append(question.publicity_meta(first))
@@ -142,32 +158,54 @@ def email_kind(context: Context, vote: Meeting, kind: Text | None = None) -> Tex
     return joined(kind or Text("record-name-absentee_vote"), body_name(body))
 
 
+def _questions_part(context: Context, vote: AbsenteeVote, first: Ballot) -> Screen:
+    """Return a notice's blocks on several questions. In a chat, their numbers open their cards."""
+
+    def to_row(ballot: Ballot) -> Row:
+        link = callbacks.ShowBallot(ballot.id)
+        if ballot.cancel_reason:
+            return withdrawn_row(ballot)
+        return Row(
+            show_wording(ballot), [ballot_views.left_out_line(context, vote, ballot)], link=link
+        )
+
+    changes = roll_change_line(context, first)
+    links = [button.not_in_chat() for button in reference_buttons(vote)]
+    return screen(
+        NotInChat(*_describe_questions(context, vote), Aside(changes)),
+        ChatOnly(Unfolded(Table(vote.ballots, to_row), changes), Folded(covering_text(vote))),
+        buttons=[*links, ballot_views.details_button(first).chat_only()],
+    )
+
+
 def notice(context: Context, vote: AbsenteeVote) -> Screen:
-    """Return the one message that announces all questions. It loses its buttons at the close."""
+    """Return the one message that announces all questions."""
     first = (list_standing(vote) or vote.ballots)[0]
     body = _find_body_name(context, vote)
+    start = ballot_views.start_voting_button(vote)
     if len(vote.ballots) == 1:
-        title = Heading(
-            question.title(first),
-            eyebrow=joined(heading(vote).text, body),
-            summary=question.summary(first),
+        title = replace(
+            question.heading(context, vote, first), eyebrow=joined(heading(vote).text, body)
         )
         part = question.notice_part(context, vote, first)
+        start = start.not_in_chat()
     else:
-        title = replace(heading(vote), eyebrow=body)
-        part = screen(*_describe_questions(context, vote), buttons=reference_buttons(vote))
+        title = replace(heading(vote), eyebrow=body, meta=list_meta(context, vote))
+        part = _questions_part(context, vote, first)
 
-    buttons = [*part.buttons, open_button(vote), ballot_views.details_button(first)]
+    buttons = [
+        *part.buttons,
+        open_button(vote).not_in_chat(),
+        ballot_views.details_button(first).not_in_chat(),
+    ]
     opening = None
     if vote.closed_at:
-        title = replace(title, status=Status(Text("absentee-is-over")))
+        title = replace(title, status=Status(Text("absentee-is-over")), meta=[])
     else:
-        title = replace(title, meta=list_meta(context, vote))
         opening = covering_text(vote) or Text("absentee-covering-text")
         if len(vote.ballots) > 1 or not ballot_views.takes_one_press(first):
-            buttons.insert(0, ballot_views.start_voting_button(vote))
-    roll_note = Aside(roll_change_line(context, first))
-    message = screen(title, opening, *part.blocks, roll_note, buttons=buttons)
+            buttons.insert(0, start)
+    message = screen(title, NotInChat(opening), *part.blocks, buttons=buttons)
     day = dates.short_day(context, dates.local_day(context, vote.ends_at))
     subject = Text.of("email-subject-vote", day=day, questions=_name_questions(vote))
     if vote.closed_at:  # an email that was held up may go only now
@@ -179,9 +217,30 @@ def notice(context: Context, vote: AbsenteeVote) -> Screen:
     email_title = Text.of("email-title-questions", count=len(vote.ballots))
     email_heading = replace(email_heading, text=email_title)
     questions = [Heading(Text("email-questions")), *part.blocks]
-    return message.reworded_for_email(
-        email_heading, opening, *questions, roll_note, subject=subject
-    )
+    return message.reworded_for_email(email_heading, opening, *questions, subject=subject)
+
+
+def has_receipt_on_notice(vote: AbsenteeVote) -> bool:
+    """Return whether a vote is pressed on the notice itself, which then holds its tracking code."""
+    return len(vote.ballots) == 1 and not vote.ballots[0].is_secret
+
+
+def list_receipts(context: Context, vote: AbsenteeVote) -> list[tuple[Audience, GivenAnswer]]:
+    """Return the receipts that a corrected notice keeps, each for the person who pressed it."""
+    if not has_receipt_on_notice(vote):
+        return []
+    [ballot] = vote.ballots
+    box = context.store.votes.load_box(ballot)
+    receipts = []
+    for entry in box.voters:
+        cast = box.votes.get(entry.organisation_id)
+        if cast and cast.source.is_pressed:
+            remark = NOT_OWN_EXPLANATIONS.get(cast.source)
+            receipt = lines(vote_line(ballot, cast, entry.name), code_line(cast), remark)
+            pressed = callbacks.CastVote(ballot.id, 0, ballot.wording_version, cast.choice)
+            answer = GivenAnswer(by_channel(chat=receipt), pressed)
+            receipts.append((Audience(person_ids=[cast.person_id]), answer))
+    return receipts
 
 
 def describe_open_questions(context: Context, awaited: Sequence[Response]) -> Text | None:
@@ -221,11 +280,12 @@ def amend_correction(
 ) -> Screen:
     """Give the questions in full, since the correction has the buttons that vote on them."""
     if len(vote.ballots) == 1:
-        title = Text.of("record-changed", title=question.title(vote.ballots[0]))
-        message = message.amend_heading(text=title)
+        title = question.title(vote.ballots[0])
+        changed = Text.of("record-changed", title=title)
+        message = message.amend_heading(text=by_channel(chat=title, elsewhere=changed))
     else:
         for number, ballot in enumerate(vote.ballots, 1):
-            message = message.append(_numbered_question(number, ballot))
+            message = message.append(NotInChat(_numbered_question(number, ballot)))
     if vote.closed_at:
         return message
     return message.append(Text("absentee-votes-stand"))
@@ -235,10 +295,11 @@ def cancellation_notice(vote: AbsenteeVote) -> Screen:
     """Return the notice of a cancellation. It names the vote, so that voters know which it was."""
     heading = Heading(Text.of("absentee-cancelled-title", title=show_question(vote.title)))
     message = screen(
-        heading,
+        Text("ballot-cancelled-title"),
+        Heading(show_question(vote.title)),
         Text.of("absentee-was-announced", at=vote.starts_at),
         Text.of("absentee-cancelled-notice", reason=vote.cancel_reason),
-    )
+    ).marked(Marker.BALLOT)
     facts = Facts({"email-was-announced": vote.starts_at, "email-reason": vote.cancel_reason})
     return message.reworded_for_email(heading, Text("email-vote-cancelled"), facts)
 
@@ -248,7 +309,7 @@ def extension_notice(context: Context, vote: AbsenteeVote) -> Screen:
         Heading(Text.of("absentee-extended-title", title=show_question(vote.title))),
         Text.of("absentee-extended", until=dates.until_time(context, vote.ends_at)),
         buttons=[open_button(vote)],
-    )
+    ).marked(Marker.BALLOT)
 
 
 def not_opened_notice(vote: AbsenteeVote, refusal: Refusal) -> Screen:
@@ -257,7 +318,7 @@ def not_opened_notice(vote: AbsenteeVote, refusal: Refusal) -> Screen:
         refusal_text(refusal),
         Text("absentee-not-opened"),
         buttons=[open_button(vote)],
-    )
+    ).marked(Marker.BALLOT)
 
 
 def _describe_only_result(
@@ -273,26 +334,43 @@ def _describe_only_result(
     return blocks
 
 
-def _describe_results(
-    context: Context, vote: AbsenteeVote, outcomes: Mapping[int, Outcome]
-) -> list[Block | None]:
-    """Return each question with its result. `outcomes` are by ballot id, for those that stand."""
-    blocks: list[Block | None] = []
-    for number, ballot in enumerate(vote.ballots, 1):
-        words = lines(_numbered_question(number, ballot), ballot_views.round_note(context, ballot))
+def _tell_only_result(context: Context, ballot: Ballot, outcome: Outcome) -> list[Block | None]:
+    """Open a chat message with the verdict, above the resolution or else the question."""
+    news = results.chat_verdict(ballot, outcome)
+    words = show_question(ballot.question)
+    if winners := winning_options(ballot, outcome):
+        words = voted_resolution(ballot, winners)
+    if len(winners) == 1:
+        news = Text.of("result-tally", choice=news, votes=show_titles(winners))
+    return [
+        Heading(news),
+        Unfolded(lines(words, question.summary(ballot)), ballot_views.round_note(context, ballot)),
+        results.chat_numbers(ballot, outcome, if_final=Text("result-is-final")),
+    ]
+
+
+def _tell_results(vote: AbsenteeVote, outcomes: Mapping[int, Outcome]) -> list[Block | None]:
+    """List the questions with their verdicts for a chat. Their numbers open the whole results."""
+
+    def to_row(ballot: Ballot) -> Row:
+        link = callbacks.ShowBallot(ballot.id)
         if ballot.cancel_reason:
-            blocks.append(words)
-        elif len(vote.ballots) <= MAX_FULL_RESULTS:
-            blocks += [words, *results.result_blocks(ballot, outcomes[ballot.id])]
-        else:
-            blocks.append(lines(words, *short_result(ballot, outcomes[ballot.id])))
-    return blocks
+            return withdrawn_row(ballot)
+        return Row(show_wording(ballot), short_result(ballot, outcomes[ballot.id]), link=link)
+
+    return [Heading(Text("absentee-results-title")), Unfolded(Table(vote.ballots, to_row))]
+
+
+def withdrawn_row(ballot: Ballot) -> Row:
+    """Return a cancelled question without its words, which may have been the mistake."""
+    reason = Text.of("ballot-reason", reason=ballot.cancel_reason)
+    return Row(Text("absentee-question-withdrawn"), [reason], link=callbacks.ShowBallot(ballot.id))
 
 
 def _describe_results_for_email(
     context: Context, vote: AbsenteeVote, outcomes: Mapping[int, Outcome]
 ) -> list[Block | None]:
-    """Do what `_describe_results` does, with each question that is short enough as a heading."""
+    """Return each question, as a heading if it is short enough, with its result."""
     blocks: list[Block | None] = []
     for number, ballot in enumerate(vote.ballots, 1):
         words = _numbered_question(number, ballot)
@@ -332,36 +410,37 @@ def list_tallies(ballot: Ballot, outcome: Outcome) -> Text | None:
 
 
 def result_notice(context: Context, vote: AbsenteeVote, outcomes: Mapping[int, Outcome]) -> Screen:
-    body = _find_body_name(context, vote)
-    blocks: list[Block | None]
-    if len(vote.ballots) == 1:
-        [only] = vote.ballots
-        title = Text.of("absentee-result-title", question=question.title(only))
-        summary = question.summary(only)
-        blocks = _describe_only_result(context, only, outcomes.get(only.id))
+    """Tell the result. `outcomes` are by ballot id, for the questions that stand."""
+    first, *others = vote.ballots
+    is_unsigned = any(ballot.awaits_signature for ballot in vote.ballots)
+    has_minutes = not is_unsigned and bool(context.store.minutes.find_latest(vote.id))
+    buttons = [open_button(vote)]
+    if has_minutes:
+        label = by_channel(chat=Text("ballot-minutes"), elsewhere=Text("ballot-to-minutes"))
+        buttons.insert(0, Button(label, callbacks.ShowMinutes(vote.id)))
+    if others or first.cancel_reason:
+        blocks = _tell_results(vote, outcomes)
     else:
-        title = Text("absentee-results-title")
-        summary = None
-        blocks = _describe_results(context, vote, outcomes)
-    head = Heading(title, eyebrow=body, summary=summary)
-    buttons = []
-    ending = None
-    if any(ballot.awaits_signature for ballot in vote.ballots):
-        if len(vote.ballots) > MAX_FULL_RESULTS:  # a full result says that itself
-            ending = Text("absentee-awaits-signature")
-    elif context.store.minutes.find_latest(vote.id):
-        buttons.append(Button(Text("ballot-to-minutes"), callbacks.ShowMinutes(vote.id)))
-    buttons.append(open_button(vote))
-    message = screen(head, *blocks, ending, buttons=buttons)
-    opening = lines(Text("email-results-opening"), summary)
+        blocks = _tell_only_result(context, first, outcomes[first.id])
+        dissent = Button(Text("dissent-button"), callbacks.AddDissent(first.id, 0))
+        buttons = [button.not_in_chat() for button in buttons]
+        buttons += ballot_views.result_rows(first, has_minutes=has_minutes, dissent=[dissent])
+    body = Facts({"ballot-fact-body": _find_body_name(context, vote)})
+    message = screen(*blocks, body, buttons=buttons).marked(Marker.BALLOT)
+
+    title = Text("absentee-results-title")
+    opening = Text("email-results-opening")
+    if others:
+        head = Heading(title, eyebrow=email_kind(context, vote), summary=opening)
+        blocks = _describe_results_for_email(context, vote, outcomes)
+    else:
+        summary = lines(opening, question.summary(first))
+        head = Heading(question.title(first), email_kind(context, vote, title), summary)
+        blocks = _describe_only_result(context, first, outcomes.get(first.id))
+    if is_unsigned and len(vote.ballots) > MAX_FULL_RESULTS:  # a full result says that itself
+        blocks.append(Text("absentee-awaits-signature"))
     subject = Text.of("email-subject-results", questions=_name_questions(vote))
-    if len(vote.ballots) == 1:
-        kind = email_kind(context, vote, Text("absentee-results-title"))
-        email_heading = Heading(question.title(vote.ballots[0]), eyebrow=kind, summary=opening)
-        return replace(message, email_subject=subject, email_heading=email_heading)
-    email_heading = Heading(title, eyebrow=email_kind(context, vote), summary=opening)
-    email_blocks = _describe_results_for_email(context, vote, outcomes)
-    return message.reworded_for_email(email_heading, *email_blocks, ending, subject=subject)
+    return message.reworded_for_email(head, *blocks, subject=subject)
 
 
 def next_round_buttons(
@@ -381,4 +460,6 @@ def next_round_buttons(
         if not context.store.ballots.find_next_round(ballot.id):
             label = Text.of("absentee-next-round", number=number, count=len(vote.ballots))
             buttons.append(Button(label, callbacks.NextRound(ballot.id)))
+    if buttons:
+        buttons[0] = buttons[0].as_primary()
     return buttons[:MAX_FULL_RESULTS]

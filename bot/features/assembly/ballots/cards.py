@@ -8,18 +8,19 @@ from dataclasses import replace
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballots import question, views
 from bot.features.assembly.ballots.result_page import result_part
+from bot.features.assembly.ballots.voter_card import find_sole_voter, show_parent, voter_card
 from bot.features.assembly.ballots.voters import may_enter_any
-from bot.features.assembly.ballots.voting_page import voting_part
+from bot.features.assembly.ballots.voting_page import code_line, vote_line, voting_part
 from bot.features.assembly.counting.rules import is_unsettled, may_have_next_round
 from bot.features.assembly.decisions import views as decisions
 from bot.features.assembly.discussion.views import discussion_section
 from bot.features.assembly.models import AbsenteeVote, Ballot, BallotBox, Meeting, Stage
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.views import body_name, covering_text, show_meeting
+from bot.features.assembly.views import body_name, covering_text
 from bot.framework import dates
 from bot.framework.callbacks import Callback
-from bot.framework.records.callbacks import RemoveRecord
+from bot.framework.records.callbacks import EditRecord
 from bot.framework.records.cards import card
 from bot.framework.records.files import file_table
 from bot.framework.request import Request
@@ -29,14 +30,18 @@ from bot.framework.screen import (
     Button,
     ButtonKind,
     Callout,
+    ChatOnly,
+    Closing,
     Heading,
     Icon,
     Meta,
+    NotInChat,
     Row,
     Screen,
     Status,
     Table,
     Text,
+    by_channel,
     screen,
 )
 
@@ -51,7 +56,7 @@ def show_card(request: Request, ballot: Ballot) -> Screen:
         if question_count == 1:
             return show_absentee_vote(request, meeting)
     own_card = card(request, ballot)
-    back = Button(Text("form-back"), _show_parent(meeting, ballot)).as_back()
+    back = Button(Text("form-back"), show_parent(request, meeting, ballot)).as_back()
     buttons = [button for button in own_card.buttons if button.kind is not ButtonKind.BACK]
     return build_page(request, meeting, ballot, screen(buttons=[*buttons, back]))
 
@@ -70,20 +75,24 @@ def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: 
             buttons such as Edit and Back, and blocks for the aside.
     """
     box = votes.load_own_box(request, ballot)
+    if voter := find_sole_voter(request, meeting, ballot, box):
+        return voter_card(request, ballot, box, voter)
     if ballot.verdict:
-        part = result_part(request, meeting, ballot)
+        part = result_part(request, meeting, ballot).append(_own_receipts(request, ballot, box))
     elif ballot.is_open:
         part = voting_part(request, meeting, ballot, box)
     else:
-        part = screen(*question.list_blocks(request, meeting, ballot), question.option_list(ballot))
+        roll = question.describe_roll(request, meeting, ballot)
+        blocks = question.list_blocks(request, meeting, ballot, roll)
+        part = screen(*blocks, question.resolutions_part(ballot), question.option_list(ballot))
 
     dissent_buttons = []
     if not ballot.cancel_reason:
         dissent_buttons = decisions.dissent_buttons(request, ballot, box)
     discussion = discussion_section(request, ballot)
     opening = None
-    if meeting.is_remote and not (ballot.verdict or ballot.cancel_reason):
-        opening = covering_text(meeting)
+    if meeting.is_remote and not (ballot.opened_at or ballot.cancel_reason):
+        opening = NotInChat(covering_text(meeting))
     page = screen(
         _heading(request, meeting, ballot, box),
         _state_callout(ballot),
@@ -91,7 +100,7 @@ def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: 
         *part.blocks,
         Aside(
             _materials(request, meeting, ballot),
-            *record_part.flat_blocks,
+            *record_part.blocks,
             *_dissent_blocks(request, ballot, dissent_buttons),
         ),
         discussion,
@@ -99,11 +108,12 @@ def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: 
     )
 
     buttons = [*_list_staff_buttons(request, meeting, ballot, box), *record_part.buttons]
-    if ballot.is_open and meeting.is_remote and not request.sender.session:
-        buttons = _bring_cancel_forward(buttons)
     buttons += [views.details_button(ballot), *dissent_buttons, *part.buttons]
-    if discussion and ballot.is_open and not request.actor.is_organiser:
-        buttons.append(discussion.button.as_fallback())  # many options would put it under "More"
+    if request.is_in_chat:
+        page = page.for_chat()
+        buttons = _fix_rows(meeting, ballot, buttons, dissent_buttons)
+    else:
+        buttons = [button for button in buttons if button.is_elsewhere]
     page = replace(page, buttons=_with_one_main_action(page, buttons))
     if ballot.is_open and request.actor.is_organiser:
         return replace(page, live=page.source)
@@ -116,23 +126,21 @@ def _heading(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox)
     if meeting.is_remote:
         eyebrow = Text.of("ballot-remote", body=body)
 
+    heading = replace(question.heading(request, meeting, ballot), eyebrow=eyebrow)
     status = views.status(ballot)
-    meta = []
-    if ballot.verdict and not ballot.cancel_reason:
+    in_chat = None
+    if ballot.cancel_reason:
+        heading = replace(heading, meta=[])
+    elif ballot.verdict:
         status = _closed_status(request, ballot)
-        meta.append(_describe_own_vote(request, ballot, box))
-    elif not ballot.cancel_reason:
-        if meeting.is_remote:
-            meta.append(question.deadline_meta(request, meeting))
-        meta.append(question.publicity_meta(ballot))
+        in_chat = Text.of(
+            "ballot-closed-on", day=dates.local_day(request, ballot.closed_at or request.now)
+        )
+        heading = replace(heading, meta=[_describe_own_vote(request, ballot, box)])
     if meeting.is_remote and meeting.stage(request.now) is Stage.BEFORE:
-        status = views.unsent_status(request, meeting)
-    return Heading(
-        question.title(ballot),
-        eyebrow=eyebrow,
-        summary=question.summary(ballot),
-        status=status,
-        meta=meta,
+        return replace(heading, status=views.unsent_status(request, meeting))
+    return replace(
+        heading, status=replace(status, text=by_channel(chat=in_chat, elsewhere=status.text))
     )
 
 
@@ -152,7 +160,19 @@ def _describe_own_vote(request: Request, ballot: Ballot, box: BallotBox) -> Meta
     if len(own_votes) != 1 or views.takes_several(ballot):
         return Meta(Icon.CHECK, None)
     choice = views.choice_text(ballot, own_votes[0].choice)
-    return Meta(Icon.CHECK, Text.of("ballot-meta-own-vote", choice=choice))
+    return Meta(Icon.CHECK, by_channel(elsewhere=Text.of("ballot-meta-own-vote", choice=choice)))
+
+
+def _own_receipts(request: Request, ballot: Ballot, box: BallotBox) -> Block:
+    """Repeat the reader's open votes, since in a chat the result may replace their receipt."""
+    own_ids = {organisation.id for organisation in request.list_own_organisations()}
+    receipts = []
+    for entry in box.voters:
+        vote = box.votes.get(entry.organisation_id)
+        if vote and vote.organisation_id in own_ids and not ballot.is_secret:
+            line = Text.of("ballot-ticked", text=vote_line(ballot, vote, entry.name))
+            receipts.append(views.lines(line, code_line(vote)))
+    return ChatOnly(Closing(*receipts))
 
 
 def _state_callout(ballot: Ballot) -> Callout | None:
@@ -169,6 +189,8 @@ def _materials(request: Request, meeting: Meeting, ballot: Ballot) -> Table[Row]
     if ballot.is_on_legal_form and not (ballot.verdict or ballot.cancel_reason):
         buttons.append(views.compare_button(ballot))
     rows = [Row(button.label, link=button.callback, lead=Icon.FILE) for button in buttons if button]
+    if request.is_in_chat and not ballot.verdict:  # it has buttons for these
+        rows = []
     if meeting.is_remote and meeting.files:
         files = file_table(request, meeting)
         rows += map(files.to_row, files.items)
@@ -180,7 +202,7 @@ def _dissent_blocks(request: Request, ballot: Ballot, buttons: Sequence[Button])
     lines = decisions.dissent_blocks(request, ballot)
     if len(lines) > MAX_DISSENTS_ON_CARD:
         lines = [Text.of("result-dissents", count=len(lines))]
-    if not lines and ballot.verdict and buttons:
+    if not lines and ballot.verdict and buttons and not request.is_in_chat:
         lines = [Text("result-no-dissents")]
     if not lines:
         return []
@@ -188,12 +210,6 @@ def _dissent_blocks(request: Request, ballot: Ballot, buttons: Sequence[Button])
     if buttons:
         caption = replace(caption, link=replace(buttons[0], label=Text("ballot-state-dissent")))
     return [caption, *lines]
-
-
-def _show_parent(meeting: Meeting, ballot: Ballot) -> Callback:
-    if meeting.is_remote:
-        return show_meeting(meeting)
-    return callbacks.ShowAgendaItem(ballot.agenda_item_id)
 
 
 def _with_one_main_action(page: Screen, buttons: Sequence[Button]) -> tuple[Button, ...]:
@@ -213,14 +229,23 @@ def _with_one_main_action(page: Screen, buttons: Sequence[Button]) -> tuple[Butt
     return tuple(kept.values())
 
 
-def _bring_cancel_forward(buttons: list[Button]) -> list[Button]:
-    """Move the Cancel or Delete button to the front.
-
-    A chat would put it under "More", but a mistyped ballot has to be stopped quickly.
-    """
-    cancel = [button for button in buttons if isinstance(button.callback, RemoveRecord)]
-    others = [button for button in buttons if button not in cancel]
-    return [replace(button, kind=ButtonKind.SECONDARY) for button in cancel] + others
+def _fix_rows(
+    meeting: Meeting, ballot: Ballot, buttons: Sequence[Button], dissent_buttons: Sequence[Button]
+) -> list[Button]:
+    """Return a chat's buttons. Those without a row, but for the main one, go under "More"."""
+    last_rows = views.reading_row(meeting, ballot)
+    if ballot.verdict:
+        has_minutes = any(isinstance(each.callback, callbacks.ShowMinutes) for each in buttons)
+        last_rows = views.result_rows(ballot, has_minutes=has_minutes, dissent=dissent_buttons[:1])
+    placed = []
+    for button in buttons:
+        if isinstance(button.callback, callbacks.EnterVote):
+            placed.append(replace(button, kind=ButtonKind.SECONDARY, row=1))
+        elif isinstance(button.callback, EditRecord) and not ballot.verdict:
+            placed.append(button.in_row(1))
+        elif button.is_in_chat:
+            placed.append(button)
+    return [*last_rows, *placed]
 
 
 def _next_round_button(request: Request, meeting: Meeting, ballot: Ballot) -> Button | None:
@@ -253,7 +278,7 @@ def _list_staff_buttons(
     if not meeting.is_remote:
         show_hands = callbacks.ShowHands(ballot.id)
         if ballot.verdict:
-            buttons.append(Button(Text("ballot-correct-count"), show_hands))
+            buttons.append(Button(Text("ballot-correct-count"), show_hands, row=1))
         else:
             buttons.append(Button(Text("ballot-hold"), show_hands).as_primary())
     elif is_staff and may_enter_any(request, ballot, box):

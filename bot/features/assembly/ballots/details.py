@@ -13,7 +13,7 @@ from bot.features.assembly.ballots.result_page import altered_callout
 from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot_file
 from bot.features.assembly.counting.majorities import apply_body_terms, quorum_needed
 from bot.features.assembly.counting.rules import count_box
-from bot.features.assembly.decisions.views import dissent_blocks
+from bot.features.assembly.decisions.views import dissent_blocks, dissent_buttons
 from bot.features.assembly.models import (
     Ballot,
     BallotBox,
@@ -119,6 +119,8 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
     if ballot.verdict and box.votes:
         code_input = TextInput(source, Text("ballot-code-field"))
     buttons = _list_buttons(ballot)
+    if ballot.is_open:  # in a chat, the card has no room for them
+        buttons += [button.chat_only() for button in dissent_buttons(request, ballot, box)]
     if access.may_see_history(request, ballot):  # its page may have that of its absentee vote
         buttons.append(Button(Text("record-history"), ShowHistory.of(ballot)).as_rare())
     buttons.append(back)
@@ -129,6 +131,8 @@ def _list_buttons(ballot: Ballot) -> list[Button]:
     buttons = []
     if ballot.verdict:
         buttons.append(Button(Text("ballot-file"), GetGeneratedFile.of(ballot, downloads.FILE)))
+    if ballot.has_option_resolutions:
+        buttons.append(views.resolutions_button(ballot).chat_only())
     if ballot.previous_id is not None:
         show_previous = callbacks.ShowBallot(ballot.previous_id)
         buttons.append(Button(Text("ballot-previous-round"), show_previous))

@@ -3,33 +3,31 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from dataclasses import replace
 
+from bot.features.assembly import callbacks
 from bot.features.assembly.ballots import question, views
-from bot.features.assembly.ballots.roll_changes import roll_change_line
 from bot.features.assembly.models import Ballot, Meeting
 from bot.features.assembly.operations.votes import is_taking_votes
 from bot.framework.messages import MessageKind, Sound
 from bot.framework.records import copies
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, Notification
-from bot.framework.screen import Aside, Heading, Screen, Text, screen
+from bot.framework.screen import Button, Marker, Screen, Text, screen
 
 
 def voting_notice(context: Context, ballot: Ballot) -> Screen:
     """Return the message that asks for a vote in a hall."""
-    heading = Heading(
-        question.title(ballot),
-        eyebrow=Text("ballot-notice-in-hall"),
-        summary=question.summary(ballot),
-        meta=[question.publicity_meta(ballot)],
-    )
     meeting = context.store.meetings.get(ballot.meeting_id)
+    heading = replace(
+        question.heading(context, meeting, ballot), eyebrow=Text("ballot-notice-in-hall")
+    )
     body = question.notice_part(context, meeting, ballot)
-    buttons = [*body.buttons, views.details_button(ballot)]
+    buttons = [*body.buttons, views.details_button(ballot).not_in_chat()]
     if not views.takes_one_press(ballot):
-        buttons = views.voting_buttons(ballot) + buttons
-    roll_note = Aside(roll_change_line(context, ballot))
-    notice = screen(heading, *body.blocks, roll_note, buttons=buttons)
+        go_vote = Button(Text("ballot-go-vote"), callbacks.ShowBallot(ballot.id))
+        buttons.insert(0, go_vote.as_primary().not_in_chat())
+    notice = screen(heading, *body.blocks, buttons=buttons).marked(Marker.BALLOT)
     return notice.introduced_for_email(Text.of("email-hall-ballot", meeting=meeting.title))
 
 
@@ -76,12 +74,20 @@ def send_to_latecomers(context: Context, meeting: Meeting, arrived_ids: Collecti
 
 
 def correct_sent_ballot(context: Context, ballot: Ballot) -> None:
-    """Edit the messages in place, so that nobody votes on words that have been corrected."""
+    """Edit the messages in place, so that nobody votes on words that have been corrected.
+
+    Whoever has pressed a vote keeps its receipt.
+    """
+    voter_ids = {
+        vote.person_id
+        for vote in context.store.votes.load_box(ballot).votes.values()
+        if vote.source.is_pressed
+    }
     notice = voting_notice(context, ballot)
     key = context.app.new_ref()
     replacements = []
     for copy in context.store.copies.list_current(Subject.of(ballot)):
-        if copy.kind != HALL_BALLOT.name or not copy.message_id:
+        if copy.kind != HALL_BALLOT.name or not copy.message_id or copy.person_id in voter_ids:
             continue
         replacement = Notification(
             copy,

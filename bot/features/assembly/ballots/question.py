@@ -2,25 +2,40 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from functools import partial
+from typing import NamedTuple
+
 from bot.features.assembly import callbacks
-from bot.features.assembly.ballot_words import show_question, show_title
+from bot.features.assembly.ballot_words import show_question, show_title, show_titles
 from bot.features.assembly.ballots import views
+from bot.features.assembly.ballots.roll_changes import roll_change_line
+from bot.features.assembly.counting.majorities import needs_more_than_simple_majority
 from bot.features.assembly.decisions.wording import voted_resolution
 from bot.features.assembly.models import Ballot, Meeting, Option, Procedure
 from bot.features.assembly.operations.absentee import shorten
+from bot.features.assembly.views import covering_text
 from bot.framework import dates
 from bot.framework.request import Context
 from bot.framework.screen import (
     Aside,
     Block,
     Callout,
+    ChatOnly,
+    Deadline,
+    Folded,
     Heading,
     Icon,
     Meta,
+    NotInChat,
     Row,
     Screen,
     Table,
     Text,
+    Unfolded,
+    Value,
+    by_channel,
+    joined,
     screen,
 )
 
@@ -36,6 +51,30 @@ _PUBLICITY = {
     ),
     Procedure.PAPER: Meta(Icon.LOCK, Text("ballot-meta-paper"), Text("email-procedure")),
 }
+
+
+class RollNotes(NamedTuple):
+    """What voters are told of a ballot's roll. It takes the whole roll to find out."""
+
+    left_out: Text | None
+    changes: Text | None
+    terms: Text | None
+
+
+def describe_roll(context: Context, meeting: Meeting, ballot: Ballot) -> RollNotes:
+    return RollNotes(
+        views.left_out_line(context, meeting, ballot),
+        roll_change_line(context, ballot),
+        views.terms_note(context, ballot),
+    )
+
+
+def get_roll_notes(context: Context, meeting: Meeting, ballot: Ballot) -> RollNotes:
+    """Return `describe_roll`, cached while the ballot is open: every vote redraws its card."""
+    describe = partial(describe_roll, context, meeting, ballot)
+    if not ballot.is_open:
+        return describe()
+    return context.app.cache.get((RollNotes, meeting.ref, ballot.id), context.now, describe)
 
 
 def fits_title(ballot: Ballot) -> bool:
@@ -58,12 +97,32 @@ def summary(ballot: Ballot) -> Text | None:
     return views.lines(*remarks)
 
 
-def deadline_meta(context: Context, vote: Meeting) -> Meta:
-    return dates.deadline_meta(context, vote.ends_at)
+def heading(context: Context, meeting: Meeting, ballot: Ballot) -> Heading:
+    """Return the question above the facts of a ballot that is still to be counted."""
+    kind = Text("ballot-kind-secret" if ballot.is_secret else "ballot-kind-open")
+    seats = None
+    if ballot.seats > 1:
+        seats = Text.of("ballot-seat-count", seats=ballot.seats)
+    body = context.store.bodies.get(meeting.body_id).name
+    if meeting.is_remote:
+        meta = [deadline_meta(context, meeting, kind), publicity_meta(ballot, joined(body, seats))]
+    else:
+        meta = [publicity_meta(ballot, joined(Text.of("ballot-kind-in-hall", kind=kind), seats))]
+    return Heading(title(ballot), summary=by_channel(elsewhere=summary(ballot)), meta=meta)
 
 
-def publicity_meta(ballot: Ballot) -> Meta:
-    return _PUBLICITY[ballot.procedure]
+def deadline_meta(context: Context, vote: Meeting, kind: Text | None = None) -> Meta:
+    """Return the deadline, which a chat writes after the `kind`: "Voting until …"."""
+    meta = dates.deadline_meta(context, vote.ends_at)
+    until = Deadline(vote.ends_at, Text.of("until-date", day=vote.ends_at))
+    in_chat = Text.of("ballot-sentences", first=kind or Text("ballot-kind-open"), second=until)
+    return replace(meta, text=by_channel(chat=in_chat, elsewhere=meta.text))
+
+
+def publicity_meta(ballot: Ballot, in_chat: Value = None) -> Meta:
+    """Say how votes are published. A chat says that by the buttons, and has `in_chat` here."""
+    meta = _PUBLICITY[ballot.procedure]
+    return replace(meta, text=by_channel(chat=in_chat, elsewhere=meta.text))
 
 
 def full_words(ballot: Ballot) -> Callout | None:
@@ -73,35 +132,79 @@ def full_words(ballot: Ballot) -> Callout | None:
     return Callout("neutral", Text("ballot-put-to-vote"), quote=show_question(ballot.question))
 
 
-def list_blocks(context: Context, meeting: Meeting, ballot: Ballot) -> list[Block | None]:
-    """Return what a voter must read before the options of an uncounted ballot."""
-    notes = views.list_rule_notes(context, ballot)
+def list_blocks(
+    context: Context, meeting: Meeting, ballot: Ballot, roll: RollNotes
+) -> list[Block | None]:
+    """Return what a voter must read before the options of an uncounted ballot, and a chat's fold."""
+    notes = []
     if len(ballot.options) == 1:
-        notes.insert(0, Text.of("ballot-single-option", option=show_title(ballot.options[0])))
+        notes.append(Text.of("ballot-single-option", option=show_title(ballot.options[0])))
+    for note in views.list_rule_notes(context, ballot):
+        is_in_heading = note.key == "ballot-seats"
+        notes.append(by_channel(elsewhere=note) if is_in_heading else note)
     return [
         full_words(ballot),
-        views.lines(*notes, views.left_out_line(context, meeting, ballot)),
-        *_describe_resolution(ballot),
+        ChatOnly(Unfolded(summary(ballot))),
+        Unfolded(views.lines(*notes, roll.left_out)),
+        _quote_resolution(ballot),
+        ChatOnly(Unfolded(roll.changes), _fold(meeting, ballot, roll)),
     ]
 
 
-def _describe_resolution(ballot: Ballot) -> list[Block]:
-    """Quote what a choice will resolve or, if each option has its own words, lead to those."""
+def _quote_resolution(ballot: Ballot) -> Block | None:
+    """Quote what a choice will resolve. A page has an option's typed words inside its button."""
     caption = Text("ballot-draft")
     draft = views.find_draft_resolution(ballot)
     if draft and ballot.is_for_or_against:
-        return [Callout("neutral", caption, quote=draft)]
+        return Callout("neutral", caption, quote=draft)
     if draft:
-        return [Callout("neutral", caption, quote=draft, text=Text("ballot-draft-place"))]
-    if not ballot.has_option_resolutions:
-        return []
-    gist = Text("ballot-resolutions-intro")
-    if all(option.resolution and not option.resolution.is_typed for option in ballot.options):
-        gist = Text("guide-resolution-gist")
-    return [Heading(caption, link=views.resolutions_button(ballot)), gist]
+        return Callout("neutral", caption, quote=draft, text=Text("ballot-draft-place"))
+    typed = [views.option_line(option) for option in ballot.options if _is_typed(option)]
+    if not typed:
+        return None
+    return ChatOnly(Callout("neutral", caption, text=views.lines(*typed)))
 
 
-def option_list(ballot: Ballot) -> Table[Option] | None:
+def _is_typed(option: Option) -> bool:
+    return bool(option.resolution and option.resolution.is_typed)
+
+
+def _find_gist(ballot: Ballot) -> Text | None:
+    """Sum up the resolutions, if each option has its own."""
+    if not ballot.has_option_resolutions or views.find_draft_resolution(ballot):
+        return None
+    if all(option.resolution and not _is_typed(option) for option in ballot.options):
+        return Text("guide-resolution-gist")
+    return Text("ballot-resolutions-intro")
+
+
+def resolutions_part(ballot: Ballot) -> Block | None:
+    """Lead from a page or an email to the options' own resolutions."""
+    gist = _find_gist(ballot)
+    if gist is None:
+        return None
+    return NotInChat(Heading(Text("ballot-draft"), link=views.resolutions_button(ballot)), gist)
+
+
+def _fold(meeting: Meeting, ballot: Ballot, roll: RollNotes) -> Folded:
+    """Return the ready-made words, the covering text and the rules; never the usual rules alone."""
+    paragraphs: list[Text | None] = []
+    if gist := _find_gist(ballot):
+        paragraphs.append(Text.of("ballot-captioned", caption=Text("ballot-draft"), text=gist))
+    if meeting.is_remote:
+        paragraphs.append(covering_text(meeting))
+    hints = []
+    for option in ballot.options:
+        if option.hint and not _is_typed(option):
+            hint = views.describe_option(option)
+            hints.append(Text.of("ballot-captioned", caption=show_title(option), text=hint))
+    paragraphs.append(views.lines(*hints))
+    if any(paragraphs) or needs_more_than_simple_majority(ballot.terms):
+        paragraphs.append(roll.terms)
+    return Folded(*paragraphs)
+
+
+def option_list(ballot: Ballot) -> Block | None:
     """List the options for a reader who has no buttons for them."""
     if ballot.is_for_or_against:
         return None
@@ -109,21 +212,37 @@ def option_list(ballot: Ballot) -> Table[Option] | None:
     def to_row(option: Option) -> Row:
         return Row(show_title(option), [views.describe_option(option)])
 
-    return Table(ballot.options, to_row, caption=Text("ballot-options"))
+    table = Table(ballot.options, to_row, caption=Text("ballot-options"))
+    if all(map(views.describe_option, ballot.options)):  # a chat has them in `list_blocks`
+        return NotInChat(table)
+    titles = Text.of("absentee-options", options=show_titles(ballot.options))
+    return Unfolded(NotInChat(table), ChatOnly(titles))
 
 
 def notice_part(context: Context, meeting: Meeting, ballot: Ballot) -> Screen:
-    """Return a notice's blocks on one ballot, with its choices while a vote takes one press."""
-    blocks = list_blocks(context, meeting, ballot)
-    if ballot.is_open and views.takes_one_press(ballot):
-        blocks.append(views.notice_options(ballot))
-    else:
+    """Return a notice's blocks and buttons for one ballot, the same for every recipient.
+
+    An email has the choices only if an open vote takes one press, because it turns buttons into
+    links. A link is logged, which would expose a secret choice, and cannot carry earlier marks.
+    """
+    roll = describe_roll(context, meeting, ballot)
+    blocks = [*list_blocks(context, meeting, ballot, roll), resolutions_part(ballot)]
+    buttons = views.reading_row(meeting, ballot)
+    panel = views.choice_panel(meeting, ballot)
+    if not ballot.is_open or ballot.is_on_paper:
         blocks.append(option_list(ballot))
-    blocks.append(Aside(views.terms_note(context, ballot)))
-    buttons = [views.subject_button(ballot)]
+    elif views.takes_one_press(ballot):
+        blocks.append(panel)
+    else:
+        choices = [button.chat_only() for button in panel.buttons]
+        blocks += [NotInChat(option_list(ballot)), replace(panel, buttons=choices)]
+        buttons.append(views.confirm_button(ballot, 0, "").chat_only())
+
+    links = [views.subject_button(ballot)]
     if ballot.is_on_legal_form and ballot.is_open:
-        buttons.append(views.compare_button(ballot))
-    return screen(*blocks, buttons=buttons)
+        links.append(views.compare_button(ballot))
+    buttons += [link.not_in_chat() for link in links if link]
+    return screen(*blocks, NotInChat(Aside(roll.terms), Aside(roll.changes)), buttons=buttons)
 
 
 def resolutions_screen(ballot: Ballot) -> Screen:

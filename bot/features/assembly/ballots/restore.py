@@ -10,7 +10,7 @@ from bot.features.assembly.views import show_meeting
 from bot.framework.records import copies, responses
 from bot.framework.records.models import Action, Audience, Subject
 from bot.framework.request import Context
-from bot.framework.screen import Button, Text, screen
+from bot.framework.screen import Button, Marker, Text, screen
 
 
 def cancel_open_ballots(context: Context) -> None:
@@ -52,5 +52,7 @@ def _announce(
     addressees = store.copies.list_addressees(audience)
     recipients = [person for person in addressees if person.person_id not in notified_ids]
     text = Text.of("ballot-cancelled-by-restore", title=title, reason=Text("ballot-restore-reason"))
-    notice = screen(text, buttons=[Button(Text("record-open"), show_meeting(meeting))])
+    notice = screen(text, buttons=[Button(Text("ballot-details"), show_meeting(meeting))]).marked(
+        Marker.BALLOT
+    )
     context.notify_all(recipients, notice, kind=VOTING_CANCELLED, about=record)

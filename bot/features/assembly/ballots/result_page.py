@@ -8,7 +8,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballots import question, results, views
 from bot.features.assembly.counting.ballot_file import check_code, file_sha256, write_ballot_file
 from bot.features.assembly.counting.choices import selected_keys
-from bot.features.assembly.counting.rules import count_box
+from bot.features.assembly.counting.rules import count_box, is_unsettled
 from bot.features.assembly.decisions.wording import decision_source
 from bot.features.assembly.models import (
     Ballot,
@@ -29,14 +29,19 @@ from bot.framework.screen import (
     Block,
     Button,
     Callout,
+    ChatOnly,
     Facts,
     Figure,
     Figures,
     Heading,
     Mark,
+    NotInChat,
+    Row,
     Screen,
     Section,
+    Table,
     Text,
+    Unfolded,
     Value,
     screen,
 )
@@ -58,18 +63,31 @@ def result_part(request: Request, meeting: Meeting, ballot: Ballot) -> Screen:
     if ballot.final_at and request.has_permission(Permission.READ):
         decision = store.decisions.find_for_ballot(ballot.id)
 
-    blocks: list[Block | None] = [_verdict(request, meeting, ballot, outcome)]
+    ballot = replace(
+        ballot, file_sha256=ballot.file_sha256 or file_sha256(write_ballot_file(ballot, box))
+    )
+    verdict = _verdict(request, meeting, ballot, outcome)
+    in_chat = Callout(verdict.tone, results.chat_verdict(ballot, outcome), text=verdict.quote)
+    blocks: list[Block | None] = [
+        NotInChat(verdict),
+        ChatOnly(in_chat, Unfolded(question.summary(ballot))),
+    ]
     if ballot.options:
         blocks.append(question.full_words(ballot))
-    notes = views.list_rule_notes(request, ballot)
-    blocks.append(views.lines(*notes, views.left_out_line(request, meeting, ballot)))
+    blocks.append(views.lines(*views.list_rule_notes(request, ballot)))
+    blocks.append(Unfolded(views.left_out_line(request, meeting, ballot)))
+    blocks.append(ChatOnly(results.chat_numbers(ballot, outcome)))
     if not outcome.is_withheld:
-        blocks += [Heading(Text("result-bars")), *results.bar_blocks(ballot, outcome)]
+        blocks.append(NotInChat(Heading(Text("result-bars")), *results.bar_blocks(ballot, outcome)))
     if box.votes and not ballot.is_secret:
         blocks.append(Section(Text("ballot-votes"), callbacks.ShowBallotVotes(ballot.id)))
-    blocks.append(Aside(_turnout(ballot, outcome), *_describe_count(ballot, box, decision)))
+    blocks.append(
+        NotInChat(Aside(_turnout(ballot, outcome), *_describe_count(ballot, box, decision)))
+    )
 
-    buttons = []
+    buttons = [
+        Button(each.label, each.callback, row=each.row).chat_only() for each in verdict.buttons
+    ]
     if meeting.stage(request.now) is Stage.AFTER and not meeting.cancel_reason:
         buttons.append(Button(Text("ballot-to-minutes"), callbacks.ShowMinutes(meeting.id)))
     if decision:
@@ -87,10 +105,14 @@ def _verdict(request: Request, meeting: Meeting, ballot: Ballot, outcome: Outcom
     buttons = []
     next_round = request.store.ballots.find_next_round(ballot.id)
     if next_round:
-        buttons.append(Button(Text("ballot-to-next-round"), callbacks.ShowBallot(next_round.id)))
+        show_next = callbacks.ShowBallot(next_round.id)
+        buttons.append(Button(Text("ballot-to-next-round"), show_next, row=2).as_primary())
     if ballot.final_at and request.store.minutes.find_latest(meeting.id):
         get_file = callbacks.GetMinutesFile(meeting.id, 0, request.language)
-        buttons.append(Button(Text("ballot-get-minutes"), get_file).as_primary())
+        download = Button(Text("ballot-get-minutes"), get_file)
+        if not (next_round or is_unsettled(ballot, outcome)):
+            download = download.as_primary()
+        buttons.append(download)
     return replace(callout, buttons=buttons)
 
 
@@ -98,16 +120,17 @@ def _turnout(ballot: Ballot, outcome: Outcome) -> Figures:
     mark = None
     if outcome.quorum:
         mark = Mark(outcome.quorum, Text.of("ballot-mark-quorum", needed=outcome.quorum))
+    count = results.count_towards_quorum(outcome)
     figure = Figure(
-        Text("result-took-part"),
-        outcome.took_part,
+        Text("ballot-voted" if outcome.is_withheld else "result-took-part"),
+        count,
         unit=Text.of("ballot-of-organisations", count=outcome.eligible),
         note=views.sentences(*results.list_turnout_notes(ballot, outcome)),
-        done=outcome.took_part,
+        done=count,
         total=outcome.eligible,
         mark=mark,
     )
-    if outcome.took_part < outcome.quorum:
+    if count < outcome.quorum:
         figure = replace(figure, tone="warning")
     return Figures([figure])
 
@@ -118,8 +141,7 @@ def _describe_count(ballot: Ballot, box: BallotBox, decision: Decision | None) -
         facts["result-fact-recorded"] = decision_source(decision)
     if box.votes:
         facts["result-fact-votes"] = _describe_sources(box)
-    sha256 = ballot.file_sha256 or file_sha256(write_ballot_file(ballot, box))
-    facts["result-fact-code"] = Text.of("result-code", code=check_code(sha256))
+    facts["result-fact-code"] = Text.of("result-code", code=check_code(str(ballot.file_sha256)))
     return [Heading(Text("result-count"), link=views.details_button(ballot)), Facts(facts)]
 
 
@@ -147,20 +169,24 @@ def votes_screen(request: Request, ballot: Ballot) -> Screen:
     groups = _group_by_choice(ballot, box)
     silent_names = [entry.name for entry in box.voters if entry.organisation_id not in box.votes]
     if silent_names:
-        groups.append((Text("ballot-votes-none"), ", ".join(silent_names)))
+        groups.append((Text("ballot-votes-none"), silent_names))
+    rows = []
+    for label, names in groups:
+        rows += [Row(name, group=label) for name in names]
     note = None
     if ballot.kind is BallotKind.RANKING:
         note = Text("ballot-votes-first-places")
     return screen(
         Heading(Text("ballot-votes")),
         note,
-        Facts(groups),
+        NotInChat(Facts([(label, ", ".join(names)) for label, names in groups])),
+        ChatOnly(Table(rows, lambda row: row)),
         buttons=[views.card_button(ballot).as_back()],
         source=callbacks.ShowBallotVotes(ballot.id),
     )
 
 
-def _group_by_choice(ballot: Ballot, box: BallotBox) -> list[tuple[Value, Value]]:
+def _group_by_choice(ballot: Ballot, box: BallotBox) -> list[tuple[Text, list[str]]]:
     """Return each choice with those who made it. A ranking counts for its first preference."""
     is_ranking = ballot.kind is BallotKind.RANKING
     names_by_key: dict[str, list[str]] = {key: [] for key in ballot.keys}
@@ -175,8 +201,8 @@ def _group_by_choice(ballot: Ballot, box: BallotBox) -> list[tuple[Value, Value]
             names_by_key[key].append(entry.name)
 
     options = results.list_ordered_keys(ballot, count_box(ballot, box))
-    groups: list[tuple[Value, Value]] = []
+    groups: list[tuple[Text, list[str]]] = []
     for key in [*options, *ballot.built_in_choices]:
         if names_by_key[key]:
-            groups.append((results.tally_label(ballot, key), ", ".join(names_by_key[key])))
+            groups.append((results.tally_label(ballot, key), names_by_key[key]))
     return groups

@@ -24,7 +24,17 @@ from bot.features.assembly.models import (
     Threshold,
     Verdict,
 )
-from bot.framework.screen import Block, Callout, Figure, Figures, Mark, StatusTone, Text
+from bot.framework.screen import (
+    Block,
+    Callout,
+    Figure,
+    Figures,
+    Mark,
+    StatusTone,
+    Text,
+    Unfolded,
+    by_channel,
+)
 
 MAX_RESULT_OPTIONS = 7
 """How many options get a bar in a result, so that it fits a phone. The details list all."""
@@ -40,17 +50,53 @@ _TALLY_LABELS = {
 def result_blocks(ballot: Ballot, outcome: Outcome) -> list[Block]:
     """Return the verdict, bars and numbers, for a message or a hall's screen with the question."""
     blocks: list[Block] = [verdict_callout(ballot, outcome), *bar_blocks(ballot, outcome)]
-    turnout = Text.of(
-        "result-turnout",
-        took_part=outcome.took_part,
-        eligible=outcome.eligible,
-        quorum=outcome.quorum,
-    )
-    numbers = [turnout, *list_turnout_notes(ballot, outcome)]
+    numbers = [_describe_turnout(outcome), *list_turnout_notes(ballot, outcome)]
     if ballot.file_sha256:
         numbers.append(Text.of("result-check-code", code=check_code(ballot.file_sha256)))
     blocks.append(Text.of("lines", lines=tuple(numbers)))
     return blocks
+
+
+def count_towards_quorum(outcome: Outcome) -> int:
+    """Return the number to show beside the quorum. A secret ballot fails by its votes alone."""
+    return outcome.voted if outcome.is_withheld else outcome.took_part
+
+
+def _describe_turnout(outcome: Outcome) -> Text:
+    count = count_towards_quorum(outcome)
+    key = "result-voted" if count == outcome.voted else "result-turnout"
+    return Text.of(key, took_part=count, eligible=outcome.eligible, quorum=outcome.quorum)
+
+
+def chat_verdict(ballot: Ballot, outcome: Outcome) -> Text:
+    verdict = views.verdict_text(ballot, outcome.verdict)
+    if ballot.is_procedural:
+        return verdict
+    return Text.of("result-news", verdict=outcome.verdict.value, label=verdict)
+
+
+def chat_numbers(ballot: Ballot, outcome: Outcome, *, if_final: Text | None = None) -> Block:
+    """Return what a chat shows under the verdict and the resolution."""
+    blocks: list[Block | None] = [*bar_blocks(ballot, outcome)]
+    is_unvoted = [not outcome.tallies[key] for key in list_ordered_keys(ballot, outcome)]
+    if (
+        any(is_unvoted[:MAX_RESULT_OPTIONS])
+        and outcome.voted
+        and ballot.kind is not BallotKind.RANKING
+    ):
+        blocks[1:] = [Text("result-others-unvoted")]
+    explanations = _explain_verdict(ballot, outcome)
+    if outcome.verdict is not Verdict.NO_QUORUM and not outcome.is_withheld:
+        del explanations[0]  # the bars have those votes
+        if _has_threshold(ballot):
+            explanations.insert(0, Text.of("result-needed", needed=outcome.needed))
+    blocks.append(
+        views.lines(_describe_turnout(outcome), *list_turnout_notes(ballot, outcome), *explanations)
+    )
+    code = None
+    if ballot.file_sha256:
+        code = Text.of("result-check-code", code=check_code(ballot.file_sha256))
+    return Unfolded(*blocks, views.lines(_describe_force(ballot, outcome) or if_final, code))
 
 
 def worded_result(ballot: Ballot, outcome: Outcome) -> tuple[Callout, list[Block]]:
@@ -213,7 +259,7 @@ def _votes_bar(ballot: Ballot, outcome: Outcome, key: str, *, is_first: bool) ->
         mark = Mark(outcome.needed, Text.of("result-mark-needed", needed=outcome.needed))
     share = None
     if not ballot.has_selection:  # where a vote has several marks, shares would exceed the whole
-        share = Text.of("result-share", percent=round(100 * votes / total))
+        share = by_channel(elsewhere=Text.of("result-share", percent=round(100 * votes / total)))
     return Figure(
         tally_label(ballot, key),
         votes,
@@ -270,7 +316,7 @@ def tally_text(ballot: Ballot, outcome: Outcome, key: str) -> Text:
 def list_turnout_notes(ballot: Ballot, outcome: Outcome) -> list[Text]:
     """Say how many of those who took part gave no valid vote."""
     if outcome.is_withheld and outcome.took_part >= outcome.quorum:
-        return [Text("result-too-few-voted")]
+        return [Text.of("result-too-few-voted", present=outcome.took_part)]
     if outcome.is_withheld:
         return []
     notes = []

@@ -10,7 +10,7 @@ from bot.features.assembly.operations import integrity
 from bot.framework.feature import FreeMessage
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
-from bot.framework.screen import Screen, Text, screen
+from bot.framework.screen import Marker, Screen, Text, screen
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.refusal import Refusal
 
@@ -46,7 +46,9 @@ def _show_vote_with_code(request: Request, ballot: Ballot, code: str) -> Screen:
         open_choices = {vote.tracking_code: vote.choice for vote in box.votes.values()}
         choice = views.choice_text(ballot, box.secret_choices.get(code) or open_choices[code])
     heading = Text.of("ballot-code-found", question=views.short_question(ballot))
-    return screen(views.lines(heading, choice), buttons=[views.card_button(ballot)])
+    return screen(views.lines(heading, choice), buttons=[views.card_button(ballot)]).marked(
+        Marker.BALLOT
+    )
 
 
 def refuse_other_than_code(_request: Request, _target: object, message: FreeMessage) -> None:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from string import ascii_uppercase
 
 from bot.features.assembly import callbacks
@@ -12,6 +13,7 @@ from bot.features.assembly.ballot_words import (
     show_title,
     show_wording,
 )
+from bot.features.assembly.ballots.voters import Voter
 from bot.features.assembly.counting.choices import choice_from_keys, selected_keys
 from bot.features.assembly.counting.majorities import (
     apply_body_terms,
@@ -37,10 +39,10 @@ from bot.features.assembly.models import (
     Verdict,
     VotingTerms,
 )
+from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.operations.ballots import count, get_body_terms, must_be_edited
 from bot.features.assembly.operations.roll import build_roll
 from bot.framework.callbacks import Callback
-from bot.framework.chat_layout.sizes import MAX_LABEL_WIDTH
 from bot.framework.records.models import Response
 from bot.framework.request import Context
 from bot.framework.screen import (
@@ -52,8 +54,11 @@ from bot.framework.screen import (
     Status,
     StatusTone,
     Text,
+    by_channel,
 )
-from bot.lib.parsing.text import shorten_line
+
+NO_MARKS = "none"
+"""The choice of a button that takes the last mark off. An empty one only opens the ballot."""
 
 _SUBJECT_LABELS = {
     BallotSubjectKind.BODY: Text("ballot-subject-body"),
@@ -124,9 +129,7 @@ def join_texts(texts: Iterable[Text]) -> Text:
 
 
 def short_question(ballot: Ballot) -> Text:
-    return show_wording(
-        ballot, lambda words: shorten_line(" ".join(words.split()), MAX_LABEL_WIDTH)
-    )
+    return show_wording(ballot, shorten)
 
 
 def mark_if_procedural(ballot: Ballot, question: Text) -> Text:
@@ -384,64 +387,68 @@ def takes_several(ballot: Ballot) -> bool:
 
 
 def voting_hint(ballot: Ballot) -> Text:
-    """Say what a press on an option does."""
-    if ballot.is_secret:
-        return marking_hint(ballot) or Text("ballot-how-to-vote-secret")
-    return marking_hint(ballot) or Text("ballot-how-to-vote")
-
-
-def marking_hint(ballot: Ballot) -> Text | None:
+    """Say on a page or in an email what a press on an option does."""
     if not takes_several(ballot):
-        return None
+        return Text("ballot-how-to-vote-secret" if ballot.is_secret else "ballot-how-to-vote")
     if ballot.kind is BallotKind.RANKING:
         return Text("ballot-how-to-rank")
     return Text.of("ballot-how-to-mark", most=ballot.max_marks)
 
 
+def _chat_prompt(ballot: Ballot) -> Text:
+    if not takes_several(ballot):
+        return Text("ballot-prompt-motion" if ballot.is_for_or_against else "ballot-prompt-choice")
+    if ballot.kind is BallotKind.RANKING:
+        return Text("ballot-prompt-rank")
+    return Text.of("ballot-prompt-mark", most=ballot.max_marks)
+
+
+def change_note(meeting: Meeting) -> Text:
+    """Say until when an open vote can be changed."""
+    return Text("ballot-can-change" if meeting.is_remote else "ballot-can-change-in-hall")
+
+
 # Voting
-
-
-def voting_buttons(ballot: Ballot) -> list[Button]:
-    """Return the buttons of a notice, which are the same for every recipient.
-
-    The choices are offered only if an open vote takes one press; otherwise one button leads to the
-    card. That is because an email turns buttons into links: a link is logged, which would expose a
-    secret choice, and it cannot carry the marks that were made before it.
-    """
-    if ballot.is_on_paper:
-        return []
-    if takes_one_press(ballot):
-        return notice_options(ballot).actions
-    return [Button(Text("ballot-go-vote"), callbacks.ShowBallot(ballot.id)).as_primary()]
 
 
 def takes_one_press(ballot: Ballot) -> bool:
     return not (ballot.is_secret or takes_several(ballot))
 
 
-def notice_options(ballot: Ballot) -> Options:
-    """Return the choices of a ballot that `takes_one_press`, for a reader of any organisation."""
-    buttons = choice_buttons(ballot, 0)
-    return Options(Text("ballot-your-vote"), buttons, note=voting_hint(ballot), is_ballot=True)
-
-
-def own_options(ballot: Ballot, organisation_id: int, name: str, chosen: str) -> Options:
-    """Return the choices of one organisation; see `choice_buttons`."""
+def choice_panel(
+    meeting: Meeting, ballot: Ballot, organisation_id: int = 0, chosen: str = ""
+) -> Options:
+    """Return the choices under their prompt; see `choice_buttons`."""
+    note = sentences(change_note(meeting), Text("ballot-published-by-name"))
+    if ballot.is_secret:
+        note = publicity_text(ballot)
     return Options(
-        Text.of("ballot-vote-of", name=name),
+        by_channel(chat=_chat_prompt(ballot), elsewhere=Text("ballot-your-vote")),
         choice_buttons(ballot, organisation_id, chosen),
-        note=voting_hint(ballot),
+        note=by_channel(chat=note, elsewhere=voting_hint(ballot)),
         is_multiple=takes_several(ballot),
         is_ballot=True,
     )
+
+
+def own_panel(meeting: Meeting, ballot: Ballot, voter: Voter, chosen: str) -> Options:
+    """Return the choices of one organisation. A page names it above them."""
+    prompt = by_channel(
+        chat=_chat_prompt(ballot), elsewhere=Text.of("ballot-vote-of", name=voter.name)
+    )
+    return replace(choice_panel(meeting, ballot, voter.organisation_id, chosen), prompt=prompt)
+
+
+def confirm_button(ballot: Ballot, organisation_id: int, choice: str) -> Button:
+    cast = callbacks.CastVote(ballot.id, organisation_id, ballot.wording_version, choice)
+    return Button(Text("ballot-confirm"), cast).as_primary()
 
 
 def choice_buttons(ballot: Ballot, organisation_id: int, chosen: str = "") -> list[Button]:
     """Return a button for each choice. Where a vote takes several, it toggles one in `chosen`.
 
     Args:
-        organisation_id: 0 to find out at the press; never in a secret ballot, because the question
-            "For which organisation?" is stored together with the button.
+        organisation_id: 0 to find out at the press.
     """
     marks = chosen if chosen.isupper() else ""  # a built-in choice is in lower case
     buttons = []
@@ -453,18 +460,20 @@ def choice_buttons(ballot: Ballot, organisation_id: int, chosen: str = "") -> li
             is_chosen = letter in marks
             choice = marks.replace(letter, "") if is_chosen else marks + letter
             if is_chosen and ballot.kind is BallotKind.RANKING:
-                label = _numbered(marks.index(letter) + 1, label)
+                label = by_channel(chat=label, elsewhere=_numbered(marks.index(letter) + 1, label))
         else:
             choice = choice_from_keys(ballot, [key])
             is_chosen = choice == chosen
 
         callback: Callback
         if is_toggle or ballot.is_secret:  # the vote is confirmed by another press
-            callback = callbacks.Choose(ballot.id, organisation_id, choice)
+            callback = callbacks.Choose(ballot.id, organisation_id, choice or NO_MARKS)
         else:
             version = ballot.wording_version
             callback = callbacks.CastVote(ballot.id, organisation_id, version, choice)
-        buttons.append(Button(label, callback, is_chosen=is_chosen, hint=_find_hint(ballot, key)))
+        hint = by_channel(elsewhere=_find_hint(ballot, key))  # a chat has them in its text
+        row = int(key in {AGAINST_ALL, ABSTAIN})
+        buttons.append(Button(label, callback, is_chosen=is_chosen, hint=hint, row=row))
     return buttons
 
 
@@ -490,8 +499,34 @@ def reading_buttons(ballot: Ballot) -> list[Button]:
 
 
 def compare_button(ballot: Ballot) -> Button:
-    compare = Button(Text("guide-compare"), callbacks.CompareLegalForms(ballot.id))
-    return compare.as_fallback()  # the many options would push it under "More"
+    label = by_channel(chat=Text("guide-compare-short"), elsewhere=Text("guide-compare"))
+    compare = Button(label, callbacks.CompareLegalForms(ballot.id))
+    return compare.as_fallback()  # a reminder's email keeps this kind
+
+
+def reading_row(meeting: Meeting, ballot: Ballot) -> list[Button]:
+    """Return the last buttons of an uncounted ballot in a chat, on its notice and on every card."""
+    buttons = [subject_button(ballot)]
+    if ballot.is_on_legal_form:
+        buttons.append(compare_button(ballot))
+    if meeting.is_remote and ballot.opened_at:
+        buttons.append(Button(Text("discussion-start"), callbacks.ShowDiscussion(ballot.id)))
+    buttons.append(details_button(ballot))
+    return [button.in_row(3).chat_only() for button in buttons if button]
+
+
+def result_rows(ballot: Ballot, *, has_minutes: bool, dissent: Sequence[Button]) -> list[Button]:
+    """Return the last buttons of a result in a chat, on its notice and on its card."""
+    buttons = []
+    if has_minutes:
+        minutes = callbacks.ShowMinutes(ballot.meeting_id)
+        buttons.append(Button(Text("ballot-minutes"), minutes, row=3))
+    if not ballot.is_secret:
+        buttons.append(
+            Button(Text("ballot-all-votes"), callbacks.ShowBallotVotes(ballot.id), row=3)
+        )
+    buttons += [button.in_row(4) for button in (*dissent, details_button(ballot))]
+    return [button.chat_only() for button in buttons]
 
 
 def resolutions_button(ballot: Ballot) -> Button:

@@ -8,9 +8,14 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import (
     show_question,
 )
-from bot.features.assembly.ballots import cards, question, views, vote_emails, voting_page
+from bot.features.assembly.ballots import cards, views, vote_emails, voting_page
+from bot.features.assembly.ballots.voter_card import (
+    find_unanswered,
+    list_next_steps,
+    may_vote,
+    voter_card,
+)
 from bot.features.assembly.ballots.voters import (
-    Voter,
     explain_refusal,
     get_voter,
     list_enterable_ids,
@@ -22,11 +27,20 @@ from bot.features.assembly.operations import ballots, votes
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
-from bot.framework.records.callbacks import ShowCallList
 from bot.framework.records.models import Audience
 from bot.framework.request import JobContext, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Callout, Heading, Marker, Row, Screen, Table, Text, screen
+from bot.framework.screen import (
+    Button,
+    Heading,
+    Marker,
+    Row,
+    Screen,
+    Table,
+    Text,
+    Unfolded,
+    screen,
+)
 from bot.lib.refusal import Refusal
 
 VOTE_ENTERED = MessageKind("vote entered")
@@ -51,15 +65,33 @@ remain correctable.
 """
 
 
-@routes.button(callbacks.Choose, refresh=cards.show_card, acting=_VOTERS)
+def redraw(request: Request, ballot: Ballot, choice: callbacks.Choice) -> Screen:
+    """Show the ballot as it stands, after a press that was refused or has been handled before."""
+    return _in_place(cards.show_card(request, ballot), ballot, choice)
+
+
+def _in_place(card: Screen, ballot: Ballot, choice: str) -> Screen:
+    """Make a card replace the message on which a choice was pressed.
+
+    A button without one only opens the ballot, and may stand under the receipt of another vote.
+    """
+    if not choice:
+        return card
+    return replace(card, edit_in_place=True, erases_pressed=ballot.is_secret)
+
+
+def _check_is_not_over(ballot: Ballot, acting_for: ActingFor) -> None:
+    if ballot.verdict and not acting_for.is_entered:
+        raise Refusal("ballot-is-over")
+    ballots.check_is_unfinished(ballot)
+
+
+@routes.button(callbacks.Choose, refresh=redraw, acting=replace(_VOTERS, secret_fields=("choice",)))
 def choose(
     request: Request, ballot: Ballot, acting_for: ActingFor, choice: callbacks.Choice
 ) -> Screen:
-    """Show an organisation's choices, with a `choice` that is still to be confirmed.
-
-    That screen has no source, so the choice appears in no address. Nothing is saved.
-    """
-    ballots.check_is_unfinished(ballot)
+    """Show an organisation's choices, with a `choice` that is still to be confirmed."""
+    _check_is_not_over(ballot, acting_for)
     meeting = request.store.meetings.get(ballot.meeting_id)
     box = votes.load_accessible_box(request, ballot)
     voter = get_voter(request, ballot, box, acting_for.organisation_id)
@@ -70,7 +102,7 @@ def choose(
     if not voter.may_vote:
         raise explain_refusal(request, ballot, voter)
     is_only_voter = list_own_voters(request, ballot, box) == [voter] and not voter.is_entered
-    if is_only_voter and not (choice or voter.has_voted):
+    if is_only_voter and not (choice or voter.has_voted or request.is_in_chat):
         return cards.show_card(request, ballot)
 
     alert = None
@@ -80,94 +112,62 @@ def choose(
         choice = choice[: ballot.max_marks]
         if ballot.kind is not BallotKind.RANKING:
             choice = "".join(sorted(choice))
-    if choice:
+    if choice not in {"", views.NO_MARKS}:
         check_choice(ballot, choice)
-    return replace(_voting_screen(request, meeting, ballot, voter, choice), alert=alert)
+    card = replace(voter_card(request, ballot, box, voter, choice), alert=alert)
+    return _in_place(card, ballot, choice)
 
 
-def _voting_screen(
-    request: Request, meeting: Meeting, ballot: Ballot, voter: Voter, choice: str
-) -> Screen:
-    organisation_id = voter.organisation_id
-    chosen = choice
-    if not choice and voter.visible_vote and not views.takes_several(ballot):
-        chosen = voter.visible_vote.choice
-    panel = views.own_options(ballot, organisation_id, voter.name, chosen)
-    if voter.is_entered:
-        panel = replace(
-            panel, note=views.lines(Text("ballot-entering"), views.marking_hint(ballot))
-        )
-    if voter.has_voted and not choice:
-        panel = replace(panel, receipt=voting_page.voter_line(request, ballot, voter))
-
-    heading = Heading(
-        question.title(ballot),
-        summary=question.summary(ballot),
-        meta=[question.publicity_meta(ballot)],
-    )
-    blocks = [heading, *question.list_blocks(request, meeting, ballot), panel]
-    if choice:
-        blocks.append(_ask_to_confirm(ballot, organisation_id, choice))
-
-    buttons = []
-    if voter.is_entered and voter.has_voted:
-        take_back = callbacks.TakeBackVote(ballot.id, organisation_id)
-        buttons.append(Button(Text("ballot-take-back"), take_back).as_destructive())
-    if ballot.is_on_legal_form and ballot.is_open:
-        buttons.append(views.compare_button(ballot))
-    buttons.append(Button(Text("form-back"), callbacks.ShowBallot(ballot.id)).as_back())
-    return screen(*blocks, buttons=buttons)
-
-
-def _ask_to_confirm(ballot: Ballot, organisation_id: int, choice: str) -> Callout:
-    text = Text("ballot-confirm-open")
-    if ballot.is_secret:
-        text = Text("ballot-confirm-secret")
-    cast = callbacks.CastVote(ballot.id, organisation_id, ballot.wording_version, choice)
-    return Callout(
-        "active",
-        Text.of("ballot-chosen", choice=views.choice_text(ballot, choice)),
-        text=text,
-        buttons=[Button(Text("ballot-confirm"), cast).as_primary()],
-    )
-
-
-def show_after_vote(request: Request, ballot: Ballot) -> Screen:
-    """Show the card or, to whoever has cast a secret vote, that it counted.
-
-    That is a new message, because the pressed one may now hold the only copy of the code.
-    """
-    box = votes.load_accessible_box(request, ballot)
-    has_voted = any(vote.person_id == request.actor.id for vote in box.votes.values())
-    has_more = any(voter.may_vote for voter in list_own_voters(request, ballot, box))
-    if ballot.is_secret and has_voted and not has_more:
-        return replace(_secret_reminder(ballot), permanent=True)
-    return cards.show_card(request, ballot)
-
-
-def _secret_reminder(ballot: Ballot) -> Screen:
-    text = Text.of("ballot-secret-counted", question=views.short_question(ballot))
-    return screen(text, buttons=[views.card_button(ballot)])
-
-
-@routes.button(callbacks.CastVote, refresh=show_after_vote, acting=_VOTERS)
+@routes.button(callbacks.CastVote, refresh=redraw, acting=_VOTERS, is_answer=True)
 def cast_vote(
     request: Request, ballot: Ballot, acting_for: ActingFor, version: int, choice: callbacks.Choice
 ) -> Screen:
-    """Save a vote and return its receipt.
+    """Save a vote and show it on the card.
 
-    The receipt of a secret vote is the only copy of its tracking code, so it is never queued. A
-    reminder without the code is queued in its place.
+    A receipt is queued in case the reply is lost. That of a secret vote lacks the tracking code,
+    whose only copy is in the reply.
     """
+    _check_is_not_over(ballot, acting_for)
     if version != ballot.wording_version:
-        card = cards.show_card(request, ballot).prepend(Text("ballot-was-reworded"))
+        card = redraw(request, ballot, choice).prepend(Text("ballot-was-reworded"))
         return replace(card, is_refusal=True)
+    if not choice:
+        card = choose(request, ballot, acting_for, views.NO_MARKS)
+        return replace(card, alert=Text("ballot-mark-first"), is_refusal=True)
     receipt = votes.cast_vote(request, ballot, acting_for.organisation_id, choice)
     meeting = request.store.meetings.get(ballot.meeting_id)
-    vote = receipt.vote
-    if vote != receipt.previous:
+    if receipt.vote != receipt.previous:
         _tell_others(request, meeting, ballot, acting_for, receipt)
+    _queue_receipt(request, ballot, receipt)
 
+    if not ballot.is_open:  # an entered vote has been recounted, and may have made it final
+        recounted = cards.show_card(request, request.store.ballots.get(ballot.id))
+        return recounted.prepend(voting_page.vote_line(ballot, receipt.vote, receipt.name))
+    if not (request.is_in_chat or ballot.is_secret or acting_for.is_entered):
+        return cards.show_card(request, ballot)  # a page has the receipt under its options
+    box = votes.load_accessible_box(request, ballot)
+    voter = get_voter(request, ballot, box, acting_for.organisation_id)
+    if not request.is_in_chat:
+        steps = list_next_steps(request, meeting, ballot, box, voter)
+        status = _receipt_screen(ballot, receipt).prepend_buttons(*steps)
+        return replace(status, permanent=True, has_secret=ballot.is_secret)
+
+    card = voter_card(request, ballot, box, voter).with_toast(Text("ballot-vote-recorded"))
+    if not ballot.is_secret:
+        return card
+    code = Text.of("ballot-secret-code", code=receipt.vote.tracking_code)
+    message = _news(Text("ballot-keep-code"), ballot, code)
+    return replace(card, has_secret=True, erases_pressed=True, secret_receipt=message)
+
+
+def _news(news: Text, ballot: Ballot, text: Text | None) -> Screen:
+    message = screen(news, Heading(views.short_question(ballot)), Unfolded(text))
+    return message.marked(Marker.BALLOT)
+
+
+def _receipt_screen(ballot: Ballot, receipt: votes.Receipt) -> Screen:
+    """Return a receipt that stands without the card: a page's status, or a late message."""
+    vote = receipt.vote
     values = {
         "question": views.short_question(ballot),
         "name": receipt.name,
@@ -176,48 +176,24 @@ def cast_vote(
     if ballot.is_secret:
         text = Text.of("ballot-receipt-secret", **values)
     else:
-        key = "ballot-receipt-entered" if acting_for.is_entered else "ballot-receipt"
-        text = Text.of(key, choice=views.choice_text(ballot, choice), **values)
-    receipt_screen = screen(
-        views.lines(text, voting_page.NOT_OWN_EXPLANATIONS.get(vote.source)),
-        buttons=_list_next_steps(request, meeting, ballot, acting_for),
-    )
+        key = "ballot-receipt" if vote.source.is_pressed else "ballot-receipt-entered"
+        text = Text.of(key, choice=views.choice_text(ballot, vote.choice), **values)
+    remark = voting_page.NOT_OWN_EXPLANATIONS.get(vote.source)
+    message = screen(views.lines(text, remark), buttons=[views.card_button(ballot)])
+    return message.marked(Marker.BALLOT)
+
+
+def _queue_receipt(request: Request, ballot: Ballot, receipt: votes.Receipt) -> None:
+    vote = receipt.vote
     if ballot.is_secret:
-        key = f"{ballot.id}:{vote.organisation_id}"
-        request.queue_receipt(_secret_reminder(ballot), key=key, is_chat_only=True)
-        return replace(receipt_screen, has_secret=True)
-    copy = vote_emails.reword_receipt(receipt_screen, ballot, vote, receipt.name)
-    request.queue_receipt(copy, key=str(vote.tracking_code))
-    if request.sender.session and not acting_for.is_entered:
-        return cards.show_card(request, ballot)  # a page has the receipt under its options
-    return receipt_screen
-
-
-def _list_next_steps(
-    request: Request, meeting: Meeting, ballot: Ballot, acting_for: ActingFor
-) -> list[Button]:
-    """Return the buttons under a receipt."""
-    if not ballot.is_open:  # an entered vote has been recounted, and may have made it final
-        ballot = request.store.ballots.get(ballot.id)
-    organisation_id = acting_for.organisation_id
-    buttons = []
-    next_ballot = _find_unanswered(request, meeting, acting_for)
-    if next_ballot:
-        choose_next = callbacks.Choose(next_ballot.id, organisation_id, "")
-        buttons.append(Button(Text("ballot-next-question"), choose_next).as_primary())
-    elif not acting_for.is_entered and len(request.list_acting_ids()) > 1:
-        box = votes.load_accessible_box(request, ballot)
-        for voter in list_own_voters(request, ballot, box):
-            if voter.may_vote and not (voter.has_voted or voter.is_entered):
-                buttons.append(voting_page.vote_for_button(ballot, voter))
-    if not (ballot.is_secret or ballot.final_at):
-        change = callbacks.Choose(ballot.id, organisation_id, "")
-        buttons.append(Button(Text("ballot-change-vote"), change))
-    if acting_for.is_entered and meeting.is_remote and ballot.is_open:
-        buttons.append(Button(Text("call-list-button"), ShowCallList.of(meeting)))
-    else:
-        buttons.append(views.card_button(ballot))
-    return buttons
+        message = _news(Text("ballot-vote-recorded"), ballot, Text("ballot-secret-counted"))
+        message = message.append_buttons(views.card_button(ballot))
+        request.queue_receipt(message, key=f"{ballot.id}:{vote.organisation_id}", is_chat_only=True)
+        return
+    message = vote_emails.reword_receipt(
+        _receipt_screen(ballot, receipt), ballot, vote, receipt.name
+    )
+    request.queue_receipt(message, key=str(vote.tracking_code))
 
 
 def _list_open_ballots(request: Request, meeting: Meeting, acting_for: ActingFor) -> list[Ballot]:
@@ -229,23 +205,6 @@ def _list_open_ballots(request: Request, meeting: Meeting, acting_for: ActingFor
         if votes.is_taking_votes(request, meeting, ballot):
             open_ballots.append(ballot)
     return open_ballots
-
-
-def _find_unanswered(request: Request, meeting: Meeting, acting_for: ActingFor) -> Ballot | None:
-    awaited_ids = request.store.votes.list_awaited_ballot_ids(
-        meeting.id, acting_for.organisation_id
-    )
-    if not awaited_ids:
-        return None
-    for ballot in _list_open_ballots(request, meeting, acting_for):
-        if ballot.id in awaited_ids and _may_vote(request, ballot, acting_for.organisation_id):
-            return ballot
-    return None
-
-
-def _may_vote(request: Request, ballot: Ballot, organisation_id: int) -> bool:
-    box = request.store.votes.load_part(ballot.id, [organisation_id], request.actor.id)
-    return bool(box.voters) and get_voter(request, ballot, box, organisation_id).may_vote
 
 
 def _tell_others(
@@ -292,13 +251,13 @@ def tell_entries(job: JobContext) -> None:
     if len(entries) == 1:
         button = views.card_button(last_ballot)
     else:
-        button = Button(Text("record-open"), callbacks.ShowAbsenteeVote(meeting_id))
+        button = Button(Text("ballot-to-card"), callbacks.ShowAbsenteeVote(meeting_id))
     notice = screen(
-        Heading(Text.of("ballot-entered-title", title=show_question(meeting.title))),
-        views.lines(*lines),
-        Text("ballot-entered-if-wrong"),
+        Text("ballot-entered-title"),
+        Heading(show_question(meeting.title)),
+        Unfolded(views.lines(*lines), Text("ballot-entered-if-wrong")),
         buttons=[button],
-    )
+    ).marked(Marker.BALLOT)
     notice = vote_emails.reword_entries(notice, meeting, entries, name)
     job.notify_all(
         store.copies.list_addressees(Audience([organisation_id])),
@@ -324,10 +283,10 @@ def _list_entered_votes(
 
 
 def _tell_taken_back(request: Request, ballot: Ballot, acting_for: ActingFor) -> None:
-    text = Text.of(
-        "ballot-vote-taken-back", question=views.short_question(ballot), name=acting_for.name
+    text = Text.of("ballot-vote-taken-back", name=acting_for.name)
+    notice = _news(Text("ballot-taken-back-title"), ballot, text).append_buttons(
+        views.card_button(ballot)
     )
-    notice = screen(text, buttons=[views.card_button(ballot)])
     request.notify_all(
         request.store.copies.list_addressees(Audience([acting_for.organisation_id])),
         vote_emails.reword_taken_back(notice, ballot, acting_for.name),
@@ -345,16 +304,13 @@ def _tell_colleague(request: Request, ballot: Ballot, previous: Vote, vote: Vote
     """
     listings = request.store.listings.list_for(vote.organisation_id)
     recipients = [listing for listing in listings if listing.person_id == previous.person_id]
-    replaced = Text.of(
-        "ballot-vote-replaced",
-        person=request.actor.name,
-        question=views.short_question(ballot),
-    )
+    replaced = Text.of("ballot-vote-replaced", person=request.actor.name)
     new_choice = None
     able = votes.list_able_to_replace(request, ballot, vote.organisation_id)
     if any(listing.person_id == previous.person_id for listing in able):
         new_choice = Text.of("ballot-vote-now", choice=views.choice_text(ballot, vote.choice))
-    notice = screen(views.lines(replaced, new_choice), buttons=[views.card_button(ballot)])
+    notice = _news(Text("ballot-replaced-title"), ballot, views.lines(replaced, new_choice))
+    notice = notice.append_buttons(views.card_button(ballot))
     request.notify_all(
         recipients,
         vote_emails.reword_replaced(notice, ballot, request.actor.name, new_choice),
@@ -410,7 +366,7 @@ def _list_all_voter_ids(request: Request, absentee_vote: AbsenteeVote) -> set[in
 )
 def start_voting(request: Request, absentee_vote: AbsenteeVote, acting_for: ActingFor) -> Screen:
     """Show the first question that an organisation has not answered, or else all its answers."""
-    if ballot := _find_unanswered(request, absentee_vote, acting_for):
+    if ballot := find_unanswered(request, absentee_vote, acting_for.organisation_id):
         return choose(request, ballot, acting_for, "")
     open_ballots = _list_open_ballots(request, absentee_vote, acting_for)
     if not open_ballots:
@@ -418,7 +374,7 @@ def start_voting(request: Request, absentee_vote: AbsenteeVote, acting_for: Acti
             raise Refusal("ballot-secret-no-entry")
         raise Refusal("ballot-is-not-open")
     organisation_id = acting_for.organisation_id
-    if len(open_ballots) == 1 and _may_vote(request, open_ballots[0], organisation_id):
+    if len(open_ballots) == 1 and may_vote(request, open_ballots[0], organisation_id):
         return choose(request, open_ballots[0], acting_for, "")
 
     def to_row(ballot: Ballot) -> Row:
@@ -440,4 +396,4 @@ def start_voting(request: Request, absentee_vote: AbsenteeVote, acting_for: Acti
         Heading(show_question(absentee_vote.title), summary=all_answered),
         Table(open_ballots, to_row),
         buttons=[Button(Text("form-back"), callbacks.ShowAbsenteeVote(absentee_vote.id)).as_back()],
-    )
+    ).marked(Marker.BALLOT)

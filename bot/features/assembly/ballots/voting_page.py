@@ -11,6 +11,7 @@ from bot.features.assembly.ballots.voters import Voter, explain_refusal, list_ow
 from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.models import Ballot, BallotBox, Meeting, Vote, VoteSource
 from bot.features.assembly.operations import votes
+from bot.features.assembly.views import covering_text
 from bot.framework import dates
 from bot.framework.i18n import refusal_text
 from bot.framework.request import Request
@@ -19,13 +20,17 @@ from bot.framework.screen import (
     Block,
     Button,
     Callout,
+    ChatOnly,
     Figure,
     Figures,
     Heading,
     Mark,
+    NotInChat,
     Options,
     Screen,
     Text,
+    Unfolded,
+    by_channel,
     screen,
 )
 
@@ -37,7 +42,10 @@ NOT_OWN_EXPLANATIONS = {
 
 
 def voting_part(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox) -> Screen:
-    """Return what is voted on, then the user's options or why they have none, and the turnout."""
+    """Return what is voted on, then the user's options or why they have none, and the turnout.
+
+    In a chat this is for those who do not get a `voter_card`, such as staff and observers.
+    """
     is_taking_votes = votes.is_taking_votes(request, meeting, ballot)
     voters = list_own_voters(request, ballot, box)
     able_voters = []
@@ -46,37 +54,42 @@ def voting_part(request: Request, meeting: Meeting, ballot: Ballot, box: BallotB
     is_by_link = request.actor.link_subject is not None
     if is_by_link or ballot.is_on_paper:
         voters = []  # an email may have been forwarded, so no vote is shown
-    missing_notes = _explain_missing_vote(request, ballot, box)
+    missing_notes = explain_missing_vote(request, ballot, box)
 
-    blocks = question.list_blocks(request, meeting, ballot)
+    roll = question.get_roll_notes(request, meeting, ballot)
+    blocks = question.list_blocks(request, meeting, ballot, roll)
+    notes = [voter_line(request, ballot, voter) for voter in voters] + missing_notes
+    buttons = []
     if is_by_link and able_voters:
-        blocks += _blocks_for_link(ballot)
+        blocks += _blocks_for_link(meeting, ballot)
     elif len(voters) == len(able_voters) == 1:
-        blocks += [_own_panel(request, ballot, voters[0]), views.lines(*missing_notes)]
+        panel = answered_panel(request, meeting, ballot, voters[0])
+        blocks.append(NotInChat(panel, views.lines(*missing_notes)))
+        blocks.append(ChatOnly(question.option_list(ballot), Unfolded(views.lines(*notes))))
+        go_vote = callbacks.Choose(ballot.id, voters[0].organisation_id, "")
+        buttons.append(Button(Text("ballot-go-vote"), go_vote).as_option().chat_only())
     elif able_voters:
-        notes = [voter_line(request, ballot, voter) for voter in voters]
-        buttons = [vote_for_button(ballot, voter) for voter in able_voters]
+        names = [vote_for_button(ballot, voter) for voter in able_voters]
         blocks.append(question.option_list(ballot))
-        note = views.lines(*notes, *missing_notes)
-        blocks.append(Options(Text("ballot-for-whom"), buttons, note=note))
+        blocks.append(Options(Text("ballot-for-whom"), names, note=views.lines(*notes)))
     else:
-        notes = [voter_line(request, ballot, voter) for voter in voters] + missing_notes
         blocks.append(_state_callout(ballot, notes, is_taking_votes=is_taking_votes))
         blocks.append(question.option_list(ballot))
     if len(voters) == 1 and voters[0].has_voted and meeting.is_remote and is_taking_votes:
-        blocks.append(_offer_next_question(request, meeting, voters[0]))
-    caption = Heading(Text("ballot-progress"), link=views.details_button(ballot))
-    blocks.append(Aside(caption, _turnout(request, meeting, ballot)))
-    return screen(*blocks)
+        blocks.append(NotInChat(_offer_next_question(request, meeting, voters[0])))
+    if meeting.is_remote:  # below the options, which a phone then shows on its first screen
+        blocks.append(NotInChat(covering_text(meeting)))
+    blocks.append(question.resolutions_part(ballot))
+    return screen(*blocks, *_describe_turnout(request, meeting, ballot, roll), buttons=buttons)
 
 
-def _blocks_for_link(ballot: Ballot) -> list[Block | None]:
+def _blocks_for_link(meeting: Meeting, ballot: Ballot) -> list[Block | None]:
     """Return the way to vote for somebody who came by an emailed link.
 
     Each button first asks for the emailed code, so none may carry a secret choice.
     """
     if views.takes_one_press(ballot):
-        return [views.notice_options(ballot)]
+        return [views.choice_panel(meeting, ballot)]
     go_vote = Button(Text("ballot-go-vote"), callbacks.Choose(ballot.id, 0, "")).as_primary()
     invitation = Callout(
         "active", Text("ballot-your-vote"), text=views.publicity_text(ballot), buttons=[go_vote]
@@ -84,16 +97,31 @@ def _blocks_for_link(ballot: Ballot) -> list[Block | None]:
     return [question.option_list(ballot), invitation]
 
 
-def _own_panel(request: Request, ballot: Ballot, voter: Voter) -> Options:
+def answered_panel(request: Request, meeting: Meeting, ballot: Ballot, voter: Voter) -> Options:
+    """Return an organisation's choices, with its vote and the receipt if the user may see them."""
     vote = voter.visible_vote
     if vote is None:
-        return views.own_options(ballot, voter.organisation_id, voter.name, "")
-    panel = views.own_options(ballot, voter.organisation_id, voter.name, vote.choice)
-    return replace(panel, receipt=_describe_receipt(request, ballot, vote))
+        return views.own_panel(meeting, ballot, voter, "")
+    panel = views.own_panel(meeting, ballot, voter, vote.choice)
+    receipt = _describe_receipt(request, ballot, vote, voter.name)
+    note = by_channel(chat=views.change_note(meeting), elsewhere=panel.note)
+    return replace(panel, receipt=receipt, note=note)
 
 
-def _describe_receipt(request: Request, ballot: Ballot, vote: Vote) -> Text | None:
-    receipt = Text.of(
+def vote_line(ballot: Ballot, vote: Vote, name: str) -> Text:
+    """Return a chat's receipt. `name` is the one on the roll, which the minutes will have."""
+    choice = views.choice_text(ballot, vote.choice)
+    return Text.of(
+        "ballot-vote-line", source=vote.source.value, name=name, key=vote.choice, choice=choice
+    )
+
+
+def code_line(vote: Vote) -> Text:
+    return Text.of("ballot-code-line", code=vote.tracking_code)
+
+
+def _describe_receipt(request: Request, ballot: Ballot, vote: Vote, name: str) -> Text | None:
+    on_page = Text.of(
         "ballot-panel-receipt",
         source=vote.source.value,
         day=dates.short_day(request, dates.local_day(request, vote.at)),
@@ -101,12 +129,14 @@ def _describe_receipt(request: Request, ballot: Ballot, vote: Vote) -> Text | No
         choice=views.choice_text(ballot, vote.choice),
         code=vote.tracking_code,
     )
+    in_chat = views.lines(vote_line(ballot, vote, name), code_line(vote))
+    receipt = by_channel(chat=in_chat, elsewhere=on_page)
     if vote.person_id == request.actor.id:
         return views.lines(receipt, NOT_OWN_EXPLANATIONS.get(vote.source))
     return receipt
 
 
-def _state_callout(ballot: Ballot, notes: Sequence[Text], *, is_taking_votes: bool) -> Callout:
+def _state_callout(ballot: Ballot, notes: Sequence[Text], *, is_taking_votes: bool) -> Block:
     """Tell a reader who has nothing to press how the voting stands. `notes` are about their own."""
     if ballot.is_on_paper:
         return Callout("active", Text("ballot-on-paper"), text=views.lines(*notes))
@@ -114,7 +144,9 @@ def _state_callout(ballot: Ballot, notes: Sequence[Text], *, is_taking_votes: bo
         return Callout("neutral", Text("ballot-awaits-count"), text=views.lines(*notes))
     if notes:
         return Callout("neutral", Text("ballot-your-vote"), text=views.lines(*notes))
-    return Callout("active", Text("ballot-awaits-votes"), text=views.publicity_text(ballot))
+    return NotInChat(
+        Callout("active", Text("ballot-awaits-votes"), text=views.publicity_text(ballot))
+    )
 
 
 def _offer_next_question(request: Request, vote: Meeting, voter: Voter) -> Callout | None:
@@ -133,17 +165,27 @@ def _offer_next_question(request: Request, vote: Meeting, voter: Voter) -> Callo
     return Callout("active", title, buttons=[go_on.as_primary()])
 
 
-def _turnout(request: Request, meeting: Meeting, ballot: Ballot) -> Block | None:
-    """Return how many have voted. In a hall that is out of those present, as on the projector."""
+def _describe_turnout(
+    request: Request, meeting: Meeting, ballot: Ballot, roll: question.RollNotes
+) -> list[Block]:
+    caption = Heading(Text("ballot-progress"), link=views.details_button(ballot))
     if ballot.is_on_paper:
-        return views.terms_note(request, ballot)
+        return [NotInChat(Aside(caption, roll.terms))]
+    figure = _turnout(request, meeting, ballot)
+    phrase = Text.of("ballot-turnout", voted=figure.done, total=figure.total)
+    in_chat = replace(figure, label=phrase, number="", unit=None)
+    return [NotInChat(Aside(caption, Figures([figure]))), ChatOnly(Unfolded(Figures([in_chat])))]
+
+
+def _turnout(request: Request, meeting: Meeting, ballot: Ballot) -> Figure:
+    """Return how many have voted. In a hall that is out of those present, as on the projector."""
     voted, eligible = request.store.votes.count_turnout(ballot.id)
     figure = Figure(Text("ballot-voted"), voted, done=voted)
     if not meeting.is_remote:
         present = request.store.votes.count_roll(ballot.id).present
         unit = Text.of("ballot-of-present", count=present)
-        note = views.terms_note(request, ballot)
-        return Figures([replace(figure, unit=unit, total=present, note=note)])
+        note = by_channel(elsewhere=views.terms_note(request, ballot))
+        return replace(figure, unit=unit, total=present, note=note)
 
     needed = quorum_needed(ballot.terms.quorum, eligible)
     mark = None
@@ -157,8 +199,10 @@ def _turnout(request: Request, meeting: Meeting, ballot: Ballot) -> Block | None
     if ballot.seats:
         majority = Text.of("ballot-needs-majority", majority=views.describe_majority(ballot))
     unit = Text.of("ballot-of-organisations", count=eligible)
-    note = views.sentences(quorum, majority)
-    return Figures([replace(figure, unit=unit, total=eligible, mark=mark, note=note)])
+    note = by_channel(
+        chat=Text.of("ballot-strong", text=quorum), elsewhere=views.sentences(quorum, majority)
+    )
+    return replace(figure, unit=unit, total=eligible, mark=mark, note=note)
 
 
 def vote_for_button(ballot: Ballot, voter: Voter) -> Button:
@@ -190,7 +234,7 @@ def voter_line(request: Request, ballot: Ballot, voter: Voter) -> Text:
     return Text.of("ballot-voter-pending", name=voter.name)
 
 
-def _explain_missing_vote(request: Request, ballot: Ballot, box: BallotBox) -> list[Text]:
+def explain_missing_vote(request: Request, ballot: Ballot, box: BallotBox) -> list[Text]:
     """Return a line for each of the user's organisations that has no vote in the ballot."""
     roll = {entry.organisation_id: entry for entry in box.roll}
     lines = []

@@ -16,7 +16,7 @@ from bot.features.assembly.operations.absentee import shorten
 from bot.framework import dates
 from bot.framework.records import copies
 from bot.framework.request import Context
-from bot.framework.screen import Button, Heading, Screen, Text, lines, screen
+from bot.framework.screen import Button, Heading, Marker, Screen, Text, Unfolded, lines, screen
 
 
 def list_told_ids(context: Context, vote: Meeting) -> set[int]:
@@ -69,10 +69,10 @@ def _build_message(
     )
     message = screen(
         heading,
-        explanation,
+        Unfolded(explanation),
         Text.of("absentee-questions-left", count=len(standing)),
         lines(*standing),
         Text("absentee-other-votes-stand"),
-        buttons=[Button(Text("record-open"), callbacks.ShowAbsenteeVote(vote.id))],
+        buttons=[Button(Text("ballot-to-card"), callbacks.ShowAbsenteeVote(vote.id))],
     )
-    return replace(message, email_subject=title)
+    return replace(message, email_subject=title, marker=Marker.BALLOT)

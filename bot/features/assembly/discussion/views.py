@@ -56,7 +56,7 @@ def reminder_part(context: Context, vote: Meeting) -> Screen:
     if len(discussed_ids) > 1:
         return part
     read = Button(Text("discussion-read"), callbacks.ShowDiscussion(discussed_ids[0]))
-    return part.append_buttons(read)
+    return part.append_buttons(read.not_in_chat())
 
 
 def discussion_screen(request: Request, ballot: Ballot) -> Screen:
