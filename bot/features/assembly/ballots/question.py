@@ -135,7 +135,7 @@ def full_words(ballot: Ballot) -> Callout | None:
 def list_blocks(
     context: Context, meeting: Meeting, ballot: Ballot, roll: RollNotes
 ) -> list[Block | None]:
-    """Return what a voter must read before the options of an uncounted ballot, and a chat's fold."""
+    """Return what a voter must read before an uncounted ballot's options, and a chat's fold."""
     notes = []
     if len(ballot.options) == 1:
         notes.append(Text.of("ballot-single-option", option=show_title(ballot.options[0])))

@@ -9,7 +9,6 @@ from string import ascii_uppercase
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import (
     bilingual_text,
-    show_question,
     show_title,
     show_wording,
 )
@@ -46,7 +45,6 @@ from bot.framework.callbacks import Callback
 from bot.framework.records.models import Response
 from bot.framework.request import Context
 from bot.framework.screen import (
-    Block,
     Button,
     Callout,
     Options,
@@ -199,25 +197,6 @@ def verdict_text(ballot: Ballot, verdict: Verdict) -> Text:
 
 
 # The question
-
-
-def question_blocks(context: Context, ballot: Ballot, *, lists_options: bool = True) -> list[Block]:
-    """Return the wording with its correction and notes. A single candidate is always named."""
-    wording = [show_question(ballot.question)]
-    if ballot.correction:
-        wording.append(Text.of("ballot-corrected", text=ballot.correction))
-    if ballot.is_procedural:
-        wording.append(Text("ballot-procedural"))
-
-    options = []
-    if len(ballot.options) == 1:
-        options.append(Text.of("ballot-single-option", option=show_title(ballot.options[0])))
-    elif lists_options:
-        options += [option_line(option) for option in ballot.options]
-
-    notes = lines(*list_notes(context, ballot), terms_note(context, ballot))
-    paragraphs = [lines(*wording), notes, lines(*options)]
-    return [paragraph for paragraph in paragraphs if paragraph is not None]
 
 
 def describe_option(option: Option) -> Text | None:

@@ -160,7 +160,7 @@ def list_next_steps(
 def find_unanswered(
     request: Request, meeting: Meeting, organisation_id: int, *, after_id: int = 0
 ) -> Ballot | None:
-    """Return the next ballot that awaits the user's vote, going round to those that were skipped."""
+    """Return the next ballot that awaits the user's vote, going round to the skipped ones."""
     awaited_ids = set(request.store.votes.list_awaited_ballot_ids(meeting.id, organisation_id))
     for ballot_id in sorted(awaited_ids - {after_id}, key=lambda each: (each < after_id, each)):
         ballot = request.store.ballots.get(ballot_id)

@@ -139,7 +139,16 @@ def cast_vote(
     if receipt.vote != receipt.previous:
         _tell_others(request, meeting, ballot, acting_for, receipt)
     _queue_receipt(request, ballot, receipt)
+    return _show_saved_vote(request, meeting, ballot, acting_for, receipt)
 
+
+def _show_saved_vote(
+    request: Request,
+    meeting: Meeting,
+    ballot: Ballot,
+    acting_for: ActingFor,
+    receipt: votes.Receipt,
+) -> Screen:
     if not ballot.is_open:  # an entered vote has been recounted, and may have made it final
         recounted = cards.show_card(request, request.store.ballots.get(ballot.id))
         return recounted.prepend(voting_page.vote_line(ballot, receipt.vote, receipt.name))

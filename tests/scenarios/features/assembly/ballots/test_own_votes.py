@@ -15,7 +15,7 @@ from bot.features.people.models import ListingDetails, ListingRole
 from bot.framework.request import Request
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
-from tests.support.labels import ru, ru_prefix
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.callbacks import press
@@ -121,7 +121,7 @@ async def test_any_other_vote_counts_as_entered_and_awaits_a_signature(cluster, 
     assert "когда подпишут протокол" in await open_card(cluster, THIRD, ballot)
     details = await open_details(cluster, THIRD, ballot)
     assert ("истёкшей" if case == "expired power" else "внесённым после открытия") in details
-    assert (f"{NAME} · За" in details) == (procedure is Procedure.OPEN)
+    assert (f"{NAME}\nЗа" in details) == (procedure is Procedure.OPEN)
 
 
 @pytest.mark.parametrize("case", NOT_OWN)
@@ -163,6 +163,6 @@ async def test_an_organiser_has_an_own_vote_for_one_organisation_only(cluster):
         cluster, ORGANISER, ballot, ru("ballot-vote-for", name=NAME), ru("ballot-choice-for")
     )
     assert "считается внесённым" in await cluster.presses(
-        ORGANISER, ru_prefix("ballot-vote-for", "name"), ru("ballot-choice-for")
+        ORGANISER, ru("ballot-next-organisation"), ru("ballot-choice-for")
     )
     assert (await assembly.close_ballot(cluster, ballot)).awaits_signature

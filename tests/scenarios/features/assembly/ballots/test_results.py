@@ -62,15 +62,15 @@ async def hold(world: World, choices: str, **fields: object) -> Ballot:
 @pytest.mark.parametrize(
     ("fields", "choices", "expected"),
     [
-        ({}, "for for for against", ["Решение принято", "■■■■■■□□ За: 3", "нужно было 3"]),
-        ({}, "for against", ["Кворума нет", "не хватило 1 организации", "Участвовали: 2 из 5"]),
-        (CHOICE, "B B B A", ["план: Борис.", "Борис: 3 · 75 %\n■■□□□□□□ Анна: 1"]),
-        (CHOICE, "A A B B abstain", ["Во второй тур выходят Анна и Борис", "Воздержались: 1"]),
-        (CHOICE, "against_all against_all A", ["Решение не принято", "Против всех: 2"]),
-        ({**CHOICE, "options": PEOPLE[:1]}, "for for against", ["план: Анна.", "Против: 1"]),
+        ({}, "for for for against", ["Решение принято", "■■■■■■□□ За — 3", "нужно было 3"]),
+        ({}, "for against", ["нет кворума", "не хватило 1 организации", "Проголосовали 2 из 5"]),
+        (CHOICE, "B B B A", ["план: Борис.", "Борис — 3\n■■□□□□□□ Анна — 1"]),
+        (CHOICE, "A A B B abstain", ["Во второй тур выходят Анна и Борис", "Воздержались — 1"]),
+        (CHOICE, "against_all against_all A", ["Решение не принято", "Против всех — 2"]),
+        ({**CHOICE, "options": PEOPLE[:1]}, "for for against", ["план: Анна.", "Против — 1"]),
         (ELECTION, "AB AC A", ["план: Анна.", "Поровну набрали Борис и Вера", "1 место не занято"]),
-        (RANKING, "CA CB AC", ["план: Вера.", "■■■■■■■■ Вера: 1-е", "□□□□□□□□ Борис: 3-е"]),
-        ({**RANKING, "seats": 0}, "C C C", ["Порядок определён", "Анна: 2-е", "Борис: 2-е"]),
+        (RANKING, "CA CB AC", ["план: Вера.", "■■■■■■■■ Вера — 1-е", "□□□□□□□□ Борис — 3-е"]),
+        ({**RANKING, "seats": 0}, "C C C", ["Порядок определён", "Анна — 2-е", "Борис — 2-е"]),
     ],
 )
 async def test_a_result_is_the_verdict_bars_and_numbers(cluster, fields, choices, expected):
@@ -148,9 +148,9 @@ async def test_the_details_say_who_voted_how_and_who_was_left_out(cluster):
     details = await open_details(cluster, ACCOUNTS[2], ballot)
 
     assert "не менее половины, 2 из 4" in details
-    assert f"{NAMES[0]} · За · представителем, Человек 502" in details
-    assert f"{NAMES[1]} · Против · внесён организатором" in details
-    assert f"{NAMES[2]} · голоса нет" in details
+    assert f"{NAMES[0]}\nЗа · представителем, Человек 502" in details
+    assert f"{NAMES[1]}\nПротив · внесён организатором" in details
+    assert f"{NAMES[2]}\nголоса нет" in details
     assert f"Сторона сделки\n• {NAMES[4]}" in details
     table = await as_organiser(cluster, lambda request: export_votes(request, Language.RU))
     assert {row[3]: row[4] for row in table.rows}[NAMES[1]] == ru("ballot-choice-against")

@@ -215,14 +215,12 @@ async def test_the_limits_of_secrecy_are_one_press_from_the_card(cluster: World)
 
 async def test_a_secret_vote_asks_once_is_final_and_is_shown_to_nobody(cluster: World) -> None:
     await open_card(cluster, VOTER_2, BALLOT)
-    assert "изменить его будет нельзя" in await cluster.presses(
-        VOTER_2, ru("ballot-choice-against")
-    )
+    assert "изменить его нельзя" in await cluster.presses(VOTER_2, ru("ballot-choice-against"))
     assert await cluster.rows("SELECT 1 FROM votes") == []
     receipt = await cluster.presses(VOTER_2, CONFIRM)
     assert TRACKING_CODE.search(receipt)
-    assert len(receipt.splitlines()) == 2
-    assert ru("ballot-change-vote") not in cluster.labels(VOTER_2)
+    assert not TRACKING_CODE.search(str(receipt.splitlines()[:2]))
+    assert not cluster.messages(VOTER_2)[-1]["buttons"]
 
     for account in (VOTER_2, COLLEAGUE):
         for choice in ("against", "for"):
@@ -246,9 +244,10 @@ async def test_a_lost_reply_and_a_redelivered_update_say_that_the_vote_counted(
     repeated = await cluster.app.update_receiver._dispatcher.handle(update)
     cluster.clock.tick(minutes=1)
     await cluster.settle()
-    assert repeated.send_as_new
+    assert "✓ Голос принят" in repeated.rendered.html
+    assert repeated.secret_receipt is None
+    assert ru("ballot-secret-counted") in cluster.screen(VOTER_2)
     for text in (repeated.rendered.html, cluster.screen(VOTER_2)):
-        assert "голос учтён, но код голоса повторно показать нельзя" in text
         assert not TRACKING_CODE.search(text)
 
 
@@ -312,6 +311,7 @@ async def test_too_few_secret_votes_are_published_nowhere(world: World, is_remot
 
     shown = [await open_card(world, ORGANISER, ballot), await world.says(ORGANISER, code)]
     assert all("голоса не публикуются" in text for text in shown)
+    assert "Проголосовали 2 из 5" in shown[0]
     shown.append(await open_details(world, ORGANISER, ballot))
     await world.presses(ORGANISER, ru("ballot-file"))
     shown.append(last_file(world, ORGANISER).decode())
