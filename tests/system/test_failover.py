@@ -92,13 +92,13 @@ async def play_round(
     def receipts(voter: int) -> list[str]:
         """A receipt usually replaces the notice, so it is not among the new messages."""
         texts = harness.texts(voter)
-        return [text for text in texts if "Голос принят:" in text and f"№ {number}" in text]
+        return [text for text in texts if "код голоса" in text.lower() and f"№ {number}" in text]
 
     def vote(voters: tuple[int, ...]) -> None:
         for voter in voters:
             harness.telegram.press(voter, *prepared.vote_buttons[number, voter])
 
-    announcement, result = f"Объявление № {number}", f"Итог голосования: Утвердить смету № {number}"
+    announcement, result = f"Объявление № {number}", f"Решение принято\nУтвердить смету № {number}"
     harness.world.clock.current_time = START_TIME + timedelta(days=number)
     await advance_until(lambda: any(received(announcement)))
     owner = await workers.wait_for_owner()

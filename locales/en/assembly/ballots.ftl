@@ -158,7 +158,7 @@ ballot-vote-line = { $source ->
         [entered] Vote entered by an organiser
         [hand] Vote by a show of hands
        *[other] Your vote
-    }: { $key ->
+    }: { $kind ->
         [for] for
         [against] against
        *[other] { $choice }

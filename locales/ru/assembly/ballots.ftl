@@ -165,7 +165,7 @@ ballot-vote-line = { $source ->
         [entered] Голос внесён организатором
         [hand] Голос по поднятой руке
        *[other] Ваш голос
-    }: { $key ->
+    }: { $kind ->
         [for] за
         [against] против
        *[other] { $choice }

@@ -129,7 +129,7 @@ async def test_receipt_of_a_secret_vote_is_never_emailed(
 ) -> None:
     await absentee.send_vote(cluster, fields={ru("label-ballot_procedure"): procedure})
     if procedure == ru("ballot-procedure-secret"):
-        await cluster.presses(MEMBER, ru("ballot-go-vote"), ru("ballot-choice-against"))
+        await cluster.presses(MEMBER, ru("ballot-choice-against"))
     cluster.telegram.faults.add(Fault("403", chat_id=MEMBER, times=10**6))
     await cluster.presses(
         MEMBER,

@@ -227,7 +227,7 @@ async def test_secret_code_in_an_email_is_masked(tmp_path: Path, inbox: ImapInbo
         await link_email(world, 502, is_only_channel=False)
         await send_vote(world, fields={ru("label-ballot_procedure"): ru("ballot-procedure-secret")})
         [code] = TRACKING_CODE.findall(
-            await world.presses(502, ru("ballot-go-vote"), ru("ballot-choice-against"), CONFIRM)
+            await world.presses(502, ru("ballot-choice-against"), CONFIRM)
         )
         await inbox.deliver(make_email(f"Мой код {code} не находится", subject=f"Код {code}"))
         await poll_inbox(world)

@@ -15,7 +15,7 @@ from tests.support.world import World
 
 MAKER = VOTER_BASE + 2
 OLGA = users.ORGANISER
-TO_BALLOT = ru("ballot-to-card")
+DETAILS = ru("ballot-details")
 
 
 @pytest.fixture
@@ -27,12 +27,12 @@ async def vote_receipt(world: World) -> str:
 
 
 async def test_vote_receipt_remains_after_navigation(world: World, vote_receipt: str) -> None:
-    assert "Голос принят" in vote_receipt
-    assert vote_receipt not in await world.presses(MAKER, TO_BALLOT)
+    assert "✓ Ваш голос" in vote_receipt
+    assert vote_receipt not in await world.presses(MAKER, DETAILS)
     restarted = await world.restart()
     try:
         before = len(restarted.messages(MAKER))
-        await restarted.presses(MAKER, ru("form-back"), ru("menu-button"))
+        await restarted.presses(MAKER, ru("form-back"), ru("form-back"), ru("menu-button"))
         assert len(restarted.messages(MAKER)) == before, "navigation edits one message"
         assert vote_receipt in chat_transcript(restarted, MAKER)
     finally:
@@ -49,7 +49,7 @@ async def test_tracking_code_appears_in_the_ballot_card(world: World, vote_recei
     ("procedure", "labels"),
     [
         (ru("ballot-procedure-open"), [ru("ballot-choice-for")]),
-        (ru("ballot-procedure-secret"), [ru("ballot-go-vote"), ru("ballot-choice-for"), CONFIRM]),
+        (ru("ballot-procedure-secret"), [ru("ballot-choice-for"), CONFIRM]),
     ],
 )
 async def test_double_tap_on_a_vote_leaves_one_receipt(
@@ -62,8 +62,8 @@ async def test_double_tap_on_a_vote_leaves_one_receipt(
     for _ in range(2):
         world.telegram.press_label(MAKER, message_id, labels[-1])
     await world.settle()
-    await world.presses(MAKER, TO_BALLOT)
-    assert chat_transcript(world, MAKER).count("Голос принят:") == 1
+    await world.presses(MAKER, DETAILS)
+    assert len(TRACKING_CODE.findall(chat_transcript(world, MAKER))) == 1
 
 
 async def test_double_tap_on_a_permanent_message_gets_one_reply(
@@ -72,11 +72,11 @@ async def test_double_tap_on_a_permanent_message_gets_one_reply(
     message_id = world.messages(MAKER)[-1]["message_id"]
     before = len(world.messages(MAKER))
     for _ in range(2):
-        world.telegram.press_label(MAKER, message_id, TO_BALLOT)
+        world.telegram.press_label(MAKER, message_id, DETAILS)
     await world.settle()
     assert len(world.messages(MAKER)) == before + 1
     world.clock.tick(seconds=5)
-    world.telegram.press_label(MAKER, message_id, TO_BALLOT)
+    world.telegram.press_label(MAKER, message_id, DETAILS)
     await world.settle()
     assert len(world.messages(MAKER)) == before + 2, "a later press sends it again"
     assert vote_receipt in chat_transcript(world, MAKER)

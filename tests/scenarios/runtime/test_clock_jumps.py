@@ -94,7 +94,7 @@ async def test_clock_set_back_repeats_nothing_and_reopens_no_ballot(cluster: Wor
     vote_button = await cluster._find_button(VERA, ru("ballot-choice-against"))
     cluster.clock.tick(days=4, hours=8, minutes=5)  # Friday, 18:05
     await cluster.settle()
-    assert "Итог голосования: " in str(texts(cluster, VERA))
+    assert "Контрольный код" in str(texts(cluster, VERA))
     counts = _message_counts(cluster)
     closed = await cluster.rows("SELECT closed_at, verdict FROM ballots")
 
@@ -153,7 +153,7 @@ async def test_brief_jump_is_ignored_and_reported_but_a_lasting_one_is_accepted(
     await world.settle()
     assert "Часы сервера сдвинулись на 360 мин" in world.screen(ORGANISER)
     assert await world.rows("SELECT closed_at FROM ballots") == [(None,)]
-    assert "Голос принят: ООО «Приобская биокерамика» — За" in await world.presses(
+    assert "Ваш голос: за · ООО «Приобская биокерамика»" in await world.presses(
         VERA, ru("ballot-choice-for")
     )
 

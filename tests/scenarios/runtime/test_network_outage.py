@@ -67,12 +67,12 @@ async def test_outdated_notices_are_dropped_after_an_outage(offline_world: World
     await end_outage(offline_world)
     received = texts_since(offline_world, ANNA, before)
     assert meetings.TITLE not in received, "it was yesterday"
-    [notice] = texts(offline_world, ANNA, "Принять устав\nЗаочное голосование")
+    [notice] = texts(offline_world, ANNA, "Принять устав\nГолосование")
     assert "Голосование завершено" in notice, "it closed yesterday"
     assert "продлено" not in received
-    assert "Итог голосования: Принять устав" in received
+    assert "нет кворума\nПринять устав" in received
     assert f"Проголосуйте до 11 марта, 17:30\n{absentee.QUESTION}" in received
-    assert "Голос принят" in await offline_world.presses(ANNA, ru("ballot-choice-for"))
+    assert "✓ Ваш голос" in await offline_world.presses(ANNA, ru("ballot-choice-for"))
 
 
 async def test_outdated_notices_are_dropped_despite_a_restart(offline_world: World) -> None:
@@ -83,9 +83,9 @@ async def test_outdated_notices_are_dropped_despite_a_restart(offline_world: Wor
     await end_outage(restarted)
     received = texts_since(restarted, VERA, before)
     assert meetings.TITLE not in received
-    [notice] = texts(restarted, VERA, "Принять устав\nЗаочное голосование")
+    [notice] = texts(restarted, VERA, "Принять устав\nГолосование")
     assert "Голосование завершено" in notice
-    assert "Итог голосования: Принять устав" in received
+    assert "нет кворума\nПринять устав" in received
     await restarted.app.close()
 
 
@@ -137,5 +137,5 @@ async def test_questions_of_one_vote_share_one_reminder(world: World) -> None:
     await pass_days(world, 2)
     for person, next_question in ((ANNA, "Принять устав"), (VERA, "Ввести взносы")):
         [reminder] = texts(world, person)[before[person] :]
-        assert has_reminder(reminder)
+        assert reminder.startswith("Проголосуйте")
         assert next_question in await world.presses(person, ru("ballot-go-vote"))

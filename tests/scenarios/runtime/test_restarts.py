@@ -86,7 +86,7 @@ async def _start_vote(world: World) -> None:
     await absentee.send_vote(
         world, fields={ru("label-ballot_procedure"): ru("ballot-procedure-secret")}
     )
-    await world.presses(ANNA, ru("ballot-go-vote"), ru("ballot-choice-for"))
+    await world.presses(ANNA, ru("ballot-choice-for"))
 
 
 async def _finish_vote(world: World) -> None:

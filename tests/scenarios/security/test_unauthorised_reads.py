@@ -102,7 +102,7 @@ async def test_staff_do_not_see_who_is_against_in_an_open_ballot(world: World) -
         return [await response(world, ORGANISER, encode(world, each)) for each in pages]
 
     while_against = await read_everything()
-    await world.all_press_keys([MEMBER, VOTER_BASE + 3], "ballot-change-vote", "ballot-choice-for")
+    await world.all_press_keys([MEMBER, VOTER_BASE + 3], "ballot-choice-for")
     assert await world.rows("SELECT choice FROM votes") == [("for",), ("for",)]
     assert await read_everything() == while_against
 

@@ -108,7 +108,7 @@ async def elect_council_and_fill_in_profile(world: World) -> None:
         ru("label-ballot_procedure"),
         ru("ballot-procedure-secret"),
     )
-    await _open_and_vote(world, ru("ballot-go-vote"), *COUNCIL, CONFIRM)
+    await _open_and_vote(world, *COUNCIL, CONFIRM)
     await complete_milestone(world, OFFICIAL, 13)
 
     await open_dossier(world)

@@ -68,9 +68,9 @@ async def test_an_open_vote_shows_its_receipt_and_leaves_the_option_under_the_fi
         await expect(page.locator(".receipt")).to_be_in_viewport(ratio=1)
         place_after = await option.bounding_box()
         receipt = await page.locator(".receipt").bounding_box()
-        menu = await page.locator(".sections").bounding_box()
+        next_option = await page.locator(".option").nth(1).bounding_box()
     assert place_after["y"] == pytest.approx(place_before["y"], abs=1)
-    assert receipt["y"] + receipt["height"] == pytest.approx(menu["y"], abs=2)
+    assert receipt["y"] + receipt["height"] <= next_option["y"]
 
 
 async def test_confirming_a_ranking_brings_its_receipt_into_view(

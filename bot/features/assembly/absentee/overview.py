@@ -155,12 +155,17 @@ def show_ballots(request: Request) -> Screen:
         if vote.stage(request.now) is Stage.BEFORE and may_see(request, vote):
             rows.append(replace(_to_row(request, vote), group=Text("ballots-unsent")))
     rows += _list_unsigned_rows(request, all_votes)
-    blocks.append(Table(rows, lambda row: row))
+    blocks.append(Table(rows, lambda row: row, in_chat=Table(rows, _for_chat)))
     guide = Button(Text("guide"), callbacks.ShowGuide())
     blocks.append(
         NotInChat(Aside(Heading(Text("guide-aside"), link=guide), Text("guide-aside-text")))
     )
     return _list_screen(request, callbacks.ShowBallots(), blocks).append_buttons(guide.chat_only())
+
+
+def _for_chat(row: Row) -> Row:
+    """Move the state from the title's line into the detail."""
+    return replace(row, details=[row.status, *row.details], status=None)
 
 
 def _empty_callout(request: Request) -> Callout:
@@ -189,7 +194,9 @@ def show_closed_ballots(request: Request) -> Screen:
         return replace(_closed_row(item), lead=day, group=dates.month_and_year(day))
 
     items.sort(key=closing_time, reverse=True)
-    content: Block = Table(items, to_row)
+    content: Block = Table(
+        items, to_row, in_chat=Table(items, lambda item: _for_chat(_closed_row(item)))
+    )
     if not items:
         content = Callout("neutral", Text("ballots-no-results"), text=Text("ballots-results-come"))
     return _list_screen(request, callbacks.ShowClosedBallots(), [content])
@@ -211,7 +218,7 @@ def _closed_row(item: ClosedBallot | Poll) -> Row:
         winners = ballot_views.join_texts(map(show_stored_title, item.winners.splitlines()))
     return Row(
         _row_title(ballot),
-        [by_channel(chat=item.body, elsewhere=joined(winners, item.body, kind))],
+        [by_channel(chat=joined(winners, item.body), elsewhere=joined(winners, item.body, kind))],
         link=callbacks.ShowBallot(ballot.id),
         status=ballot_views.status(ballot),
     )

@@ -42,6 +42,7 @@ from bot.framework.screen import (
     Table,
     Text,
     by_channel,
+    joined,
     screen,
 )
 
@@ -133,8 +134,9 @@ def _heading(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox)
         heading = replace(heading, meta=[])
     elif ballot.verdict:
         status = _closed_status(request, ballot)
-        in_chat = Text.of(
-            "ballot-closed-on", day=dates.local_day(request, ballot.closed_at or request.now)
+        day = dates.local_day(request, ballot.closed_at or request.now)
+        in_chat = joined(
+            Text.of("ballot-closed-on", day=day), request.store.bodies.get(meeting.body_id).name
         )
         heading = replace(heading, meta=[_describe_own_vote(request, ballot, box)])
     if meeting.is_remote and meeting.stage(request.now) is Stage.BEFORE:

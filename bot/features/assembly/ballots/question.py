@@ -147,20 +147,27 @@ def list_blocks(
         ChatOnly(Unfolded(summary(ballot))),
         Unfolded(views.lines(*notes, roll.left_out)),
         _quote_resolution(ballot),
+        _quote_typed_options(ballot),
         ChatOnly(Unfolded(roll.changes), _fold(meeting, ballot, roll)),
     ]
 
 
 def _quote_resolution(ballot: Ballot) -> Block | None:
-    """Quote what a choice will resolve. A page has an option's typed words inside its button."""
+    """Quote what a choice will resolve."""
     caption = Text("ballot-draft")
     draft = views.find_draft_resolution(ballot)
     if draft and ballot.is_for_or_against:
         return Callout("neutral", caption, quote=draft)
-    if draft:
-        return Callout("neutral", caption, quote=draft, text=Text("ballot-draft-place"))
+    if words := draft or ballot.resolution:  # the latter is for options that have none of their own
+        return Callout("neutral", caption, quote=words, text=Text("ballot-draft-place"))
+    return None
+
+
+def _quote_typed_options(ballot: Ballot) -> Block | None:
+    """Quote the resolutions typed for single options. A page has them inside the buttons."""
+    caption = Text("ballot-resolutions-heading")
     typed = [views.option_line(option) for option in ballot.options if _is_typed(option)]
-    if not typed:
+    if not typed or ballot.is_for_or_against:
         return None
     return ChatOnly(Callout("neutral", caption, text=views.lines(*typed)))
 

@@ -112,7 +112,7 @@ def vote_line(ballot: Ballot, vote: Vote, name: str) -> Text:
     """Return a chat's receipt. `name` is the one on the roll, which the minutes will have."""
     choice = views.choice_text(ballot, vote.choice)
     return Text.of(
-        "ballot-vote-line", source=vote.source.value, name=name, key=vote.choice, choice=choice
+        "ballot-vote-line", source=vote.source.value, name=name, kind=vote.choice, choice=choice
     )
 
 

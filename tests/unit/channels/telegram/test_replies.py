@@ -44,13 +44,15 @@ async def test_receipt_interrupted_by_shutdown_is_sent_by_the_outbox(
     monkeypatch.setattr(
         world.app.update_receiver, "drain", world.app.update_receiver.shut_down
     )  # as at shutdown
-    world.telegram.faults.add(Fault("drop", method="sendmessage", times=10**9))
+    world.telegram.faults.add(Fault("drop", method="editmessagetext", times=10**9))
     await world.presses(VOTER, ru("ballot-choice-for"))
     world.telegram.faults.clear()
     assert "Голос принят" not in world.screen(VOTER)
     world.clock.tick(seconds=21)
     await world.settle()
+    [(code,)] = await world.rows("SELECT tracking_code FROM votes")
     assert "Голос принят" in world.screen(VOTER)
+    assert code in world.screen(VOTER)
 
 
 async def test_reply_is_retried_through_many_temporary_failures(world: World) -> None:
@@ -67,7 +69,7 @@ async def test_delivered_receipt_is_not_repeated_by_the_outbox(world: World) -> 
     await world.presses(VOTER, ru("ballot-choice-for"))
     world.clock.tick(minutes=5)
     await world.settle()
-    sent = [m for m in world.messages(VOTER) if "Голос принят" in m["text"]]
+    sent = [m for m in world.messages(VOTER) if "код голоса" in m["text"].lower()]
     assert len(sent) == 1
 
 
