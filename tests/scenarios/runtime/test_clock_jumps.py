@@ -94,7 +94,7 @@ async def test_clock_set_back_repeats_nothing_and_reopens_no_ballot(cluster: Wor
     vote_button = await cluster._find_button(VERA, ru("ballot-choice-against"))
     cluster.clock.tick(days=4, hours=8, minutes=5)  # Friday, 18:05
     await cluster.settle()
-    assert "Контрольный код" in str(texts(cluster, VERA))
+    assert ", кворум — " in str(texts(cluster, VERA))
     counts = _message_counts(cluster)
     closed = await cluster.rows("SELECT closed_at, verdict FROM ballots")
 

@@ -32,7 +32,7 @@ _BAR_LABELS = _LABELS | {"abstain": "Воздержались"}
 _VERDICTS = {
     "adopted": "Решение принято",
     "not_adopted": "Решение не принято",
-    "no_quorum": "Кворума нет",
+    "no_quorum": "нет кворума",
     "run_off": "Нужен второй тур",
     "tie": "Голоса разделились поровну",
 }
@@ -265,9 +265,11 @@ class Checker:
             raise InvariantError(Invariant.SECRECY, f"too few voted for numbers: {card.html}")
         labels = _BAR_LABELS | _list_titles(ballot)
         tallies = {labels[mark]: votes for mark, votes in (result.tallies or {}).items()}
-        turnout = f"Участвовали: {ballot.took_part} из {len(ballot.roll)}"
+        turnout = f" {ballot.took_part} из {len(ballot.roll)}"
+        if result.tallies is None:  # the card then counts the votes, not those present
+            turnout = "голоса не публикуются"
         text = " ".join(card.html.split())
-        quotation = " ".join(block.quote for block in card.blocks if block.kind == "callout")
+        quotation = " ".join(block.text for block in card.blocks if block.kind == "callout")
         winners = set()
         if result.winners:
             winners = {title for title in ballot.question.options if title in quotation}

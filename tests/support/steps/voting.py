@@ -30,7 +30,11 @@ async def open_card(world: World, account: int, ballot: Ballot) -> str:
 
 
 async def open_details(world: World, account: int, ballot: Ballot) -> str:
-    return await press(world, account, ShowBallotDetails(ballot.id))
+    """Return the text of all pages of the details."""
+    pages = [await press(world, account, ShowBallotDetails(ballot.id))]
+    while ru("page-later-arrow") in world.labels(account):
+        pages.append(await world.presses_keys(account, "page-later-arrow"))
+    return "\n".join(pages)
 
 
 async def vote(world: World, account: int, ballot: Ballot, *labels: str) -> str:

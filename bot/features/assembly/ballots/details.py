@@ -37,6 +37,7 @@ from bot.framework.screen import (
     Button,
     Column,
     Facts,
+    Folded,
     Heading,
     Row,
     Screen,
@@ -170,9 +171,11 @@ def _describe_count(ballot: Ballot, box: BallotBox) -> list[Block | None]:
     if box.votes and not outcome.is_withheld:
         file_lines.append(Text("ballot-code-hint"))
 
-    blocks: list[Block | None] = [Heading(Text("ballot-verify")), views.lines(*file_lines)]
+    blocks: list[Block | None] = [Folded(Heading(Text("ballot-verify")), views.lines(*file_lines))]
     if keys:
-        blocks += [Heading(Text("ballot-all-options")), results.bars(ballot, outcome, keys)]
+        blocks.append(
+            Folded(Heading(Text("ballot-all-options")), results.bars(ballot, outcome, keys))
+        )
     if outcome.pairwise:
         blocks.append(_pairwise_table(ballot, outcome, keys))
     return blocks

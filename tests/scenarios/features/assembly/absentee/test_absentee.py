@@ -52,6 +52,8 @@ from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 NUMBERS = (2, 3, 4, 5)
+RESULT = ", кворум — "
+"""Only a result has these words."""
 VOTERS = ANNA, BORIS, VERA, GLEB = tuple(VOTER_BASE + number for number in NUMBERS)
 NAMES = tuple(users.participant(number).short_name for number in NUMBERS)
 NEWCOMER = 777
@@ -83,7 +85,7 @@ async def register(world: World) -> list[str]:
 
 
 def notice_labels(world: World, person: int) -> list[str]:
-    [notice] = [m for m in world.messages(person) if "Заочное голосование" in m["text"]]
+    [notice] = [m for m in world.messages(person) if "\nГолосование до" in m["text"]]
     return [button["text"] for row in notice["buttons"] for button in row]
 
 
@@ -117,11 +119,11 @@ async def test_remote_ballot_takes_three_actions_and_a_vote_takes_one(cluster: W
     receipt = await member.presses(ru("ballot-choice-for"))
 
     assert (staff.actions, member.actions) == (3, 1)
-    assert "Голосуют 4 организации, до вторника, 10 марта, 18:00" in review
+    assert "Голосуют 4 организации, до 10 марта, 18:00" in review
     assert QUESTION in notice
-    assert "До вторника, 10 марта, 18:00" in notice
-    assert "Голос принят" in receipt
-    assert card.startswith(f"{QUESTION}\nОбщее собрание, заочно · ")
+    assert "Голосование до 10 марта, 18:00" in notice
+    assert "✓ Ваш голос" in receipt
+    assert card.startswith(f"{QUESTION}\nГолосование до ")
     assert not any("собрани" in text.lower() for text in (review, notice))
 
 
@@ -138,9 +140,10 @@ async def test_own_votes_give_a_final_result_and_minutes_in_one_message(cluster:
     for person, count in before.items():
         [result] = cluster.messages(person)[count:]
         assert "Решение принято" in result["text"]
-        assert ru("ballot-to-minutes") in cluster.labels(person)
+        assert ru("ballot-minutes") in cluster.labels(person)
     assert await register(cluster) == [QUESTION]
-    assert ru("ballot-choice-for") not in notice_labels(cluster, GLEB)
+    await cluster.presses(GLEB, ru("ballot-choice-against"))
+    assert cluster.alert(GLEB) == ru("ballot-is-over")
     assert "срок прошёл" not in await cluster.says(ORGANISER, "/desk")
 
 
@@ -162,7 +165,7 @@ async def test_four_questions_are_one_notice_one_result_and_one_set_of_minutes(c
         )
     await cluster.presses(VERA, ru("ballot-go-vote"), ru("ballot-choice-for"))
     card = await open_vote_card(cluster, vote)
-    assert "Ответили: 2 из 4" in card
+    assert "Ответили 2 из 4" in card
     assert card.count("Принять устав") == 1
     await reach_deadline(cluster, vote)
 
@@ -187,9 +190,9 @@ async def test_reminder_goes_to_those_who_have_not_answered_every_question(clust
 
     await wait(cluster, days=2)
 
-    assert [bool(texts(cluster, p, "Напоминание")) for p in VOTERS] == [True, False, True, True]
+    assert [bool(texts(cluster, p, "Проголосуйте")) for p in VOTERS] == [True, False, True, True]
     assert ru("ballot-go-vote") in cluster.labels(ANNA)
-    assert cluster.labels(NEWCOMER) == [ru("record-open")]
+    assert ru("ballot-go-vote") not in cluster.labels(NEWCOMER)
     await wait(cluster, days=6)
     assert ru("absentee-task-call", count=3) in await cluster.says(ORGANISER, "/desk")
 
@@ -230,7 +233,7 @@ async def test_vote_on_one_question_has_only_the_page_of_its_ballot(cluster: Wor
         )
         await reach_deadline(cluster, vote)
 
-    assert ru("ballot-get-minutes") in labels
+    assert ru("ballot-minutes") in labels
 
 
 async def test_tabs_list_polls_too_and_show_outcomes(cluster: World):
@@ -240,8 +243,8 @@ async def test_tabs_list_polls_too_and_show_outcomes(cluster: World):
     await cluster.presses(ANNA, "Рано")
 
     shown = await press(cluster, ANNA, callbacks.ShowPolls())
-    assert f"Где провести форум? — {ru('ballots-awaits-answer')}" in shown
-    assert f"Когда обедаем? — {ru('ballots-has-answered')}" in shown
+    assert f"Где провести форум?\n{ru('ballots-awaits-answer')}" in shown
+    assert f"Когда обедаем?\n{ru('ballots-has-answered')}" in shown
     assert ru("ballots-no-results") in await cluster.presses(ANNA, ru("ballots-tab-closed"))
 
     for person in VOTERS:
@@ -250,8 +253,8 @@ async def test_tabs_list_polls_too_and_show_outcomes(cluster: World):
 
     assert ru("ballots-none") in await cluster.says(ANNA, "/ballots")
     shown = await cluster.presses(ANNA, ru("ballots-tab-closed"))
-    assert "Где провести форум? — Решение принято\nОмск" in shown
-    assert f"Когда обедаем? — {ru('ballots-poll-closed')}" in shown
+    assert "Где провести форум?\nРешение принято · Омск" in shown
+    assert f"Когда обедаем?\n{ru('ballots-poll-closed')}" in shown
 
 
 @pytest.mark.essential
@@ -268,7 +271,7 @@ async def test_ballot_is_sent_and_voted_on_the_website(cluster: World):
 
     member = await PageClient.connect(cluster, ANNA)
     await member.send(callbacks.ShowAbsenteeVote(vote.id))
-    assert "Голос принят" in await member.press(callbacks.CastVote, choice="B")
+    assert "✓ Ваш голос" in await member.press(callbacks.CastVote, choice="B")
 
 
 async def test_prefilled_form_is_sent_unchanged_from_the_website(cluster: World):
@@ -352,7 +355,9 @@ async def test_author_who_represents_an_organisation_votes_on_the_card(cluster: 
     )
     await send_vote(cluster)
 
-    assert "Голос принят" in await CountedChat(cluster, ORGANISER).presses(ru("ballot-choice-for"))
+    assert "✓ Ваш голос" in await CountedChat(cluster, ORGANISER).presses(
+        ru("ballot-go-vote"), ru("ballot-choice-for")
+    )
 
 
 # One organiser cannot decide alone
@@ -366,9 +371,9 @@ async def test_ballot_at_night_still_lasts_two_working_days(cluster: World, dead
 
     refusal = await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
 
-    assert "самый ранний срок: 5 марта 2026 г., четверг, 09:00" in refusal
+    assert "самый ранний срок: 5 марта, 09:00" in refusal
     assert not texts(cluster, ANNA, QUESTION)
-    await cluster.says(ORGANISER, "5 марта 9:00")
+    await answer(cluster, ru("label-absentee_open_until"), "5 марта 9:00")
     await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
     assert QUESTION in cluster.screen(ANNA)
 
@@ -425,7 +430,7 @@ async def test_vote_is_closed_early_only_when_all_have_voted_themselves(cluster:
     await reach_deadline(cluster, vote)
 
     assert "Решение принято" in card
-    assert len(texts(cluster, ANNA, "Итог голосования")) == 1
+    assert len(texts(cluster, ANNA, RESULT)) == 1
     assert await register(cluster) == [QUESTION]
 
 
@@ -437,7 +442,7 @@ async def test_recount_is_told_only_if_the_verdict_changes(cluster: World):
     for choices, count in [({4: "for"}, 1), ({2: "against", 3: "against"}, 2), ({2: "for"}, 3)]:
         await assembly.enter_hands(cluster, vote.ballots[0], choices)
         await cluster.settle()
-        assert len(texts(cluster, ANNA, "Итог голосования")) == count
+        assert len(texts(cluster, ANNA, RESULT)) == count
 
 
 # Corrections
@@ -452,20 +457,20 @@ async def test_mistyped_ballot_is_cancelled_and_sent_again_in_six_actions(cluste
     await open_vote_card(cluster, mistyped)
     staff = CountedChat(cluster, ORGANISER)
 
-    await staff.presses(ru("ballot-cancel"))
+    await staff.presses(ru("more-button"), ru("ballot-cancel"))
     await staff.says("Лишний ноль")
     await staff.presses(ru("ballot-cancel-yes"))
     assert "Взнос 500 000" in await staff.presses(ru("ballot-send-corrected"))
     await staff.says("Взнос 50 000")
     await staff.presses(ru("form-send-proposal"))
 
-    assert staff.actions == 6
+    assert staff.actions == 7
     [ballot] = (await latest_vote(cluster)).ballots
     assert (ballot.question, ballot.terms.threshold) == ("Взнос 50 000", Threshold.TWO_THIRDS)
     [cancellation] = texts(cluster, BORIS, "Взнос 500 000")
     assert "Лишний ноль" in cancellation
     await reach_deadline(cluster, mistyped)
-    assert len(texts(cluster, BORIS, "Итог голосования")) == 1
+    assert len(texts(cluster, BORIS, RESULT)) == 1
 
 
 async def test_cancelling_deletes_the_files_which_nobody_could_delete_later(cluster: World):
@@ -526,13 +531,13 @@ async def test_one_question_is_withdrawn_and_the_last_takes_the_vote_with_it(clu
         await cluster.presses(ORGANISER, ru("ballot-cancel-yes"))
 
     await cancel(vote.ballots[0], "Лишний ноль")
-    assert texts(cluster, VERA, "1. Голосование по вопросу отменено. Причина: Лишний ноль")
-    assert "Ответили: 1 из 4" in await open_vote_card(cluster, vote)
+    assert texts(cluster, VERA, "1. Голосование по вопросу отменено\nПричина: Лишний ноль")
+    assert "Ответили 1 из 4" in await open_vote_card(cluster, vote)
 
     await cancel(vote.ballots[1], "Устав не готов")
     assert "Голосование отменено" in cluster.screen(VERA)
     await reach_deadline(cluster, vote)
-    assert not texts(cluster, VERA, "Итог")
+    assert not texts(cluster, VERA, "Итоги заочного")
 
 
 async def test_deleting_the_only_question_recalls_the_notice(cluster: World):
@@ -542,7 +547,7 @@ async def test_deleting_the_only_question_recalls_the_notice(cluster: World):
     await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
 
     [recall] = texts(cluster, ANNA, QUESTION)
-    assert recall.startswith("Отозвано: ")
+    assert recall.startswith("Отозвано")
     assert await cluster.rows("SELECT id FROM meetings") == []
     await press(cluster, ANNA, callbacks.CastVote(vote.ballots[0].id, 0, 0, "for"))
     assert "удалена" in cluster.alert(ANNA) + cluster.screen(ANNA)
@@ -560,7 +565,7 @@ async def test_deadline_only_moves_later_and_voters_are_told(cluster: World):
     assert "Стало: 12 марта" in cluster.screen(ANNA)
     await reach_deadline(cluster, vote)
 
-    assert "Голос принят" in await cluster.presses(ANNA, ru("ballot-choice-for"))
+    assert "✓ Ваш голос" in await cluster.presses(ANNA, ru("ballot-choice-for"))
 
 
 # Sending later
@@ -586,7 +591,8 @@ async def test_unsent_vote_takes_questions_of_any_kind_and_can_be_sent_now(clust
     await wait(cluster, days=1)
 
     [notice] = texts(cluster, ANNA, QUESTION)
-    assert "2. Где провести форум?\nВарианты: Томск; Омск\nГолосование тайное." in notice
+    assert "2. Где провести форум?" in notice
+    assert "Тайное голосование" in await cluster.presses(ANNA, "Где провести форум?")
     second = (await latest_vote(cluster)).ballots[1]
     assert (second.kind, second.procedure) == (BallotKind.RANKING, Procedure.SECRET)
 
@@ -602,7 +608,7 @@ async def test_vote_that_opens_late_keeps_its_minimum_length(cluster: World):
 
     await wait(cluster, days=3)
 
-    assert "До вторника, 10 марта, 18:00" in cluster.screen(ANNA)
+    assert "Голосование до 10 марта, 18:00" in cluster.screen(ANNA)
 
 
 async def test_staff_are_told_if_a_scheduled_vote_cannot_open(cluster: World):
@@ -616,7 +622,7 @@ async def test_staff_are_told_if_a_scheduled_vote_cannot_open(cluster: World):
     await wait(cluster, days=1)
 
     assert "Голосование не разослано" in cluster.screen(SECOND_ORGANISER)
-    assert "Не отправлено" in await cluster.presses(SECOND_ORGANISER, ru("record-open"))
+    assert "Не отправлено" in await cluster.presses(SECOND_ORGANISER, ru("ballot-to-card"))
 
 
 # Options
@@ -673,7 +679,9 @@ async def test_legal_form_ballot_offers_the_ticked_forms_and_links_to_the_guide(
 
     assert ru("guide-option-ooo") not in cluster.labels(ANNA)
     assert cluster.labels(ANNA)[:2] == [ru("guide-option-association"), ru("guide-option-ano")]
-    assert "Учредители" in await cluster.presses(ANNA, ru("guide-compare"), ru("guide-option-fund"))
+    assert "Учредители" in await cluster.presses(
+        ANNA, ru("guide-compare-short"), ru("guide-to-forms"), ru("guide-option-fund")
+    )
     assert ru("guide-put-to-vote") not in cluster.labels(ANNA)
 
 
@@ -697,9 +705,7 @@ async def test_election_fills_a_body(cluster: World):
     await cluster.presses(ORGANISER, ru("form-send-proposal"))
 
     for person in VOTERS[:3]:
-        await cluster.presses(
-            person, ru("ballot-go-vote"), NAMES[0], NAMES[2], ru("ballot-confirm")
-        )
+        await cluster.presses(person, NAMES[0], NAMES[2], ru("ballot-confirm"))
     await reach_deadline(cluster, await latest_vote(cluster))
 
     assert await cluster.rows("SELECT organisation_id FROM body_members") == [(1,), (3,)]
@@ -813,8 +819,8 @@ async def test_bot_that_was_off_for_over_an_hour_of_the_last_day_gives_one_more(
     await reach_deadline(world, vote)
 
     for person in (ANNA, ORGANISER):
-        assert ("можно до среды, 11 марта, 18:00" in world.screen(person)) == is_extended
-        assert ("Итог голосования" in world.screen(person)) != is_extended
+        assert ("можно до 11 марта, 18:00" in world.screen(person)) == is_extended
+        assert (RESULT in world.screen(person)) != is_extended
 
 
 async def test_vote_is_extended_once_if_the_bot_was_off_across_the_deadline(cluster: World):
@@ -822,11 +828,11 @@ async def test_vote_is_extended_once_if_the_bot_was_off_across_the_deadline(clus
     await run_until(cluster, vote, days=2)
 
     world = await stay_off(cluster, days=3, hours=16)  # until Thursday, 10:00
-    assert "можно до пятницы, 13 марта, 10:00" in world.screen(ANNA)
-    assert "Голос принят" in await world.presses(ANNA, ru("ballot-choice-for"))
+    assert "можно до 13 марта, 10:00" in world.screen(ANNA)
+    assert "✓ Ваш голос" in await world.presses(ANNA, ru("ballot-choice-for"))
 
     world = await stay_off(world, days=1, hours=1)
-    assert "Итог голосования" in world.screen(ANNA)
+    assert RESULT in world.screen(ANNA)
 
 
 async def test_outage_before_the_last_day_changes_nothing(cluster: World):
@@ -835,7 +841,7 @@ async def test_outage_before_the_last_day_changes_nothing(cluster: World):
 
     await reach_deadline(world, vote)
 
-    assert "Итог голосования" in world.screen(ANNA)
+    assert RESULT in world.screen(ANNA)
 
 
 async def test_outage_of_telegram_extends_the_vote(cluster: World):

@@ -132,8 +132,8 @@ async def test_log_of_changed_repeated_refused_and_last_second_votes(world: Worl
         world.clock.current_time = (datetime.fromisoformat(event["at"]) + shift).astimezone(UTC)
         person = users.COLLEAGUE if event["representative"] == "rep-b" else account(event["org"])
         person = users.STRANGER if event["org"] == APPLICANT else person
-        shown = await press(world, person, CastVote(ballot.id, 0, 0, event["option"]))
-        assert ("Голос принят" in shown) == event["accepted"], event
+        await press(world, person, CastVote(ballot.id, 0, 0, event["option"]))
+        assert ("Голос принят" in world.alert(person)) == event["accepted"], event
 
     final = LOG["expected_final_votes"]
     expected = zip(await find_ids(world, list(final)), final.values(), strict=True)

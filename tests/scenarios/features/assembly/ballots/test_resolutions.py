@@ -93,18 +93,20 @@ async def test_every_form_is_stored_with_its_hint_and_resolution_in_both_languag
         assert option.hint.en == en(f"guide-hint-{option.key}")
         assert option.resolution.ru == ru(f"guide-resolution-{option.key}")
         assert option.resolution.en == en(f"guide-resolution-{option.key}")
-        assert f"{option.title} — {option.hint.ru}" in cluster.screen(ANNA)
+        assert f"{option.title}. {option.hint.ru}" in cluster.screen(ANNA)
     assert [item.title for item in await list_items(cluster, vote)] == [ru("guide-agenda-item")]
 
 
-async def test_resolutions_and_the_comparison_are_one_press_away_and_lead_back(cluster: World):
+async def test_resolutions_and_the_comparison_are_at_hand_and_lead_back(cluster: World):
     await send_legal_forms(cluster)
 
-    assert ru("guide-resolution-fund") in await cluster.presses_keys(ANNA, "ballot-resolutions")
-    await cluster.presses_keys(ANNA, "ballot-to-card", "guide-compare", "guide-option-fund")
+    assert ru("guide-resolution-fund") in await cluster.presses_keys(
+        ANNA, "ballot-details", "ballot-resolutions"
+    )
+    await cluster.presses_keys(ANNA, "ballot-to-card", "guide-compare-short")
     await cluster.presses_keys(ANNA, "ballot-to-card")
-    assert ru("guide-compare") in cluster.labels(ANNA)  # and not under "More"
-    assert "Голос принят" in await cluster.presses_keys(ANNA, "guide-option-fund")
+    assert ru("guide-compare-short") in cluster.labels(ANNA)  # and not under "More"
+    assert "✓ Ваш голос" in await cluster.presses_keys(ANNA, "guide-option-fund")
 
 
 async def test_an_english_reader_gets_english_words(cluster: World):
@@ -113,7 +115,9 @@ async def test_an_english_reader_gets_english_words(cluster: World):
     await cluster.presses(ANNA, en("language-en"))
 
     assert en("guide-hint-ano") in await open_card(cluster, ANNA, ballot)
-    assert en("guide-resolution-ano") in await cluster.presses(ANNA, en("ballot-resolutions"))
+    assert en("guide-resolution-ano") in await cluster.presses(
+        ANNA, en("ballot-details"), en("ballot-resolutions")
+    )
 
 
 def assert_is_english(shown: str) -> None:
@@ -174,7 +178,7 @@ async def test_page_has_each_hint_inside_its_button_and_the_resolution_above(clu
     await member.send(callbacks.ShowBallot(ballot.id))
 
     assert f'Фонд <small class="hint">{ru("guide-hint-fund")}</small>' in member.page.html
-    assert member.text.index(ru("guide-resolution-gist")) < member.text.index(ru("guide-hint-ano"))
+    assert member.text.index(ru("guide-resolution-gist")) > member.text.index(ru("guide-hint-ano"))
     assert ru("guide-resolution-fund") in await member.page.presses(ru("ballot-resolutions"))
 
 
@@ -182,9 +186,9 @@ async def test_secret_ballot_lists_the_hints_in_its_notice_and_on_its_voting_scr
     await send_legal_forms(cluster, (ru("label-ballot_procedure"), ru("ballot-procedure-secret")))
 
     assert cluster.screen(ANNA).count(ru("guide-hint-fund")) == 1
-    shown = await cluster.presses_keys(ANNA, "ballot-go-vote", "guide-option-fund")
+    shown = await cluster.presses_keys(ANNA, "guide-option-fund")
     assert shown.count(ru("guide-hint-fund")) == 1
-    assert ru("guide-compare") in cluster.labels(ANNA)
+    assert ru("guide-compare-short") in cluster.labels(ANNA)
 
 
 async def test_it_is_offered_once_under_an_item_and_sent_to_the_hall(cluster: World):
@@ -192,7 +196,7 @@ async def test_it_is_offered_once_under_an_item_and_sent_to_the_hall(cluster: Wo
     await cluster.presses_keys(ORGANISER, "hall-vote")
 
     assert ru("guide-hint-ano") in cluster.screen(ANNA)
-    assert ru("guide-compare") in cluster.labels(ANNA)
+    assert ru("guide-compare-short") in cluster.labels(ANNA)
     await press(cluster, ORGANISER, callbacks.ShowAgendaItem(ballot.agenda_item_id))
     assert ru("guide-add-ballot") not in await cluster.all_labels(ORGANISER)
 
@@ -254,7 +258,7 @@ async def test_second_round_says_so_and_keeps_the_words(cluster: World):
         await assembly.cast_vote(cluster, second, voter, "B")
     await reach_deadline(cluster, await latest_vote(cluster))
     assert why in cluster.screen(BORIS)
-    assert f"Решение принято\n{OWN_WORDS}" in cluster.screen(BORIS)
+    assert f"Решение принято: Фонд\n{OWN_WORDS}" in cluster.screen(BORIS)
 
 
 async def test_any_choice_can_have_a_resolution_with_a_place(cluster: World):
@@ -269,7 +273,7 @@ async def test_any_choice_can_have_a_resolution_with_a_place(cluster: World):
     for voter in VOTERS:
         await assembly.cast_vote(cluster, vote.ballots[0], voter, "B")
     await reach_deadline(cluster, vote)
-    assert "Решение принято\nПровести форум в городе Томск." in cluster.screen(ANNA)
+    assert "Решение принято: Томск\nПровести форум в городе Томск." in cluster.screen(ANNA)
 
 
 @pytest.mark.parametrize(

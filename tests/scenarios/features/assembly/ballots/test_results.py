@@ -95,7 +95,8 @@ async def test_the_result_of_a_large_election_fits_one_phone_screen(cluster, acc
     assert sum(len(line) // PHONE_COLUMNS + 1 for line in result.splitlines()) <= PHONE_LINES
     assert len(cluster.messages(account)[-1]["buttons"]) <= 6
     assert ballot.file_sha256 not in result
-    assert names[-1].title in await cluster.presses(account, ru("ballot-details"))
+    assert names[3].title in result
+    assert ru("result-others-unvoted") in result
 
 
 async def test_the_page_draws_bars_without_a_chart(cluster):
@@ -172,7 +173,7 @@ async def test_a_hall_ballot_leads_those_who_run_it_on_until_it_is_final(cluster
 
     await check("ещё не началось", ru("ballot-hold"))
     ballot = await as_organiser(cluster, lambda request: ballots.open_ballot(request, ballot))
-    await check("бумажными бюллетенями", ru("ballot-hold"))
+    await check(ru("ballot-on-paper"), ru("ballot-hold"))
     totals = PaperCount(5, 1, {"for": 4})
     await as_organiser(cluster, lambda request: votes.enter_paper_count(request, ballot, totals))
     await check("когда подпишут протокол", ru("ballot-correct-count"))

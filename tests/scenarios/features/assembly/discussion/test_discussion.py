@@ -91,9 +91,9 @@ async def test_comments_are_signed_and_send_nothing(cluster: World):
     assert cluster.messages(THIRD) == messages
 
     await press(cluster, SECOND, ShowBallot(BALLOT))
-    thread = await cluster.presses(SECOND, ru("discussion-button", count=3))
+    thread = await cluster.presses(SECOND, ru("discussion-start"))
 
-    assert f"Человек {FIRST}\n{FIRST_NAME} · сегодня" in thread
+    assert f"Человек {FIRST}\n{FIRST_NAME} · 2 марта" in thread
     assert thread.index(WORDS) < thread.index("Согласны") < thread.index(ru("discussion-by-staff"))
 
 
@@ -191,7 +191,7 @@ async def test_many_options_do_not_hide_the_discussion_in_the_chat(world: World)
     await world.presses(ORGANISER, ru("form-send-proposal"))
     await write(world, FIRST)
     await press(world, SECOND, ShowBallot(BALLOT))
-    assert ru("discussion-button", count=1) in world.labels(SECOND)
+    assert ru("discussion-start") in world.labels(SECOND)
     assert world.labels(SECOND)[0] == "Ассоциация"
 
 
@@ -215,7 +215,7 @@ async def test_reminder_counts_the_comments_and_leads_to_them(cluster: World):
     await advance_time(cluster, days=4)
     assert ru("discussion-count", count=2) in cluster.screen(SECOND)
     assert cluster.screen(SECOND).count("18:00") == 1
-    assert WORDS in await cluster.presses(SECOND, ru("discussion-read"))
+    assert WORDS in await cluster.presses(SECOND, ru("discussion-start"))
 
 
 async def test_long_thread_opens_at_its_end_and_every_page_fits_a_message(cluster: World):
