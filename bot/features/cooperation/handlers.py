@@ -486,7 +486,7 @@ def submit_milestone(request: Request, project: Project, answers: Answers) -> Sc
 
 
 def warn_of_leaving(_request: Request, project: Project) -> Confirmation:
-    question = Heading(Text.of("project-leave-sure", title=project.title))
+    question = Heading(Text("project-leave-sure"), summary=project.title)
     return Confirmation([question, Text("project-leave-effect")], Text("project-leave"))
 
 

@@ -127,7 +127,10 @@ absentee-cancelled-notice = Votes already cast do not count. Reason: { $reason }
 absentee-extended-title = Voting has been extended: “{ $title }”
 absentee-extended = Because of a technical fault on the last day, you can now vote { $until }. Votes already cast stand.
 absentee-close = Count now
-absentee-close-sure = <b>Every organisation has voted. Close the vote early?</b> Votes can then no longer be changed, and everybody gets the result.
+absentee-close-sure = <b>Close the vote early?</b>
+    Every organisation has voted.
+
+    Votes can then no longer be changed, and everybody gets the result.
 absentee-close-yes = Yes, close it
 absentee-not-all-voted = A vote can be closed early only while it is open, once every organisation has cast its own vote on every question.
 absentee-task-call = It is the last day of voting, and { $count ->

@@ -180,8 +180,9 @@ hall-others-for = { $count ->
        *[other] The other { $count } are
     } for
 hall-close = Close and count
-hall-close-sure = Not everybody present has voted. A secret vote cannot be added after the count. Close the ballot?
-hall-close-fails-sure = Fewer organisations have voted than the quorum of { $quorum }. <b>If you close it now, the ballot fails</b>, and everybody will have to vote again. Close the ballot?
+hall-close-sure = Not everybody present has voted. A secret vote cannot be added after the count.
+hall-close-question = Close the ballot?
+hall-close-fails-sure = Fewer organisations have voted than the quorum of { $quorum }. <b>If you close it now, the ballot fails</b>, and everybody will have to vote again.
 hall-next-round = Next round
 hall-to-item = To the item
 hall-to-ballot = See the result

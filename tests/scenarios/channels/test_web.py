@@ -85,7 +85,7 @@ async def test_sign_out_reports_a_busy_database(world: World) -> None:
 @pytest.mark.essential
 async def test_new_user_signs_in_by_email_and_consents(world: World) -> None:
     vera = await WebSite(world).new_client().logs_in(VERA)
-    assert "Коротко о согласии" in vera.text
+    assert "ваше согласие" in vera.text
     assert await world.rows("SELECT COUNT(*) FROM identities WHERE channel = 'email'") == [(0,)]
     await vera.presses(ru("consent-agree"))
     assert "Подать заявку" in vera.text

@@ -308,7 +308,10 @@ def warn_of_closing(request: Request, ballot: Ballot) -> Confirmation | None:
     warning = Text("hall-close-sure")
     if count_box(ballot, hall.box).is_withheld:
         warning = Text.of("hall-close-fails-sure", quorum=hall.quorum)
-    return Confirmation([Heading(show_wording(ballot)), warning], Text("hall-close"))
+    return Confirmation(
+        [Heading(Text("hall-close-question"), summary=show_wording(ballot)), warning],
+        Text("hall-close"),
+    )
 
 
 @routes.button(callbacks.CloseInHall, refresh=show_hands, confirm=warn_of_closing)
