@@ -78,7 +78,7 @@ def press_submit(deployment: ProcessHarness) -> None:
 
 
 def submission_receipts(deployment: ProcessHarness) -> list[str]:
-    return [text for text in deployment.texts(APPLICANT) if "Заявка у организаторов" in text]
+    return [text for text in deployment.texts(APPLICANT) if "Заявка отправлена" in text]
 
 
 def application_cards(deployment: ProcessHarness, organiser: int) -> list[str]:

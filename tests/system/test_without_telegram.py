@@ -99,7 +99,7 @@ async def test_registration_works_by_email_and_never_mentions_telegram(
         nina = site.new_client()
         await log_in(nina, NINA, "/login")
         await nina.presses(ru("consent-agree"))
-        assert "Заявка у организаторов" in await apply_on_web(nina)
+        assert "Заявка отправлена" in await apply_on_web(nina)
         await wait_until(lambda: len(mail.emails[OLGA]) > 1)
         assert ORGANISATION.short_name in mail.emails[OLGA][-1].text
 

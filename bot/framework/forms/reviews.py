@@ -103,9 +103,9 @@ def review_screen(
 def _is_worth_listing(form: Form, draft: Draft, question: Question) -> bool:
     """Leave out empty answers and untouched defaults, unless these are made from data."""
     answer = draft.answers.get(question.key)
-    if form.has_single_question or not answer:
+    if form.has_single_question:
         return False
-    return answer != question.default or form.build_for is not None
+    return answer not in {None, "", question.default} or form.build_for is not None
 
 
 def _find_hint(form: Form, questions: Sequence[Question]) -> Text | None:

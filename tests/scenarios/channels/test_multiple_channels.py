@@ -65,7 +65,7 @@ async def test_concurrent_votes_from_two_channels_leave_one_current_vote(
 async def test_erasure_and_sign_out_are_confirmed_on_the_page(anna: WebClient) -> None:
     await anna.opens("/c/forget")
     assert "данные стёрты" in await anna.presses(ru("erase-yes"))
-    assert "Коротко о согласии" in await anna.opens("/c/start")
+    assert "нужно ваше согласие" in await anna.opens("/c/start")
     await anna.presses(ru("consent-agree"))
     await anna.presses(ru("menu-preferences"), ru("menu-account"))
     assert "Получить код" in await anna.presses(ru("account-sign-out"))

@@ -115,7 +115,7 @@ async def test_card_shows_a_colleagues_decision_after_a_late_refresh(
     world.clock.tick(hours=3)
     await world.settle()
     [card] = [m for m in world.messages(OLGA) if "Заявка № 1" in m["text"]]
-    assert ru("application-status-accepted") in card["text"]
+    assert ru("application-toast") in card["text"]
     assert ru("application-write") not in str(card["buttons"])
 
 
@@ -123,7 +123,7 @@ async def test_decided_application_card_is_edited_in_place(world: World) -> None
     await register_organisers(world)
     await submit_application(world, users.participant(2))
     before = len(world.messages(OLGA))
-    assert ru("application-status-accepted") in await world.presses(OLGA, ru("application-accept"))
+    assert ru("application-toast") in await world.presses(OLGA, ru("application-accept"))
     assert len(world.messages(OLGA)) == before
     await world.presses(OLGA, ru("application-organisation"))
-    assert ru("application-status-accepted") in chat_transcript(world, OLGA)
+    assert ru("application-toast") in chat_transcript(world, OLGA)

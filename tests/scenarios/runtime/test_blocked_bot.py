@@ -56,9 +56,7 @@ async def test_unreachable_applicant_sees_the_decision_on_return(
     await submit_application(world, users.participant(2))
     world.telegram.block(APPLICANT)
     await world.settle()
-    assert ru("application-status-accepted") in await world.presses(
-        users.ORGANISER, ru("application-accept")
-    )
+    assert ru("application-toast") in await world.presses(users.ORGANISER, ru("application-accept"))
     assert await world.rows("SELECT COUNT(*) FROM organisations") == [(1,)]
     assert "Заявка принята" not in world.screen(APPLICANT)
     await world.says(APPLICANT, "/menu")
@@ -80,7 +78,7 @@ async def test_form_answer_is_saved_although_the_reply_is_blocked(world: World) 
     await fill_application_until(world, "role")
     world.telegram.faults.add(Fault("403", chat_id=APPLICANT, times=3))
     await world.says(APPLICANT, ru("cluster-role-supplier"))
-    assert "Роль организации" in world.screen(APPLICANT), "the answer did not arrive"
+    assert "Какая у неё роль" in world.screen(APPLICANT), "the answer did not arrive"
     world.telegram.faults.clear()
     assert "телефон" in await world.says(APPLICANT, "Иванова Анна, директор"), "it was saved"
 
@@ -90,16 +88,14 @@ async def test_reply_is_retried_after_a_server_error(
 ) -> None:
     await fill_application_until(world, "role")
     world.telegram.faults.add(Fault("500", method="sendMessage", chat_id=APPLICANT))
-    assert "Ваши ФИО" in await world.says(APPLICANT, ru("cluster-role-supplier"))
+    assert "Как вас зовут" in await world.says(APPLICANT, ru("cluster-role-supplier"))
 
 
 async def test_deleted_account_is_marked_unreachable(world: World) -> None:
     await register_organisers(world)
     await submit_application(world, users.participant(2))
     world.telegram.deactivate(APPLICANT)
-    assert ru("application-status-accepted") in await world.presses(
-        users.ORGANISER, ru("application-accept")
-    )
+    assert ru("application-toast") in await world.presses(users.ORGANISER, ru("application-accept"))
     assert await unreachable_accounts(world) == [APPLICANT]
 
 

@@ -81,12 +81,12 @@ async def test_redelivered_submission_creates_one_application(
     updates = await world.fetch_updates()
     await deliver_five_times(world, concurrently=concurrently)
     assert await world.rows("SELECT id, status FROM applications") == [(1, "pending")]
-    assert "Заявка у организаторов" in world.screen(APPLICANT)
+    assert "Заявка отправлена" in world.screen(APPLICANT)
     clear_seen_updates(world)
     for update in updates:
         await world.app.update_receiver.accept(update)
     await world.app.update_receiver.shut_down()
-    assert "Заявка № 1" in world.screen(APPLICANT)
+    assert "заявка № 1" in world.screen(APPLICANT)
     await world.settle()
     cards = [m for m in world.messages(users.ORGANISER) if "Заявка № 1" in m["text"]]
     assert len(cards) == 1
@@ -99,8 +99,8 @@ async def test_redelivered_answer_advances_the_form_one_step(
     await fill_application_until(world, "role")
     world.telegram.say(APPLICANT, ru("cluster-role-supplier"))
     await deliver_five_times(world, concurrently=concurrently)
-    assert "Ваши ФИО" in world.screen(APPLICANT)
-    assert chat_transcript(world).count("Ваши ФИО") == 1
+    assert "Как вас зовут" in world.screen(APPLICANT)
+    assert chat_transcript(world).count("Как вас зовут") == 1
     await world.settle()
     assert "телефон" in await world.says(APPLICANT, "Иванова Анна, директор")
 
@@ -171,9 +171,9 @@ async def test_double_tap_on_send_submits_once_and_leaves_the_confirmation(world
     queue_callback(world, APPLICANT, ru("form-send-application"), times=2)
     await world.settle()
     assert await world.rows("SELECT COUNT(*) FROM applications") == [(1,)]
-    assert "Заявка у организаторов" in world.screen(APPLICANT)
+    assert "Заявка отправлена" in world.screen(APPLICANT)
     assert not world.alert(APPLICANT)
-    assert len(texts(world, APPLICANT, "Заявка у организаторов")) == 1
+    assert len(texts(world, APPLICANT, "Заявка отправлена")) == 1
 
 
 async def test_late_press_on_send_is_answered_with_the_application(world: World) -> None:
@@ -184,14 +184,14 @@ async def test_late_press_on_send_is_answered_with_the_application(world: World)
         world.clock.tick(minutes=1)
         world.telegram.press(APPLICANT, message, data)
         await world.settle()
-    assert "Заявка у организаторов" in world.screen(APPLICANT)
+    assert "Заявка отправлена" in world.screen(APPLICANT)
     assert "Эта кнопка устарела" in world.alert(APPLICANT)
 
 
 @pytest.mark.parametrize(
     ("label", "expected"),
     [
-        (ru("application-accept"), ru("application-status-accepted")),
+        (ru("application-accept"), ru("application-toast")),
         (ru("application-write"), "Что написать от имени организаторов?"),
         (ru("application-refuse"), "Причина отказа"),
     ],
@@ -224,11 +224,11 @@ async def test_double_tap_in_a_form_moves_one_step(world: World) -> None:
     await fill_application_until(world, "role")
     queue_callback(world, APPLICANT, ru("cluster-role-supplier"), times=2)
     await world.settle()
-    assert "Ваши ФИО" in world.screen(APPLICANT)
+    assert "Как вас зовут" in world.screen(APPLICANT)
     assert "Эта кнопка устарела" in world.alert(APPLICANT)
     queue_callback(world, APPLICANT, ru("form-back"), times=2)
     await world.settle()
-    assert "Роль организации" in world.screen(APPLICANT)
+    assert "Какая у неё роль" in world.screen(APPLICANT)
 
 
 async def test_double_taps_on_a_new_role_and_on_erasure_are_applied_once(
@@ -260,7 +260,7 @@ async def test_simultaneous_applications_with_one_inn_are_both_submitted(world: 
         queue_callback(world, person, ru("form-send-application"))
     await world.settle()
     for person in (APPLICANT, users.COLLEAGUE):
-        assert "Заявка у организаторов" in world.screen(person)
+        assert "Заявка отправлена" in world.screen(person)
     assert await world.rows("SELECT status FROM applications") == [("pending",)] * 2
 
 
@@ -268,9 +268,7 @@ async def test_organisation_added_during_the_form_is_shown_to_staff(world: World
     await register_organisers(world)
     await fill_application(world, person=users.COLLEAGUE)
     await admit_organisation(world, users.participant(2))
-    assert "Заявка у организаторов" in await world.presses(
-        users.COLLEAGUE, ru("form-send-application")
-    )
+    assert "Заявка отправлена" in await world.presses(users.COLLEAGUE, ru("form-send-application"))
     assert "Эта организация уже есть" in world.screen(users.ORGANISER)
 
 

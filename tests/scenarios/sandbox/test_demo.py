@@ -69,7 +69,7 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
     assert {inn for (inn,) in pending} == {i for i, s in status_by_inn.items() if s == "applied"}
     never_signed_in = ("votes", "main", True)
     assert {never_signed_in, ("votes", "contact", False), ("observes", "main", False)} < {*roles}
-    assert "Заявка у организаторов" in world.screen(2011)
+    assert "Заявка отправлена" in world.screen(2011)
     assert ru("application-add-email") in world.labels(2011)
     assert prepared_ballot_items == [(3,)]
     assert from_micros(ballot_ends).date().isoformat() == ballot_due, (

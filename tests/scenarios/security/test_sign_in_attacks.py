@@ -97,7 +97,7 @@ async def test_code_expires_and_is_used_once(world: World) -> None:
     vera, copy = await ask_on_the_site(world), WebSite(world).new_client()
     copy.client.cookies.update(vera.client.cookies)
     await copy.opens("/login/code")
-    assert "Коротко о согласии" in await vera.enters_code(EMAIL)
+    assert "нужно ваше согласие" in await vera.enters_code(EMAIL)
     assert "больше не действует" in await copy.enters_code(EMAIL)
 
 
@@ -158,7 +158,7 @@ async def test_listed_address_gives_no_access_before_its_code_and_consent(world:
     mallory = await ask_on_the_site(world)
     assert SIGNED_OUT in await mallory.opens("/participants")
     vera = await WebSite(world).new_client().logs_in(EMAIL, "/participants")
-    assert "Коротко о согласии" in await vera.opens("/participants")
+    assert "нужно ваше согласие" in await vera.opens("/participants")
     facts = await world.app.database.read(
         lambda store: store.people.find_role_facts(email_address(EMAIL))
     )

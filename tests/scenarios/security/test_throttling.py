@@ -59,9 +59,7 @@ async def test_valid_form_answers_are_not_throttled(world: World) -> None:
     await fill_application(world)
     await world.presses(users.APPLICANT, ru("label-applicant_address"))
     await world.says(users.APPLICANT, "Бердск")
-    assert "Заявка у организаторов" in await world.presses(
-        users.APPLICANT, ru("form-send-application")
-    )
+    assert "Заявка отправлена" in await world.presses(users.APPLICANT, ru("form-send-application"))
     assert WARNING not in chat_transcript(world)
 
 
@@ -76,7 +74,7 @@ async def test_form_can_be_answered_with_an_empty_bucket(world: World) -> None:
     assert await world.presses(USER, ru("form-resume")) == prompt, (
         "the first callback from a new screen"
     )
-    assert "Роль организации" in await world.says(USER, users.participant(2).short_name)
+    assert "Какая у неё роль" in await world.says(USER, users.participant(2).short_name)
 
 
 async def test_repeated_invalid_answers_are_throttled(world: World) -> None:

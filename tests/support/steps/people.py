@@ -70,7 +70,7 @@ async def submit_applications(world: World, *numbers: int) -> None:
 async def download_personal_data(world: World, person: int) -> str:
     """Request /mydata and return the text of the HTML file without markup."""
     await world.says(person, "/mydata")
-    document = world.messages(person)[-1]["document"]
+    document = world.messages(person)[-2]["document"]  # the file comes before the buttons
     assert document["file_name"] == "my-data.html"
     page = world.telegram.find_file(document["file_id"]).content.decode()
     return html.unescape(re.sub(r"<style>.*?</style>|<[^>]+>", "", page, flags=re.DOTALL))

@@ -170,7 +170,7 @@ async def test_newcomer_registers_by_email_and_web_only(
     await expect(page.locator("#applicant_phone")).to_have_value("123")
     await page.locator("#applicant_phone").fill("+7 913 000-00-01")
     await button(page, ru("form-send-application")).click()
-    await expect(page.locator("main")).to_contain_text("Заявка у организаторов")
+    await expect(page.locator("main")).to_contain_text("Заявка отправлена")
     await expect(page.locator("main")).to_contain_text(participant.short_name)
 
 

@@ -119,7 +119,7 @@ async def test_authorised_callback_from_a_missing_message_works(world: World) ->
     await submit_application(world, users.participant(2))
     world.telegram.press(users.ORGANISER, 99_999, encode(world, ACCEPT))
     await world.settle()
-    assert ru("application-status-accepted") in world.screen(users.ORGANISER)
+    assert ru("application-toast") in world.screen(users.ORGANISER)
     assert await world.rows("SELECT status FROM applications") == [("accepted",)]
 
 
@@ -159,7 +159,7 @@ async def test_buttons_of_a_decided_application_show_the_decision(world: World) 
         world.telegram.press(users.SECOND_ORGANISER, card["message_id"], data)
         await world.settle()
         assert "заявка уже принята" in world.alert(users.SECOND_ORGANISER)
-        assert ru("application-status-accepted") in world.screen(users.SECOND_ORGANISER)
+        assert ru("application-toast") in world.screen(users.SECOND_ORGANISER)
 
 
 async def test_former_organiser_cannot_use_an_old_application_card(

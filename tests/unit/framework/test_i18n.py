@@ -176,8 +176,8 @@ def test_refusal_is_rendered_with_its_details():
     texts = Translator(ZoneInfo("Asia/Novosibirsk"))
     refusal = Refusal("answers-inn-length", count=9)
 
-    assert "Вы ввели 9" in texts.to_html(refusal_text(refusal), RU)
-    assert "You entered 9" in texts.to_html(refusal_text(refusal), EN)
+    assert "Здесь их 9" in texts.to_html(refusal_text(refusal), RU)
+    assert "This has 9" in texts.to_html(refusal_text(refusal), EN)
 
 
 @pytest.mark.parametrize(

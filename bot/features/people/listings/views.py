@@ -111,13 +111,14 @@ def people_blocks(
     return [Heading(Text("organisation-people"), link=link), Table(people, to_row)]
 
 
-def describe_people(people: Sequence[Listing], *, is_insider: bool) -> list[Value]:
+def describe_people(people: Sequence[Listing], today: date, *, is_insider: bool) -> list[Value]:
     """Return a line for each person whom the reader may see; with contacts only for insiders."""
     described: list[Value] = []
     for listing in people:
         name = ", ".join(filter(None, [listing.name, listing.position]))
         if is_insider:
-            described.append(joined(name, describe_phone(listing), listing.email))
+            power = describe_power(listing.power, today) if listing.power else None
+            described.append(joined(name, describe_phone(listing), listing.email, power))
         elif listing.is_main and listing.name:
             described.append(name)
     return described

@@ -125,7 +125,7 @@ def show_organisation(request: Request, organisation: Organisation) -> Screen:
         buttons += [change_status, merge_button.as_rare()]
 
     bodies = _describe_bodies(request, organisation)
-    names = listing_views.describe_people(people, is_insider=is_insider)
+    names = listing_views.describe_people(people, request.today, is_insider=is_insider)
     blocks: list[Block] = [ChatOnly(views.background(organisation, bodies, names))]
     people_blocks = _people_blocks(request, organisation, people)
     if people:

@@ -202,12 +202,9 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
         Table(plan.completed, _organisation_row, caption=Text("import-completed")),
         Table(new_with_notes_first, _organisation_row, caption=Text("import-new")),
     ]
-    return screen(
-        *blocks,
-        buttons=buttons,
-        source=callbacks.ShowImport(pending.id),
-        text_input=_more_lines(pending),
-    )
+    source = callbacks.ShowImport(pending.id)
+    preview = screen(*blocks, buttons=buttons, source=source, text_input=_more_lines(pending))
+    return replace(preview, may_scroll=True)
 
 
 def _list_skipped(pending: Import, parsed: ParsedList, plan: Plan) -> list[tuple[int, Note]]:

@@ -44,9 +44,10 @@ async def test_a_newcomer_can_read_an_open_ballot_but_is_not_on_its_roll(cluster
     notice = await accept(cluster)
 
     assert meeting.title in notice
-    assert ru("newcomer-not-on-roll") in notice
+    assert ru("newcomer-missed-ballots", count=1) in notice
     assert ru("application-no-news") not in notice
-    assert ballot.question in await cluster.presses(APPLICANT, ballot.question)
+    await cluster.says(APPLICANT, "/menu")
+    assert ballot.question in await cluster.presses(APPLICANT, ru("menu-ballots"), ballot.question)
     assert ru("ballot-choice-for") not in cluster.labels(APPLICANT)
 
 
@@ -62,16 +63,16 @@ async def test_further_ballots_are_only_counted(cluster: World) -> None:
     await submit_application(cluster, NEWCOMER)
     notice = await accept(cluster)
     assert "Утвердить отчёт" not in notice
-    assert ru("newcomer-more-ballots", count=1) in notice
+    assert ru("newcomer-missed-ballots", count=3) in notice
 
 
 async def test_a_newcomer_hears_of_an_open_poll(cluster: World) -> None:
     await send_poll(cluster)
     await submit_application(cluster, NEWCOMER)
     notice = await accept(cluster)
-    assert ru("newcomer-polls", count=1) in notice
+    assert "Где встретимся?" in notice
     assert ru("application-no-news") not in notice
-    await cluster.presses(APPLICANT, "Где встретимся?")
+    await cluster.presses(APPLICANT, "Мои задачи · 1", "Где встретимся?")
     assert "В парке" in cluster.labels(APPLICANT)
 
 

@@ -32,6 +32,7 @@ from tests.support.web_client import WebClient, WebSite
 from tests.support.world import World, make_settings
 
 NAME, EMAIL = "Орлова Вера Павловна", "orlova@lad.example"
+ORGANISATION = "ООО «Почтовое»"
 OTHER_EMAIL = "vera@home.example"
 VERA, NEW_PHONE = users.APPLICANT, users.COLLEAGUE
 SIGNED_OUT = ru("page-send-code")
@@ -66,7 +67,7 @@ async def test_welcome_link_leads_through_consent_and_a_code_to_the_listing(worl
     code = emailed_code(world, EMAIL)
     menu = await world.says(VERA, f"вот код: {code[:4]} {code[4:]}")
     assert f"Почта {EMAIL} подтверждена" in menu
-    assert NAME in menu
+    assert ORGANISATION in menu
     assert ru("menu-ballots") in await world.all_labels(VERA)
     assert ru("newcomer-sign-in") not in await world.all_labels(VERA)
 
@@ -99,13 +100,13 @@ async def test_person_without_a_role_is_first_offered_the_list(world: World) -> 
     assert f"отправленного на {EMAIL}" in await world.says(VERA, EMAIL)
     assert "В коде 8 цифр" in await world.says(VERA, "1234")
     await world.says(VERA, "/menu")
-    assert NAME in await world.says(VERA, mailbox(world, EMAIL)[-1])
+    assert ORGANISATION in await world.says(VERA, mailbox(world, EMAIL)[-1])
 
 
 async def test_who_joined_in_telegram_is_the_same_person_on_the_website(world: World) -> None:
     await join_in_telegram(world)
     vera = await sign_in(world)
-    assert "Коротко о согласии" not in vera.text
+    assert "нужно ваше согласие" not in vera.text
     account = await vera.opens("/account")
     assert NAME in account
     assert f"ID {VERA}" in account
@@ -116,7 +117,7 @@ async def test_who_joined_in_telegram_is_the_same_person_on_the_website(world: W
 async def test_who_signed_in_on_the_website_is_the_same_person_in_telegram(world: World) -> None:
     vera = await sign_in(world)
     await vera.presses(ru("consent-agree"))
-    assert NAME in await join_in_telegram(world)
+    assert ORGANISATION in await join_in_telegram(world)
     assert "теперь это один человек" in mailbox(world, EMAIL)[-1]
     assert f"ID {VERA}" in await vera.opens("/account")
 
@@ -160,7 +161,7 @@ async def test_staff_rights_follow_an_address_to_the_account_that_proves_it(worl
 async def test_unlisted_address_is_added_and_says_what_to_do(world: World) -> None:
     await start_and_consent(world, VERA)
     assert "в списке участников её нет" in await prove_email(world, VERA, OTHER_EMAIL)
-    assert NAME in await prove_email(world, VERA, EMAIL)
+    assert ORGANISATION in await prove_email(world, VERA, EMAIL)
 
 
 async def test_new_telegram_account_replaces_a_lost_one(world: World) -> None:
@@ -168,9 +169,9 @@ async def test_new_telegram_account_replaces_a_lost_one(world: World) -> None:
     thief = WebSite(world).new_client()
     await thief.opens(await website_link(world, VERA))
     await thief.presses(ru("page-login"))
-    assert NAME in await join_in_telegram(world, NEW_PHONE)
+    assert ORGANISATION in await join_in_telegram(world, NEW_PHONE)
     assert "больше нельзя входить" in world.screen(VERA)
-    assert "Коротко о согласии" in await world.says(VERA, "/participants")
+    assert "нужно ваше согласие" in await world.says(VERA, "/participants")
     assert SIGNED_OUT in await thief.opens("/participants")
 
 
@@ -221,7 +222,7 @@ async def test_telegram_can_be_removed_in_its_own_chat(world: World) -> None:
         ru("account-remove-yes"),
     )
     assert "больше нельзя входить" in world.screen(VERA)
-    assert "Коротко о согласии" in await world.says(VERA, "/menu")
+    assert "нужно ваше согласие" in await world.says(VERA, "/menu")
     assert NAME in await (await sign_in(world)).opens("/account")
 
 
@@ -229,7 +230,7 @@ async def test_own_name_can_be_corrected(world: World) -> None:
     await join_in_telegram(world)
     await world.presses(VERA, ru("menu-preferences"), ru("menu-account"), ru("account-edit-name"))
     await world.says(VERA, "Орлова-Ким Вера")
-    assert "Орлова-Ким Вера" in await world.says(VERA, "/menu")
+    assert "Орлова-Ким Вера" in await world.says(VERA, "/organisation")
 
 
 async def test_name_is_asked_for_only_once_others_can_see_the_person(world: World) -> None:
@@ -254,7 +255,7 @@ async def test_code_is_sent_when_the_mail_server_is_back(
         assert await request_code(world, VERA, EMAIL) == ""
     world.clock.tick(minutes=2)
     await world.settle()
-    assert NAME in await world.says(VERA, emailed_code(world, EMAIL))
+    assert ORGANISATION in await world.says(VERA, emailed_code(world, EMAIL))
 
 
 async def test_chat_link_opens_the_website_and_is_told_to_the_email(world: World) -> None:

@@ -60,14 +60,14 @@ async def correct_address(world: World) -> None:
 
 @pytest.mark.essential
 async def test_accepting_gives_the_vote_at_once(cluster: World) -> None:
-    assert "Заявка № 1: ООО «Обь-Имплант»" in await submit_application(cluster, MAKER)
+    assert "ООО «Обь-Имплант» · заявка № 1" in await submit_application(cluster, MAKER)
     card = cluster.screen(ORGANISER)
     assert MAKER.inn in card
     assert "+7 383 000-00-02" in card
     assert cluster.screen(SECOND_ORGANISER) == card
     assert "ООО «Обь-Имплант» хочет вступить" in await cluster.says(ORGANISER, "/desk")
 
-    assert ru("application-status-accepted") in await cluster.presses(
+    assert ru("application-toast") in await cluster.presses(
         ORGANISER, "хочет вступить", ru("application-accept")
     )
 
@@ -77,10 +77,12 @@ async def test_accepting_gives_the_vote_at_once(cluster: World) -> None:
     ]
     assert await cluster.rows(LISTINGS) == [("Борис Заречный", "main")], "not the Telegram name"
     assert "с правом голоса" in cluster.screen(APPLICANT)
-    assert MAKER.inn in await cluster.presses(APPLICANT, ru("application-organisation"))
+    assert ru("label-organisation_offers") in await cluster.presses(
+        APPLICANT, ru("application-describe")
+    )
     assert "хочет вступить" not in await cluster.says(ORGANISER, "/desk")
     await let_cards_update(cluster)
-    assert ru("application-status-accepted") in cluster.screen(SECOND_ORGANISER)
+    assert ru("application-toast") in cluster.screen(SECOND_ORGANISER)
     assert ru("application-accept") not in cluster.labels(SECOND_ORGANISER)
 
 
@@ -203,7 +205,7 @@ async def test_refused_application_is_corrected_and_sent_again(cluster: World) -
     assert MAKER.inn in await cluster.presses(APPLICANT, ru("application-edit"))
     await cluster.presses(APPLICANT, ru("label-applicant_address"))
     await cluster.says(APPLICANT, "г. Бердск, ул. Новая, 5")
-    assert "Заявка № 2" in await cluster.presses(APPLICANT, ru("form-send-application"))
+    assert "заявка № 2" in await cluster.presses(APPLICANT, ru("form-send-application"))
     await cluster.presses(ORGANISER, ru("application-accept"))
     assert await cluster.rows("SELECT address FROM organisations") == [("г. Бердск, ул. Новая, 5",)]
 
@@ -221,9 +223,7 @@ async def test_correction_updates_the_one_message_and_outdates_its_buttons(clust
     await press(cluster, ORGANISER, accept)
     assert "Заявитель исправил заявку" in cluster.alert(ORGANISER)
     assert await cluster.rows(ORGANISATIONS) == []
-    assert ru("application-status-accepted") in await cluster.presses(
-        ORGANISER, ru("application-accept")
-    )
+    assert ru("application-toast") in await cluster.presses(ORGANISER, ru("application-accept"))
 
 
 async def test_refusal_begun_before_a_correction_is_not_applied(cluster: World) -> None:
@@ -307,7 +307,7 @@ async def test_fourth_application_of_a_day_stays_a_draft(cluster: World) -> None
             APPLICANT, ru("application-open"), ru("application-withdraw"), ru("application-edit")
         )
         shown = await cluster.presses(APPLICANT, ru("form-send-application"))
-    assert "Проверьте ответы" in shown
+    assert ru("application-review") in shown
     assert "Суточный предел" in cluster.alert(APPLICANT)
     cluster.clock.tick(days=1, minutes=1)
     assert "№ 4" in await cluster.presses(APPLICANT, ru("form-send-application"))
@@ -361,8 +361,8 @@ async def test_journal_records_the_decision_without_personal_data(cluster: World
 
 async def test_markup_in_a_name_is_escaped_everywhere(cluster: World) -> None:
     name = '<b>ООО</b> & "Рога"'
-    assert f"Название: {name}" in await fill_application(cluster, organisation=name, name=name)
-    assert f"Заявка № 1: {name}" in await cluster.presses(APPLICANT, ru("form-send-application"))
+    assert name in await fill_application(cluster, organisation=name, name=name)
+    assert f"{name} · заявка № 1" in await cluster.presses(APPLICANT, ru("form-send-application"))
     assert f"{name} хочет вступить" in cluster.screen(ORGANISER)
     await cluster.presses(ORGANISER, ru("application-write"))
     await cluster.says(ORGANISER, name)
@@ -370,4 +370,4 @@ async def test_markup_in_a_name_is_escaped_everywhere(cluster: World) -> None:
     assert name in cluster.screen(APPLICANT)
     await cluster.says(ORGANISER, "/participants")
     await cluster.presses(ORGANISER, ru("menu-applications"), name, ru("application-accept"))
-    assert f"Вы представляете организацию {name}" in cluster.screen(APPLICANT)
+    assert f"{name} — участник" in cluster.screen(APPLICANT)

@@ -134,23 +134,24 @@ async def test_column_is_added_in_four_actions_on_a_page_but_not_twice(cluster: 
 @pytest.mark.parametrize(
     ("typed", "value"), [("1 250,5", "1250.5"), ("12500000", "12500000"), ("0", "0"), ("-", None)]
 )
-async def test_cell_is_changed_in_two_actions_from_the_card_in_the_chat(
+async def test_cell_is_changed_from_the_card_in_the_chat(
     cluster: World, typed: str, value: str | None
 ) -> None:
     await cluster.execute(f"DELETE FROM register_cells WHERE organisation_id <> {IMPLANT}")
     await press(cluster, ORGANISER, ShowOrganisation(IMPLANT))
     await cluster.presses(ORGANISER, ru("column-values"), "Взнос")
-    assert ru("column-for-staff") in await cluster.says(ORGANISER, typed)
+    assert ru("column-which-value") in await cluster.says(ORGANISER, typed)
     assert await stored(cluster, FEE, IMPLANT) == value
 
     await cluster.says(ORGANISER, "777")  # the question is over
     assert await stored(cluster, FEE, IMPLANT) == value
 
 
-async def test_chat_numbers_values_whose_cut_names_would_be_alike(cluster: World) -> None:
-    await add_column(cluster, "Соглашение о ЭДО")
-    assert "5. Соглашение о ЭДО" in await press(cluster, ORGANISER, ShowOrganisation(IMPLANT))
-    await cluster.presses(ORGANISER, ru("column-values"), "5")
+async def test_chat_lists_the_columns_by_their_whole_names(cluster: World) -> None:
+    name = "Соглашение об электронном документообороте с центром развития"
+    await add_column(cluster, name)
+    await cluster.says(ORGANISER, "/participants")
+    await cluster.presses(ORGANISER, ru("column-list"), name, participant(2).short_name)
     await cluster.says(ORGANISER, "7")
     assert await stored(cluster, 5, IMPLANT) == "7"
 
@@ -205,8 +206,8 @@ async def test_yes_no_column_has_a_figure_and_a_filter_after_three_numbers(world
     values[CellKey(4, IMPLANT)] = False
     await as_organiser(world, lambda request: services.set_values(request, values))
 
-    assert "Соглашение: 0 из 2" in await world.says(ORGANISER, "/participants")
     page = await open_page(world)
+    assert "Соглашение 0 из 2" in " ".join(page.text.split())
     await page.presses(f"{ru('column-chip-no', name='Соглашение')} · 1")
     assert list_row_ids(page) == [IMPLANT]
 
@@ -275,10 +276,10 @@ async def test_filled_column_keeps_its_kind_and_its_numbers(cluster: World) -> N
 
 async def test_history_names_the_organisation_and_year_and_can_be_erased(cluster: World) -> None:
     await press(cluster, ORGANISER, EditCell(REVENUE, IMPLANT, 2024, Origin.COLUMN, value="7"))
-    change = "Было: 1 250,5\nСтало: 7"
+    change = "Было: 1 250,5 · Стало: 7"
     shown = await press(cluster, ORGANISER, ShowHistory(REVENUE, COLUMN))
-    assert f"{participant(2).short_name} · {ru('column-year', year='2024')}\n{change}" in shown
-    assert f"Выручка, 2024\n{change}" in await press(cluster, ORGANISER, ShowValueHistory(IMPLANT))
+    assert f"{participant(2).short_name} · {ru('column-year', year='2024')} · {change}" in shown
+    assert f"Выручка, 2024 · {change}" in await press(cluster, ORGANISER, ShowValueHistory(IMPLANT))
     assert "Было" not in await press(cluster, ORGANISER, ShowHistory(IMPLANT, "organisation"))
 
     await press(cluster, ORGANISER, ShowHistory(REVENUE, COLUMN))

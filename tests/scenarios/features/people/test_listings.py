@@ -85,9 +85,7 @@ async def edit(
 
 
 async def invite(world: World, organisation: str, name: str, *, person: int = ORGANISER) -> str:
-    text = await open_organisation(
-        world, organisation, name, ru("invitation-button"), person=person
-    )
+    text = await open_person(world, organisation, name, ru("invitation-button"), person=person)
     return re.findall(r"start=([\w-]+)", text)[0]
 
 
@@ -114,7 +112,7 @@ async def test_one_message_lists_a_person_who_then_gets_the_next_notice(
     cluster: EmailWorld, text: str
 ) -> None:
     card = await add_person(cluster, LAD, text)
-    for line in ("Ильич\nПредставитель", "Главный инженер", "kim@example.org", "+7 913 123-45-67"):
+    for line in ("\nПредставитель\n", "Главный инженер", "kim@example.org", "+7 913 123-45-67"):
         assert line in card
     assert (await list_people(cluster, LAD))[-1] == (
         "Ким Олег Ильич",
@@ -133,13 +131,13 @@ async def test_a_person_needs_a_name_or_an_address(cluster: EmailWorld) -> None:
 
 
 @pytest.mark.essential
-async def test_a_director_is_replaced_in_five_actions(cluster: EmailWorld) -> None:
+async def test_a_director_is_replaced_in_six_actions(cluster: EmailWorld) -> None:
     await open_organisation(cluster, IMPLANT.short_name)
     chat = CountedChat(cluster, ORGANISER)
-    await chat.presses(IMPLANT.name, ru("listing-replace"))
+    await chat.presses(ru("organisation-people-button"), IMPLANT.name, ru("listing-replace"))
     await chat.says("Ким Олег", "kim@example.org")
     await chat.presses(ru("form-send-replacement"))
-    assert chat.actions <= 5
+    assert chat.actions <= 6
     assert await list_people(cluster, "Имплант") == [("Ким Олег", "main", "kim@example.org")]
     assert "Вы больше не в списке" in cluster.screen(ANNA)
     assert LAD not in await cluster.says(ANNA, "/participants")
@@ -416,7 +414,7 @@ async def test_merging_people_moves_listings_but_no_address_or_staff_rights(
     assert await list_people(cluster, LAD) == [(IMPLANT.name, "main", None)]
     other = await ChatClient.connect(cluster, SECOND_ORGANISER)
     await other.send(callbacks.MergePeople(3, 3))
-    await other.send(other.buttons[0])
+    await cluster.presses(SECOND_ORGANISER, ru("merge-yes"))
     assert await list_people(cluster, "Имплант") == [(IMPLANT.name, "main", None)]
     assert "Вы больше не в списке" in cluster.screen(ORGANISER)
     await open_organisation(cluster, LAD, person=ANNA)

@@ -61,13 +61,23 @@ async def test_a_name_is_enough_to_add_a_voting_organisation(world: World) -> No
     assert "никто не указан" in card
 
 
+async def test_a_name_pasted_in_two_languages_is_not_glued_together(cluster: World) -> None:
+    full_name = "Общество с ограниченной ответственностью «Лад»"
+    await open_organisation(cluster, ru("organisation-new"))
+    await cluster.says(ORGANISER, f"{full_name}\nCompany Name Lad LLC")
+    await cluster.presses(ORGANISER, ru("form-send-organisation"))
+    assert ("ООО «Лад»", full_name) in await cluster.rows(
+        "SELECT short_name, full_name FROM organisations"
+    )
+
+
 async def test_pasted_details_fill_the_form(cluster: World) -> None:
     firm = participant(4)
     await open_organisation(cluster, ru("organisation-new"))
     await cluster.says(ORGANISER, f"{firm.short_name}\nИНН {firm.inn}\nОГРН {firm.ogrn}")
     card = await cluster.presses(ORGANISER, ru("form-send-organisation"))
-    assert f"ИНН: {firm.inn}" in card
-    assert f"ОГРН: {firm.ogrn}" in card
+    assert f"ИНН {firm.inn}" in card
+    assert f"ОГРН {firm.ogrn}" in card
 
 
 @pytest.mark.parametrize(
@@ -135,7 +145,7 @@ async def test_members_edit_the_profile_but_not_names_or_numbers(cluster: World)
 async def test_others_see_only_the_main_representatives_name(cluster: World) -> None:
     await add_colleague(cluster, IMPLANT)
     card = await open_organisation(cluster, IMPLANT.short_name, person=BORIS)
-    assert f"Представитель\n• {IMPLANT.name}" in card
+    assert f"{IMPLANT.name}, {IMPLANT.position}" in card
     assert "Напарник" not in card
     assert "+7" not in card
     assert ru("record-edit") not in await cluster.all_labels(BORIS)
@@ -225,7 +235,7 @@ async def test_a_wrong_row_is_deleted_in_three_actions(cluster: World) -> None:
     chat = CountedChat(cluster, ORGANISER)
     directory = await chat.presses(ru("more-button"), ru("record-delete"), ru("record-delete-yes"))
     assert chat.actions <= 3
-    assert "В реестре: 2 организации" in directory
+    assert "В кластере 2 организации" in directory
     assert "Итого" not in directory
     assert (
         await cluster.rows("SELECT person_id FROM current_listings WHERE email IS NOT NULL") == []
@@ -243,7 +253,7 @@ async def test_a_notice_alone_does_not_keep_a_wrong_row(cluster: World) -> None:
 async def test_an_organisation_on_a_roll_cannot_be_deleted(cluster: World) -> None:
     staff = await ChatClient.connect(cluster, ORGANISER)
     await staff.send(RemoveRecord(1, "organisation"))
-    [agree, *_] = staff.buttons
+    [*_, agree] = staff.buttons
     await open_remote_ballot(cluster)
     assert "Удалить уже нельзя" in await staff.send(agree)
     await open_organisation(cluster, IMPLANT.short_name)
@@ -297,7 +307,7 @@ async def test_a_merge_moves_details_links_and_projects(cluster: World) -> None:
     await create_project(cluster, ANNA, "Новый эндопротез")
     await open_organisation(cluster, IMPLANT.short_name, ru("merge-button"), DUPLICATE)
     card = await cluster.presses(ORGANISER, ru("merge-yes"))
-    assert f"ИНН: {IMPLANT.inn}" in card
+    assert f"ИНН {IMPLANT.inn}" in card
     links = await cluster.rows("SELECT supplier_id, customer_id FROM links WHERE state <> 'ended'")
     assert links == [(3, 2)]
     await open_projects(cluster, ANNA)

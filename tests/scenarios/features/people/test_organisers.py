@@ -79,7 +79,7 @@ async def test_handing_over_by_email_takes_four_actions_without_waiting(lone: Wo
     await lone.says(OLGA, "/organisers")
     await lone.presses(OLGA, ru("staff-add-by-email"))
     await lone.says(OLGA, "Вера Полевая Vera@Ministry.example")
-    assert ru("staff-step-down") in lone.labels(OLGA)
+    assert ru("staff-step-down") in lone.labels(OLGA)[0]
     assert f"Вера Полевая, {VERA}" in await lone.presses(OLGA, ru("staff-step-down"))
     assert "Вы больше не организатор" in await lone.presses(OLGA, ru("staff-step-down-yes"))
 

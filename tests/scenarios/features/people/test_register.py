@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from bot.features.people.callbacks import ShowPeople
 from bot.features.people.models import OrganisationStatus
 from tests.support.labels import ru
 from tests.support.steps.inbox import search_in_chat
@@ -43,8 +44,8 @@ async def cluster(world: World) -> World:
 @pytest.mark.essential
 async def test_only_staff_learn_who_has_not_joined_and_who_has_left(cluster: World) -> None:
     register = await cluster.says(ORGANISER, "/participants")
-    assert "В реестре: 3 организации · 2 с правом голоса и 1 наблюдатель" in register
-    assert "Подключились: 2 из 3" in register
+    assert "В кластере 3 организации\n2 с правом голоса и 1 наблюдатель" in register
+    assert "Не подключились · 1" in await cluster.all_labels(ORGANISER)
     not_joined = await cluster.presses(ORGANISER, ru("directory-filter-not-joined"))
     assert ABSENT in not_joined
     assert IMPLANT.short_name not in not_joined
@@ -104,3 +105,27 @@ async def test_names_are_sorted_without_their_legal_form_and_numbers_by_value(wo
     browser = await telegram_user_browser(world, ORGANISER)
     register = " ".join((await browser.opens("/participants")).split())
     assert sorted(names, key=register.index) == names
+
+
+async def test_a_roll_sorts_numbers_by_value(world: World) -> None:
+    names = [f"ООО «Завод № {number}»" for number in (12, 108, 120)]
+    await register_organisers(world)
+    for name in reversed(names):
+        await list_by_email(world, "Ким Олег", None, organisation=name)
+    ballot = await open_remote_ballot(world)
+    roll = await world.app.database.read(lambda store: store.votes.list_roll(ballot.id))
+    assert [entry.name for entry in roll] == names
+
+
+@pytest.mark.parametrize("words", ["обь-имплант", IMPLANT.inn, "пятиосевая обработка"])
+async def test_words_typed_under_the_register_find_a_partner(cluster: World, words: str) -> None:
+    await cluster.says(BORIS, "/participants", words)
+    assert cluster.labels(BORIS) == [IMPLANT.short_name, ru("form-back")]
+    assert FORMER not in await cluster.says(BORIS, "АО Луч")
+
+
+async def test_only_insiders_get_the_list_of_people(cluster: World) -> None:
+    await add_colleague(cluster, IMPLANT)
+    await cluster.all_trigger(dict.fromkeys([ANNA, BORIS], ShowPeople(1)))
+    assert "Напарник" in cluster.screen(ANNA)
+    assert "Напарник" not in cluster.screen(BORIS)

@@ -24,6 +24,7 @@ from tests.support.steps.people import (
     register_organisers,
 )
 from tests.support.steps.spreadsheets import (
+    HEADER_ROW,
     import_list,
     make_xlsx,
     participants_xlsx,
@@ -156,7 +157,7 @@ async def test_second_list_only_completes(cluster: World) -> None:
         "Лад — Ким Ян, a@lad.ru\nЛуч — Ли Ян, li@luch.ru",
     )
     assert "Почта: остаётся «anna@ob.ru», а не «new@ob.ru»" in preview
-    assert "Список загружен\n\nДополнено карточек: 3" in await cluster.presses(
+    assert "Список загружен\nДополнено карточек: 3" in await cluster.presses(
         ORGANISER, ru("import-confirm")
     )
     assert await cluster.rows(PEOPLE) == [
@@ -344,3 +345,8 @@ async def test_the_preview_opens_with_the_columns_and_explains_the_rest(cluster:
     assert ru("legal-form-authority") in preview
     for name in ("АО «Луч»", "АО «Обь»"):
         assert ru("import-note-hidden", cell=name) in preview
+
+
+async def test_the_reading_of_every_column_is_in_view(cluster: World) -> None:
+    await upload_spreadsheet(cluster, participants_xlsx(*range(2, 10)))
+    assert cluster.unfolded(ORGANISER).count(" → ") == len(HEADER_ROW)

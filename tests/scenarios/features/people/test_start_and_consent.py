@@ -59,11 +59,11 @@ async def test_consent_is_saved_with_version_hash_and_time(world: World) -> None
 async def test_language_defaults_to_telegrams_and_can_be_switched(
     world: World,
 ) -> None:
-    assert "finds partners" in await world.starts(users.FOREIGNER)
+    assert "find partners" in await world.starts(users.FOREIGNER)
     assert "находит партнёров" in await world.presses(users.FOREIGNER, en("language-ru"))
     assert "Consent to" in await world.presses(users.FOREIGNER, ru("language-en"))
     menu = await world.presses(users.FOREIGNER, en("consent-agree"))
-    assert "no organisation yet" in menu
+    assert "Is your organisation in the cluster?" in menu
     assert en("newcomer-apply") in world.labels(users.FOREIGNER)
 
 
@@ -113,7 +113,9 @@ async def test_repeated_consent_creates_one_person(world: World) -> None:
 async def test_the_language_can_be_changed_at_any_time(world: World) -> None:
     await start_and_consent(world, users.STRANGER)
     await world.says(users.STRANGER, "/language")
-    assert "no organisation yet" in await world.presses(users.STRANGER, ru("language-en"))
+    assert "Is your organisation in the cluster?" in await world.presses(
+        users.STRANGER, ru("language-en")
+    )
     assert "How it works" in await world.says(users.STRANGER, "/help")
 
 
@@ -121,5 +123,7 @@ async def test_language_choice_survives_a_restart(world: World) -> None:
     await world.starts(users.STRANGER)
     await world.presses(users.STRANGER, ru("language-en"))
     restarted = await world.restart()
-    assert "no organisation yet" in await restarted.presses(users.STRANGER, en("consent-agree"))
+    assert "Is your organisation in the cluster?" in await restarted.presses(
+        users.STRANGER, en("consent-agree")
+    )
     await restarted.app.close()

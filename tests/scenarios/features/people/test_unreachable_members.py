@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 from bot.framework.records.callbacks import ShowCallList
 from bot.framework.records.models import Subject
 from tests.support import users
@@ -20,7 +22,8 @@ async def test_organisers_see_whom_to_phone_about_a_meeting_and_a_ballot(world: 
     await call_meeting(world)
     vote = await send_vote(world)
     for record in (Subject("meeting", 1), vote):
-        first_row = (await press(world, users.ORGANISER, ShowCallList.of(record))).split("• ")[1]
+        call_list = await press(world, users.ORGANISER, ShowCallList.of(record))
+        first_row = re.split(r"\n(?:•|\d\.) ", call_list)[1]
         assert CERAMICS in first_row
         assert "+7 " in first_row
         assert "+7 " not in await press(world, VOTER_BASE + 2, ShowCallList.of(record))

@@ -6,7 +6,12 @@ from decimal import Decimal
 
 import pytest
 
-from bot.features.people.callbacks import GiveFigures, ShowFigureRequest, ShowOrganisation
+from bot.features.people.callbacks import (
+    GiveFigures,
+    ShowFigureAnswers,
+    ShowFigureRequest,
+    ShowOrganisation,
+)
 from bot.features.people.columns.models import CellKey, ColumnKind
 from bot.features.people.columns.services import set_values
 from bot.framework.records.callbacks import ShowCallList
@@ -156,7 +161,7 @@ async def test_somebody_with_two_organisations_answers_for_each(cluster: World):
     await cluster.says(FIRST, "5", "6")
 
     card = await cluster.presses(FIRST, SEND)
-    assert f"{ru('figures-awaited')}\n{PARTICIPANTS[0].short_name}" in card
+    assert f"{PARTICIPANTS[0].short_name}\n{ru('figures-awaited')}" in card
     assert await read_values(cluster, 1) == {}
     assert await read_values(cluster, 2) == {REVENUE: "5", EMPLOYEES: "6"}
 
@@ -164,7 +169,7 @@ async def test_somebody_with_two_organisations_answers_for_each(cluster: World):
 async def test_staff_enter_a_phoned_answer_and_take_it_back(cluster: World):
     await ask_for_figures(cluster, REVENUE, organisations=PARTICIPANTS[0].short_name)
     await press(cluster, ORGANISER, ShowCallList(1, "figure_request"))
-    await cluster.presses(ORGANISER, ru("figures-enter"))
+    await cluster.presses(ORGANISER, PARTICIPANTS[0].short_name)
     await cluster.says(ORGANISER, "777")
 
     assert ru("call-list-entered") in await cluster.presses(ORGANISER, ru("figures-enter"))
@@ -173,7 +178,7 @@ async def test_staff_enter_a_phoned_answer_and_take_it_back(cluster: World):
     assert await read_cells(cluster, 1) == {REVENUE: ("777", "total_only")}
 
     labels = (ru("figures-correct-entry"), REVENUE, ru("form-remove"), ru("figures-enter"))
-    assert ru("call-list-silent") in await cluster.presses(ORGANISER, *labels)
+    assert ru("call-list-how-to-enter") in await cluster.presses(ORGANISER, *labels)
     assert "Организаторы отменили ответ" in cluster.screen(FIRST)
 
 
@@ -228,13 +233,13 @@ async def test_staff_correct_an_own_answer_by_telephone_and_that_is_told(cluster
     await ask_for_figures(cluster)
     await give_figures(cluster, FIRST, "5", "6")
     await press(cluster, ORGANISER, ShowFigureRequest(1))
-    await cluster.presses(ORGANISER, PARTICIPANTS[0].short_name, REVENUE)
+    await cluster.presses(ORGANISER, ru("figures-answers"), PARTICIPANTS[0].short_name, REVENUE)
     await cluster.says(ORGANISER, "55")
     await cluster.presses(ORGANISER, ru("figures-enter"))
 
     assert await read_values(cluster) == {REVENUE: "55", EMPLOYEES: "6"}
     assert "Организаторы внесли ответ" in cluster.screen(FIRST)
-    assert ru("figures-entered") in await press(cluster, ORGANISER, ShowFigureRequest(1))
+    assert ru("figures-entered") in await press(cluster, ORGANISER, ShowFigureAnswers(1))
 
 
 async def test_the_form_says_what_to_do_about_two_numbers_or_a_no(cluster: World):

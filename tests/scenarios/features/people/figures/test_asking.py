@@ -123,19 +123,22 @@ async def test_a_second_request_for_the_same_cells_is_warned_of(cluster: World):
 async def test_the_silent_are_reminded_twice_then_called_and_may_still_answer(cluster: World):
     await ask_for_figures(cluster)
     await give_figures(cluster, FIRST, "1 250,5", "40")
+    once_answered = cluster.messages(FIRST)
     for _ in range(17):
         cluster.clock.tick(days=1)
         await cluster.settle()
 
-    assert count_messages(cluster, SECOND, "Напоминание") == 2
-    assert ru("figures-promise-total") in cluster.screen(SECOND)
-    assert count_messages(cluster, FIRST, "Напоминание") == 0
+    assert count_messages(cluster, SECOND) == 3, "the notice and two reminders"
+    assert ru("figures-promise-total") in cluster.unfolded(SECOND)
+    assert cluster.messages(FIRST) == once_answered
     assert "Не ответили 2 организации" in await cluster.says(ORGANISER, "/desk")
     await give_figures(cluster, SECOND, "0,25", "не знаю")
     card = (await press(cluster, ORGANISER, CARD)).replace("\N{NO-BREAK SPACE}", " ")
     assert "1 250,75 млн руб. · По данным 2 из 3 организаций" in card
     assert "Численность: 40 · По данным 1 из 3 организаций" in card
-    assert f"Человек {FIRST} · 1 250,5 · 40" in card
+    assert f"Человек {FIRST} · 1 250,5 · 40" in await cluster.presses(
+        ORGANISER, ru("figures-answers")
+    )
 
 
 async def test_a_running_request_follows_those_who_join_leave_and_merge(cluster: World):
@@ -152,7 +155,7 @@ async def test_a_running_request_follows_those_who_join_leave_and_merge(cluster:
     await cluster.settle()
 
     assert count_messages(cluster, VOTER_BASE + 5) == 1
-    assert "Ответили: 1 из 2" in await press(cluster, ORGANISER, CARD)
+    assert "Ответили 1 из 2" in await press(cluster, ORGANISER, CARD)
     assert ru("figures-received") in await press(cluster, SECOND, CARD)
 
 
@@ -207,6 +210,6 @@ async def test_a_new_column_is_told_with_its_promise(cluster: World):
     await toggle_columns(cluster, REVENUE)
     cluster.clock.tick(minutes=11)
     await cluster.settle()
-    assert ru("figures-promise-total") in cluster.screen(FIRST)
-    assert cluster.labels(FIRST) == [ru("figures-answer"), ru("record-open")]
+    assert ru("figures-promise-total") in cluster.unfolded(FIRST)
+    assert cluster.labels(FIRST) == [ru("figures-answer")]
     assert ru("figures-asked-again") in cluster.screen(ORGANISER)

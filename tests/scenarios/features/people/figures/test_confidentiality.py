@@ -173,8 +173,10 @@ async def test_figures_in_a_message_to_staff_reach_no_email(tmp_path: Path, *, i
 async def test_a_contact_gets_the_notice_but_cannot_answer(cluster: World):
     await add_colleague(cluster, PARTICIPANTS[0], role=ListingRole.CONTACT)
     await ask_for_figures(cluster)
-    assert cluster.labels(COLLEAGUE) == [ru("record-open")]
-    assert ru("figures-for-representatives") in await cluster.presses(COLLEAGUE, ru("record-open"))
+    assert cluster.labels(COLLEAGUE) == []
+    assert ru("figures-for-representatives") in await press(
+        cluster, COLLEAGUE, ShowFigureRequest(1)
+    )
     await press(cluster, COLLEAGUE, GiveFigures(1, 1))
     assert cluster.alert(COLLEAGUE) == ru("acting-for-nobody")
 
