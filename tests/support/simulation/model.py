@@ -831,7 +831,8 @@ class Model:
         meeting = ballot.meeting
         if not self.runs(user, meeting) or seen != self.list_present(ballot):
             return False
-        if ballot.state == "prepared" and ballot.procedure == "open" and mark == "for":
+        may_open = mark in ballot.question.marks if ballot.question.options else mark == "for"
+        if ballot.state == "prepared" and ballot.procedure == "open" and may_open:
             roll = len(self.list_voters(self.list_invited(meeting), ballot.left_out))
             if seen and QUORUMS[self.quorum_of(meeting)](len(seen), roll):
                 self.put_to_vote(user, ballot)

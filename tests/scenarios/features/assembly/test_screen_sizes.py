@@ -4,42 +4,34 @@ from __future__ import annotations
 
 from bot.features.assembly import callbacks
 from bot.framework.callbacks import Callback
+from bot.framework.chat_layout.sizes import MAX_LINES
 from bot.framework.records.callbacks import ShowCallList
-from tests.support.labels import ru
+from bot.framework.rendered import RenderedScreen
+from bot.framework.rendering import Viewport
+from tests.support.button_checks import measure_height
 from tests.support.steps import assembly
 from tests.support.steps.absentee import send_vote
 from tests.support.steps.agenda import list_items
-from tests.support.steps.callbacks import press
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.steps.voting import open_remote_ballot
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
 MEMBER = VOTER_BASE + 1
-BALLOT_OPTIONS = {
-    ru("ballot-choice-for"),
-    ru("ballot-choice-against"),
-    ru("ballot-choice-abstain"),
-    ru("hall-absent"),
-}
 FIVE_QUESTIONS = "\n".join(f"{number}. Утвердить смету № {number}" for number in range(1, 6))
 
 
-async def read_pages(world: World, person: int, callback: Callback) -> list[list[list[str]]]:
-    """Return the rows of labels on every page of a screen, without a ballot's options."""
-    await world.says(person, "/menu")
-    await press(world, person, callback)
-    pages = []
-    while True:
-        keyboard = world.messages(person)[-1]["buttons"]
-        rows = [[button["text"].removeprefix("✓ ") for button in row] for row in keyboard]
-        pages.append([row for row in rows if not BALLOT_OPTIONS.issuperset(row)])
-        if "→" not in world.labels(person):
-            return pages
-        await world.presses(person, "→")
+async def read_pages(world: World, person: int, callback: Callback) -> list[RenderedScreen]:
+    def render(store):
+        request = world.request_of(store, person)
+        screen = request.app.routes[type(callback)].handler(request, callback)
+        count = request.render(screen, request.language, Viewport()).page_count
+        return [request.render(screen, request.language, Viewport(page)) for page in range(count)]
+
+    return await world.app.database.read(render)
 
 
-async def test_main_screens_have_at_most_six_rows_on_every_page(world: World) -> None:
+async def test_main_screens_fit_a_phone_on_every_page(world: World) -> None:
     await add_voters(world, *range(1, 25))
     vote = await send_vote(world, FIVE_QUESTIONS)
     for _ in range(7):
@@ -68,17 +60,14 @@ async def test_main_screens_have_at_most_six_rows_on_every_page(world: World) ->
     ]
 
     too_long = [
-        (callback, rows)
+        (callback, page.html)
         for person, screens in ((MEMBER, for_everybody), (ORGANISER, for_everybody + for_staff))
         for callback in screens
-        for rows in await read_pages(world, person, callback)
-        if len(rows) > 6
+        for page in await read_pages(world, person, callback)
+        if measure_height(page) > MAX_LINES
     ]
 
     assert too_long == []
     picker = await read_pages(world, ORGANISER, callbacks.ShowSeat(meeting.id))
-    assert len({label for rows in picker for [label] in rows[:-1]}) == 24
-    assert [rows[-1] for rows in picker[:2]] == [
-        [ru("form-back"), "→"],
-        ["←", ru("form-back"), "→"],
-    ]
+    labels = [button.label for page in picker for row in page.buttons[:-1] for button in row]
+    assert labels == [str(number) for number in range(1, 25)]
