@@ -6,7 +6,7 @@ from contextlib import suppress
 
 from bot.framework.feature import URGENT, DashboardSection, Task
 from bot.framework.request import Request
-from bot.framework.screen import Icon, Row, Screen, Text
+from bot.framework.screen import Icon, Marker, Row, Screen, Text
 from bot.lib.refusal import Refusal
 
 
@@ -36,4 +36,14 @@ def list_urgent_tasks(request: Request) -> list[Task]:
     text = Text("task-next-step")
     button = section.primary_button
     in_chat = Row(text, [button.label], link=section.source)
-    return [Task(None, text, button, icon=Icon.HOME, is_optional=True, in_chat=in_chat)]
+    return [
+        Task(
+            None,
+            text,
+            button,
+            icon=Icon.HOME,
+            is_optional=True,
+            in_chat=in_chat,
+            marker=Marker.ORGANISATION,
+        )
+    ]

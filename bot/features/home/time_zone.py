@@ -24,7 +24,7 @@ from bot.framework.records.corrections import build_correction
 from bot.framework.records.declaration import RecordType, type_of
 from bot.framework.records.models import Change, Record, Subject
 from bot.framework.request import Notification, Request
-from bot.framework.screen import Block, Heading, Row, Screen, Table, Text
+from bot.framework.screen import Block, Heading, Row, Screen, Table, Text, by_channel
 from bot.lib.refusal import Refusal
 
 MAX_SHOWN_MOVES = 5
@@ -55,9 +55,10 @@ def describe_change(request: Request, zone: ZoneInfo) -> Confirmation | None:
     def to_row(move: _Move) -> Row:
         old = move.old_times[move.first_key]
         new = move.new_times[move.first_key]
+        in_old_zone = Translator(request.app.zone).format_datetime(old, request.language)
         in_new_zone = Translator(zone).format_datetime(new, request.language)
         title = type_of(request, move.record).title(move.record)
-        return Row(title, [Text.of("cluster-zone-was-now", old=old, new=in_new_zone)])
+        return Row(title, [Text.of("cluster-zone-was-now", old=in_old_zone, new=in_new_zone)])
 
     name = places.list_zones(request)[places.option_id(zone.key)]
     blocks: list[Block | None] = [
@@ -162,15 +163,14 @@ def _notify_recipients(
                 "history-was-now",
                 label=Text(label_key(key)),
                 old=Translator(old_zone).format_datetime(old, language),
-                new=times[key],
+                new=Translator(request.app.zone).format_datetime(times[key], language),
             )
             for key, old in move.old_times.items()
         )
         # Its times keep their days on the calendar, so they are not among the changes.
         opening = Text("cluster-zone-changed")
-        message = build_correction(
-            request, record, other_changes, opening=opening, lines=lines + other_lines
-        )
+        lines = (by_channel(chat=opening), *lines, *other_lines)  # only an email has an opening
+        message = build_correction(request, record, other_changes, opening=opening, lines=lines)
         return copies.fit_to_readers(request, record, message)
 
     message_key = request.app.new_ref()

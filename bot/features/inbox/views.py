@@ -159,8 +159,8 @@ def list_row(context: Context, item: InboxItem, link: SubjectLink | None) -> Row
 
 
 def chat_list_row(context: Context, item: InboxItem) -> Row:
-    """Return an item with one short detail. Its card has the organisation and the subject."""
-    detail = joined(sender_name(item), local_day(context, item.written_at))
+    """Return an item with one short detail. Its card has the subject."""
+    detail = joined(sender(item), local_day(context, item.written_at))
     return replace(list_row(context, item, None), details=[detail])
 
 

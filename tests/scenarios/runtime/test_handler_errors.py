@@ -126,7 +126,8 @@ async def test_failed_update_is_not_retried(world: World) -> None:
     world.app.update_receiver._seen_updates.clear()  # as after a restart
     await world.app.update_receiver.accept(update)
     await world.app.update_receiver.shut_down()
-    assert ru("menu-newcomer") in world.screen(APPLICANT), "a repeat shows the current state"
+    menu, _apology = world.messages(APPLICANT)[-2:]
+    assert ru("menu-newcomer") in menu["text"], "a repeat shows the current state"
     assert await world.rows("SELECT COUNT(*) FROM handled_updates WHERE error_code <> ''") == [(1,)]
 
 

@@ -132,9 +132,9 @@ async def test_copying_an_organisers_name_grants_no_access(world: World) -> None
         first, last_name=last, username="secretary", language_code="ru", person_id=666
     )
     await start_and_consent(world, 666)
-    assert "Такой команды нет" not in world.screen(666)
+    assert ru("command-unknown") not in world.screen(666)
     assert "Заявка" not in await world.says(666, "/applications")
-    assert "Такой команды нет" in await world.says(666, "/organisers")
+    assert ru("command-unknown") in await world.says(666, "/organisers")
     before = await snapshot(world)
     forged = [
         ACCEPT,

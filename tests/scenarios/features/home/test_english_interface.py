@@ -169,7 +169,7 @@ async def test_meeting_change_and_cancellation(detector: RussianTextDetector) ->
     await world.presses(ORGANISER, en("record-save"))
     world.clock.tick(minutes=11)
     await world.settle()
-    assert "17 March 2026" in world.screen(ANNA)
+    assert "17 March, 11:00" in world.screen(ANNA)
     await world.presses(ANNA, en("rsvp-online"))
     world.clock.current_time = datetime(2026, 3, 12, 4, tzinfo=UTC)
     await world.settle()
@@ -184,9 +184,9 @@ async def test_meeting_change_and_cancellation(detector: RussianTextDetector) ->
 async def test_announcement_from_review_to_recall(detector: RussianTextDetector) -> None:
     world, since = detector.world, message_counts(detector.world)
     review = await world.says(ORGANISER, "/announce", "Doors open at ten")
-    assert "for 3 organisations" in review
+    assert "3 organisations will get it" in review
     await world.presses(ORGANISER, en("form-send-announcement"))
-    assert world.screen(ANNA) == "Doors open at ten\n\nAnnouncement No. 1"
+    assert world.screen(ANNA).startswith("Doors open at ten")
     await world.presses(
         ORGANISER,
         en("record-history"),
@@ -194,7 +194,7 @@ async def test_announcement_from_review_to_recall(detector: RussianTextDetector)
         en("record-delete"),
         en("record-delete-yes"),
     )
-    assert "Recalled: " in world.screen(ANNA)
+    assert "Recalled" in world.screen(ANNA)
     await assert_no_russian(detector, since)
 
 

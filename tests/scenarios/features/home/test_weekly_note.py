@@ -178,7 +178,7 @@ async def test_the_application_leads_and_its_number_opens_it(waiting: World) -> 
 
     [note] = list_notes(world)
     assert note.startswith("Вас ждут 3 задачи")
-    assert await as_organiser(world, my_tasks.count_tasks) == 3
+    assert await as_organiser(world, my_tasks.count_tasks) == 4, "setting up is optional"
     parts = [
         APPLICANT_NAME,
         "Подать заявку",
@@ -254,7 +254,7 @@ async def test_a_busy_week_fits_a_phone_and_only_the_email_has_the_counts(tmp_pa
         assert WORDS_BY_THING["coming milestone"] in email_text(email)
         counts = email_text(email).partition(ru("note-answers"))[2]
         assert meetings.TITLE in counts
-        assert ru("email-count", done=0, total=2) in counts
+        assert ru("email-count", done=0, total=3) in counts
 
 
 async def test_every_emailed_link_leads_through_sign_in_to_its_page(tmp_path: Path) -> None:

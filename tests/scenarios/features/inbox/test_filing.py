@@ -72,8 +72,10 @@ async def test_later_reply_replaces_their_own_poll_answer(cluster: World) -> Non
     await let_staff_hear(cluster)
     assert "Записано\nВ парке" in await cluster.presses(ORGANISER, "В парке")
     assert await cluster.rows(RESPONSES) == [("poll", 1)]
+    await open_inbox(cluster)
     assert "В парке" in await cluster.presses(
         ORGANISER,
+        "на воздухе",
         ru("record-name-poll"),
         ru("poll-answers"),
     )
@@ -115,7 +117,7 @@ async def test_reply_to_a_ballot_is_no_vote_and_offers_its_button(cluster: World
     await wait(cluster)
     assert "Это не голос" in await reply_to_newest(cluster, ANNA, ru("ballot-choice-for"))
     assert "не учитывается" in await let_staff_hear(cluster)
-    assert cluster.labels(ORGANISER) == [ru("inbox-answer"), ru("inbox-close"), ru("inbox-file-as")]
+    assert cluster.labels(ORGANISER) == [ru("inbox-answer"), ru("inbox-close")]
     assert await cluster.rows("SELECT 1 FROM votes") == []
     await cluster.presses(ANNA, ru("inbox-to-ballot"))
     assert ru("ballot-choice-for") in cluster.labels(ANNA)
@@ -145,9 +147,8 @@ async def test_item_answers_two_requests_and_undoing_takes_both_back(cluster: Wo
     assert sorted(await cluster.rows(RESPONSES)) == [("meeting", 1), ("poll", 1)]
     await cluster.presses(ORGANISER, UNDO)
     assert (await cluster.rows(RESPONSES), await cluster.rows(RSVPS)) == ([], [])
-    assert "Ждём вашего ответа" in cluster.screen(ANNA)
+    assert ru("response-entry-undone") in cluster.screen(ANNA)
     assert {"В парке", ru("rsvp-not_coming")} <= {*cluster.labels(ORGANISER)}
-    await cluster.presses(ANNA, ru("record-open"))
     await search_in_chat(cluster, ANNA, "опросы")
     await cluster.presses(ANNA, "Где встретимся")
     assert "В парке" in cluster.labels(ANNA), "it is not ticked"
@@ -164,7 +165,7 @@ async def test_earlier_own_answer_is_replaced_and_returns_when_that_is_undone(
     await cluster.presses(ORGANISER, UNDO)
     assert await cluster.rows(RSVPS) == [("coming",)]
     assert await cluster.rows(RESPONSES) == [("meeting", 0)]
-    assert "Действует ваш прежний ответ" in cluster.screen(ANNA)
+    assert ru("response-own-restored") in cluster.screen(ANNA)
 
 
 async def test_deleting_an_item_keeps_the_rsvp_that_was_filed(cluster: World) -> None:
@@ -173,7 +174,8 @@ async def test_deleting_an_item_keeps_the_rsvp_that_was_filed(cluster: World) ->
     await send_voice(cluster)
     await cluster.presses(ORGANISER, ru("rsvp-not_coming"))
     filed = await cluster.rows(RSVPS)
-    await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
+    await open_inbox(cluster)
+    await cluster.presses(ORGANISER, "1", ru("record-delete"), ru("record-delete-yes"))
     assert await cluster.rows("SELECT 1 FROM inbox_items") == []
     assert await cluster.rows(RSVPS) == filed != [("coming",)]
 
@@ -203,7 +205,8 @@ async def test_filed_comment_is_never_doubled_and_goes_with_its_item(cluster: Wo
     assert await cluster.rows(RESPONSES) == []
     await cluster.presses(ORGANISER, ru("record-name-comment"), UNDO, ru("record-name-comment"))
     assert len(await cluster.rows("SELECT 1 FROM review_comments")) == 1
-    await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
+    await open_inbox(cluster)
+    await cluster.presses(ORGANISER, "1", ru("record-delete"), ru("record-delete-yes"))
     assert await cluster.rows("SELECT 1 FROM review_comments") == []
     assert await cluster.rows(RESPONSES) == []
     assert (file.name,) not in await cluster.rows("SELECT name FROM files")

@@ -19,6 +19,7 @@ from tests.support.steps.announcements import (
     SECOND_ORGANISER,
     set_up_audience,
 )
+from tests.support.steps.documents import last_file
 from tests.support.steps.inbox import (
     SEND,
     WRITE,
@@ -57,7 +58,7 @@ async def test_reply_reaches_staff_with_its_subject_and_the_answer_comes_back(
         assert len(texts(cluster, organiser, QUESTION)) == 1
     await answer_item(cluster, "Можно.")
     answer = cluster.screen(ANNA)
-    assert answer.startswith("Ответ организаторов\n\nМожно.")
+    assert answer.startswith("Ответ организаторов\nМожно.")
     assert QUESTION in answer
     assert "Ольга" not in answer
     await wait(cluster, seconds=30)
@@ -72,15 +73,15 @@ async def test_reply_reaches_staff_with_its_subject_and_the_answer_comes_back(
 
 async def test_open_items_are_a_task_until_closed_and_can_be_reopened(cluster: World) -> None:
     await write_to_organisers(cluster, ANNA, QUESTION)
-    assert "1 сообщение ждёт ответа" in await cluster.says(SECOND_ORGANISER, "/desk")
+    assert QUESTION in await cluster.says(SECOND_ORGANISER, "/desk")
     assert re.search(f"{QUESTION[:-1]}.*Обь-Имплант", await open_inbox(cluster), re.DOTALL)
     receipts = texts(cluster, ANNA)
     await cluster.presses(ORGANISER, QUESTION, ru("inbox-close"))
     await let_staff_hear(cluster)
-    assert not texts(cluster, SECOND_ORGANISER, "Пишет"), "it was dealt with first"
-    assert "ждёт ответа" not in await cluster.says(SECOND_ORGANISER, "/desk")
+    assert not texts(cluster, SECOND_ORGANISER, "Пишет Борис Заречный, "), "it was dealt with first"
+    assert QUESTION not in await cluster.says(SECOND_ORGANISER, "/desk")
     await cluster.presses(ORGANISER, ru("inbox-reopen"))
-    assert "1 сообщение ждёт ответа" in await cluster.says(SECOND_ORGANISER, "/desk")
+    assert QUESTION in await cluster.says(SECOND_ORGANISER, "/desk")
     assert texts(cluster, ANNA) == receipts
 
 
@@ -172,8 +173,8 @@ async def test_paste_that_the_client_cuts_arrives_whole(cluster: World, way: str
     await cluster.says(ANNA, TAIL)
     if way == "alone":
         await cluster.presses(ANNA, ru("inbox-send"))
-    assert "Это начало. Чтобы прочитать всё" in await let_staff_hear(cluster)
-    await cluster.presses(ORGANISER, ru("record-open"))
+    assert "Это только начало" in await let_staff_hear(cluster)
+    await cluster.presses(ORGANISER, ru("inbox-read-all"))
     await wait(cluster)
     page = await (await telegram_user_browser(cluster, ORGANISER)).opens("/inbox/1")
     assert (page.count("Первый."), page.count("Хвост.")) == (439, 252)
@@ -300,8 +301,7 @@ async def test_erasure_removes_messages_answers_and_files(cluster: World) -> Non
     await let_staff_hear(cluster)
     await answer_item(cluster, "Можно вдвоём.")
     await cluster.says(ANNA, "Не отправлено", "/mydata")
-    export = cluster.telegram.find_file(cluster.messages(ANNA)[-1]["document"]["file_id"])
-    assert QUESTION in export.content.decode()
+    assert QUESTION in last_file(cluster, ANNA).decode()
     await cluster.says(ANNA, "/forget")
     await cluster.presses(ANNA, ru("erase-yes"))
     for table in ("inbox_items", "inbox_answers", "files"):

@@ -94,7 +94,10 @@ async def test_minutes_are_found_by_number_and_year(
 ) -> None:
     results = " ".join((await search_in_chat(cluster, MEMBER, text)).split())
     assert re.findall(r"Протокол № (\d+ от \d+ \w+ \d+)", results) == found
-    assert found[0] in " ".join((await cluster.presses(MEMBER, "Протокол")).split())
+    number, day = found[0].split(" от ")
+    card = await cluster.presses(MEMBER, "Протокол")
+    assert card.startswith(f"Протокол № {number}\n")
+    assert day in card
 
 
 async def test_missing_minutes_are_not_passed_off_as_found(cluster: World) -> None:
@@ -121,11 +124,11 @@ async def test_a_question_about_the_next_meeting_opens_it(cluster: World, text: 
 @pytest.mark.parametrize(
     ("text", "start"),
     [
-        ("Участники", "Участники"),
+        ("Участники", "В кластере 5 организаций"),
         ("документы", "Документы"),
-        ("что мне нужно сделать?", "Ждёт вас"),
+        ("что мне нужно сделать?", "Вас ждёт 1 задача"),
         ("повестка", "Повестка"),
-        ("протоколы", "Решения · Протоколы\n\nЯнварь 2023"),
+        ("протоколы", "Решения · Протоколы\n\n1. Собрание"),
         ("проекты", "Совместные проекты"),
         ("карта кластера", "Карта кластера"),
         ("дорожная карта", "Дорожная карта"),
@@ -181,7 +184,7 @@ async def test_results_are_grouped_by_kind_and_quote_the_passage(cluster: World)
         "Опросы (1)": "На выставку",
         "Объявления (1)": "Заявки на выставку принимаем до среды.",
     }.items():
-        assert passage in results.partition(f"{group}\n• ")[2].partition("\n\n")[0]
+        assert passage in results.partition(f"{group}\n")[2].partition("\n\n")[0]
     assert "Протоколы (9)" in await search_in_chat(cluster, MEMBER, "отчёты комиссий")
 
 
