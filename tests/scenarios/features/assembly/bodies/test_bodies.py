@@ -155,9 +155,9 @@ async def test_body_that_has_met_is_dissolved_and_leaves_the_pickers(cluster: Wo
     await open_body(cluster, "Совет")
     assert await cluster.all_labels(ORGANISER) == [
         ru("body-meetings"),
-        ru("more-button"),
-        ru("form-back"),
+        ru("menu-decisions"),
         ru("record-history"),
+        ru("form-back"),
     ]
     log = await read_log(cluster)
     assert "Совет: орган распущен" in log

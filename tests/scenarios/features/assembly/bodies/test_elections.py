@@ -201,9 +201,10 @@ async def test_edit_of_an_election_puts_the_successor_in_place_of_a_merged_candi
     await as_organiser(cluster, lambda r: r.store.organisations.merge(2, 5, r.now))
     await as_organiser(cluster, lambda r: r.store.organisations.merge(5, successor_id, r.now))
 
-    form = await press(cluster, ORGANISER, EditRecord(1, "ballot"))
-    assert NAMES[successor_id - 1] in form
-    assert "#2" not in form
+    assert "#2" not in await press(cluster, ORGANISER, EditRecord(1, "ballot"))
+    await cluster.presses(ORGANISER, ru("label-ballot_candidates"))
+    assert f"✓ {NAMES[successor_id - 1]}" in str(cluster.labels(ORGANISER))
+    await cluster.presses(ORGANISER, ru("form-complete"))
     ballot = await reword_prepared_ballot(cluster)
     assert len(ballot.options) == len(candidate_ids)
     assert set(ballot.options) == {Option(str(id_), NAMES[id_ - 1]) for id_ in candidate_ids}

@@ -508,6 +508,7 @@ async def test_absentee_vote_that_decided_nothing_is_closed_in_one_press(world: 
     ballot = await steps.add_ballot(world, vote)
     await steps.enter_hands(world, ballot, dict.fromkeys(range(1, voters + 1), "for"))
     await samples.close(world, vote)
+    await world.settle()
 
     assert "оформить протокол" not in await world.says(ORGANISER, "/desk")
     assert "решение не состоялось" in await world.presses(

@@ -300,7 +300,8 @@ async def test_staff_enter_an_answer_but_never_over_an_own_one(cluster: World):
     assert "Организаторы внесли ваш ответ" in cluster.screen(FIRST)
     assert "В зале · внесено организаторами" in await cluster.presses(ORGANISER, ru("form-back"))
 
-    assert "В парке — 1" in await cluster.presses(FIRST, "В парке")
+    await cluster.presses(FIRST, "В парке")
+    assert f"{FIRST_NAME}\nВ парке" in await read_grid(cluster, THIRD)
     [(alert, _)] = await dispatch_callbacks(cluster, ORGANISER, ["pollans:1:1:1:1"])
     assert "уже ответила сама" in alert
     await search_in_chat(cluster, ORGANISER, "опрос")
