@@ -1,0 +1,174 @@
+"""Walks the everyday flows in the demo's chat, and keeps each screen as Telegram has it."""
+
+from __future__ import annotations
+
+from copy import deepcopy
+from datetime import timedelta
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.models import BallotKind, Procedure
+from bot.framework.callbacks import Callback
+from bot.sandbox.demo.cluster import NEWCOMER, ORGANISERS, REPRESENTATIVE_ID_BASE
+from bot.sandbox.demo.content import load_content
+from bot.sandbox.telegram.models import Message
+from tests.support.steps import assembly as steps
+from tests.support.world import World
+
+STAFF = ORGANISERS[0]
+MEMBER = REPRESENTATIVE_ID_BASE + 20
+CHAIR = REPRESENTATIVE_ID_BASE + 1
+
+
+class ChatFlows:
+    def __init__(self, world: World) -> None:
+        self._world = world
+        self._content = load_content(world.language)
+        self._screens: dict[str, Message] = {}
+
+    async def walk(self) -> dict[str, Message]:
+        """Return the screens by name."""
+        await self._open_menus()
+        await self._join()
+        await self._announce_and_ask()
+        await self._reach_a_milestone()
+        await self._vote()
+        await self._call_a_meeting()
+        await self._hold_the_meeting()
+        return self._screens
+
+    def _keep(self, name: str, person: int, position: int = -1) -> None:
+        message_id = self._world.messages(person)[position]["message_id"]
+        self._screens[name] = deepcopy(self._world.telegram.data.messages[message_id])
+
+    async def _say(self, name: str, person: int, *texts: str) -> None:
+        await self._world.says(person, *texts)
+        self._keep(name, person)
+
+    async def _press(self, name: str, person: int, *keys: str) -> None:
+        await self._world.presses_keys(person, *keys)
+        self._keep(name, person)
+
+    async def _press_at(self, name: str, person: int, row: int, column: int = 0) -> None:
+        await self._world.presses(person, self._world.keyboard(person)[row][column])
+        self._keep(name, person)
+
+    async def _from_menu(self, name: str, person: int, *keys: str) -> None:
+        await self._world.says(person, "/menu")
+        await self._press(name, person, *keys)
+
+    async def _open(self, name: str, person: int, callback: Callback) -> None:
+        await self._world.says(person, "/menu")
+        await self._world.all_trigger({person: callback})
+        self._keep(name, person)
+
+    async def _find_last_id(self, rows: str) -> int:
+        [(last_id,)] = await self._world.rows(f"SELECT max(id) FROM {rows}")
+        return last_id
+
+    async def _open_menus(self) -> None:
+        for role, person in (("member", MEMBER), ("organiser", STAFF)):
+            await self._say(f"menu-{role}", person, "/menu")
+            await self._press(f"tasks-{role}", person, "menu-tasks")
+        await self._from_menu("register", MEMBER, "menu-participants")
+        await self._press_at("organisation", MEMBER, 0, 1)
+        await self._say("typed-sentence", MEMBER, "/menu", self._content.group_talk[0])
+        await self._press("typed-sent", MEMBER, "inbox-send")
+
+    async def _join(self) -> None:
+        await self._say("start", NEWCOMER, "/start")
+        await self._press("newcomer", NEWCOMER, "consent-agree")
+        await self._press("apply-1", NEWCOMER, "newcomer-apply")
+        await self._say("apply-1-refused", NEWCOMER, "549900011")
+        await self._say("apply-2", NEWCOMER, "7707083893")
+        await self._say("apply-3", NEWCOMER, self._content.sample_organisation)
+        await self._press("apply-4", NEWCOMER, "cluster-role-core_manufacturer")
+        await self._say("apply-5", NEWCOMER, "Lydia Grove, director")
+        await self._say("apply-review", NEWCOMER, "+7 383 000-00-99")
+        await self._press("apply-edit", NEWCOMER, "form-correct")
+        await self._press("apply-sent", NEWCOMER, "form-complete", "form-send-application")
+        self._keep("application", STAFF)
+        await self._press("application-accepted", STAFF, "application-accept")
+        self._keep("welcome", NEWCOMER)
+
+    async def _announce_and_ask(self) -> None:
+        await self._from_menu("announce-write", STAFF, "shortcut-announce")
+        text = f"{self._content.programme_title}\n{self._content.figures_text}"
+        await self._say("announce-review", STAFF, text)
+        await self._press("announce-card", STAFF, "send-now")
+        self._keep("announcement", MEMBER)
+        await self._open("poll", MEMBER, callbacks.ShowPoll(await self._find_last_id("polls")))
+        await self._press_at("poll-answered", MEMBER, 1)
+        await self._from_menu("poll-write", STAFF, "shortcut-ask")
+        options = "\n".join(self._content.agenda)
+        await self._say("poll-review", STAFF, self._content.meeting_title, options)
+        await self._press("poll-card", STAFF, "form-send-poll")
+        await self._press_at("long-options", MEMBER, 0, 1)
+
+    async def _reach_a_milestone(self) -> None:
+        await self._from_menu("road-map", MEMBER, "menu-roadmap")
+        await self._from_menu("milestone-pick", STAFF, "shortcut-milestone")
+        await self._press_at("milestone-card", STAFF, 0)
+        await self._press("milestone-delete", STAFF, "record-delete")
+        await self._press("milestone-result", STAFF, "confirm-keep", "action-done")
+        await self._press_at("milestone-marked", STAFF, 0)
+        await self._world.presses_keys(STAFF, "action-tell-now")
+        self._keep("milestone-reached", MEMBER)
+
+    async def _vote(self) -> None:
+        ballot_id = await self._find_last_id("ballots WHERE opened_at IS NOT NULL")
+        await self._open("ballot-card", STAFF, callbacks.ShowBallot(ballot_id))
+        await self._press("not-answered", STAFF, "call-list-button")
+        await self._press("reminded", STAFF, "reminder-button")
+        self._keep("ballot-reminder", MEMBER)
+        await self._open("ballot", MEMBER, callbacks.ShowBallot(ballot_id))
+        await self._press("ballot-voted", MEMBER, "guide-option-association")
+        await self._press_at("ballot-compare", MEMBER, -2)
+        await self._from_menu("ballot-write", STAFF, "shortcut-ballot")
+        await self._say("ballot-review", STAFF, self._content.agenda_motion)
+        await self._press_at("motion-card", STAFF, 0)
+        self._keep("motion", MEMBER)
+        await self._press("motion-voted", MEMBER, "ballot-choice-for")
+
+        secret = await steps.add_ballot(
+            self._world,
+            await steps.add_meeting(self._world, is_remote=True),
+            kind=BallotKind.CHOICE,
+            procedure=Procedure.SECRET,
+            options=steps.options(self._content.council, self._content.sample_organisation),
+        )
+        await self._open("secret", MEMBER, callbacks.ShowBallot(secret.id))
+        await self._press_at("secret-confirm", MEMBER, 0)
+        await self._press("secret-receipt", MEMBER, "ballot-confirm")
+        self._keep("secret-cast", MEMBER, -2)
+        closed_id = await self._find_last_id("ballots WHERE closed_at IS NOT NULL")
+        await self._open("ballot-closed", CHAIR, callbacks.ShowBallot(closed_id))
+
+    async def _call_a_meeting(self) -> None:
+        content = self._content
+        day = self._world.clock.now() + timedelta(days=1)
+        await self._from_menu("meeting-title", STAFF, "shortcut-meeting")
+        await self._say("meeting-when", STAFF, content.meeting_title)
+        answers = (f"{day:%d.%m.%Y} 10:00", content.meeting_place, "\n".join(content.agenda))
+        await self._say("meeting-review", STAFF, *answers)
+        await self._press("meeting-card", STAFF, "form-send-meeting")
+        self._keep("invitation", MEMBER)
+        await self._press("invitation-answered", MEMBER, "rsvp-coming")
+        others = [REPRESENTATIVE_ID_BASE + number for number in (*range(1, 8), 10, 13, 14, 15)]
+        await self._world.all_press_keys(others, "rsvp-coming")
+
+    async def _hold_the_meeting(self) -> None:
+        self._world.clock.tick(days=1)
+        await self._world.settle()
+        meeting_id = await self._find_last_id("meetings")
+        await self._open("meeting-day", STAFF, callbacks.ShowMeeting(meeting_id))
+        await self._press_at("check-in", STAFF, 0)
+        await self._press_at("check-in-marked", STAFF, -2)
+        await self._press("agenda-item", STAFF, "item-run")
+        await self._open(
+            "motion-write", STAFF, callbacks.NewMotion(await self._find_last_id("agenda_items"))
+        )
+        await self._say("hands", STAFF, self._content.agenda_motion)
+        await self._world.presses_keys(STAFF, "hall-mark-hands")
+        await self._press_at("hands-marking", STAFF, 0)
+        await self._press_at("hands-result", STAFF, -2)
+        await self._open("signed", CHAIR, callbacks.ShowMinutes(1))

@@ -1,0 +1,52 @@
+"""The everyday screens of the chat, measured in pixels on a phone."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from playwright.async_api import expect
+
+from bot.framework.i18n import Language
+from tests.support.chat_flows import ChatFlows
+from tests.support.demo import open_demo
+from tests.support.sandbox_page import USES_BROWSER_LOOP, Visit
+from tests.support.scripted_bot import IVAN, SandboxHarness
+
+pytestmark = USES_BROWSER_LOOP
+
+MAY_SCROLL = {"signed"}
+"""Resolutions and dissents are never folded."""
+MEASURE_JS = """(message) => ({
+  excess: message.offsetHeight - document.querySelector("#scroll").clientHeight,
+  cut: [...message.querySelectorAll(".key span")]
+    .filter((label) => label.scrollWidth > label.clientWidth)
+    .map((label) => label.textContent),
+})"""
+
+
+@pytest.mark.parametrize("language", Language)
+async def test_each_screen_is_in_view_as_a_whole_with_every_label(
+    language: Language, tmp_path: Path, demo: SandboxHarness, visit: Visit
+) -> None:
+    async with open_demo(tmp_path, language) as world:
+        screens = await ChatFlows(world).walk()
+    demo.telegram.start(IVAN)
+    page = await visit(width=390, height=844)
+
+    misfits = {}
+    for name, message in screens.items():
+        keyboard = {"inline_keyboard": message.inline_keyboard or []}
+        sent = demo.bot.call(
+            "sendMessage",
+            chat_id=IVAN,
+            text=message.text,
+            entities=message.entities,
+            reply_markup=keyboard,
+        )
+        shown = page.locator(f'#messages > li[data-id="{sent["message_id"]}"]')
+        await expect(shown).to_be_visible()
+        size = await shown.evaluate(MEASURE_JS)
+        if size["cut"] or (size["excess"] > 0 and name not in MAY_SCROLL):
+            misfits[name] = size
+    assert misfits == {}
