@@ -337,7 +337,7 @@ def acceptance_notice(organisation: Organisation, news: Sequence[Block], task_co
     standing = Text.of(key, name=organisation.name)
     heading = Heading(Text("application-accepted"), summary=by_channel(elsewhere=standing))
     buttons = [
-        Button(Text("task-heading"), ShowTasks(), count=task_count).as_primary().chat_only(),
+        Button(Text("menu-tasks"), ShowTasks(), count=task_count).as_primary().chat_only(),
         Button(Text("application-describe"), EditRecord.of(organisation)).chat_only(),
         organisation_button(organisation.id).as_primary().not_in_chat(),
         write_button().not_in_chat(),

@@ -247,7 +247,7 @@ def result_screen(plan: Plan, unwelcomed_count: int, task_count: int) -> Screen:
     blocks: list[Block] = [Heading(Text("import-done")), _drop_zeros(figures)]
     if task_count:
         blocks.append(Text.of("import-tasks-left", count=task_count))
-        buttons.append(Button(Text("task-heading"), ShowTasks()))
+        buttons.append(Button(Text("menu-tasks"), ShowTasks()))
     buttons.append(Button(BACK_TO_REGISTER, callbacks.ShowDirectory()).as_back())
     return screen(*blocks, buttons=buttons)
 

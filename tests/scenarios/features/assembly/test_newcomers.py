@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from bot.features.assembly.callbacks import ShowBallot
 from tests.support.labels import ru
 from tests.support.steps.attendance import call_meeting
 from tests.support.steps.people import admit_organisation, register_organisers, submit_application
@@ -46,8 +47,8 @@ async def test_a_newcomer_can_read_an_open_ballot_but_is_not_on_its_roll(cluster
     assert meeting.title in notice
     assert ru("newcomer-missed-ballots", count=1) in notice
     assert ru("application-no-news") not in notice
-    await cluster.says(APPLICANT, "/menu")
-    assert ballot.question in await cluster.presses(APPLICANT, ru("menu-ballots"), ballot.question)
+    await cluster.all_trigger({APPLICANT: ShowBallot(ballot.id)})
+    assert ballot.question in cluster.screen(APPLICANT)
     assert ru("ballot-choice-for") not in cluster.labels(APPLICANT)
 
 

@@ -474,7 +474,7 @@ async def test_an_invitation_ends_with_what_it_depends_on(cluster: EmailWorld, e
         await take(cluster, COLLEAGUE, await invite(cluster, IMPLANT.short_name, "Ким Олег"))
     else:
         name = "Ким Олег" if ending == "listing" else IMPLANT.name
-        await open_organisation(
+        await open_person(
             cluster, IMPLANT.short_name, name, ru("record-delete"), ru("record-delete-yes")
         )
     await cluster.presses(STRANGER, ru("invitation-take"))

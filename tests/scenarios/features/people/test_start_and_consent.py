@@ -60,7 +60,7 @@ async def test_language_defaults_to_telegrams_and_can_be_switched(
     world: World,
 ) -> None:
     assert "find partners" in await world.starts(users.FOREIGNER)
-    assert "находит партнёров" in await world.presses(users.FOREIGNER, en("language-ru"))
+    assert "находят партнёров" in await world.presses(users.FOREIGNER, en("language-ru"))
     assert "Consent to" in await world.presses(users.FOREIGNER, ru("language-en"))
     menu = await world.presses(users.FOREIGNER, en("consent-agree"))
     assert "Is your organisation in the cluster?" in menu

@@ -173,13 +173,13 @@ async def test_staff_enter_a_phoned_answer_and_take_it_back(cluster: World):
     await cluster.says(ORGANISER, "777")
 
     assert ru("call-list-entered") in await cluster.presses(ORGANISER, ru("figures-enter"))
-    assert "Организаторы внесли ответ" in cluster.screen(FIRST)
+    assert "Организаторы внесли ваш ответ" in cluster.screen(FIRST)
     assert "777" not in cluster.screen(FIRST)
     assert await read_cells(cluster, 1) == {REVENUE: ("777", "total_only")}
 
     labels = (ru("figures-correct-entry"), REVENUE, ru("form-remove"), ru("figures-enter"))
     assert ru("call-list-how-to-enter") in await cluster.presses(ORGANISER, *labels)
-    assert "Организаторы отменили ответ" in cluster.screen(FIRST)
+    assert "Организаторы отменили" in cluster.screen(FIRST)
 
 
 async def test_staff_cannot_enter_an_answer_without_any_value(cluster: World):
@@ -238,7 +238,7 @@ async def test_staff_correct_an_own_answer_by_telephone_and_that_is_told(cluster
     await cluster.presses(ORGANISER, ru("figures-enter"))
 
     assert await read_values(cluster) == {REVENUE: "55", EMPLOYEES: "6"}
-    assert "Организаторы внесли ответ" in cluster.screen(FIRST)
+    assert "Организаторы внесли ваш ответ" in cluster.screen(FIRST)
     assert ru("figures-entered") in await press(cluster, ORGANISER, ShowFigureAnswers(1))
 
 
