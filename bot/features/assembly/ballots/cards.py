@@ -191,7 +191,7 @@ def _materials(request: Request, meeting: Meeting, ballot: Ballot) -> Table[Row]
     if ballot.is_on_legal_form and not (ballot.verdict or ballot.cancel_reason):
         buttons.append(views.compare_button(ballot))
     rows = [Row(button.label, link=button.callback, lead=Icon.FILE) for button in buttons if button]
-    if request.is_in_chat and not ballot.verdict:  # it has buttons for these
+    if request.is_in_chat:  # it has buttons for these
         rows = []
     if meeting.is_remote and meeting.files:
         files = file_table(request, meeting)
@@ -247,6 +247,8 @@ def _fix_rows(
             placed.append(button.in_row(1))
         elif button.is_in_chat:
             placed.append(button)
+    if subject := views.subject_button(ballot):
+        placed.append(subject)
     return [*last_rows, *placed]
 
 

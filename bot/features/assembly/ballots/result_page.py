@@ -74,9 +74,10 @@ def result_part(request: Request, meeting: Meeting, ballot: Ballot) -> Screen:
     ]
     if ballot.options:
         blocks.append(question.full_words(ballot))
-    blocks.append(views.lines(*views.list_rule_notes(request, ballot)))
+    blocks.append(NotInChat(views.lines(*views.list_rule_notes(request, ballot))))
+    blocks.append(ChatOnly(views.round_note(request, ballot)))
     blocks.append(Unfolded(views.left_out_line(request, meeting, ballot)))
-    blocks.append(ChatOnly(results.chat_numbers(ballot, outcome)))
+    blocks.append(results.chat_numbers(ballot, outcome))
     if not outcome.is_withheld:
         blocks.append(NotInChat(Heading(Text("result-bars")), *results.bar_blocks(ballot, outcome)))
     if box.votes and not ballot.is_secret:

@@ -27,6 +27,7 @@ from bot.features.assembly.models import (
 from bot.framework.screen import (
     Block,
     Callout,
+    ChatOnly,
     Figure,
     Figures,
     Mark,
@@ -90,13 +91,14 @@ def chat_numbers(ballot: Ballot, outcome: Outcome, *, if_final: Text | None = No
         del explanations[0]  # the bars have those votes
         if _has_threshold(ballot):
             explanations.insert(0, Text.of("result-needed", needed=outcome.needed))
-    blocks.append(
-        views.lines(_describe_turnout(outcome), *list_turnout_notes(ballot, outcome), *explanations)
+    numbers = views.lines(
+        _describe_turnout(outcome), *list_turnout_notes(ballot, outcome), *explanations
     )
     code = None
     if ballot.file_sha256:
         code = Text.of("result-check-code", code=check_code(ballot.file_sha256))
-    return Unfolded(*blocks, views.lines(_describe_force(ballot, outcome) or if_final, code))
+    force = views.lines(_describe_force(ballot, outcome) or if_final, code)
+    return ChatOnly(*blocks, Unfolded(numbers, force))
 
 
 def worded_result(ballot: Ballot, outcome: Outcome) -> tuple[Callout, list[Block]]:

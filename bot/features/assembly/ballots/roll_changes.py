@@ -14,7 +14,7 @@ from datetime import datetime
 from bot.features.assembly.models import Ballot, RollEntry, RollListing
 from bot.framework import dates
 from bot.framework.request import Context
-from bot.framework.screen import Row, ShortDate, Table, Text, by_channel
+from bot.framework.screen import Row, ShortDate, Table, Text
 
 
 @dataclass(frozen=True)
@@ -66,7 +66,7 @@ def _first_roll_line(context: Context, ballot: Ballot) -> Text:
             if listing.is_organiser:
                 organiser_names[listing.person_id] = _name(listing)
     if not organiser_names:
-        return by_channel(elsewhere=Text("roll-first"))
+        return Text("roll-first")
     return Text.of("roll-first-with-organisers", names=_join(list(organiser_names.values())))
 
 

@@ -367,9 +367,7 @@ async def test_author_who_represents_an_organisation_votes_on_the_card(cluster: 
 async def test_ballot_at_night_still_lasts_two_working_days(cluster: World, deadline: str):
     await wait(cluster, hours=17)  # Tuesday, 03:00
     await compose_vote(cluster)
-    await answer(cluster, ru("label-absentee_open_until"), deadline)
-
-    refusal = await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
+    refusal = await answer(cluster, ru("label-absentee_open_until"), deadline)
 
     assert "самый ранний срок: 5 марта, 09:00" in refusal
     assert not texts(cluster, ANNA, QUESTION)
@@ -829,7 +827,7 @@ async def test_vote_is_extended_once_if_the_bot_was_off_across_the_deadline(clus
 
     world = await stay_off(cluster, days=3, hours=16)  # until Thursday, 10:00
     assert "можно до 13 марта, 10:00" in world.screen(ANNA)
-    assert "✓ Ваш голос" in await world.presses(ANNA, ru("ballot-choice-for"))
+    assert "✓ Ваш голос" in await world.presses_keys(ANNA, "ballot-to-card", "ballot-choice-for")
 
     world = await stay_off(world, days=1, hours=1)
     assert RESULT in world.screen(ANNA)
