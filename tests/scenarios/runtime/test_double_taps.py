@@ -138,7 +138,7 @@ async def test_reason_sent_twice_cancels_the_meeting_once(cluster: World) -> Non
     await double_tap(cluster, ru("meeting-cancel-yes"), ORGANISER)
     assert await count_journal_entries(cluster, "meeting cancelled") == 1
     for person in (ANNA, VERA):
-        assert count_messages(cluster, person, f"Собрание отменено: {meetings.TITLE}") == 1
+        assert count_messages(cluster, person, f"марта отменено\n{meetings.TITLE}") == 1
         assert "Причина: Зал занят" in cluster.screen(person)
 
 
@@ -149,7 +149,7 @@ async def test_second_organiser_sees_that_the_meeting_is_already_cancelled(clust
     await cluster.all_say({ORGANISER: "Зал занят", SECOND_ORGANISER: "Нет докладчика"})
     await double_tap(cluster, ru("meeting-cancel-yes"), ORGANISER, SECOND_ORGANISER)
     assert await count_journal_entries(cluster, "meeting cancelled") == 1
-    assert count_messages(cluster, ANNA, f"Собрание отменено: {meetings.TITLE}") == 1
+    assert count_messages(cluster, ANNA, f"марта отменено\n{meetings.TITLE}") == 1
     assert "отменено" in cluster.screen(SECOND_ORGANISER) + cluster.alert(SECOND_ORGANISER)
     assert ru("meeting-cancel-yes") not in cluster.labels(SECOND_ORGANISER)
 

@@ -119,7 +119,7 @@ FLOWS = {
     "calling a meeting off": Flow(
         _start_cancellation,
         _finish_cancellation,
-        {ANNA: "Собрание отменено: ", VERA: "Собрание отменено: "},
+        {ANNA: "марта отменено", VERA: "марта отменено"},
     ),
     "preparing a ballot": Flow(
         _start_ballot, _finish_ballot, {ANNA: "Заочное голосование", VERA: "Заочное голосование"}

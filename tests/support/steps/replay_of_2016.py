@@ -108,7 +108,7 @@ async def send_notice(world: World) -> None:
     )
     received = world.screen(members()[0].person)
     assert TITLE in received
-    assert "5 июля 2016 г., вторник, 10:00–12:30 (НСК)" in received
+    assert "Вторник, 5 июля, 10:00–12:30" in received
 
 
 async def submit_rsvps(world: World) -> None:
@@ -120,7 +120,7 @@ async def submit_rsvps(world: World) -> None:
     rsvp_counts = Counter(rsvp_of(member) for member in members() if member.voting)
     assert rsvp_counts == {"in_person": 12, "online": 4, "declined": 2, None: 2}
     card = await open_meeting(world, title=SHORT_TITLE)
-    assert "Обещали быть: 16 из 20 с правом голоса · Для кворума достаточно." in card
+    assert "Обещали быть 16 из 20\nДля кворума достаточно." in card
 
 
 async def prepare_item_ballot(world: World, ballot: ReferenceBallot) -> None:
@@ -147,7 +147,7 @@ async def check_in_attendees(world: World) -> None:
             await open_meeting(world, member.person, button, title=SHORT_TITLE)
             world.clock.tick(minutes=1)
     card = await open_meeting(world, title=SHORT_TITLE)
-    assert "Присутствуют: 16 из 20 с правом голоса\nКворум есть." in card
+    assert "Присутствуют 16 из 20\nКворум есть." in card
 
 
 async def go_through_agenda(world: World) -> None:

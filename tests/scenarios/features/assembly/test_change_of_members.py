@@ -47,8 +47,8 @@ FIRST, SECOND, THIRD, NEWCOMER = (VOTER_BASE + number for number in NUMBERS)
 NAMES = [users.participant(number).short_name for number in NUMBERS]
 COUNCIL = "Совет"
 COUNCIL_ID = 2
-INVITATION = "Повестка"
-RECALL = "Отозвано: "
+INVITATION = ru("rsvp-question")
+RECALL = "Отозвано\n"
 QUESTION = "Где встретимся?"
 
 
@@ -139,7 +139,7 @@ async def test_newcomer_is_invited_at_once(cluster: World, start: str, accepted_
     assert len(texts(cluster, NEWCOMER, INVITATION)) == 1
     await wait(cluster, hours=3)
     assert [len(texts(cluster, each, INVITATION)) for each in (FIRST, NEWCOMER)] == [1, 1]
-    assert not texts(cluster, ORGANISER, "Приглашение на")
+    assert not texts(cluster, ORGANISER, INVITATION)
 
 
 async def test_newcomer_is_invited_at_once_at_night_too(cluster: World):
@@ -213,7 +213,7 @@ async def test_change_at_dawn_does_not_skip_that_mornings_reminder(cluster: Worl
     await move_to(cluster, "16 08:00")
     await accept_newcomer(cluster)
     await move_to(cluster, "16 09:00")
-    assert len(texts(cluster, FIRST, "Напоминание")) == 1
+    assert len(texts(cluster, FIRST, "Ждём ответа")) == 1
 
 
 # Open polls and ballots

@@ -22,9 +22,9 @@ async def cluster(world: World) -> World:
     return world
 
 
-async def test_invitation_opens_with_the_usual_or_the_typed_words(cluster: World) -> None:
+async def test_invitation_in_the_chat_has_only_typed_words(cluster: World) -> None:
     card = await meetings.call_meeting(cluster)
-    assert ru("meeting-covering-text") in cluster.screen(FIRST)
+    assert ru("meeting-covering-text") not in cluster.screen(FIRST)
     assert ru("meeting-covering-text") not in card
 
     assert WORDS in await meetings.edit_meeting(cluster, ru("label-meeting_covering_text"), WORDS)

@@ -95,7 +95,7 @@ async def test_items_are_hidden_until_the_minutes_and_then_tracked(cluster: Worl
 async def test_only_the_person_is_told_of_their_item(cluster: World) -> None:
     await add_representative(cluster, 2, COLLEAGUE)
     receipt = await paste(cluster, "Заречному до 20 марта подготовить устав")
-    assert "20 марта · Подготовить устав — В работе\nБорис Заречный (ООО «Обь-Имплант»)" in receipt
+    assert "Подготовить устав\nДо 20 марта · Борис Заречный (ООО «Обь-Имплант»)" in receipt
     [paragraph] = await publish(cluster)
     assert "Вам дано поручение" in paragraph
     assert "подготовить устав" in await cluster.says(HEAD, "/desk")
@@ -112,7 +112,7 @@ async def test_an_organiser_without_an_organisation_can_be_an_assignee(cluster: 
     await cluster.says(SECOND_ORGANISER, "/forget")
     await cluster.presses(SECOND_ORGANISER, ru("erase-yes"))
     shown = await press(cluster, ORGANISER, ShowActionItems(1))
-    assert "Выполнено\nОрганизаторы" in shown
+    assert "Выполнено 2 марта · Организаторы" in shown
     card = await cluster.presses(ORGANISER, "Разослать протокол")
     assert "Исполнитель — организаторы" in card
 
@@ -161,7 +161,7 @@ async def test_items_added_after_the_minutes_are_told_at_once_in_one_message(
         ru("phase-initiation"),
     )
     await cluster.presses(ORGANISER, ru("record-save"))
-    assert "Выполнено: 0 из 1" in await cluster.says(OTHER, "/roadmap")
+    assert "Выполнено 0 из 1" in await cluster.says(OTHER, "/roadmap")
 
 
 async def test_others_cannot_assign_or_complete_items(cluster: World) -> None:

@@ -52,7 +52,7 @@ async def list_informed(world: World) -> list[int]:
         number
         for number in NUMBERS
         for message in world.messages(VOTER_BASE + number)
-        if ru("ballot-notice-in-hall") in message["text"]
+        if ru("ballot-choice-abstain") in str(message["buttons"])
     ]
 
 
@@ -459,13 +459,15 @@ def list_rows(world: World) -> list[list[str]]:
 
 
 async def test_a_vote_does_not_turn_the_secretarys_page_back(world, meeting):
-    ballot = await put_choice_to_vote(world, meeting, *(f"Кандидат {n}" for n in range(9)))
+    await add_voters(world, *range(8, 13))
+    await assembly.check_in(world, meeting, range(8, 13))
+    ballot = await put_choice_to_vote(world, meeting, "Орлова", "Ким")
     second_page = await world.presses(ORGANISER, ru("page-later-arrow"))
     await assembly.cast_vote(world, ballot, MEMBER, "A")
     assert await wait_for_refresh(world) == second_page
     await world.presses(ORGANISER, ru("page-earlier-arrow"))
     await assembly.cast_vote(world, ballot, MEMBER + 1, "A")
-    assert ru("hall-turnout", voted=2, present=6) in await wait_for_refresh(world)
+    assert ru("hall-turnout", voted=2, present=11) in await wait_for_refresh(world)
 
 
 async def test_equal_votes_for_two_options_are_called_a_tie_and_get_a_next_round(world, meeting):

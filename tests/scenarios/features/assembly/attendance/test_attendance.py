@@ -146,14 +146,18 @@ async def test_latecomer_whom_staff_check_in_gets_the_ballot(
     [
         ([ru("attendance-who-came-question"), ru("attendance-all-promised", count=2)], [1, 2]),
         (
-            [ru("attendance-who-came-question"), ru("attendance-all-everybody", count=4)],
+            [
+                ru("attendance-who-came-question"),
+                ru("more-button"),
+                ru("attendance-all-everybody", count=4),
+            ],
             [1, 2, 3, 4],
         ),
         ([ru("attendance-who-came-question"), "Обь-Имплант", "Кардио"], [2, 4]),
     ],
 )
 @pytest.mark.essential
-async def test_who_came_takes_two_actions_or_three_with_ticks_and_sends_nothing(
+async def test_who_came_takes_two_actions_or_three_and_sends_nothing(
     world: World, running: Meeting, labels: list[str], present: list[int]
 ) -> None:
     outbox = await world.rows("SELECT id FROM outbox")

@@ -103,6 +103,7 @@ async def test_contact_may_answer(world: World, meeting: Meeting) -> None:
 
 async def test_representative_of_two_answers_for_each(world: World, meeting: Meeting) -> None:
     await add_representative(world, 3, IMPLANT)
+    await open_card(world, meeting, IMPLANT)
     assert "За какую организацию?" in await world.presses(IMPLANT, ru("rsvp-not_coming"))
     await world.presses(IMPLANT, "биокерамика")
     assert await list_answers(world, meeting) == [None, None, Rsvp.NOT_COMING]
@@ -130,9 +131,9 @@ async def test_rsvp_is_taken_until_the_start(world: World, meeting: Meeting) -> 
 @pytest.mark.essential
 async def test_staff_enter_and_correct_a_phoned_answer(world: World, meeting: Meeting) -> None:
     await open_card(world, meeting)
-    await world.presses(ORGANISER, ru("call-list-button"), f"{ru('rsvp-enter')}: ООО «Обь-Имплант»")
+    await world.presses(ORGANISER, ru("call-list-button"), "ООО «Обь-Имплант»")
     assert "Внесено организаторами" in await world.presses(ORGANISER, ru("rsvp-is-coming"))
-    assert "Организаторы внесли ответ" in world.screen(IMPLANT)
+    assert ru("response-entered") in world.screen(IMPLANT)
     await world.presses(ORGANISER, ru("rsvp-change"), ru("rsvp-is-not_coming"))
     assert "Не смогут\nОтвет внесли организаторы" in await open_list(world, meeting)
 
@@ -153,7 +154,7 @@ async def test_entry_never_replaces_a_later_own_answer(world: World, meeting: Me
     assert "Придут очно" in await world.says(ORGANISER, "имплант")
     await world.presses(ORGANISER, ru("rsvp-is-not_coming"))
     assert await list_answers(world, meeting) == [None, Rsvp.NOT_COMING, None]
-    assert "Организаторы внесли ответ" in world.screen(IMPLANT)
+    assert ru("response-entered") in world.screen(IMPLANT)
 
 
 async def test_page_marks_the_answer_and_has_the_list(world: World, meeting: Meeting) -> None:

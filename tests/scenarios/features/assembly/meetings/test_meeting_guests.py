@@ -128,7 +128,7 @@ async def test_guest_who_is_to_chair_another_meeting_is_invited(cluster: EmailWo
     card = await cluster.presses(
         ORGANISER, ru("label-meeting_chair"), "Анна Орлова", ru("record-save")
     )
-    assert "Анна Орлова\nПредседатель" in card
+    assert "Председатель: Анна Орлова" in card
     assert OTHER_ITEM in email_text(cluster.mail.emails_to(GUEST_EMAIL)[-1])
 
 

@@ -34,7 +34,8 @@ from tests.support.world import World
 FIRST, SECOND, THIRD = (VOTER_BASE + number for number in (2, 3, 4))
 """They represent the organisations 1, 2 and 3. The first two are the council."""
 COUNCIL = "Совет"
-INVITATION = "Приглашение на"
+INVITATION = "В повестке"
+SHORT_LINK = LINK.removeprefix("https://")
 
 
 @pytest.fixture
@@ -66,9 +67,9 @@ async def test_notice_has_the_plan_the_agenda_and_rsvp_buttons(cluster: World) -
     assert "По правилам" not in review
     assert len(cluster.messages(ORGANISER)[-1]["buttons"]) <= 6
     card = await cluster.presses(ORGANISER, ru("form-send-meeting"))
-    assert "Ольга Секретарёва\nСекретарь" in card
+    assert "Секретарь: Ольга Секретарёва" in card
     notice = cluster.screen(FIRST)
-    for fact in (TITLE, "16 марта 2026", "10:00", f"\n{PLACE}\n", LINK, "О создании кластера"):
+    for fact in (TITLE, "16 марта, 10:00", f"\n{PLACE}\n", SHORT_LINK, "О создании кластера"):
         assert fact in notice
     assert {
         ru("rsvp-coming"),
@@ -76,7 +77,7 @@ async def test_notice_has_the_plan_the_agenda_and_rsvp_buttons(cluster: World) -
         ru("rsvp-not_coming"),
         ru("meeting-calendar"),
     } <= set(cluster.labels(FIRST))
-    assert not texts(cluster, ORGANISER, INVITATION)
+    assert not texts(cluster, ORGANISER, ru("rsvp-question"))
     assert TITLE in await cluster.says(FIRST, "/desk")
 
 
@@ -108,7 +109,7 @@ async def test_calendar_file_has_the_typed_times(
 async def test_a_caption_answers_no_question_unless_it_is_an_agenda(cluster: World) -> None:
     await cluster.says(ORGANISER, "/meetings")
     await cluster.presses(ORGANISER, ru("meeting-new"))
-    assert "Как называется" in await attach(cluster, "Устав.pdf", caption="Проект устава")
+    assert "Как назовём" in await attach(cluster, "Устав.pdf", caption="Проект устава")
     await cluster.says(ORGANISER, TITLE, "16 марта 10:00", LINK)
     assert "Каждый вопрос" in await attach(cluster, "Смета.pdf", caption="Смета на год")
     review = await attach(cluster, "План.pdf", caption="1. Об уставе\n2. О плане")
@@ -175,8 +176,8 @@ async def test_a_date_that_was_past_by_mistake_can_be_mended(cluster: World) -> 
     await call_meeting(cluster, when="20 февраля 10:00")
     await edit_meeting(cluster, ru("label-meeting_start"), "20 марта 10:00")
     await wait(cluster, minutes=11)
-    assert cluster.screen(FIRST).startswith(f"{INVITATION} 20 марта")
-    assert "Буду очно" in await cluster.presses(FIRST, ru("rsvp-coming"))
+    assert cluster.screen(FIRST).startswith(f"{TITLE}\nПятница, 20 марта")
+    assert ru("rsvp-receipt-coming") in await cluster.presses(FIRST, ru("rsvp-coming"))
 
 
 async def test_a_council_meeting_like_the_last_one_takes_five_actions(cluster: World) -> None:
@@ -196,7 +197,7 @@ async def test_a_council_meeting_like_the_last_one_takes_five_actions(cluster: W
 async def test_the_card_of_a_body_opens_the_form_for_it(cluster: World) -> None:
     await press(cluster, ORGANISER, ShowBodies())
     await cluster.presses(ORGANISER, COUNCIL, ru("body-call-meeting"))
-    assert f"Орган: {COUNCIL}" in await cluster.says(
+    assert f"\n{COUNCIL} · " in await cluster.says(
         ORGANISER, TITLE, "20 марта 15:00", PLACE, "Смета"
     )
 
@@ -293,6 +294,7 @@ async def test_a_new_place_or_hour_is_told_and_keeps_rsvps(cluster: World) -> No
     assert "Стало: Зал 2" in message
     assert "11:00" in message
     assert "не действуют" not in message
+    assert ru("rsvp-receipt-coming") in message
     assert TITLE not in await cluster.says(FIRST, "/desk")
 
 
@@ -323,8 +325,8 @@ async def test_a_new_date_reaches_somebody_who_had_blocked_the_bot(cluster: Worl
     cluster.telegram.unblock(FIRST)
     await wait(cluster)
     notice, correction = texts(cluster, FIRST, "19 марта")
-    assert "Повестка" in notice
-    assert "Стало" in correction
+    assert notice.startswith(TITLE)
+    assert correction.startswith("Собрание перенесено на четверг, 19 марта, 11:00")
 
 
 async def test_a_file_of_the_same_name_replaces_and_recalls_the_old_one(cluster: World) -> None:
@@ -376,8 +378,8 @@ async def test_a_new_date_is_told_although_a_new_file_resends_the_notice(cluster
     await cluster.says(ORGANISER, "18 марта 10:00")
     await cluster.presses(ORGANISER, ru("record-save"))
     await wait(cluster, minutes=10)
-    [message] = texts(cluster, FIRST, "Исправлено")
-    assert "Было: 16 марта" in message
+    [message] = texts(cluster, FIRST, "Собрание перенесено")
+    assert "Было: понедельник, 16 марта" in message
     assert "Дата изменилась" in message
 
 
@@ -407,6 +409,7 @@ async def test_after_an_rsvp_it_is_cancelled_with_its_ballots_and_its_event(clus
     await cluster.says(ORGANISER, "Зал занят")
     await cluster.presses(ORGANISER, ru("meeting-cancel-yes"))
     await wait(cluster)
+    await open_meeting(cluster, FIRST)
     calendars.append(await calendar_lines(cluster, ru("meeting-calendar-remove")))
 
     assert len({line for lines in calendars for line in lines if line.startswith("UID:")}) == 1
@@ -415,7 +418,7 @@ async def test_after_an_rsvp_it_is_cancelled_with_its_ballots_and_its_event(clus
     assert {"METHOD:CANCEL", "STATUS:CANCELLED"} <= calendars[2]
     assert (await assembly.load_ballot(cluster, ballot.id)).cancel_reason == "Зал занят"
     await wait(cluster, days=11, hours=7)
-    assert cluster.screen(SECOND).startswith(f"Собрание отменено: {TITLE}")
+    assert cluster.screen(SECOND).startswith(f"Собрание 17 марта отменено\n{TITLE}")
     assert "Зал занят" in await open_meeting(cluster, SECOND)
 
 
@@ -443,10 +446,11 @@ async def test_those_coming_get_one_reminder_and_the_meeting_closes_itself(clust
         cluster.clock.tick(hours=6)
         await cluster.settle()
     await wait(cluster, hours=6)
-    [reminder] = texts(cluster, FIRST, "Напоминание")
-    assert LINK in reminder
-    assert not texts(cluster, SECOND, "Напоминание")
-    first, last = texts(cluster, THIRD, "Напоминание")
+    [reminder] = texts(cluster, FIRST, "Ждём вас в среду, 18 марта, в 10:00")
+    assert ru("rsvp-receipt-online") in reminder
+    assert SHORT_LINK in reminder
+    assert not texts(cluster, SECOND, "Ждём")
+    first, last = texts(cluster, THIRD, "Ждём ответа")
     assert all(PLACE in text for text in (first, last))
     assert not (await load(cluster)).closed_at
     await wait(cluster, hours=10)
@@ -482,8 +486,8 @@ async def test_list_has_the_readers_own_answer(cluster: World) -> None:
     assert ru("meetings-none") in await cluster.says(FIRST, "/meetings")
     await call_meeting(cluster)
     await cluster.presses(FIRST, ru("rsvp-online"))
-    assert f"{TITLE} — {ru('rsvp-online')}" in await cluster.says(FIRST, "/meetings")
-    assert f"{TITLE} — {ru('meeting-awaits-rsvp')}" in await cluster.says(SECOND, "/meetings")
+    assert f"10:00 · {ru('rsvp-online')}" in await cluster.says(FIRST, "/meetings")
+    assert f"10:00 · {ru('meeting-awaits-rsvp')}" in await cluster.says(SECOND, "/meetings")
 
 
 async def test_page_has_the_agendas_times_and_only_staff_see_who_refused(cluster: World) -> None:
@@ -546,7 +550,7 @@ async def test_everyday_phrases_are_answered(cluster: World, answer: str) -> Non
     assert not await cluster.rows("SELECT 1 FROM seats")
 
 
-async def test_next_meeting_is_ones_own_and_offers_rsvps_until_the_reply(cluster: World) -> None:
+async def test_next_meeting_is_ones_own_and_shows_the_reply(cluster: World) -> None:
     assert "пока не назначено" in await search_in_chat(cluster, FIRST, "когда собрание?")
     assert ru("meeting-new") not in cluster.labels(FIRST)
     await call_meeting(cluster)
@@ -555,15 +559,14 @@ async def test_next_meeting_is_ones_own_and_offers_rsvps_until_the_reply(cluster
     assert TITLE in await search_in_chat(cluster, FIRST, "когда общее собрание?")
     assert TITLE in await search_in_chat(cluster, THIRD, "когда собрание?")
     await cluster.presses(THIRD, ru("rsvp-coming"))
-    assert "Буду очно" in await search_in_chat(cluster, THIRD, "когда собрание?")
-    assert ru("rsvp-not_coming") not in cluster.labels(THIRD)
+    assert ru("rsvp-receipt-coming") in await search_in_chat(cluster, THIRD, "когда собрание?")
     assert TITLE in await (await telegram_user_browser(cluster, THIRD)).opens("/")
 
 
 async def test_past_meeting_shows_neither_its_planned_hours_nor_its_link(cluster: World) -> None:
     planned_hours = re.compile(r"\d\d:\d\d–\d\d:\d\d")
     card = await call_meeting(cluster)
-    assert LINK in card
+    assert SHORT_LINK in card
     assert planned_hours.search(card)
 
     cluster.clock.tick(days=60)
@@ -571,5 +574,5 @@ async def test_past_meeting_shows_neither_its_planned_hours_nor_its_link(cluster
     card = await open_meeting(cluster)
 
     assert PLACE in card
-    assert LINK not in card
+    assert SHORT_LINK not in card
     assert not planned_hours.search(card)

@@ -85,10 +85,12 @@ async def read_invitation(world: World) -> str:
 
 
 @pytest.mark.essential
-async def test_one_press_on_the_card_gives_a_letter_that_needs_no_retyping(cluster: World):
+async def test_the_card_gives_a_letter_that_needs_no_retyping(cluster: World):
     await call_meeting(cluster)
-    assert ru("papers-all-short") not in cluster.labels(ORGANISER)
-    [label] = [each for each in cluster.labels(ORGANISER) if ru("papers-invitation") in each]
+    assert ru("papers-all-short") not in await cluster.all_labels(ORGANISER)
+    [label] = [
+        each for each in await cluster.all_labels(ORGANISER) if ru("papers-invitation") in each
+    ]
 
     await cluster.presses(ORGANISER, label)
 
@@ -113,11 +115,9 @@ async def test_one_press_on_the_card_gives_a_letter_that_needs_no_retyping(clust
     assert "Приложени" not in text
 
 
-async def test_one_press_on_the_card_gives_the_materials_named_by_item(cluster: World):
+async def test_the_card_gives_the_materials_named_by_item(cluster: World):
     await call_with_materials(cluster)
     await open_meeting(cluster)
-    in_sight = {ru("papers-invitation"), ru("papers-all-short"), ru("record-edit")}
-    assert in_sight <= set(cluster.labels(ORGANISER))
 
     await cluster.presses(ORGANISER, ru("papers-all-short"))
 
@@ -142,7 +142,7 @@ async def test_no_button_of_a_card_gives_way_to_the_papers(world: World):
     await assembly.as_person(world, member, make_organiser)
     await open_meeting(world, member)
 
-    in_sight = {ru("rsvp-coming"), ru("papers-all-short"), ru("record-edit")}
+    in_sight = {ru("rsvp-coming"), ru("meeting-agenda-and-files"), ru("record-edit")}
     assert in_sight <= set(world.labels(member))
     assert ru("page-later-arrow") not in world.labels(member)
 
