@@ -41,7 +41,7 @@ async def response(world: World, person: int, data: str) -> str:
     assert (
         await world.rows("SELECT error_code FROM handled_updates WHERE error_code <> ''") == []
     ), data
-    return f"{alert} {html}"
+    return f"{alert} {html}".replace("\N{NO-BREAK SPACE}", " ")
 
 
 async def test_a_stranger_reads_neither_a_result_nor_its_dissents(world: World) -> None:

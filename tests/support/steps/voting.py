@@ -13,7 +13,8 @@ from tests.support.steps.callbacks import press
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
-TRACKING_CODE = re.compile(r"\b[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{4}\b")
+TRACKING_CODE = re.compile(r"(?<![0-9A-Z])[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{4}\b")
+"""It also finds a code after an escaped line break, as in the `repr` of a stored message."""
 CONFIRM = ru("ballot-confirm")
 
 
