@@ -311,7 +311,7 @@ async def test_everyone_whose_reply_was_waiting_is_answered_after_a_restart(
     assert not all(map(deployment.texts, visitors))
     deployment.start()
     await wait_until(lambda: not deployment.rows("SELECT * FROM pending_replies"))
-    assert all("находит партнёров" in deployment.texts(visitor)[-1] for visitor in visitors)
+    assert all("находят партнёров" in deployment.texts(visitor)[-1] for visitor in visitors)
 
 
 async def test_email_that_crashes_three_times_is_quarantined_alone(

@@ -162,7 +162,7 @@ async def test_redelivered_start_gets_one_greeting(world: World, concurrently: b
     world.telegram.start(users.STRANGER)
     await deliver_five_times(world, concurrently=concurrently)
     [greeting] = world.messages(users.STRANGER)
-    assert "находит партнёров" in greeting["text"]
+    assert "находят партнёров" in greeting["text"]
 
 
 async def test_double_tap_on_send_submits_once_and_leaves_the_confirmation(world: World) -> None:
@@ -239,7 +239,12 @@ async def test_double_taps_on_a_new_role_and_on_erasure_are_applied_once(
     await add_colleague(world, users.participant(2))
     await world.says(APPLICANT, "/organisation")
     await world.presses(
-        APPLICANT, "Напарник", ru("record-edit"), ru("label-listing_role"), ru("listing-role-main")
+        APPLICANT,
+        ru("organisation-people-button"),
+        "Напарник",
+        ru("record-edit"),
+        ru("label-listing_role"),
+        ru("listing-role-main"),
     )
     queue_callback(world, APPLICANT, ru("record-save"), times=2)
     await world.settle()
@@ -281,4 +286,4 @@ async def test_out_of_order_updates_are_all_processed(world: World) -> None:
         await world.app.update_receiver.accept(update)
     await world.app.update_receiver.shut_down()
     assert "Как здесь всё устроено" in world.screen(APPLICANT)
-    assert "находит партнёров" in world.screen(users.STRANGER)
+    assert "находят партнёров" in world.screen(users.STRANGER)

@@ -82,7 +82,7 @@ async def test_three_hundred_simultaneous_starts_are_all_greeted(
     for person in CROWD:
         simulation.world.telegram.start(person)
     await simulation.settle()
-    assert all("находит партнёров" in simulation.world.screen(person) for person in CROWD)
+    assert all("находят партнёров" in simulation.world.screen(person) for person in CROWD)
     assert simulation.count_429_responses() == 0
     assert (
         max((simulation.last_message_at(person) - started_at).total_seconds() for person in CROWD)

@@ -113,7 +113,7 @@ async def test_flooding_does_not_affect_other_users(world: World) -> None:
         world.telegram.say(USER, "/menu")
     world.telegram.start(users.APPLICANT)
     await world.settle()
-    assert "находит партнёров" in world.screen(users.APPLICANT)
+    assert "находят партнёров" in world.screen(users.APPLICANT)
 
 
 async def test_nothing_is_stored_about_strangers(world: World) -> None:

@@ -179,7 +179,7 @@ async def test_staff_enter_a_phoned_answer_and_take_it_back(cluster: World):
 
     labels = (ru("figures-correct-entry"), REVENUE, ru("form-remove"), ru("figures-enter"))
     assert ru("call-list-how-to-enter") in await cluster.presses(ORGANISER, *labels)
-    assert "Организаторы отменили" in cluster.screen(FIRST)
+    assert "Внесённый ответ отменён" in cluster.screen(FIRST)
 
 
 async def test_staff_cannot_enter_an_answer_without_any_value(cluster: World):
