@@ -59,6 +59,7 @@ from bot.framework.screen import (
     Icon,
     LazyFile,
     Marker,
+    NotInChat,
     Row,
     Screen,
     Section,
@@ -353,7 +354,7 @@ def confirm_link(request: Request, link: Link, acting_for: ActingFor) -> Screen:
 )
 def dispute_link(request: Request, link: Link, acting_for: ActingFor) -> Screen:
     disputed = services.answer_link(request, link, acting_for, LinkState.DISPUTED)
-    answered = show_link(request, disputed).amend_options(note=Text("link-disputed"))
+    answered = show_link(request, disputed).prepend(NotInChat(Text("link-disputed")))
     return answered.with_toast(Text("record-saved"))
 
 

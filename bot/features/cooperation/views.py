@@ -162,12 +162,15 @@ def link_question(link: Link) -> Options | Callout:
     question = Options(Text("link-question"), [confirm, dispute])
     if link.state is LinkState.PROPOSED:
         return replace(question, note=Text("link-will-be-public"))
+    if link.state is LinkState.DISPUTED:
+        question = replace(question, note=by_channel(chat=Text("link-disputed")))
     return replace(question, receipt=by_channel(chat=Capitalised(confirmation_text(link))))
 
 
 def _details_button(link: Link) -> Button:
     """Lead from a notice to the card, which alone has the contract, Edit and History."""
-    label = by_channel(chat=Text("link-details"), elsewhere=Text("record-open"))
+    chat_label = Text("link-correct") if link.state is LinkState.DISPUTED else Text("link-details")
+    label = by_channel(chat=chat_label, elsewhere=Text("record-open"))
     return Button(label, callbacks.ShowLink(link.id))
 
 

@@ -169,7 +169,11 @@ def show_review(request: Request, review: Review) -> Screen:
         aside.append(Text.of("review-agreeing", count=len(agreeing)))
 
     buttons = [button.chat_only() for button in views.reading_buttons(review)]
-    buttons += _answer_buttons(request, review, unanswered)
+    answers = _answer_buttons(request, review, unanswered)
+    if answers and is_staff and review.is_open and silent:
+        # A chat's blue button is then "Who has not answered", which must stay in view.
+        [answer] = answers
+        answers = [answer.not_in_chat(), Button(answer.label, answer.callback, row=1).chat_only()]
     enter = None
     close = None
     if is_staff and review.is_open:
@@ -185,7 +189,7 @@ def show_review(request: Request, review: Review) -> Screen:
         *blocks,
         Aside(*aside),
         heading=views.heading(request, review),
-        buttons=[*buttons, enter, table, close],
+        buttons=[*answers, *buttons, enter, table, close],
         has_file_table=False,
         has_progress=review.is_open,
         edit_row=2,

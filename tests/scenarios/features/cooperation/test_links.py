@@ -64,7 +64,7 @@ async def test_link_counts_only_after_one_press_of_the_other_side(cluster: World
     assert "Подтверждённых связей пока нет" in await show_connectedness(cluster, THIRD)
     assert "Связей пока нет" in await press(cluster, THIRD, callbacks.ShowLinks(3))
     assert SUBJECT not in (await open_link(cluster, THIRD)).text
-    assert f"Не подтверждены\n• {SUPPLIER_NAME}" in await show_connectedness(cluster)
+    assert f"Не подтверждены\n1. {SUPPLIER_NAME}" in await show_connectedness(cluster)
     assert SUBJECT in await cluster.says(CUSTOMER, "/desk")
 
     await cluster.presses(CUSTOMER, ru("link-confirm"))
@@ -111,6 +111,8 @@ async def test_disputed_link_is_corrected_and_confirmed_by_the_other_side(cluste
     await open_section(cluster, SUPPLIER)
     assert not (await open_link(cluster, ORGANISER)).find(callbacks.ConfirmLink)
 
+    assert ru("link-disputed") in cluster.unfolded(CUSTOMER)
+    await cluster.presses(CUSTOMER, ru("link-correct"))
     await edit_fields(cluster, CUSTOMER, {ru("label-link_subject"): "Картонные коробки"})
     assert cluster.screen(SUPPLIER).startswith("Связь ждёт подтверждения: Картонные коробки")
     assert ru("link-confirm") in cluster.labels(SUPPLIER)
@@ -122,6 +124,7 @@ async def test_disputed_link_is_corrected_and_confirmed_by_the_other_side(cluste
 
 async def test_edit_of_a_confirmed_link_is_told_and_a_new_side_is_asked(cluster: World) -> None:
     await add_link(cluster)
+    await cluster.presses(CUSTOMER, ru("link-details"))
     await edit_fields(cluster, CUSTOMER, {ru("label-link_status"): ru("link-status-planned")})
     assert "Всего связей: 1\nНи одна пока не действует" in await show_connectedness(cluster)
     cluster.clock.tick(minutes=11)
@@ -159,7 +162,7 @@ async def test_silence_becomes_a_task_and_staff_enter_the_answer(cluster: World)
     assert "Не ответила 1 организация" in await cluster.says(ORGANISER, "/desk")
     staff = await open_link(cluster, ORGANISER)
     assert "внесено организаторами" in await staff.send(callbacks.ConfirmLink(1, 1))
-    assert "Организаторы внесли ответ" in cluster.screen(CUSTOMER)
+    assert "Организаторы внесли ваш ответ" in cluster.screen(CUSTOMER)
 
     await (await open_link(cluster, CUSTOMER)).press(callbacks.DisputeLink)
     assert "уже ответила сама" in await staff.send(callbacks.ConfirmLink(1, 1))
@@ -167,6 +170,7 @@ async def test_silence_becomes_a_task_and_staff_enter_the_answer(cluster: World)
 
 async def test_confirmed_link_is_ended_with_a_reason(cluster: World) -> None:
     await add_link(cluster)
+    await cluster.presses(CUSTOMER, ru("link-details"))
     await cluster.presses(CUSTOMER, ru("link-cancel"))
     await cluster.says(CUSTOMER, "Договор закончился")
     await cluster.presses(CUSTOMER, ru("link-cancel-yes"))
@@ -223,6 +227,7 @@ async def test_the_review_in_the_chat_asks_for_a_contract_until_it_is_given(clus
 
 async def test_contract_and_share_reach_only_the_sides_and_the_organisers(cluster: World) -> None:
     await add_link(cluster)
+    await cluster.presses(CUSTOMER, ru("link-details"))
     await edit_fields(cluster, CUSTOMER, {ru("label-link_contract"): "Д-17"})
     assert "Д-17" in (await open_link(cluster, SUPPLIER)).text
     await cluster.says(SUPPLIER, "/organisation")
@@ -296,7 +301,7 @@ async def test_stating_a_link_answers_the_survey(cluster: World) -> None:
 
     messages = await list_messages_of_days(cluster, 11, SUPPLIER, CUSTOMER, THIRD)
 
-    assert ["Напоминание: Указать" in str(each) for each in messages] == [False, False, True]
+    assert ["Напоминаем: ждём отчёта" in str(each) for each in messages] == [False, False, True]
     await open_item(cluster, THIRD, "Указать связи")
     await send_report(cluster, THIRD, "Связей нет")
     assert await cluster.rows("SELECT state FROM action_items") == [("done",)]
@@ -319,6 +324,7 @@ async def test_history_is_closed_to_an_author_who_no_longer_acts_for_a_side(
     cluster: World, change: str
 ) -> None:
     await add_link(cluster)
+    await cluster.presses(CUSTOMER, ru("link-details"))
     await edit_fields(cluster, CUSTOMER, {ru("label-link_subject"): "Картонные коробки"})
     author = await open_link(cluster, SUPPLIER)
     assert SUBJECT in await author.send(ShowHistory(1, "link"))

@@ -152,7 +152,7 @@ async def test_a_need_on_the_card_is_listed_with_a_likely_partner(cluster: World
     await cluster.presses(CERAMICS, ru("record-save"))
 
     needs = await open_section(cluster, CERAMICS, ru("needs"))
-    first = needs.split("• ")[1]
+    first = needs.split("\n\n")[1].removeprefix("1. ")
     assert NEED in first
     assert f"{PACKAGING_NAME}, Олег, 000-11-22" in first
     await change_status(cluster, CERAMICS_NAME, OrganisationStatus.FORMER)

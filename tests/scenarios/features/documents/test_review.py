@@ -15,7 +15,7 @@ from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.records.filing import Reply
 from bot.framework.request import Request
 from bot.lib.refusal import Refusal
-from tests.support.labels import ru
+from tests.support.labels import ru, ru_prefix
 from tests.support.samples import word
 from tests.support.snapshots import cached_step
 from tests.support.steps.callbacks import press
@@ -97,7 +97,11 @@ async def test_only_those_who_have_not_answered_are_reminded(cluster: World):
         await wait(cluster, days=1)
 
     people = (FIRST, SECOND, THIRD)
-    assert [len(texts(cluster, each, "Напоминание")) for each in people] == [0, 0, 2]
+    assert [len(texts(cluster, each, ru_prefix("reminder-news", "by"))) for each in people] == [
+        0,
+        0,
+        2,
+    ]
     tasks = [await cluster.says(each, "/desk") for each in people]
     assert ["Срок прошёл" in text for text in tasks] == [False, False, True]
     staff_tasks = await cluster.says(ORGANISER, "/desk")
@@ -109,17 +113,15 @@ async def test_staff_enter_no_comments_or_a_comment_for_an_organisation(cluster:
     await cluster.presses(ORGANISER, ru("comment-new"), "медтехнопарк")
     await cluster.says(ORGANISER, "Сократить")
     assert "Внесено организаторами" in await cluster.presses(ORGANISER, ru("form-send-comment"))
-    assert "внесли ответ" in cluster.screen(FIRST)
+    assert "внесли ваш ответ" in cluster.screen(FIRST)
 
     await show_review(cluster)
-    await cluster.presses(
-        ORGANISER, ru("call-list-button"), f"{ru('review-no-comments')}: ООО «Обь-Имплант»"
-    )
-    assert "внесли ответ" in cluster.screen(SECOND)
+    await cluster.presses(ORGANISER, ru("call-list-button"), "Обь-Имплант")
+    assert "внесли ваш ответ" in cluster.screen(SECOND)
     assert "2 из 3\n\nУ 1 организации замечаний нет" in await show_review(cluster, THIRD)
     await cluster.presses(ORGANISER, ru("review-undo"))
     card = await show_review(cluster)
-    assert "Ответили: 1 из 3" in card
+    assert "Ответили 1 из 3" in card
     assert "замечаний нет" not in card
 
 
@@ -139,7 +141,7 @@ async def test_late_comments_count_until_staff_close_and_a_new_deadline_reopens(
     await cluster.presses(ORGANISER, ru("record-save"))
     await wait(cluster, minutes=11)
     assert "Стало: 20 марта" in cluster.screen(SECOND)
-    assert "Записали: у этой организации" in await cluster.presses(SECOND, ru("review-no-comments"))
+    assert "✓ Замечаний нет: " in await cluster.presses(SECOND, ru("review-no-comments"))
 
 
 @pytest.mark.parametrize("is_tracked", [True, False])
@@ -246,7 +248,7 @@ async def test_a_filed_reply_counts_even_after_the_review_was_closed(cluster: Wo
     await file_reply(cluster, type_name, reply, services.AS_COMMENT)
 
     assert "Ответили: 1 из 3" in await show_review(cluster)
-    await cluster.presses(ORGANISER, "Взнос велик")
+    await cluster.presses(ORGANISER, ru("review-all-comments"), "Взнос велик")
     assert texts(cluster, ORGANISER, "Конец.")
     table = await read_table(cluster)
     assert "Конец." in table
@@ -278,8 +280,8 @@ async def test_a_late_reply_to_either_notice_is_filed_from_the_inbox(
     await cluster.presses(ORGANISER, "Взнос велик", ru("record-name-comment"))
 
     card = await show_review(cluster)
-    assert "Ответили: 2 из 3" in card
-    assert "Взнос велик" in card
+    assert "2 из 3" in card
+    assert "Взнос велик" in await cluster.presses(ORGANISER, ru("review-all-comments"))
 
 
 async def test_filing_never_replaces_a_later_answer_of_the_organisation(cluster: World):
@@ -326,6 +328,13 @@ async def test_a_colleague_cannot_overwrite_an_answer_unseen(cluster: World):
     assert await cluster.rows("SELECT conclusion FROM review_comments") == [("accepted",)]
 
 
+async def test_no_comments_shows_on_the_notice_that_was_pressed(cluster: World):
+    count = len(cluster.messages(FIRST))
+    await cluster.presses(FIRST, ru("review-no-comments"))
+    assert len(cluster.messages(FIRST)) == count
+    assert cluster.labels(FIRST)[:2] == [ru("comment-new"), f"✓ {ru('review-no-comments')}"]
+
+
 async def test_no_comments_cannot_hide_a_comment(cluster: World):
     await write_comment(cluster, FIRST, "Сократить")
     await cluster.presses(FIRST, ru("review-no-comments"))
@@ -337,7 +346,13 @@ async def test_only_staff_delete_an_answered_comment_and_its_author_is_told(clus
     assert "Своё замечание" in await press_old(cluster, SECOND, RemoveRecord(1, "comment"))
     await answer_comments(cluster, ru("comment-conclusion-accepted"))
     assert "пока на него не ответили" in await press_old(cluster, FIRST, RemoveRecord(1, "comment"))
-    await cluster.presses(ORGANISER, "Сократить", ru("record-delete"), ru("record-delete-yes"))
+    await cluster.presses(
+        ORGANISER,
+        ru("review-all-comments"),
+        "Сократить",
+        ru("record-delete"),
+        ru("record-delete-yes"),
+    )
     assert "Организаторы удалили замечание" in cluster.screen(FIRST)
 
 

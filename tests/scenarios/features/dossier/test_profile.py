@@ -41,7 +41,7 @@ async def test_one_text_is_changed_in_four_actions_and_the_others_stay(world: Wo
     await open_dossier(world)
 
     await world.presses_keys(ORGANISER, "dossier-edit-profile")
-    assert ru("label-dossier_proposals") in world.labels(ORGANISER)
+    assert any(ru("label-dossier_proposals") in label for label in world.labels(ORGANISER))
     await world.presses_keys(ORGANISER, "label-dossier_proposals")
     await world.says(ORGANISER, "Просим помочь.")
     await world.presses_keys(ORGANISER, "form-send-cluster_profile")

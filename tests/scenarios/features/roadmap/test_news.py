@@ -211,8 +211,10 @@ async def test_day_of_completion_is_corrected(cluster: World) -> None:
     )
     await cluster.presses(ORGANISER, ru("action-correct"), ru("label-action_done_on"))
     assert "ещё не наступил" in await cluster.says(ORGANISER, "10.03.2026")
-    assert "29 декабря 2025" in await cluster.says(ORGANISER, "29 декабря")
-    await cluster.presses(ORGANISER, ru("label-action_done_on"))
+    await cluster.says(ORGANISER, "29 декабря")
+    await cluster.presses(ORGANISER, ru("record-save"))
+    assert await cluster.rows("SELECT done_on FROM action_items") == [("2025-12-29",)]
+    await cluster.presses(ORGANISER, ru("action-correct"), ru("label-action_done_on"))
     await cluster.says(ORGANISER, "02.03.2026")
     assert "Выполнено 2 марта" in await cluster.presses(ORGANISER, ru("record-save"))
 
