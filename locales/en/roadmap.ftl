@@ -119,7 +119,7 @@ action-not-theirs = Another organisation is responsible for this, so the message
 task-reported = The report has come: read it and mark the item as done
 task-reported-button = Read the report
 task-owner-left = Somebody else must take it over
-task-ask-observer = Ask them yourself: { $name } is an observer, and the bot gives observers no tasks
+task-ask-observer = Ask the observer yourself: { $name }
 task-late-advice = Mark it as done or move the date
 
 ## Its form

@@ -120,7 +120,7 @@ action-not-theirs = За это отвечает другая организац
 task-reported = Пришёл отчёт: осталось отметить выполнение
 task-reported-button = Прочитать отчёт
 task-owner-left = Нужно назначить нового ответственного
-task-ask-observer = Договоритесь сами: { $name } — наблюдатель, а им бот поручений не даёт
+task-ask-observer = Договоритесь с наблюдателем: { $name }
 task-late-advice = Отметить выполнение или перенести срок
 
 ## Its form

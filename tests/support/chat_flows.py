@@ -87,8 +87,9 @@ class ChatFlows:
         await self._press("apply-edit", NEWCOMER, "form-correct")
         await self._press("apply-sent", NEWCOMER, "form-complete", "form-send-application")
         self._keep("application", STAFF)
+        welcome_position = len(self._world.messages(NEWCOMER))
         await self._press("application-accepted", STAFF, "application-accept")
-        self._keep("welcome", NEWCOMER)
+        self._keep("welcome", NEWCOMER, welcome_position)
 
     async def _announce_and_ask(self) -> None:
         await self._from_menu("announce-write", STAFF, "shortcut-announce")

@@ -25,7 +25,7 @@ question-ballot_options = <b>What are the options or candidates?</b>
     One per line, up to 20. “Against all” and “Abstain” are added for you. A single candidate is voted for or against.
 label-ballot_options = Options
 ballot-too-many-options = There are too many options: the limit is { $most }. Shorten the list.
-ballot-option-too-long = “{ $option }” is longer than { $most } characters and does not fit on a button. Shorten it and send the list again.
+ballot-option-too-long = “{ $option }” is longer than { $most } characters. Shorten it and send the list again.
 ballot-same-options = “{ $option }” appears twice. Remove one and send the list again.
 ballot-only-built-in-options = Every ballot already has “{ $option }”. Write the options or candidates themselves.
 ballot-built-in-instead = “{ $option }” was taken out of the options: the ballot has its own button for that, and such votes elect nobody.

@@ -36,7 +36,7 @@ from bot.lib.vocabulary.ballots import NONE_SUITS_PATTERN, NONE_SUITS_WORDS
 from bot.lib.vocabulary.dates import NOT_LATER_THAN
 
 MAX_QUESTION_CHARS = 200
-MAX_OPTION_CHARS = 60
+MAX_OPTION_CHARS = 80
 MIN_OPTIONS = 2
 MAX_OPTIONS = 20
 
