@@ -175,7 +175,8 @@ def check_numbers(result: str, ballot: ReferenceBallot) -> None:
     expected = ballot.expected
     for choice, votes in expected["tallies"].items():
         label = "Воздержались" if choice == "abstain" else CHOICE_LABELS[choice]
-        assert f"{label}: {votes}" in result
+        bars = re.findall(rf"[■□] {label} — (\d+)", result)
+        assert sum(map(int, bars)) == votes
     assert f"{expected['participated']} из {expected['eligible']}" in result
     assert f"нужно было {expected['votes_needed']}" in result
 
@@ -247,7 +248,7 @@ async def check_first_round_result(world: World) -> None:
     world.clock.current_time = novosibirsk_time("2016-07-22 18:01")
     await world.settle()
     result = _latest_message(world, members()[0].person, "Нужен второй тур")
-    for tally in ("Ассоциация: 8", "АНО: 6", "ООО: 2"):
+    for tally in ("Ассоциация — 8", "АНО — 6", "ООО — 2"):
         assert tally in result
     assert "рекомендательный" not in result, "nothing is decided yet"
 
@@ -263,13 +264,13 @@ async def hold_run_off(world: World) -> None:
     )
     await world.says(users.ORGANISER, "29.07.2016 18:00")
     await world.presses(users.ORGANISER, ru("form-send-proposal"))
-    assert "До пятницы, 29 июля, 18:00" in world.screen(members()[0].person)
+    assert "до 29 июля, 18:00" in world.screen(members()[0].person)
     await _cast_votes(world, LEGAL_FORM_BALLOT.votes(2))
     world.clock.current_time = novosibirsk_time("2016-07-29 18:01")
     await world.settle()
     head = members()[0].person
     result = _latest_message(world, head, "Решение принято")
-    for line in ("Ассоциация: 11", "АНО: 7", "Воздержались: 1"):
+    for line in ("Ассоциация — 11", "АНО — 7", "Воздержались — 1"):
         assert line in result
     browser = await telegram_user_browser(world, head)
     register = await browser.opens("/decisions")
@@ -286,6 +287,6 @@ async def check_september_roadmap(world: World) -> None:
     world.clock.current_time = novosibirsk_time("2016-09-10 11:00")
     await world.settle()
     roadmap = await world.says(users.ORGANISER, "/roadmap")
-    assert "У одного прошёл срок" in roadmap
+    assert roadmap.count("Срок прошёл") == 1
     assert "Устав и пакет учредительных документов" in roadmap
-    assert re.search(r"развития кластера\W+Срок прошёл · До 9 сентября", roadmap)
+    assert re.search(r"развития кластера\W+Срок прошёл 9 сентября", roadmap)

@@ -240,7 +240,9 @@ async def check_in(story: Story) -> None:
     await site.goes_home()
     await story.camera.site("check-in-phone", site)
     await site.presses("attendance-here-in_person")
-    await site.sees(story.label("attendance-checked-in", names=story.organisations[-1]))
+    await site.sees(
+        story.label("attendance-own", name=story.organisations[-1], presence="in_person")
+    )
     secretary = story.secretary
     await secretary.goes_home()
     await secretary.follows(story.texts.meeting)

@@ -114,6 +114,14 @@ def item_screen(request: Request, item: AgendaItem) -> Screen:
     return item_card(request, state, blocks)
 
 
+def short_item_screen(request: Request, item: AgendaItem) -> Screen:
+    """Return an item with only its ballots, which leaves a chat room for a result above it."""
+    state = load_item_state(request, item)
+    short = item_card(request, state, _ballot_blocks(request, state))
+    position, *_others = _heading(request, state).meta
+    return short.amend_heading(meta=[position], status=None)
+
+
 def item_card(request: Request, state: ItemState, blocks: Sequence[Block | None]) -> Screen:
     """Put an item's heading, buttons and field for notes around these blocks."""
     item = state.item

@@ -324,7 +324,7 @@ def show_result(request: Request, ballot: Ballot) -> Screen:
     item = request.store.agenda.get(ballot.agenda_item_id)
     if is_on_web(request):  # the item's page has its last result
         return show_item(request, item)
-    item_screen = cards.item_screen(request, item)
+    item_screen = cards.short_item_screen(request, item)
     result = result_blocks(ballot, ballots.count(request, ballot))
     if note := round_note(request, ballot):
         result.insert(0, note)

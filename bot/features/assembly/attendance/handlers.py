@@ -199,7 +199,7 @@ def _show_after_check_in(request: Request, meeting: Meeting, seats: Sequence[Sea
             waiting_ids = {entry.organisation_id for entry in box.voters} - box.votes.keys()
             if own_ids & waiting_ids:
                 return _show_page(request, callbacks.ShowBallot(ballot.id)).prepend(receipt)
-    return show_card(request, meeting).prepend(receipt)
+    return show_card(request, meeting).prepend(ChatOnly(receipt))  # a page opens with that fact
 
 
 # Who came?

@@ -170,6 +170,13 @@ async def test_page_marks_the_answer_and_has_the_list(world: World, meeting: Mee
     assert 'class="meter"' in browser.html
 
 
+async def test_page_confirms_a_check_in_once(world: World, meeting: Meeting) -> None:
+    world.clock.current_time = meeting.starts_at
+    browser = await telegram_user_browser(world, IMPLANT)
+    await browser.opens(f"/meetings/{meeting.id}")
+    assert (await browser.presses(ru("attendance-here-in_person"))).count("отмечен") == 1
+
+
 async def test_export_has_every_invited_organisation(world: World, meeting: Meeting) -> None:
     await world.all_press({IMPLANT: ru("rsvp-coming"), CERAMICS: ru("rsvp-not_coming")})
     world.clock.current_time = meeting.starts_at

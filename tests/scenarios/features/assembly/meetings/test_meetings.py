@@ -113,7 +113,7 @@ async def test_a_caption_answers_no_question_unless_it_is_an_agenda(cluster: Wor
     await cluster.says(ORGANISER, TITLE, "16 марта 10:00", LINK)
     assert "Каждый вопрос" in await attach(cluster, "Смета.pdf", caption="Смета на год")
     review = await attach(cluster, "План.pdf", caption="1. Об уставе\n2. О плане")
-    assert f"Название: {TITLE}" in review
+    assert f"\n{TITLE}\n" in review
     assert "2. О плане" in review
     await cluster.presses(ORGANISER, ru("form-send-meeting"))
     await wait(cluster)

@@ -22,7 +22,9 @@ from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.steps.voting import enter_vote, open_card
 from tests.support.users import ORGANISER
 
-WHOM_TO_CALL = "Позвоните: сообщения не доходят до 1 организации\nДельта: Ким Олег, +7"
+WHOM_TO_CALL = (
+    "Позвоните: сообщения не доходят до 1 организации\nДельта: +7 913 000-00-00 · Ким Олег"
+)
 
 
 @pytest.fixture
