@@ -76,11 +76,11 @@ async def test_link_counts_only_after_one_press_of_the_other_side(cluster: World
     assert "Всего связей: 1 · Действует 1" in figures
     assert "33,3 %" in figures
     assert THIRD_NAME not in figures, "members are not told who has no links"
-    assert f"Без действующих связей · 1\n• {THIRD_NAME}" in await show_connectedness(cluster)
+    assert f"Без действующих связей · 1\n1. {THIRD_NAME}" in await show_connectedness(cluster)
     received = await open_section(
         cluster, CUSTOMER, ru("links-own", organisation="ООО «Обь-Имплант»")
     )
-    assert f"Поставщики\n• {SUPPLIER_NAME}" in received
+    assert f"Поставщики\n1. {SUPPLIER_NAME}" in received
 
 
 async def test_link_is_stated_and_confirmed_on_the_page(cluster: World) -> None:
@@ -114,7 +114,7 @@ async def test_disputed_link_is_corrected_and_confirmed_by_the_other_side(cluste
     assert ru("link-disputed") in cluster.unfolded(CUSTOMER)
     await cluster.presses(CUSTOMER, ru("link-correct"))
     await edit_fields(cluster, CUSTOMER, {ru("label-link_subject"): "Картонные коробки"})
-    assert cluster.screen(SUPPLIER).startswith("Связь ждёт подтверждения: Картонные коробки")
+    assert cluster.screen(SUPPLIER).startswith("Связь ждёт подтверждения\nКартонные коробки")
     assert ru("link-confirm") in cluster.labels(SUPPLIER)
     assert "Подтверждённых связей пока нет" in await show_connectedness(cluster)
     assert "Картонные коробки" in await cluster.says(SUPPLIER, "/desk")

@@ -218,7 +218,7 @@ async def test_a_wrong_file_is_recalled_with_its_document_version_or_review(
 
     assert "Убрано из чатов: 2 из 2" in cluster.screen(ORGANISER)
     assert file_names(cluster, MEMBER) == file_names(cluster, DRAFTER) == []
-    assert len(texts(cluster, MEMBER, "Отозвано: ")) == 1
+    assert len(texts(cluster, MEMBER, "Отозвано\n")) == 1
     assert "Документов пока нет" in await cluster.says(MEMBER, "/documents")
     assert PAYROLL not in await press_old(cluster, MEMBER, callbacks.ShowReview(1))
     is_kept = (PAYROLL,) in await cluster.rows("SELECT name FROM files")
