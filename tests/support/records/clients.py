@@ -11,7 +11,7 @@ from urllib.parse import unquote, urlsplit
 
 from bot.channels.web import urls
 from bot.framework import acting
-from bot.framework.callbacks import Callback
+from bot.framework.callbacks import Callback, StartLongJob
 from bot.framework.confirmation import Confirm
 from bot.framework.forms import callbacks as forms
 from bot.framework.forms.engine import (
@@ -158,9 +158,16 @@ class Client(ABC):
         await self.press(RemoveRecord)
         return await self.press(Confirm)
 
+    def _decode(self, data: str) -> Callback | None:
+        """Read the start of a long job as its "Continue here"."""
+        callback = self.codec.find(data)
+        if isinstance(callback, StartLongJob):
+            return self.codec.find(callback.action)
+        return callback
+
     def _show(self, text: str, button_data: list[str]) -> str:
         self.text = " ".join(text.replace("\N{WORD JOINER}", "").split())
-        self.buttons = list(dict.fromkeys(filter(None, map(self.codec.find, button_data))))
+        self.buttons = list(dict.fromkeys(filter(None, map(self._decode, button_data))))
         self.seen_buttons.update(self.buttons)
         self.world.clock.tick(seconds=_SECONDS_PER_ACTION)
         return self.text

@@ -18,6 +18,7 @@ from bot.framework.records.callbacks import (
 )
 from bot.framework.records.declaration import RecordType
 from bot.framework.records.models import Audience, Subject
+from bot.framework.screen import Marker
 from bot.sandbox.telegram.models import Message
 from tests.support.labels import ru
 from tests.support.records import samples
@@ -133,7 +134,8 @@ async def test_old_buttons_say_that_the_record_was_deleted_and_reach_nothing_els
             assert ("Удалено" if isinstance(button, ShowHistory) else IS_DELETED) in shown, button
             # A page falls back to the start page, where the successor may await an answer.
             captions = ("task-heading", "rsvp-question", "home-running", "home-coming")
-            above_lists = re.split("|".join(re.escape(ru(key)) for key in captions), shown)[0]
+            starts = [*map(ru, captions), *Marker]  # a marker opens each task on the chat's menu
+            above_lists = re.split("|".join(map(re.escape, starts)), shown)[0]
             assert SAMPLE_WORD not in above_lists, button
     assert await read_state() == state
 
