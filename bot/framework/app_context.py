@@ -15,8 +15,8 @@ from bot.framework.feature import Feature, FormRoute, Handler, Route
 from bot.framework.i18n import Language
 from bot.framework.problems import Problem
 from bot.framework.rendering import Renderer
-from bot.framework.request import Context
-from bot.framework.screen import Text
+from bot.framework.request import Context, Request
+from bot.framework.screen import Button, Text
 from bot.lib.address import TELEGRAM
 from bot.lib.expiring_cache import ExpiringCache
 from bot.lib.work_calendar import WorkCalendar
@@ -56,6 +56,12 @@ class AppContext:
     """All features, merged into one."""
     show_home: Handler
     """The handler that shows the user's home screen."""
+    menu: Callback
+    """The source of the chat's menu."""
+    find_nearest_page: Callable[[Request, str], Callback | None]
+    """Returns the page for a command that the user does not have, if its name suggests one."""
+    list_ways_out: Callable[[Request], tuple[Button, ...]]
+    """Returns the buttons under an apology."""
     new_ref: Callable[[], str]
     """Generates a random opaque reference, such as a person's in the journal."""
     hash_address: Callable[[str], str]

@@ -40,6 +40,18 @@ routes.tab(
 )
 
 
+def _find_write_button(request: Request) -> Button | None:
+    for entry in list_entries(request):
+        # The inbox is above this package, so its entry is borrowed.
+        if entry.label == "inbox-write":
+            return Button(Text("inbox-write"), entry.callback)
+    return None
+
+
+def list_ways_out(request: Request) -> tuple[Button, ...]:
+    return tuple(filter(None, [_find_write_button(request), views.menu_button()]))
+
+
 @routes.page(callbacks.ShowDashboard, path="/")
 def show_dashboard(request: Request) -> Screen:
     return start_page.start_screen(request)
@@ -69,11 +81,7 @@ def show_tasks(request: Request) -> Screen:
 
 @routes.page(callbacks.ShowHelp, permission=Permission.PUBLIC, path="/help", command="help")
 def show_help(request: Request) -> Screen:
-    write_button = None
-    for entry in list_entries(request):
-        # The inbox is above this package, so its entry is borrowed.
-        if entry.label == "inbox-write":
-            write_button = Button(Text("inbox-write"), entry.callback)
+    write_button = _find_write_button(request)
             break
     if request.sender.session:
         return views.website_help_screen(write_button)

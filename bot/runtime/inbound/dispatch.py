@@ -13,8 +13,6 @@ import structlog
 
 from bot.features.groups import events as groups
 from bot.features.groups.models import GroupCommand, GroupEvent, GroupPress
-from bot.features.home.views import menu_button
-from bot.features.inbox.views import write_button
 from bot.framework.app_context import AppContext
 from bot.framework.callbacks import is_marked_permanent
 from bot.framework.email_links import load_link_actor
@@ -431,10 +429,8 @@ def _apology_screen(request: Request, incoming: IncomingUpdate, error_code: str)
     text = Text.of("error-reply", code=error_code)
     if incoming.is_from_group or not request.is_in_chat:
         return _alert_or_message(text, incoming.event)
-    apology = Screen((text,), (menu_button(),), marker=Marker.ERROR, send_as_new=True)
-    if request.actor.person_id is None or request.actor.is_organiser:
-        return apology
-    return apology.prepend_buttons(write_button())
+    buttons = request.app.list_ways_out(request)
+    return Screen((text,), buttons, marker=Marker.ERROR, send_as_new=True)
 
 
 def _alert_or_message(text: Text, event: InboundEvent) -> Screen:

@@ -6,8 +6,6 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 
-from bot.features.home.callbacks import ShowMenu
-from bot.features.home.commands import find_nearest_page
 from bot.features.inbox import services as inbox
 from bot.features.people.accounts.start import answer_before_consent
 from bot.framework.app_context import AppContext
@@ -138,7 +136,7 @@ class Router:
         route = self._app.routes[type(callback)]
         response = self._run_route(request, route, callback, is_new=is_new)
         # The menu, which stands in for a card that is gone, must not take a notice's place.
-        if route.is_answer and response.source != ShowMenu():
+        if route.is_answer and response.source != self._app.menu:
             return replace(response, edit_in_place=True)
         return response
 
@@ -197,7 +195,7 @@ class Router:
             return self._home_with_message(request, refusal_text(refusal))
 
     def _show_nearest_page(self, request: Request, command: Command) -> Screen:
-        page = find_nearest_page(request, command.name)
+        page = self._app.find_nearest_page(request, command.name)
         if page is None:
             return self._home_with_message(request, Text("command-unknown"))
         return self._handle_callback(request, self._app.renderer.codec.encode(page), is_new=False)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from bot.features.home.callbacks import ShowMenu
 from bot.framework.callbacks import Callback, ShowMoreButtons, ShowPage
 from bot.framework.feature import Command
 from bot.framework.rendering import Viewport
@@ -32,7 +31,7 @@ class ViewportTracker:
             is_notice = event.is_on_permanent and response.edit_in_place
         if isinstance(callback, ShowPage):
             self._pages[address] = (response.source, response.version, callback.page)
-        elif isinstance(event, Command) or isinstance(callback, ShowMenu):
+        elif isinstance(event, Command) or callback == request.app.menu:
             self._pages.pop(address, None)
 
         source, version, page = self._pages.get(address, (None, 0, 0))

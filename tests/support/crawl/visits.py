@@ -19,6 +19,7 @@ from bot.framework.rendered import RenderedScreen
 from bot.framework.screen import LazyFile, TextFile
 from bot.lib.charts.chart import Chart
 from bot.runtime.inbound.reply import Reply
+from bot.sandbox.telegram.text import plain_spaces
 from tests.support.crawl.roles import Role
 
 _BOOKKEEPING = {
@@ -122,7 +123,15 @@ def reply_text(reply: Reply) -> str:
     cells = (cell for block in shown.blocks for row in block.rows for cell in row.cells)
     charts = (chart_text(block.chart) for block in shown.blocks if block.chart)
     return "\n".join(
-        [shown.alert, shown.html, shown.document, *labels, *cells, *charts, _file_text(reply.file)]
+        [
+            shown.alert,
+            plain_spaces(shown.html),
+            shown.document,
+            *labels,
+            *cells,
+            *charts,
+            _file_text(reply.file),
+        ]
     )
 
 

@@ -6,6 +6,7 @@ from bot.framework.callbacks import Callback
 from bot.framework.request import Sender
 from bot.lib.address import telegram_address
 from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
+from bot.sandbox.telegram.text import plain_spaces
 from tests.support.world import World
 
 OUTDATED_ALERT = "Эта кнопка устарела. Показываем, что можно сделать сейчас."
@@ -30,7 +31,7 @@ async def dispatch_callbacks(
             IncomingUpdate(world.telegram.next_id("update"), person, sender, event)
         )
         assert reply is not None
-        replies.append((reply.rendered.alert, reply.rendered.html))
+        replies.append((reply.rendered.alert, plain_spaces(reply.rendered.html)))
     await world.settle()
     return replies
 

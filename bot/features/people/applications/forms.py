@@ -42,12 +42,12 @@ from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.organisations import INN_LABEL, OGRN_LABEL
 
 ORGANISATION = models.ORGANISATION_KEY
-FULL_NAME = "applicant_full_name"
-INN = "applicant_inn"
-OGRN = "applicant_ogrn"
-KPP = "applicant_kpp"
-ADDRESS = "applicant_address"
-ROLE = "applicant_role"
+FULL_NAME = models.FULL_NAME_KEY
+INN = models.INN_KEY
+OGRN = models.OGRN_KEY
+KPP = models.KPP_KEY
+ADDRESS = models.ADDRESS_KEY
+ROLE = models.ROLE_KEY
 SPECIALISATION = models.SPECIALISATION_KEY
 NAME = models.NAME_KEY
 POSITION = models.POSITION_KEY

@@ -12,6 +12,12 @@ from bot.features.people.organisations.sameness import Match
 
 ORGANISATION_KEY = "applicant_organisation"
 """The answer that holds the organisation's short name."""
+FULL_NAME_KEY = "applicant_full_name"
+INN_KEY = "applicant_inn"
+OGRN_KEY = "applicant_ogrn"
+KPP_KEY = "applicant_kpp"
+ADDRESS_KEY = "applicant_address"
+ROLE_KEY = "applicant_role"
 SPECIALISATION_KEY = "applicant_specialisation"
 NAME_KEY = "applicant_name"
 POSITION_KEY = "applicant_position"

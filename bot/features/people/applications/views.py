@@ -9,7 +9,7 @@ from bot.features.home.views import menu_button
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.views import write_button
 from bot.features.people import callbacks
-from bot.features.people.applications import forms, models
+from bot.features.people.applications import models
 from bot.features.people.applications.models import (
     Application,
     ApplicationReview,
@@ -120,7 +120,8 @@ def card_heading(context: Context, application: Application) -> Heading:
         return Heading(number, status=status, meta=[Meta(Icon.CLOCK, sent)])
     answers = application.answers
     role_and_inn = joined(
-        CLUSTER_ROLE_LABELS[answers[forms.ROLE]], describe_numbers(inn=answers.get(forms.INN))
+        CLUSTER_ROLE_LABELS[answers[models.ROLE_KEY]],
+        describe_numbers(inn=answers.get(models.INN_KEY)),
     )
     return Heading(
         application.organisation_name,
@@ -133,27 +134,27 @@ def card_heading(context: Context, application: Application) -> Heading:
 
 
 def _describe_applicant(answers: Answers) -> Text:
-    person = ", ".join(filter(None, [answers[forms.NAME], answers.get(forms.POSITION)]))
-    return lines(person, phone_text(answers[forms.PHONE]))
+    person = ", ".join(filter(None, [answers[models.NAME_KEY], answers.get(models.POSITION_KEY)]))
+    return lines(person, phone_text(answers[models.PHONE_KEY]))
 
 
 def _describe_company(answers: Answers) -> Text:
-    numbers = describe_numbers(ogrn=answers.get(forms.OGRN), kpp=answers.get(forms.KPP))
-    return lines(answers.get(forms.FULL_NAME), numbers, answers.get(forms.ADDRESS))
+    numbers = describe_numbers(ogrn=answers.get(models.OGRN_KEY), kpp=answers.get(models.KPP_KEY))
+    return lines(answers.get(models.FULL_NAME_KEY), numbers, answers.get(models.ADDRESS_KEY))
 
 
 def describe_draft(_request: Context, answers: Answers) -> Review:
     """Quote an application that is about to be sent."""
     company = lines(
-        describe_numbers(inn=answers.get(forms.INN)),
-        CLUSTER_ROLE_LABELS[answers[forms.ROLE]],
-        answers.get(forms.SPECIALISATION),
+        describe_numbers(inn=answers.get(models.INN_KEY)),
+        CLUSTER_ROLE_LABELS[answers[models.ROLE_KEY]],
+        answers.get(models.SPECIALISATION_KEY),
         _describe_company(answers),
     )
     return Review(
         Text("application-review"),
         Text("application-review-who"),
-        [Heading(answers[forms.ORGANISATION]), company, _describe_applicant(answers)],
+        [Heading(answers[models.ORGANISATION_KEY]), company, _describe_applicant(answers)],
         quoted_keys=answers.keys(),
     )
 
@@ -191,8 +192,8 @@ def staff_card(context: Context, application: Application, news_key: str, panel:
 
 
 def _list_answer_blocks(context: Context, answers: Answers) -> list[Block]:
-    name = answers[forms.NAME]
-    contacts = joined(answers.get(forms.POSITION), phone_text(answers[forms.PHONE]))
+    name = answers[models.NAME_KEY]
+    contacts = joined(answers.get(models.POSITION_KEY), phone_text(answers[models.PHONE_KEY]))
     row = Row(name, [contacts], lead=Avatar(name))
     requisites = []
     for question in context.app.forms[models.FORM_NAME].form.questions:
