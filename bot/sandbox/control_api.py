@@ -147,15 +147,19 @@ class ControlApi:
         return JSONResponse({"person": person_id, "chat": chat_id})
 
     async def show_outcome(self, request: Request) -> Response:
-        """Bring about what a member gets from a hint's job; return that `person`."""
+        """Bring about what a member gets from a hint's job.
+
+        Returns that `person`, the id `after` which new messages come, and the `title` to find.
+        """
         if self.demo.database is None or not self.demo.is_ready:
             raise HTTPException(409, "the demo is not running")
         name = request.path_params["name"]
-        person_id, wait = await prepare_outcome(name, self.telegram, self.demo.database)
-        if wait > timedelta():
-            self.clock.advance(wait)
+        last_id = max(self.telegram.data.messages, default=0)
+        outcome = await prepare_outcome(name, self.telegram, self.demo.database)
+        if outcome.wait > timedelta():
+            self.clock.advance(outcome.wait)
             self.telegram.notify_change("clock")
-        return JSONResponse({"person": person_id})
+        return JSONResponse({"person": outcome.person, "after": last_id, "title": outcome.title})
 
     async def show_person(self, request: Request) -> Response:
         """Return a person's chat list and the last `?limit` (100) messages of `?chat`."""

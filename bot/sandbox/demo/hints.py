@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import timedelta
 from itertools import chain
 
 from bot.features.assembly.callbacks import NewMeeting, ShowBallot
+from bot.features.assembly.models import Meeting
 from bot.features.people.callbacks import AcceptApplication, GiveConsent, StartApplication
 from bot.features.roadmap.callbacks import ShowActionItem
 from bot.framework.callbacks import CallbackCodec
@@ -34,6 +35,18 @@ class Hint:
     """Whether the page shows the demo's group instead."""
     path: str = ""
     """The page of the website on which to do the same; "" if there is none."""
+
+
+@dataclass(frozen=True)
+class Outcome:
+    """The message to a member with which a job ends."""
+
+    person: int
+    """The member's Telegram id."""
+    wait: timedelta = timedelta()
+    """How far the clock must move for it to come; zero or less if its time has passed."""
+    title: str = ""
+    """Tells it from the reminders that come meanwhile."""
 
 
 def list_hints(*, is_empty: bool) -> dict[str, Hint]:
@@ -89,23 +102,17 @@ def _list_newcomers(telegram: FakeTelegram) -> list[int]:
     return [person.id for person in telegram.data.people.values() if person.name.startswith(name)]
 
 
-async def prepare_outcome(
-    name: str, telegram: FakeTelegram, database: Database
-) -> tuple[int, timedelta]:
-    """Bring about the message with which a hint's job ends for a member.
-
-    Returns:
-        The Telegram id of that member, and how far the clock must move for the message to come.
-        That is zero or less if nothing has to be waited for.
-    """
+async def prepare_outcome(name: str, telegram: FakeTelegram, database: Database) -> Outcome:
+    """Do the other people's part of a hint's job. The caller then moves the clock."""
     match name:
         case "join":
-            return await _accept_newcomer(telegram, database), timedelta()
+            return Outcome(await _accept_newcomer(telegram, database))
         case "vote":
-            return UNDECIDED_VOTER, await database.read(_get_end_of_ballot) - telegram.now()
+            vote = await database.read(_get_legal_form_vote)
+            return Outcome(UNDECIDED_VOTER, vote.ends_at - telegram.now(), vote.title)
         case "milestone":
-            return UNDECIDED_VOTER, CORRECTION_WINDOW
-    return UNDECIDED_VOTER, timedelta()
+            return Outcome(UNDECIDED_VOTER, CORRECTION_WINDOW)
+    return Outcome(UNDECIDED_VOTER)
 
 
 async def _accept_newcomer(telegram: FakeTelegram, database: Database) -> int:
@@ -131,6 +138,6 @@ def _press_accept(telegram: FakeTelegram, application_id: int) -> None:
                 return
 
 
-def _get_end_of_ballot(store: Store) -> datetime:
+def _get_legal_form_vote(store: Store) -> Meeting:
     ballot = store.ballots.get(LEGAL_FORM_BALLOT_ID)
-    return store.meetings.get(ballot.meeting_id).ends_at
+    return store.meetings.get(ballot.meeting_id)

@@ -87,7 +87,7 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
     overdue = [m.text for m in milestones if m.phase and m.stage(START_TIME.date()) == "overdue"]
     assert overdue == [overdue_title]
     [poll] = [text for text in texts if load_content(Language.RU).date_poll in text]
-    assert "Для кворума этого достаточно" in poll
+    assert "Кворум соберётся" in poll
     # This morning, a Monday, each organiser also gets the road map's news and the weekly note.
     expected = dict.fromkeys(demo.ORGANISERS, len(pending) + 2)
     assert {person: count for person, count in unread.items() if count > 1} == expected
@@ -148,7 +148,7 @@ def test_guide_mentions_only_demo_users():
 
 async def test_things_to_try_work_repeatedly_during_the_new_year_holidays(tmp_path: Path):
     expected = {
-        "vote": "Голос учитывается сразу",
+        "vote": ru("guide-question"),
         "meet": "Как назовём собрание?",
         "join": "реквизиты",
     }
@@ -191,15 +191,17 @@ async def test_jobs_end_with_a_new_message_to_a_member(tmp_path: Path):
         await world.presses_keys(voter, "guide-option-association")
         result = await _read_outcome(world, "vote")
         assert ru("guide-question") in result
-        assert ru("guide-option-ano") not in world.labels(voter)
+        assert "■" in result, "it has the count"
 
 
 async def _read_outcome(world: World, job: str) -> str:
-    """Return the newest message in the chat that "See what a member gets" opens."""
-    member, wait = await prepare_outcome(job, world.telegram, world.app.database)
-    world.clock.tick(seconds=wait.total_seconds())
+    """Return the message on which "See what a member gets" opens the chat."""
+    last_id = max(world.telegram.data.messages)
+    outcome = await prepare_outcome(job, world.telegram, world.app.database)
+    world.clock.tick(seconds=outcome.wait.total_seconds())
     await world.settle()
-    return world.screen(member)
+    new = [each["text"] for each in world.messages(outcome.person) if each["message_id"] > last_id]
+    return next(text for text in new if outcome.title in text)
 
 
 async def test_english_demo_has_no_cyrillic_in_chats_pages_emails_or_documents(tmp_path: Path):

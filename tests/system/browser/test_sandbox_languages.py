@@ -67,7 +67,7 @@ async def test_english_demo_opens_with_four_things_to_try(
     page = await _open_in_english(context, sandbox_url)
     await expect(page.locator("#guide li")).to_have_count(4)
     for label, screen in {
-        "Vote on the legal form": "A vote counts at once",
+        "Vote on the legal form": en("guide-question"),
         "Call a meeting": "What is the meeting called?",
         "Reach a milestone": load_content(Language.EN).overdue_milestone[0],
         "Register an organisation": "Type your organisation’s name",

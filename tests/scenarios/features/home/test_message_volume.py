@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import date, datetime, time, timedelta
@@ -29,8 +30,8 @@ from tests.support.world import World
 
 DIRECTOR = VOTER_BASE + 2
 VOTERS = (DIRECTOR, roadmap.HEAD, VOTER_BASE + 3)
-SOON = "Скоро срок мероприятия"
-LATE = "Срок мероприятия прошёл"
+SOON = "Скоро срок"
+LATE = "Срок прошёл"
 LAST_DEADLINE = date(2026, 9, 17)
 """Of the template's last milestone, for an assembly on 23 March."""
 FORGOTTEN = "подготовить справку о формах"
@@ -150,6 +151,11 @@ async def live_twelve_weeks(world: World, director: Chat, secretary: Chat) -> No
     await live_until(world, date(2026, 5, 25))
 
 
+def read_news(text: str) -> str:
+    """Return a message's first line up to its date."""
+    return re.split(r":? \d|\n", text)[0]
+
+
 async def test_a_director_gets_few_messages_and_the_secretary_no_echo(world: World) -> None:
     await roadmap.add_responsible_organisations(world)
     await add_voters(world, 2, 3)
@@ -159,12 +165,12 @@ async def test_a_director_gets_few_messages_and_the_secretary_no_echo(world: Wor
     await live_twelve_weeks(world, director, secretary)
     unasked = director.take_unasked()
     assert len(unasked) <= 25, unasked
-    assert sum(text.startswith(f"Напоминание: {FORGOTTEN}") for text in unasked) == 2
-    assert sum(text.startswith(f"Напоминание: {meetings.TITLE}") for text in unasked) == 1
+    assert sum(text.startswith("Напоминаем") and FORGOTTEN in text for text in unasked) == 2
+    assert sum(text.startswith("Ждём вас") and meetings.TITLE in text for text in unasked) == 1
     assert FORGOTTEN in await world.says(DIRECTOR, "/desk")
     others = [text for text in secretary.take_unasked() if SOON not in text and LATE not in text]
     assert [text.splitlines()[0] for text in others] == [
-        "Опрос закрыт: Где встретимся?",
+        "Опрос закрыт",
         "Протокол № 1 подписан",
         ru("ballot-verdict-adopted"),
     ]
@@ -173,9 +179,9 @@ async def test_a_director_gets_few_messages_and_the_secretary_no_echo(world: Wor
 
     director = Chat(world, DIRECTOR)
     await live_until(world, LAST_DEADLINE + timedelta(days=1))  # it is told as overdue
-    assert {text.splitlines()[1] for text in director.take_unasked()} == {SOON}
-    for_observer = "Напоминание о мероприятии"  # staff get it in the observer's place
-    assert {text.splitlines()[1] for text in secretary.take_unasked()} == {SOON, LATE, for_observer}
+    assert {read_news(text) for text in director.take_unasked()} == {SOON}
+    for_observer = "Напоминаем о сроке"  # staff get it in the observer's place
+    assert {read_news(text) for text in secretary.take_unasked()} == {SOON, LATE, for_observer}
 
     await live_until(world, date(2027, 2, 25))
     assert director.take_unasked() == []

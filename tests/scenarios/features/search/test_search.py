@@ -184,20 +184,23 @@ async def test_results_are_grouped_by_kind_and_quote_the_passage(cluster: World)
         "Опросы (1)": "На выставку",
         "Объявления (1)": "Заявки на выставку принимаем до среды.",
     }.items():
-        assert passage in results.partition(f"{group}\n")[2].partition("\n\n")[0]
+        assert passage in results.rpartition(f"{group}\n")[2].partition("\n\n")[0]
     assert "Протоколы (9)" in await search_in_chat(cluster, MEMBER, "отчёты комиссий")
 
 
 async def test_results_stay_and_keep_their_own_words(cluster: World) -> None:
+    first_page = await search_in_chat(cluster, MEMBER, "отчёты комиссий")
     await search_in_chat(cluster, MEMBER, "томограф")
     await search_in_chat(cluster, MEMBER, "стерилизация")
     cluster = await cluster.restart()
     count = len(cluster.messages(MEMBER))
     await cluster.presses(MEMBER, "→")
     assert len(cluster.messages(MEMBER)) == count
-    assert DECISIONS[0] in cluster.messages(MEMBER)[-2]["text"]
+    next_page = cluster.messages(MEMBER)[-3]["text"]
+    assert next_page != first_page
+    assert next_page.startswith(ru("search-heading", words="отчёты комиссий"))
     assert DECISIONS[0] in await cluster.presses(MEMBER, DECISIONS[0])
-    assert "Представитель\n• Человек 507" in await cluster.presses(MEMBER, STERILISER_NAME)
+    assert "Человек 507" in await cluster.presses(MEMBER, STERILISER_NAME)
     assert len(cluster.messages(MEMBER)) == count + 2
 
 
