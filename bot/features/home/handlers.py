@@ -82,7 +82,6 @@ def show_tasks(request: Request) -> Screen:
 @routes.page(callbacks.ShowHelp, permission=Permission.PUBLIC, path="/help", command="help")
 def show_help(request: Request) -> Screen:
     write_button = _find_write_button(request)
-            break
     if request.sender.session:
         return views.website_help_screen(write_button)
     return views.chat_help_screen(list_commands_for_roles(request.actor.roles), write_button)
