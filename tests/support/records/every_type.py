@@ -114,7 +114,10 @@ async def in_words(client: Client, question: Question, value: str) -> str:
         is_file = question.input_kind is InputKind.FILE  # `read_answers` gives names
         words = value if is_file else pickers.in_words(request, question, value)
         text = Text.of("as-is", text=history.display(question, words))
-        return request.app.renderer.translator.to_plain_text(text, request.language)
+        translator = request.app.renderer.translator
+        if isinstance(client, ChatClient):
+            translator = translator.for_chat(request.today)
+        return translator.to_plain_text(text, request.language)
 
     return " ".join((await client.read(describe)).replace("\N{WORD JOINER}", "").split())
 

@@ -63,4 +63,5 @@ async def test_field_of_the_create_form_can_be_edited(
     await author.send(record_type.show(record_id))
     shown = await author.press(ShowHistory)
     was, now = [await in_words(author, question, each[key]) for each in (before, after)]
-    assert f"Было: {was} Стало: {now}" in shown
+    # A chat joins the lines of an entry with dots.
+    assert f"Было: {was} Стало: {now}".replace(" · ", " ") in shown.replace(" · ", " ")
