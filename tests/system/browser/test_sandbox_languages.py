@@ -70,7 +70,7 @@ async def test_english_demo_opens_with_four_things_to_try(
         "Vote on the legal form": en("guide-question"),
         "Call a meeting": "What is the meeting called?",
         "Reach a milestone": load_content(Language.EN).overdue_milestone[0],
-        "Register an organisation": "Type your organisation’s name",
+        "Register an organisation": "What is the organisation called?",
     }.items():
         await page.get_by_role("button", name=label).click()
         await expect(page.locator("#messages > *").last).to_contain_text(screen)
