@@ -122,7 +122,8 @@ def _gap_row(gap: Gap) -> Row:
     buttons = gap.items[0].buttons
     if len(gap.items) > 1:
         buttons = [Button(Text(wording.list_key), callbacks.ShowDossierGap(gap.kind))]
-        effect = by_channel(elsewhere=effect)  # the list of the items says it
+    if details or len(gap.items) > 1:  # a chat has room for one detail
+        effect = by_channel(elsewhere=effect)
     row = _row_with_buttons(_title(gap), [*details, effect], buttons)
     return replace(row, lead=wording.icon, tone=wording.tone)
 
