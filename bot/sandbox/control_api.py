@@ -149,7 +149,7 @@ class ControlApi:
     async def show_outcome(self, request: Request) -> Response:
         """Bring about what a member gets from a hint's job.
 
-        Returns that `person`, the id `after` which new messages come, and the `title` to find.
+        Returns that `person`, and the id `after` which the message comes; null if it comes last.
         """
         if self.demo.database is None or not self.demo.is_ready:
             raise HTTPException(409, "the demo is not running")
@@ -159,7 +159,8 @@ class ControlApi:
         if outcome.wait > timedelta():
             self.clock.advance(outcome.wait)
             self.telegram.notify_change("clock")
-        return JSONResponse({"person": outcome.person, "after": last_id, "title": outcome.title})
+        after = last_id if outcome.is_followed else None
+        return JSONResponse({"person": outcome.person, "after": after})
 
     async def show_person(self, request: Request) -> Response:
         """Return a person's chat list and the last `?limit` (100) messages of `?chat`."""

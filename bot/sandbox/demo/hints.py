@@ -45,8 +45,8 @@ class Outcome:
     """The member's Telegram id."""
     wait: timedelta = timedelta()
     """How far the clock must move for it to come; zero or less if its time has passed."""
-    title: str = ""
-    """Tells it from the reminders that come meanwhile."""
+    is_followed: bool = False
+    """Whether it is the first new message, not the last: the open requests follow a welcome."""
 
 
 def list_hints(*, is_empty: bool) -> dict[str, Hint]:
@@ -106,10 +106,10 @@ async def prepare_outcome(name: str, telegram: FakeTelegram, database: Database)
     """Do the other people's part of a hint's job. The caller then moves the clock."""
     match name:
         case "join":
-            return Outcome(await _accept_newcomer(telegram, database))
+            return Outcome(await _accept_newcomer(telegram, database), is_followed=True)
         case "vote":
             vote = await database.read(_get_legal_form_vote)
-            return Outcome(UNDECIDED_VOTER, vote.ends_at - telegram.now(), vote.title)
+            return Outcome(UNDECIDED_VOTER, vote.ends_at - telegram.now())
         case "milestone":
             return Outcome(UNDECIDED_VOTER, CORRECTION_WINDOW)
     return Outcome(UNDECIDED_VOTER)

@@ -5,7 +5,7 @@ import { alert, ask, showError, toast } from "./dialogs.js";
 import { drawComposer, setContext, initComposer } from "./composer.js";
 import { drawDrawer, drawPersonSection, refreshDrawer, initDrawer } from "./drawer.js";
 import { drawGuide, drawTip } from "./guide.js";
-import { drawMessages, initScroll, pinMessage } from "./messages.js";
+import { drawMessages, initScroll, pinMessageAfter } from "./messages.js";
 import { listen } from "./events.js";
 import { chatUrl, chooseGroup, drawPeople, newGroup, newPerson } from "./people.js";
 import { botLinkParams, personOrigin, websiteUrl } from "./text.js";
@@ -104,8 +104,8 @@ function followHint(name) {
 // Open the chat of the member who hears of a job. A ballot's result needs its deadline to pass.
 async function showOutcome(name) {
   if (name === "vote" && !await ask({ title: translate("close_ballot"), text: translate("close_ballot_text") })) return;
-  post(`/hints/${name}/outcome`).then(({ person, after, title }) => {
-    pinMessage({ after, title });
+  post(`/hints/${name}/outcome`).then(({ person, after }) => {
+    pinMessageAfter(after);
     openChat(null, person);
   }).catch(showError);
 }

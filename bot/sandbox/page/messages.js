@@ -8,15 +8,12 @@ const BOTTOM_THRESHOLD_PX = 80;
 let isAtBottom = true;
 let position = 0;
 let firstClicked = null;
-let pinned = null;
+let pinnedAfter = null;
 
-// Keep in view the first message that comes `after` an id and has a `title`, until the user does anything.
-export function pinMessage(wanted) {
-  pinned = wanted;
+// Keep in view the first message after this id, until the user does anything.
+export function pinMessageAfter(id) {
+  pinnedAfter = id;
 }
-
-const plainSpaces = (text) => text.replace(/\s/g, " ");
-const isPinned = ({ dataset, textContent }) => Number(dataset.id) > pinned.after && plainSpaces(textContent).includes(plainSpaces(pinned.title));
 
 // Stay scrolled to the bottom when the content or the viewport changes size.
 // Scroll events can arrive after the chat has grown, so only scrolling up leaves the bottom.
@@ -31,14 +28,14 @@ export function initScroll() {
   const observer = new ResizeObserver(() => (isAtBottom ? scrollToBottom() : onScroll()));
   for (const element of [scroll, byId("messages")]) observer.observe(element);
   scroll.addEventListener("scroll", onScroll, { passive: true });
-  for (const type of ["pointerdown", "wheel", "keydown", "popstate"]) window.addEventListener(type, () => pinMessage(null), { passive: true });
+  for (const type of ["pointerdown", "wheel", "keydown", "popstate"]) window.addEventListener(type, () => pinMessageAfter(null), { passive: true });
   byId("to-end").addEventListener("click", scrollToBottom);
 }
 
 export function scrollToBottom() {
   isAtBottom = true;
   byId("scroll").scrollTop = byId("scroll").scrollHeight;
-  if (pinned) [...byId("messages").children].find(isPinned)?.scrollIntoView();
+  if (pinnedAfter) [...byId("messages").children].find(({ dataset }) => Number(dataset.id) > pinnedAfter)?.scrollIntoView();
   position = byId("scroll").scrollTop;
 }
 

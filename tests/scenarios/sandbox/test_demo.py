@@ -83,11 +83,8 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
         person: world.telegram.dialogs(person)[0]["unread"] for person in world.telegram.data.people
     }
     overdue_title, _result = load_content(Language.RU).overdue_milestone
-    texts = [message["text"] for message in world.messages(2001)]
     overdue = [m.text for m in milestones if m.phase and m.stage(START_TIME.date()) == "overdue"]
     assert overdue == [overdue_title]
-    [poll] = [text for text in texts if load_content(Language.RU).date_poll in text]
-    assert "Кворум соберётся" in poll
     # This morning, a Monday, each organiser also gets the road map's news and the weekly note.
     expected = dict.fromkeys(demo.ORGANISERS, len(pending) + 2)
     assert {person: count for person, count in unread.items() if count > 1} == expected
@@ -97,6 +94,14 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
             m for m in world.messages(organiser) if ru("application-refuse") in str(m["buttons"])
         ]
         assert len(undecided) == len(pending), "decided cards have no review buttons"
+
+
+async def test_the_date_poll_has_a_date_with_a_quorum(tmp_path: Path):
+    async with open_demo(tmp_path) as world:
+        await world.says(UNDECIDED_VOTER, "/desk")
+        await world.presses(UNDECIDED_VOTER, load_content(Language.RU).date_poll)
+        poll = await world.presses(UNDECIDED_VOTER, world.labels(UNDECIDED_VOTER)[0])
+    assert "Кворум соберётся" in poll
 
 
 async def test_each_body_has_signed_minutes_and_the_council_is_elected(tmp_path: Path):
@@ -190,7 +195,7 @@ async def test_jobs_end_with_a_new_message_to_a_member(tmp_path: Path):
         await world.settle()
         await world.presses_keys(voter, "guide-option-association")
         result = await _read_outcome(world, "vote")
-        assert ru("guide-question") in result
+        assert result.startswith("Решение принято")
         assert "■" in result, "it has the count"
 
 
@@ -200,8 +205,10 @@ async def _read_outcome(world: World, job: str) -> str:
     outcome = await prepare_outcome(job, world.telegram, world.app.database)
     world.clock.tick(seconds=outcome.wait.total_seconds())
     await world.settle()
+    world.clock.tick(seconds=5)  # the demo's clock runs on
+    await world.settle()
     new = [each["text"] for each in world.messages(outcome.person) if each["message_id"] > last_id]
-    return next(text for text in new if outcome.title in text)
+    return new[0] if outcome.is_followed else new[-1]
 
 
 async def test_english_demo_has_no_cyrillic_in_chats_pages_emails_or_documents(tmp_path: Path):

@@ -209,7 +209,8 @@ async def answer_the_invitation(story: Story, group: Messenger) -> None:
     await story.camera.chat("invitation-chat", await story.director.chat.receives(meeting))
     for director in story.chat_directors:
         await director.chat.answers(meeting, "rsvp-coming")
-        await director.chat.receives(f"{director.person.short_name} — ")
+        invitation = await director.chat.receives(meeting)
+        await expect(invitation.locator(".key.success")).to_have_text(story.label("rsvp-coming"))
     site = story.site_director.site
     await site.goes_home()
     await site.follows(meeting)
