@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Literal
 from bot.framework.callbacks import Callback
 
 if TYPE_CHECKING:
-    from bot.framework.screen.buttons import Button
+    from bot.framework.screen_parts.buttons import Button
 
 
 @dataclass(frozen=True)

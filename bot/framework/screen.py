@@ -5,7 +5,7 @@ pages them, and each channel lays out the result in its own way. "Building a scr
 CONTRIBUTING.md shows what each part looks like on the website, in the chat and in an email.
 """
 
-from bot.framework.screen.blocks import (
+from bot.framework.screen_parts.blocks import (
     Aside,
     Attachments,
     Block,
@@ -34,10 +34,10 @@ from bot.framework.screen.blocks import (
     select_for_chat,
     select_for_page,
 )
-from bot.framework.screen.buttons import Button, ButtonKind
-from bot.framework.screen.message import Screen, TextInput, screen
-from bot.framework.screen.tables import Column, Look, Row, SortOrder, Table
-from bot.framework.screen.values import (
+from bot.framework.screen_parts.buttons import Button, ButtonKind
+from bot.framework.screen_parts.message import Screen, TextInput, screen
+from bot.framework.screen_parts.tables import Column, Look, Row, SortOrder, Table
+from bot.framework.screen_parts.values import (
     Avatar,
     ByChannel,
     Capitalised,

@@ -9,8 +9,8 @@ from enum import StrEnum
 from typing import Generic, Literal, TypeVar
 
 from bot.framework.callbacks import Callback
-from bot.framework.screen.buttons import Button
-from bot.framework.screen.values import (
+from bot.framework.screen_parts.buttons import Button
+from bot.framework.screen_parts.values import (
     Lead,
     StatusTone,
     Text,

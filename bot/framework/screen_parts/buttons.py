@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 
 from bot.framework.callbacks import Callback, LongJob
-from bot.framework.screen.values import (
+from bot.framework.screen_parts.values import (
     Text,
 )
 

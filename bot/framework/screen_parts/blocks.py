@@ -8,9 +8,9 @@ from enum import StrEnum
 from typing import Any, ClassVar
 
 from bot.framework.callbacks import Callback
-from bot.framework.screen.buttons import Button, ButtonKind
-from bot.framework.screen.tables import Table
-from bot.framework.screen.values import (
+from bot.framework.screen_parts.buttons import Button, ButtonKind
+from bot.framework.screen_parts.tables import Table
+from bot.framework.screen_parts.values import (
     Icon,
     Lead,
     Status,

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from bot.framework.callbacks import Callback
-from bot.framework.screen.blocks import (
+from bot.framework.screen_parts.blocks import (
     Block,
     Callout,
     Group,
@@ -20,9 +20,9 @@ from bot.framework.screen.blocks import (
     select_for_chat,
     select_for_page,
 )
-from bot.framework.screen.buttons import Button, ButtonKind
-from bot.framework.screen.tables import Table
-from bot.framework.screen.values import (
+from bot.framework.screen_parts.buttons import Button, ButtonKind
+from bot.framework.screen_parts.tables import Table
+from bot.framework.screen_parts.values import (
     Marker,
     Text,
     Value,
