@@ -26,6 +26,12 @@ def warn_of_silence(context: Context) -> list[Text]:
     return [] if line == Text("sending-at-once") else [line]
 
 
+def find_morning_to_offer(context: Context) -> datetime | None:
+    """Return the next working morning, which a sender may choose; None outside quiet hours."""
+    calendar = context.app.calendar
+    return calendar.next_working_time(context.now) if calendar.is_quiet(context.now) else None
+
+
 def label_button(context: Context, at: datetime, usual_label: Text) -> Text:
     """Return the label of the button that sends: with the time, if the sender chose a later one."""
     if at <= context.now:

@@ -113,7 +113,7 @@ def test_guide_quotes_existing_button_labels(guide, language, quote_pattern):
 def labels(language: str) -> set[str]:
     """Return the first lines of messages and their variants, cut before any count or name."""
     lines = re.findall(r"^(?:[\w-]+ =| +\*?\[\w+\]) (.+)$", locale_source(language), re.MULTILINE)
-    return {line.partition("{")[0].rstrip(" (:") for line in lines}
+    return {line.partition("{")[0].rstrip(" (:·") for line in lines}
 
 
 # The site

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import UTC, date
+from datetime import UTC, date, datetime
 
 from bot.features.announcements import callbacks, forms, services, views
 from bot.features.announcements.callbacks import Place
@@ -265,14 +265,15 @@ def describe_sending(request: Request, answers: Answers) -> Review:
     )
     if announcement.send_at > request.now or not request.is_in_chat:
         return review
-    if request.app.calendar.is_quiet(request.now):
-        return _offer_morning(request, replace(review, summary=lines(recipients, confirmation)))
+    if morning := sending_time.find_morning_to_offer(request):
+        return _offer_morning(
+            request, replace(review, summary=lines(recipients, confirmation)), morning
+        )
     at_once = Text.of("announcement-recipients-at-once", count=len(recipient_ids))
     return replace(review, summary=lines(at_once, confirmation))
 
 
-def _offer_morning(request: Request, review: Review) -> Review:
-    morning = request.app.calendar.next_working_time(request.now)
+def _offer_morning(request: Request, review: Review, morning: datetime) -> Review:
     day = dates.local_day(request, morning).isoformat()
     label = Text.of("as-is", text=morning)
     return replace(
