@@ -46,8 +46,8 @@ DERIVED_PREFIXES = {
 """Keys that are named after a declaration, such as a question, and who may put them together."""
 
 ALTERNATIVE_PROMPT_KEYS = {
-    "question-applicant_short_name",
-    "field-applicant_short_name",
+    "question-applicant_organisation",
+    "field-applicant_organisation",
     "question-paper_rankings",
 }
 """What a `Question.prompt_key` selects only after certain answers, which this test cannot guess."""

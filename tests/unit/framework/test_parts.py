@@ -118,10 +118,10 @@ def test_chat_writes_each_part_as_lines() -> None:
     assert render(screen(HEADING, VERDICT, BARS, GRID, TIMELINE)).html.split("\n\n") == [
         "<b>Which form?</b>\nUntil Friday\nOpen\nWe choose one.",
         "<b>Adopted</b>\n<blockquote>Create a fund.</blockquote>\nBy 3\N{NO-BREAK SPACE}of 4.",
-        "■■■■■■□□ Fund — <b>3</b> of 4",
+        "■■■■■■□□ Fund\N{NO-BREAK SPACE}— <b>3</b> of 4",
         "• Alpha\n<i>19 March, 11:00</i>",
         "<b>Can come · 19 March, 11:00: 1 · Any day: 0</b>",
-        "<b>Founding</b>\n• 19 March · Charter — Late\n<i>Alpha</i>",
+        "<b>Founding</b>\n• 19 March · Charter\N{NO-BREAK SPACE}— Late\n<i>Alpha</i>",
     ]
 
 
