@@ -49,9 +49,10 @@ class Callback:
 
 
 class ShowPage(Callback, tag="page"):
-    """Shows a page, counted from 0, of the screen whose encoded `Screen.source` is given."""
+    """Shows a page of the screen whose encoded `Screen.source` is given."""
 
-    page: int
+    start: int
+    """See `Viewport.start`."""
     source: Annotated[str, 44]
 
 

@@ -38,7 +38,12 @@ class Viewport:
     """The part of a screen that the user is looking at."""
 
     page: int = 0
-    """The page, counted from 0 through the rows of all tables. One past the end means the last."""
+    """The web page, counted from 0 through the rows of all tables. Past the end means the last."""
+    start: int = 0
+    """The item, counted from 0, with which a chat's page begins. Past the end means the last page.
+
+    A page holds fewer items under a receipt, so turning it by its number could skip one.
+    """
     rows_per_page: int = _DEFAULT_ROWS_PER_PAGE
     """The size of a web page. That of a chat holds what fits."""
     more_count: int = 0
@@ -78,8 +83,8 @@ class Renderer:
         parts = BlockRenderer(self.translator.for_chat(today), self.codec, language, is_available)
         message = ChatMessage(parts, screen, is_notice=viewport.is_notice)
         if viewport.more_count:
-            return message.render_more(viewport.page, viewport.more_count)
-        return message.render(viewport.page)
+            return message.render_more(viewport.start, viewport.more_count)
+        return message.render(viewport.start)
 
     def render_page(
         self,

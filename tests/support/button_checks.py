@@ -74,8 +74,8 @@ def install() -> None:
     """Patch the renderer to check every screen for the rest of the process."""
     render = ChatMessage.render
 
-    def render_and_check(self: ChatMessage, wanted_page: int) -> RenderedScreen:
-        rendered = render(self, wanted_page)
+    def render_and_check(self: ChatMessage, start: int) -> RenderedScreen:
+        rendered = render(self, start)
         under_more = replace(rendered, buttons=tuple((each,) for each in self._keyboard.hidden))
         problems.update(_find_overlong_labels(self), _find_missing_buttons(rendered))
         problems.update(find_misfits(rendered), find_misfits(under_more))

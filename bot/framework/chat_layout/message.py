@@ -12,7 +12,7 @@ from bot.framework.block_rendering import BlockRenderer
 from bot.framework.callbacks import Callback, ShowMoreButtons, ShowPage
 from bot.framework.chat_layout.keyboard import compose_keyboard, fill_rows
 from bot.framework.chat_layout.lists import has_buttons, list_keyboard
-from bot.framework.chat_layout.pages import MEASURED_ITEMS, Item, PagedLists
+from bot.framework.chat_layout.pages import MEASURED_ITEMS, PagedLists
 from bot.framework.chat_layout.paragraphs import Paragraph, describe_options, list_paragraphs
 from bot.framework.chat_layout.sizes import LINES_PER_KEYBOARD_ROW, MAX_LINES, count_lines
 from bot.framework.chat_layout.text import add_no_break_spaces, fit_text
@@ -95,12 +95,13 @@ class ChatMessage:
                 blocks[blocks.index(heading)] = replace(heading, html=title)
         return blocks
 
-    def render(self, wanted_page: int) -> RenderedScreen:
-        """Lay out a page, counted from 0. One past the end means the last."""
-        pages = self._split_into_pages(wanted_page)
-        page = min(wanted_page, len(pages) - 1)
-        blocks = tuple(self._lists.list_blocks(pages[page]))
-        rows = self._list_rows(blocks, page, len(pages))
+    def render(self, start: int) -> RenderedScreen:
+        """Lay out the page that begins with this item; see `Viewport.start`."""
+        pages = self._split_into_pages(start)
+        page = sum(each.start <= start for each in pages) - 1
+        items = self._lists.items[pages[page].start : pages[page].stop]
+        blocks = tuple(self._lists.list_blocks(items))
+        rows = self._list_rows(blocks, page, pages)
         max_lines = self._max_lines - LINES_PER_KEYBOARD_ROW * len(rows)
         html = self._write(blocks, self._describe_page(pages, page), max_lines)
         return replace(
@@ -110,41 +111,41 @@ class ChatMessage:
             blocks=blocks,
         )
 
-    def render_more(self, page: int, count: int) -> RenderedScreen:
+    def render_more(self, start: int, count: int) -> RenderedScreen:
         """Return the last `count` buttons under "More"; the page itself if there are none now."""
         hidden = self._keyboard.hidden[-count:]
         if not hidden:
-            return self.render(page)
+            return self.render(start)
         rows = fill_rows(hidden)[:_MAX_ROWS_UNDER_MORE]
-        back = self._button(Text("form-back"), ShowPage(page, self._frame.source))
+        back = self._button(Text("form-back"), ShowPage(start, self._frame.source))
         more = self._more_button(len(hidden) - sum(map(len, rows)))
         return RenderedScreen("", (*rows, (*back, *more)))
 
-    def _split_into_pages(self, wanted_page: int) -> list[list[Item]]:
+    def _split_into_pages(self, start: int) -> list[range]:
         items = self._lists.items
         if len(items) <= 1 or not self._frame.source:
-            return [items]
+            return [range(len(items))]
         if self._lists.fits(items, self._count_free_lines(0, 1, "")):
-            return [items]
+            return [range(len(items))]
         longest_position = Text.of("page-position", page=len(items), total=len(items))
         free_lines = self._count_free_lines(1, 3, self._parts.html(longest_position))
         if free_lines < _MIN_LIST_LINES // 2:  # the message scrolls anyway
             free_lines = MAX_LINES
-        return self._lists.split(free_lines, wanted_page)
+        return self._lists.split(free_lines, start)
 
     def _count_free_lines(self, page: int, page_count: int, position: str) -> int:
         """Return the room that everything else on such a page leaves for its items."""
         blocks = tuple(self._lists.list_blocks(()))
-        rows = self._list_rows(blocks, page, page_count)
+        rows = self._list_rows(blocks, page, [range(0)] * page_count)
         max_lines = self._max_lines - LINES_PER_KEYBOARD_ROW * len(rows)
         return max_lines - count_lines(self._write(blocks, position, max_lines - _MIN_LIST_LINES))
 
-    def _describe_page(self, pages: Sequence[Sequence[Item]], page: int) -> str:
+    def _describe_page(self, pages: Sequence[range], page: int) -> str:
         """Return "Page 2 of 3" or, in a long list, "11–20 of 300"; "" for the only page."""
         if len(pages) == 1:
             return ""
         total = len(self._lists.items)
-        before = sum(map(len, pages[:page]))
+        before = pages[page].start
         number = page + 1
         if self._lists.is_thread:
             before = total - before - len(pages[page])
@@ -173,15 +174,15 @@ class ChatMessage:
         return fit_text(paragraphs, max_lines, self._parts.html(Text("fold-caption")))
 
     def _list_rows(
-        self, blocks: Sequence[RenderedBlock], page: int, page_count: int
+        self, blocks: Sequence[RenderedBlock], page: int, pages: Sequence[range]
     ) -> list[ButtonRow]:
         """Return the keyboard. A list's numbers come first, unless it is only background."""
         step = -1 if self._lists.is_thread else 1
         navigation = (
-            *self._page_button(Text("page-earlier-arrow"), page - step, page_count),
+            *self._page_button(Text("page-earlier-arrow"), page - step, pages),
             *self._keyboard.exits,
             *self._more_button(len(self._keyboard.hidden)),
-            *self._page_button(Text("page-later-arrow"), page + step, page_count),
+            *self._page_button(Text("page-later-arrow"), page + step, pages),
         )
         last_rows = self._keyboard.list_last_rows(navigation)
         tables = [block for block in blocks if any(map(has_buttons, block.rows))]
@@ -194,10 +195,10 @@ class ChatMessage:
             return ()
         return self._button(Text("more-button"), ShowMoreButtons(count, self._frame.source))
 
-    def _page_button(self, label: Text, page: int, page_count: int) -> ButtonRow:
-        if not 0 <= page < page_count:
+    def _page_button(self, label: Text, page: int, pages: Sequence[range]) -> ButtonRow:
+        if not 0 <= page < len(pages):
             return ()
-        return self._button(label, ShowPage(page, self._frame.source))
+        return self._button(label, ShowPage(pages[page].start, self._frame.source))
 
     def _button(self, label: Text, callback: Callback) -> tuple[RenderedButton, ...]:
         return self._parts.buttons([Button(label, callback).as_back()])

@@ -74,17 +74,18 @@ class PagedLists:
             return False
         return measure_lists(list(self._fill_tables(items).values())) <= max_lines
 
-    def split(self, max_lines: int, wanted_page: int) -> list[list[Item]]:
-        """Return the pages, at least as far as `wanted_page`, which is counted from 0.
+    def split(self, max_lines: int, start: int) -> list[range]:
+        """Return the positions on each page, at least as far as the one that begins at `start`.
 
         An item that is too tall by itself gets a page of its own.
         """
-        pages: list[list[Item]] = []
-        for item in self.items:
-            if pages and self.fits([*pages[-1], item], max_lines):
-                pages[-1].append(item)
-            elif len(pages) > wanted_page and len(self.items) > MEASURED_ITEMS:
-                return [*pages, [item]]
-            else:
-                pages.append([item])
+        pages = [range(1)]
+        for position in range(1, len(self.items)):
+            first = pages[-1].start
+            if position != start and self.fits(self.items[first : position + 1], max_lines):
+                pages[-1] = range(first, position + 1)
+                continue
+            pages.append(range(position, position + 1))
+            if position > start and len(self.items) > MEASURED_ITEMS:
+                break
         return pages

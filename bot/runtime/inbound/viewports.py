@@ -30,13 +30,13 @@ class ViewportTracker:
             callback = request.app.renderer.codec.find(event.data)
             is_notice = event.is_on_permanent and response.edit_in_place
         if isinstance(callback, ShowPage):
-            self._pages[address] = (response.source, response.version, callback.page)
+            self._pages[address] = (response.source, response.version, callback.start)
         elif isinstance(event, Command) or callback == request.app.menu:
             self._pages.pop(address, None)
 
-        source, version, page = self._pages.get(address, (None, 0, 0))
+        source, version, start = self._pages.get(address, (None, 0, 0))
         if source != response.source or version != response.version:
-            page = 0
+            start = 0
         if isinstance(callback, ShowMoreButtons):
-            return Viewport(page, more_count=callback.count)
-        return Viewport(page, is_notice=is_notice)
+            return Viewport(start=start, more_count=callback.count)
+        return Viewport(start=start, is_notice=is_notice)

@@ -279,10 +279,10 @@ class ChatDriver:
                     label = _read_label(button.label, is_green=button.is_chosen)
                     buttons.append((label, button.data))
                     callback = request.app.renderer.codec.find(button.data)
-                    if isinstance(callback, ShowMoreButtons) and viewport.page == 0:
+                    if isinstance(callback, ShowMoreButtons) and viewport.start == 0:
                         viewports.append(Viewport(more_count=callback.count))
-                if part.page + 1 < part.page_count:
-                    viewports.append(Viewport(part.page + 1))
+                    elif isinstance(callback, ShowPage) and callback.start > viewport.start:
+                        viewports.append(Viewport(start=callback.start))
                 yield plain_spaces(html_to_plain_text(part.html)), buttons
 
         sender = Sender(telegram_address(user_id), "")

@@ -104,7 +104,7 @@ def visit_all_parts(shown: Screen) -> list[RenderedScreen]:
         parts[viewport] = part = RENDERER.render(shown, Language.EN, viewport)
         for callback in (RENDERER.codec.decode(each.data) for row in part.buttons for each in row):
             if isinstance(callback, ShowPage):
-                waiting.append(Viewport(callback.page))
+                waiting.append(Viewport(start=callback.start))
             elif isinstance(callback, ShowMoreButtons):
                 waiting.append(replace(viewport, more_count=callback.count))
         waiting = [each for each in waiting if each not in parts]
@@ -177,7 +177,15 @@ def test_a_text_bar_is_empty_only_for_nothing_and_full_only_for_everything() -> 
 def test_numbers_run_on_through_tables_and_pages_in_even_rows() -> None:
     lists = screen(links(*"abcdef"), links(*"ghijklmnopq"), source=Open(0))
     assert rows(render(lists)) == [[*"12345"], [*"6789", "10"], ["→"]]
-    assert rows(render(lists, page=7)) == [["11", "12", "13", "14"], ["15", "16", "17"], ["←"]]
+    assert rows(render(lists, start=70)) == [["11", "12", "13", "14"], ["15", "16", "17"], ["←"]]
+
+
+def test_the_arrow_skips_no_item_after_a_page_that_a_receipt_has_shortened() -> None:
+    whole = screen(Heading("List"), links(*["x" * 70] * 20), source=Open(0))
+    first = render(whole.prepend(words("Saved. " * 20)))
+    assert len(labels(first)) < len(labels(render(whole)))
+    second = render(whole, start=RENDERER.codec.decode(first.buttons[-1][-1].data).start)
+    assert int(labels(second)[0]) == int(labels(first)[-2]) + 1
 
 
 def test_marks_move_no_item_to_another_page() -> None:

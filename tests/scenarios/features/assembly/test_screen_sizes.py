@@ -25,8 +25,11 @@ async def read_pages(world: World, person: int, callback: Callback) -> list[Rend
     def render(store):
         request = world.request_of(store, person)
         screen = request.app.routes[type(callback)].handler(request, callback)
-        count = request.render(screen, request.language, Viewport()).page_count
-        return [request.render(screen, request.language, Viewport(page)) for page in range(count)]
+        pages = [request.render(screen, request.language)]
+        while (arrow := pages[-1].buttons[-1][-1]).label == "→":
+            start = request.app.renderer.codec.decode(arrow.data).start
+            pages.append(request.render(screen, request.language, Viewport(start=start)))
+        return pages
 
     return await world.app.database.read(render)
 
