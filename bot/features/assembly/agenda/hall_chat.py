@@ -124,7 +124,7 @@ def _marking_screen(request: Request, hall: Hall, mark: str, found: Sequence[int
         heading = replace(heading, status=ballot_views.status(ballot))
     blocks: list[Block] = [heading, Unfolded(lines(*notes, *hall_views.list_hints(hall)))]
     if not ballot.is_for_or_against:
-        blocks.append(Folded(lines(*legend, ballot_views.terms_note(request, ballot))))
+        blocks += [Unfolded(lines(*legend)), Folded(ballot_views.terms_note(request, ballot))]
 
     buttons = hall_views.list_marking_steps(request, hall, mark, labels[mark])
     if ballot.is_open and hall.awaits_hands_for:  # "The others are for" counts it
