@@ -22,7 +22,7 @@ from bot.features.home import my_tasks
 from bot.features.home.my_tasks import count_tasks
 from bot.features.inbox.callbacks import SearchForItem, SetItemClosed, ShowInboxItem
 from bot.framework.acting import PickOrganisation
-from bot.framework.callbacks import Callback, ShowMoreButtons, ShowPage
+from bot.framework.callbacks import Callback, LongJob, ShowMoreButtons, ShowPage, StartLongJob
 from bot.framework.confirmation import Confirm
 from bot.framework.email_preview import PreviewEmail
 from bot.framework.feature import Command, Route
@@ -60,6 +60,11 @@ _MAX_SUBJECTS_PER_FORM = 3
 _WORDS_PER_SEARCH = 3
 """Typos are not corrected in a longer text."""
 _WRAPPED = (ShowMeeting, ShowHands, ShowInboxItem, SetItemClosed)
+_WRAPPERS = {
+    ShowPage: partial(ShowPage, 1),
+    ShowMoreButtons: partial(ShowMoreButtons, 1),
+    StartLongJob: partial(StartLongJob, LongJob.IMPORT),
+}
 _FORWARD_BUTTONS = (forms.SubmitForm, forms.SkipQuestion, forms.ChooseAnswer)
 _TEXT_WIDGETS = {Widget.LINE, Widget.TEXTAREA}
 
@@ -193,9 +198,11 @@ class ChatCrawler:
     def _actions(self, route: Route, role: Role) -> list[Callback | Command]:
         if isinstance(route.trigger, str):
             return [Command(route.trigger, text) for text in ("", self._cluster.invitation_code)]
-        if route.trigger in {ShowPage, ShowMoreButtons}:  # they wrap other callbacks
+        if route.trigger in _WRAPPERS:
             sources = chain(*(self._generator.for_objects(type_, role) for type_ in _WRAPPED))
-            return [route.trigger(1, self._app.renderer.codec.encode(one)) for one in sources]
+            return [
+                _WRAPPERS[route.trigger](self._app.renderer.codec.encode(one)) for one in sources
+            ]
         if route.trigger is Confirm:
             return self._confirmations
         if route.trigger is PreviewEmail:
@@ -298,7 +305,8 @@ class ChatCrawler:
             visits = [visit, *self._complete_new_form(visit)]
         if visit.is_accepted and visit.reply.edit_in_place:
             with self._rolled_back():
-                self._layout.check_answer(self._send(role, action, route, is_repeat=True), visit)
+                show_card = partial(self._send, role, action, route, is_repeat=True)
+                self._layout.check_answer(visit, show_card)
         for table in read_tables:
             with self._rolled_back(), self._cluster.flipped(table):
                 flipped = self._send(role, action, route, is_repeat=is_repeat)
@@ -363,7 +371,7 @@ class ChatCrawler:
             )
         try:
             send = partial(copy_context().run, dispatcher._process, self._store, update)
-            with pytest.MonkeyPatch.context() as patch, self._layout.recording():
+            with pytest.MonkeyPatch.context() as patch, self._layout.recording(self._app.renderer):
                 patch.setattr(my_tasks, "count_tasks", self.count_tasks)
                 visit.reply = self._growth.send(route, send) if self._growth else send()
             visit.text, visit.changes = reply_text(visit.reply), self._take_changes()

@@ -83,6 +83,7 @@ from tests.support.crawl.roles import (
     UNREPRESENTED,
     Role,
 )
+from tests.support.crawl.visits import list_button_data
 from tests.support.records.clients import ChatClient
 from tests.support.records.samples import Sample
 from tests.support.records.setup import link_groups
@@ -211,7 +212,7 @@ class Cluster(World):
             reply = await self.dispatcher.handle(make_update(role, event))
             if reply:
                 assert not reply.refused, (action, reply.rendered)
-                shown = [codec.decode(b[1]) for row in reply.rendered.buttons for b in row if b[1]]
+                shown = list(map(codec.decode, list_button_data(reply.rendered)))
                 buttons = {type(callback): callback for callback in reversed(shown)}
         return reply.rendered.html if reply else ""
 
@@ -265,13 +266,14 @@ def _render_once(renderer: Renderer) -> Iterator[None]:
         language: Language,
         viewport: Viewport = FIRST_PAGE,
         is_available: Callable[[Callback], bool] = lambda _callback: True,
+        today: date | None = None,
     ) -> RenderedScreen:
         if not all(isinstance(block, Text | Heading) for block in screen.blocks):
-            return render(screen, language, viewport, is_available)
+            return render(screen, language, viewport, is_available, today)
         available = [is_available(each.callback) for each in screen.buttons if each.callback]
-        key = pickle.dumps((screen, language, viewport, available))
+        key = pickle.dumps((screen, language, viewport, available, today))
         if key not in rendered:
-            rendered[key] = render(screen, language, viewport, is_available)
+            rendered[key] = render(screen, language, viewport, is_available, today)
         return rendered[key]
 
     with patch.dict(vars(renderer), render=render_cached):

@@ -404,8 +404,7 @@ class Checker:
             return  # the ballot has just been counted
         for table, flipped in visit.flipped_texts.items():
             secret = CHOICES[table]
-            # Each attempt to vote draws a new random tracking code.
-            if TRACKING_CODE.sub("", flipped) != TRACKING_CODE.sub("", visit.text):
+            if _drop_random_codes(flipped) != _drop_random_codes(visit.text):
                 self.seen_secrets.add(secret)
                 if visit.role not in READERS[secret]:
                     lines = set(visit.text.splitlines()) ^ set(flipped.splitlines())
@@ -450,6 +449,11 @@ class Checker:
     def _is_granted(self, grant: Grant, change: Change, role: Role) -> bool:
         object_id = change.row.get(grant.column or f"{grant.own}_id")
         return role in grant.roles and (not grant.own or object_id in self._owned[role, grant.own])
+
+
+def _drop_random_codes(text: str) -> str:
+    """Remove a vote's tracking code and a sign-in link's token, which each attempt draws anew."""
+    return TRACKING_CODE.sub("", re.sub(r"/login/link/[\w-]+", "", text))
 
 
 def _check_decisions(visit: Visit) -> Iterator[Finding]:

@@ -24,20 +24,20 @@ class LayoutCheck:
         self.findings: dict[str, str] = {}
         self.seen_texts: set[str] = set()
         self.answer_routes: set[str] = set()
-        self._renderers: dict[str, Callable[[Language], RenderedScreen]] = {}
+        self._renderers: dict[str, tuple[Screen, Callable[[Language], RenderedScreen]]] = {}
 
     @contextmanager
-    def recording(self) -> Iterator[None]:
+    def recording(self, renderer: Renderer) -> Iterator[None]:
         """Note how each message of the block was rendered, for `check` to render it again."""
-        render = Renderer.render
+        render = renderer.render
         self._renderers = {}
 
-        def record(renderer: Renderer, screen: Screen, language: Language, *rest: object):
-            rendered = render(renderer, screen, language, *rest)
-            self._renderers[rendered.html] = lambda other: render(renderer, screen, other, *rest)
+        def record(screen: Screen, language: Language, *rest: object) -> RenderedScreen:
+            rendered = render(screen, language, *rest)
+            self._renderers[rendered.html] = screen, lambda other: render(screen, other, *rest)
             return rendered
 
-        with patch.object(Renderer, "render", record):
+        with patch.dict(vars(renderer), render=record):
             yield
 
     def check(self, visit: Visit) -> None:
@@ -48,15 +48,18 @@ class LayoutCheck:
                 names[json.loads(change.row["body"])["html"]] = f"notice {change.row['kind']}"
         for html in (names.keys() & self._renderers.keys()) - self.seen_texts:
             self.seen_texts.add(html)
-            for rendered in map(self._renderers[html], Language):
-                for fault in _find_faults(rendered):
+            screen, render = self._renderers[html]
+            for rendered in map(render, Language):
+                for fault in _find_faults(screen, rendered):
                     self.findings[names[html]] = f"{fault}: {FOLD.sub('…', rendered.html)}"
 
-    def check_answer(self, before: Visit, after: Visit) -> None:
+    def check_answer(self, after: Visit, show_before: Callable[[], Visit]) -> None:
         """Compare a card's options before and after a press on one of them."""
-        old = before.reply.rendered
         new = after.reply.rendered
-        if old.source == new.source and _place_options(old) and _place_options(new):
+        if not (after.changes and new.source and _place_options(new)):
+            return
+        old = show_before().reply.rendered
+        if old.source == new.source and _place_options(old):
             self.answer_routes.add(after.route)
             if _place_options(old) != _place_options(new):
                 self.findings[after.route] = f"{_place_options(old)} became {_place_options(new)}"
@@ -71,12 +74,13 @@ def _place_options(rendered: RenderedScreen) -> dict[int, list[str]]:
     return places
 
 
-def _find_faults(rendered: RenderedScreen) -> Iterator[str]:
+def _find_faults(screen: Screen, rendered: RenderedScreen) -> Iterator[str]:
     yield from find_misfits(rendered)
     if len(FOLD.findall(rendered.html)) > 1:
         yield "several folds"
     height = measure_height(rendered)
-    if height - _count_exempt_lines(rendered) > MAX_LINES:
+    max_lines = 2 * MAX_LINES if screen.may_scroll else MAX_LINES
+    if height - _count_exempt_lines(rendered) > max_lines:
         yield f"{height} lines with {len(rendered.buttons)} rows of buttons"
     for row in rendered.buttons:
         for button in row:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from bot.features.announcements.callbacks import NewAnnouncement
+from bot.features.announcements.callbacks import NewAnnouncement, SendInTheMorning
 from bot.features.assembly import callbacks as assembly
 from bot.features.documents import callbacks as documents
 from bot.features.documents.models import Conclusion
@@ -73,6 +73,8 @@ _REMOTE_VOTES = [
 ]
 _ALL_VOTE = (Role.EMAIL_MEMBER, *_REMOTE_VOTES, Role.SECRETARY, *_REMOTE_VOTES, Role.ORGANISER)
 _FIND_DRAFT = people.NewOrganisation(), "ООО «Преемник»", people.NewOrganisation()
+_TO_MOSCOW = home.ChangeTimeZone(option_id("Europe/Moscow"))
+"""There the quiet hours have not ended yet."""
 
 STATES = (
     # People
@@ -89,7 +91,7 @@ STATES = (
             WHERE id IN (SELECT person_id FROM organisers WHERE ended_at IS NULL)""",
     ),
     State([people.StartApplication()], sql="UPDATE cluster_settings SET requires_identifiers = 0"),
-    State([home.ChangeTimeZone(option_id("Europe/Moscow"))]),
+    State([_TO_MOSCOW]),
     State(
         [people.AddLeftOutRow(1)],
         sql="""INSERT INTO import_tasks (id, row_number, note, created_at)
@@ -153,6 +155,7 @@ STATES = (
         [forms.PickOption, forms.ShowOptions],
         [EditRecord(SENT_NEWS, "announcement"), EditField("announcement_recipients"), "ООО"],
     ),
+    State([SendInTheMorning], [_TO_MOSCOW, Confirm, NewAnnouncement(), "Новости кластера"]),
     State([forms.ShowAnswers], [NewAnnouncement(), "Новости кластера"]),
     State(
         [home.SendHeldMessages(1), home.DiscardHeldMessages(1)],

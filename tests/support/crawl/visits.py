@@ -73,9 +73,7 @@ class Visit:
     @property
     def buttons(self) -> list[str]:
         """The callback data of the reply's buttons, including those under "More"."""
-        shown = self.reply.rendered if self.reply else RenderedScreen("")
-        buttons = chain(*shown.buttons, shown.actions)
-        return [data.lstrip("=#") for _, data, *_ in buttons if data]
+        return list_button_data(self.reply.rendered) if self.reply else []
 
     @property
     def is_accepted(self) -> bool:
@@ -114,6 +112,14 @@ class ChangeLog:
         ).fetchall()
         self._connection.execute("DELETE FROM change_log")
         return [Change(table, json.loads(row), sign > 0) for table, row, sign in rows]
+
+
+def list_button_data(shown: RenderedScreen) -> list[str]:
+    """Return the data of all that can be pressed. A reply to an email's owner has no keyboard."""
+    found = [button.data for button in chain(*shown.buttons, shown.actions)]
+    for row in chain.from_iterable(block.rows for block in shown.blocks):
+        found += [row.link, row.chat_link, *(button.data for button in row.buttons)]
+    return [data.lstrip("=#") for data in found if data]
 
 
 def reply_text(reply: Reply) -> str:
