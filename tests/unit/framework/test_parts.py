@@ -119,9 +119,9 @@ def test_chat_writes_each_part_as_lines() -> None:
         "<b>Which form?</b>\nUntil Friday\nOpen\nWe choose one.",
         "<b>Adopted</b>\n<blockquote>Create a fund.</blockquote>\nBy 3\N{NO-BREAK SPACE}of 4.",
         "■■■■■■□□ Fund\N{NO-BREAK SPACE}— <b>3</b> of 4",
-        "• Alpha\n<i>19 March, 11:00</i>",
-        "<b>Can come · 19 March, 11:00: 1 · Any day: 0</b>",
-        "<b>Founding</b>\n• 19 March · Charter\N{NO-BREAK SPACE}— Late\n<i>Alpha</i>",
+        "• Alpha\n<i>19\N{NO-BREAK SPACE}March, 11:00</i>",
+        "<b>Can come · 19\N{NO-BREAK SPACE}March, 11:00: 1 · Any day: 0</b>",
+        "<b>Founding</b>\n• 19\N{NO-BREAK SPACE}March · Charter\N{NO-BREAK SPACE}— Late\n<i>Alpha</i>",
     ]
 
 
