@@ -51,7 +51,7 @@ class Callback:
 class ShowPage(Callback, tag="page"):
     """Shows a page of the screen whose encoded `Screen.source` is given."""
 
-    start: int
+    first_item: int
     """See `Viewport.start`."""
     source: Annotated[str, 44]
 

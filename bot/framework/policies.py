@@ -31,7 +31,7 @@ ObjectIds = Mapping[str, int]
 _FIELDS_WITHOUT_POLICY = frozenset(
     {
         # Positions and values.
-        *("page", "start", "count", "index", "option", "enabled", "is_ticked", "year"),
+        *("page", "first_item", "count", "index", "option", "enabled", "is_ticked", "year"),
         # Only compared with the current state, to detect an outdated screen.
         *("version", "number", "fingerprint", "attendance_checksum", "restore_timestamp"),
         *("digest", "match_id"),

@@ -30,7 +30,7 @@ class ViewportTracker:
             callback = request.app.renderer.codec.find(event.data)
             is_notice = event.is_on_permanent and response.edit_in_place
         if isinstance(callback, ShowPage):
-            self._pages[address] = (response.source, response.version, callback.start)
+            self._pages[address] = (response.source, response.version, callback.first_item)
         elif isinstance(event, Command) or callback == request.app.menu:
             self._pages.pop(address, None)
 

@@ -281,8 +281,8 @@ class ChatDriver:
                     callback = request.app.renderer.codec.find(button.data)
                     if isinstance(callback, ShowMoreButtons) and viewport.start == 0:
                         viewports.append(Viewport(more_count=callback.count))
-                    elif isinstance(callback, ShowPage) and callback.start > viewport.start:
-                        viewports.append(Viewport(start=callback.start))
+                    elif isinstance(callback, ShowPage) and callback.first_item > viewport.start:
+                        viewports.append(Viewport(start=callback.first_item))
                 yield plain_spaces(html_to_plain_text(part.html)), buttons
 
         sender = Sender(telegram_address(user_id), "")

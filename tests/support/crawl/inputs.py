@@ -92,6 +92,7 @@ VALUES = {
     "name": (*ALL_FEATURES.exports, "unknown"),
     "own_comment": (0, 1, MISSING),
     "page": (0, MISSING),
+    "first_item": (0, MISSING),
     "recipient": (0, OWN, LEFT, MISSING),
     "start": ("", "2026-03-20T12:00+07:00", "2020-03-20T12:00+07:00", "unknown"),
     "year": (0, 2025, MISSING),

@@ -155,6 +155,6 @@ def test_callbacks_are_equal_only_with_the_same_type_and_fields():
 
     assert sorted(map(repr, presses)) == [
         "ShowMoreButtons(count=1, source='m')",
-        "ShowPage(start=1, source='m')",
-        "ShowPage(start=2, source='m')",
+        "ShowPage(first_item=1, source='m')",
+        "ShowPage(first_item=2, source='m')",
     ]

@@ -104,7 +104,7 @@ def visit_all_parts(shown: Screen) -> list[RenderedScreen]:
         parts[viewport] = part = RENDERER.render(shown, Language.EN, viewport)
         for callback in (RENDERER.codec.decode(each.data) for row in part.buttons for each in row):
             if isinstance(callback, ShowPage):
-                waiting.append(Viewport(start=callback.start))
+                waiting.append(Viewport(start=callback.first_item))
             elif isinstance(callback, ShowMoreButtons):
                 waiting.append(replace(viewport, more_count=callback.count))
         waiting = [each for each in waiting if each not in parts]
@@ -184,7 +184,7 @@ def test_the_arrow_skips_no_item_after_a_page_that_a_receipt_has_shortened() -> 
     whole = screen(Heading("List"), links(*["x" * 70] * 20), source=Open(0))
     first = render(whole.prepend(words("Saved. " * 20)))
     assert len(labels(first)) < len(labels(render(whole)))
-    second = render(whole, start=RENDERER.codec.decode(first.buttons[-1][-1].data).start)
+    second = render(whole, start=RENDERER.codec.decode(first.buttons[-1][-1].data).first_item)
     assert int(labels(second)[0]) == int(labels(first)[-2]) + 1
 
 

@@ -27,7 +27,7 @@ async def read_pages(world: World, person: int, callback: Callback) -> list[Rend
         screen = request.app.routes[type(callback)].handler(request, callback)
         pages = [request.render(screen, request.language)]
         while (arrow := pages[-1].buttons[-1][-1]).label == "→":
-            start = request.app.renderer.codec.decode(arrow.data).start
+            start = request.app.renderer.codec.decode(arrow.data).first_item
             pages.append(request.render(screen, request.language, Viewport(start=start)))
         return pages
 
