@@ -25,6 +25,7 @@ from tests.support.steps.announcements import (
     send_announcement,
     set_up_audience,
 )
+from tests.support.steps.documents import last_file
 from tests.support.steps.emails import (
     ANNA_EMAIL,
     EmailWorld,
@@ -45,7 +46,7 @@ from tests.support.steps.incoming_email import (
     received_files,
     with_file,
 )
-from tests.support.steps.meetings import call_meeting
+from tests.support.steps.meetings import call_meeting, open_meeting
 from tests.support.steps.people import register_organisers
 from tests.support.steps.voters import add_voters
 from tests.support.web_client import WebSite, find_emailed_code
@@ -211,10 +212,7 @@ async def test_emailed_yes_is_filed_as_an_rsvp(cluster: EmailWorld, inbox: ImapI
     await call_meeting(cluster)
     await receive(cluster, inbox, make_reply(cluster.mail.emails_to(ANNA_EMAIL)[-1], "Буду"))
     await cluster.presses(ORGANISER, ru("rsvp-coming"))
-    assert "Ответили: 1 из 2" in await cluster.presses(
-        ORGANISER,
-        ru("record-name-meeting"),
-    )
+    assert "Ответили 1 из 2" in await open_meeting(cluster)
 
 
 async def test_automatic_replies_are_ignored(cluster: EmailWorld, inbox: ImapInbox) -> None:
@@ -339,8 +337,7 @@ async def test_unverified_email_is_labelled_and_never_repeated_to_the_member(
     assert "Это вы писали?" in email_text(emails[-1])
     shown = [f"{email.items()} {email_text(email)}" for email in emails]
     await cluster.says(ANNA, "/mydata")
-    export = cluster.telegram.find_file(cluster.messages(ANNA)[-1]["document"]["file_id"])
-    assert "evil" not in f"{shown} {cluster.messages(ANNA)} {export.content}"
+    assert "evil" not in f"{shown} {cluster.messages(ANNA)} {last_file(cluster, ANNA)}"
 
 
 async def test_unverified_emails_use_up_nothing_of_the_members(

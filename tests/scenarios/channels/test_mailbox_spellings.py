@@ -57,7 +57,7 @@ async def test_reply_sign_in_and_listing_find_the_same_person(
     await cluster.presses(users.APPLICANT, ru("newcomer-sign-in"))
     assert listed not in await cluster.says(users.APPLICANT, typed)
     code = find_emailed_code(browser.site.latest_text(listed))
-    assert NAME in await cluster.says(users.APPLICANT, code)
+    assert "ООО «Почтовое» и ещё 1" in await cluster.says(users.APPLICANT, code)
 
     assert cluster.mail.emails_to(typed) == []
     assert await cluster.rows(EMAILS_QUERY) == [(listed, 0)]

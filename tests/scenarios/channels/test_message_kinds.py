@@ -200,7 +200,7 @@ async def test_a_picture_in_a_rich_message_reaches_staff(cluster: World) -> None
     sent = cluster.telegram.send_file(BORIS, "a.pdf", b"%PDF-1.4", mime="application/pdf")
     await paste(cluster, ANNA, paragraph("Вот наша смета"), {"type": "document", **sent.content})
     assert "Вот наша смета" in await send_on(cluster)
-    assert cluster.messages(ORGANISER)[-1]["kind"] == "document"
+    assert cluster.messages(ORGANISER)[-2]["kind"] == "document"
 
 
 @pytest.mark.parametrize(

@@ -10,6 +10,7 @@ from bot.channels.email.rendering import render_email
 from bot.channels.web.markup import to_page_html
 from bot.features.assembly.callbacks import ShowBallot
 from bot.features.people.callbacks import ShowOrganisation
+from bot.framework.chat_layout.sizes import LINES_PER_KEYBOARD_ROW, MAX_LINES, count_lines
 from bot.framework.i18n import Language
 from bot.framework.screen import Deadline, Text, screen
 from bot.sandbox.telegram.models import Json
@@ -51,7 +52,7 @@ async def test_menu_shows_the_four_jobs_at_once(world: World, person: int) -> No
     await add_voters(world, 1, 2, 3)
     await compose_vote(world)  # the organiser's menu also offers this draft and the next step
 
-    await world.says(person, "/menu")
+    menu = await world.says(person, "/menu")
 
     assert {
         ru("menu-meetings"),
@@ -59,7 +60,8 @@ async def test_menu_shows_the_four_jobs_at_once(world: World, person: int) -> No
         ru("menu-roadmap"),
         ru("menu-participants"),
     } <= {*world.labels(person)}
-    assert len(keyboard(world, person)) <= 6
+    keyboard_lines = LINES_PER_KEYBOARD_ROW * len(keyboard(world, person))
+    assert count_lines(menu) + keyboard_lines <= MAX_LINES
 
 
 async def send_ballot(world: World, options: Sequence[str]) -> str:
@@ -89,7 +91,7 @@ async def test_many_options_stand_under_the_question(world: World) -> None:
 async def test_long_options_are_listed_in_full_and_their_buttons_differ(world: World) -> None:
     card = await send_ballot(world, CANDIDATES)
 
-    labels = world.labels(MEMBER)
+    labels = [label for row in world.keyboard(MEMBER) for label in row]
     assert all(candidate in card for candidate in CANDIDATES)
     assert len(set(labels)) == len(labels)
     assert max(map(len, labels)) <= 36
@@ -117,22 +119,17 @@ async def test_form_counts_its_steps_until_the_review(world: World) -> None:
     assert "Шаг" not in await world.presses(ORGANISER, ru("label-poll_question"))
 
 
-async def test_choices_under_more_answer_the_question(world: World) -> None:
+async def test_last_of_many_choices_is_in_view(world: World) -> None:
     await add_voters(world, 1, 2)
     await world.says(MEMBER, "/cooperation")
     await world.presses(MEMBER, ru("link-new"))
     await world.presses(MEMBER, world.labels(MEMBER)[0])
     await world.presses(MEMBER, world.labels(MEMBER)[1])
     await world.says(MEMBER, "Корпуса")
-    first_choices = world.labels(MEMBER)
 
-    await CountedChat(world, MEMBER).presses(ru("more-button"), ru("form-back"))
-    assert world.labels(MEMBER) == first_choices
-    await world.presses(MEMBER, ru("more-button"))
-    hidden_choice = world.labels(MEMBER)[0]
-
-    assert hidden_choice not in first_choices
-    assert hidden_choice in await world.presses(MEMBER, hidden_choice, ru("link-has-contract-no"))
+    assert ru("more-button") not in world.labels(MEMBER)
+    review = await CountedChat(world, MEMBER).presses("Финансирование", ru("link-has-contract-no"))
+    assert "Финансирование" in review
 
 
 async def test_primary_and_destructive_buttons_are_coloured(world: World) -> None:

@@ -123,8 +123,8 @@ async def test_a_full_text_with_a_refused_link_goes_as_two_messages(chat: World,
 async def test_a_file_with_a_refused_link_button_still_arrives(chat: World) -> None:
     rendered = RenderedScreen("Minutes", ((RenderedButton("Open", "", url="https://veche/1"),),))
     await chat.app.telegram_sender.send_file(STRANGER, rendered, name="a.txt", content=b"text")
-    message = chat.messages(STRANGER)[-1]
-    assert message["kind"] == "document"
+    file, message = chat.messages(STRANGER)[-2:]
+    assert file["kind"] == "document"
     assert message["text"] == "Minutes\n\nOpen: https://veche/1"
 
 
@@ -173,4 +173,4 @@ async def test_a_crash_before_the_person_is_loaded_gets_an_apology(
     chat: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("bot.runtime.inbound.dispatch.load_actor", None)
-    assert "сообщите организаторам код" in await chat.says(STRANGER, "/menu")
+    assert "назовите организаторам код" in await chat.says(STRANGER, "/menu")

@@ -36,6 +36,12 @@ class CallCountingWorld(World):
             await self._settle_and_read(person)
         return self.screen(person)
 
+    async def asks_for_file(self, person: int, command: str) -> None:
+        """Allow one more call: a file is sent apart from the message with the buttons."""
+        self.call_limit += 1
+        await self.says(person, command)
+        self.call_limit -= 1
+
     async def presses(self, person: int, *labels: str) -> str:
         for label in labels:
             self.telegram.press(person, *await self._find_button(person, label))
@@ -127,10 +133,12 @@ async def test_organisers_languages_and_personal_data(counting: CallCountingWorl
     await register_organisers(counting)
     await counting.says(users.ORGANISER, "/organisers", "/participants", "/help", "/language")
     await counting.presses(users.ORGANISER, ru("language-en"))
-    await counting.says(users.ORGANISER, "/mydata", "/organisers")
+    await counting.asks_for_file(users.ORGANISER, "/mydata")
+    await counting.says(users.ORGANISER, "/organisers")
     await counting.presses(users.ORGANISER, en("staff-step-down"))
     await start_and_consent(counting, users.STRANGER)
-    await counting.says(users.STRANGER, "/mydata", "/forget")
+    await counting.asks_for_file(users.STRANGER, "/mydata")
+    await counting.says(users.STRANGER, "/forget")
     await counting.presses(users.STRANGER, ru("erase-yes"))
 
 

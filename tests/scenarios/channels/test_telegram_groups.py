@@ -6,6 +6,7 @@ import asyncio
 
 import pytest
 
+from bot.sandbox.telegram.text import plain_spaces
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.steps.application_form import fill_application_until
@@ -46,7 +47,7 @@ async def send_to_group(world: World, group: int, person: int, text: str) -> lis
 def bot_messages(world: World, group: int) -> list[str]:
     history = world.telegram.history(users.ORGANISER, group)
     return [
-        m["text"]
+        plain_spaces(m["text"])
         for m in history
         if m["from"]["is_bot"] and m["from"]["id"] != ANONYMOUS_ADMINISTRATOR
     ]

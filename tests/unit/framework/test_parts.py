@@ -121,7 +121,10 @@ def test_chat_writes_each_part_as_lines() -> None:
         "■■■■■■□□ Fund\N{NO-BREAK SPACE}— <b>3</b> of 4",
         "• Alpha\n<i>19\N{NO-BREAK SPACE}March, 11:00</i>",
         "<b>Can come · 19\N{NO-BREAK SPACE}March, 11:00: 1 · Any day: 0</b>",
-        "<b>Founding</b>\n• 19\N{NO-BREAK SPACE}March · Charter\N{NO-BREAK SPACE}— Late\n<i>Alpha</i>",
+        (
+            "<b>Founding</b>\n"
+            "• 19\N{NO-BREAK SPACE}March · Charter\N{NO-BREAK SPACE}— Late\n<i>Alpha</i>"
+        ),
     ]
 
 

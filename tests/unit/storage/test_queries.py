@@ -20,7 +20,17 @@ pytestmark = pytest.mark.sqlite_only
 
 QUERY_NAME = re.compile(r"^-- name: (\w+)[$^!#<*]*$", re.MULTILINE)
 PARAMETER = re.compile(r"(?<!:):([a-z_0-9]+)")
-QUERY_METHODS = {"one", "find", "get", "all", "list_of", "value", "insert", "change"}
+QUERY_METHODS = {
+    "one",
+    "find",
+    "get",
+    "all",
+    "list_of",
+    "list_by_name",
+    "value",
+    "insert",
+    "change",
+}
 QUERY_COMMENT = re.compile(r"^-- name: (\w+).*\n((?:--.*\n)*)", re.MULTILINE)
 FULL_SCAN_REASON = re.compile(r"^-- Full scan: \S", re.MULTILINE)
 SCANNED_ONLY_BY_OLDER_SQLITE = {"find_running_title", "mark_absentee_responses"}

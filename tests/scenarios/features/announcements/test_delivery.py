@@ -136,12 +136,10 @@ async def test_progress_does_not_close_the_buttons_behind_more(cluster: World) -
     cluster.telegram.faults.add(Fault("429", method="sendmessage", chat_id=BORIS, retry_after=60))
     await call_meeting(cluster)  # an announcement's card has too few buttons
     await cluster.presses(ORGANISER, ru("more-button"))
+    behind_more = cluster.labels(ORGANISER)
+    assert ru("record-delete") in behind_more
     await wait(cluster, minutes=2)
-    assert cluster.labels(ORGANISER)[-3:] == [
-        ru("record-history"),
-        ru("record-delete"),
-        ru("form-back"),
-    ]
+    assert cluster.labels(ORGANISER) == behind_more
     assert "Доставлено 2 из 2" in await cluster.presses(ORGANISER, ru("form-back"))
 
 

@@ -271,7 +271,7 @@ async def test_ballot_is_sent_and_voted_on_the_website(cluster: World):
 
     member = await PageClient.connect(cluster, ANNA)
     await member.send(callbacks.ShowAbsenteeVote(vote.id))
-    assert "✓ Ваш голос" in await member.press(callbacks.CastVote, choice="B")
+    assert "Голос принят" in await member.press(callbacks.CastVote, choice="B")
 
 
 async def test_prefilled_form_is_sent_unchanged_from_the_website(cluster: World):
