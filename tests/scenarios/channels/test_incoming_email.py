@@ -212,7 +212,7 @@ async def test_emailed_yes_is_filed_as_an_rsvp(cluster: EmailWorld, inbox: ImapI
     await call_meeting(cluster)
     await receive(cluster, inbox, make_reply(cluster.mail.emails_to(ANNA_EMAIL)[-1], "Буду"))
     await cluster.presses(ORGANISER, ru("rsvp-coming"))
-    assert "Ответили 1 из 2" in await open_meeting(cluster)
+    assert "Обещали быть 1 из 2" in await open_meeting(cluster)
 
 
 async def test_automatic_replies_are_ignored(cluster: EmailWorld, inbox: ImapInbox) -> None:

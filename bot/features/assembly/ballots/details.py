@@ -10,6 +10,7 @@ from typing import NamedTuple
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballots import downloads, question, results, roll_changes, views
 from bot.features.assembly.ballots.result_page import altered_callout
+from bot.features.assembly.ballots.voting_page import turnout_figure, turnout_in_chat
 from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot_file
 from bot.features.assembly.counting.majorities import apply_body_terms, quorum_needed
 from bot.features.assembly.counting.rules import count_box
@@ -112,6 +113,8 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
     blocks: list[Block | None] = [heading, question.full_words(ballot), Aside(*rules)]
     if ballot.verdict:
         blocks += _describe_count(ballot, box)
+    elif ballot.is_open and not ballot.is_on_paper:  # a voter's card in a chat leaves it out
+        blocks.append(turnout_in_chat(turnout_figure(request, meeting, ballot)))
     blocks.append(Table(dissent_blocks(request, ballot), Row, caption=Text("ballot-dissents")))
     blocks += _roll_tables(request, meeting, ballot, box)
     blocks.append(_left_out_table(ballot, box))

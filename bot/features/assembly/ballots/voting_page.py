@@ -171,13 +171,16 @@ def _describe_turnout(
     caption = Heading(Text("ballot-progress"), link=views.details_button(ballot))
     if ballot.is_on_paper:
         return [NotInChat(Aside(caption, roll.terms))]
-    figure = _turnout(request, meeting, ballot)
+    figure = turnout_figure(request, meeting, ballot)
+    return [NotInChat(Aside(caption, Figures([figure]))), turnout_in_chat(figure)]
+
+
+def turnout_in_chat(figure: Figure) -> Block:
     phrase = Text.of("ballot-turnout", voted=figure.done, total=figure.total)
-    in_chat = replace(figure, label=phrase, number="", unit=None)
-    return [NotInChat(Aside(caption, Figures([figure]))), ChatOnly(Unfolded(Figures([in_chat])))]
+    return ChatOnly(Unfolded(Figures([replace(figure, label=phrase, number="", unit=None)])))
 
 
-def _turnout(request: Request, meeting: Meeting, ballot: Ballot) -> Figure:
+def turnout_figure(request: Request, meeting: Meeting, ballot: Ballot) -> Figure:
     """Return how many have voted. In a hall that is out of those present, as on the projector."""
     voted, eligible = request.store.votes.count_turnout(ballot.id)
     figure = Figure(Text("ballot-voted"), voted, done=voted)

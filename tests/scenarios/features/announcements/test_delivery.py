@@ -140,7 +140,7 @@ async def test_progress_does_not_close_the_buttons_behind_more(cluster: World) -
     assert ru("record-delete") in behind_more
     await wait(cluster, minutes=2)
     assert cluster.labels(ORGANISER) == behind_more
-    assert "Доставлено 2 из 2" in await cluster.presses(ORGANISER, ru("form-back"))
+    assert ru("record-delivered-to-all") in await cluster.presses(ORGANISER, ru("form-back"))
 
 
 @pytest.mark.parametrize("position", [-1, -2], ids=["text", "file without buttons"])

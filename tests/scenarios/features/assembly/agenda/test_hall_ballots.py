@@ -319,11 +319,11 @@ async def test_a_secret_election_has_no_hands_and_closed_early_decides_nothing(w
     await send_callback(world, ORGANISER, callbacks.EnterHand(1, 2, 1, "A"))
     assert world.labels(ORGANISER) == [ru("hall-close"), ru("form-back")]
     warning = await world.presses(ORGANISER, ru("hall-close"))
-    assert warning.startswith(ballot.question)
+    assert warning.startswith(f"Закрыть голосование?\n{ballot.question}")
     assert "голосование не состоится" in warning
     shown = await world.presses(ORGANISER, ru("hall-close"))
     assert shown.startswith("Кворума нет")
-    assert ru("result-too-few-voted") in shown
+    assert ru("result-too-few-voted", present=6) in shown
     assert "Голосование не состоялось." in shown
     assert "подпи" not in shown
     assert (await assembly.load_ballot(world, 1)).verdict is Verdict.NO_QUORUM
@@ -336,7 +336,9 @@ async def test_closing_a_secret_ballot_with_a_quorum_does_not_warn_of_failure(wo
     await send_callback(world, ORGANISER, callbacks.EnterHand(1, 2, 1, "for"))
 
     assert ru("hall-close-sure") in await world.presses(ORGANISER, ru("hall-close"))
-    assert ru("result-too-few-voted") not in await world.presses(ORGANISER, ru("hall-close"))
+    assert ru("result-too-few-voted", present=6) not in await world.presses(
+        ORGANISER, ru("hall-close")
+    )
     assert (await assembly.load_ballot(world, 1)).verdict is Verdict.ADOPTED
 
 
@@ -508,13 +510,13 @@ async def test_a_motion_is_offered_again_unless_it_was_voted_down(
 
 async def test_members_read_the_terms_and_the_same_turnout_as_the_secretary(world, meeting):
     ballot = await put_choice_to_vote(world, meeting, "Орлова", "Ким")
-    terms = "Кворум — 4 из 7. Для решения нужно больше половины голосов участвующих"
-    assert world.screen(MEMBER).count(terms) == 1
+    details = await world.presses(MEMBER, ru("ballot-details"))
+    assert "4 из 7" in details
+    assert "больше половины голосов участвующих" in details
     await assembly.cast_vote(world, ballot, MEMBER, "A")
     assert ru("hall-turnout", voted=1, present=6) in await wait_for_refresh(world)
     await send_callback(world, MEMBER, callbacks.ShowBallot(1))
-    assert "Проголосовали: 1 из 6 присутствующих" in world.screen(MEMBER)
-    assert world.screen(MEMBER).count(terms) == 1
+    assert "Проголосовали 1 из 6" in await world.presses(MEMBER, ru("ballot-details"))
 
 
 # Paper
