@@ -413,6 +413,8 @@ class Checker:
             act = partial(actions.enter_papers, user, ballot, Papers(len(ballot.present), ()))
             return WayToFinish(user, (*path, callbacks.EnterPaperCount(ballot.id)), act)
         act = partial(actions.close_ballot, user, ballot)
+        if not ballot.votes:  # there is nothing to count, so the way out is to remove it
+            return WayToFinish(user, (card, RemoveRecord(ballot.id, "ballot")), act)
         return WayToFinish(user, (*path, callbacks.CloseInHall(ballot.id)), act)
 
     def check_all_is_finished(self) -> None:

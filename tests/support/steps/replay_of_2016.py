@@ -168,7 +168,7 @@ async def vote_on_item(world: World, ballot: ReferenceBallot) -> str:
     """Send the current item's prepared ballot to the hall, and return the screen of its count."""
     await world.presses(users.ORGANISER, ru("item-put"), ru("hall-vote"))
     await _cast_votes(world, ballot.votes())
-    return await world.presses(users.ORGANISER, ru("hall-close"))
+    return await world.presses(users.ORGANISER, ru("hall-refresh"), ru("hall-close"))
 
 
 def check_numbers(result: str, ballot: ReferenceBallot) -> None:

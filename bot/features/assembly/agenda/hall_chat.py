@@ -11,6 +11,7 @@ from bot.features.assembly.agenda.hall_state import Hall
 from bot.features.assembly.agenda.rules import ABSENT
 from bot.features.assembly.ballot_words import show_question, show_title
 from bot.features.assembly.ballots import views as ballot_views
+from bot.features.assembly.ballots.hall import was_sent
 from bot.features.assembly.ballots.results import result_blocks
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.models import (
@@ -22,6 +23,7 @@ from bot.features.assembly.models import (
     RollEntry,
     Stage,
 )
+from bot.features.assembly.operations.votes import is_taking_votes
 from bot.framework.callbacks import Callback
 from bot.framework.chat_layout.sizes import label_width, max_label_width
 from bot.framework.forms.questions import in_user_language
@@ -61,19 +63,25 @@ def chat_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[in
         found: The ids of the only organisations to list, after a search.
     """
     ballot = hall.ballot
-    if found or hall.is_marking(mark):
+    is_on_phones = not (mark and hall.has_table) and _is_on_phones(request, hall)
+    if found or (hall.is_marking(mark) and not is_on_phones):
         mark = rules.mark_or_first(ballot, mark)
         shown = _marking_screen(request, hall, mark, found)
     else:
-        shown = _steps_screen(request, hall)
+        shown = _steps_screen(request, hall, is_on_phones=is_on_phones)
     if ballot.is_open and not found:  # a refresh would replace what was found with the whole list
         shown = replace(shown, live=shown.source)
     search = callbacks.AskForHands(ballot.id, rules.mark_or_first(ballot, mark))
     return replace(shown, text_input=TextInput(search))
 
 
-def _steps_screen(request: Request, hall: Hall) -> Screen:
-    """Ask how a prepared ballot is held, or offer the count of one that takes no hands."""
+def _is_on_phones(request: Request, hall: Hall) -> bool:
+    is_open = is_taking_votes(request, hall.meeting, hall.ballot)
+    return is_open and not hall.awaits_hands_for and was_sent(request, hall.ballot)
+
+
+def _steps_screen(request: Request, hall: Hall, *, is_on_phones: bool) -> Screen:
+    """Ask how a prepared ballot is held, or follow one that is on phones or on paper."""
     ballot = hall.ballot
     notes = hall_views.list_question_notes(request, ballot, has_terms=True, has_options=False)
     notes += [Text.of("hall-option", option=show_title(option)) for option in ballot.options]
@@ -87,6 +95,12 @@ def _steps_screen(request: Request, hall: Hall) -> Screen:
     actions = hall_views.list_actions(request, hall)
     if hall.has_table and actions:
         blocks.append(Closing(Text("hall-how")))
+    if is_on_phones:
+        blocks.append(Closing(Text("hall-sent")))
+        if hall.has_table:
+            actions.append(hall_views.mark_hands_button(ballot))
+    if ballot.is_open and not ballot.is_on_paper:  # only an organiser's screen is live
+        actions.append(Button(Text("hall-refresh"), callbacks.ShowHands(ballot.id)))
 
     buttons = [action.in_row(row) for row, action in enumerate(actions, 1)]
     for button in [*hall_views.list_amend_buttons(hall), hall_views.closing_button(hall)]:
@@ -104,7 +118,7 @@ def _back_button(parent: Callback) -> Button:
 def _describe_turnout(hall: Hall) -> Text | None:
     """Return the quorum or, once votes come in, their number; nothing after the count."""
     ballot = hall.ballot
-    if ballot.verdict or hall.stage is Stage.BEFORE or not hall.has_quorum:
+    if ballot.verdict or hall.stage is Stage.BEFORE:
         return None
     present = len(hall.present)
     if hall.awaits_hands_for:
@@ -112,6 +126,8 @@ def _describe_turnout(hall: Hall) -> Text | None:
         return Text.of("hall-hands", against=hands.count(AGAINST), abstaining=hands.count(ABSTAIN))
     if ballot.is_open and not ballot.is_on_paper:
         return Text.of("hall-turnout", voted=len(hall.box.votes), present=present)
+    if not hall.has_quorum:
+        return None
     return Text.of("hall-quorum", present=present, eligible=len(hall.box.voters))
 
 
@@ -126,9 +142,7 @@ def _marking_screen(request: Request, hall: Hall, mark: str, found: Sequence[int
     if not ballot.is_for_or_against:
         blocks += [Unfolded(lines(*legend)), Folded(ballot_views.terms_note(request, ballot))]
 
-    buttons = hall_views.list_marking_steps(request, hall, mark, labels[mark])
-    if ballot.is_open and hall.awaits_hands_for:  # "The others are for" counts it
-        buttons[1:] = map(Button.as_rare, buttons[1:])
+    buttons = _list_marking_buttons(request, hall, mark, labels[mark])
     entries = _list_entries(request, hall, found)
     if len(found) == 1:
         [entry] = entries
@@ -148,6 +162,19 @@ def _marking_screen(request: Request, hall: Hall, mark: str, found: Sequence[int
         parent = callbacks.ShowAgendaItem(ballot.agenda_item_id)
     source = callbacks.AskForHands(ballot.id, mark)
     return screen(*blocks, buttons=[*buttons, _back_button(parent)], source=source)
+
+
+def _list_marking_buttons(request: Request, hall: Hall, mark: str, label: Text) -> list[Button]:
+    ballot = hall.ballot
+    buttons = hall_views.list_marking_steps(request, hall, mark, label)
+    if rules.adds_up(ballot, mark) and not ballot.verdict:
+        # Always two rows, or the count would take the place of "The others" once that is pressed.
+        others = (each for each in buttons if isinstance(each.callback, callbacks.EnterOtherHands))
+        refresh = Button(Text("hall-refresh"), callbacks.AskForHands(ballot.id, mark))
+        return [hall_views.closing_button(hall).in_row(1), next(others, refresh).in_row(2)]
+    if ballot.is_open and hall.awaits_hands_for:  # "The others are for" counts it
+        buttons[1:] = map(Button.as_rare, buttons[1:])
+    return buttons
 
 
 def _fit_labels(request: Request, ballot: Ballot) -> tuple[dict[str, Text], list[Text]]:

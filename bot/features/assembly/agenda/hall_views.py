@@ -92,7 +92,7 @@ def mark_options(ballot: Ballot, labels: Mapping[str, Text], chosen_mark: str) -
 
 
 def closing_button(hall: Hall) -> Button:
-    """Return "Close and count" if the ballot can be counted, or else the way to its words.
+    """Return "Close and count" if there are votes to count, or else the way to its words.
 
     Counting is the primary step, except where "The others: For" counts.
     """
@@ -100,6 +100,8 @@ def closing_button(hall: Hall) -> Button:
     if not ballot.opened_at:
         return Button(Text("record-edit"), EditRecord.of(ballot))
     if ballot.is_open and not ballot.is_on_paper:
+        if not hall.box.votes:
+            return ballot_views.card_button(ballot)
         close = Button(Text("hall-close"), callbacks.CloseInHall(ballot.id))
         if hall.awaits_hands_for:
             return close
@@ -136,8 +138,7 @@ def _prepared_actions(hall: Hall) -> list[Button]:
         all_for = callbacks.EnterOtherHands(ballot.id, checksum, FOR)
         actions.append(Button(Text("hall-unanimously"), all_for))
     if hall.has_table:
-        mark_hands = callbacks.AskForHands(ballot.id, rules.list_marks(ballot)[0])
-        actions.append(Button(Text("hall-mark-hands"), mark_hands))
+        actions.append(mark_hands_button(ballot))
     if not hall.has_quorum:
         actions.append(who_came_button(hall.meeting))
     if hall.stage is Stage.RUNNING and not ballot.is_on_paper:
@@ -145,6 +146,11 @@ def _prepared_actions(hall: Hall) -> list[Button]:
     elif not hall.has_table and ballot.procedure is not Procedure.SECRET:
         actions.append(Button(Text("hall-open"), callbacks.PutToVote(ballot.id)))
     return actions
+
+
+def mark_hands_button(ballot: Ballot) -> Button:
+    first_mark = rules.list_marks(ballot)[0]
+    return Button(Text("hall-mark-hands"), callbacks.AskForHands(ballot.id, first_mark))
 
 
 def list_amend_buttons(hall: Hall) -> list[Button]:

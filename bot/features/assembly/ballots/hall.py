@@ -67,6 +67,11 @@ def send_ballot(
     context.notify_all(recipients, voting_notice(context, ballot), kind=HALL_BALLOT, about=ballot)
 
 
+def was_sent(context: Context, ballot: Ballot) -> bool:
+    current = context.store.copies.list_current(Subject.of(ballot))
+    return any(copy.kind == HALL_BALLOT.name for copy in current)
+
+
 def send_to_latecomers(context: Context, meeting: Meeting, arrived_ids: Collection[int]) -> None:
     """Send the open ballots to organisations that have just been checked in."""
     for ballot in context.store.ballots.list_for_meeting(meeting.id):

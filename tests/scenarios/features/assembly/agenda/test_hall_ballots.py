@@ -113,7 +113,7 @@ async def test_a_vote_reaches_those_present_at_night_and_a_latecomer_but_no_resu
     assert await list_informed(world) == [*NUMBERS]
     before = count_messages(world)
     await open_item(world, late)
-    await world.presses(ORGANISER, ru("item-to-vote"), ru("hall-others-for", count=7))
+    await world.presses(ORGANISER, ru("item-to-vote"), MARK_HANDS, ru("hall-others-for", count=7))
     assert count_messages(world) == before
 
 
@@ -169,6 +169,7 @@ async def test_a_vote_recorded_after_the_meeting_sends_nothing(world, meeting):
             [ru("hall-abstaining"), NAMES[FIRST]],
             {FIRST: "abstain"},
         ),
+        ([ru("ballot-choice-for"), NAMES[SECOND]], {FIRST: AGAINST, SECOND: None}),
         ([ru("hall-absent"), NAMES[FIRST]], {FIRST: None}),
         ([None, ru("hall-segment-against")], {FIRST: AGAINST, LAST: AGAINST}),
         ([None, ru("hall-absent")], {FIRST: AGAINST, LAST: None}),
@@ -250,6 +251,7 @@ async def test_a_ballot_left_open_is_shown_under_a_later_item(world, meeting):
     await world.presses(ORGANISER, ru("hall-vote"), ru("form-back"))
     assert "Ещё не закрыто" in await world.presses(ORGANISER, ru("item-next"))
     await world.presses(ORGANISER, "Ввести взносы")
+    await world.presses(MEMBER, ru("ballot-choice-for"))
     await world.presses_keys(ORGANISER, "ballot-hold", "hall-close")
     assert (await assembly.load_ballot(world, 1)).verdict is Verdict.NOT_ADOPTED
 
@@ -263,7 +265,9 @@ async def test_an_election_by_hands_goes_to_a_run_off_under_its_item(world, meet
     shown = await world.presses(ORGANISER, ru("hall-next-round"))
     assert "Ким" in shown
     assert "Петров" not in shown
-    await world.presses(ORGANISER, ru("hall-vote"), ru("hall-others", count=6, choice="Орлова"))
+    await world.presses(
+        ORGANISER, ru("hall-vote"), MARK_HANDS, ru("hall-others", count=6, choice="Орлова")
+    )
     assert await world.rows("SELECT agenda_item_id, verdict FROM ballots ORDER BY id") == [
         (1, "run_off"),
         (1, "adopted"),
@@ -317,7 +321,7 @@ async def test_a_secret_election_has_no_hands_and_closed_early_decides_nothing(w
     )
     await assembly.cast_vote(world, ballot, MEMBER, "A")
     await send_callback(world, ORGANISER, callbacks.EnterHand(1, 2, 1, "A"))
-    assert world.labels(ORGANISER) == [ru("hall-close"), ru("form-back")]
+    assert world.labels(ORGANISER) == [ru("hall-refresh"), ru("hall-close"), ru("form-back")]
     warning = await world.presses(ORGANISER, ru("hall-close"))
     assert warning.startswith(f"Закрыть голосование?\n{ballot.question}")
     assert "голосование не состоится" in warning
@@ -408,7 +412,7 @@ async def test_a_long_option_is_named_in_the_prompt_and_numbered_on_buttons(worl
     long_title = "Автономная некоммерческая организация при технопарке"
     await put_choice_to_vote(world, meeting, "Фонд", long_title)
     second = ru("hall-option-number", number=2)
-    await world.presses(ORGANISER, second)
+    await world.presses(ORGANISER, MARK_HANDS, second)
     assert long_title in world.unfolded(ORGANISER)
     await world.presses(ORGANISER, ru("hall-others", count=6, choice=second))
     assert await read_votes(world) == dict.fromkeys(PRESENT, "B")
@@ -446,11 +450,11 @@ async def wait_for_refresh(world: World) -> str:
 async def test_the_screen_follows_the_phones_and_counting_is_in_view(world, meeting, option_count):
     titles = [f"Кандидат от отрасли {number}" for number in range(option_count)]
     ballot = await put_choice_to_vote(world, meeting, *titles)
-    assert [ru("hall-close")] in list_rows(world)
+    await world.presses(ORGANISER, MARK_HANDS)
     for number in (1, 2, 3, 4):
         await assembly.cast_vote(world, ballot, VOTER_BASE + number, "A")
     assert ru("hall-turnout", voted=4, present=6) in await wait_for_refresh(world)
-    assert world.labels(ORGANISER).count(ru("hall-close")) == 1
+    assert list_rows(world).count([ru("hall-close")]) == 1
     assert any(label.startswith("Остальные 2") for label in world.labels(ORGANISER))
     assert ru("ballot-verdict-adopted") in await world.presses(ORGANISER, ru("hall-close"))
 
@@ -464,7 +468,7 @@ async def test_a_vote_does_not_turn_the_secretarys_page_back(world, meeting):
     await add_voters(world, *range(8, 13))
     await assembly.check_in(world, meeting, range(8, 13))
     ballot = await put_choice_to_vote(world, meeting, "Орлова", "Ким")
-    second_page = await world.presses(ORGANISER, ru("page-later-arrow"))
+    second_page = await world.presses(ORGANISER, MARK_HANDS, ru("page-later-arrow"))
     await assembly.cast_vote(world, ballot, MEMBER, "A")
     assert await wait_for_refresh(world) == second_page
     await world.presses(ORGANISER, ru("page-earlier-arrow"))
@@ -476,6 +480,7 @@ async def test_equal_votes_for_two_options_are_called_a_tie_and_get_a_next_round
     ballot = await put_choice_to_vote(world, meeting, "Орлова", "Ким")
     for number, choice in zip(PRESENT, "AAABBB", strict=True):
         await assembly.cast_vote(world, ballot, VOTER_BASE + number, choice)
+    await wait_for_refresh(world)
     tie = ru("result-evenly-split", options="Орлова и Ким")
     assert tie in await world.presses(ORGANISER, ru("hall-close"))
     assert world.labels(ORGANISER)[1] == ru("hall-next-round")
@@ -517,6 +522,41 @@ async def test_members_read_the_terms_and_the_same_turnout_as_the_secretary(worl
     assert ru("hall-turnout", voted=1, present=6) in await wait_for_refresh(world)
     await send_callback(world, MEMBER, callbacks.ShowBallot(1))
     assert "Проголосовали 1 из 6" in await world.presses(MEMBER, ru("ballot-details"))
+
+
+async def press_clear_of_the_count(world: World, label: str) -> None:
+    """Press a button, and check that a second tap in its row would not end the voting."""
+    before = world.keyboard(ORGANISER)
+    index = before.index([label])
+    await world.presses(ORGANISER, label)
+    after = world.keyboard(ORGANISER)
+    in_its_place = str([after[index:][:1], after[index - len(before) :][:1]])
+    assert ru("hall-close") not in in_its_place
+    assert "Остальные" not in in_its_place
+
+
+async def test_sending_says_so_and_no_double_tap_counts(world, meeting):
+    await move(world, "Ввести взносы")
+    await press_clear_of_the_count(world, ru("hall-vote"))
+    assert "Бюллетени разосланы" in world.unfolded(ORGANISER)
+    assert ru("hall-close") not in world.labels(ORGANISER)
+    await world.presses(MEMBER, ru("ballot-choice-for"))
+    await press_clear_of_the_count(world, ru("hall-refresh"))
+    assert ru("hall-turnout", voted=1, present=6) in world.unfolded(ORGANISER)
+    assert ru("hall-close") in world.labels(ORGANISER)
+    await world.presses_keys(ORGANISER, "form-back")
+    await press_clear_of_the_count(world, ru("item-to-vote"))
+    await press_clear_of_the_count(world, MARK_HANDS)
+
+
+async def test_no_double_tap_counts_an_election_after_its_first_candidate(world, meeting):
+    names = assembly.options("Орлова", "Ким", "Петров")
+    ballot = await assembly.add_ballot(
+        world, meeting, is_open=False, kind=BallotKind.CHOICE, options=names, seats=2, max_marks=2
+    )
+    await open_hands(world, ballot)
+    await press_clear_of_the_count(world, MARK_HANDS)
+    await press_clear_of_the_count(world, ru("hall-others", count=6, choice="Орлова"))
 
 
 # Paper
