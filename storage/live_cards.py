@@ -26,6 +26,11 @@ class LiveCard:
     """Whether the card is dormant: sent by the outbox, refreshed only after `mark_stale`."""
     opened_at: datetime
 
+    @property
+    def source(self) -> str:
+        """`callback_data` without the message's id that `add_marked` appends."""
+        return self.callback_data.partition("\n")[0]
+
 
 class LiveCardRepository(Repository):
     """Tracks which message shows which live card, until it shows something else."""
@@ -54,6 +59,21 @@ class LiveCardRepository(Repository):
         """
         self.add(person_id, message_id, callback_data, digest="dormant", now=now)
         self._sql.change("mark_live_card_dormant", person_id=person_id, message_id=message_id)
+
+    def add_marked(
+        self, person_id: int, message_id: int, callback_data: str, source: str, now: datetime
+    ) -> None:
+        """Remember that a message shows secret marks, until `clear_marks` is called for `source`.
+
+        That takes the place of the digest, which would give the marks away. The message's id is
+        appended to `callback_data`, since one person may have marked several copies of a card.
+        """
+        self.add(person_id, message_id, f"{callback_data}\n{message_id}", digest=source, now=now)
+        self._sql.change("mark_live_card_dormant", person_id=person_id, message_id=message_id)
+
+    def clear_marks(self, source: str, person_id: int) -> None:
+        """Request one refresh of a person's marked messages, or of everybody's for 0."""
+        self._sql.change("mark_cards_with_marks_stale", source=source, person_id=person_id)
 
     def mark_stale(self, callback_data: str, now: datetime) -> None:
         """Request one refresh of every dormant card that this encoded callback renders."""

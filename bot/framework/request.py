@@ -162,6 +162,10 @@ class Context:
         data = mark_permanent(self.app.renderer.codec.encode(callback))
         self.store.live_cards.mark_stale(data, self.now)
 
+    def clear_secret_marks(self, source: Callback, person_id: int = 0) -> None:
+        """Have this card redrawn wherever it `has_secret_marks`: for one person, or for all."""
+        self.store.live_cards.clear_marks(self.app.renderer.codec.encode(source), person_id)
+
     def notify(
         self,
         recipient: Recipient,

@@ -19,6 +19,10 @@ UPDATE live_cards SET is_dormant = 1 WHERE person_id = :person_id AND message_id
 -- Request one refresh of the dormant cards with this callback.
 UPDATE live_cards SET digest = '', opened_at = :now WHERE callback_data = :callback_data AND is_dormant = 1;
 
+-- name: mark_cards_with_marks_stale!
+-- Request one refresh of the messages with secret marks on this card: one person's, or all for 0.
+UPDATE live_cards SET digest = '' WHERE is_dormant = 1 AND digest = :source AND :person_id IN (0, person_id);
+
 -- name: delete_old_dormant_cards!
 -- Stop tracking dormant cards that have not changed for a long time.
 DELETE FROM live_cards WHERE is_dormant = 1 AND opened_at < :before;

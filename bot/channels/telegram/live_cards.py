@@ -17,7 +17,7 @@ from bot.lib.threads import finish_or_cancel
 from bot.runtime.delivery.channel import PERMANENT_OUTCOMES, DeliveryError
 from bot.runtime.delivery.rate_limit import RateLimiter
 from bot.runtime.inbound.dispatch import Dispatcher
-from bot.runtime.inbound.reply import Reply
+from bot.runtime.inbound.reply import Reply, save_card
 from bot.runtime.workers.base import SleepingWorker, earliest
 from storage.database import Database, DatabaseUnavailableError
 from storage.live_cards import LiveCard
@@ -92,10 +92,7 @@ class LiveCardUpdater(SleepingWorker):
         def save(store: Store) -> None:
             person = store.people.find_by_address(telegram_address(telegram_id))
             if person is not None:
-                digest = reply.rendered.content_hash()
-                store.live_cards.add(
-                    person.id, message_id, reply.live_callback, digest=digest, now=self._now()
-                )
+                save_card(store, person.id, message_id, reply, self._now())
 
         try:
             await self._database.transaction(save)

@@ -98,6 +98,8 @@ class Screen:
     """
     secret_receipt: Screen | None = None
     """A second chat message, with a secret vote's code. It is sent directly and never stored."""
+    has_secret_marks: bool = False
+    """Whether it shows an unconfirmed secret choice, until `Context.clear_secret_marks`."""
     erases_pressed: bool = False
     """Whether the pressed message may show a secret choice, and must go if it cannot be edited."""
     edit_in_place: bool = False

@@ -252,7 +252,7 @@ class Dispatcher:
         """Render a live card's current state, or return None if its viewer lost access."""
 
         def unit(request: Request) -> Reply | None:
-            response = self._router.refresh_screen(request, card.callback_data)
+            response = self._router.refresh_screen(request, card.source)
             if response is None:
                 return None
             response = replace(response, permanent=is_marked_permanent(card.callback_data))
@@ -374,6 +374,7 @@ class Dispatcher:
             permanent=permanent,
             has_secret=response.has_secret,
             secret_receipt=secret_receipt,
+            has_secret_marks=response.has_secret_marks,
             erases_pressed=response.erases_pressed,
             edit_in_place=response.edit_in_place,
             refused=response.is_refusal,

@@ -6,8 +6,10 @@ import asyncio
 from collections.abc import Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
+from datetime import datetime
 from weakref import WeakValueDictionary
 
+from bot.framework.callbacks import mark_permanent
 from bot.framework.i18n import Language
 from bot.framework.permissions import Role
 from bot.framework.rendered import RenderedScreen
@@ -23,6 +25,7 @@ from bot.runtime.inbound.events import (
     IncomingUpdate,
     MessageEdit,
 )
+from storage.store import Store
 
 _RENDER_POOL = ThreadPoolExecutor(4, "render")
 """The threads that render files. They are few, because they compete with request handling."""
@@ -48,6 +51,8 @@ class Reply:
     """Whether this is the receipt of a secret vote; see `Screen.has_secret`."""
     secret_receipt: RenderedScreen | None = None
     """A message to send after this one; see `Screen.secret_receipt`."""
+    has_secret_marks: bool = False
+    """Whether it shows an unconfirmed secret choice; see `Screen.has_secret_marks`."""
     erases_pressed: bool = False
     """Whether to delete the pressed message if the reply cannot replace it."""
     edit_in_place: bool = False
@@ -97,16 +102,16 @@ def is_permanent_reply(
 
 
 def track_live_cards(request: Request, event: InboundEvent, reply: Reply) -> None:
-    """Record how a reply changes the live cards in an organiser's chat.
+    """Record how a reply changes the live cards in a chat.
 
     An edited message starts or stops being a live card, so that a refresh cannot overwrite another
     screen, or the buttons behind "More". A reply to a message or command marks earlier cards as
-    having lost their buttons. Does nothing for other users.
+    having lost their buttons. Only organisers get live cards, but anybody can have secret marks.
     """
     if not (reply.rendered.html or reply.rendered.buttons):
         return
     is_side_note = reply.keeps_previous_buttons and not isinstance(event, ButtonPress)
-    if is_side_note or not request.actor.is_organiser:
+    if is_side_note or request.actor.person_id is None:
         return
     cards = request.store.live_cards
     person_id = request.actor.id
@@ -114,11 +119,21 @@ def track_live_cards(request: Request, event: InboundEvent, reply: Reply) -> Non
         cards.mark_buttons_removed(person_id)
     elif event.message_id is None or not reply.can_replace_message(event):
         return
-    elif reply.live_callback:
-        digest = reply.rendered.content_hash()
-        cards.add(person_id, event.message_id, reply.live_callback, digest=digest, now=request.now)
+    elif reply.has_secret_marks or (reply.live_callback and request.actor.is_organiser):
+        save_card(request.store, person_id, event.message_id, reply, request.now)
     else:
         cards.delete_by_message(person_id, event.message_id)
+
+
+def save_card(store: Store, person_id: int, message_id: int, reply: Reply, now: datetime) -> None:
+    """Remember a message that is to be redrawn, because it is live or shows secret marks."""
+    if reply.has_secret_marks:
+        source = reply.rendered.source
+        callback_data = mark_permanent(source) if reply.permanent else source
+        store.live_cards.add_marked(person_id, message_id, callback_data, source, now)
+    else:
+        digest = reply.rendered.content_hash()
+        store.live_cards.add(person_id, message_id, reply.live_callback, digest=digest, now=now)
 
 
 def track_text_target(request: Request, incoming: IncomingUpdate, response: Screen) -> None:

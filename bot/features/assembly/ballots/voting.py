@@ -112,9 +112,11 @@ def choose(
         choice = choice[: ballot.max_marks]
         if ballot.kind is not BallotKind.RANKING:
             choice = "".join(sorted(choice))
-    if choice not in {"", views.NO_MARKS}:
+    has_marks = choice not in {"", views.NO_MARKS}
+    if has_marks:
         check_choice(ballot, choice)
     card = replace(voter_card(request, ballot, box, voter, choice), alert=alert)
+    card = replace(card, has_secret_marks=ballot.is_secret and has_marks)
     return _in_place(card, ballot, choice)
 
 
@@ -138,6 +140,9 @@ def cast_vote(
     meeting = request.store.meetings.get(ballot.meeting_id)
     if receipt.vote != receipt.previous:
         _tell_others(request, meeting, ballot, acting_for, receipt)
+    if ballot.is_secret:
+        for listing in request.store.listings.list_for(acting_for.organisation_id):
+            request.clear_secret_marks(callbacks.ShowBallot(ballot.id), listing.person_id)
     _queue_receipt(request, ballot, receipt)
     return _show_saved_vote(request, meeting, ballot, acting_for, receipt)
 

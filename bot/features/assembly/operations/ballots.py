@@ -149,6 +149,8 @@ def _save_count(context: Context, meeting: Meeting, ballot: Ballot) -> Ballot:
 
 def _refresh_cards(context: Context, ballot: Ballot) -> None:
     context.refresh_live_cards(callbacks.ShowBallot(ballot.id))
+    if not ballot.is_open:
+        context.clear_secret_marks(callbacks.ShowBallot(ballot.id))
     copies.schedule_posts(context, context.store.meetings.get(ballot.meeting_id))
 
 

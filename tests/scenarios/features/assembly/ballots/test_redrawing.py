@@ -121,3 +121,26 @@ async def test_asking_for_which_organisation_stores_no_secret_choice(cluster):
         cluster, VOTER, lambda request: request.store.drafts.find_text_target(request.actor.id)
     )
     assert "against" not in target
+
+
+@pytest.mark.parametrize("is_cast", [True, False])
+async def test_marks_on_other_messages_go_with_the_vote_or_the_close(cluster, is_cast):
+    await send_ballot(cluster, procedure=Procedure.SECRET)
+    await cluster.presses(503, AGAINST)
+    await cluster.presses(VOTER, AGAINST)
+    for _card in range(3):
+        await cluster.says(VOTER, "/vote")
+        await cluster.presses(VOTER, "Утвердить план", AGAINST)
+    assert str(cluster.messages(VOTER)).count("Вы выбрали") == 4
+    assert "against" not in str(await cluster.rows("SELECT * FROM live_cards"))
+
+    if is_cast:
+        await cluster.presses(VOTER, CONFIRM)
+    else:
+        await assembly.close_ballot(cluster, await assembly.load_ballot(cluster, 1))
+    for _message in range(4):
+        cluster.clock.tick(seconds=5)
+        await cluster.settle()
+
+    assert AGAINST not in str(cluster.messages(VOTER))
+    assert ("Вы выбрали" in str(cluster.messages(503))) == is_cast
