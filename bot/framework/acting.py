@@ -35,6 +35,8 @@ if TYPE_CHECKING:
 
 FIELD = "acting_for"
 """The name of the callback's field and the handler's parameter. The field is 0 until resolved."""
+WITHHELD = "withheld"
+"""What a handler gets for one of `Acting.secret_fields` after the user had to be asked."""
 _MAX_ROWS_WITHOUT_SEARCH = 10
 _MAX_MATCHES_SHOWN = 5
 
@@ -50,7 +52,7 @@ class Acting:
     with_former: bool = False
     """Whether staff may also act for those of `among` that have since left or been merged."""
     secret_fields: tuple[str, ...] = ()
-    """The callback's fields to empty if the user must be asked, since that question is stored."""
+    """The callback's fields to hide if the user must be asked, since that question is stored."""
 
 
 @dataclass(frozen=True)

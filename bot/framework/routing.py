@@ -487,7 +487,8 @@ def _ask_for_whom(route: Route, acting: Acting | None) -> Route:
     def handle(request: Request, callback: Callback) -> Screen:
         acting_for = _resolve_acting(request, callback)
         if acting_for is None:
-            emptied = replace(callback, **dict.fromkeys(acting.secret_fields, ""))
+            secrets = [name for name in acting.secret_fields if getattr(callback, name)]
+            emptied = replace(callback, **dict.fromkeys(secrets, acting_module.WITHHELD))
             action = request.app.renderer.codec.encode(emptied)
             return acting_module.show_picker(request, PickOrganisation(action))
         resolved = replace(callback, **{acting_module.FIELD: acting_for.organisation_id})

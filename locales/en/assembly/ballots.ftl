@@ -151,6 +151,7 @@ ballot-can-change = You can change it until the deadline.
 ballot-can-change-in-hall = You can change it until the count.
 ballot-published-by-name = Votes are published by name.
 ballot-marked = <b>{ $count } of { $most } marked:</b> { $choice }
+ballot-mark-again = Your mark was not kept. Mark the option again.
 ballot-mark-first = Mark an option first
 ballot-is-over = Voting has already closed
 ballot-vote-recorded = Vote recorded

@@ -158,6 +158,7 @@ ballot-can-change = До срока голос можно изменить.
 ballot-can-change-in-hall = До подсчёта голос можно изменить.
 ballot-published-by-name = Итоги опубликуем поимённо.
 ballot-marked = <b>Отмечено { $count } из { $most }:</b> { $choice }
+ballot-mark-again = Отметка не сохранилась. Отметьте вариант ещё раз.
 ballot-mark-first = Сначала отметьте вариант
 ballot-is-over = Голосование уже завершено
 ballot-vote-recorded = Голос принят

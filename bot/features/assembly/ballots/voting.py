@@ -24,7 +24,8 @@ from bot.features.assembly.ballots.voters import (
 from bot.features.assembly.counting.choices import check_choice
 from bot.features.assembly.models import AbsenteeVote, Ballot, BallotKind, Meeting, Vote
 from bot.features.assembly.operations import ballots, votes
-from bot.framework.acting import Acting, ActingFor
+from bot.framework.acting import FIELD, WITHHELD, Acting, ActingFor
+from bot.framework.callbacks import Callback
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
 from bot.framework.records.models import Audience
@@ -57,7 +58,24 @@ def _list_voter_ids(request: Request, ballot: Ballot) -> list[int]:
     return [entry.organisation_id for entry in votes.load_accessible_box(request, ballot).voters]
 
 
-_VOTERS = Acting(among=_list_voter_ids, with_former=True)
+def _list_offered_ids(request: Request, ballot: Ballot, callback: Callback) -> list[int]:
+    """Return for whom a press may be. On a notice, the user's checked-in organisations go first."""
+    if getattr(callback, FIELD):
+        return _list_voter_ids(request, ballot)
+    if ballot.verdict:
+        raise Refusal("ballot-is-over")
+    ballots.check_is_unfinished(ballot)
+    acting_ids = request.list_acting_ids()
+    present_ids = []
+    if len(acting_ids) > 1:
+        box = request.store.votes.load_part(ballot.id, acting_ids, request.actor.id)
+        for entry in box.voters:
+            if entry.is_present and entry.organisation_id in acting_ids:
+                present_ids.append(entry.organisation_id)
+    return present_ids or _list_voter_ids(request, ballot)
+
+
+_VOTERS = Acting(among=_list_offered_ids, with_former=True)
 """The organisations for which one can act in a ballot.
 
 Former participants are included: the roll is fixed, and what was entered for anybody on it must
@@ -91,6 +109,9 @@ def choose(
     request: Request, ballot: Ballot, acting_for: ActingFor, choice: callbacks.Choice
 ) -> Screen:
     """Show an organisation's choices, with a `choice` that is still to be confirmed."""
+    if choice == WITHHELD:
+        card = choose(request, ballot, acting_for, views.NO_MARKS)
+        return card.amend_options(prompt=Text("ballot-mark-again"))
     _check_is_not_over(ballot, acting_for)
     meeting = request.store.meetings.get(ballot.meeting_id)
     box = votes.load_accessible_box(request, ballot)

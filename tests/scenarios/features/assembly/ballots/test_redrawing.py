@@ -8,6 +8,7 @@ from datetime import timedelta
 import pytest
 
 from bot.channels.telegram.replies import ReplySender
+from bot.features.assembly import callbacks
 from bot.features.assembly.absentee import services
 from bot.features.assembly.models import BallotKind, Bilingual, Procedure
 from bot.features.assembly.operations import absentee
@@ -17,6 +18,7 @@ from tests.support.labels import ru, ticked
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.absentee import latest_vote
+from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import add_representative, add_voters
 from tests.support.steps.voting import CONFIRM, TRACKING_CODE, open_remote_ballot
@@ -121,6 +123,23 @@ async def test_asking_for_which_organisation_stores_no_secret_choice(cluster):
         cluster, VOTER, lambda request: request.store.drafts.find_text_target(request.actor.id)
     )
     assert "against" not in target
+    await cluster.presses(VOTER, "биокерамика")
+    assert ru("ballot-mark-again") in cluster.unfolded(VOTER)
+
+
+async def test_nobody_is_asked_about_an_absent_organisation_or_a_closed_ballot(cluster):
+    await add_representative(cluster, 3, VOTER)
+    meeting = await assembly.add_meeting(cluster)
+    await assembly.check_in(cluster, meeting, [1])
+    ballot = await assembly.add_ballot(cluster, meeting)
+    vote = callbacks.CastVote(ballot.id, 0, ballot.wording_version, "for")
+    await press(cluster, VOTER, vote)
+    assert await cluster.rows("SELECT organisation_id FROM votes") == [(1,)]
+
+    await assembly.check_in(cluster, meeting, [2, 3])
+    assert ru("acting-which") in await press(cluster, VOTER, vote)
+    await assembly.close_ballot(cluster, await assembly.load_ballot(cluster, 1))
+    assert ru("acting-which") not in await press(cluster, VOTER, vote)
 
 
 @pytest.mark.parametrize("is_cast", [True, False])
