@@ -31,11 +31,13 @@ from bot.features.assembly.views import body_name
 from bot.framework.i18n import Language
 from bot.framework.records import access
 from bot.framework.records.callbacks import GetGeneratedFile, ShowHistory
+from bot.framework.records.files import file_table
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Aside,
     Block,
     Button,
+    ChatOnly,
     Column,
     Facts,
     Folded,
@@ -111,6 +113,8 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
     if ballot.is_secret and not ballot.is_on_paper:
         rules.append(Text("ballot-secrecy-limits"))
     blocks: list[Block | None] = [heading, question.full_words(ballot), Aside(*rules)]
+    if meeting.is_remote:  # on the card, their numbers would be taken for options
+        blocks.append(ChatOnly(file_table(request, meeting)))
     if ballot.verdict:
         blocks += _describe_count(ballot, box)
     elif ballot.is_open and not ballot.is_on_paper:  # a voter's card in a chat leaves it out

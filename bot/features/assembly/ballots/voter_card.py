@@ -13,10 +13,8 @@ from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import show_meeting
 from bot.framework.callbacks import Callback
 from bot.framework.records.callbacks import ShowCallList
-from bot.framework.records.files import file_table
 from bot.framework.request import Request
 from bot.framework.screen import (
-    Aside,
     Block,
     Button,
     Callout,
@@ -110,8 +108,6 @@ def _choices_part(
         buttons.append(views.confirm_button(ballot, voter.organisation_id, chosen).chat_only())
 
     blocks.append(question.resolutions_part(ballot))
-    if meeting.is_remote and meeting.files:
-        blocks.append(ChatOnly(Aside(file_table(request, meeting))))
     if voter.is_entered and voter.has_voted:
         take_back = callbacks.TakeBackVote(ballot.id, voter.organisation_id)
         buttons.append(Button(Text("ballot-take-back"), take_back, row=4).as_destructive())
