@@ -28,6 +28,12 @@ rsvp-count-not_coming = { $count } not coming
 rsvp-count-silent = { $count } yet to reply
 rsvp-saved = Answer recorded
 rsvp-own = Your reply for { $name } is “{ $answer }”.
+rsvp-by-colleague = { $answer ->
+        [online] Joining online for your organisation: { $name }
+       *[coming] Coming in person for your organisation: { $name }
+    }
+rsvp-your-colleague = your colleague
+rsvp-colleague-stands = Your organisation’s answer stands: a colleague is attending
 rsvp-column = RSVP
 table-replies = RSVPs and attendance
 rsvp-colleague-add = To let your colleague vote, add them.

@@ -34,6 +34,12 @@ rsvp-count-not_coming = { $count } не { $count ->
 rsvp-count-silent = { $count } без ответа
 rsvp-saved = Ответ записан
 rsvp-own = Ваш ответ записан: { $name } — «{ $answer }».
+rsvp-by-colleague = { $answer ->
+        [online] От организации онлайн будет { $name }
+       *[coming] От организации очно будет { $name }
+    }
+rsvp-your-colleague = ваш коллега
+rsvp-colleague-stands = Ответ организации прежний: будет ваш коллега
 rsvp-column = Ответ
 table-replies = Ответы и явка
 rsvp-colleague-add = Чтобы коллега мог голосовать, добавьте его.

@@ -7,9 +7,9 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.attendance import guests, rules, views
-from bot.features.assembly.attendance.labels import RSVP_LABELS, RSVP_RECEIPTS
+from bot.features.assembly.attendance.labels import RSVP_LABELS, RSVP_RECEIPTS, RSVP_STATUS_LABELS
 from bot.features.assembly.attendance.quorum import quorum_bar, quorum_figures
-from bot.features.assembly.attendance.seats import count_quorum
+from bot.features.assembly.attendance.seats import count_quorum, find_coming_colleague
 from bot.features.assembly.attendance.sign_in_sheet import build_sign_in_sheet
 from bot.features.assembly.models import Meeting, Rsvp, Seat, Stage
 from bot.features.assembly.operations.roll import list_seats
@@ -25,10 +25,12 @@ from bot.framework.screen import (
     Figure,
     NotInChat,
     Options,
+    Screen,
     Section,
     Text,
     Unfolded,
     by_channel,
+    joined,
     lines,
 )
 
@@ -39,8 +41,7 @@ EXCERPT_ROWS = 5
 
 def own_answer(request: Request, meeting: Meeting) -> Options | Text | None:
     """Ask the user to check in or else to RSVP. If neither is needed, say what is on record."""
-    listings = request.store.listings.list_for_person(request.actor.id)
-    own_seats = list_seats(request, meeting, [listing.organisation_id for listing in listings])
+    own_seats = _list_own_seats(request, meeting)
     if not own_seats:
         return guests.own_answer(request, meeting)
     stage = meeting.stage(request.now)
@@ -57,9 +58,42 @@ def own_answer(request: Request, meeting: Meeting) -> Options | Text | None:
         chosen = own_seats[0].rsvp if len(own_seats) == 1 else None
         options = views.rsvp_options(meeting, chosen)
         if chosen:
-            receipt = by_channel(chat=options.receipt, elsewhere=receipt)
+            own_receipt = by_channel(chat=options.receipt, elsewhere=receipt)
+            receipt = _name_colleague(request, own_seats[0]) or own_receipt
         return replace(options, note=_rsvp_note(request, meeting, own_seats), receipt=receipt)
     return receipt
+
+
+def _list_own_seats(request: Request, meeting: Meeting) -> Sequence[Seat]:
+    listings = request.store.listings.list_for_person(request.actor.id)
+    return list_seats(request, meeting, [listing.organisation_id for listing in listings])
+
+
+def _name_colleague(request: Request, seat: Seat) -> Text | None:
+    colleague = find_coming_colleague(request, seat)
+    if colleague is None:
+        return None
+    name = colleague.name or Text("rsvp-your-colleague")
+    return Text.of("rsvp-by-colleague", name=name, answer=str(seat.rsvp))
+
+
+def for_one_of_several(
+    request: Request, meeting: Meeting, card: Screen, organisation_id: int
+) -> Screen:
+    """Turn a chat's card to the organisation just answered for, if the user has others too."""
+    if not request.is_in_chat or meeting.stage(request.now) is not Stage.BEFORE:
+        return card
+    others = {seat.organisation_id: seat for seat in _list_own_seats(request, meeting)}
+    answered = others.pop(organisation_id)
+    if not others:
+        return card
+    answers = []
+    for seat in (answered, *others.values()):
+        answer = _name_colleague(request, seat) or RSVP_STATUS_LABELS[seat.rsvp]
+        answers.append(joined(seat.name, answer))
+    buttons = views.rsvp_options(meeting, answered.rsvp, organisation_id).buttons
+    switch = Button(Text("poll-other-organisation"), callbacks.ShowMeeting(meeting.id), row=3)
+    return card.amend_options(buttons=buttons, receipt=lines(*answers)).append_buttons(switch)
 
 
 def _rsvp_note(request: Request, meeting: Meeting, own_seats: Sequence[Seat]) -> Text | None:

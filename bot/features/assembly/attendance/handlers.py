@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.attendance import forms, guests, projector, rules, services, views
+from bot.features.assembly.attendance.cards import for_one_of_several
 from bot.features.assembly.attendance.check_in import check_in_screen
 from bot.features.assembly.attendance.export import export_rsvps
 from bot.features.assembly.attendance.labels import (
@@ -15,7 +16,12 @@ from bot.features.assembly.attendance.labels import (
     PRESENCE_LABELS,
     RSVP_STATUS_LABELS,
 )
-from bot.features.assembly.attendance.seats import get_seat, list_invited_ids, name_expected
+from bot.features.assembly.attendance.seats import (
+    find_coming_colleague,
+    get_seat,
+    list_invited_ids,
+    name_expected,
+)
 from bot.features.assembly.callbacks import Arrivals
 from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
 from bot.features.assembly.operations import attendance
@@ -96,11 +102,21 @@ def show_attendance(request: Request, meeting: Meeting) -> Screen:
 def record_rsvp(
     request: Request, meeting: Meeting, answer: Rsvp, acting_for: ActingFor, version: int
 ) -> Screen:
-    services.save_rsvp(request, meeting, acting_for, answer, version)
+    """Save an RSVP. One person's "Cannot attend" does not take back a colleague's promise."""
+    organisation_id = acting_for.organisation_id
+    is_own_refusal = answer is Rsvp.NOT_COMING and not acting_for.is_entered
+    if is_own_refusal and find_coming_colleague(
+        request, get_seat(request, meeting, organisation_id)
+    ):
+        toast = Text("rsvp-colleague-stands")
+    else:
+        services.save_rsvp(request, meeting, acting_for, answer, version)
+        toast = Text("rsvp-saved")
     if acting_for.is_entered:
         entered = Text.of("rsvp-entered", name=acting_for.name, answer=RSVP_STATUS_LABELS[answer])
         return responses.call_list_screen(request, meeting).prepend(entered)
-    card = show_card(request, meeting).with_toast(Text("rsvp-saved"))
+    card = show_card(request, meeting).with_toast(toast)
+    card = for_one_of_several(request, meeting, card, organisation_id)
     if answer is not Rsvp.COLLEAGUE:
         return card
     if not may_manage_people(request, request.actor.id, acting_for.organisation_id):

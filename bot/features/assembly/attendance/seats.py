@@ -9,6 +9,7 @@ from bot.features.assembly.attendance import rules
 from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.models import Guest, Meeting, Rsvp, Seat, Stage
 from bot.features.assembly.operations.roll import has_reached_end, list_seats
+from bot.features.people.models import Listing
 from bot.framework.records import responses
 from bot.framework.request import Context
 from bot.lib.parsing.person_names import surname_with_initials
@@ -74,6 +75,14 @@ def filter_own(context: Context, person_id: int, seats: Sequence[Seat]) -> list[
     listings = context.store.listings.list_for_person(person_id)
     own_ids = {listing.organisation_id for listing in listings}
     return [seat for seat in seats if seat.organisation_id in own_ids]
+
+
+def find_coming_colleague(context: Context, seat: Seat) -> Listing | None:
+    """Return who, other than the user, has promised to attend for the organisation themselves."""
+    if seat.rsvp not in {Rsvp.COMING, Rsvp.ONLINE} or seat.rsvp_by == context.actor_id:
+        return None
+    listings = context.store.listings.list_for(seat.organisation_id)
+    return next((each for each in listings if each.person_id == seat.rsvp_by), None)
 
 
 def name_attendees(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> Mapping[int, str]:

@@ -94,11 +94,11 @@ def count_rsvps(seats: Sequence[Seat]) -> Text | None:
     return joined(*parts)
 
 
-def rsvp_options(meeting: Meeting, chosen: Rsvp | None = None) -> Options:
-    """Return the answers for any recipient: the organisation is found when one is pressed."""
+def rsvp_options(meeting: Meeting, chosen: Rsvp | None = None, organisation_id: int = 0) -> Options:
+    """Return the answers. By default they suit anybody: the organisation is found at the press."""
     buttons = []
     for answer in rules.list_answers(meeting):
-        callback = callbacks.RecordRsvp(meeting.id, answer)
+        callback = callbacks.RecordRsvp(meeting.id, answer, organisation_id)
         buttons.append(Button(RSVP_LABELS[answer], callback, is_chosen=answer is chosen))
     return ask_for_rsvp(buttons, chosen)
 

@@ -65,10 +65,11 @@ async def test_answer_changes_only_the_end_of_the_invitation(
 async def test_colleagues_each_see_the_present_answer(world: World, meeting: Meeting) -> None:
     await add_colleague(world, users.participant(2))
     await world.presses(IMPLANT, ru("rsvp-coming"))
-    assert ru("rsvp-receipt-coming") in await open_card(world, meeting, COLLEAGUE)
-    await world.presses(COLLEAGUE, ru("rsvp-not_coming"))
-    assert ru("rsvp-receipt-coming") in await world.presses(IMPLANT, ru("rsvp-coming"))
+    assert "От организации очно будет" in await open_card(world, meeting, COLLEAGUE)
+    assert "От организации очно будет" in await world.presses(COLLEAGUE, ru("rsvp-not_coming"))
     assert await list_answers(world, meeting) == [None, Rsvp.COMING, None]
+    await world.presses(IMPLANT, ru("rsvp-not_coming"))
+    assert await list_answers(world, meeting) == [None, Rsvp.NOT_COMING, None]
 
 
 async def test_repeated_rsvp_is_journalled_once(world: World, meeting: Meeting) -> None:
@@ -107,6 +108,10 @@ async def test_representative_of_two_answers_for_each(world: World, meeting: Mee
     assert "За какую организацию?" in await world.presses(IMPLANT, ru("rsvp-not_coming"))
     await world.presses(IMPLANT, "биокерамика")
     assert await list_answers(world, meeting) == [None, None, Rsvp.NOT_COMING]
+    assert ticked(ru("rsvp-not_coming")) in world.labels(IMPLANT)
+    assert "Обь-Имплант» · Нет ответа" in world.unfolded(IMPLANT)
+    await world.presses(IMPLANT, ru("poll-other-organisation"), ru("rsvp-coming"), "Обь-Имплант")
+    assert await list_answers(world, meeting) == [None, Rsvp.COMING, Rsvp.NOT_COMING]
 
 
 async def test_only_the_invited_answer(world: World, meeting: Meeting) -> None:
