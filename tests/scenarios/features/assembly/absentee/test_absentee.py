@@ -471,6 +471,16 @@ async def test_mistyped_ballot_is_cancelled_and_sent_again_in_six_actions(cluste
     assert len(texts(cluster, BORIS, RESULT)) == 1
 
 
+async def test_a_file_adds_no_row_to_the_notice_and_is_under_details(cluster: World):
+    await compose_vote(cluster)
+    await cluster.sends_file(ORGANISER, "Смета.pdf", b"%PDF-1.7", mime="application/pdf")
+    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
+    row_lengths = list(map(len, cluster.keyboard(ANNA)))
+    await cluster.presses(ANNA, ru("ballot-choice-for"))
+    assert list(map(len, cluster.keyboard(ANNA))) == row_lengths
+    assert "Смета.pdf" in await cluster.presses(ANNA, ru("ballot-details"))
+
+
 async def test_cancelling_deletes_the_files_which_nobody_could_delete_later(cluster: World):
     await compose_vote(cluster)
     await cluster.sends_file(ORGANISER, "Зарплаты.pdf", b"%PDF-1.7", mime="application/pdf")
