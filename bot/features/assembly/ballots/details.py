@@ -113,7 +113,7 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
     if ballot.is_secret and not ballot.is_on_paper:
         rules.append(Text("ballot-secrecy-limits"))
     blocks: list[Block | None] = [heading, question.full_words(ballot), Aside(*rules)]
-    if meeting.is_remote:  # on the card, their numbers would be taken for options
+    if meeting.is_remote and meeting.files:  # on the card, their numbers would look like options
         blocks.append(ChatOnly(file_table(request, meeting)))
     if ballot.verdict:
         blocks += _describe_count(ballot, box)
