@@ -53,6 +53,8 @@ class Acting:
     """Whether staff may also act for those of `among` that have since left or been merged."""
     secret_fields: tuple[str, ...] = ()
     """The callback's fields to hide if the user must be asked, since that question is stored."""
+    quote: Callable[..., Screen] | None = None
+    """Returns what a chat must show with that question, whose answer does the action."""
 
 
 @dataclass(frozen=True)
@@ -143,6 +145,8 @@ def show_picker(request: Request, callback: PickOrganisation, words: str = "") -
     if len(candidates) > _MAX_ROWS_WITHOUT_SEARCH:
         search = Text("page-filter")
     blocks: list[Block] = [Heading(Text("acting-which"), summary=summary)]
+    if route.quote_acting:
+        blocks.append(ChatOnly(*route.quote_acting(request, action).blocks))
     if words and len(matches) > _MAX_MATCHES_SHOWN:  # a filtered list has no pages
         blocks.append(Table(matches[:_MAX_MATCHES_SHOWN], to_row))
         blocks.append(Text.of("pick-fitting", count=len(matches)))

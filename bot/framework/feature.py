@@ -155,6 +155,8 @@ class Route:
     """Handles "Yes", given the digest of the confirmation that the user agreed to."""
     list_acting: Callable[[Request, Any], list[ActingFor]] | None = None
     """Returns the organisations for which the user may do this."""
+    quote_acting: Callable[[Request, Callback], Screen] | None = None
+    """See `Acting.quote`."""
     functions: tuple[Callable[..., object], ...] = ()
     """The declared functions, whose parameters are checked at start-up."""
     opens_form: Form | None = None
@@ -311,6 +313,8 @@ PRIORITY_AT_RISK = 1
 PRIORITY_APPLICANT_WAITS = 2
 """That of an application, whose sender can do nothing in the cluster until it is decided."""
 PRIORITY_NORMAL = 3
+PRIORITY_LOW = 4
+"""That of a distant step, which must not hide the messages that await an answer."""
 
 
 @dataclass(frozen=True)

@@ -495,8 +495,14 @@ def _ask_for_whom(route: Route, acting: Acting | None) -> Route:
         request.checked_acting[resolved] = acting_for
         return route.handler(request, resolved)
 
-    functions = _without_none(*route.functions, acting.among)
-    return replace(route, handler=handle, list_acting=list_acting, functions=functions)
+    functions = _without_none(*route.functions, acting.among, acting.quote)
+    return replace(
+        route,
+        handler=handle,
+        list_acting=list_acting,
+        quote_acting=_bind_optional(acting.quote),
+        functions=functions,
+    )
 
 
 def check_parameters(features: Feature) -> None:

@@ -7,6 +7,7 @@ record-text = <pre>{ $text }</pre>
 record-open = Open
 record-details = Details
 record-in-group = In the group
+record-post-line = In the group: { $state }.
 record-posted = posted
 record-post-failed = not posted
 record-files = Files
@@ -14,6 +15,10 @@ record-file-is-deleted = This file has been deleted.
 record-delivery = Delivery
 record-responses = Answers
 record-delivered = Delivered
+record-sending = Sending to { $count ->
+        [one] { $count } organisation
+       *[other] { $count } organisations
+    }
 record-delivered-to-all = Delivered to everybody.
 record-delivered-to = Delivered to { $done } of { $total }
 record-answered = Answered

@@ -164,6 +164,10 @@ label-action_achieved_result = Achieved result
 question-action_achieved_result = <b>What came of it?</b>
 
     Participants see a milestone’s result, and the dossier prints it.
+action-ask-result = <b>What came of it?</b>
+    { $title }
+
+    Type it in your own words. Participants see the result, and the dossier prints it.
 action-was-expected = Expected: { $result }
 action-as-expected = As expected
 label-action_phase = Phase

@@ -7,6 +7,7 @@ record-text = <pre>{ $text }</pre>
 record-open = Открыть
 record-details = Подробнее
 record-in-group = В группе
+record-post-line = В группе: { $state }.
 record-posted = опубликовано
 record-post-failed = не опубликовано
 record-files = Файлы
@@ -14,6 +15,10 @@ record-file-is-deleted = Этот файл удалён.
 record-delivery = Рассылка
 record-responses = Ответы
 record-delivered = Доставлено
+record-sending = Рассылаем { $count ->
+        [one] { $count } организации
+       *[other] { $count } организациям
+    }
 record-delivered-to-all = Доставлено всем.
 record-delivered-to = Доставлено { $done } из { $total }
 record-answered = Ответили

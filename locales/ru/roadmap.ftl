@@ -165,6 +165,10 @@ label-action_achieved_result = Достигнутый результат
 question-action_achieved_result = <b>Что получилось в итоге?</b>
 
     Результат мероприятия увидят участники, и он войдёт в досье.
+action-ask-result = <b>Что получилось в итоге?</b>
+    { $title }
+
+    Напишите своими словами. Результат увидят участники, и он войдёт в досье.
 action-was-expected = Ожидали: { $result }
 action-as-expected = Как и ожидали
 label-action_phase = Этап

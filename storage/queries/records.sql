@@ -163,6 +163,14 @@ SELECT count(*) AS total,
             UNION ALL SELECT author_id FROM changes WHERE subject_type = :type AND subject_id = :id
         )
     ) THEN 1 END) AS arrived,
+    count(CASE WHEN n.id IN (
+        SELECT r.organisation_id FROM listings r WHERE r.ended_at IS NULL AND r.person_id IN (
+            SELECT person_id FROM outbox
+            WHERE subject_type = :type AND subject_id = :id AND kind = 'notice' AND recalled_at IS NULL
+                AND state IN ('ready', 'sending', 'sent')
+            UNION ALL SELECT author_id FROM changes WHERE subject_type = :type AND subject_id = :id
+        )
+    ) THEN 1 END) AS arrived_or_queued,
     count(s.organisation_id) AS asked,
     count(s.answered_at) AS answered,
     count(CASE WHEN s.is_entered = 1 THEN 1 END) AS entered

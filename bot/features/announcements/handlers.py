@@ -274,13 +274,17 @@ def describe_sending(request: Request, answers: Answers) -> Review:
 
 
 def _offer_morning(request: Request, review: Review, morning: datetime) -> Review:
-    day = dates.local_day(request, morning).isoformat()
-    label = Text.of("as-is", text=morning)
+    day = dates.local_day(request, morning)
+    label = Text.of(
+        "day-and-time", day=day, time=dates.clock_time(request, morning).removeprefix("0")
+    )
     return replace(
         review,
         question=Text("announcement-when-question"),
         hint=Text.of("announcement-quiet-hours", morning=dates.weekday_and_time(request, morning)),
-        buttons=lambda draft: [Button(label, callbacks.SendInTheMorning(draft.version, day))],
+        buttons=lambda draft: [
+            Button(label, callbacks.SendInTheMorning(draft.version, day.isoformat()))
+        ],
     )
 
 

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.models import Ballot, Meeting, RollEntry, Stage
 from bot.features.assembly.operations.absentee import shorten
-from bot.framework.dates import until_time, weekday_and_time
+from bot.framework.dates import by_time, until_time, weekday_and_time
 from bot.framework.feature import Feature
+from bot.framework.records import responses
 from bot.framework.request import Context
 from bot.framework.screen import (
     Block,
@@ -18,6 +21,8 @@ from bot.framework.screen import (
     Row,
     Table,
     Text,
+    Value,
+    by_channel,
     joined,
 )
 
@@ -35,10 +40,19 @@ def list_news(context: Context, organisation_id: int) -> list[Block]:
     blocks: list[Block] = []
     if meeting := _find_next_meeting(context, body_ids):
         when = Capitalised(weekday_and_time(context, meeting.starts_at))
-        row = Row(meeting.title, [joined(when, meeting.place)], callbacks.ShowMeeting(meeting.id))
+        in_chat: Value = when
+        for response in responses.list_for(context, meeting):
+            if response.organisation_id == organisation_id and response.due_at > context.now:
+                in_chat = _answer_by(response.due_at)
+        detail = by_channel(chat=in_chat, elsewhere=joined(when, meeting.place))
+        row = Row(meeting.title, [detail], callbacks.ShowMeeting(meeting.id))
         blocks += _to_blocks(Marker.MEETING, Text("newcomer-meeting"), [row])
     blocks += _poll_blocks(context, body_ids)
     return blocks + _ballot_blocks(context, body_ids, organisation_id)
+
+
+def _answer_by(deadline: datetime) -> Text:
+    return Text.of("newcomer-answer-by", deadline=by_time(deadline))
 
 
 def _to_blocks(marker: Marker, caption: Text, rows: list[Row]) -> list[Block]:
@@ -78,7 +92,8 @@ def _poll_blocks(context: Context, body_ids: set[int]) -> list[Block]:
     rows = []
     for poll in polls[:_MAX_LISTED_POLLS]:
         deadline = Capitalised(until_time(context, poll.closes_at))
-        rows.append(Row(shorten(poll.question), [deadline], callbacks.ShowPoll(poll.id)))
+        detail = by_channel(chat=_answer_by(poll.closes_at), elsewhere=deadline)
+        rows.append(Row(shorten(poll.question), [detail], callbacks.ShowPoll(poll.id)))
     caption = Text.of("newcomer-polls", count=len(polls))
     blocks = _to_blocks(Marker.POLL, caption, rows)
     if len(polls) > _MAX_LISTED_POLLS:

@@ -37,6 +37,14 @@ def meeting_status(meeting: Meeting, now: datetime) -> Status | None:
     return Status(Text("meeting-status-running"), "active")
 
 
+def card_status(meeting: Meeting, now: datetime) -> Status | None:
+    """Return `meeting_status` for a heading. In a chat, the current item shows that it runs."""
+    status = meeting_status(meeting, now)
+    if status and status.tone == "active":
+        return Status(by_channel(elsewhere=status.text), status.tone)
+    return status
+
+
 def name_meeting(meeting: Meeting) -> Meta:
     """Return the second line of a chat screen that a page shows as a part of the meeting."""
     return Meta(Icon.CALENDAR, by_channel(chat=meeting.title))

@@ -211,6 +211,7 @@ RESULT_FORM = Form(
                 ACHIEVED_RESULT, paragraph_parser(MAX_RESULT_CHARS), Widget.TEXTAREA, optional=True
             ),
             suggest=_suggest_expected_result,
+            chat_prompt=lambda answers: Text.of("action-ask-result", title=answers.get(TEXT, "")),
         ),
     ),
 )

@@ -416,11 +416,11 @@ def _mark_done(request: Request, item: ActionItem, place: Place) -> Screen:
 
 
 def prepare_result(_request: Request, action_item: ActionItem) -> Answers:
-    """Refuse a milestone that is closed, and give the form the expected result to offer."""
+    """Refuse a milestone that is closed, and give the form its title and expected result."""
     if not action_item.published_on:
         raise Refusal("button-expired")
     services.check_is_open(action_item)
-    return {PRESET_KEY: action_item.result or ""}
+    return {PRESET_KEY: action_item.result or "", forms.TEXT: action_item.text}
 
 
 @routes.form(

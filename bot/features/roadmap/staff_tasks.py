@@ -7,7 +7,7 @@ from dataclasses import replace
 from bot.features.roadmap import callbacks, lifecycle, views
 from bot.features.roadmap.models import ActionItem, Stage
 from bot.framework.dates import was_due
-from bot.framework.feature import Task
+from bot.framework.feature import PRIORITY_LOW, Task
 from bot.framework.records import responses
 from bot.framework.request import Request
 from bot.framework.screen import Button, Icon, Row, Text
@@ -38,7 +38,8 @@ def _find_task(request: Request, item: ActionItem) -> Task | None:
     if item.stage(request.today) is Stage.OVERDUE:
         return _as_late(request, item, task)
     if item.is_for_observer:
-        return replace(task, detail=Text.of("task-ask-observer", name=item.organisation))
+        detail = Text.of("task-ask-observer", name=item.organisation)
+        return replace(task, detail=detail, priority=PRIORITY_LOW)
     if item.is_for_staff and not item.is_unassigned and item.person_id in {None, request.actor.id}:
         return task
     return None

@@ -126,14 +126,14 @@ def _list_prompt_lines(options: RenderedBlock) -> list[str]:
 
 
 def _list_figure_lines(block: RenderedBlock) -> Iterator[str]:
-    """Yield each figure, after its bar if it has a total. Shares without votes are left out."""
+    """Yield each figure, after its bar unless that is empty. Shares without votes are left out."""
     for figure in block.figures:
         bar = _draw_bar(figure.done, figure.total)
         if block.look == "bars":
             if figure.done or not figure.number.isdecimal():  # a ranking's last place stays
                 yield f"{bar} {figure.label} — {bold(figure.number)} {figure.unit}".rstrip()
                 yield figure.note
-        elif figure.total:
+        elif figure.total and figure.done:
             yield f"{bar} {figure_text(block, figure)}"
         else:
             yield figure_text(block, figure)

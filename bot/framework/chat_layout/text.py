@@ -29,7 +29,7 @@ def fit_text(paragraphs: Sequence[Paragraph], max_lines: int, fold_caption: str)
     The first paragraph and those that people answer for are never folded: height gives way.
     `fold_caption` opens a fold that has no bold beginning of its own.
     """
-    paragraphs = _join_quotations([each for each in paragraphs if each.html])
+    paragraphs = [each for each in paragraphs if each.html]
     foldable = []
     for index in range(len(paragraphs) - 1, 0, -1):
         if paragraphs[index].placement == Placement.ORDINARY:
@@ -70,7 +70,7 @@ def _write(paragraphs: Sequence[Paragraph], fold_caption: str) -> str:
             folded = f"<b>{fold_caption}</b>\n{folded}"
         body = [each for each in body if each.placement != Placement.FOLDED]
         body.append(Paragraph(f"<blockquote expandable>{folded}</blockquote>"))
-    return _SPACE_AROUND_QUOTATION.sub("\n", _join([*body, *closing]))
+    return _SPACE_AROUND_QUOTATION.sub("\n", _join(_join_quotations([*body, *closing])))
 
 
 def _join(paragraphs: Sequence[Paragraph]) -> str:

@@ -87,9 +87,12 @@ def review_screen(
         edit = Button(Text("form-correct"), callbacks.ShowAnswers(draft.version))
         keyboard.append(edit.as_fallback().chat_only())
     keyboard.append(views.leave_button(form, draft).chat_only())
+    facts: Block = views.answer_facts(unquoted, in_words)
+    if review.quotation:
+        facts = Unfolded(facts)
     return screen(
         Unfolded(opening),
-        ChatOnly(Quoted(*review.quotation, views.answer_facts(unquoted, in_words))),
+        ChatOnly(Quoted(*review.quotation, facts)),
         NotInChat(views.answer_facts(listed, in_words)) if listed else None,
         Closing(
             ChatOnly(review.hint or _find_hint(form, questions)),

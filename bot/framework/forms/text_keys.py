@@ -15,7 +15,8 @@ def label_of(question: Question) -> Text:
 
 
 def prompt_of(form: Form, question: Question, answers: Answers) -> Text:
-    return question.prompt or Text(prompt_key(form, question, answers))
+    own_prompt = question.chat_prompt(answers) or question.prompt
+    return own_prompt or Text(prompt_key(form, question, answers))
 
 
 def choice_label(question: Question, choice: str) -> Text:

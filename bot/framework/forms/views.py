@@ -56,7 +56,7 @@ def _step_position(form: Form, draft: Draft) -> Text | None:
     if draft.step not in steps or len(steps) == 1 or engine.is_complete(form, draft):
         return None
     if draft.step in draft.answers:
-        steps_done = steps.index(draft.step)
+        steps_done = len(draft.answers.keys() & steps[: steps.index(draft.step)])
     else:  # the last text may have answered a later question in place of this one
         steps_done = len(draft.answers.keys() & steps)
     name = Capitalised(form.short_title or form.title)

@@ -216,6 +216,7 @@ class Progress:
     total: int
     arrived: int
     """How many have its notice; see `Delivered.has_arrived`."""
+    arrived_or_queued: int
     asked: int
     """How many are asked to respond."""
     answered: int

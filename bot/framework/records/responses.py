@@ -461,7 +461,8 @@ def _count_progress(context: Context, record: Record) -> Progress:
         return progress
     unreachable = context.store.organisations.list_unreachable(context.app.channels)
     reachable_ids = set(ids).difference(unreachable)
-    return replace(progress, total=len(ids), arrived=len(reachable_ids))
+    count = len(reachable_ids)
+    return replace(progress, total=len(ids), arrived=count, arrived_or_queued=count)
 
 
 def with_progress(
@@ -481,26 +482,26 @@ def with_progress(
 
     figures = []
     bars = []
+    posts = _describe_posts(request, record)
     if has_notice:
         figures.append(_share(Text("record-delivered"), progress.arrived, progress.total))
-        bars.append(_bar("record-delivered-to", figures[-1]))
+        bars.append(_delivery_bar(figures[-1], progress, is_brief=has_own_turnout))
+    if posts:
+        bars.append(Figure(Text.of("record-post-line", state=posts.text), ""))
     if progress.asked:
         answered_label = Text(record_type.responding.answered_label)
         figures.append(_share(answered_label, progress.answered, progress.asked))
         if not has_own_turnout:
             bars.append(_bar("record-share", figures[-1]))
-    in_chat: Block = Figures(bars)
-    if has_own_turnout and has_notice and progress.arrived == progress.total:
-        in_chat = Text("record-delivered-to-all")
 
     caption = Heading(Text("record-delivery") if has_notice else Text("record-responses"))
     if call := _follow_up_button(record, progress):
         caption = replace(caption, link=Button(call.label, call.callback))
         card = card.append_buttons(call.chat_only())
-    in_group = Facts({"record-in-group": _describe_posts(request, record)})
+    in_group = Facts({"record-in-group": posts})
     return card.append(
         NotInChat(Aside(caption, Figures(figures, as_bars=True), in_group)),
-        ChatOnly(Unfolded(in_chat, in_group)),
+        ChatOnly(Unfolded(Figures(bars))),
     )
 
 
@@ -511,9 +512,19 @@ def _follow_up_button(record: Record, progress: Progress) -> Button | None:
         return replace(call.as_primary(), count=progress.asked - progress.answered)
     if progress.entered:
         return replace(call, label=Text("call-list-entered-button"))
-    if progress.arrived < progress.total:
+    if progress.arrived_or_queued < progress.total:
         return replace(call, label=Text("call-list-unreached-button"))
+    if progress.arrived < progress.total:
+        return replace(call.as_rare(), label=Text("call-list-waiting"))
     return None
+
+
+def _delivery_bar(share: Figure, progress: Progress, *, is_brief: bool) -> Figure:
+    if not progress.arrived and progress.arrived_or_queued == progress.total:
+        return Figure(Text.of("record-sending", count=progress.total), "")
+    if is_brief and progress.arrived == progress.total:
+        return Figure(Text("record-delivered-to-all"), "")
+    return _bar("record-delivered-to", share)
 
 
 def _bar(key: str, share: Figure) -> Figure:

@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from bot.features.inbox import services as inbox
 from bot.features.people.accounts.start import answer_before_consent
+from bot.framework.acting import PickOrganisation
 from bot.framework.app_context import AppContext
 from bot.framework.callbacks import Callback
 from bot.framework.feature import Command, FreeMessage, Handler, Route
@@ -135,8 +136,9 @@ class Router:
             return self._with_refusal(request, self._app.show_home(request, None), refusal)
         route = self._app.routes[type(callback)]
         response = self._run_route(request, route, callback, is_new=is_new)
-        # The menu, which stands in for a card that is gone, must not take a notice's place.
-        if route.is_answer and response.source != self._app.menu:
+        # Only the card may take a notice's place. The menu stands in for one that is gone.
+        is_card = not isinstance(response.source, (PickOrganisation, type(self._app.menu)))
+        if route.is_answer and is_card:
             return replace(response, edit_in_place=True)
         return response
 

@@ -47,6 +47,7 @@ item-turnout = Attendance
 item-check-in = Check people in
 item-voting-on = Voting is open: { $question }
 item-ballots = Ballots
+item-result-votes = Votes
 item-no-ballots = This item has no ballots
 item-no-actions = This item has no action items.
 item-empty = There has been no vote on this item yet

@@ -127,7 +127,7 @@ absentee-and-more = (and { $count } more { $count ->
        *[other] questions
     })
 
-roll-changed = Since the ballot of { $day }, { $changes }. The names are under “Details”.
+roll-changed = Since the last ballot, { $changes }: see “Details”.
 roll-first = The roll and the representatives are under “Details”.
 roll-first-with-organisers = The roll and the representatives are under “Details”. Organisers among the representatives: { $names }.
 roll-with-representatives = The roll and the representatives

@@ -155,17 +155,17 @@ ballot-mark-again = Your mark was not kept. Mark the option again.
 ballot-mark-first = Mark an option first
 ballot-is-over = Voting has already closed
 ballot-vote-recorded = Vote recorded
-ballot-vote-line = { $source ->
-        [entered] Vote entered by an organiser
-        [hand] Vote by a show of hands
-       *[other] Your vote
-    }: { $kind ->
+ballot-vote-line = Vote of { $name }{ $source ->
+        [entered] , entered by an organiser:
+        [hand] , by a show of hands:
+       *[other] :
+    } { $kind ->
         [for] for
         [against] against
        *[other] { $choice }
-    } · { $name }
+    }
 ballot-code-line = Tracking code <code>{ $code }</code>
-ballot-secret-cast = <b>✓ Your vote is recorded: { $name }</b>
+ballot-secret-cast = <b>✓ The vote of { $name } is recorded</b>
     Others see only that you took part.
 ballot-keep-code = Keep the code of your secret vote
 ballot-secret-code = <code>{ $code }</code>

@@ -3,6 +3,7 @@
 newcomer-meeting = The next meeting
 newcomer-item = { $marker } { $title }
     <i>{ $detail }</i>
+newcomer-answer-by = Answer { $deadline }
 newcomer-ballots = { $count ->
         [1] A ballot is open
        *[other] Ballots are open

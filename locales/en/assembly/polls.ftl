@@ -97,6 +97,7 @@ poll-turnout-so-far = { $count } of { $total } { $count ->
        *[other] have
     } answered.
 poll-unmarked = No votes: { $options }
+poll-numbered = <b>{ $number }.</b> { $option }
 poll-of-organisations = of { $total } { $total ->
         [one] organisation
        *[other] organisations

@@ -117,8 +117,6 @@ column-order-name = By name
 ## Changing a value
 
 column-for-staff = For organisers
-column-values = Figures
-column-which-value = <b>What should change?</b>
 cell-field = { $column }: { $organisation }
 cell-now = Now
 cell-ask-number = Type the new number.

@@ -48,6 +48,7 @@ item-turnout = Явка
 item-check-in = Отметить пришедших
 item-voting-on = Идёт голосование: { $question }
 item-ballots = Голосования
+item-result-votes = Голоса
 item-no-ballots = Голосований по этому вопросу нет
 item-no-actions = Поручений по этому вопросу нет.
 item-empty = По этому вопросу ещё не голосовали

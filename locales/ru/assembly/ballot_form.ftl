@@ -128,17 +128,17 @@ absentee-and-more = (и ещё { $count } { $count ->
        *[many] вопросов
     })
 
-roll-changed = После голосования { $day } { $changes }. Имена — в разделе «Подробнее».
+roll-changed = С прошлого голосования { $changes }: см. «Подробнее».
 roll-first = Список голосующих и их представители — в разделе «Подробнее».
 roll-first-with-organisers = Список голосующих и их представители — в разделе «Подробнее». Организаторы среди представителей: { $names }.
 roll-with-representatives = Голосующие и их представители
 roll-organiser = { $name } (организатор)
 roll-no-representative = представителя нет
 roll-counts = { $first }, { $second }
-roll-count-added = в списке голосующих { $count ->
-        [one] { $count } новая организация
-        [few] { $count } новые организации
-       *[other] { $count } новых организаций
+roll-count-added = в список { $count ->
+        [one] добавилась { $count } организация
+        [few] добавились { $count } организации
+       *[other] добавились { $count } организаций
     }
 roll-count-removed = из списка голосующих { $count ->
         [one] выбыла { $count } организация

@@ -162,17 +162,17 @@ ballot-mark-again = Отметка не сохранилась. Отметьте
 ballot-mark-first = Сначала отметьте вариант
 ballot-is-over = Голосование уже завершено
 ballot-vote-recorded = Голос принят
-ballot-vote-line = { $source ->
-        [entered] Голос внесён организатором
-        [hand] Голос по поднятой руке
-       *[other] Ваш голос
-    }: { $kind ->
+ballot-vote-line = Голос { $name }{ $source ->
+        [entered] {" "}внесён организатором:
+        [hand] {" "}по поднятой руке:
+       *[other] :
+    } { $kind ->
         [for] за
         [against] против
        *[other] { $choice }
-    } · { $name }
+    }
 ballot-code-line = Код голоса <code>{ $code }</code>
-ballot-secret-cast = <b>✓ Голос принят: { $name }</b>
+ballot-secret-cast = <b>✓ Голос { $name } принят</b>
     Видно только, что вы участвовали.
 ballot-keep-code = Сохраните код тайного голоса
 ballot-secret-code = <code>{ $code }</code>

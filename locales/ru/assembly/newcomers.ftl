@@ -3,6 +3,7 @@
 newcomer-meeting = Ближайшее собрание
 newcomer-item = { $marker } { $title }
     <i>{ $detail }</i>
+newcomer-answer-by = Ответить { $deadline }
 newcomer-ballots = { $count ->
         [1] Идёт голосование
        *[other] Идут голосования

@@ -95,6 +95,7 @@ poll-answered = Ответили
 poll-turnout = Ответили { $count } из { $total }.
 poll-turnout-so-far = Ответили { $count } из { $total }.
 poll-unmarked = Без голосов: { $options }
+poll-numbered = <b>{ $number }.</b> { $option }
 poll-of-organisations = из { $total } { $total ->
         [one] организации
        *[other] организаций

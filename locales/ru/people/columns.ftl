@@ -118,8 +118,6 @@ column-order-name = По названию
 ## Changing a value
 
 column-for-staff = Для организаторов
-column-values = Сведения
-column-which-value = <b>Что изменить?</b>
 cell-field = { $column }: { $organisation }
 cell-now = Сейчас
 cell-ask-number = Напишите новое число.

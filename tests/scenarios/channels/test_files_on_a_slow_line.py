@@ -105,7 +105,7 @@ async def test_vote_and_other_messages_pass_during_an_upload(
     [press] = await cluster.fetch_updates()
     await cluster.app.update_receiver.accept(press)
     await cluster.app.update_receiver.drain()
-    assert texts(cluster, voter, "✓ Ваш голос")
+    assert texts(cluster, voter, "✓ Голос ")
     cluster.clock.tick(seconds=5)
     await queue_notice(cluster, [voter], "Other news", [])
     await wait_until(lambda: texts(cluster, voter, "Other news"))

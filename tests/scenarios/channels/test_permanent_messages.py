@@ -27,7 +27,7 @@ async def vote_receipt(world: World) -> str:
 
 
 async def test_vote_receipt_remains_after_navigation(world: World, vote_receipt: str) -> None:
-    assert "✓ Ваш голос" in vote_receipt
+    assert "✓ Голос " in vote_receipt
     assert vote_receipt not in await world.presses(MAKER, DETAILS)
     restarted = await world.restart()
     try:

@@ -153,7 +153,7 @@ async def test_brief_jump_is_ignored_and_reported_but_a_lasting_one_is_accepted(
     await world.settle()
     assert "Часы сервера сдвинулись на 360 мин" in world.screen(ORGANISER)
     assert await world.rows("SELECT closed_at FROM ballots") == [(None,)]
-    assert "Ваш голос: за · ООО «Приобская биокерамика»" in await world.presses(
+    assert "Голос ООО «Приобская биокерамика»: за" in await world.presses(
         VERA, ru("ballot-choice-for")
     )
 

@@ -72,7 +72,7 @@ async def test_outdated_notices_are_dropped_after_an_outage(offline_world: World
     assert "продлено" not in received
     assert "нет кворума\nПринять устав" in received
     assert f"Проголосуйте до 11 марта, 17:30\n{absentee.QUESTION}" in received
-    assert "✓ Ваш голос" in await offline_world.presses(ANNA, ru("ballot-choice-for"))
+    assert "✓ Голос " in await offline_world.presses(ANNA, ru("ballot-choice-for"))
 
 
 async def test_outdated_notices_are_dropped_despite_a_restart(offline_world: World) -> None:

@@ -124,7 +124,7 @@ FLOWS = {
     "preparing a ballot": Flow(
         _start_ballot, _finish_ballot, {ANNA: "Заочное голосование", VERA: "Заочное голосование"}
     ),
-    "voting in secret": Flow(_start_vote, _finish_vote, {ANNA: "Голос принят: ООО «Обь-Имплант»"}),
+    "voting in secret": Flow(_start_vote, _finish_vote, {ANNA: "Голос ООО «Обь-Имплант» принят"}),
     "reporting": Flow(_start_report, _finish_report, {ORGANISER: "Поручение выполнено"}),
 }
 

@@ -166,7 +166,7 @@ def test_status_is_plain_text_in_a_chat() -> None:
 def test_a_text_bar_is_empty_only_for_nothing_and_full_only_for_everything() -> None:
     shares = [Figure("For", done, done=done, total=100) for done in (0, 1, 50, 99, 100)]
     assert render(screen(Figures(shares))).html.splitlines() == [
-        "□□□□□□□□ For: 0",
+        "For: 0",
         "■□□□□□□□ For: 1",
         "■■■■□□□□ For: 50",
         "■■■■■■■□ For: 99",

@@ -18,14 +18,19 @@ from bot.features.assembly.attendance.quorum import (
     short_quorum_sentence,
 )
 from bot.features.assembly.attendance.seats import count_quorum
-from bot.features.assembly.ballot_words import show_wording
+from bot.features.assembly.ballot_words import show_question, show_wording
 from bot.features.assembly.ballots import views as ballot_views
-from bot.features.assembly.ballots.results import worded_result
+from bot.features.assembly.ballots.results import (
+    chat_numbers,
+    chat_verdict,
+    verdict_callout,
+    worded_result,
+)
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage
 from bot.features.assembly.operations.agenda import find_current
 from bot.features.assembly.operations.ballots import count
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.views import meeting_status, speaker_meta
+from bot.features.assembly.views import card_status, speaker_meta
 from bot.features.roadmap.callbacks import ShowActionItems
 from bot.features.roadmap.views import item_line
 from bot.framework.records.callbacks import EditRecord
@@ -39,6 +44,7 @@ from bot.framework.screen import (
     Facts,
     Heading,
     Icon,
+    Marker,
     Meta,
     Row,
     Screen,
@@ -46,8 +52,10 @@ from bot.framework.screen import (
     Table,
     Text,
     TextInput,
+    Unfolded,
     Value,
     by_channel,
+    joined,
     lines,
     screen,
 )
@@ -114,12 +122,23 @@ def item_screen(request: Request, item: AgendaItem) -> Screen:
     return item_card(request, state, blocks)
 
 
-def short_item_screen(request: Request, item: AgendaItem) -> Screen:
-    """Return an item with only its ballots, which leaves a chat room for a result above it."""
+def result_screen(request: Request, item: AgendaItem, ballot: Ballot) -> Screen:
+    """Return a count as a chat shows it, above its item's other ballots and buttons."""
     state = load_item_state(request, item)
-    short = item_card(request, state, _ballot_blocks(request, state))
-    position, *_others = _heading(request, state).meta
-    return short.amend_heading(meta=[position], status=None)
+    outcome = count(request, ballot)
+    others = [each for each in (*state.ballots, *state.ballots_left_open) if each.id != ballot.id]
+    words = ballot_views.mark_if_procedural(ballot, show_question(ballot.question))
+    blocks = (
+        Heading(chat_verdict(ballot, outcome)),
+        Unfolded(lines(words, ballot_views.round_note(request, ballot))),
+        Unfolded(verdict_callout(ballot, outcome).quote if ballot.options else None),
+        chat_numbers(ballot, outcome),
+        Unfolded(Text.of("as-is", text=joined(_position(state), item.title))),
+        Unfolded(Table(others, ballot_row, caption=Text("item-ballots"))),
+    )
+    votes = Button(Text("item-result-votes"), callbacks.ShowBallot(ballot.id)).as_fallback()
+    result = item_card(request, state, ()).append_buttons(votes)
+    return replace(result, blocks=blocks, live=None, marker=Marker.BALLOT)
 
 
 def item_card(request: Request, state: ItemState, blocks: Sequence[Block | None]) -> Screen:
@@ -151,15 +170,21 @@ def item_card(request: Request, state: ItemState, blocks: Sequence[Block | None]
     return replace(record_card, buttons=buttons, live=live, text_input=note_input)
 
 
+def _position(state: ItemState) -> Text:
+    return Text.of("item-position", number=state.item.number, total=len(state.agenda))
+
+
 def _heading(request: Request, state: ItemState) -> Heading:
     item = state.item
-    position = Text.of("item-position", number=item.number, total=len(state.agenda))
-    meta = [Meta(Icon.INFO, by_channel(chat=position))]
+    position = _position(state)
+    duration = None
+    if item.duration_minutes:
+        duration = Text.of("item-minutes", count=item.duration_minutes)
+    meta = [Meta(Icon.INFO, by_channel(chat=joined(position, duration)))]
     if state.is_minuting:
         meta.append(Meta(Icon.PEOPLE, _quorum_text(request, state.meeting)))
     meta += speaker_meta(item)
-    if item.duration_minutes:
-        meta.append(Meta(Icon.CLOCK, Text.of("item-minutes", count=item.duration_minutes)))
+    meta.append(Meta(Icon.CLOCK, by_channel(elsewhere=duration)))
     if item.is_late:
         meta.append(Meta(Icon.INFO, Text("item-late")))
     return Heading(item.title, eyebrow=position, status=_status(request, state), meta=meta)
@@ -180,7 +205,7 @@ def _status(request: Request, state: ItemState) -> Status | None:
     if meeting.cancel_reason:
         return Status(Text("meeting-cancelled-heading"))
     if meeting.stage(request.now) is not Stage.AFTER:
-        return meeting_status(meeting, request.now)
+        return card_status(meeting, request.now)
     if state.item.is_reached:
         return Status(Text("label-item_reached"), "good")
     return Status(Text("item-not-considered"))

@@ -24,8 +24,6 @@ from bot.features.assembly.ballots.forms import (
 from bot.features.assembly.ballots.hall import send_ballot
 from bot.features.assembly.ballots.new_body import add_new_body
 from bot.features.assembly.ballots.record import BALLOT
-from bot.features.assembly.ballots.results import result_blocks
-from bot.features.assembly.ballots.views import round_note
 from bot.features.assembly.callbacks import HandMark
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.decisions.wording import starts_with_verb
@@ -324,11 +322,7 @@ def show_result(request: Request, ballot: Ballot) -> Screen:
     item = request.store.agenda.get(ballot.agenda_item_id)
     if is_on_web(request):  # the item's page has its last result
         return show_item(request, item)
-    item_screen = cards.short_item_screen(request, item)
-    result = result_blocks(ballot, ballots.count(request, ballot))
-    if note := round_note(request, ballot):
-        result.insert(0, note)
-    return replace(item_screen.prepend(*result), live=None)
+    return cards.result_screen(request, item, ballot)
 
 
 FEATURE = routes.feature(hooks=Feature(text_handlers={callbacks.AskForHands: find_voter}))

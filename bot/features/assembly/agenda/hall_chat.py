@@ -24,6 +24,7 @@ from bot.features.assembly.models import (
     Stage,
 )
 from bot.features.assembly.operations.votes import is_taking_votes
+from bot.features.people.organisations.rules import name_sort_key
 from bot.framework.callbacks import Callback
 from bot.framework.chat_layout.sizes import label_width, max_label_width
 from bot.framework.forms.questions import in_user_language
@@ -201,7 +202,8 @@ def _list_entries(request: Request, hall: Hall, found: Sequence[int]) -> list[Ro
         seats = request.store.seats.list_for(hall.meeting.id)
         listed_ids = {seat.organisation_id for seat in seats if seat.is_in_hall}
         listed_ids |= {entry.organisation_id for entry in hall.present}
-    return [entry for entry in hall.box.voters if entry.organisation_id in listed_ids]
+    entries = [entry for entry in hall.box.voters if entry.organisation_id in listed_ids]
+    return sorted(entries, key=lambda entry: name_sort_key(entry.name))
 
 
 def _row(hall: Hall, entry: RollEntry, mark: str, labels: Mapping[str, Text]) -> Row:

@@ -10,6 +10,7 @@ from bot.features.assembly.attendance.quorum import short_quorum_sentence
 from bot.features.assembly.attendance.seats import count_quorum
 from bot.features.assembly.models import Meeting, Presence, Seat
 from bot.features.assembly.operations.roll import list_seats
+from bot.features.people.organisations.rules import name_sort_key
 from bot.framework.request import Request
 from bot.framework.screen import (
     Button,
@@ -42,7 +43,7 @@ def check_in_screen(request: Request, meeting: Meeting) -> Screen:
             is_chosen=seat.is_in_hall,
         )
 
-    seats = list_seats(request, meeting)
+    seats = sorted(list_seats(request, meeting), key=lambda seat: name_sort_key(seat.name))
     quorum = short_quorum_sentence(count_quorum(request, meeting))
     prompt = Text("attendance-press-number") if seats else Text("attendance-nobody-invited")
     first, *others = _list_actions(request, meeting, seats)

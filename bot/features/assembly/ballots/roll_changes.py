@@ -51,7 +51,7 @@ def roll_change_line(context: Context, ballot: Ballot) -> Text | None:
         parts.append(Text.of("roll-count-removed", count=len(changes.removed)))
     if not parts:
         return None
-    return Text.of("roll-changed", day=_closing_day(context, last), changes=_join(parts))
+    return Text.of("roll-changed", changes=_join(parts))
 
 
 def _closing_day(context: Context, ballot: Ballot) -> ShortDate:

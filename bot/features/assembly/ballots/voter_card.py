@@ -119,7 +119,7 @@ def _choices_part(
 def _ask_to_confirm(meeting: Meeting, ballot: Ballot, voter: Voter, marks: str) -> list[Block]:
     choice = views.choice_text(ballot, marks)
     chosen = Text.of("ballot-chosen", choice=choice)
-    marked = chosen
+    marked = Text.of("ballot-strong", text=chosen)
     if views.takes_several(ballot) and marks.isupper():
         marked = Text.of("ballot-marked", count=len(marks), most=ballot.max_marks, choice=choice)
     warning = Text("ballot-confirm-secret" if ballot.is_secret else "ballot-confirm-open")

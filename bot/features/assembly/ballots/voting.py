@@ -8,7 +8,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import (
     show_question,
 )
-from bot.features.assembly.ballots import cards, views, vote_emails, voting_page
+from bot.features.assembly.ballots import cards, question, views, vote_emails, voting_page
 from bot.features.assembly.ballots.voter_card import (
     find_unanswered,
     list_next_steps,
@@ -33,6 +33,7 @@ from bot.framework.request import JobContext, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
     Button,
+    Closing,
     Heading,
     Marker,
     Row,
@@ -141,7 +142,20 @@ def choose(
     return _in_place(card, ballot, choice)
 
 
-@routes.button(callbacks.CastVote, refresh=redraw, acting=_VOTERS, is_answer=True)
+def _quote_question(request: Request, ballot: Ballot) -> Screen:
+    meeting = request.store.meetings.get(ballot.meeting_id)
+    roll = question.get_roll_notes(request, meeting, ballot)
+    return screen(
+        Unfolded(question.title(ballot)), *question.list_blocks(request, meeting, ballot, roll)
+    )
+
+
+@routes.button(
+    callbacks.CastVote,
+    refresh=redraw,
+    acting=replace(_VOTERS, quote=_quote_question),
+    is_answer=True,
+)
 def cast_vote(
     request: Request, ballot: Ballot, acting_for: ActingFor, version: int, choice: callbacks.Choice
 ) -> Screen:
@@ -196,7 +210,7 @@ def _show_saved_vote(
 
 
 def _news(news: Text, ballot: Ballot, text: Text | None) -> Screen:
-    message = screen(news, Heading(views.short_question(ballot)), Unfolded(text))
+    message = screen(news, Heading(views.short_question(ballot)), Closing(text))
     return message.marked(Marker.BALLOT)
 
 

@@ -43,6 +43,7 @@ from bot.framework.screen import (
     Marker,
     Screen,
     Text,
+    Unfolded,
     by_channel,
     joined,
     lines,
@@ -182,7 +183,7 @@ def describe_calling(request: Request, answers: Answers) -> Review:
         Text("meeting-review"),
         by_channel(chat=audience, elsewhere=lines(when, audience)),
         quotation=[
-            Heading(meeting.title, summary=lines(when, meeting.place, online)),
+            Unfolded(Heading(meeting.title, summary=lines(when, meeting.place, online))),
             lines(*describe_lines(answers[AGENDA])),
         ],
         quoted_keys=quoted_keys,

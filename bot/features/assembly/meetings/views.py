@@ -14,7 +14,7 @@ from bot.features.assembly.attendance.guests import guest_options
 from bot.features.assembly.attendance.views import rsvp_options
 from bot.features.assembly.meetings import rules
 from bot.features.assembly.models import AgendaItem, Meeting, Stage
-from bot.features.assembly.views import body_name, covering_text, meeting_status
+from bot.features.assembly.views import body_name, card_status, covering_text
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.views import write_button
 from bot.framework.dates import (
@@ -146,7 +146,7 @@ def card_heading(context: Context, meeting: Meeting) -> Heading:
     return Heading(
         meeting.title,
         eyebrow=joined(_name_other_body(context, meeting), _describe_format(meeting)),
-        status=meeting_status(meeting, context.now),
+        status=card_status(meeting, context.now),
         meta=_list_card_meta(context, meeting),
         lead=local_day(context, meeting.starts_at),
     )

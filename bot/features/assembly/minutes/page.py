@@ -191,7 +191,7 @@ def _state_block(
 def _add_scan_buttons(request: Request, state: MinutesState, edition: Edition) -> list[Button]:
     if state.is_current and not state.has_scan and runs_meeting(request, state.meeting):
         add_scan = callbacks.AddMinutesScan(edition.meeting_id, edition.edition)
-        return [Button(Text("minutes-add-scan"), add_scan, row=3)]
+        return [Button(Text("minutes-add-scan"), add_scan, row=0 if edition.is_signed else 3)]
     return []
 
 

@@ -9,7 +9,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.polls import results, rules, views
 from bot.features.assembly.polls.models import Poll, PollAnswer
 from bot.features.assembly.polls.tally import chat_bars, meeting_buttons, tally_dates
-from bot.features.assembly.polls.wording import marks_text, short_marks_text
+from bot.features.assembly.polls.wording import marks_text, numbered_options, short_marks_text
 from bot.framework.records.cards import card
 from bot.framework.request import Request
 from bot.framework.screen import (
@@ -102,6 +102,8 @@ def _chat_blocks(
     if is_asked and (views.has_long_options(poll) or not _is_answered(answers)):
         return []
     blocks = [chat_bars(request, poll, answers)]
+    if not _is_answered(answers):
+        return [numbered_options(poll), Unfolded(*blocks)]
     unmarked = {option.key for option in poll.options}.difference(rules.count_marks(answers))
     if unmarked and not is_asked:
         blocks.append(Text.of("poll-unmarked", options=marks_text(poll, unmarked)))

@@ -8,7 +8,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.bodies.forms import name_unless_assembly
 from bot.features.assembly.polls import cards, forms, rules, services, views
 from bot.features.assembly.polls.models import Poll
-from bot.features.assembly.polls.wording import option_labels
+from bot.features.assembly.polls.wording import numbered_options
 from bot.features.people.reachability import unreachable_lines
 from bot.framework import sending_time
 from bot.framework.acting import Acting, ActingFor
@@ -31,7 +31,7 @@ from bot.framework.records.editing import created
 from bot.framework.records.filing import Filing
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Heading, Marker, Screen, Text, Unfolded, joined, lines
+from bot.framework.screen import Heading, Marker, Screen, Text, Unfolded, joined
 from bot.lib.refusal import Refusal
 
 
@@ -167,7 +167,7 @@ def describe_sending(request: Request, answers: Answers) -> Review:
     return Review(
         Text("poll-review"),
         joined(name_unless_assembly(body), Text.of("poll-preview", count=len(member_ids))),
-        quotation=[Unfolded(Heading(poll.question), lines(*option_labels(titles)))],
+        quotation=[Unfolded(Heading(poll.question), numbered_options(poll))],
         quoted_keys=answers.keys(),
         warnings=notes,
     )

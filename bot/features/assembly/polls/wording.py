@@ -13,7 +13,7 @@ from bot.features.assembly.polls.rules import (
     read_end,
     repeats_a_day,
 )
-from bot.framework.screen import LocalTime, ShortDate, Text
+from bot.framework.screen import LocalTime, ShortDate, Text, lines
 
 
 def option_labels(titles: Sequence[str]) -> list[Text]:
@@ -40,6 +40,13 @@ def hours_of(title: str) -> LocalTime | None:
     if end := read_end(title):
         return LocalTime(f"{start:%H:%M}–{end}", start)
     return LocalTime(f"{start:%H:%M}", start)
+
+
+def numbered_options(poll: Poll) -> Text:
+    labels = enumerate(option_labels([option.title for option in poll.options]), 1)
+    return lines(
+        *(Text.of("poll-numbered", number=number, option=label) for number, label in labels)
+    )
 
 
 def answer_labels(poll: Poll) -> dict[int, Text]:

@@ -190,6 +190,7 @@ APPLICATION_FORM = Form(
             questions.text_question(ORGANISATION, _parse_short_name, Widget.TEXTAREA),
             parse_many=_read_organisation,
             prompt_key=_choose_name_prompt,
+            stand_in_key=INN,
         ),
         _pasted(questions.optional_text(FULL_NAME, _parse_full_name)),
         replace(

@@ -52,6 +52,7 @@ class Application:
     """Why it was refused."""
     organisation_id: int | None
     """The organisation for which the applicant was listed on acceptance."""
+    closed_at: datetime | None = None
 
     @property
     def organisation_name(self) -> str:

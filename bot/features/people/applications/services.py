@@ -21,7 +21,7 @@ from bot.framework.messages import MessageKind
 from bot.framework.records.models import Subject
 from bot.framework.records.responses import list_organisation_tasks
 from bot.framework.request import Context, Request
-from bot.framework.screen import Block, ChatOnly, Heading, Icon, Marker, Meta, Screen, Text
+from bot.framework.screen import Block, ChatOnly, Heading, Icon, Marker, Meta, Screen, Text, lines
 from bot.lib.address import EMAIL
 from bot.lib.refusal import Refusal
 
@@ -82,7 +82,8 @@ def staff_card(context: Context, application: Application) -> Screen:
     if application.organisation_id:
         button = views.organisation_button(application.organisation_id)
         organisation = context.store.organisations.get(application.organisation_id)
-        receipt = ChatOnly(Text.of("application-receipt", status=str(organisation.status)))
+        accepted = Text.of("application-receipt", status=str(organisation.status))
+        receipt = ChatOnly(lines(accepted, application.closed_at))
         return views.staff_card(context, application, "application-joined", receipt).append_buttons(
             button
         )

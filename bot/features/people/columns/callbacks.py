@@ -20,12 +20,6 @@ class ShowColumns(Callback, tag="cols"):
     """List the columns in a chat. On a page they are tabs of one another."""
 
 
-class ShowValues(Callback, tag="orgvals"):
-    """List an organisation's values in a chat, to change one. A page does that on its card."""
-
-    organisation_id: int
-
-
 class ShowColumn(Callback, tag="col"):
     """Show a column's card, which lists its values."""
 

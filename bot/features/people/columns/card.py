@@ -3,10 +3,21 @@
 from __future__ import annotations
 
 from bot.features.people.columns import labels, services, views
-from bot.features.people.columns.callbacks import ShowValueHistory
+from bot.features.people.columns.callbacks import EditCell, Origin, ShowValueHistory
 from bot.features.people.models import Organisation
 from bot.framework.request import Context, Request
-from bot.framework.screen import Block, Button, Facts, Heading, Text, Value
+from bot.framework.screen import (
+    Block,
+    Button,
+    ChatOnly,
+    Facts,
+    Heading,
+    NotInChat,
+    Row,
+    Table,
+    Text,
+    Value,
+)
 
 _MAX_NAMED_CONFLICTS = 3
 
@@ -17,12 +28,18 @@ def staff_blocks(request: Request, organisation: Organisation) -> list[Block]:
     if not columns:
         return []
     pairs: list[tuple[Value, Value]] = []
+    rows = []
     for shown in services.load_values(request, columns):
-        label = views.name_with_year(shown.column, shown.year)
+        name = views.name_with_year(shown.column, shown.year)
+        label = views.mark_if_seen(name, shown, organisation.id)
         choice = views.cell_choice(shown, organisation, request.language, with_unit=True)
-        pairs.append((views.mark_if_seen(label, shown, organisation.id), choice))
+        pairs.append((label, choice))
+        value = labels.value_text(shown.values.get(organisation.id), shown.column.unit)
+        edit = EditCell(*shown.key(organisation.id), Origin.ORGANISATION)
+        rows.append(Row(Text.of("data-line", label=label, value=value), link=edit))
     history = Button(Text("value-history"), ShowValueHistory(organisation.id)).as_rare()
-    return [Heading(Text("column-for-staff"), link=history), Facts(pairs)]
+    caption = Heading(Text("column-for-staff"), link=history)
+    return [caption, NotInChat(Facts(pairs)), ChatOnly(Table(rows, lambda row: row))]
 
 
 def describe_loss(context: Context, organisation: Organisation) -> Text | None:

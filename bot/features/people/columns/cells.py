@@ -11,10 +11,9 @@ from bot.features.people.columns.callbacks import (
     EditCell,
     Origin,
     ShowColumn,
-    ShowValues,
 )
 from bot.features.people.columns.handlers import REGISTER_COLUMN, show_column
-from bot.features.people.columns.models import CellValue, ColumnKind, ColumnValues, RegisterColumn
+from bot.features.people.columns.models import CellValue, ColumnKind, RegisterColumn
 from bot.features.people.models import Organisation
 from bot.features.people.organisations.handlers import ORGANISATION, show_organisation
 from bot.framework.feature import Feature, FreeMessage
@@ -24,13 +23,10 @@ from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
     Button,
-    Closing,
     Facts,
     Heading,
     Marker,
-    Row,
     Screen,
-    Table,
     Text,
     TextInput,
     screen,
@@ -47,24 +43,6 @@ _PROMPTS = {
 routes = Routes(Permission.MANAGE, section=ShowDirectory, marker=Marker.ORGANISATION)
 
 
-@routes.page(ShowValues)
-def show_values(request: Request, organisation: Organisation) -> Screen:
-    def to_row(shown: ColumnValues) -> Row:
-        name = views.name_with_year(shown.column, shown.year)
-        label = views.mark_if_seen(name, shown, organisation.id)
-        value = labels.value_text(shown.values.get(organisation.id), shown.column.unit)
-        edit = EditCell(*shown.key(organisation.id), Origin.ORGANISATION)
-        return Row(Text.of("data-line", label=label, value=value), link=edit)
-
-    return screen(
-        Heading(organisation.name),
-        Table(services.load_values(request, request.store.register_columns.list_all()), to_row),
-        Closing(Text("column-which-value")),
-        buttons=[Button(Text("form-back"), ShowOrganisation(organisation.id)).as_back()],
-        source=ShowValues(organisation.id),
-    )
-
-
 def show_origin(
     request: Request,
     register_column: RegisterColumn,
@@ -74,8 +52,6 @@ def show_origin(
     """Show the card from which a cell is changed."""
     if callback.origin is Origin.COLUMN:
         return show_column(request, register_column, _column_view(callback))
-    if callback.origin is Origin.ORGANISATION:
-        return show_values(request, organisation)
     return show_organisation(request, organisation)
 
 
@@ -153,7 +129,7 @@ def _question_screen(
     if column.is_yearly:
         for year in rules.list_other_years(edit.year, request.today.year):
             buttons.append(Button(views.year_label(year), replace(edit, year=year)))
-    back = Button(Text("form-back"), ShowValues(organisation.id))
+    back = Button(Text("form-back"), ShowOrganisation(organisation.id))
     if edit.origin is Origin.COLUMN:
         back = replace(back, callback=_column_view(edit))
     title = views.mark_if_seen(labels.column_label(column, edit.year), shown, organisation.id)

@@ -8,7 +8,6 @@ from datetime import timedelta
 
 from bot.features.people import callbacks
 from bot.features.people.columns import card as column_parts
-from bot.features.people.columns.callbacks import ShowValues
 from bot.features.people.labels import STATUS_LABELS
 from bot.features.people.listings import views as listing_views
 from bot.features.people.listings.rules import find_listing
@@ -136,8 +135,6 @@ def show_organisation(request: Request, organisation: Organisation) -> Screen:
     aside: list[Block] = []
     if is_staff:
         aside += column_parts.staff_blocks(request, organisation)
-    if aside:
-        buttons.append(Button(Text("column-values"), ShowValues(organisation.id)).chat_only())
     if is_insider:
         participation = request.store.organisations.count_participation(
             organisation.id, since=request.now - _PARTICIPATION_PERIOD

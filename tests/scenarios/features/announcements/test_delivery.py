@@ -121,7 +121,8 @@ async def test_the_card_follows_a_delivery_that_a_restart_interrupts(cluster: Wo
     cluster.telegram.faults.add(Fault("429", method="sendmessage", chat_id=BORIS, retry_after=60))
     await announce(cluster)
     assert "Доставлено 1 из 2" in cluster.screen(ORGANISER)
-    calls = await cluster.presses(ORGANISER, ru("call-list-unreached-button"))
+    assert ru("call-list-unreached-button") not in cluster.labels(ORGANISER)
+    calls = await cluster.presses(ORGANISER, ru("call-list-waiting"))
     assert f"Ещё отправляется\n• {BORISS_ORGANISATION}" in calls
     await cluster.presses(ORGANISER, ru("form-back"))
 

@@ -49,7 +49,7 @@ async def test_a_press_under_earlier_words_shows_the_new_ones_instead_of_voting(
 
     assert FEE in await cluster.presses(501, ru("ballot-choice-for"))
     assert await cluster.rows("SELECT 1 FROM votes") == []
-    assert "✓ Ваш голос" in await cluster.presses(501, ru("ballot-choice-for"))
+    assert "✓ Голос " in await cluster.presses(501, ru("ballot-choice-for"))
 
 
 async def test_a_correction_on_which_people_voted_is_only_added_to(cluster):

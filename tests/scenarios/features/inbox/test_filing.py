@@ -121,7 +121,7 @@ async def test_reply_to_a_ballot_is_no_vote_and_offers_its_button(cluster: World
     assert await cluster.rows("SELECT 1 FROM votes") == []
     await cluster.presses(ANNA, ru("inbox-to-ballot"))
     assert ru("ballot-choice-for") in cluster.labels(ANNA)
-    assert not texts(cluster, ANNA, "✓ Ваш голос")
+    assert not texts(cluster, ANNA, "✓ Голос ")
 
 
 async def send_voice(world: World) -> None:

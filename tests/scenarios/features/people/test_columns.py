@@ -139,8 +139,8 @@ async def test_cell_is_changed_from_the_card_in_the_chat(
 ) -> None:
     await cluster.execute(f"DELETE FROM register_cells WHERE organisation_id <> {IMPLANT}")
     await press(cluster, ORGANISER, ShowOrganisation(IMPLANT))
-    await cluster.presses(ORGANISER, ru("column-values"), "Взнос")
-    assert ru("column-which-value") in await cluster.says(ORGANISER, typed)
+    await cluster.presses(ORGANISER, "Взнос")
+    assert ru("column-for-staff") in await cluster.says(ORGANISER, typed)
     assert await stored(cluster, FEE, IMPLANT) == value
 
     await cluster.says(ORGANISER, "777")  # the question is over
@@ -375,7 +375,7 @@ async def test_old_button_of_a_deleted_filter_does_not_write_to_everybody(cluste
 
 async def test_number_far_off_the_others_is_saved_only_by_its_button(cluster: World) -> None:
     await press(cluster, ORGANISER, ShowOrganisation(IMPLANT))
-    await cluster.presses(ORGANISER, ru("column-values"), "Взнос")
+    await cluster.presses(ORGANISER, "Взнос")
     await cluster.says(ORGANISER, "12500000")
     assert await stored(cluster, FEE, IMPLANT) != "12500000"
 

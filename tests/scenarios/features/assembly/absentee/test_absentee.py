@@ -122,7 +122,7 @@ async def test_remote_ballot_takes_three_actions_and_a_vote_takes_one(cluster: W
     assert "Голосуют 4 организации, до 10 марта, 18:00" in review
     assert QUESTION in notice
     assert "Голосование до 10 марта, 18:00" in notice
-    assert "✓ Ваш голос" in receipt
+    assert "✓ Голос " in receipt
     assert card.startswith(f"{QUESTION}\nГолосование до ")
     assert not any("собрани" in text.lower() for text in (review, notice))
 
@@ -355,7 +355,7 @@ async def test_author_who_represents_an_organisation_votes_on_the_card(cluster: 
     )
     await send_vote(cluster)
 
-    assert "✓ Ваш голос" in await CountedChat(cluster, ORGANISER).presses(
+    assert "✓ Голос " in await CountedChat(cluster, ORGANISER).presses(
         ru("ballot-go-vote"), ru("ballot-choice-for")
     )
 
@@ -403,7 +403,7 @@ async def test_invented_organisations_are_announced_and_decide_nothing(cluster: 
     vote = await send_vote(cluster)
 
     notice = cluster.screen(BORIS)
-    assert "в списке голосующих 4 новые организации" in notice
+    assert "в список добавились 4 организации" in notice
     assert "организаторы внесли 1 представителя" in notice
     details = await cluster.presses(BORIS, ru("ballot-details"))
     assert "ООО «Рога»: теперь голосует" in details
@@ -573,7 +573,7 @@ async def test_deadline_only_moves_later_and_voters_are_told(cluster: World):
     assert "Стало: 12 марта" in cluster.screen(ANNA)
     await reach_deadline(cluster, vote)
 
-    assert "✓ Ваш голос" in await cluster.presses(ANNA, ru("ballot-choice-for"))
+    assert "✓ Голос " in await cluster.presses(ANNA, ru("ballot-choice-for"))
 
 
 # Sending later
@@ -837,7 +837,7 @@ async def test_vote_is_extended_once_if_the_bot_was_off_across_the_deadline(clus
 
     world = await stay_off(cluster, days=3, hours=16)  # until Thursday, 10:00
     assert "можно до 13 марта, 10:00" in world.screen(ANNA)
-    assert "✓ Ваш голос" in await world.presses_keys(ANNA, "ballot-to-card", "ballot-choice-for")
+    assert "✓ Голос " in await world.presses_keys(ANNA, "ballot-to-card", "ballot-choice-for")
 
     world = await stay_off(world, days=1, hours=1)
     assert RESULT in world.screen(ANNA)

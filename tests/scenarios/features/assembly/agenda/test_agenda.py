@@ -96,7 +96,7 @@ async def test_a_member_only_reads_and_sees_no_notes(world, meeting):
 async def test_the_meeting_card_leads_a_member_to_the_open_ballot(world, meeting):
     await assembly.add_ballot(world, meeting)
     await send_callback(world, MEMBER, callbacks.ShowMeeting(meeting.id))
-    assert "✓ Ваш голос" in await world.presses(MEMBER, ru("item-to-vote"), ru("ballot-choice-for"))
+    assert "✓ Голос " in await world.presses(MEMBER, ru("item-to-vote"), ru("ballot-choice-for"))
 
 
 async def test_a_chair_who_is_not_staff_runs_only_their_meeting(world, meeting):

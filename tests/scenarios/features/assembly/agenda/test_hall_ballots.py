@@ -234,7 +234,7 @@ async def test_an_amendment_is_only_minuted_and_its_motion_stays_under_the_item(
     assert ru("hall-amend") not in world.labels(ORGANISER)
     assert "только в протокол" in await world.presses(ORGANISER, MARK_HANDS, NAMES[FIRST])
     counted = await world.presses(ORGANISER, ru("hall-others-for", count=5))
-    assert "вдвое (поправка или порядок ведения) — Предложение принято" in counted
+    assert "Предложение принято\nСнизить взнос вдвое (поправка или порядок ведения)" in counted
     assert "Решение принято" not in counted
     motion = await world.presses(ORGANISER, ru("item-put"))
     assert "Ввести взносы" in motion
@@ -399,11 +399,11 @@ async def test_marks_move_no_row_and_one_who_was_away_is_not_filled_in(world, me
     await world.presses(ORGANISER, MARK_HANDS)
     keyboard = world.keyboard(ORGANISER)
     shown = await world.presses(ORGANISER, NAMES[FIRST])
-    assert f"1. {NAMES[FIRST]} — против" in shown
+    assert f"3. {NAMES[FIRST]} — против" in shown
     assert NAMES[7] not in shown
     assert list(map(len, world.keyboard(ORGANISER))) == list(map(len, keyboard))
     shown = await world.presses(ORGANISER, ru("hall-absent"), NAMES[SECOND])
-    assert f"2. {NAMES[SECOND]} — не было" in shown
+    assert f"4. {NAMES[SECOND]} — не было" in shown
     await world.presses(ORGANISER, ru("hall-others-for", count=4))
     assert (await read_votes(world)).keys() == set(PRESENT) - {SECOND}
 
@@ -483,7 +483,7 @@ async def test_equal_votes_for_two_options_are_called_a_tie_and_get_a_next_round
     await wait_for_refresh(world)
     tie = ru("result-evenly-split", options="Орлова и Ким")
     assert tie in await world.presses(ORGANISER, ru("hall-close"))
-    assert world.labels(ORGANISER)[1] == ru("hall-next-round")
+    assert world.labels(ORGANISER)[0] == ru("hall-next-round")
     assert (await assembly.load_ballot(world, 1)).verdict is Verdict.NOT_ADOPTED
 
     await send_callback(world, ORGANISER, callbacks.ShowBallot(1))
@@ -509,7 +509,7 @@ async def test_a_motion_is_offered_again_unless_it_was_voted_down(
     await assembly.enter_hands(world, ballot, hands)
     await open_hands(world, ballot)
     await world.presses(ORGANISER, ru("hall-close"))
-    assert world.labels(ORGANISER)[1] == ru("item-next")
+    assert world.labels(ORGANISER)[0] == ru("item-next")
     assert (ru("hall-next-round") in world.labels(ORGANISER)) == is_offered
 
 

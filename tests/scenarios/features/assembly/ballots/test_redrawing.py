@@ -163,3 +163,15 @@ async def test_marks_on_other_messages_go_with_the_vote_or_the_close(cluster, is
 
     assert AGAINST not in str(cluster.messages(VOTER))
     assert ("Вы выбрали" in str(cluster.messages(503))) == is_cast
+
+
+async def test_asking_for_which_organisation_keeps_the_notice_and_shows_the_resolution(cluster):
+    await add_representative(cluster, 3, VOTER)
+    await send_ballot(cluster, resolution="Взнос составит миллион")
+    before = cluster.messages(VOTER)[-1]
+
+    assert ru("acting-which") in await cluster.presses(VOTER, AGAINST)
+
+    assert cluster.messages(VOTER)[-2] == before
+    assert "Взнос составит миллион" in cluster.unfolded(VOTER)
+    assert ": против" in await cluster.presses(VOTER, cluster.labels(VOTER)[0])

@@ -106,7 +106,7 @@ async def test_resolutions_and_the_comparison_are_at_hand_and_lead_back(cluster:
     await cluster.presses_keys(ANNA, "ballot-to-card", "guide-compare-short")
     await cluster.presses_keys(ANNA, "ballot-to-card")
     assert ru("guide-compare-short") in cluster.labels(ANNA)  # and not under "More"
-    assert "✓ Ваш голос" in await cluster.presses_keys(ANNA, "guide-option-fund")
+    assert "✓ Голос " in await cluster.presses_keys(ANNA, "guide-option-fund")
 
 
 async def test_an_english_reader_gets_english_words(cluster: World):

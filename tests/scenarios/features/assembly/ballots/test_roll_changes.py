@@ -26,7 +26,7 @@ from tests.support.users import ORGANISER
 from tests.support.world import World
 
 DIRECTOR, READER, PUPPET, NEWCOMER = 502, 503, 777, users.STRANGER
-TWO_NEW = "в списке голосующих 2 новые организации"
+TWO_NEW = "в список добавились 2 организации"
 ONE_LISTED = "организаторы внесли 1 представителя"
 
 
@@ -87,7 +87,7 @@ async def test_a_decoy_takes_nothing_out_of_the_next_notice(cluster, decoy):
 
     notice = await read_notice(cluster)
 
-    assert f"После голосования 2 марта {TWO_NEW}, {ONE_LISTED}" in notice
+    assert f"С прошлого голосования {TWO_NEW}, {ONE_LISTED}" in notice
     details = await cluster.presses(READER, ru("ballot-details"))
     assert "ООО «Рога»: теперь голосует" in details
     assert f"Человек {PUPPET}" in details

@@ -75,7 +75,7 @@ async def test_an_open_vote_takes_one_press(cluster, fields, label, choice):
 
     assert chat.actions == 1
     assert await list_votes(cluster) == [(1, choice, "own")]
-    assert f"✓ Ваш голос: {label} · {FIRST_NAME}".lower() in cluster.unfolded(FIRST).lower()
+    assert f"✓ Голос {FIRST_NAME}: {label}".lower() in cluster.unfolded(FIRST).lower()
     assert await cluster.rows("SELECT tracking_code FROM votes") == [
         (*TRACKING_CODE.findall(receipt),)
     ]
@@ -86,7 +86,9 @@ async def test_a_vote_is_changed_until_the_close(cluster):
     ballot = await open_remote_ballot(cluster)
     await vote(cluster, FIRST, ballot, ru("ballot-choice-for"))
     assert ticked(ru("ballot-choice-for")) in cluster.labels(FIRST)
-    assert "Ваш голос: против" in await cluster.presses(FIRST, ru("ballot-choice-against"))
+    assert f"✓ Голос {FIRST_NAME}: против" in await cluster.presses(
+        FIRST, ru("ballot-choice-against")
+    )
     await assembly.close_ballot(cluster, ballot)
 
     assert "Против — 1" in await press(cluster, FIRST, CastVote(ballot.id, 1, 0, "for"))
@@ -109,7 +111,7 @@ async def test_a_double_tap_casts_one_vote(cluster):
 async def test_a_vote_counts_until_the_end_of_the_closing_second(cluster):
     ballot = await open_remote_ballot(cluster)
     cluster.clock.tick(days=7)
-    assert "✓ Ваш голос" in await vote(cluster, FIRST, ballot, ru("ballot-choice-for"))
+    assert "✓ Голос " in await vote(cluster, FIRST, ballot, ru("ballot-choice-for"))
     await open_card(cluster, SECOND, ballot)
     cluster.clock.tick(seconds=1)
     await cluster.presses(SECOND, ru("ballot-choice-for"))
@@ -123,7 +125,7 @@ async def test_only_a_colleague_whose_vote_is_replaced_is_told(cluster):
     await vote(cluster, FIRST, ballot, ru("ballot-choice-for"))
     assert cluster.messages(COLLEAGUE) == before
 
-    assert "✓ Ваш голос: за" in await open_card(cluster, COLLEAGUE, ballot)
+    assert f"✓ Голос {FIRST_NAME}: за" in await open_card(cluster, COLLEAGUE, ballot)
     await cluster.presses(COLLEAGUE, ru("ballot-choice-against"))
     assert "Человек 592" in cluster.screen(FIRST)
     assert "Теперь голос организации — Против" in cluster.screen(FIRST)
@@ -193,7 +195,7 @@ async def test_a_receipt_leads_through_the_questions_of_an_absentee_vote(cluster
     assert ru("ballot-next-question") not in cluster.labels(FIRST)
     assert await cluster.rows(answered) == [(1,)]
     assert "На все вопросы есть ответ" in await press(cluster, FIRST, StartVoting(meeting.id, 0))
-    assert f"против · {FIRST_NAME}" in await cluster.presses(FIRST, "Третий вопрос")
+    assert f"{FIRST_NAME}: против" in await cluster.presses(FIRST, "Третий вопрос")
 
 
 async def test_a_representative_of_two_organisations_votes_for_each(cluster):
@@ -210,7 +212,9 @@ async def test_a_representative_of_two_organisations_votes_for_each(cluster):
 async def test_a_phoned_vote_is_told_at_once_and_can_be_taken_back(cluster):
     ballot = await open_remote_ballot(cluster)
     cluster.clock.tick(hours=14)  # midnight
-    assert "Голос внесён" in await enter_vote(cluster, ballot, FIRST_NAME, ru("ballot-choice-for"))
+    assert f"{FIRST_NAME} внесён организатором: за" in await enter_vote(
+        cluster, ballot, FIRST_NAME, ru("ballot-choice-for")
+    )
     for account in (FIRST, COLLEAGUE):
         assert f"внёс голос за вашу организацию: {FIRST_NAME}" in cluster.screen(account)
         assert "«Утвердить план» — За" in cluster.screen(account)
@@ -283,7 +287,7 @@ async def test_forged_buttons_cast_no_vote(cluster):
 
 async def test_a_latecomer_votes_in_the_hall_with_the_same_press(cluster):
     ballot = await assembly.add_ballot(cluster, await assembly.add_meeting(cluster))
-    assert "✓ Ваш голос" in await vote(cluster, FIRST, ballot, ru("ballot-choice-for"))
+    assert "✓ Голос " in await vote(cluster, FIRST, ballot, ru("ballot-choice-for"))
     assert await cluster.rows("SELECT organisation_id FROM ballot_rolls WHERE is_present = 1") == [
         (1,)
     ]
@@ -306,9 +310,7 @@ async def test_a_reply_that_reads_like_a_vote_leads_to_the_buttons(cluster):
     await cluster.settle()
     assert "Это не голос" in cluster.screen(FIRST)
     assert await list_votes(cluster) == []
-    assert "✓ Ваш голос" in await cluster.presses_keys(
-        FIRST, "inbox-to-ballot", "ballot-choice-for"
-    )
+    assert "✓ Голос " in await cluster.presses_keys(FIRST, "inbox-to-ballot", "ballot-choice-for")
 
 
 async def test_an_entry_is_corrected_after_the_count_until_the_result_is_final(cluster):
