@@ -140,7 +140,7 @@ def list_blocks(
     if len(ballot.options) == 1:
         notes.append(Text.of("ballot-single-option", option=show_title(ballot.options[0])))
     for note in views.list_rule_notes(context, ballot):
-        is_in_heading = note.key == "ballot-seats"
+        is_in_heading = note.key == "ballot-seats" and ballot.seats > 1
         notes.append(by_channel(elsewhere=note) if is_in_heading else note)
     return [
         full_words(ballot),

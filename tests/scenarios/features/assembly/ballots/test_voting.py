@@ -248,8 +248,8 @@ async def test_nobody_sees_the_choices_of_others_before_the_close(cluster):
             assert {line for line in lines if "Вера" in line} <= {
                 "Варианты: Анна; Борис; Вера; Глеб"
             }
-    assert f"{FIRST_NAME}\nголос подан" in cluster.screen(ORGANISER)
-    assert "голос подан" not in cluster.screen(SECOND)
+    assert f"{FIRST_NAME}\nголос подан" in await open_details(cluster, ORGANISER, ballot)
+    assert "голос подан" not in await open_details(cluster, SECOND, ballot)
 
 
 async def test_those_without_a_vote_are_told_why_and_get_no_buttons(cluster):

@@ -36,6 +36,8 @@ async def adopt(
 
 async def dissent(world: World, account: int, ballot: Ballot, text: str = REASON) -> str:
     await open_card(world, account, ballot)
+    if (await assembly.load_ballot(world, ballot.id)).is_open:
+        await world.presses(account, ru("ballot-details"))
     await world.presses(account, ru("dissent-button"))
     return await world.says(account, text)
 
