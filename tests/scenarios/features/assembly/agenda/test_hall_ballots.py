@@ -326,7 +326,7 @@ async def test_a_secret_election_has_no_hands_and_closed_early_decides_nothing(w
     assert warning.startswith(f"Закрыть голосование?\n{ballot.question}")
     assert "голосование не состоится" in warning
     shown = await world.presses(ORGANISER, ru("hall-close"))
-    assert shown.startswith("Кворума нет")
+    assert shown.startswith("Не состоялось: нет кворума")
     assert ru("result-too-few-voted", present=6) in shown
     assert "Голосование не состоялось." in shown
     assert "подпи" not in shown
