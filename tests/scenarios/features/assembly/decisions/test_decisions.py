@@ -11,7 +11,7 @@ from tests.support.labels import ru
 from tests.support.steps import assembly
 from tests.support.steps.callbacks import press
 from tests.support.steps.voters import add_representative, add_voters
-from tests.support.steps.voting import open_card, open_remote_ballot
+from tests.support.steps.voting import open_card, open_details, open_remote_ballot
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
@@ -134,11 +134,13 @@ async def test_a_dissent_is_changed_and_withdrawn_by_its_organisation(cluster):
     ballot = await open_remote_ballot(cluster)
     await dissent(cluster, 503, ballot)
 
-    shown = await dissent(cluster, 503, ballot, "Смета не приложена")
+    await dissent(cluster, 503, ballot, "Смета не приложена")
 
+    shown = await open_details(cluster, 503, ballot)
     assert "Смета не приложена" in shown
     assert REASON not in shown
-    assert "Смета" not in await cluster.presses(503, ru("dissent-withdraw-nth", count=1))
+    await cluster.presses(503, ru("dissent-withdraw-nth", count=1))
+    assert "Смета" not in await open_details(cluster, 503, ballot)
 
 
 async def test_neither_staff_nor_somebody_whom_they_list_can_remove_an_own_dissent(cluster):
