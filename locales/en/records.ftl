@@ -207,9 +207,10 @@ pending-line = { $name }: { $contact }
 pending-unreachable = It will not reach { $count ->
         [one] { $count } organisation
        *[other] { $count } organisations
-    }: { $names }{ $more ->
+    }{ $names }. Send them invitation links from “Participants”, or contact them another way.
+pending-names = : { $names }{ $more ->
         [0] {""}
        *[other] {" "}and { $more } more
-    }. Contact them another way.
+    }
 pending-more = and { $count } more
 filing-answered-since = The organisation has since answered itself, and its own answer stands.

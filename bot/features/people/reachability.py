@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 
 from bot.framework.request import Context
-from bot.framework.screen import Text
+from bot.framework.screen import Text, by_channel
 
 MAX_NAMES = 12
+MAX_NAMES_CHARS_IN_CHAT = 80
 
 
 def unreachable_lines(
@@ -38,8 +39,13 @@ def unreachable_names_lines(names: Sequence[str]) -> tuple[Text, ...]:
     """Return one line with the first organisations that a message will miss, or ()."""
     if not names:
         return ()
-    listed = names[:MAX_NAMES]
-    more_count = len(names) - len(listed)
-    return (
-        Text.of("pending-unreachable", count=len(names), names=", ".join(listed), more=more_count),
-    )
+    return (Text.of("pending-unreachable", count=len(names), names=names_after_count(names)),)
+
+
+def names_after_count(names: Sequence[str]) -> Text:
+    """Return ": A, B and 3 more". A chat leaves it out if it would crowd the review."""
+    listed = ", ".join(names[:MAX_NAMES])
+    text = Text.of("pending-names", names=listed, more=len(names[MAX_NAMES:]))
+    if len(listed) > MAX_NAMES_CHARS_IN_CHAT:
+        return by_channel(chat="", elsewhere=text)
+    return text

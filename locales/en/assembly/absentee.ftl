@@ -76,7 +76,10 @@ absentee-preview = { $count ->
     } { $until }.
 absentee-review = Put it to the vote?
 absentee-review-hint = You can still send files here. To add options, make it secret or choose the deadline, press “Edit”.
-absentee-preview-no-secret-vote = Unable to vote: { $names }. A secret vote cannot be taken by phone, so enter their representatives’ email addresses before sending.
+absentee-preview-no-secret-vote = { $count ->
+        [one] { $count } organisation
+       *[other] { $count } organisations
+    } cannot vote{ $names }. A secret vote cannot be taken by phone, so first invite their representatives from “Participants”.
 absentee-preview-questions = There are { $count } questions, each voted on separately.
 absentee-preview-resolutions = Each option has its own resolution. The first one’s is: <i>{ $example }</i>
 absentee-preview-charter = A charter or the law may reserve some questions for a meeting.

@@ -26,7 +26,11 @@ from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.policies import MEETING_POLICY
 from bot.features.assembly.views import body_as_object
-from bot.features.people.reachability import list_unable_to_vote, unreachable_names_lines
+from bot.features.people.reachability import (
+    list_unable_to_vote,
+    names_after_count,
+    unreachable_names_lines,
+)
 from bot.framework import dates, sending_time
 from bot.framework.confirmation import Confirmation
 from bot.framework.email_preview import EmailPreview
@@ -174,7 +178,10 @@ def describe_sending(request: Request, answers: Answers) -> Review:
     summary = Text.of("lines", lines=(preview, sending_time.describe(request, vote.starts_at)))
     unable_names = list_unable_to_vote(request, voter_ids)
     if unable_names and first.is_secret:
-        lines.append(Text.of("absentee-preview-no-secret-vote", names=", ".join(unable_names)))
+        names = names_after_count(unable_names)
+        lines.append(
+            Text.of("absentee-preview-no-secret-vote", count=len(unable_names), names=names)
+        )
     else:
         lines += unreachable_names_lines(unable_names)
     if refusal := services.find_length_refusal(request, vote):
