@@ -49,7 +49,6 @@ class ChatMessage:
         self._screen = screen.for_chat()
         if screen.file:  # it arrives below the card that asked for it, which needs no way back
             self._screen = self._screen.keep_buttons(lambda each: each.kind is not ButtonKind.BACK)
-        self._max_lines = 2 * MAX_LINES if screen.may_scroll else MAX_LINES
         self._frame = parts.frame(self._screen)
         self._keyboard = compose_keyboard(
             self._frame.actions,
@@ -102,7 +101,7 @@ class ChatMessage:
         items = self._lists.items[pages[page].start : pages[page].stop]
         blocks = tuple(self._lists.list_blocks(items))
         rows = self._list_rows(blocks, page, pages)
-        max_lines = self._max_lines - LINES_PER_KEYBOARD_ROW * len(rows)
+        max_lines = MAX_LINES - LINES_PER_KEYBOARD_ROW * len(rows)
         html = self._write(blocks, self._describe_page(pages, page), max_lines)
         return replace(
             self._frame.on_page(page, len(pages), len(self._lists.items)),
@@ -137,7 +136,7 @@ class ChatMessage:
         """Return the room that everything else on such a page leaves for its items."""
         blocks = tuple(self._lists.list_blocks(()))
         rows = self._list_rows(blocks, page, [range(0)] * page_count)
-        max_lines = self._max_lines - LINES_PER_KEYBOARD_ROW * len(rows)
+        max_lines = MAX_LINES - LINES_PER_KEYBOARD_ROW * len(rows)
         return max_lines - count_lines(self._write(blocks, position, max_lines - _MIN_LIST_LINES))
 
     def _describe_page(self, pages: Sequence[range], page: int) -> str:

@@ -106,8 +106,6 @@ class Screen:
     """Whether this is the pressed card, updated, and so replaces even a permanent message."""
     version: int = 0
     """Tells apart the steps of a form, which share a `source`: each opens on its first page."""
-    may_scroll: bool = False
-    """Whether a chat gives it two phone screens, as its lists must be checked before agreeing."""
     calendar: str = ""
     """An .ics file for an email to attach, where no button can lead to it any more."""
     email_subject: Value = None

@@ -50,7 +50,7 @@ class LayoutCheck:
             self.seen_texts.add(html)
             screen, render = self._renderers[html]
             for rendered in map(render, Language):
-                for fault in _find_faults(screen, rendered):
+                for fault in _find_faults(rendered):
                     self.findings[names[html]] = f"{fault}: {FOLD.sub('…', rendered.html)}"
 
     def check_answer(self, after: Visit, show_before: Callable[[], Visit]) -> None:
@@ -74,13 +74,12 @@ def _place_options(rendered: RenderedScreen) -> dict[int, list[str]]:
     return places
 
 
-def _find_faults(screen: Screen, rendered: RenderedScreen) -> Iterator[str]:
+def _find_faults(rendered: RenderedScreen) -> Iterator[str]:
     yield from find_misfits(rendered)
     if len(FOLD.findall(rendered.html)) > 1:
         yield "several folds"
     height = measure_height(rendered)
-    max_lines = 2 * MAX_LINES if screen.may_scroll else MAX_LINES
-    if height - _count_exempt_lines(rendered) > max_lines:
+    if height - _count_exempt_lines(rendered) > MAX_LINES:
         yield f"{height} lines with {len(rendered.buttons)} rows of buttons"
     for row in rendered.buttons:
         for button in row:

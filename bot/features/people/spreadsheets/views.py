@@ -180,14 +180,16 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
         Figure(Text("import-count-skipped"), len(skipped)),
     ]
     blocks: list[Block] = [Heading(Text("import-preview"), summary=summary)]
+    samples = None
     if pending.file or split_table(join_messages(pending.messages)):  # plain lines have no columns
-        blocks += _describe_layout(parsed, column_views.describe_sources(plan.columns))
+        meanings, samples = _describe_layout(parsed, column_views.describe_sources(plan.columns))
+        blocks.append(meanings)
     blocks.append(Unfolded(_drop_zeros(figures)))
     if warnings := _list_warnings(plan):
         blocks.append(Callout("warning", Text("import-warnings"), text=lines(*warnings)))
     if callout := column_views.new_columns_callout(plan.columns, import_without):
         blocks.append(callout)
-    blocks += [
+    questions = Unfolded(
         _questions_table(
             plan.doubtful_rows, partial(_doubtful_row, pending), Text("import-doubtful")
         ),
@@ -195,6 +197,9 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
             plan.sameness_questions, partial(_sameness_row, pending), Text("import-likely")
         ),
         Table(plan.questions, partial(_question_row, pending), caption=Text("import-shared")),
+    )
+    blocks += [
+        questions,
         *column_views.list_tables(pending.id, plan.columns, names),
         Table(plan.columns.unread, partial(_unread_row, names), caption=Text("import-not-read")),
         Table(skipped_unasked, lambda pair: Row(note_text(*pair)), caption=Text("import-skipped")),
@@ -203,8 +208,7 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
         Table(new_with_notes_first, _organisation_row, caption=Text("import-new")),
     ]
     source = callbacks.ShowImport(pending.id)
-    preview = screen(*blocks, buttons=buttons, source=source, text_input=_more_lines(pending))
-    return replace(preview, may_scroll=True)
+    return screen(*blocks, samples, buttons=buttons, source=source, text_input=_more_lines(pending))
 
 
 def _list_skipped(pending: Import, parsed: ParsedList, plan: Plan) -> list[tuple[int, Note]]:
@@ -280,7 +284,7 @@ def _list_warnings(plan: Plan) -> list[Text]:
     return warnings
 
 
-def _describe_layout(parsed: ParsedList, own_labels: Mapping[int, Text]) -> list[Block]:
+def _describe_layout(parsed: ParsedList, own_labels: Mapping[int, Text]) -> tuple[Block, Block]:
     """List each column's heading, what it was taken for and its first values.
 
     Args:
@@ -300,7 +304,7 @@ def _describe_layout(parsed: ParsedList, own_labels: Mapping[int, Text]) -> list
     table = Table(rows, lambda row: row, heads, caption=Text("import-layout"))
     meanings = Table(rows, lambda row: Row(row.title), caption=table.caption)
     samples = replace(table, caption=Text("import-first-values"))
-    return [Unfolded(*blocks, replace(table, in_chat=meanings)), ChatOnly(Folded(samples))]
+    return Unfolded(*blocks, replace(table, in_chat=meanings)), ChatOnly(Folded(samples))
 
 
 def _join_first(texts: Sequence[str]) -> str:

@@ -19,7 +19,7 @@ from bot.features.people.spreadsheets.own_columns.models import (
     ReadingQuestion,
     ValueChange,
 )
-from bot.framework.screen import Block, Button, Callout, Figure, Row, Table, Text
+from bot.framework.screen import Block, Button, Callout, Figure, Row, Table, Text, Unfolded
 
 _MAX_NAMED_COLUMNS = 8
 
@@ -83,13 +83,14 @@ def list_tables(import_id: int, plan: ColumnsPlan, names: Mapping[int, str]) -> 
             offers.append(offer)
     offers.sort(key=lambda offer: offer.fit in {Fit.NEW, Fit.SAME})  # questions first
     columns = {offer.column.id: offer.column for offer in plan.offers if offer.column}
+    readings = Table(
+        plan.questions,
+        partial(_reading_row, import_id),
+        caption=Text("import-readings"),
+        is_numbered=len(plan.questions) > 1,
+    )
     return [
-        Table(
-            plan.questions,
-            partial(_reading_row, import_id),
-            caption=Text("import-readings"),
-            is_numbered=len(plan.questions) > 1,
-        ),
+        Unfolded(readings),
         Table(
             offers,
             partial(_offer_row, import_id, plan),
