@@ -288,6 +288,8 @@ class DismissImportTask(Callback, tag="impdone"):
 
 
 class ConfirmImport(Callback, tag="impyes"):
+    IS_SUBMISSION = True
+
     import_id: int
     fingerprint: int
 

@@ -66,6 +66,8 @@ class EditAnswer(StepCallback, tag="fc"):
 class SubmitForm(StepCallback, tag="fd"):
     """Submit the form. It names the form, so that a repeated press can show the subject."""
 
+    IS_SUBMISSION = True
+
     form_subject: int
     form_name: Annotated[str, 28]
 

@@ -8,7 +8,6 @@ from datetime import datetime, timedelta
 from enum import Enum
 
 from bot.framework.callbacks import CallbackCodec
-from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.rendered import RenderedScreen
 from bot.lib.address import Address
 from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
@@ -137,7 +136,8 @@ class DoubleTapGuard:
             return reply
         if reply.refused and self._has_just_submitted(incoming.chat_id, event, now):
             return replace(reply, rendered=RenderedScreen(""))
-        if not reply.refused and isinstance(self._codec.find(event.data), SubmitForm):
+        callback = self._codec.find(event.data)
+        if not reply.refused and callback and callback.IS_SUBMISSION:
             self._last_submissions[incoming.chat_id] = ((event.message_id, event.data), now)
         else:
             self._last_submissions.pop(incoming.chat_id, None)
