@@ -86,4 +86,8 @@ routes.job(copies.UPDATE_COPIES_JOB)(copies.update_outdated_copies)
 routes.job(editing.TELL_CHANGES_JOB)(editing.tell_changes)
 routes.job(responses.REMIND_JOB)(responses.remind)
 
-FEATURE = routes.feature(hooks=Feature(tasks=(responses.list_tasks,)))
+_HOOKS = Feature(
+    tasks=(responses.list_tasks,),
+    text_handlers={callbacks.ShowCallList: responses.search_call_list},
+)
+FEATURE = routes.feature(hooks=_HOOKS)

@@ -11,9 +11,10 @@ from datetime import datetime, timedelta
 from enum import Enum, auto
 
 from bot.framework.acting import ActingFor
+from bot.framework.chat_layout.pages import MAX_ITEMS_PER_PAGE
 from bot.framework.dates import by_deadline, was_due
 from bot.framework.email_preview import preview_button
-from bot.framework.feature import Task
+from bot.framework.feature import FreeMessage, Task
 from bot.framework.i18n import restore_links
 from bot.framework.menu import find_section_icon
 from bot.framework.messages import MessageKind
@@ -53,16 +54,21 @@ from bot.framework.screen import (
     Status,
     Table,
     Text,
+    TextInput,
     Unfolded,
     by_channel,
     joined,
+    lines,
     screen,
 )
-from bot.lib.parsing.rich_text import html_to_text_with_urls
+from bot.lib.parsing.rich_text import html_to_text_with_urls, strip_html
+from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
 
 FIRST_REMINDER_WORKING_DAYS = 3
 REMIND_JOB = "remind of request"
+_MAX_MATCHES_SHOWN = 3
+"""How many organisations are listed for a typed name. Such a list has no pages."""
 MAX_CALLS_ON_CARD = 12
 OVERDUE_TASK_TTL = timedelta(days=60)
 """How long after its deadline a request remains a task.
@@ -663,6 +669,36 @@ def _call_list_heading(
     return Heading(text, summary=record_type.title(record))
 
 
+def search_call_list(
+    request: Request, target: callbacks.ShowCallList, message: FreeMessage
+) -> Screen | None:
+    """List the organisations that a typed text names, answered or not; None if there are none."""
+    record = access.load(request, target.subject)
+    words = strip_html(message.content.html)
+    ids = [delivery.organisation_id for delivery in _list_delivered(request, record)]
+    contacts = request.store.responses.list_contacts(ids)
+    matches = [contact for contact in contacts if contains_words(contact.organisation, words)]
+    if not matches:
+        return None
+    responses = {response.organisation_id: response for response in list_for(request, record)}
+
+    def to_row(contact: Contact) -> Row:
+        response = responses.get(contact.organisation_id)
+        if response and response.answered_at and not response.is_entered:
+            return Row(contact.organisation, [Text("call-list-has-answered")])
+        return _call_row(request, record, contact, response)
+
+    record_type = type_of(request, record)
+    title = Text.of("call-list-found", count=len(matches))
+    return screen(
+        Heading(title, summary=record_type.title(record)),
+        Table(matches[:_MAX_MATCHES_SHOWN], to_row),
+        Closing(Text("call-list-type-more")) if len(matches) > _MAX_MATCHES_SHOWN else None,
+        buttons=[Button(Text("form-back"), target).as_back()],
+        text_input=TextInput(target),
+    ).marked(marker_of(request, record_type))
+
+
 def call_list_screen(request: Request, record: Record) -> Screen:
     """List those who were not reached or have not answered, with their telephone numbers."""
     record_type = type_of(request, record)
@@ -687,8 +723,12 @@ def call_list_screen(request: Request, record: Record) -> Screen:
         if group is _CallGroup.SILENT and len(contacts) == len(missing):  # the heading says it
             caption = by_channel(elsewhere=caption)
         blocks.append(Table(contacts, to_row, columns, caption=caption))
+    hints = []
     if missing and record_type.responding.entry_button(record, missing[0]):
-        blocks.append(ChatOnly(Closing(Text("call-list-how-to-enter"))))
+        hints.append(Text("call-list-how-to-enter"))
+    if sum(map(len, groups.values())) > MAX_ITEMS_PER_PAGE:
+        hints.append(Text("pick-hint"))
+    blocks.append(ChatOnly(Closing(lines(*hints))))
     if not any(groups.values()):
         blocks.append(Callout("good", Text("call-list-empty"), text=Text("call-list-empty-hint")))
 
@@ -700,5 +740,6 @@ def call_list_screen(request: Request, record: Record) -> Screen:
         buttons.insert(0, Button(Text("reminder-button"), remind).as_primary())
         buttons.append(preview_button(request.app.renderer.codec, remind).as_rare())
     buttons.append(Button(Text("form-back"), record_type.show(record.id)).as_back())
-    call_list = screen(*blocks, buttons=buttons, source=callbacks.ShowCallList.of(record))
+    source = callbacks.ShowCallList.of(record)
+    call_list = screen(*blocks, buttons=buttons, source=source, text_input=TextInput(source))
     return call_list.marked(marker_of(request, record_type))
