@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from functools import partial
 from itertools import combinations
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballots import downloads, question, results, roll_changes, views
@@ -21,6 +21,7 @@ from bot.features.assembly.models import (
     LegalForce,
     Meeting,
     Outcome,
+    RollEntry,
     VoteSource,
 )
 from bot.features.assembly.operations import integrity
@@ -42,6 +43,7 @@ from bot.framework.screen import (
     Facts,
     Folded,
     Heading,
+    NotInChat,
     Row,
     Screen,
     Table,
@@ -208,7 +210,7 @@ def _roll_tables(request: Request, meeting: Meeting, ballot: Ballot, box: Ballot
     """
     sees_turnout = ballot.verdict or (ballot.is_open and runs_meeting(request, meeting))
     shows_votes = sees_turnout and not ballot.is_on_paper
-    roll: Block
+    roll: Table[Any]
     if shows_votes:
         roll = _votes_table(request, meeting, ballot, box)
     else:
@@ -221,11 +223,24 @@ def _roll_tables(request: Request, meeting: Meeting, ballot: Ballot, box: Ballot
         return [roll_changes.roll_changes_table(request, ballot, last), roll]
     representatives = roll_changes.representatives_table(request, box.voters)
     if shows_votes:
-        return [roll, representatives]
+        return [NotInChat(roll, representatives), ChatOnly(_merge(roll, representatives))]
     return [representatives]
 
 
-def _votes_table(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox) -> Block:
+def _merge(votes: Table[_VoteLine], representatives: Table[RollEntry]) -> Table[int]:
+    """Make one list of two with the same voters, since a chat pages through all its lists."""
+
+    def to_row(index: int) -> Row:
+        line = votes.items[index]
+        people = representatives.to_row(representatives.items[index]).cells
+        return Row(line.organisation, (line.vote, line.source, *people))
+
+    return Table(range(len(votes.items)), to_row, caption=representatives.caption)
+
+
+def _votes_table(
+    request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox
+) -> Table[_VoteLine]:
     def to_row(line: _VoteLine) -> Row:
         return Row(line.organisation, (line.vote, line.source))
 
