@@ -156,6 +156,7 @@ minutes-skipped = { $count ->
        *[other] Items { $numbers } will be minuted as not considered.
     }
 minutes-nobody-asked = Nobody is asked to sign. Choose a signer, or upload the signed scan later.
+minutes-nobody-to-ask = Nobody who could sign has joined yet. Have the minutes signed on paper, and upload the scan.
 minutes-issued = The minutes are issued.
 minutes-nothing-decided = nothing was decided, and no minutes are needed
 minutes-changed-meanwhile = While the form was open, the minutes were issued or a result changed. Check them again.

@@ -261,7 +261,8 @@ def describe_issue(request: Request, minutes: Meeting, answers: Answers) -> Text
     if skipped:
         lines.append(Text.of("minutes-skipped", numbers=", ".join(skipped), count=len(skipped)))
     if needs_signature(request, state, content) and not answers.get(forms.SIGNER):
-        lines.append(Text("minutes-nobody-asked"))
+        can_choose = signers.list_candidates(request, state.meeting, content)
+        lines.append(Text("minutes-nobody-asked") if can_choose else Text("minutes-nobody-to-ask"))
     return Text.of("lines", lines=tuple(lines))
 
 
