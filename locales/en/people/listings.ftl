@@ -38,6 +38,9 @@ label-listing_name = Name
 question-listing_email = <b>Email</b>
 
     Messages go there, and the person signs in with it. Somebody who has joined adds their own: any new address here passes their place to whoever has that address.
+question-listing_email_without_mail = <b>Email</b>
+
+    The cluster sends no mail, so the person joins by an invitation link. For somebody who has joined, a new address here passes their place to whoever has that address.
 label-listing_email = Email
 question-listing_holder = <b>The same person, or a shared mailbox?</b>
 

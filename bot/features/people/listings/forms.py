@@ -11,6 +11,8 @@ from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Widget
 from bot.framework.forms.phone_question import parse_local_phone, phone_question
 from bot.framework.forms.questions import NO, YES
+from bot.framework.request import Context
+from bot.lib.address import EMAIL as EMAIL_CHANNEL
 from bot.lib.parsing.document_dates import parse_document_date
 from bot.lib.parsing.person_names import MAX_POSITION_CHARS, split_name_and_position
 from bot.lib.parsing.phone_and_email import parse_email
@@ -35,6 +37,8 @@ SAME_PERSON = "same_person"
 SHARED_MAILBOX = "shared_mailbox"
 KNOWN_EMAIL = "known_email"
 """An entry of the draft, not a question: the address for which HOLDER is asked."""
+_EMAIL_PROMPT = "email_prompt"
+"""Another such entry: the prompt for EMAIL, which promises no messages if there is no mail."""
 
 _EMAIL = re.compile(r"(?<![^\s,;<(])[^\s,;<>()@]+@[^\s,;<>()]+(?:,[a-z]{2,3}(?![^\s,;>)]))?")
 """What is meant as an address, even with a comma for its last dot."""
@@ -76,6 +80,11 @@ def parse_person(text: str, context: ParseContext) -> dict[str, str]:
     return answers
 
 
+def _look_up_email_prompt(context: Context) -> Answers:
+    has_mail = EMAIL_CHANNEL in context.app.channels
+    return {_EMAIL_PROMPT: EMAIL if has_mail else "listing_email_without_mail"}
+
+
 def _has_power(answers: Answers) -> bool:
     return answers.get(HAS_POWER) == YES
 
@@ -95,7 +104,11 @@ LISTING_FORM = Form(
     "listing",
     (
         replace(questions.text_question(NAME, _parse_name, optional=True), parse_many=parse_person),
-        questions.text_question(EMAIL, _parse_address, Widget.EMAIL, optional=True),
+        replace(
+            questions.text_question(EMAIL, _parse_address, Widget.EMAIL, optional=True),
+            look_up=_look_up_email_prompt,
+            prompt_key=lambda answers: answers.get(_EMAIL_PROMPT, EMAIL),
+        ),
         questions.choice_question(
             HOLDER,
             (SAME_PERSON, SHARED_MAILBOX),
