@@ -493,12 +493,23 @@ def keep_answer(form: Form, draft: Draft) -> Draft:
     return advance(form, draft)
 
 
+def is_reopened(form: Form, draft: Draft) -> bool:
+    """Return whether the draft is at a question, although it is ready for the review.
+
+    A step with checkboxes does not count: its first tick may complete the form.
+    """
+    question = current_question(form, draft)
+    if question is None or not is_complete(form, draft):
+        return False
+    return question.widget is not Widget.CHECKBOXES or question.key in draft.initial_answers
+
+
 def step_back(form: Form, draft: Draft) -> Draft:
     """Return the draft at the previous question; raise Refusal at the first.
 
     From a question that was reopened in a complete form, go back to the review instead.
     """
-    if draft.step != REVIEW_STEP and is_complete(form, draft):
+    if is_reopened(form, draft):
         return advance(form, draft)
     earlier_questions = []
     for question in applicable_questions(form, draft.answers):

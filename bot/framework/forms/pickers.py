@@ -237,17 +237,14 @@ def _navigation_buttons(
     form: Form, draft: Draft, question: Question, *, has_ticks: bool
 ) -> list[Button]:
     takes_many = question.widget is Widget.CHECKBOXES
-    leave = views.leave_button(form, draft)
-    if has_ticks and takes_many:
-        return [_done_button(draft), leave]
     buttons = []
+    if takes_many and (has_ticks or not question.optional):
+        buttons.append(_done_button(draft))
+    elif question.optional:
+        buttons.append(Button(Text("pick-none"), callbacks.SkipQuestion(draft.version)))
     if views.can_step_back(form, draft):
         buttons.append(views.back_button(draft))
-    if question.optional:
-        buttons.append(Button(Text("pick-none"), callbacks.SkipQuestion(draft.version)))
-    elif takes_many:  # it holds the row in which "Done" will appear
-        leave = Button(leave.label, leave.callback)
-    return [*buttons, leave]
+    return [*buttons, views.leave_button(form, draft)]
 
 
 def _done_button(draft: Draft) -> Button:

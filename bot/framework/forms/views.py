@@ -53,7 +53,7 @@ def _step_position(form: Form, draft: Draft) -> Text | None:
     """
     questions = engine.applicable_questions(form, draft.answers)
     steps = [question.key for question in questions if question.key not in draft.initial_answers]
-    if draft.step not in steps or len(steps) == 1 or engine.is_complete(form, draft):
+    if draft.step not in steps or len(steps) == 1 or engine.is_reopened(form, draft):
         return None
     if draft.step in draft.answers:
         steps_done = len(draft.answers.keys() & steps[: steps.index(draft.step)])
