@@ -10,10 +10,14 @@ question-announcement_text = <b>What is the announcement?</b>
     You can attach files and photos. You will check it all before it goes.
 field-announcement_text = <b>Text</b> An email gets its greeting and signature automatically.
 label-announcement_subject = Subject
-question-announcement_subject = <b>Subject</b> It heads the announcement and its email. Without one, the opening of the text is used.
+question-announcement_subject = <b>Subject</b>
+
+    It heads the announcement and its email. Without one, the opening of the text is used.
 announcement-default-subject = The subject will be the opening of the text: “{ $subject }”.
 label-announcement_files = Files
-question-announcement_files = <b>Files.</b> Send documents or photos, up to 20 MB each. Press a file’s button to remove it.
+question-announcement_files = <b>Files</b>
+
+    Send documents or photos, up to 20 MB each. Press a file’s button to remove it.
 field-announcement_files = <b>Files</b> Documents or photos, up to 20 MB each.
 label-announcement_audience = To whom
 question-announcement_audience = <b>To whom?</b>
@@ -22,12 +26,18 @@ announcement-audience-0 = Chosen organisations
 label-announcement_recipients = Organisations
 question-announcement_recipients = <b>Tick the organisations</b>
 label-announcement_send_at = When
-question-announcement_send_at = <b>When should it be sent?</b> Choose “Now” or type a time, for example “tomorrow at 10”.
+question-announcement_send_at = <b>When should it be sent?</b>
+
+    Choose “Now” or type a time, for example “tomorrow at 10”.
 field-announcement_send_at = <b>When should it be sent?</b>
 label-announcement_confirm = Ask to confirm
-question-announcement_confirm = <b>Ask recipients to confirm reading</b> They have three working days. You will see who has not confirmed.
+question-announcement_confirm = <b>Ask recipients to confirm reading</b>
+
+    They have three working days. You will see who has not confirmed.
 label-announcement_groups = Post in group
-question-announcement_groups = <b>Post in the group</b> Everybody there can read it, even if they are not in the cluster.
+question-announcement_groups = <b>Post in the group</b>
+
+    Everybody there can read it, even if they are not in the cluster.
 announcement-send-question = Send the announcement?
 announcement-when-question = When should it go out?
 announcement-recipients = { $count ->

@@ -10,10 +10,14 @@ question-announcement_text = <b>Что объявить?</b>
     Можно приложить файлы и фото. Перед отправкой вы всё проверите.
 field-announcement_text = <b>Текст</b> Приветствие и подпись в письме появятся сами.
 label-announcement_subject = Тема
-question-announcement_subject = <b>Тема</b> Это заголовок объявления и тема письма. Если её не указать, темой станет начало текста.
+question-announcement_subject = <b>Тема</b>
+
+    Это заголовок объявления и тема письма. Если её не указать, темой станет начало текста.
 announcement-default-subject = Темой станет начало текста: «{ $subject }».
 label-announcement_files = Файлы
-question-announcement_files = <b>Файлы.</b> Пришлите документы или фото, до 20 МБ каждый. Лишний можно убрать кнопкой.
+question-announcement_files = <b>Файлы</b>
+
+    Пришлите документы или фото, до 20 МБ каждый. Лишний можно убрать кнопкой.
 field-announcement_files = <b>Файлы</b> Документы или фото, до 20 МБ каждый.
 label-announcement_audience = Кому
 question-announcement_audience = <b>Кому отправить?</b>
@@ -22,12 +26,18 @@ announcement-audience-0 = Выбранным организациям
 label-announcement_recipients = Организации
 question-announcement_recipients = <b>Отметьте организации</b>
 label-announcement_send_at = Когда
-question-announcement_send_at = <b>Когда отправить?</b> Выберите «Сейчас» или напишите время, например «завтра в 10».
+question-announcement_send_at = <b>Когда отправить?</b>
+
+    Выберите «Сейчас» или напишите время, например «завтра в 10».
 field-announcement_send_at = <b>Когда отправить?</b>
 label-announcement_confirm = Подтверждение
-question-announcement_confirm = <b>Попросить подтвердить прочтение</b> Срок — три рабочих дня. Вы увидите, кто не ответил.
+question-announcement_confirm = <b>Попросить подтвердить прочтение</b>
+
+    Срок — три рабочих дня. Вы увидите, кто не ответил.
 label-announcement_groups = В группу
-question-announcement_groups = <b>Опубликовать в группе</b> Там объявление прочтут все, в том числе посторонние.
+question-announcement_groups = <b>Опубликовать в группе</b>
+
+    Там объявление прочтут все, в том числе посторонние.
 announcement-send-question = Отправить объявление?
 announcement-when-question = Когда отправить объявление?
 announcement-recipients = Его { $count ->

@@ -129,7 +129,9 @@ form-send-application_refusal = Decline the application
 application-refuse-sure = <b>Decline this application?</b> { $title }
 
     Reason: { $reason }
-question-application_refusal = <b>Why do you decline?</b> The applicant will read this and can correct the application.
+question-application_refusal = <b>Why do you decline?</b>
+
+    The applicant will read this and can correct the application.
 form-name-application_message = message to the applicant
 form-send-application_message = Send
 

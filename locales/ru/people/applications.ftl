@@ -129,7 +129,9 @@ form-send-application_refusal = Отклонить заявку
 application-refuse-sure = <b>Отклонить заявку?</b> { $title }
 
     Причина: { $reason }
-question-application_refusal = <b>Причина отказа.</b> Заявитель прочитает её и сможет исправить заявку.
+question-application_refusal = <b>Причина отказа</b>
+
+    Заявитель прочитает её и сможет исправить заявку.
 form-name-application_message = сообщение заявителю
 form-send-application_message = Отправить
 
