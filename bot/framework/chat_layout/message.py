@@ -128,7 +128,8 @@ class ChatMessage:
             return [range(len(items))]
         longest_position = Text.of("page-position", page=len(items), total=len(items))
         free_lines = self._count_free_lines(1, 3, self._parts.html(longest_position))
-        if free_lines < _MIN_LIST_LINES // 2:  # the message scrolls anyway
+        min_lines = _MIN_LIST_LINES // 2 if self._lists.ends_with_buttons() else _MIN_LIST_LINES
+        if free_lines < min_lines:  # the list is folded, or the message scrolls anyway
             free_lines = MAX_LINES
         return self._lists.split(free_lines, start)
 

@@ -68,6 +68,9 @@ class PagedLists:
         for index, block in enumerate(self._blocks):
             yield filled.get(index, block)
 
+    def ends_with_buttons(self) -> bool:
+        return has_buttons(self._build_row((self.items[-1][0], 0)))
+
     def fits(self, items: Sequence[Item], max_lines: int) -> bool:
         """Return whether these items, with their buttons, make a page of at most this height."""
         if len(items) > MAX_ITEMS_PER_PAGE:

@@ -669,6 +669,17 @@ def _call_list_heading(
     return Heading(text, summary=record_type.title(record))
 
 
+def _call_list_hints(
+    context: Context, record: Record, missing: Sequence[Response], listed_count: int
+) -> Block:
+    hints = []
+    if missing and type_of(context, record).responding.entry_button(record, missing[0]):
+        hints.append(Text("call-list-how-to-enter"))
+    if listed_count > MAX_ITEMS_PER_PAGE:
+        hints.append(Text("pick-hint"))
+    return ChatOnly(Closing(lines(*hints)))
+
+
 def search_call_list(
     request: Request, target: callbacks.ShowCallList, message: FreeMessage
 ) -> Screen | None:
@@ -723,12 +734,7 @@ def call_list_screen(request: Request, record: Record) -> Screen:
         if group is _CallGroup.SILENT and len(contacts) == len(missing):  # the heading says it
             caption = by_channel(elsewhere=caption)
         blocks.append(Table(contacts, to_row, columns, caption=caption))
-    hints = []
-    if missing and record_type.responding.entry_button(record, missing[0]):
-        hints.append(Text("call-list-how-to-enter"))
-    if sum(map(len, groups.values())) > MAX_ITEMS_PER_PAGE:
-        hints.append(Text("pick-hint"))
-    blocks.append(ChatOnly(Closing(lines(*hints))))
+    blocks.append(_call_list_hints(request, record, missing, sum(map(len, groups.values()))))
     if not any(groups.values()):
         blocks.append(Callout("good", Text("call-list-empty"), text=Text("call-list-empty-hint")))
 

@@ -24,7 +24,7 @@ class LayoutCheck:
         self.findings: dict[str, str] = {}
         self.seen_texts: set[str] = set()
         self.answer_routes: set[str] = set()
-        self._renderers: dict[str, tuple[Screen, Callable[[Language], RenderedScreen]]] = {}
+        self._renderers: dict[str, Callable[[Language], RenderedScreen]] = {}
 
     @contextmanager
     def recording(self, renderer: Renderer) -> Iterator[None]:
@@ -34,7 +34,7 @@ class LayoutCheck:
 
         def record(screen: Screen, language: Language, *rest: object) -> RenderedScreen:
             rendered = render(screen, language, *rest)
-            self._renderers[rendered.html] = screen, lambda other: render(screen, other, *rest)
+            self._renderers[rendered.html] = lambda other: render(screen, other, *rest)
             return rendered
 
         with patch.dict(vars(renderer), render=record):
@@ -48,7 +48,7 @@ class LayoutCheck:
                 names[json.loads(change.row["body"])["html"]] = f"notice {change.row['kind']}"
         for html in (names.keys() & self._renderers.keys()) - self.seen_texts:
             self.seen_texts.add(html)
-            screen, render = self._renderers[html]
+            render = self._renderers[html]
             for rendered in map(render, Language):
                 for fault in _find_faults(rendered):
                     self.findings[names[html]] = f"{fault}: {FOLD.sub('…', rendered.html)}"

@@ -232,7 +232,7 @@ def _merge(votes: Table[_VoteLine], representatives: Table[RollEntry]) -> Table[
 
     def to_row(index: int) -> Row:
         line = votes.items[index]
-        people = representatives.to_row(representatives.items[index]).cells
+        people = representatives.to_row(representatives.items[index]).details
         return Row(line.organisation, (line.vote, line.source, *people))
 
     return Table(range(len(votes.items)), to_row, caption=representatives.caption)

@@ -116,7 +116,7 @@ async def test_the_task_of_a_doubtful_row_adds_it_without_typing(
         await browser.presses(ru("organisation-new"))
         await browser.fills()
     else:
-        await cluster.presses(ORGANISER, ru("task-heading"), ru("organisation-new"))
+        await cluster.presses(ORGANISER, ru("menu-tasks"), ru("organisation-new"))
         await cluster.presses(ORGANISER, ru("form-send-organisation"))
     assert await cluster.rows(STATUSES) == [("АО «Луч»", "votes"), ("Роснано", "votes")]
     assert "Роснано" not in await cluster.says(ORGANISER, "/desk")
@@ -133,14 +133,14 @@ async def test_each_of_many_doubtful_rows_can_be_answered_in_the_chat(cluster: W
         assert f"{number}. {name}" in answered  # no other row has moved under the finger
     await cluster.presses(ORGANISER, ru("import-confirm"))
     assert (await cluster.rows(STATUSES))[len(fuller) :] == [(name, "votes") for name in names]
-    assert "Вузы и НИИ" in await cluster.presses(ORGANISER, ru("task-heading"))
+    assert "Вузы и НИИ" in await cluster.presses(ORGANISER, ru("menu-tasks"))
 
 
 async def test_an_unanswered_match_observes_until_its_task_is_done(cluster: World) -> None:
     preview = await paste_list(cluster, "АО «Вектор-Бест»\nВектор\nМинпромторг НСО")
     assert "2 с правом голоса и 1 наблюдатель" in preview
     await cluster.presses(ORGANISER, ru("import-confirm"))
-    assert "возможно, одна организация" in await cluster.presses(ORGANISER, ru("task-heading"))
+    assert "возможно, одна организация" in await cluster.presses(ORGANISER, ru("menu-tasks"))
     await cluster.presses(ORGANISER, ru("import-task-open"), ru("merge-button"), "Вектор-Бест")
     await cluster.presses(ORGANISER, ru("merge-yes"))
     assert "возможно, одна организация" not in await cluster.says(ORGANISER, "/desk")
@@ -273,10 +273,12 @@ async def test_a_stranger_with_a_copied_number_is_not_listed(cluster: World) -> 
     assert "тот же ИНН" in await cluster.says(ORGANISER, "/desk")
 
 
-async def test_the_buttons_of_questions_name_the_organisation(cluster: World) -> None:
+async def test_it_is_clear_which_organisation_a_button_is_about(cluster: World) -> None:
     await import_list(cluster, "Альфа\nДента")
-    await paste_list(cluster, "НПО Альфа\nНПО Дента")
-    assert "Это другая: НПО Альфа" in " ".join(cluster.labels(ORGANISER))
+    first_page = await paste_list(cluster, "НПО Альфа\nНПО Дента")
+    assert "НПО Альфа" in cluster.unfolded(ORGANISER)
+    assert "НПО Дента" not in first_page
+    assert "Это другая" in cluster.labels(ORGANISER)
     assert not any("Строка" in label for label in cluster.labels(ORGANISER))
 
 

@@ -176,6 +176,8 @@ async def test_list_brings_back_nobody_who_was_removed(cluster: World) -> None:
     await as_organiser(cluster, lambda r: end_listing(r, r.store.listings.list_for(1)[0]))
     await as_organiser(cluster, lambda r: merge(r, *map(r.store.organisations.get, (3, 1))))
     preview = await paste_list(cluster, text)
+    while "→" in cluster.labels(ORGANISER):
+        preview += await cluster.presses(ORGANISER, "→")
     for finding in ("АО «Луч» — бывший участник", "Орлова Анна не добавится", NOTHING_NEW):
         assert finding in preview
 

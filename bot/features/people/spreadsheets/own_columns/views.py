@@ -89,14 +89,14 @@ def list_tables(import_id: int, plan: ColumnsPlan, names: Mapping[int, str]) -> 
         caption=Text("import-readings"),
         is_numbered=len(plan.questions) > 1,
     )
+    other_columns = Table(
+        offers,
+        partial(_offer_row, import_id, plan),
+        caption=Text("import-other-columns"),
+        is_numbered=len(offers) > 1,
+    )
     return [
-        Unfolded(readings),
-        Table(
-            offers,
-            partial(_offer_row, import_id, plan),
-            caption=Text("import-other-columns"),
-            is_numbered=len(offers) > 1,
-        ),
+        Unfolded(readings, other_columns),
         Table(plan.far_off, partial(_replaced_row, columns, names), caption=Text("import-far-off")),
         Table(
             plan.replaced, partial(_replaced_row, columns, names), caption=Text("import-replaced")

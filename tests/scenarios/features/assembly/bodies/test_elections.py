@@ -112,7 +112,7 @@ async def test_remote_by_election_adds_its_winner_and_the_card_says_how_each_cam
     await cluster.presses(ORGANISER, ru("body-elect"), ru("ballot-election-effect-add"))
     assert not {NAMES[0], NAMES[1]} & set(cluster.labels(ORGANISER))
     await cluster.says(ORGANISER, NAMES[0])
-    assert ru("form-complete") not in cluster.labels(ORGANISER)
+    assert ru("pick-count", count=0) in cluster.screen(ORGANISER)
     await cluster.says(ORGANISER, NAMES[2], NAMES[3])
     await cluster.presses(ORGANISER, ru("form-complete"), "1", ru("form-send-proposal"))
 

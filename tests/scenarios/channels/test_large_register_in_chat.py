@@ -1,0 +1,69 @@
+"""The chat of a cluster without mail that has imported many organisations with long names."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.support.labels import ru
+from tests.support.steps.announcements import compose_announcement, send_announcement
+from tests.support.steps.bodies import open_bodies
+from tests.support.steps.people import register_organisers
+from tests.support.steps.spreadsheets import import_list, make_xlsx, upload_spreadsheet
+from tests.support.users import ORGANISER
+from tests.support.world import World
+
+NAME = "Научно-производственное объединение"
+ROWS = [(f"ООО «{NAME} {number}»", "Иванова Анна") for number in range(101, 141)]
+SHEET = make_xlsx(("Наименование", "Контакт"), *ROWS)
+
+
+@pytest.fixture
+async def cluster(world: World) -> World:
+    await register_organisers(world)
+    await import_list(world, SHEET)
+    return world
+
+
+async def test_a_double_tap_imports_once_and_adds_no_message(world: World) -> None:
+    await register_organisers(world)
+    await upload_spreadsheet(world, SHEET)
+    assert f"{NAME} 103" in world.screen(ORGANISER)
+    assert NAME not in world.unfolded(ORGANISER)
+    message_id = world.messages(ORGANISER)[-1]["message_id"]
+    for _ in range(2):
+        world.telegram.press_label(ORGANISER, message_id, ru("import-confirm"))
+    await world.settle()
+    assert ru("import-done") in world.screen(ORGANISER)
+    assert not world.alert(ORGANISER)
+
+
+async def test_a_review_counts_the_unreachable_without_naming_them(cluster: World) -> None:
+    assert NAME not in await compose_announcement(cluster)
+    assert "Не получат 40 организаций. Передайте им ссылки" in cluster.unfolded(ORGANISER)
+
+
+async def test_the_call_list_finds_a_typed_name(cluster: World) -> None:
+    await send_announcement(cluster)
+    assert "137" not in await cluster.presses(ORGANISER, ru("call-list-unreached-button"))
+    assert ru("call-list-type-more") in await cluster.says(ORGANISER, "объединение")
+    assert f"{NAME} 137" in await cluster.says(ORGANISER, "137")
+
+
+async def test_the_first_tick_moves_no_button(cluster: World) -> None:
+    await open_bodies(cluster)
+    await cluster.presses(ORGANISER, ru("body-new"))
+    await cluster.says(ORGANISER, "Совет")
+    before = cluster.keyboard(ORGANISER)
+    await cluster.presses(ORGANISER, f"ООО «{NAME} 101»")
+    after = cluster.keyboard(ORGANISER)
+    assert list(map(len, after)) == list(map(len, before))
+    assert ru("form-back") in after[-1]
+
+
+async def test_a_new_text_replaces_a_saved_draft_but_a_short_reply_does_not(cluster: World) -> None:
+    await compose_announcement(cluster, "Старый текст объявления")
+    assert ru("form-choose-button") in await compose_announcement(cluster, "Да, продолжить")
+    review = await cluster.says(ORGANISER, "Новый текст объявления")
+    assert ru("announcement-send-question") in review
+    assert "Новый текст" in review
+    assert "Старый текст" not in review
