@@ -39,7 +39,6 @@ form-file-attached = file attached
 form-left-empty = Closed: there were no answers to save.
 form-draft-found = You have a draft
 form-draft-changed-at = { $form }, { $at }. Continue where you left off?
-form-draft-may-replace = Or write a new text, which replaces the draft.
 form-resume = Continue
 form-start-over = Start over
 form-start-over-sure = Start over?

@@ -39,7 +39,6 @@ form-file-attached = файл приложен
 form-left-empty = Закрыто: ответов ещё не было, сохранять нечего.
 form-draft-found = Остался черновик
 form-draft-changed-at = { $form }, { $at }. Продолжить с того же места?
-form-draft-may-replace = Или напишите новый текст: он заменит черновик.
 form-resume = Продолжить
 form-start-over = Начать заново
 form-start-over-sure = Начать заново?

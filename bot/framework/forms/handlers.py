@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from bot.framework.confirmation import Confirmation
-from bot.framework.feature import Feature, FormRoute, FreeMessage
+from bot.framework.feature import FormRoute
 from bot.framework.forms import callbacks, engine, pickers, previews, reviews, services
 from bot.framework.forms.engine import Draft, Question, Widget
 from bot.framework.forms.questions import NO, YES
@@ -16,9 +16,6 @@ from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Button, Capitalised, Heading, Screen, Text
 from bot.lib.refusal import Refusal
-
-_MIN_WORDS_OF_NEW_TEXT = 3
-"""A shorter message, such as "yes, continue", must not replace a draft."""
 
 routes = Routes(Permission.USE_OWN_DATA)
 """The shared routes. Any registered user may press them: each handler authorises the form."""
@@ -202,22 +199,6 @@ def restart_form(request: Request, callback: callbacks.RestartForm) -> Screen:
     return services.open_form_with_defaults(request, form, draft.subject)
 
 
-def restart_with_text(
-    request: Request, target: callbacks.RestartForm, message: FreeMessage
-) -> Screen | None:
-    """Replace the draft that has just been offered with one that begins with the typed text."""
-    draft = request.store.drafts.find_by_version(request.actor.id, target.version)
-    if draft is None or message.forwarded_from or message.content.file:
-        return None
-    text = message.content.html
-    if len(text.split()) < _MIN_WORDS_OF_NEW_TEXT:
-        raise Refusal("form-choose-button")
-    form = authorise_form(request, draft.form, draft.subject).form
-    first = form.questions[0]
-    answers = {first.key: first.parse(text, engine.ParseContext({}, request.local_now))}
-    return services.open_form_with_defaults(request, form, draft.subject, answers)
-
-
 def _confirm_deletion(request: Request, callback: callbacks.DeleteDraft) -> Confirmation:
     title = request.app.forms[_get_draft(request, callback).form].form.title
     heading = Heading(Text("form-delete-sure"), summary=Capitalised(title))
@@ -232,4 +213,4 @@ def delete_draft(request: Request, callback: callbacks.DeleteDraft) -> Screen:
     return request.app.show_home(request, None).prepend(Text("form-deleted"))
 
 
-FEATURE = routes.feature(hooks=Feature(text_handlers={callbacks.RestartForm: restart_with_text}))
+FEATURE = routes.feature()

@@ -63,7 +63,9 @@ def open_form_with_defaults(
     draft = engine.new_draft(form, subject_id=subject, answers=initial | given, initial=initial)
     saved = request.store.drafts.find(request.actor.id, form.name, subject)
     if saved and saved.has_changes and not answers:
-        return _offer_saved_draft(request, route, fit_to_form(request, saved))
+        return views.saved_draft_screen(form, fit_to_form(request, saved)).marked(
+            route.marker(request)
+        )
     first = form.questions[0]
     may_be_preset = first.is_picker and not first.optional
     if form.has_single_question and not (may_be_preset or answers):
@@ -73,13 +75,6 @@ def open_form_with_defaults(
         draft = engine.jump_to_question(form, draft, step)
     draft = replace(draft, version=_initial_version(request))
     return replace(save_and_show_step(request, draft), send_as_new=bool(subject))
-
-
-def _offer_saved_draft(request: Request, route: FormRoute, draft: Draft) -> Screen:
-    offer = views.saved_draft_screen(route.form, draft)
-    if offer.text_input and request.is_in_chat:  # an open form would take the new text
-        request.store.drafts.close_open(request.actor.id)
-    return offer.marked(route.marker(request))
 
 
 def _initial_answers(request: Request, route: FormRoute, subject: int) -> dict[str, str]:

@@ -13,14 +13,12 @@ from bot.framework.screen import (
     Block,
     Button,
     Capitalised,
-    ChatOnly,
     Closing,
     Facts,
     Heading,
     Linkified,
     Screen,
     Text,
-    TextInput,
     Unfolded,
     lines,
     screen,
@@ -122,11 +120,7 @@ def saved_draft_screen(form: Form, draft: Draft) -> Screen:
         restart,
         delete_draft_button(draft).as_destructive(),
     ]
-    offer = screen(Heading(Text("form-draft-found"), summary=summary), buttons=buttons)
-    if form.is_edit or form.questions[0].input_kind is not engine.InputKind.FORMATTED:
-        return offer
-    offer = offer.append(ChatOnly(Closing(Text("form-draft-may-replace"))))
-    return replace(offer, text_input=TextInput(callbacks.RestartForm(draft.version)))
+    return screen(Heading(Text("form-draft-found"), summary=summary), buttons=buttons)
 
 
 def delete_draft_button(draft: Draft) -> Button:

@@ -58,12 +58,3 @@ async def test_the_first_tick_moves_no_button(cluster: World) -> None:
     after = cluster.keyboard(ORGANISER)
     assert list(map(len, after)) == list(map(len, before))
     assert ru("form-back") in after[-1]
-
-
-async def test_a_new_text_replaces_a_saved_draft_but_a_short_reply_does_not(cluster: World) -> None:
-    await compose_announcement(cluster, "Старый текст объявления")
-    assert ru("form-choose-button") in await compose_announcement(cluster, "Да, продолжить")
-    review = await cluster.says(ORGANISER, "Новый текст объявления")
-    assert ru("announcement-send-question") in review
-    assert "Новый текст" in review
-    assert "Старый текст" not in review
