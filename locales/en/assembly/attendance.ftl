@@ -33,7 +33,6 @@ rsvp-by-colleague = { $answer ->
        *[coming] Coming in person for your organisation: { $name }
     }
 rsvp-your-colleague = your colleague
-rsvp-colleague-stands = Your organisation’s answer stands: a colleague is attending
 rsvp-column = RSVP
 table-replies = RSVPs and attendance
 rsvp-colleague-add = To let your colleague vote, add them.

@@ -39,7 +39,6 @@ rsvp-by-colleague = { $answer ->
        *[coming] От организации очно будет { $name }
     }
 rsvp-your-colleague = ваш коллега
-rsvp-colleague-stands = Ответ организации прежний: будет ваш коллега
 rsvp-column = Ответ
 table-replies = Ответы и явка
 rsvp-colleague-add = Чтобы коллега мог голосовать, добавьте его.

@@ -17,7 +17,6 @@ from bot.features.assembly.attendance.labels import (
     RSVP_STATUS_LABELS,
 )
 from bot.features.assembly.attendance.seats import (
-    find_coming_colleague,
     get_seat,
     list_invited_ids,
     name_expected,
@@ -102,21 +101,12 @@ def show_attendance(request: Request, meeting: Meeting) -> Screen:
 def record_rsvp(
     request: Request, meeting: Meeting, answer: Rsvp, acting_for: ActingFor, version: int
 ) -> Screen:
-    """Save an RSVP. One person's "Cannot attend" does not take back a colleague's promise."""
-    organisation_id = acting_for.organisation_id
-    is_own_refusal = answer is Rsvp.NOT_COMING and not acting_for.is_entered
-    if is_own_refusal and find_coming_colleague(
-        request, get_seat(request, meeting, organisation_id)
-    ):
-        toast = Text("rsvp-colleague-stands")
-    else:
-        services.save_rsvp(request, meeting, acting_for, answer, version)
-        toast = Text("rsvp-saved")
+    services.save_rsvp(request, meeting, acting_for, answer, version)
     if acting_for.is_entered:
         entered = Text.of("rsvp-entered", name=acting_for.name, answer=RSVP_STATUS_LABELS[answer])
         return responses.call_list_screen(request, meeting).prepend(entered)
-    card = show_card(request, meeting).with_toast(toast)
-    card = for_one_of_several(request, meeting, card, organisation_id)
+    card = show_card(request, meeting).with_toast(Text("rsvp-saved"))
+    card = for_one_of_several(request, meeting, card, acting_for.organisation_id)
     if answer is not Rsvp.COLLEAGUE:
         return card
     if not may_manage_people(request, request.actor.id, acting_for.organisation_id):

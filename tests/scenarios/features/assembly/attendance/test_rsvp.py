@@ -66,9 +66,8 @@ async def test_colleagues_each_see_the_present_answer(world: World, meeting: Mee
     await add_colleague(world, users.participant(2))
     await world.presses(IMPLANT, ru("rsvp-coming"))
     assert "От организации очно будет" in await open_card(world, meeting, COLLEAGUE)
-    assert "От организации очно будет" in await world.presses(COLLEAGUE, ru("rsvp-not_coming"))
-    assert await list_answers(world, meeting) == [None, Rsvp.COMING, None]
-    await world.presses(IMPLANT, ru("rsvp-not_coming"))
+    await world.presses(COLLEAGUE, ru("rsvp-not_coming"))
+    assert ru("rsvp-receipt-not_coming") in await open_card(world, meeting, IMPLANT)
     assert await list_answers(world, meeting) == [None, Rsvp.NOT_COMING, None]
 
 
