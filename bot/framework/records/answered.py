@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from functools import cache
 
 from bot.framework.callbacks import Callback
 from bot.framework.records.declaration import GivenAnswer, type_of
@@ -19,9 +20,13 @@ class ReadersAnswers:
 
     def __init__(self, context: Context, record: Record) -> None:
         """Load them. Somebody who still owes an answer for another organisation is shown none."""
+        list_listings = cache(context.store.listings.list_by_organisation)
 
         def list_ids(audience: Audience) -> set[int]:
-            return {each.person_id for each in context.store.copies.list_addressees(audience)}
+            person_ids = set(audience.person_ids)
+            for organisation_id in audience.organisation_ids:
+                person_ids |= {each.person_id for each in list_listings().get(organisation_id, ())}
+            return person_ids
 
         responses = context.store.responses.list_for(Subject.of(record))
         answered = Audience([each.organisation_id for each in responses if each.answered_at])
