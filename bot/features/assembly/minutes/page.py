@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import cache
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question
@@ -262,12 +263,13 @@ def _withdraw_buttons(request: Request, meeting_id: int, content: Content) -> li
     """Return those that withdraw a dissent to typed resolutions, which have no ballot's card."""
     dissents = list_dissents(request, meeting_id, content)
     items = {section.item.id: section.item for section in content.sections}
+    list_buttons = cache(lambda item_id: item_dissent_buttons(request, items[item_id]))
     buttons = []
     for dissent in dissents:
         if dissent.agenda_item_id is None or dissent.agenda_item_id not in items:
             continue
         withdraw = callbacks.WithdrawItemDissent(dissent.agenda_item_id, dissent.organisation_id)
-        for button in item_dissent_buttons(request, items[dissent.agenda_item_id]):
+        for button in list_buttons(dissent.agenda_item_id):
             if button.callback == withdraw:
                 buttons.append(replace(button, label=withdraw_label(dissent, dissents)))
     return buttons
