@@ -153,12 +153,14 @@ def link_question(link: Link) -> Options | Callout:
         callbacks.DisputeLink(link.id, 0),
         is_chosen=link.state is LinkState.DISPUTED,
     )
+    confirm = Button(Text("link-confirm"), callbacks.ConfirmLink(link.id, 0))
     if link.asked_id is None:
         text = Text("link-may-dispute")
-        return Callout("neutral", Text("link-already-counts"), text=text, buttons=[dispute])
-    confirm = Button(
-        Text("link-confirm"), callbacks.ConfirmLink(link.id, 0), is_chosen=link.is_confirmed
-    )
+        # A chat has both from the start, or "Confirm" would appear under the finger that disputes.
+        options = [button.as_option().chat_only() for button in (confirm, dispute)]
+        buttons = [*options, dispute.not_in_chat()]
+        return Callout("neutral", Text("link-already-counts"), text=text, buttons=buttons)
+    confirm = replace(confirm, is_chosen=link.is_confirmed)
     question = Options(Text("link-question"), [confirm, dispute])
     if link.state is LinkState.PROPOSED:
         return replace(question, note=Text("link-will-be-public"))
