@@ -3,18 +3,32 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
+from pathlib import Path
 from unittest.mock import patch
 
+from bot.features.assembly.callbacks import ShowBallot, ShowHands, ShowMinutes, SignMinutes
+from bot.features.people.callbacks import GiveConsent
 from bot.framework.chat_layout.paragraphs import list_paragraphs
 from bot.framework.chat_layout.sizes import FOLD, MAX_LINES, count_lines
+from bot.framework.confirmation import Confirm
+from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.i18n import Language
-from bot.framework.rendered import RenderedScreen
+from bot.framework.rendered import RenderedBlock, RenderedScreen
 from bot.framework.rendering import Renderer
 from bot.framework.screen import ButtonKind, Look, Placement, Screen
 from tests.support.button_checks import find_misfits, measure_height
 from tests.support.crawl.visits import Visit
+
+_LOCALES = Path(__file__).parents[3] / "locales"
+_OWN_TEXTS = "".join(path.read_text("utf-8") for path in _LOCALES.glob("*/*.ftl"))
+"""A label of ours may end in an ellipsis, as "More…" does."""
+_WORDING_CARDS = (ShowBallot, ShowHands, ShowMinutes)
+"""They show a motion or resolutions in full even to somebody who has nothing to press."""
+_ANSWERS = (Confirm, GiveConsent, SignMinutes, SubmitForm)
+_NEWS_LINES = 3
+"""The ordinary news above a title, with an empty line."""
 
 
 class LayoutCheck:
@@ -79,19 +93,38 @@ def _find_faults(rendered: RenderedScreen) -> Iterator[str]:
     if len(FOLD.findall(rendered.html)) > 1:
         yield "several folds"
     height = measure_height(rendered)
-    if height - _count_exempt_lines(rendered) > MAX_LINES:
+    max_lines = 2 * MAX_LINES if screen.may_scroll else MAX_LINES
+    if height - _count_exempt_lines(screen, rendered) > max_lines:
         yield f"{height} lines with {len(rendered.buttons)} rows of buttons"
     for row in rendered.buttons:
         for button in row:
-            if "…" in button.label and len(button.label) > len("Принять иначе…"):
+            if "…" in button.label and f"= {button.label}\n" not in _OWN_TEXTS:
                 yield f"the cut label {button.label!r}"
 
 
-def _count_exempt_lines(rendered: RenderedScreen) -> int:
+def _count_exempt_lines(screen: Screen, rendered: RenderedScreen) -> int:
     """Return the height of what people answer for, to which the limit gives way."""
+    blocks = rendered.blocks
+    title_index = blocks.index(rendered.heading) if rendered.heading else 0
+    is_answered_for = _is_answered_for(screen)
     exempt = []
-    for block in rendered.blocks:
+    for block in blocks[title_index:]:
         is_kept_whole = block.kind == "callout" or block.look == Look.CLAUSES
-        if block.placement == Placement.UNFOLDED or (is_kept_whole and not block.placement):
+        is_wording = is_answered_for and block.placement == Placement.UNFOLDED
+        if is_wording or (is_kept_whole and block.placement != Placement.FOLDED):
             exempt.append(block)
-    return sum(1 + count_lines(paragraph.html) for paragraph in list_paragraphs(exempt))
+    if _measure(blocks[:title_index]) > _NEWS_LINES:  # a warning or a count, above a whole card
+        exempt += blocks[:title_index]
+    return _measure(exempt)
+
+
+def _is_answered_for(screen: Screen) -> bool:
+    """Return whether its `Unfolded` may scroll. Elsewhere that only says what to keep in view."""
+    return isinstance(screen.source, _WORDING_CARDS) or any(
+        button.kind is ButtonKind.OPTION or isinstance(button.callback, _ANSWERS)
+        for button in screen.actions
+    )
+
+
+def _measure(blocks: Sequence[RenderedBlock]) -> int:
+    return sum(1 + count_lines(paragraph.html) for paragraph in list_paragraphs(blocks))
