@@ -10,7 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from bot.features.home.my_tasks import count_tasks
+from bot.features.home.my_tasks import list_tasks
+from bot.framework.feature import Task
 from bot.framework.request import Request
 from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.run import Channel, assert_crawl_finds_nothing
@@ -31,13 +32,13 @@ async def test_every_route_as_every_role(tmp_path: Path, channel: Channel, clust
 async def test_imported_cluster_in_the_chat_without_the_shortcut(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Count the tasks for every reply, and check that the shortcut would agree."""
-    shortcut = ChatCrawler.count_tasks
+    """List the tasks for every reply, and check that the shortcut would agree."""
+    shortcut = ChatCrawler.list_tasks
 
-    def count_both_ways(crawler: ChatCrawler, request: Request) -> int:
-        count = count_tasks(request)
-        assert shortcut(crawler, request) == count  # the crawl reports it as the visit's error
-        return count
+    def list_both_ways(crawler: ChatCrawler, request: Request) -> list[Task]:
+        tasks = list_tasks(request)
+        assert shortcut(crawler, request) == tasks  # the crawl reports it as the visit's error
+        return tasks
 
-    monkeypatch.setattr(ChatCrawler, "count_tasks", count_both_ways)
+    monkeypatch.setattr(ChatCrawler, "list_tasks", list_both_ways)
     await assert_crawl_finds_nothing(tmp_path, "chat", is_imported=True)

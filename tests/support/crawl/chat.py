@@ -19,13 +19,13 @@ from bot.app.registry import ALL_FEATURES
 from bot.features.assembly.ballots.legal_form import OFFERED
 from bot.features.assembly.callbacks import ShowHands, ShowMeeting
 from bot.features.home import my_tasks
-from bot.features.home.my_tasks import count_tasks
+from bot.features.home.my_tasks import list_tasks
 from bot.features.inbox.callbacks import SearchForItem, SetItemClosed, ShowInboxItem
 from bot.framework.acting import PickOrganisation
 from bot.framework.callbacks import Callback, LongJob, ShowMoreButtons, ShowPage, StartLongJob
 from bot.framework.confirmation import Confirm
 from bot.framework.email_preview import PreviewEmail
-from bot.framework.feature import Command, Route
+from bot.framework.feature import Command, Route, Task
 from bot.framework.forms import callbacks as forms
 from bot.framework.forms.engine import (
     REVIEW_STEP,
@@ -111,7 +111,7 @@ class ChatCrawler:
         """The drafts that anybody opened, by form and subject."""
         self._completed: set[tuple[Role, str, int]] = set()
         """The forms that were filled in, as (by whom, form, subject)."""
-        self._task_counts: dict[str, int] = {}
+        self._task_lists: dict[str, list[Task]] = {}
         """By actor, for the present data. A change replaces it, and a rollback puts it back."""
 
     def crawl(self, routes: Sequence[Route] = ALL_FEATURES.routes) -> Iterator[Visit]:
@@ -372,7 +372,7 @@ class ChatCrawler:
         try:
             send = partial(copy_context().run, dispatcher._process, self._store, update)
             with pytest.MonkeyPatch.context() as patch, self._layout.recording(self._app.renderer):
-                patch.setattr(my_tasks, "count_tasks", self.count_tasks)
+                patch.setattr(my_tasks, "list_tasks", self.list_tasks)
                 visit.reply = self._growth.send(route, send) if self._growth else send()
             visit.text, visit.changes = reply_text(visit.reply), self._take_changes()
             self._layout.check(visit)
@@ -388,22 +388,22 @@ class ChatCrawler:
                 self._buttons.setdefault(data.partition(":")[0], (data, self._history))
         return visit
 
-    def count_tasks(self, request: Request) -> int:
-        """Count the tasks for the menu under a refusal only once while the data are unchanged.
+    def list_tasks(self, request: Request) -> list[Task]:
+        """List the tasks for the menu under a refusal only once while the data are unchanged.
 
-        Nine in ten visits are refused. Any other visit counts afresh, for `GrowthCheck` to see.
+        Nine in ten visits are refused. Any other visit lists afresh, for `GrowthCheck` to see.
         """
         if not (isinstance(sys.exception(), Refusal) and self._changes.is_empty()):
-            return count_tasks(request)
+            return list_tasks(request)
         actor = repr(request.actor)
-        if actor not in self._task_counts:
-            self._task_counts[actor] = count_tasks(request)
-        return self._task_counts[actor]
+        if actor not in self._task_lists:
+            self._task_lists[actor] = list_tasks(request)
+        return list(self._task_lists[actor])
 
     def _take_changes(self) -> list[Change]:
         changes = self._changes.take()
         if changes:
-            self._task_counts = {}
+            self._task_lists = {}
         return changes
 
     def _open_draft(self, role: Role) -> Draft | None:
@@ -412,10 +412,10 @@ class ChatCrawler:
     @contextmanager
     def _rolled_back(self) -> Iterator[None]:
         history = self._history
-        task_counts = self._task_counts
+        task_lists = self._task_lists
         try:
             with self._cluster.rolled_back():
                 yield
         finally:
             self._history = history
-            self._task_counts = task_counts
+            self._task_lists = task_lists
