@@ -8,8 +8,14 @@ from contextlib import contextmanager
 from pathlib import Path
 from unittest.mock import patch
 
-from bot.features.assembly.callbacks import ShowBallot, ShowHands, ShowMinutes, SignMinutes
-from bot.features.people.callbacks import GiveConsent
+from bot.features.assembly.callbacks import (
+    GetMinutesFile,
+    ShowBallot,
+    ShowHands,
+    ShowMinutes,
+    SignMinutes,
+)
+from bot.features.people.callbacks import ConfirmImport, GiveConsent
 from bot.framework.chat_layout.paragraphs import list_paragraphs
 from bot.framework.chat_layout.sizes import FOLD, MAX_LINES, count_lines
 from bot.framework.confirmation import Confirm
@@ -26,7 +32,8 @@ _OWN_TEXTS = "".join(path.read_text("utf-8") for path in _LOCALES.glob("*/*.ftl"
 """A label of ours may end in an ellipsis, as "More…" does."""
 _WORDING_CARDS = (ShowBallot, ShowHands, ShowMinutes)
 """They show a motion or resolutions in full even to somebody who has nothing to press."""
-_ANSWERS = (Confirm, GiveConsent, SignMinutes, SubmitForm)
+_ANSWERS = (Confirm, ConfirmImport, GiveConsent, SignMinutes, SubmitForm, GetMinutesFile)
+"""The last marks the notice of minutes, with the results and what was entered for the reader."""
 _NEWS_LINES = 3
 """The ordinary news above a title, with an empty line."""
 
@@ -38,7 +45,7 @@ class LayoutCheck:
         self.findings: dict[str, str] = {}
         self.seen_texts: set[str] = set()
         self.answer_routes: set[str] = set()
-        self._renderers: dict[str, Callable[[Language], RenderedScreen]] = {}
+        self._renderers: dict[str, tuple[Screen, Callable[[Language], RenderedScreen]]] = {}
 
     @contextmanager
     def recording(self, renderer: Renderer) -> Iterator[None]:
@@ -48,7 +55,7 @@ class LayoutCheck:
 
         def record(screen: Screen, language: Language, *rest: object) -> RenderedScreen:
             rendered = render(screen, language, *rest)
-            self._renderers[rendered.html] = lambda other: render(screen, other, *rest)
+            self._renderers[rendered.html] = screen, lambda other: render(screen, other, *rest)
             return rendered
 
         with patch.dict(vars(renderer), render=record):
@@ -62,9 +69,9 @@ class LayoutCheck:
                 names[json.loads(change.row["body"])["html"]] = f"notice {change.row['kind']}"
         for html in (names.keys() & self._renderers.keys()) - self.seen_texts:
             self.seen_texts.add(html)
-            render = self._renderers[html]
+            screen, render = self._renderers[html]
             for rendered in map(render, Language):
-                for fault in _find_faults(rendered):
+                for fault in _find_faults(screen, rendered):
                     self.findings[names[html]] = f"{fault}: {FOLD.sub('…', rendered.html)}"
 
     def check_answer(self, after: Visit, show_before: Callable[[], Visit]) -> None:
@@ -88,13 +95,12 @@ def _place_options(rendered: RenderedScreen) -> dict[int, list[str]]:
     return places
 
 
-def _find_faults(rendered: RenderedScreen) -> Iterator[str]:
+def _find_faults(screen: Screen, rendered: RenderedScreen) -> Iterator[str]:
     yield from find_misfits(rendered)
     if len(FOLD.findall(rendered.html)) > 1:
         yield "several folds"
     height = measure_height(rendered)
-    max_lines = 2 * MAX_LINES if screen.may_scroll else MAX_LINES
-    if height - _count_exempt_lines(screen, rendered) > max_lines:
+    if height - _count_exempt_lines(screen, rendered) > MAX_LINES:
         yield f"{height} lines with {len(rendered.buttons)} rows of buttons"
     for row in rendered.buttons:
         for button in row:
