@@ -18,7 +18,7 @@ from typing import Any, TypeVar
 
 from structlog.testing import capture_logs
 
-from bot.framework.callbacks import Callback
+from bot.framework.callbacks import Callback, ShowPage
 from bot.framework.confirmation import Confirm
 from bot.framework.forms.callbacks import DeleteDraft, ResumeForm, StepCallback, SubmitForm
 from bot.framework.rendered import RenderedScreen
@@ -168,6 +168,15 @@ class Cluster:
         reply = self.send(user, ButtonPress(self.codec.encode(callback), query_id=""))
         confirm = None if reply.refused else self.find_button(reply, Confirm)
         return self.press(user, confirm) if confirm else reply
+
+    def read_pages(self, user: int, callback: Callback) -> list[RenderedScreen]:
+        """Open a screen, and turn its pages to the last."""
+        pages = [self.press(user, callback).rendered]
+        while pages[-1].page + 1 < pages[-1].page_count:
+            keys = [self.codec.find(button.data) for row in pages[-1].buttons for button in row]
+            *_, forward = (key for key in keys if isinstance(key, ShowPage))
+            pages.append(self.press(user, forward).rendered)
+        return pages
 
     def list_buttons(self, reply: Reply) -> list[Callback]:
         """Return those of a screen and of its rows, with those under "More"."""

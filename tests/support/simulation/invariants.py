@@ -227,9 +227,10 @@ class Checker:
         """Look as the other organiser, who may also be the voter's colleague."""
         onlooker = max(self._model.staff - {voter})
         voted = "|".join(self._model.organisations[id_].name for id_ in ballot.votes) or "$^"
-        pages = [callbacks.ShowBallotDetails] + [callbacks.ShowBallot] * (not ballot.is_counted)
-        for page in pages:
-            screen = self._show(onlooker, page(ballot.id))
+        screens = self._cluster.read_pages(onlooker, callbacks.ShowBallotDetails(ballot.id))
+        if not ballot.is_counted:
+            screens += self._cluster.read_pages(onlooker, callbacks.ShowBallot(ballot.id))
+        for screen in screens:
             lines = [" ".join(row.cells) for block in screen.blocks for row in block.rows]
             for line in (*lines, *screen.html.splitlines()):
                 if re.search(voted, line) and re.search(_match_labels(ballot), line):

@@ -115,8 +115,8 @@ class Promises:
                     yield f"the notice of ballot {ballot.id} lacks {words!r}: {notice}"
 
         details = callbacks.ShowBallotDetails(ballot.id)
-        page = self._cluster.press(min(self._model.staff), details).rendered
-        shown = " ".join(cell for block in page.blocks for row in block.rows for cell in row.cells)
+        pages = self._cluster.read_pages(min(self._model.staff), details)
+        shown = " ".join(word for page in pages for word in page.html.split())
         for name in expected_names:
             if name not in shown:
                 yield f"the details of ballot {ballot.id} lack {name!r}: {shown}"
