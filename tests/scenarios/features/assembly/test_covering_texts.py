@@ -42,7 +42,7 @@ async def test_vote_opens_with_the_typed_words(cluster: World, question: str) ->
 
 async def test_new_covering_text_leaves_the_ballot_and_its_votes_alone(cluster: World) -> None:
     vote = await absentee.send_vote(cluster)
-    assert ru("absentee-covering-text") in cluster.screen(FIRST)
+    assert ru("absentee-covering-text") not in cluster.screen(FIRST)
     await cluster.presses(FIRST, ru("ballot-choice-for"))
     ballots = await cluster.rows("SELECT * FROM ballots")
 
