@@ -280,7 +280,7 @@ async def vote_on_the_legal_form(story: Story) -> None:
 
 async def _vote_in_the_chat(story: Story, director: ChatDirector, option: str) -> None:
     await director.chat.answers(story.label("guide-question"), option)
-    await director.chat.receives(f"{story.label(option)} · {director.person.short_name}")
+    await director.chat.receives(f"{director.person.short_name}: {story.label(option)}")
 
 
 async def count_the_votes(story: Story) -> None:
