@@ -97,9 +97,10 @@ class Resolutions:
         if not (edition.notes or edition.typed):
             return
         screen = self._cluster.press(ORGANISER, callbacks.ShowMinutes(meeting.id)).rendered
-        text = re.sub(r"<[^>]+>", "", screen.html)
+        text = " ".join(re.sub(r"<[^>]+>", " ", screen.html).split())
+        mark = ru("minutes-carried-without-vote")
         for resolution in meeting.resolutions:
-            if numbered := re.search(rf"(\d+\.\d+)\W+{resolution.subject}", text):
+            if numbered := re.search(rf"(\d+\.\d+)\. {mark} {resolution.subject}", text):
                 clauses[resolution] = numbered[1]
         if clauses.keys() != edition.typed.keys():
             yield f"the clauses are not {list(edition.typed.values())}: {text}"
