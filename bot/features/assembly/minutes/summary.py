@@ -68,15 +68,18 @@ def summarise(content: Content, dissents: Sequence[Dissent], *, may_fold: bool) 
     for result in content.results:
         if not wording.is_resolution(result):
             others.append(_result_row(result, content.results))
+    undecided: Sequence[Block] = _titled(Text("minutes-other-results"), others)
 
     objections = [_dissent_row(content, dissent) for dissent in dissents]
     if not may_fold:  # one paragraph is shorter, but could only be folded whole
         clauses = [lines(*clauses)]
+    elif clauses:  # folded resolutions would otherwise stand under this list's caption
+        undecided = [Folded(*undecided)]
     blocks: list[Block] = [
         NotInChat(*_titled(Text("minutes-resolutions"), resolutions)),
         ChatOnly(*clauses),
         *_titled(Text("minutes-without-quorum"), _list_inquorate_notes(content)),
-        *_titled(Text("minutes-other-results"), others),
+        *undecided,
         NotInChat(*_titled(Text.of("minutes-dissents", count=len(dissents)), objections)),
         ChatOnly(Quoted(*(_chat_dissent(content, dissent) for dissent in dissents))),
     ]

@@ -599,3 +599,14 @@ async def test_resolutions_stand_in_the_order_in_which_they_were_taken(world: Wo
     order = r"(?s)1\.1\.\sОткрыть счёт.*1\.2\.\sУтвердить план.*1\.3\.\sНанять юриста"
     assert re.search(order, re.sub("Принято.*\n", "", shown))
     assert re.search(order, "\n".join(await read_minutes(world, held)))
+
+
+async def test_folded_resolutions_do_not_stand_among_the_rejected(world: World, meeting: Meeting):
+    await vote_by_hands(world, meeting, "Купить томограф", "-------")
+    await take_notes(world, meeting, 2, decided=f"{FEE}{', кто согласен' * 60}")
+    await issue_minutes(world, meeting)
+
+    card = await open_minutes(world, meeting)
+
+    assert FEE not in world.unfolded(ORGANISER)
+    assert card.index(FEE) < card.index(ru("minutes-other-results"))
