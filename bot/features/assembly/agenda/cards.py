@@ -134,7 +134,7 @@ def result_screen(request: Request, item: AgendaItem, ballot: Ballot) -> Screen:
         Unfolded(verdict_callout(ballot, outcome).quote if ballot.options else None),
         chat_numbers(ballot, outcome),
         Unfolded(Text.of("as-is", text=joined(_position(state), item.title))),
-        Unfolded(Table(others, ballot_row, caption=Text("item-ballots"))),
+        Table(others, ballot_row, caption=Text("item-ballots")),
     )
     votes = Button(Text("item-result-votes"), callbacks.ShowBallot(ballot.id)).as_fallback()
     result = item_card(request, state, ()).append_buttons(votes)
