@@ -16,6 +16,7 @@ from itertools import chain, islice, product
 import pytest
 
 from bot.app.registry import ALL_FEATURES
+from bot.features.announcements.callbacks import SendInTheMorning
 from bot.features.assembly.ballots.legal_form import OFFERED
 from bot.features.assembly.callbacks import ShowHands, ShowMeeting
 from bot.features.home import my_tasks
@@ -51,7 +52,14 @@ from tests.support.crawl.inputs import (
 )
 from tests.support.crawl.layout import LayoutCheck
 from tests.support.crawl.roles import CRAWLED_ROLES, Role
-from tests.support.crawl.states import STATES, EditField, OpenInvitationLink, State, Step
+from tests.support.crawl.states import (
+    STATES,
+    ChooseMorning,
+    EditField,
+    OpenInvitationLink,
+    State,
+    Step,
+)
 from tests.support.crawl.visits import Change, ChangeLog, Visit, reply_text
 from tests.support.steps.invitations import extract_invitation_code
 
@@ -171,6 +179,8 @@ class ChatCrawler:
     def _resolve(self, step: Step) -> Action:
         if isinstance(step, EditField):
             return forms.EditAnswer(self._history[-1].draft.version, step.key)
+        if isinstance(step, ChooseMorning):
+            return SendInTheMorning(self._history[-1].draft.version, "2026-03-03")
         if isinstance(step, OpenInvitationLink):
             return Command("start", extract_invitation_code(self._history[-1].text))
         if not isinstance(step, type):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from bot.features.announcements.callbacks import NewAnnouncement, SendInTheMorning
+from bot.features.announcements.callbacks import NewAnnouncement
 from bot.features.assembly import callbacks as assembly
 from bot.features.documents import callbacks as documents
 from bot.features.documents.models import Conclusion
@@ -40,6 +40,10 @@ class OpenInvitationLink:
     """The step of opening the invitation link in the previous reply."""
 
 
+class ChooseMorning:
+    """The step of sending the open announcement next morning, which only quiet hours offer."""
+
+
 @dataclass(frozen=True)
 class EditField:
     """The step of choosing a question in the open form's list of answers."""
@@ -47,7 +51,7 @@ class EditField:
     key: str
 
 
-Step = Action | OpenInvitationLink | EditField | type[Callback]
+Step = Action | OpenInvitationLink | ChooseMorning | EditField | type[Callback]
 
 
 @dataclass(frozen=True)
@@ -73,8 +77,6 @@ _REMOTE_VOTES = [
 ]
 _ALL_VOTE = (Role.EMAIL_MEMBER, *_REMOTE_VOTES, Role.SECRETARY, *_REMOTE_VOTES, Role.ORGANISER)
 _FIND_DRAFT = people.NewOrganisation(), "ООО «Преемник»", people.NewOrganisation()
-_TO_MOSCOW = home.ChangeTimeZone(option_id("Europe/Moscow"))
-"""There the quiet hours have not ended yet."""
 
 STATES = (
     # People
@@ -91,7 +93,7 @@ STATES = (
             WHERE id IN (SELECT person_id FROM organisers WHERE ended_at IS NULL)""",
     ),
     State([people.StartApplication()], sql="UPDATE cluster_settings SET requires_identifiers = 0"),
-    State([_TO_MOSCOW]),
+    State([home.ChangeTimeZone(option_id("Europe/Moscow"))]),
     State(
         [people.AddLeftOutRow(1)],
         sql="""INSERT INTO import_tasks (id, row_number, note, created_at)
@@ -113,9 +115,10 @@ STATES = (
         State([assembly.UndoNote], [assembly.ShowAgendaItem(first_item(id_)), "Запись"])
         for id_ in (RUNNING, FOREIGN)
     ),
+    State([assembly.EnterOtherHands], [assembly.ShowHands(HALL_BALLOTS[0]), assembly.AskForHands]),
     *(
         State([assembly.EnterOtherHands], [assembly.ShowHands(id_)])
-        for id_ in (HALL_BALLOTS[0], PREPARED_BALLOTS[0], FOREIGN_DRAFT)
+        for id_ in (PREPARED_BALLOTS[0], FOREIGN_DRAFT)
     ),
     State(
         [assembly.TickAttendance(RUNNING)],
@@ -155,7 +158,7 @@ STATES = (
         [forms.PickOption, forms.ShowOptions],
         [EditRecord(SENT_NEWS, "announcement"), EditField("announcement_recipients"), "ООО"],
     ),
-    State([SendInTheMorning], [_TO_MOSCOW, Confirm, NewAnnouncement(), "Новости кластера"]),
+    State([ChooseMorning()], [NewAnnouncement(), "Новости кластера"]),
     State([forms.ShowAnswers], [NewAnnouncement(), "Новости кластера"]),
     State(
         [home.SendHeldMessages(1), home.DiscardHeldMessages(1)],
