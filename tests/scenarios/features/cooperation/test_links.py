@@ -152,9 +152,9 @@ async def test_link_of_staff_counts_at_once_and_either_side_can_object(cluster: 
     assert "Всего связей: 1" in await show_connectedness(cluster)
     assert SUBJECT in cluster.screen(CUSTOMER)
     await cluster.presses(CUSTOMER, ru("link-confirm"))
-    options = cluster.keyboard(SUPPLIER)[0]
+    confirm, dispute = cluster.keyboard(SUPPLIER)[0]
     await cluster.presses(SUPPLIER, ru("link-dispute"))
-    assert cluster.keyboard(SUPPLIER)[0] == options
+    assert cluster.keyboard(SUPPLIER)[0] == [confirm, f"✓ {dispute}"]
     assert "Подтверждённых связей пока нет" in await show_connectedness(cluster)
 
 
