@@ -105,14 +105,12 @@ async def test_clock_set_back_repeats_nothing_and_reopens_no_ballot(cluster: Wor
     assert _message_counts(restarted) == counts
     restarted.telegram.press(VERA, *vote_button)
     await restarted.settle()
-    assert "голосование не идёт" in restarted.alert(VERA)
+    assert "Голосование уже завершено" in restarted.alert(VERA)
     assert await restarted.rows("SELECT closed_at, verdict FROM ballots") == closed
 
     restarted.clock.tick(hours=2)
     await restarted.settle()
-    assert _message_counts(restarted) == {**counts, VERA: counts[VERA] + 1}, (
-        "the reply to her callback"
-    )
+    assert _message_counts(restarted) == counts
     await restarted.app.close()
 
 
