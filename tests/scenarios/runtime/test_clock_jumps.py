@@ -151,9 +151,8 @@ async def test_brief_jump_is_ignored_and_reported_but_a_lasting_one_is_accepted(
     await world.settle()
     assert "Часы сервера сдвинулись на 360 мин" in world.screen(ORGANISER)
     assert await world.rows("SELECT closed_at FROM ballots") == [(None,)]
-    assert "Голос ООО «Приобская биокерамика»: за" in await world.presses(
-        VERA, ru("ballot-choice-for")
-    )
+    await world.presses(VERA, ru("ballot-choice-for"))
+    assert texts(world, VERA, "Голос ООО «Приобская биокерамика»: за")
 
     error = timedelta()
     real.tick(hours=1)

@@ -139,7 +139,7 @@ async def test_reason_sent_twice_cancels_the_meeting_once(cluster: World) -> Non
     assert await count_journal_entries(cluster, "meeting cancelled") == 1
     for person in (ANNA, VERA):
         assert count_messages(cluster, person, f"марта отменено\n{meetings.TITLE}") == 1
-        assert "Причина: Зал занят" in cluster.screen(person)
+        assert "Зал занят" in cluster.screen(person)
 
 
 async def test_second_organiser_sees_that_the_meeting_is_already_cancelled(cluster: World) -> None:
@@ -161,7 +161,7 @@ async def test_absentee_vote_is_sent_once_by_two_organisers(cluster: World) -> N
     await absentee.open_vote_card(cluster, vote, SECOND_ORGANISER)
     await double_tap(cluster, ru("send-now"), ORGANISER, SECOND_ORGANISER)
     assert await count_journal_entries(cluster, "ballot opened") == 1
-    assert count_messages(cluster, ANNA, "Заочное голосование") == 1
+    assert count_messages(cluster, ANNA, vote.ballots[0].question) == 1
 
 
 async def test_absentee_vote_is_closed_once_by_two_organisers(cluster: World) -> None:

@@ -38,7 +38,7 @@ async def test_bot_is_not_ready_while_the_database_is_locked(
         reply_task = asyncio.create_task(world.says(users.APPLICANT, "/menu"))
         await wait_until(lambda: LOCKED_REASON in str(by_code(list_problems(world.app))))
         other.execute("ROLLBACK")
-        assert "Анна" in await reply_task
+        assert "Ваша организация уже в кластере?" in await reply_task
     assert LOCKED_REASON not in str(by_code(list_problems(world.app)))
 
 
