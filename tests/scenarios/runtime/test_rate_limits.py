@@ -132,10 +132,10 @@ async def test_callback_is_answered_immediately_during_a_broadcast(
     await simulation.virtual_time.run_until_complete(simulation.virtual_time.sleep(2))
     pressed_at = world.clock.now()
     world.telegram.press_label(
-        VERA, world.find_message_with_button(VERA, ru("menu-help")), ru("menu-help")
+        VERA, world.find_message_with_button(VERA, ru("newcomer-apply")), ru("newcomer-apply")
     )
     await simulation.settle()
-    assert "Как здесь всё устроено" in world.screen(VERA)
+    assert "шаг 1" in world.screen(VERA)
     assert simulation.last_call_at("answerCallbackQuery") == pressed_at
     assert simulation.last_call_at("editMessageText") == pressed_at
     assert not sending.done()

@@ -122,7 +122,7 @@ FLOWS = {
         {ANNA: "марта отменено", VERA: "марта отменено"},
     ),
     "preparing a ballot": Flow(
-        _start_ballot, _finish_ballot, {ANNA: "Заочное голосование", VERA: "Заочное голосование"}
+        _start_ballot, _finish_ballot, {ANNA: "Голосование до", VERA: "Голосование до"}
     ),
     "voting in secret": Flow(_start_vote, _finish_vote, {ANNA: "Голос ООО «Обь-Имплант» принят"}),
     "reporting": Flow(_start_report, _finish_report, {ORGANISER: "Поручение выполнено"}),

@@ -18,6 +18,7 @@ from bot.features.assembly.decisions.views import dissent_blocks, dissent_button
 from bot.features.assembly.models import (
     Ballot,
     BallotBox,
+    Body,
     LegalForce,
     Meeting,
     Outcome,
@@ -81,6 +82,22 @@ class _VoteLine(NamedTuple):
     """How and by whom the vote was cast; None if there is no vote."""
 
 
+def _rules_aside(ballot: Ballot, box: BallotBox, body: Body) -> Aside:
+    facts: dict[str, Value] = {
+        "ballot-fact-body": body_name(body),
+        **_describe_rules(ballot, box),
+        "ballot-fact-opened": ballot.opened_at,
+        "ballot-fact-closed": ballot.closed_at,
+        "ballot-fact-final": ballot.final_at,
+    }
+    rules: list[Block] = [Heading(Text("ballot-rules")), Facts(facts)]
+    if ballot.is_secret or not ballot.verdict:
+        rules.append(views.publicity_text(ballot))
+    if ballot.is_secret and not ballot.is_on_paper:
+        rules.append(Text("ballot-secrecy-limits"))
+    return Aside(*rules)
+
+
 def show_details(request: Request, ballot: Ballot) -> Screen:
     """Show a ballot's rules, roll and count.
 
@@ -102,19 +119,11 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
     if integrity.find_mismatches(store, ballot.id):
         return screen(heading, altered_callout(), buttons=[back], source=source)
 
-    facts: dict[str, Value] = {
-        "ballot-fact-body": body_name(body),
-        **_describe_rules(ballot, box),
-        "ballot-fact-opened": ballot.opened_at,
-        "ballot-fact-closed": ballot.closed_at,
-        "ballot-fact-final": ballot.final_at,
-    }
-    rules: list[Block] = [Heading(Text("ballot-rules")), Facts(facts)]
-    if ballot.is_secret or not ballot.verdict:
-        rules.append(views.publicity_text(ballot))
-    if ballot.is_secret and not ballot.is_on_paper:
-        rules.append(Text("ballot-secrecy-limits"))
-    blocks: list[Block | None] = [heading, question.full_words(ballot), Aside(*rules)]
+    blocks: list[Block | None] = [
+        heading,
+        question.full_words(ballot),
+        _rules_aside(ballot, box, body),
+    ]
     if meeting.is_remote and meeting.files:  # on the card, their numbers would look like options
         blocks.append(ChatOnly(file_table(request, meeting)))
     if ballot.verdict:
