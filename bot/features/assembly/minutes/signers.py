@@ -65,7 +65,7 @@ def may_sign(context: Context, person_id: int | None, edition: Edition, content:
 
 
 def identify(context: Context, person_id: int) -> str:
-    """Return the name under which a signature or a scan is shown, with the person's place.
+    """Return the name under which a signature or a scan is shown, with the person's places.
 
     The issuer may have typed the name, and may have invited the person as a guest. The place is
     what lets members see who really signed, and find their listing in the activity log.
@@ -79,7 +79,7 @@ def identify(context: Context, person_id: int) -> str:
     elif not places:
         places = [context.app.in_default_language(Text("minutes-signer-is-guest"))]
     name = name_person(context, person_id).name
-    return ", ".join(part for part in (name, places[0]) if part)
+    return ", ".join(part for part in (name, *places) if part)
 
 
 def name_signers(context: Context, edition: Edition, content: Content) -> list[Text]:
