@@ -69,6 +69,7 @@ FIRST_REMINDER_WORKING_DAYS = 3
 REMIND_JOB = "remind of request"
 _MAX_MATCHES_SHOWN = 3
 """How many organisations are listed for a typed name. Such a list has no pages."""
+MAX_CALLS_IN_CHAT = 3
 MAX_CALLS_ON_CARD = 12
 OVERDUE_TASK_TTL = timedelta(days=60)
 """How long after its deadline a request remains a task.
@@ -580,7 +581,11 @@ def whom_to_call(request: Request, record: Record) -> tuple[Text, ...]:
     omitted_count = len(contacts) - len(calls)
     if omitted_count:
         calls.append(Text.of("pending-more", count=omitted_count))
-    return (Text.of("pending-whom-to-phone", count=len(contacts), lines=tuple(calls)),)
+    named = Text.of("pending-whom-to-phone", count=len(contacts), lines=tuple(calls))
+    if len(contacts) <= MAX_CALLS_IN_CHAT:
+        return (named,)
+    counted = Text.of("pending-unreachable", count=len(contacts), names="")
+    return (by_channel(chat=counted, elsewhere=named),)
 
 
 def as_text_button(request: Request, record: Record) -> Button | None:
