@@ -41,7 +41,7 @@ class Callback:
     IS_CONFIDENTIAL: ClassVar[bool] = False
     """Whether the fields may hold a secret vote, so that they must not be logged or hashed."""
     IS_SUBMISSION: ClassVar[bool] = False
-    """Whether it uses up a draft, so that the second press of a double tap finds nothing."""
+    """Whether it may use up a draft, so that the second press of a double tap finds nothing."""
 
     def __init_subclass__(cls, tag: str = "") -> None:
         types = cls.FIELD_TYPES | get_annotations(cls, eval_str=True)

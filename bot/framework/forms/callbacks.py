@@ -19,6 +19,8 @@ class StepCallback(Callback):
 class ChooseAnswer(StepCallback, tag="fa"):
     """Answer the current question with a choice or a suggestion."""
 
+    IS_SUBMISSION = True
+
     value: Annotated[str, MAX_ANSWER_BYTES]
     """A choice, a suggested correction, or "#<index>" of one of the question's suggestions."""
 
@@ -43,6 +45,8 @@ class StepBack(StepCallback, tag="fb"):
 
 class SkipQuestion(StepCallback, tag="fs"):
     """Skip an optional question or clear its answer."""
+
+    IS_SUBMISSION = True
 
 
 class KeepAnswer(StepCallback, tag="fk"):
