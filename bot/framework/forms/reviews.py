@@ -143,7 +143,7 @@ def answers_screen(request: Request, form: Form, draft: Draft) -> Screen:
         answer = draft.answers.get(question.key)
         displayed = views.display_answer(question, in_words)
         text = restore_links(translator.to_plain_text(displayed, request.language)).strip()
-        line = shorten_line(text.partition("\n")[0], _MAX_LISTED_CHARS)
+        line = shorten_line(text.replace("\n", " …\n").partition("\n")[0], _MAX_LISTED_CHARS)
         if line.split() != text.split() and answer != draft.initial_answers.get(question.key):
             cut_changes.append(question)
         title = Text.of("form-listed-answer", label=text_keys.label_of(question), value=line)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import re
 from collections.abc import Callable
 
 import pytest
@@ -109,10 +108,6 @@ async def test_redelivered_answer_advances_the_form_one_step(
 async def test_every_registration_step_is_idempotent(
     world: World,
 ) -> None:
-    def find_address_number() -> str:
-        label = ru("label-applicant_address")
-        return re.findall(rf"(\d+)\. {label}", world.screen(APPLICANT))[0]
-
     await register_organisers(world)
     steps = [
         lambda: world.telegram.start(APPLICANT),
@@ -138,8 +133,10 @@ async def test_every_registration_step_is_idempotent(
         lambda: world.telegram.say(users.ORGANISER, "Исправьте адрес"),
         lambda: queue_callback(world, users.ORGANISER, ru("form-send-application_refusal")),
         lambda: queue_callback(world, APPLICANT, ru("application-edit")),
-        lambda: queue_callback(world, APPLICANT, ru("form-correct")),
-        lambda: queue_callback(world, APPLICANT, find_address_number()),
+    ]:
+        await _assert_redelivery_has_no_effect(world, step)
+    await world.presses(APPLICANT, ru("label-applicant_address"))
+    for step in [
         lambda: world.telegram.say(APPLICANT, "633000, г. Бердск"),
         lambda: queue_callback(world, APPLICANT, ru("form-send-application")),
         lambda: queue_callback(world, users.SECOND_ORGANISER, ru("application-accept")),

@@ -111,8 +111,9 @@ def _chat_blocks(
 
 
 def list_own_answers(request: Request, answers: Sequence[PollAnswer]) -> list[PollAnswer]:
-    own_ids = {organisation.id for organisation in request.list_own_organisations()}
-    return [answer for answer in answers if answer.organisation_id in own_ids]
+    """Return them in the order of "For which organisation?", so that the numbers agree."""
+    by_id = {answer.organisation_id: answer for answer in answers}
+    return [by_id[own.id] for own in request.list_own_organisations() if own.id in by_id]
 
 
 def _is_answered(answers: Sequence[PollAnswer]) -> bool:
