@@ -109,7 +109,11 @@ def _steps_screen(request: Request, hall: Hall, *, is_on_phones: bool) -> Screen
     if not ballot.opened_at:
         buttons += [button.in_row(0) for button in ballot_views.reading_buttons(ballot)]
     buttons.append(_back_button(callbacks.ShowAgendaItem(ballot.agenda_item_id)))
-    return screen(*blocks, buttons=buttons, source=callbacks.ShowHands(ballot.id))
+    shown = screen(*blocks, buttons=buttons, source=callbacks.ShowHands(ballot.id))
+    turnout = _describe_turnout(hall)
+    if ballot.is_open and turnout:  # "Refresh" gets an answer even if nothing has changed
+        return shown.with_toast(turnout)
+    return shown
 
 
 def _back_button(parent: Callback) -> Button:
