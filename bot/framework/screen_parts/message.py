@@ -90,7 +90,7 @@ class Screen:
     refreshed on `Context.refresh_live_cards`. Only the first page of a list is live.
     """
     permanent: bool = False
-    """Whether to send it as a new message that later screens do not replace."""
+    """Whether later screens leave it in the chat. It is a new message, unless `edit_in_place`."""
     has_secret: bool = False
     """Whether this is the receipt of a secret vote.
 

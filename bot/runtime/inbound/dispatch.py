@@ -366,7 +366,7 @@ class Dispatcher:
             secret_receipt = request.render(response.secret_receipt, language)
         return Reply(
             rendered=rendered,
-            send_as_new=response.send_as_new or response.permanent,
+            send_as_new=response.send_as_new or (response.permanent and not response.edit_in_place),
             file=response.file,
             receipt_ids=tuple(request.receipt_ids),
             roles=request.actor.roles,

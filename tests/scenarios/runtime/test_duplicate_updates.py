@@ -86,7 +86,7 @@ async def test_redelivered_submission_creates_one_application(
     for update in updates:
         await world.app.update_receiver.accept(update)
     await world.app.update_receiver.shut_down()
-    assert "заявка № 1" in world.screen(APPLICANT)
+    assert "Заявка № 1" in world.screen(APPLICANT)
     await world.settle()
     cards = [m for m in world.messages(users.ORGANISER) if "Заявка № 1" in m["text"]]
     assert len(cards) == 1

@@ -47,6 +47,18 @@ async def test_applicant_who_pastes_company_details_applies_in_six_actions(
         assert value in world.screen(ORGANISER)
 
 
+async def test_receipt_takes_the_place_of_the_review_and_stays(world: World) -> None:
+    await register_organisers(world)
+    await fill_application(world)
+    review = world.messages(APPLICANT)[-1]
+
+    await world.presses(APPLICANT, ru("form-send-application"), ru("menu-button"))
+
+    receipt = world.messages(APPLICANT)[-2]
+    assert receipt["message_id"] == review["message_id"]
+    assert ru("application-waits") in receipt["text"]
+
+
 async def test_details_sent_unasked_also_give_the_head_and_the_telephone(world: World) -> None:
     await start_and_consent(world, APPLICANT)
     await world.says(APPLICANT, TABLE)

@@ -227,8 +227,7 @@ async def test_old_submit_button_shows_the_application(
     world.telegram.press(APPLICANT, review["message_id"], submit_data)
     await world.settle()
     assert "Эта кнопка устарела" in world.alert(APPLICANT)
-    [shown] = [m for m in world.messages(APPLICANT) if m["message_id"] == review["message_id"]]
-    assert ru("application-status-pending") in shown["text"]
+    assert ru("application-status-pending") in world.screen(APPLICANT)
     assert await world.rows("SELECT COUNT(*) FROM applications") == [(1,)]
 
 
