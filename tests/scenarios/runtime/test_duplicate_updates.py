@@ -227,7 +227,7 @@ async def test_double_tap_in_a_form_moves_one_step(world: World) -> None:
     queue_callback(world, APPLICANT, ru("cluster-role-supplier"), times=2)
     await world.settle()
     assert "Как вас зовут" in world.screen(APPLICANT)
-    assert "Эта кнопка устарела" in world.alert(APPLICANT)
+    assert not world.alert(APPLICANT)
     queue_callback(world, APPLICANT, ru("form-back"), times=2)
     await world.settle()
     assert "Какая у неё роль" in world.screen(APPLICANT)
