@@ -53,7 +53,7 @@ async def test_observer_is_neither_told_nor_reminded_nor_called(cluster: World) 
 async def test_observer_gets_the_minutes_without_the_item_given_in_the_hall(cluster: World) -> None:
     await meetings.call_meeting(cluster, when="02.03.2026 10:30", agenda="Разное")
     await press(cluster, users.ORGANISER, CheckInAll(1, Arrivals.EVERYBODY))
-    await cluster.presses(users.ORGANISER, ru("item-actions"))
+    await cluster.presses(users.ORGANISER, ru("item-run"), ru("item-actions"))
     await cluster.says(users.ORGANISER, "Все участники — прислать справку — 20.03.2026")
     await wait(cluster, hours=1)
     meeting = await as_organiser(cluster, lambda request: request.store.meetings.get(1))

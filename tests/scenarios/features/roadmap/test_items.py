@@ -51,7 +51,7 @@ async def test_each_organisation_answers_an_item_for_everybody(cluster: World) -
 
     assert "Прислать данные" not in await cluster.says(OWNER, "/desk")
     assert "Прислать данные\nВыполнить и сообщить" in await cluster.says(OTHER, "/desk")
-    assert "Отчёты: 1 из 3" in await open_item(cluster, ORGANISER, "Прислать данные")
+    assert "Отчёты 1 из 3" in await open_item(cluster, ORGANISER, "Прислать данные")
     assert "Выручка" not in await open_item(cluster, OTHER, "Прислать данные")
     assert "Выручка" not in await press(cluster, OTHER, ShowReport(1))
     for person in (OTHER, THIRD):
@@ -87,7 +87,7 @@ async def test_forgotten_item_is_reminded_of_twice_and_then_reaches_staff(cluste
     assert "Не отчиталась 1 организация\nСправка · срок прошёл" in await cluster.says(
         ORGANISER, "/desk"
     )
-    assert OWNER_NAME in await cluster.presses(ORGANISER, ru("call-list-button"))
+    assert OWNER_NAME in await cluster.presses(ORGANISER, "Не отчиталась")
 
 
 async def test_item_without_an_owner_is_a_task_of_the_staff(cluster: World) -> None:
@@ -240,7 +240,7 @@ async def test_erased_person_is_named_nowhere_and_the_organisation_keeps_the_ite
         ORGANISER, ru("phase-initiation"), ru("form-send-action_item")
     )
     await list_messages_of_days(cluster, 7)
-    assert "Срок мероприятия прошёл" in str(await list_messages_of_days(cluster, 2, OWNER))
+    assert "Срок прошёл 6 марта" in str(await list_messages_of_days(cluster, 2, OWNER))
 
     await cluster.says(OWNER, "/forget")
     await cluster.presses(OWNER, ru("erase-yes"))

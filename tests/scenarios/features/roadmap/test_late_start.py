@@ -144,7 +144,7 @@ async def test_observer_gets_no_order_and_is_not_called_late(cluster: World, pha
 async def test_form_offers_the_day_of_the_general_meeting(cluster: World) -> None:
     await meetings.call_meeting(cluster, when="10.12.2025 10:00")
     await press(cluster, ORGANISER, ApplyTemplate())
-    await cluster.presses(ORGANISER, "Собрание 10 декабря 2025", *[ru("pick-none")] * 3)
+    await cluster.presses(ORGANISER, "Собрание 10 декабря", *[ru("pick-none")] * 3)
     await cluster.presses(ORGANISER, ru("form-send-roadmap_template"))
     assert (await list_done(cluster))["assembly"] == "2025-12-10"
 

@@ -47,7 +47,7 @@ async def test_cancellation_reason_can_be_retyped_before_confirming(cluster: Wor
     restarted = await cluster.restart()
     try:
         assert "Собрание отменено" in await restarted.presses(ORGANISER, ru("meeting-cancel-yes"))
-        assert "Причина: Зал занят" in restarted.screen(VERA)
+        assert "Зал занят" in restarted.screen(VERA)
         assert "знаят" not in chat_transcript(restarted, VERA)
     finally:
         await restarted.app.close()
