@@ -397,9 +397,12 @@ def test_restore_keeps_the_replaced_data_and_the_schemas_lock_key(demo: Cluster,
         demo.sql("DELETE FROM journal")
 
 
-def test_a_restore_that_fails_while_loading_changes_nothing(demo: Cluster, demo_backup: Path):
+@pytest.mark.parametrize("table", ["votes", "activity"])
+def test_a_restore_that_fails_while_loading_changes_nothing(
+    demo: Cluster, demo_backup: Path, table: str
+):
     before = read_archive(demo.back_up())
-    bad = edit_database(demo_backup, demo.folder, "UPDATE activity SET at = 'yesterday'")
+    bad = edit_database(demo_backup, demo.folder, f"UPDATE {table} SET at = 'yesterday'")
     error = demo.run("restore", bad, exit_code=1)
     assert error.count("\n") == 1
     assert "unchanged" in error

@@ -272,5 +272,9 @@ async def _prepare_database(
         raise FatalError("the backup is from a newer version: upgrade the bot first") from None
     try:
         return await database.transaction(prepare)
+    except ValueError as error:
+        raise FatalError(
+            f"the backup has a malformed value ({error}); the data is unchanged"
+        ) from None
     finally:
         await database.close()
