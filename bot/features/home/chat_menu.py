@@ -14,7 +14,18 @@ from bot.framework.forms.views import resume_draft_button
 from bot.framework.menu import SECTION_LABELS, group_tabs, list_entries
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
-from bot.framework.screen import Block, Button, Heading, Quoted, Row, Screen, Text, lines, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Heading,
+    Quoted,
+    Row,
+    Screen,
+    Text,
+    by_channel,
+    lines,
+    screen,
+)
 
 MAX_PREVIEWS = 2
 """How many tasks or events the menu names."""
@@ -64,7 +75,11 @@ def _newcomer_menu(request: Request, entries: Sequence[MenuEntry]) -> Screen:
     for button in _list_outsider_buttons(entries):
         buttons.append(replace(button, label=_NEWCOMER_LABELS.get(button.label.key, button.label)))
     warning = standing.unlisted_email_callout(request)
-    return screen(Heading(Text("menu-newcomer")), if_listed, if_not, warning, buttons=buttons)
+    question = Text("menu-newcomer")
+    title = by_channel(chat=question, elsewhere=request.app.cluster_name)
+    return screen(
+        Heading(title), by_channel(elsewhere=question), if_listed, if_not, warning, buttons=buttons
+    )
 
 
 def _list_outsider_buttons(entries: Sequence[MenuEntry]) -> list[Button]:
