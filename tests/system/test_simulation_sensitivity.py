@@ -135,12 +135,14 @@ def let_a_by_election_replace_the_members(monkeypatch: pytest.MonkeyPatch) -> No
 
 
 def shorten_a_typed_resolution_for_the_signer(monkeypatch: pytest.MonkeyPatch) -> None:
-    typed_resolution = summary.typed_resolution
+    chat_clause = summary._chat_clause
 
-    def show_excerpt(text, correction):
-        return typed_resolution(summary.excerpt(text), correction)
+    def show_excerpt(section, resolution):
+        if resolution.ballot_id is None:
+            resolution = replace(resolution, text=summary.excerpt(resolution.text))
+        return chat_clause(section, resolution)
 
-    monkeypatch.setattr(summary, "typed_resolution", show_excerpt)
+    monkeypatch.setattr(summary, "_chat_clause", show_excerpt)
 
 
 def copy_new_names_to_the_roll(monkeypatch: pytest.MonkeyPatch) -> None:
