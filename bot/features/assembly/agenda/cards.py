@@ -131,7 +131,7 @@ def result_screen(request: Request, item: AgendaItem, ballot: Ballot) -> Screen:
     blocks = (
         Heading(chat_verdict(ballot, outcome)),
         Unfolded(lines(words, ballot_views.round_note(request, ballot))),
-        Unfolded(verdict_callout(ballot, outcome).quote if ballot.options else None),
+        Unfolded(lines(verdict_callout(ballot, outcome).quote) if ballot.options else None),
         chat_numbers(ballot, outcome),
         Unfolded(Text.of("as-is", text=joined(_position(state), item.title))),
         Table(others, ballot_row, caption=Text("item-ballots")),

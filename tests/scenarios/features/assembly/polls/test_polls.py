@@ -53,7 +53,7 @@ async def read_grid(world: World, person: int) -> str:
 @pytest.mark.essential
 async def test_three_actions_send_a_poll_and_one_press_answers_in_the_notice(cluster: World):
     preview = await cluster.says(ORGANISER, "/poll", PLACES)
-    assert "В зале\nВ парке" in preview
+    assert "1. В зале\n2. В парке" in preview
     assert "Сразу спросим 4 организации" in preview
     assert "поимённо" in preview
     assert ru("label-body") not in await cluster.all_labels(ORGANISER)
