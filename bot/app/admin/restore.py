@@ -272,7 +272,7 @@ async def _prepare_database(
         raise FatalError("the backup is from a newer version: upgrade the bot first") from None
     try:
         return await database.transaction(prepare)
-    except ValueError as error:
+    except (TypeError, ValueError) as error:
         raise FatalError(
             f"the backup has a malformed value ({error}); the data is unchanged"
         ) from None
