@@ -162,7 +162,8 @@ async def test_none_suits_is_an_answer_that_excludes_the_dates(cluster: World):
     ],
 )
 async def test_preview_shows_what_was_understood(cluster: World, options: str, expected: str):
-    assert expected in await cluster.says(ORGANISER, f"/poll Когда?\n{options}")
+    numbered = expected.replace("\n", "\n2. ")
+    assert numbered in await cluster.says(ORGANISER, f"/poll Когда?\n{options}")
 
 
 @pytest.mark.essential
