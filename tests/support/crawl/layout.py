@@ -28,7 +28,7 @@ from tests.support.button_checks import find_misfits, measure_height
 from tests.support.crawl.visits import Visit
 
 _LOCALES = Path(__file__).parents[3] / "locales"
-_OWN_TEXTS = "".join(path.read_text("utf-8") for path in _LOCALES.glob("*/*.ftl"))
+_OWN_TEXTS = "".join(path.read_text("utf-8") for path in _LOCALES.rglob("*.ftl"))
 """A label of ours may end in an ellipsis, as "More…" does."""
 _WORDING_CARDS = (ShowBallot, ShowHands, ShowMinutes)
 """They show a motion or resolutions in full even to somebody who has nothing to press."""

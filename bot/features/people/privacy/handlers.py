@@ -18,6 +18,7 @@ from bot.framework.screen import (
     Callout,
     ChatOnly,
     Closing,
+    Folded,
     Heading,
     Row,
     Screen,
@@ -51,7 +52,8 @@ def ask_to_erase_my_data(request: Request) -> Screen:
         return screen(Text("erase-last-organiser"), buttons=[menu_button()])
     return screen(
         Heading(Text("erase-sure"), summary=Text("erase-is-final")),
-        Unfolded(Text("erase-what-goes"), Text("data-what-remains")),
+        Unfolded(Text("erase-what-goes")),
+        Folded(Text("data-what-remains")),
         buttons=[
             Button(Text("erase-yes"), callbacks.EraseMyData()).as_confirmation(),
             menu_button(),
@@ -123,7 +125,7 @@ def warn_of_erasure(request: Request, person: Person) -> Confirmation:
         Text.of("erase-person-sure", name=_title(known)), summary=Text("erase-is-final")
     )
     return Confirmation(
-        [question, _describe(known), Text("erase-what-goes"), Text("data-what-remains")],
+        [question, _describe(known), Text("erase-what-goes"), Folded(Text("data-what-remains"))],
         Text("erase-yes"),
     )
 
