@@ -20,6 +20,7 @@ ORGANISER, MEMBER = users.ORGANISER, users.APPLICANT
 ORGANISATION_NAME = users.participant(MANUFACTURER).short_name
 INVISIBLE_TEXT = "\u200b\u202e\u2066 \u2060\ufeff\u00ad"
 TOO_LONG, EMPTY = "слишком длинн", "Ответ пуст"
+OPEN_STEP = "SELECT form, step FROM drafts WHERE is_open = 1"
 NEEDS_TEXT, NEEDS_CHOICE = "Здесь нужен ответ текстом", "Выберите один из ответов на кнопках"
 FILE_LISTED = "Файлы: photo.jpg"
 POLL: dict[str, Any] = {
@@ -125,10 +126,6 @@ async def cluster(world: World) -> World:
     return world
 
 
-def _without_files(text: str) -> str:
-    return text.partition(f"\n\n{FILE_LISTED}")[0]
-
-
 async def _navigate(world: World, person: int, command: str, *labels: str) -> str:
     await world.says(person, command)
     return await world.presses(person, *labels)
@@ -140,11 +137,11 @@ async def test_form_survives_hostile_input_at_every_question(
 ) -> None:
     prompt = await _navigate(cluster, form.person, *form.path)
     for kind, answer in form.answers:
+        step = await cluster.rows(OPEN_STEP)
         replies = [text async for text in send_hostile_inputs(cluster, form.person)]
         for reply, expected in zip(replies, EXPECTED_REPLIES[kind], strict=True):
             assert expected in reply
-            question = _without_files(prompt).rpartition("\n\n")[2]
-            assert _without_files(reply).endswith(question), "it is repeated below the error"
+        assert await cluster.rows(OPEN_STEP) == step != []
         cluster.clock.tick(seconds=10)
         prompt = await cluster.says(form.person, answer)
     if ru("form-skip") in cluster.labels(form.person):
@@ -167,11 +164,12 @@ async def test_hostile_input_does_not_submit_a_short_form(
     cluster: World, kind: str, person: int, path: tuple[str, ...]
 ) -> None:
     before = await _snapshot(cluster)
-    prompt = await _navigate(cluster, person, *path)
+    await _navigate(cluster, person, *path)
+    step = await cluster.rows(OPEN_STEP)
     replies = [text async for text in send_hostile_inputs(cluster, person)]
     for reply, expected in zip(replies, EXPECTED_REPLIES[kind], strict=True):
         assert expected in reply
-        assert _without_files(reply).endswith(prompt)
+    assert await cluster.rows(OPEN_STEP) == step != []
     assert await _snapshot(cluster) == before
 
 

@@ -28,6 +28,7 @@ from tests.support.steps.people import list_by_email, register_organisers
 from tests.support.web_client import SECRET, WebClient, WebSite
 from tests.support.world import World
 
+ORGANISATION = "ООО «Почтовое»"
 NAME, EMAIL = "Орлова Вера Павловна", "orlova@lad.example"
 UNKNOWN_EMAIL = "nobody@lad.example"
 VERA, MALLORY = users.APPLICANT, users.STRANGER
@@ -63,14 +64,14 @@ async def test_code_works_only_where_it_was_asked_for(world: World) -> None:
         assert "Код не подошёл" in await world.says(MALLORY, code)
         assert "Код не подошёл" in await mallory.types_code(code)
     assert "Код не подошёл" in await vera.types_code(chat_code)
-    assert NAME in await world.says(VERA, chat_code)
+    assert ORGANISATION in await world.says(VERA, chat_code)
     assert "Доброе утро, Вера" in await vera.types_code(site_code)
 
 
 async def test_code_for_one_address_does_not_prove_another(world: World) -> None:
     own_code = await request_code(world, MALLORY, UNKNOWN_EMAIL)
     await request_code(world, MALLORY, EMAIL)
-    assert NAME not in await world.says(MALLORY, own_code)
+    assert ORGANISATION not in await world.says(MALLORY, own_code)
     mallory = await ask_on_the_site(world, "mallory@evil.example")
     await mallory.asks_for_code(EMAIL)
     await mallory.enters_code("mallory@evil.example")
@@ -82,7 +83,7 @@ async def test_five_wrong_guesses_end_a_code(world: World) -> None:
     code = await request_code(world, VERA, EMAIL)
     assert "Осталась 1 попытка" in await world.says(VERA, *[WRONG_CODE] * 4)
     assert "попытки закончились" in await world.says(VERA, f"{WRONG_CODE}, {code}")
-    assert NAME not in await world.says(VERA, code)
+    assert ORGANISATION not in await world.says(VERA, code)
     vera = await ask_on_the_site(world)
     for _ in range(5):
         await vera.types_code(WRONG_CODE)
@@ -125,7 +126,7 @@ async def test_requests_in_the_chat_are_limited_but_do_not_lock_out_a_listed_per
     assert sent == [True] * 3 + [False] * 3
     assert "слишком много" in world.screen(MALLORY) + world.alert(MALLORY)
     assert await request_code(world, VERA, "other@example.org") == ""
-    assert NAME in await prove_email(world, VERA, EMAIL)
+    assert ORGANISATION in await prove_email(world, VERA, EMAIL)
 
 
 async def test_code_is_neither_stored_nor_logged_nor_passed_to_the_organisers(world: World) -> None:

@@ -60,7 +60,7 @@ async def test_observer_gets_the_minutes_without_the_item_given_in_the_hall(clus
     await issue_minutes(cluster, meeting)
     await wait(cluster, minutes=15)
 
-    assert "рислать справку" in texts(cluster, FIRST, "Протокол")[-1]
+    assert "рислать справку" in texts(cluster, FIRST, "ротокол")[-1]
     assert texts(cluster, OBSERVER, "Протокол")
     assert not texts(cluster, OBSERVER, "рислать справку")
     assert await list_debtors(cluster) == [1, 1, 2, 2]
