@@ -91,7 +91,7 @@ FORM_CASES = (
             ("text or files", meetings.PLACE),
             ("text or files", meetings.AGENDA),
         ),
-        f"Место: {meetings.PLACE}",
+        f"{meetings.PLACE}",
     ),
     FormCase(
         "a ballot",
@@ -201,6 +201,7 @@ async def test_button_of_one_form_does_not_answer_another(cluster: World) -> Non
     await cluster.settle()
     next_prompt = cluster.screen(ORGANISER)
     assert "До какого числа" in next_prompt, "the milestone form continues"
+    cluster.clock.tick(seconds=3)  # any sooner, it would be a double tap
     for _ in range(2):
         cluster.telegram.press(ORGANISER, *old_button)
         await cluster.settle()

@@ -79,6 +79,7 @@ _ALL_VOTE = (Role.EMAIL_MEMBER, *_REMOTE_VOTES, Role.SECRETARY, *_REMOTE_VOTES, 
 _FIND_DRAFT = people.NewOrganisation(), "ООО «Преемник»", people.NewOrganisation()
 
 STATES = (
+    State(_REMOTE_VOTES[:1]),
     # People
     State(
         [people.TakeInvitation],
