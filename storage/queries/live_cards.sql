@@ -22,7 +22,7 @@ UPDATE live_cards SET digest = '', opened_at = :now WHERE callback_data = :callb
 -- name: mark_cards_with_marks_stale!
 -- Request one refresh of the messages with secret marks on this card: one person's, or all for 0.
 -- Full scan: only of the dormant cards, which are few and expire.
-UPDATE live_cards SET digest = '' WHERE is_dormant = 1 AND digest = :source AND :person_id IN (0, person_id);
+UPDATE live_cards SET digest = '' WHERE is_dormant = 1 AND digest = :source AND (person_id = :person_id OR :person_id = 0);
 
 -- name: delete_old_dormant_cards!
 -- Stop tracking dormant cards that have not changed for a long time.
