@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from bot.features.assembly import callbacks
 from bot.features.assembly.attendance import guests, rules, views
 from bot.features.assembly.attendance.quorum import short_quorum_sentence
-from bot.features.assembly.attendance.seats import count_quorum
+from bot.features.assembly.attendance.seats import count_quorum, name_attendees, name_expected
 from bot.features.assembly.models import Meeting, Presence, Seat
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.people.organisations.rules import name_sort_key
@@ -21,8 +21,10 @@ from bot.framework.screen import (
     Table,
     Text,
     TextInput,
+    joined,
     screen,
 )
+from bot.lib.parsing.person_names import surname_with_initials
 
 _MARKS = {
     Presence.IN_PERSON: Text("attendance-mark-in_person"),
@@ -32,18 +34,21 @@ _MARKS = {
 
 
 def check_in_screen(request: Request, meeting: Meeting) -> Screen:
-    """Return the list for those who run the meeting. A mark moves no row."""
+    """Return the list, with the person whom each mark records. A mark moves no row."""
 
     def to_row(seat: Seat) -> Row:
         presence = Presence.ABSENT if seat.is_in_hall else rules.expected_mode(meeting, seat)
         return Row(
-            seat.name,
+            joined(seat.name, names.get(seat.organisation_id)),
             link=callbacks.SetPresence(meeting.id, seat.organisation_id, presence),
             status=_MARKS.get(rules.presence_of(seat)),
             is_chosen=seat.is_in_hall,
         )
 
     seats = sorted(list_seats(request, meeting), key=lambda seat: name_sort_key(seat.name))
+    attendees = name_attendees(request, meeting, seats)
+    names = {id_: surname_with_initials(name) for id_, name in attendees.items()}
+    names.update(name_expected(request, seats))
     quorum = short_quorum_sentence(count_quorum(request, meeting))
     prompt = Text("attendance-press-number") if seats else Text("attendance-nobody-invited")
     first, *others = _list_actions(request, meeting, seats)

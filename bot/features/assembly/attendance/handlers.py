@@ -19,7 +19,6 @@ from bot.features.assembly.attendance.labels import (
 from bot.features.assembly.attendance.seats import (
     get_seat,
     list_invited_ids,
-    name_expected,
 )
 from bot.features.assembly.callbacks import Arrivals
 from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
@@ -50,7 +49,6 @@ from bot.framework.screen import (
     NotInChat,
     Screen,
     Text,
-    joined,
     screen,
 )
 from bot.lib.parsing.rich_text import strip_html
@@ -334,13 +332,10 @@ def set_presence(request: Request, meeting: Meeting, invitee: int, presence: Pre
     seat = get_seat(request, meeting, invitee)
     services.enter_presence(request, meeting, seat, presence)
     receipt = Text.of("attendance-row", name=seat.name, status=PRESENCE_LABELS[presence])
-    attendee = None
-    if presence is not Presence.ABSENT:  # a chat's list has no room to say whom a mark records
-        attendee = name_expected(request, [seat]).get(invitee)
     toast = Text.of(
         "attendance-row",
         name=shorten_line(seat.name, MAX_TOAST_NAME_CHARS),
-        status=joined(PRESENCE_LABELS[presence], attendee),
+        status=PRESENCE_LABELS[presence],
     )
     return show_attendance(request, meeting).prepend(NotInChat(receipt)).with_toast(toast)
 
