@@ -163,7 +163,7 @@ def show_item(request: Request, inbox_item: InboxItem) -> Screen:
     blocks += views.filing_part(request, item, choices).blocks
 
     heading = replace(views.item_heading(item, link), status=views.status(item))
-    item_card = card(request, item, *blocks, heading=heading)
+    item_card = card(request, item, *blocks, heading=heading, edit_row=1)
     return item_card.prepend_buttons(*views.action_buttons(request, item))
 
 

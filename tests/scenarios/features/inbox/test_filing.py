@@ -210,3 +210,11 @@ async def test_filed_comment_is_never_doubled_and_goes_with_its_item(cluster: Wo
     assert await cluster.rows("SELECT 1 FROM review_comments") == []
     assert await cluster.rows(RESPONSES) == []
     assert (file.name,) not in await cluster.rows("SELECT name FROM files")
+
+
+async def test_an_item_is_edited_without_opening_more(cluster: World) -> None:
+    await call_meeting(cluster)
+    await reply_to_newest(cluster, ANNA, "Буду")
+    await open_inbox(cluster)
+    await cluster.presses(ORGANISER, "Буду")
+    assert any(ru("record-edit") in row for row in cluster.keyboard(ORGANISER))
