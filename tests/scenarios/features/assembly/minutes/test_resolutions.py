@@ -610,3 +610,14 @@ async def test_folded_resolutions_do_not_stand_among_the_rejected(world: World, 
 
     assert FEE not in world.unfolded(ORGANISER)
     assert card.index(FEE) < card.index(ru("minutes-other-results"))
+
+
+async def test_signer_of_several_organisations_is_named_with_all(world: World, meeting: Meeting):
+    await add_representative(world, 8, CHAIR)
+    await issue_and_sign(world, meeting)
+
+    shown = await open_minutes(world, meeting, MEMBER)
+
+    [signature] = [line for line in shown.splitlines() if samples.NAMES[0] in line]
+    assert samples.name_of(1) in signature
+    assert samples.name_of(8) in signature
