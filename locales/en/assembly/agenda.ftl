@@ -152,7 +152,7 @@ hall-pressed = Cast its own vote
 hall-pressed-choice = <b>{ $choice }</b> · its own vote
 hall-untick = Undo “{ $mark }”
 hall-unanimously = Unanimously for
-hall-vote = Send to their phones
+hall-vote = Send to phones
 hall-sent = <b>The ballots have been sent.</b> Count the votes when everybody has voted.
 hall-refresh = Refresh
 hall-open = Open the vote
@@ -163,7 +163,7 @@ hall-abstaining = Abstaining
 hall-tick = Mark
 hall-who-against = Who is against?
 hall-who-abstain = Who abstains?
-hall-who-for = Who is for?
+hall-who-for = Who is for? Leave no mark on those who did not vote.
 hall-who-absent = Who was away for this vote?
 hall-who-option = Who is for “{ $option }”?
 hall-option-number = Option { $number }
@@ -182,6 +182,7 @@ hall-others-for = { $count ->
         [1] The last one is
        *[other] The other { $count } are
     } for
+hall-others-except = The others are for, except…
 hall-close = Close and count
 hall-close-sure = Not everybody present has voted. A secret vote cannot be added after the count.
 hall-close-question = Close the ballot?

@@ -153,7 +153,7 @@ hall-pressed = Проголосовала сама
 hall-pressed-choice = <b>{ $choice }</b> · голосовала сама
 hall-untick = Снять «{ $mark }»
 hall-unanimously = Единогласно «за»
-hall-vote = Разослать на телефоны
+hall-vote = На телефоны
 hall-sent = <b>Бюллетени разосланы.</b> Когда все проголосуют, подсчитайте голоса.
 hall-refresh = Обновить
 hall-open = Открыть голосование
@@ -164,7 +164,7 @@ hall-abstaining = Воздержались
 hall-tick = Отметить
 hall-who-against = Кто против?
 hall-who-abstain = Кто воздержался?
-hall-who-for = Кто за?
+hall-who-for = Кто за? Тех, кто не голосовал, оставьте без отметки.
 hall-who-absent = Кого не было при голосовании?
 hall-who-option = Кто за вариант «{ $option }»?
 hall-option-number = Вариант { $number }
@@ -183,6 +183,7 @@ hall-others-for = { $count ->
         [1] Ещё одна
        *[other] Остальные { $count }
     } — за
+hall-others-except = Остальные — за, кроме…
 hall-close = Подсчитать
 hall-close-sure = Проголосовали ещё не все присутствующие. Тайный голос нельзя будет добавить после подсчёта.
 hall-close-question = Закрыть голосование?

@@ -265,6 +265,9 @@ def enter_other_hands(
         Refusal: If somebody has come or gone since the button was shown, or the mark is impossible.
     """
     hall = _load(request, ballot)
+    has_exceptions = mark == rules.FOR_EXCEPT
+    if has_exceptions:
+        mark = FOR
     _check_mark(ballot, mark)
     if attendance_checksum != rules.attendance_checksum(hall.box.voters):
         raise Refusal("hall-attendance-changed")
@@ -280,7 +283,7 @@ def enter_other_hands(
         old_choice = hall.get_choice(entry)
         choices[entry.organisation_id] = rules.apply_mark(ballot, old_choice, mark, is_ticked=True)
     ballot = votes.enter_hands(request, hall.ballot, choices)
-    if rules.adds_up(ballot, mark):  # the other options are still to be asked
+    if has_exceptions or rules.adds_up(ballot, mark):  # the marking goes on
         return ask_for_hands(request, ballot, mark)
     if not ballot.verdict:
         ballot = ballots.close_ballot(request, ballot)

@@ -98,22 +98,47 @@ def _steps_screen(request: Request, hall: Hall, *, is_on_phones: bool) -> Screen
         blocks.append(Closing(Text("hall-how")))
     if is_on_phones:
         blocks.append(Closing(Text("hall-sent")))
-        if hall.has_table:
-            actions.append(hall_views.mark_hands_button(ballot))
+        actions += _list_hands_after_phones(hall)
     if ballot.is_open and not ballot.is_on_paper:  # only an organiser's screen is live
         actions.append(Button(Text("hall-refresh"), callbacks.ShowHands(ballot.id)))
 
-    buttons = [action.in_row(row) for row, action in enumerate(actions, 1)]
-    for button in [*hall_views.list_amend_buttons(hall), hall_views.closing_button(hall)]:
-        buttons.append(button.in_row(len(actions) + 1))
-    if not ballot.opened_at:
-        buttons += [button.in_row(0) for button in ballot_views.reading_buttons(ballot)]
+    buttons = _arrange_steps(hall, actions)
     buttons.append(_back_button(callbacks.ShowAgendaItem(ballot.agenda_item_id)))
     shown = screen(*blocks, buttons=buttons, source=callbacks.ShowHands(ballot.id))
     turnout = _describe_turnout(hall)
     if ballot.is_open and turnout:  # "Refresh" gets an answer even if nothing has changed
         return shown.with_toast(turnout)
     return shown
+
+
+def _list_hands_after_phones(hall: Hall) -> list[Button]:
+    if not hall.has_table:
+        return []
+    mark_hands = hall_views.mark_hands_button(hall.ballot)
+    if not (hall.may_be_unanimous and hall.box.votes):
+        return [mark_hands]
+    # The card's button lifts "The others are for" above the item's button that leads here.
+    others_for = hall_views.list_others_for_buttons(hall)[:1]
+    return [*others_for, mark_hands, ballot_views.card_button(hall.ballot)]
+
+
+def _arrange_steps(hall: Hall, actions: Sequence[Button]) -> list[Button]:
+    """Give each action a row, above the ways to edit or count the ballot.
+
+    Those that open it share the third row from the bottom. The buttons that lead here stand higher
+    or lower, so the second tap of a double tap misses them.
+    """
+    ballot = hall.ballot
+    if not ballot.opened_at:
+        actions = [*ballot_views.reading_buttons(ballot), *actions]
+    opening_row = len(actions) + 1
+    buttons = []
+    for row, action in enumerate(actions, 1):
+        can_open = isinstance(action.callback, callbacks.EnterOtherHands | callbacks.PutToVote)
+        buttons.append(action.in_row(opening_row if can_open and not ballot.opened_at else row))
+    for button in [*hall_views.list_amend_buttons(hall), hall_views.closing_button(hall)]:
+        buttons.append(button.in_row(opening_row + 1))
+    return buttons
 
 
 def _back_button(parent: Callback) -> Button:
@@ -177,7 +202,7 @@ def _list_marking_buttons(request: Request, hall: Hall, mark: str, label: Text) 
         others = (each for each in buttons if isinstance(each.callback, callbacks.EnterOtherHands))
         refresh = Button(Text("hall-refresh"), callbacks.AskForHands(ballot.id, mark))
         return [hall_views.closing_button(hall).in_row(1), next(others, refresh).in_row(2)]
-    if ballot.is_open and hall.awaits_hands_for:  # "The others are for" counts it
+    if ballot.is_open and hall.awaits_hands_for:  # the first of them counts it
         buttons[1:] = map(Button.as_rare, buttons[1:])
     return buttons
 

@@ -130,6 +130,8 @@ def _hint_on_hands(hall: Hall, mark: str) -> Text:
         return Text("hall-how")
     if ballot.verdict:
         return Text("hall-hint-counted")
+    if mark == FOR:
+        return Text("hall-who-for")
     if hall.awaits_hands_for or (ballot.is_for_or_against and not ballot.opened_at):
         return Text("hall-hint-hands")
     if ballot.is_open and hall.stage is Stage.RUNNING:

@@ -134,9 +134,7 @@ def _prepared_actions(hall: Hall) -> list[Button]:
     ballot = hall.ballot
     actions = []
     if hall.may_be_unanimous:
-        checksum = rules.attendance_checksum(hall.box.voters)
-        all_for = callbacks.EnterOtherHands(ballot.id, checksum, FOR)
-        actions.append(Button(Text("hall-unanimously"), all_for))
+        actions.append(_others_button(hall, Text("hall-unanimously"), FOR))
     if hall.has_table:
         actions.append(mark_hands_button(ballot))
     if not hall.has_quorum:
@@ -166,19 +164,34 @@ def list_marking_steps(request: Request, hall: Hall, mark: str, label: Text) -> 
     motion that mark is always "for".
     """
     ballot = hall.ballot
-    if ballot.is_for_or_against:
-        mark = FOR
     count = len(hall.list_others(mark))
-    buttons = []
-    if count and mark != ABSENT:
-        words = Text.of("hall-others", count=count, choice=label)
-        if mark == FOR:
-            words = Text.of("hall-others-for", count=count)
-        checksum = rules.attendance_checksum(hall.box.voters)
-        buttons.append(Button(words, callbacks.EnterOtherHands(ballot.id, checksum, mark)))
+    fillers = []
+    if ballot.is_for_or_against:
+        fillers = list_others_for_buttons(hall)
+    elif count and mark != ABSENT:
+        fillers = [_others_button(hall, Text.of("hall-others", count=count, choice=label), mark)]
+    steps = []
     if ballot.opened_at:
-        buttons += [*list_actions(request, hall), closing_button(hall)]
-    return with_primary_first(buttons)
+        steps = [*list_actions(request, hall), closing_button(hall)]
+    if mark == FOR:  # whoever is left unmarked here did not vote, so the count leads
+        return with_primary_first([*steps, *fillers])
+    return with_primary_first([*fillers, *steps])
+
+
+def list_others_for_buttons(hall: Hall) -> list[Button]:
+    """Return the buttons that enter the others as for a motion: with the count, and without it."""
+    count = len(hall.list_others(FOR))
+    if not count:
+        return []
+    return [
+        _others_button(hall, Text.of("hall-others-for", count=count), FOR),
+        _others_button(hall, Text("hall-others-except"), rules.FOR_EXCEPT).as_rare(),
+    ]
+
+
+def _others_button(hall: Hall, label: Text, mark: str) -> Button:
+    checksum = rules.attendance_checksum(hall.box.voters)
+    return Button(label, callbacks.EnterOtherHands(hall.ballot.id, checksum, mark))
 
 
 def with_primary_first(buttons: Sequence[Button]) -> list[Button]:

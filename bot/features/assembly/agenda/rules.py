@@ -28,6 +28,8 @@ MAX_NOTES_CHARS = 20_000
 """The longest text of each section of an item's notes."""
 ABSENT = "absent"
 """The mark of an organisation that was out of the hall during a ballot."""
+FOR_EXCEPT = "for_except"
+"""In place of the others' mark: "for" without the count, so that some can be unticked first."""
 
 _SECTION_HEADING = re.compile(
     rf"(?:(?P<heard>{vocabulary.HEARD})|(?P<spoke>{vocabulary.SPOKE})"

@@ -527,7 +527,7 @@ async def test_members_read_the_terms_and_the_same_turnout_as_the_secretary(worl
 async def press_clear_of_the_count(world: World, label: str) -> None:
     """Press a button, and check that a second tap in its row would not end the voting."""
     before = world.keyboard(ORGANISER)
-    index = before.index([label])
+    index = [label in row for row in before].index(True)
     await world.presses(ORGANISER, label)
     after = world.keyboard(ORGANISER)
     in_its_place = str([after[index:][:1], after[index - len(before) :][:1]])
@@ -557,6 +557,81 @@ async def test_no_double_tap_counts_an_election_after_its_first_candidate(world,
     await open_hands(world, ballot)
     await press_clear_of_the_count(world, MARK_HANDS)
     await press_clear_of_the_count(world, ru("hall-others", count=6, choice="Орлова"))
+
+
+@pytest.mark.parametrize("way", ["subject", "item", "amendment", "choice", "round", "card"])
+async def test_no_double_tap_adopts_or_sends_a_prepared_ballot(world, meeting, way):
+    label = ru("item-put")
+    names = assembly.options("Орлова", "Ким")
+    if way == "subject":
+        await world.presses_keys(ORGANISER, "item-motion")
+        label = ru("hall-use-title")
+    elif way == "choice":
+        await assembly.add_ballot(
+            world, meeting, is_open=False, kind=BallotKind.CHOICE, options=names
+        )
+        await open_item(world, meeting)
+    elif way == "round":
+        ballot = await assembly.add_ballot(world, meeting, kind=BallotKind.CHOICE, options=names)
+        await assembly.enter_hands(world, ballot, dict(zip(PRESENT, "AAABBB", strict=True)))
+        await send_callback(world, ORGANISER, callbacks.CloseInHall(ballot.id))
+        label = ru("hall-next-round")
+    else:
+        await move(world, "Ввести взносы")
+    if way == "item":
+        await world.presses_keys(ORGANISER, "form-back")
+    elif way == "amendment":
+        await world.presses_keys(ORGANISER, "hall-amend")
+        await world.says(ORGANISER, "Снизить взнос вдвое")
+        await world.presses_keys(ORGANISER, "hall-unanimously")
+    elif way == "card":
+        await send_callback(world, ORGANISER, callbacks.ShowBallot(1))
+        label = ru("ballot-hold")
+
+    before = world.keyboard(ORGANISER)
+    await world.presses(ORGANISER, label)
+
+    after = world.keyboard(ORGANISER)
+    assert ru("hall-vote") in world.labels(ORGANISER)
+    # The last message of a chat keeps its lower edge.
+    for old_row, new_row in zip(reversed(before), reversed(after), strict=False):
+        if label in old_row:
+            assert {ru("hall-vote"), ru("hall-unanimously")}.isdisjoint(new_row)
+
+
+async def test_one_who_did_not_vote_is_left_out_before_the_count(world, meeting):
+    await move(world, "Ввести взносы")
+    await world.presses(ORGANISER, MARK_HANDS, NAMES[FIRST], ru("hall-others-except"), NAMES[LAST])
+    assert (await assembly.load_ballot(world, 1)).verdict is None
+    assert [ru("hall-close")] in world.keyboard(ORGANISER)
+
+    await world.presses_keys(ORGANISER, "hall-close")
+
+    voted = dict.fromkeys(set(PRESENT) - {LAST}, "for") | {FIRST: AGAINST}
+    assert await read_votes(world) == voted
+    ballot = await assembly.load_ballot(world, 1)
+    box = await world.app.database.read(lambda store: store.votes.load_box(ballot))
+    assert sum(entry.is_present for entry in box.voters) == len(PRESENT)
+
+
+async def test_the_page_enters_the_others_without_a_count(world, meeting):
+    await move(world, "Ввести взносы")
+    page = await telegram_user_browser(world, ORGANISER)
+    await page.opens("/ballots/1/hands")
+    assert ru("hall-who-for") in await page.presses(MARK_HANDS, ru("hall-others-except"))
+    assert await read_votes(world) == all_for()
+    assert (await assembly.load_ballot(world, 1)).verdict is None
+
+
+async def test_hands_in_favour_follow_the_phones_in_one_press(world, meeting):
+    await move(world, "Ввести взносы")
+    await world.presses_keys(ORGANISER, "hall-vote")
+    await world.presses_keys(MEMBER, "ballot-choice-against")
+    await wait_for_refresh(world)
+    others = ru("hall-others-for", count=5)
+    assert [others] in world.keyboard(ORGANISER)
+    await world.presses(ORGANISER, others)
+    assert await read_votes(world) == all_for() | {1: AGAINST}
 
 
 # Paper
