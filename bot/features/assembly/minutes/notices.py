@@ -7,7 +7,7 @@ from functools import cache
 
 from bot.features.assembly.minutes import messages, signers
 from bot.features.assembly.minutes.models import Content, Edition
-from bot.features.assembly.minutes.summary import describe_attendance, list_assignments
+from bot.features.assembly.minutes.summary import describe_attendance, fold_assignments
 from bot.features.people.models import Listing
 from bot.features.roadmap.news import describe_for_minutes
 from bot.framework.i18n import Language
@@ -96,7 +96,7 @@ def _prepare_notices(
                 may_dissent = True
         is_asked = person_id == edition.asked_id and not edition.is_signed
         if is_asked:
-            paragraphs += [*list_assignments(content), *describe_attendance(content)]
+            paragraphs += [fold_assignments(content), *describe_attendance(content)]
         elif edition.awaits_signature:
             paragraphs = [awaited, *paragraphs]
         if person_id in assigned:

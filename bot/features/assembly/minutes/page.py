@@ -17,7 +17,7 @@ from bot.features.assembly.minutes import signers, views
 from bot.features.assembly.minutes.content import collect, list_dissents
 from bot.features.assembly.minutes.models import FORMAT, Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, load_state
-from bot.features.assembly.minutes.summary import describe_attendance, list_assignments, summarise
+from bot.features.assembly.minutes.summary import describe_attendance, fold_assignments, summarise
 from bot.features.assembly.models import Dissent, Meeting
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import show_meeting
@@ -32,7 +32,6 @@ from bot.framework.screen import (
     Callout,
     ChatOnly,
     Closing,
-    Folded,
     Heading,
     Icon,
     Meta,
@@ -130,6 +129,7 @@ def _issued_screen(
     blocks += summarise(content, dissents, may_fold=not is_signer)
     if not (content.results or content.resolutions):
         blocks.append(Text("minutes-no-resolutions"))
+    blocks.append(fold_assignments(content))
     if signing:
         if is_edited:  # the reissue is the main action
             demoted = [replace(button, kind=ButtonKind.SECONDARY) for button in signing.buttons]
@@ -138,9 +138,7 @@ def _issued_screen(
             chat=views.sign_prompt(request, edition, content), elsewhere=signing.text
         )
         signing = replace(signing, title=by_channel(elsewhere=signing.title), text=prompt)
-        blocks += [*list_assignments(content), *describe_attendance(content), Closing(signing)]
-    else:
-        blocks.append(Folded(*list_assignments(content)))
+        blocks += [*describe_attendance(content), Closing(signing)]
     blocks.append(Aside(Section(Text("minutes-files"), callbacks.ShowMinutesFiles(meeting.id))))
     page = screen(*blocks)
 

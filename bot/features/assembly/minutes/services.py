@@ -10,7 +10,7 @@ from bot.features.assembly.minutes import messages, notices, register, signers
 from bot.features.assembly.minutes.content import collect, name_person
 from bot.features.assembly.minutes.models import Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, load_state, needs_signature
-from bot.features.assembly.minutes.summary import describe_attendance, list_assignments
+from bot.features.assembly.minutes.summary import describe_attendance, fold_assignments
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.meetings import close_meeting
@@ -190,7 +190,7 @@ def remind_signer(job: JobContext) -> None:
     if not is_asked_to_sign(job, state, edition.asked_id):
         return
     reminder = messages.reminder(job, edition, content)
-    reminder = reminder.append(*list_assignments(content), *describe_attendance(content))
+    reminder = reminder.append(fold_assignments(content), *describe_attendance(content))
     for person in job.store.copies.list_addressees(Audience(person_ids=[edition.asked_id])):
         buttons = messages.notice_buttons(
             edition, content, language=Language(person.language), is_asked=True, may_dissent=False

@@ -121,15 +121,15 @@ def _chat_dissent(content: Content, dissent: Dissent) -> Text:
     return lines(caption, dissent.text)
 
 
-def list_assignments(content: Content) -> list[Table[Row]]:
-    """Return the action items that the minutes print, for whoever may sign them."""
+def fold_assignments(content: Content) -> Folded:
+    """Return the action items that the minutes print."""
     rows = []
     for section in content.sections:
         for assignment in section.assignments:
             assignee = assignment.assignee or Text("minutes-doc-everybody")
             detail = Text.of("minutes-assignment", assignee=assignee, due=assignment.due)
             rows.append(Row(assignment.text, [Capitalised(detail)]))
-    return _titled(Text("minutes-assignments"), rows)
+    return Folded(*_titled(Text("minutes-assignments"), rows))
 
 
 def describe_attendance(content: Content) -> list[Block]:

@@ -235,6 +235,8 @@ async def test_a_called_meeting_keeps_its_hour_in_a_new_zone_and_people_are_told
     await edit(world, ru("label-cluster_zone"), "Москва")
     question = await world.presses(ORGANISER, ru("record-save"))
     assert "10:00 (НСК) · Станет: 16 марта 2026 г., понедельник, 10:00 (МСК)" in question
+    assert "Станет" not in world.unfolded(ORGANISER)
+    assert ru("cluster-zone-effect") in world.unfolded(ORGANISER)
     assert world.app.context.zone.key == "Asia/Novosibirsk"
     await world.presses(ORGANISER, ru("cluster-zone-yes"))
 

@@ -638,3 +638,14 @@ async def test_signature_shows_on_the_request_that_was_pressed(world: World, mee
     assert len(world.messages(CHAIR)) == count
     assert world.labels(CHAIR) == [ru("minutes-download"), ru("dissent-button")]
     assert world.alert(CHAIR) == ru("minutes-toast-signed")
+
+
+async def test_signer_has_resolutions_in_view_and_assignments_folded(
+    world: World, meeting: Meeting
+):
+    await samples.assign(world, meeting, 1, "Подать заявку на стенд", None)
+    await issue_minutes(world, meeting)
+
+    assert QUESTION in world.unfolded(CHAIR)
+    assert "Подать заявку на стенд" in world.screen(CHAIR)
+    assert "Подать заявку на стенд" not in world.unfolded(CHAIR)
