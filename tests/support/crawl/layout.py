@@ -3,39 +3,34 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 from unittest.mock import patch
 
-from bot.features.assembly.callbacks import (
-    GetMinutesFile,
-    ShowBallot,
-    ShowHands,
-    ShowMinutes,
-    SignMinutes,
-)
+from bot.features.assembly.callbacks import GetMinutesFile, ShowBallot, ShowHands
 from bot.features.people.callbacks import ConfirmImport, GiveConsent
 from bot.framework.chat_layout.paragraphs import list_paragraphs
 from bot.framework.chat_layout.sizes import FOLD, MAX_LINES, count_lines
-from bot.framework.confirmation import Confirm
 from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.i18n import Language
 from bot.framework.rendered import RenderedBlock, RenderedScreen
 from bot.framework.rendering import Renderer
-from bot.framework.screen import ButtonKind, Look, Placement, Screen
+from bot.framework.screen import ButtonKind, Look, Placement, Screen, Text
 from tests.support.button_checks import find_misfits, measure_height
 from tests.support.crawl.visits import Visit
 
 _LOCALES = Path(__file__).parents[3] / "locales"
 _OWN_TEXTS = "".join(path.read_text("utf-8") for path in _LOCALES.rglob("*.ftl"))
 """A label of ours may end in an ellipsis, as "More…" does."""
-_WORDING_CARDS = (ShowBallot, ShowHands, ShowMinutes)
-"""They show a motion or resolutions in full even to somebody who has nothing to press."""
-_ANSWERS = (Confirm, ConfirmImport, GiveConsent, SignMinutes, SubmitForm, GetMinutesFile)
-"""The last marks the notice of minutes, with the results and what was entered for the reader."""
-_NEWS_LINES = 3
-"""The ordinary news above a title, with an empty line."""
+_WORDING_CARDS = (ShowBallot, ShowHands)
+"""They show a motion in full even to somebody who has nothing to press."""
+_ANSWERS = (ConfirmImport, GiveConsent)
+"""They stand under what was understood of a table, and under the words of the consent."""
+_RESOLUTION = re.compile(r"<b>\d+\.\d+\.\s")
+_WARNINGS = (Text("invitation-cut"), Text("code-cancelled"))
+"""Like a refusal, they may stand above any screen."""
 
 
 class LayoutCheck:
@@ -110,26 +105,33 @@ def _find_faults(screen: Screen, rendered: RenderedScreen) -> Iterator[str]:
 
 def _count_exempt_lines(screen: Screen, rendered: RenderedScreen) -> int:
     """Return the height of what people answer for, to which the limit gives way."""
-    blocks = rendered.blocks
-    title_index = blocks.index(rendered.heading) if rendered.heading else 0
-    is_answered_for = _is_answered_for(screen)
-    exempt = []
-    for block in blocks[title_index:]:
-        is_kept_whole = block.kind == "callout" or block.look == Look.CLAUSES
-        is_wording = is_answered_for and block.placement == Placement.UNFOLDED
-        if is_wording or (is_kept_whole and block.placement != Placement.FOLDED):
+    exempt = [block for block in rendered.blocks if _is_answered_for(screen, block)]
+    for opening, block in zip(screen.blocks[:1], rendered.blocks, strict=False):
+        is_warning = opening in _WARNINGS or (screen.is_refusal and not screen.alert)
+        if is_warning:
             exempt.append(block)
-    if _measure(blocks[:title_index]) > _NEWS_LINES:  # a warning or a count, above a whole card
-        exempt += blocks[:title_index]
     return _measure(exempt)
 
 
-def _is_answered_for(screen: Screen) -> bool:
-    """Return whether its `Unfolded` may scroll. Elsewhere that only says what to keep in view."""
-    return isinstance(screen.source, _WORDING_CARDS) or any(
-        button.kind is ButtonKind.OPTION or isinstance(button.callback, _ANSWERS)
-        for button in screen.actions
+def _is_answered_for(screen: Screen, block: RenderedBlock) -> bool:
+    """Return whether a block may scroll. `Unfolded` alone only says what to keep in view."""
+    if block.kind == "callout" or block.look == Look.CLAUSES:
+        return block.placement != Placement.FOLDED
+    if block.placement != Placement.UNFOLDED:
+        return False
+    if _has_button(screen, GetMinutesFile):  # resolutions and dissents
+        return bool(_RESOLUTION.match(block.html)) or block.is_quoted
+    if _has_button(screen, SubmitForm):  # the quoted question, options and resolution
+        return block.is_quoted
+    return (
+        isinstance(screen.source, _WORDING_CARDS)
+        or _has_button(screen, *_ANSWERS)
+        or any(button.kind is ButtonKind.OPTION for button in screen.actions)
     )
+
+
+def _has_button(screen: Screen, *callbacks: type) -> bool:
+    return any(isinstance(button.callback, callbacks) for button in screen.actions)
 
 
 def _measure(blocks: Sequence[RenderedBlock]) -> int:
