@@ -13,7 +13,7 @@ from bot.features.home.views import menu_button
 from bot.features.inbox.views import write_button
 from bot.features.people.columns.callbacks import WriteToFiltered
 from bot.features.people.organisations import directory
-from bot.features.people.reachability import unreachable_lines
+from bot.features.people.reachability import count_reached
 from bot.framework import dates, sending_time
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.email_preview import EmailPreview
@@ -251,7 +251,8 @@ def describe_sending(request: Request, answers: Answers) -> Review:
     announcement = forms.from_answers(answers, request.now)
     recipient_ids = services.list_recipient_ids(request, announcement)
     heading, text = views.text_blocks(announcement)
-    recipients = Text.of("announcement-recipients", count=len(recipient_ids))
+    count, unreached = count_reached(request, recipient_ids)
+    recipients = Text.of("announcement-recipients", count=count)
     confirmation = Text("announcement-will-ask") if announcement.asks_acknowledgement else None
     review = Review(
         Text("announcement-send-question"),
@@ -260,7 +261,7 @@ def describe_sending(request: Request, answers: Answers) -> Review:
         ),
         quotation=[None if heading.is_excerpt else heading, text],
         quoted_keys=(forms.TEXT, forms.SUBJECT, forms.SEND_AT, forms.ACKNOWLEDGE),
-        warnings=unreachable_lines(request, recipient_ids),
+        warnings=unreached,
         hint=Text("announcement-review-hint"),
     )
     if announcement.send_at > request.now or not request.is_in_chat:
@@ -269,7 +270,7 @@ def describe_sending(request: Request, answers: Answers) -> Review:
         return _offer_morning(
             request, replace(review, summary=lines(recipients, confirmation)), morning
         )
-    at_once = Text.of("announcement-recipients-at-once", count=len(recipient_ids))
+    at_once = Text.of("announcement-recipients-at-once", count=count)
     return replace(review, summary=lines(at_once, confirmation))
 
 

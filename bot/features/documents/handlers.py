@@ -22,7 +22,7 @@ from bot.features.documents.review import handlers as review_handlers
 from bot.features.documents.review import services as reviews
 from bot.features.documents.word.rules import Readability
 from bot.features.home.views import menu_button
-from bot.features.people.reachability import unreachable_lines
+from bot.features.people.reachability import count_reached
 from bot.framework.confirmation import Confirmation
 from bot.framework.dates import until_day
 from bot.framework.email_preview import EmailPreview
@@ -366,9 +366,9 @@ def describe_upload(request: Request, document: Document, answers: Answers) -> T
 
 def _describe_publishing(request: Request, title: str | Text, file: str) -> Text:
     name = services.file_name(request, file)
-    count = len(list_participants(request))
+    count, unreached = count_reached(request, list_participants(request))
     question = Text.of("version-preview-sending", title=title, name=name, count=count)
-    return Text.of("lines", lines=(question, *unreachable_lines(request)))
+    return Text.of("lines", lines=(question, *unreached))
 
 
 def _is_sent_at_once(_request: Request, draft: Draft) -> bool:
@@ -501,11 +501,12 @@ def describe_review(request: Request, document_version: DocumentVersion) -> Text
     asked_ids = reviews.list_asked_ids(request, version.drafter_id)
     title = views.version_title(version)
     name = services.file_name(request, version.file)
-    lines = [Text.of("review-preview", title=title, name=name, count=len(asked_ids))]
+    count, unreached = count_reached(request, asked_ids)
+    lines = [Text.of("review-preview", title=title, name=name, count=count)]
     versions = request.store.documents.list_versions(version.document_id)
     if any(other.is_in_review for other in versions):
         lines.append(Text("review-will-close-earlier"))
-    return Text.of("lines", lines=(*lines, *unreachable_lines(request, asked_ids)))
+    return Text.of("lines", lines=(*lines, *unreached))
 
 
 @routes.form(

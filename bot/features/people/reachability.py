@@ -1,4 +1,4 @@
-"""Who will not get a message, for previews."""
+"""Who will and will not get a message, for previews."""
 
 from __future__ import annotations
 
@@ -11,16 +11,16 @@ MAX_NAMES = 12
 MAX_NAMES_CHARS_IN_CHAT = 80
 
 
-def unreachable_lines(
-    context: Context, organisation_ids: Collection[int] | None = None
-) -> tuple[Text, ...]:
-    """Name the participants, of all by default, where nobody gets messages; () if none."""
+def count_reached(
+    context: Context, organisation_ids: Collection[int]
+) -> tuple[int, tuple[Text, ...]]:
+    """Return how many of these participants get messages, and a warning that names the others."""
     unreachable = context.store.organisations.list_unreachable(context.app.channels)
     names = []
     for organisation_id, name in unreachable.items():
-        if organisation_ids is None or organisation_id in organisation_ids:
+        if organisation_id in organisation_ids:
             names.append(name)
-    return unreachable_names_lines(names)
+    return len(organisation_ids) - len(names), unreachable_names_lines(names)
 
 
 def list_unable_to_vote(context: Context, organisation_ids: Collection[int]) -> list[str]:

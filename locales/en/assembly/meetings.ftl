@@ -90,7 +90,7 @@ question-meeting_covering_text = <b>Covering text</b>
 meeting-covering-text = We invite you to take part.
 
 meeting-preview = { $count ->
-        [0] Nobody will be invited: the body has no members yet
+        [0] No organisation will get the invitation yet
         [one] One organisation will be invited at once
        *[other] { $count } organisations will be invited at once
     }.

@@ -48,7 +48,7 @@ question-figure_text = <b>What are the figures for?</b>
 
     The message will begin with this text.
 figures-preview = <b>Check the request.</b> { $count ->
-        [0] There is nobody to send it to: pick organisations by name.
+        [0] Nobody will get it yet.
         [one] It goes to { $count } organisation.
        *[other] It goes to { $count } organisations.
     }

@@ -7,6 +7,7 @@ import pytest
 from tests.support.labels import ru
 from tests.support.steps.announcements import compose_announcement, send_announcement
 from tests.support.steps.bodies import open_bodies
+from tests.support.steps.meetings import fill_meeting_form
 from tests.support.steps.people import register_organisers
 from tests.support.steps.spreadsheets import import_list, make_xlsx, upload_spreadsheet
 from tests.support.users import ORGANISER
@@ -39,7 +40,14 @@ async def test_a_double_tap_imports_once_and_adds_no_message(world: World) -> No
 
 async def test_a_review_counts_the_unreachable_without_naming_them(cluster: World) -> None:
     assert NAME not in await compose_announcement(cluster)
+    assert "получат 0 организаций" in cluster.unfolded(ORGANISER)
     assert "Не получат 40 организаций. Передайте им ссылки" in cluster.unfolded(ORGANISER)
+
+
+async def test_a_meeting_promises_no_invitation_to_the_unreachable(cluster: World) -> None:
+    review = await fill_meeting_form(cluster)
+    assert "Приглашение пока не получит ни одна организация" in review
+    assert "Не получат 40 организаций" in review
 
 
 async def test_the_call_list_finds_a_typed_name(cluster: World) -> None:

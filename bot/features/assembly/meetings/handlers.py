@@ -16,7 +16,7 @@ from bot.features.assembly.models import Body, Meeting
 from bot.features.assembly.operations.meetings import has_final_result
 from bot.features.assembly.policies import MEETING_POLICY
 from bot.features.home.views import menu_button
-from bot.features.people.reachability import unreachable_lines
+from bot.features.people.reachability import count_reached
 from bot.framework import sending_time
 from bot.framework.dates import local_day
 from bot.framework.email_preview import EmailPreview
@@ -178,7 +178,8 @@ def describe_calling(request: Request, answers: Answers) -> Review:
     online = None
     if meeting.link:
         online = Text.of("meeting-review-online", link=Linkified(meeting.link))
-    audience = joined(name_unless_assembly(body), Text.of("meeting-preview", count=len(member_ids)))
+    count, unreached = count_reached(request, member_ids)
+    audience = joined(name_unless_assembly(body), Text.of("meeting-preview", count=count))
     return Review(
         Text("meeting-review"),
         by_channel(chat=audience, elsewhere=lines(when, audience)),
@@ -187,7 +188,7 @@ def describe_calling(request: Request, answers: Answers) -> Review:
             lines(*describe_lines(answers[AGENDA])),
         ],
         quoted_keys=quoted_keys,
-        warnings=[*warnings, *unreachable_lines(request, member_ids)],
+        warnings=[*warnings, *unreached],
     )
 
 

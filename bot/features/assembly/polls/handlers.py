@@ -9,7 +9,7 @@ from bot.features.assembly.bodies.forms import name_unless_assembly
 from bot.features.assembly.polls import cards, forms, rules, services, views
 from bot.features.assembly.polls.models import Poll
 from bot.features.assembly.polls.wording import numbered_options
-from bot.features.people.reachability import unreachable_lines
+from bot.features.people.reachability import count_reached
 from bot.framework import sending_time
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.email_preview import EmailPreview
@@ -162,11 +162,12 @@ def describe_sending(request: Request, answers: Answers) -> Review:
         if 0 < len(not_dates) < len(titles):
             notes.append(Text.of("poll-not-a-date", option=not_dates[0]))
     notes += sending_time.warn_of_silence(request)
-    notes += unreachable_lines(request, member_ids)
+    count, unreached = count_reached(request, member_ids)
+    notes += unreached
     body = request.store.bodies.get(poll.body_id)
     return Review(
         Text("poll-review"),
-        joined(name_unless_assembly(body), Text.of("poll-preview", count=len(member_ids))),
+        joined(name_unless_assembly(body), Text.of("poll-preview", count=count)),
         quotation=[Unfolded(Heading(poll.question), numbered_options(poll))],
         quoted_keys=answers.keys(),
         warnings=notes,

@@ -110,15 +110,16 @@ def preview(context: Context, figure_request: FigureRequest, asked_ids: Collecti
     for asked in figure_request.asked_columns:
         promise = PROMISES_FOR_STAFF[asked.printing]
         promises.append(Text.of("figures-preview-promise", name=asked.column.name, promise=promise))
+    unreached_names = list_unable_to_vote(context, asked_ids)
     paragraphs = [
-        Text.of("figures-preview", count=len(asked_ids)),
+        Text.of("figures-preview", count=len(asked_ids) - len(unreached_names)),
         Text.of("figures-warning", count=_count_values(context, figure_request, asked_ids)),
         lines(*promises),
     ]
     for other in context.store.figure_requests.list_running(context.now):
         if _overlaps(context, figure_request, asked_ids, other):
             paragraphs.append(Text.of("figures-already-asked", title=title(other)))
-    paragraphs += unreachable_names_lines(list_unable_to_vote(context, asked_ids))
+    paragraphs += unreachable_names_lines(unreached_names)
     return reduce(_with_next_paragraph, paragraphs)
 
 

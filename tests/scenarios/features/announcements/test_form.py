@@ -268,9 +268,9 @@ async def test_typing_ticks_clear_names_and_filters_by_the_others(cluster: World
     assert f"Выбрано: {ANNAS_ORGANISATION}, {BORISS_ORGANISATION}, Бета\n" in picker
     assert "Подходят 2 варианта" in await cluster.says(ORGANISER, "завод")
     assert cluster.labels(ORGANISER)[:2] == ["Завод Альфа", "Завод Бета"]
-    assert "получат 4 организации" in await cluster.presses(
-        ORGANISER, "Завод Альфа", ru("form-complete")
-    )
+    review = await cluster.presses(ORGANISER, "Завод Альфа", ru("form-complete"))
+    assert "сразу получат 2 организации" in review
+    assert "Не получат 2 организации: Бета, Завод Альфа." in review
 
 
 async def test_the_only_organisation_is_taken_unasked(cluster: World) -> None:
