@@ -643,7 +643,7 @@ async def test_signature_shows_on_the_request_that_was_pressed(world: World, mee
 async def test_signer_has_resolutions_in_view_and_assignments_folded(
     world: World, meeting: Meeting
 ):
-    await samples.assign(world, meeting, 1, "Подать заявку на стенд", None)
+    await samples.assign(world, meeting, 1, "Подать заявку на стенд", to=4)
     await issue_minutes(world, meeting)
 
     assert QUESTION in world.unfolded(CHAIR)
