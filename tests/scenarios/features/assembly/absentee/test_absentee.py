@@ -863,3 +863,9 @@ async def test_outage_of_telegram_extends_the_vote(cluster: World):
     await reach_deadline(cluster, vote)
 
     assert "Голосование продлено" in cluster.screen(ANNA)
+
+
+async def test_the_guide_rates_no_legal_form(cluster: World):
+    await cluster.says(ORGANISER, "/ballots")
+    for key in ("guide", "guide-option-association"):
+        assert "подходит" not in (await cluster.presses(ORGANISER, ru(key))).lower()
