@@ -250,6 +250,7 @@ async def test_the_ballot_adopts_its_own_version_whatever_came_later(cluster: Wo
     preview = await draft_adoption(cluster)
     assert "1 замечание осталось без ответа" in preview
     assert f"«{STRATEGY_TITLE}» в редакции 1" in preview
+    assert "в редакции 1 (файл" not in preview
     assert "(файл" not in preview
     await cluster.presses(ORGANISER, ru("form-send-proposal"))
     await add_version(cluster, strategy_file(75))
