@@ -41,7 +41,7 @@ def list_paragraphs(blocks: Sequence[RenderedBlock]) -> list[Paragraph]:
         if is_heading and not (has_title or is_background or block.is_quoted):
             paragraphs = _open_with(block, paragraphs)
             has_title = True
-            is_after_bare_title = not (block.text or _list_facts(block) or paragraphs[1:])
+            is_after_bare_title = "\n" not in _join_lines(*(each.html for each in paragraphs))
         elif is_heading and not (block.is_quoted or block.rows or block.text):
             caption = bold(block.html)  # it goes wherever the block after it does
         elif html := _block_text(block):

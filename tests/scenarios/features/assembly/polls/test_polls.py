@@ -420,6 +420,6 @@ async def test_result_names_the_best_date_and_lets_staff_call_the_meeting(cluste
 
     await advance_time(cluster, days=8, hours=8, minutes=1)
 
-    assert cluster.screen(FIRST).startswith("Удобнее всего 11 марта\nКакой день подходит?")
+    assert cluster.screen(FIRST).startswith("Удобнее всего 11 марта\nКакой день подходит?\n\n■")
     assert cluster.labels(FIRST) == [ru("poll-grid")]
     assert cluster.labels(ORGANISER) == [CALL_MEETING, ru("poll-grid")]
