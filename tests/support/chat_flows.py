@@ -4,10 +4,13 @@ from __future__ import annotations
 
 from copy import deepcopy
 from datetime import timedelta
+from unittest.mock import patch
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import BallotKind, Procedure
-from bot.framework.callbacks import Callback
+from bot.features.people.callbacks import ImportList
+from bot.framework.callbacks import Callback, LongJob, StartLongJob
+from bot.runtime.inbound.router import Router
 from bot.sandbox.demo.cluster import NEWCOMER, ORGANISERS, REPRESENTATIVE_ID_BASE
 from bot.sandbox.demo.content import load_content
 from bot.sandbox.telegram.models import Message
@@ -23,6 +26,7 @@ class ChatFlows:
     def __init__(self, world: World) -> None:
         self._world = world
         self._content = load_content(world.language)
+        self._announcement = f"{self._content.programme_title}\n{self._content.figures_text}"
         self._screens: dict[str, Message] = {}
 
     async def walk(self) -> dict[str, Message]:
@@ -34,11 +38,22 @@ class ChatFlows:
         await self._vote()
         await self._call_a_meeting()
         await self._hold_the_meeting()
+        await self._pass_the_deadlines()
+        await self._change_plans()
+        await self._announce_at_night()
         return self._screens
 
     def _keep(self, name: str, person: int, position: int = -1) -> None:
         message_id = self._world.messages(person)[position]["message_id"]
         self._screens[name] = deepcopy(self._world.telegram.data.messages[message_id])
+
+    def _keep_notice(self, name: str, person: int, key: str, **values: object) -> None:
+        notice = self._world.find_messages(person, key, **values)[-1]
+        self._keep(name, person, self._world.messages(person).index(notice))
+
+    async def _wait(self, **delta: float) -> None:
+        self._world.clock.tick(**delta)
+        await self._world.settle()
 
     async def _say(self, name: str, person: int, *texts: str) -> None:
         await self._world.says(person, *texts)
@@ -73,6 +88,9 @@ class ChatFlows:
         await self._press_at("organisation", MEMBER, 0, 1)
         await self._say("typed-sentence", MEMBER, "/menu", self._content.group_talk[0])
         await self._press("typed-sent", MEMBER, "inbox-send")
+        await self._open("on-the-website", STAFF, StartLongJob(LongJob.IMPORT, ImportList.TAG))
+        with patch.object(Router, "route", side_effect=RuntimeError):
+            await self._say("error", MEMBER, "/menu")
 
     async def _join(self) -> None:
         await self._say("start", NEWCOMER, "/start")
@@ -93,8 +111,7 @@ class ChatFlows:
 
     async def _announce_and_ask(self) -> None:
         await self._from_menu("announce-write", STAFF, "shortcut-announce")
-        text = f"{self._content.programme_title}\n{self._content.figures_text}"
-        await self._say("announce-review", STAFF, text)
+        await self._say("announce-review", STAFF, self._announcement)
         await self._press("announce-card", STAFF, "send-now")
         self._keep("announcement", MEMBER)
         await self._open("poll", MEMBER, callbacks.ShowPoll(await self._find_last_id("polls")))
@@ -106,6 +123,7 @@ class ChatFlows:
         await self._press_at("long-options", MEMBER, 0, 1)
 
     async def _reach_a_milestone(self) -> None:
+        self._keep_notice("milestone-late", CHAIR, "news-was-due", day=...)
         await self._from_menu("road-map", MEMBER, "menu-roadmap")
         await self._from_menu("milestone-pick", STAFF, "shortcut-milestone")
         await self._press_at("milestone-card", STAFF, 0)
@@ -133,6 +151,7 @@ class ChatFlows:
         secret = await steps.add_ballot(
             self._world,
             await steps.add_meeting(self._world, is_remote=True),
+            self._content.agenda_motion,
             kind=BallotKind.CHOICE,
             procedure=Procedure.SECRET,
             options=steps.options(self._content.council, self._content.sample_organisation),
@@ -158,8 +177,8 @@ class ChatFlows:
         await self._world.all_press_keys(others, "rsvp-coming")
 
     async def _hold_the_meeting(self) -> None:
-        self._world.clock.tick(days=1)
-        await self._world.settle()
+        await self._wait(days=1)
+        self._keep_notice("milestone-soon", MEMBER, "news-due-soon", day=...)
         meeting_id = await self._find_last_id("meetings")
         await self._open("meeting-day", STAFF, callbacks.ShowMeeting(meeting_id))
         await self._press_at("check-in", STAFF, 0)
@@ -172,4 +191,40 @@ class ChatFlows:
         await self._world.presses_keys(STAFF, "hall-mark-hands")
         await self._press_at("hands-marking", STAFF, 0)
         await self._press_at("hands-result", STAFF, -2)
+        await self._press_at("minutes-review", STAFF, 0)
+        await self._press("minutes-issued", STAFF, "form-send-minutes_issue")
+        self._keep_notice("sign", CHAIR, "minutes-please-sign", number=...)
         await self._open("signed", CHAIR, callbacks.ShowMinutes(1))
+
+    async def _pass_the_deadlines(self) -> None:
+        await self._open("date-poll-card", STAFF, callbacks.ShowPoll(1))
+        await self._world.presses_keys(STAFF, "poll-close")
+        self._keep_notice("poll-result", MEMBER, "poll-best-date", day=...)
+        await self._open("meeting", MEMBER, callbacks.ShowNextMeeting())
+        await self._world.presses_keys(MEMBER, "rsvp-coming")
+        await self._wait(days=8, hours=6)
+        self._keep_notice("meeting-reminder", MEMBER, "meeting-see-you", on=...)
+        self._keep_notice("ballot-result", MEMBER, "result-news", verdict="adopted", label="")
+
+    async def _change_plans(self) -> None:
+        await self._open("meeting-eve", STAFF, callbacks.ShowNextMeeting())
+        await self._press("meeting-edit", STAFF, "record-edit")
+        await self._world.presses_keys(STAFF, "label-meeting_start")
+        day = self._world.clock.now() + timedelta(days=7)
+        await self._world.says(STAFF, f"{day:%d.%m.%Y} 15:00")
+        await self._world.presses_keys(STAFF, "record-save")
+        await self._wait(hours=6)
+        self._keep_notice("meeting-moved", MEMBER, "meeting-moved", to=...)
+        await self._world.presses_keys(MEMBER, "rsvp-coming")
+        await self._world.presses_keys(STAFF, "meeting-cancel")
+        await self._say("meeting-cancel", STAFF, self._content.group_talk[0])
+        await self._world.presses_keys(STAFF, "meeting-cancel-yes")
+        self._keep("meeting-cancelled", MEMBER)
+
+    async def _announce_at_night(self) -> None:
+        await self._world.says(STAFF, "/menu")
+        await self._world.presses_keys(STAFF, "shortcut-announce")
+        await self._say("announce-review-night", STAFF, self._announcement)
+        await self._world.presses_keys(STAFF, "label-announcement_confirm", "send-now")
+        self._keep("announcement-confirm", MEMBER)
+        await self._press("announcement-confirmed", MEMBER, "announcement-acknowledge")
