@@ -90,6 +90,12 @@ class JournalRepository(Repository):
         entry_hash: str | None = self._sql.value("find_last_restore_hash")
         return entry_hash
 
+    def find_actor_ref(self, action: str, **details: int) -> str:
+        """Return who last did this, with exactly these details, or "". Scans back to the entry."""
+        pattern = f'{{"action":"{action}",%"details":{canonical_json(dict(details))},%'
+        entry = self._sql.value("find_last_journal_entry_like", pattern=pattern)
+        return str(json.loads(entry)["actor"]) if entry else ""
+
     def list_ballot_ids(self) -> list[int]:
         """Return the ids of all ballots, including those that only the journal still knows."""
         return [row[0] for row in self._sql.all("list_journal_ballot_ids")]

@@ -19,6 +19,10 @@ SELECT hash FROM journal WHERE id = :id;
 -- Return the hash of the latest restore's entry. An entry's keys are sorted, so "action" comes first.
 SELECT hash FROM journal WHERE entry LIKE '{"action":"database restored",%' ORDER BY id DESC LIMIT 1;
 
+-- name: find_last_journal_entry_like$
+-- Return the text of the latest entry that matches a pattern.
+SELECT entry FROM journal WHERE entry LIKE :pattern ORDER BY id DESC LIMIT 1;
+
 -- name: list_ballot_journal_entries
 -- List the entries about a ballot, in order.
 SELECT id, entry FROM journal WHERE ballot_id = :ballot_id ORDER BY id;

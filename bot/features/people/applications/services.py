@@ -21,7 +21,18 @@ from bot.framework.messages import MessageKind
 from bot.framework.records.models import Subject
 from bot.framework.records.responses import list_organisation_tasks
 from bot.framework.request import Context, Request
-from bot.framework.screen import Block, ChatOnly, Heading, Icon, Marker, Meta, Screen, Text, lines
+from bot.framework.screen import (
+    Block,
+    ChatOnly,
+    Heading,
+    Icon,
+    Marker,
+    Meta,
+    Screen,
+    Text,
+    joined,
+    lines,
+)
 from bot.lib.address import EMAIL
 from bot.lib.refusal import Refusal
 
@@ -77,13 +88,20 @@ def load_review(context: Context, application: Application) -> ApplicationReview
     return ApplicationReview(application, match, listings, any(same_numbers), likely)
 
 
+def _describe_acceptance(context: Context, application: Application) -> Text | None:
+    """Say who accepted it, and when."""
+    ref = context.store.journal.find_actor_ref("application accepted", application=application.id)
+    organiser = context.store.people.find_by_ref(ref)
+    return joined(organiser.name if organiser else None, application.closed_at)
+
+
 def staff_card(context: Context, application: Application) -> Screen:
     """Return the card with what only staff may see: any matching participant, and the decisions."""
     if application.organisation_id:
         button = views.organisation_button(application.organisation_id)
         organisation = context.store.organisations.get(application.organisation_id)
         accepted = Text.of("application-receipt", status=str(organisation.status))
-        receipt = ChatOnly(lines(accepted, application.closed_at))
+        receipt = ChatOnly(lines(accepted, _describe_acceptance(context, application)))
         return views.staff_card(context, application, "application-joined", receipt).append_buttons(
             button
         )

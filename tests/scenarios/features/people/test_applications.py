@@ -10,6 +10,7 @@ from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.steps.application_form import chat_transcript, fill_application
+from tests.support.steps.assembly import as_person
 from tests.support.steps.inbox import let_staff_hear
 from tests.support.steps.people import (
     admit_organisation,
@@ -84,6 +85,15 @@ async def test_accepting_gives_the_vote_at_once(cluster: World) -> None:
     await let_cards_update(cluster)
     assert ru("application-toast") in cluster.screen(SECOND_ORGANISER)
     assert ru("application-accept") not in cluster.labels(SECOND_ORGANISER)
+
+
+async def test_an_accepted_application_names_who_accepted_it(cluster: World) -> None:
+    await submit_application(cluster, MAKER)
+    await cluster.presses(SECOND_ORGANISER, ru("application-accept"))
+    await let_cards_update(cluster)
+    name = await as_person(cluster, SECOND_ORGANISER, lambda request: request.actor.name)
+    for reader in (ORGANISER, SECOND_ORGANISER):
+        assert f"с правом голоса\n{name} · 2 марта" in cluster.unfolded(reader)
 
 
 async def test_two_organisers_accepting_at_once_add_one_organisation(cluster: World) -> None:
