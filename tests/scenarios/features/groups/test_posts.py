@@ -229,7 +229,9 @@ async def test_a_reached_milestone_is_posted_with_the_members_news(
     cluster: World, group: int
 ) -> None:
     await reach_milestone(cluster)
-    assert list_posts(cluster, group) == [f"Мероприятие выполнено\nУстав готов\n{ru('news-last')}"]
+    assert list_posts(cluster, group) == [
+        f"Мероприятие выполнено\nУстав готов\n\n{ru('news-last')}"
+    ]
     await cluster.presses(ORGANISER, ru("action-reopen"))
     await wait(cluster)
     assert list_posts(cluster, group) == []

@@ -71,7 +71,7 @@ async def test_deleting_removes_copies_and_tells_who_had_one(cluster: World) -> 
 
     await wait(cluster, hours=1)
     assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
-    assert cluster.screen(ANNA).startswith(f"{RECALLED}\nМы направили вам сообщение 2 марта")
+    assert cluster.screen(ANNA).startswith(f"{RECALLED}\n\nМы направили вам сообщение 2 марта")
     assert texts(cluster, BORIS) == boriss_chat, "his copy was still queued"
     assert ANNOUNCEMENT_TEXT not in str(await cluster.rows("SELECT body FROM outbox"))
 
