@@ -21,7 +21,6 @@ from bot.framework.screen import (
     Table,
     Text,
     TextInput,
-    joined,
     screen,
 )
 from bot.lib.parsing.person_names import surname_with_initials
@@ -39,7 +38,8 @@ def check_in_screen(request: Request, meeting: Meeting) -> Screen:
     def to_row(seat: Seat) -> Row:
         presence = Presence.ABSENT if seat.is_in_hall else rules.expected_mode(meeting, seat)
         return Row(
-            joined(seat.name, names.get(seat.organisation_id)),
+            seat.name,
+            [names.get(seat.organisation_id)],
             link=callbacks.SetPresence(meeting.id, seat.organisation_id, presence),
             status=_MARKS.get(rules.presence_of(seat)),
             is_chosen=seat.is_in_hall,

@@ -235,7 +235,7 @@ async def test_row_is_corrected(world: World, running: Meeting) -> None:
 
     for label, expected in (
         (ru("attendance-set-left"), "Пока 1."),
-        (ru("attendance-set-online"), "Имплант» · Игорь Напарник — онлайн"),
+        (ru("attendance-set-online"), "Имплант» — онлайн\nИгорь Напарник"),
         (ru("attendance-set-absent"), "Пока 1."),
     ):
         await world.says(ORGANISER, "имплант")
@@ -269,7 +269,7 @@ async def test_correction_after_the_meeting_recounts(world: World, running: Meet
     shown = await world.presses(
         ORGANISER, ru("attendance-tick"), "Обь-Имплант", ru("form-complete")
     )
-    assert "Обь-Имплант» · Человек 502\n" in shown
+    assert "Обь-Имплант»\nЧеловек 502\n" in shown
     assert (await assembly.load_ballot(world, ballot.id)).verdict is Verdict.NO_QUORUM
 
 
@@ -329,9 +329,8 @@ async def test_sign_in_sheet_names_the_expected_people(world: World, meeting: Me
 async def test_list_shows_the_name_that_a_check_in_records(world: World, running: Meeting):
     await world.execute("UPDATE people SET name = 'Орлова Анна Павловна'")
     await open_list(world, running)
-    [row] = [line for line in world.unfolded(ORGANISER).splitlines() if "Кардио" in line]
-    assert "Орлова А." in row
-    assert f"{row} — " in await world.presses(ORGANISER, "Кардио")
+    assert "»\nОрлова А." in world.unfolded(ORGANISER)
+    assert "очно\nОрлова А." in await world.presses(ORGANISER, "Кардио")
     await world.presses(ORGANISER, "Кардио")
     assert await list_present(world, running) == []
     assert "Орлова А." in await press(world, ORGANISER, callbacks.ShowSeat(running.id, 1))
