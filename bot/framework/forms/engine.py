@@ -254,6 +254,8 @@ class Form:
     questions: tuple[Question, ...]
     is_irreversible: bool = False
     """Submitting cannot be undone or affects somebody at once, so a review is always shown."""
+    is_destructive: bool = False
+    """Whether submitting cancels something, so that its button is red."""
     is_sent_at_once: bool = False
     """A chat submits it with the last answer, although it has several questions."""
     is_edit: bool = False

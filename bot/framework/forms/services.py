@@ -261,7 +261,10 @@ def submit_button(request: Request, draft: Draft) -> Button:
     label = route.form.submit_label or Text(text_keys.submit_key(route.form))
     if route.submit_label:
         label = route.submit_label(request, draft.answers)
-    return Button(label, SubmitForm(draft.version, draft.subject, draft.form)).as_primary()
+    button = Button(label, SubmitForm(draft.version, draft.subject, draft.form))
+    if route.form.is_destructive:
+        return button.as_confirmation()
+    return button.as_primary()
 
 
 def _attached_files(request: Request, form: Form, draft: Draft, question: Question) -> list[Text]:

@@ -69,6 +69,7 @@ def cancel_form(record_type: RecordType[Any]) -> Form:
         record_type.cancel_form_name,
         (reason,),
         is_irreversible=True,
+        is_destructive=True,
         custom_title=Text.of(
             removal.cancel_text_key(CancelText.FORM_TITLE), kind=record_type.label
         ),
