@@ -151,10 +151,10 @@ minutes-turnout = { $count ->
        *[other] { $count } of { $of } were present.
     }
 minutes-no-chair = No chair is named. Choose one, or the minutes will leave a blank.
-minutes-skipped = { $count ->
+minutes-skipped = <b>{ $count ->
         [1] Item { $numbers } will be minuted as not considered.
        *[other] Items { $numbers } will be minuted as not considered.
-    }
+    }</b>
 minutes-nobody-asked = Nobody is asked to sign. Choose a signer, or upload the signed scan later.
 minutes-nobody-to-ask = Nobody who could sign has joined yet. Have the minutes signed on paper, and upload the scan.
 minutes-issued = The minutes are issued.
