@@ -34,9 +34,12 @@ INSTALL := $(IN_VENV) pip install --quiet --require-hashes --no-deps --no-input 
 	--disable-pip-version-check
 # Fixture snapshots are cached per worker, so all tests of a file go to the same worker.
 PYTEST := $(IN_VENV) pytest --numprocesses=auto --dist=loadfile
-FAST_TESTS := tests/unit tests/scenarios
-RULES_TESTS := tests/unit/features tests/unit/lib/test_work_calendar.py
-POSTGRES_TESTS := tests/unit/storage tests/scenarios
+PLUGIN_UNIT_TESTS := $(wildcard tests/plugins/*/unit)
+SCENARIOS := tests/scenarios $(wildcard tests/plugins/*/scenarios)
+SYSTEM_TESTS := tests/system $(wildcard tests/plugins/*/system)
+FAST_TESTS := tests/unit $(PLUGIN_UNIT_TESTS) $(SCENARIOS)
+RULES_TESTS := tests/unit/features tests/unit/lib/test_work_calendar.py $(PLUGIN_UNIT_TESTS)
+POSTGRES_TESTS := tests/unit/storage $(SCENARIOS)
 CI_STAGES := check docs-site test-all test-postgres-essential test-system
 
 # Recreate .venv if its interpreter is gone, for example after a system upgrade.
@@ -57,10 +60,10 @@ test-all: .venv/.test
 
 # A few system tests take minutes each, so a worker that is done takes over tests from another.
 test-system: .venv/.dev
-	@$(PYTEST) --dist=worksteal $(or $(ARGS),-m 'not nightly' tests/system)
+	@$(PYTEST) --dist=worksteal $(or $(ARGS),-m 'not nightly' $(SYSTEM_TESTS))
 
 test-nightly: .venv/.dev
-	@$(PYTEST) --dist=worksteal -m nightly tests/system
+	@$(PYTEST) --dist=worksteal -m nightly $(SYSTEM_TESTS)
 
 test-postgres: .venv/.dev
 	@$(PYTEST) --postgres $(or $(ARGS),$(POSTGRES_TESTS))

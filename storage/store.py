@@ -7,10 +7,8 @@ from functools import cached_property
 from typing import TypeVar
 
 from storage.announcements import AnnouncementRepository
-from storage.annual_reports import AnnualReportRepository
 from storage.assembly.absentee import AbsenteeRepository
 from storage.assembly.attendance import AttendanceRepository
-from storage.assembly.ballot_comments import BallotCommentRepository
 from storage.assembly.ballots import BallotRepository, VoteRepository
 from storage.assembly.bodies import BodyRepository
 from storage.assembly.decisions import DecisionRepository, DissentRepository
@@ -18,9 +16,6 @@ from storage.assembly.meetings import AgendaRepository, MeetingRepository, SeatR
 from storage.assembly.minutes import MinutesRepository
 from storage.assembly.polls import PollRepository
 from storage.cluster_settings import ClusterSettingsRepository
-from storage.cooperation import LinkRepository, ProjectRepository
-from storage.documents import DocumentRepository, ReviewRepository
-from storage.dossier import DossierRepository
 from storage.drafts import DraftRepository
 from storage.email_stops import EmailStopRepository
 from storage.emails import EmailRepository
@@ -37,20 +32,16 @@ from storage.outbox import AttemptRepository, OutboxRepository
 from storage.people.account_messages import AccountMessageRepository
 from storage.people.accounts import AccountRepository
 from storage.people.applications import ApplicationRepository
-from storage.people.figure_requests import FigureRequestRepository
 from storage.people.listings import ActivityRepository, InvitationRepository, ListingRepository
 from storage.people.organisations import OrganisationRepository
 from storage.people.people import PersonRepository
 from storage.people.privacy import PrivacyRepository
-from storage.people.register_columns import RegisterColumnRepository
-from storage.people.spreadsheets import ImportRepository
 from storage.people.staff import OrganiserRepository
 from storage.rate_limits import RateLimitRepository
 from storage.records.changes import ChangeRepository
 from storage.records.copies import CopyRepository
 from storage.records.responses import ResponseRepository
 from storage.roadmap import ActionItemRepository
-from storage.search import SearchRepository
 from storage.sessions import SessionRepository
 from storage.sql import Sql
 
@@ -66,7 +57,7 @@ class Store:
     """All repositories, bound to one database connection.
 
     This is the only way to a repository: handlers write `request.store.meetings.get(7)`. To add
-    one, give it a line here.
+    one to the core, give it a line here. A plug-in reaches its own through `use`.
     """
 
     absentee_votes = _repository(AbsenteeRepository)
@@ -78,7 +69,6 @@ class Store:
     announcements = _repository(AnnouncementRepository)
     applications = _repository(ApplicationRepository)
     attendance = _repository(AttendanceRepository)
-    ballot_comments = _repository(BallotCommentRepository)
     ballots = _repository(BallotRepository)
     bodies = _repository(BodyRepository)
     changes = _repository(ChangeRepository)
@@ -86,24 +76,18 @@ class Store:
     copies = _repository(CopyRepository)
     decisions = _repository(DecisionRepository)
     dissents = _repository(DissentRepository)
-    documents = _repository(DocumentRepository)
-    dossier = _repository(DossierRepository)
-    annual_reports = _repository(AnnualReportRepository)
     drafts = _repository(DraftRepository)
     email_stops = _repository(EmailStopRepository)
     emails = _repository(EmailRepository)
-    figure_requests = _repository(FigureRequestRepository)
     files = _repository(FileRepository)
     group_chats = _repository(GroupChatRepository)
     handled_updates = _repository(HandledUpdateRepository)
     held_messages = _repository(HeldMessageRepository)
     ids = _repository(IdRepository)
-    imports = _repository(ImportRepository)
     inbox = _repository(InboxRepository)
     invitations = _repository(InvitationRepository)
     jobs = _repository(JobRepository)
     journal = _repository(JournalRepository)
-    links = _repository(LinkRepository)
     listings = _repository(ListingRepository)
     live_cards = _repository(LiveCardRepository)
     meetings = _repository(MeetingRepository)
@@ -115,12 +99,8 @@ class Store:
     people = _repository(PersonRepository)
     polls = _repository(PollRepository)
     privacy = _repository(PrivacyRepository)
-    projects = _repository(ProjectRepository)
     rate_limits = _repository(RateLimitRepository)
-    register_columns = _repository(RegisterColumnRepository)
     responses = _repository(ResponseRepository)
-    reviews = _repository(ReviewRepository)
-    search = _repository(SearchRepository)
     seats = _repository(SeatRepository)
     sessions = _repository(SessionRepository)
     votes = _repository(VoteRepository)
@@ -128,6 +108,10 @@ class Store:
     def __init__(self, sql: Sql) -> None:
         self.sql = sql
         self.savepoint = sql.savepoint
+
+    def use(self, repository_class: Callable[[Sql], R]) -> R:
+        """Return a plug-in's repository, bound to this connection."""
+        return repository_class(self.sql)
 
     def on_commit(self, callback: Callable[[], None]) -> None:
         """Call `callback` on the database's thread once this transaction has committed."""

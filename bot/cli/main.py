@@ -24,7 +24,7 @@ from bot.app.admin.restore import rehearse_restore, restore_backup
 from bot.app.admin.smoke_test.findings import Finding
 from bot.app.admin.smoke_test.run import run_smoke_test
 from bot.app.admin.smoke_test.telegram_steps import LEFT_OUT
-from bot.app.registry import ALL_FEATURES
+from bot.app.registry import load_features
 from bot.app.server import serve
 from bot.cli.init import init
 from bot.config.clusters import find_cluster, read_clusters
@@ -42,6 +42,7 @@ from bot.config.settings import (
     sandbox_settings,
 )
 from bot.framework.problems import Problem
+from bot.lib.plugins import list_installed
 from bot.lib.version import VERSION
 from bot.runtime.failpoints import FAIL_POINTS
 from bot.sandbox.run import run_sandbox
@@ -268,7 +269,7 @@ def organiser(*, as_json: bool) -> int:
 
 
 @veche.command("export")
-@click.argument("table", type=click.Choice([*ALL_FEATURES.exports, "dossier"]))
+@click.argument("table", type=click.Choice([*load_features(list_installed()).exports, "dossier"]))
 @click.argument("file", type=click.Path(path_type=Path, dir_okay=False))
 @json_option
 def export(*, table: str, file: Path, as_json: bool) -> int:

@@ -135,6 +135,11 @@ class Settings(BaseSettings):
     )
     """An outside monitor's address, fetched every minute while the bot is ready. Keep it secret.
     Адрес внешней службы наблюдения: бот запрашивает его раз в минуту, пока исправен. Это секрет."""
+    plugins: validators.PluginList = Field(
+        ("all",), description="all, none, or comma-separated names of plug-ins"
+    )
+    """The plug-ins to load: all, none, or their names separated by commas.
+    Какие модули загружать: all (все), none (никаких) или их имена через запятую."""
     cluster_name: str = Field(
         DEFAULT_CLUSTER_NAME, max_length=100, description="up to 100 characters"
     )

@@ -19,6 +19,7 @@ from holidays import country_holidays
 from pydantic import AfterValidator, BeforeValidator, SecretStr
 from pydantic_settings import NoDecode
 
+from bot.lib import plugins
 from bot.lib.address import EMAIL, TELEGRAM, Address
 
 RESERVED_PATHS = frozenset({"/healthz", "/readyz", "/metrics"})
@@ -46,6 +47,24 @@ def parse_person_address(text: str) -> Address:
     except EmailNotValidError:
         raise ValueError("this is neither a Telegram user id nor an email address") from None
     return Address(EMAIL, email.normalized.lower())
+
+
+def _parse_plugin_list(value: str | tuple[str, ...]) -> tuple[str, ...]:
+    """Return the chosen plug-ins in the order of loading. Raise ValueError if one is missing."""
+    installed = plugins.list_installed()
+    if isinstance(value, str):
+        value = tuple(value.lower().replace(",", " ").split())
+    if value == ("all",):
+        value = installed
+    if value == ("none",):
+        return ()
+    for name in value:
+        if name not in installed:
+            raise ValueError(f"there is no plug-in {name} (installed: {', '.join(installed)})")
+        missing = [needed for needed in plugins.list_needs(name) if needed not in value]
+        if missing:
+            raise ValueError(f"the plug-in {name} also needs {', '.join(missing)}")
+    return tuple(sorted(set(value)))
 
 
 def _parse_address_list(value: str | tuple[Address, ...]) -> tuple[Address, ...]:
@@ -217,6 +236,7 @@ DatabaseUrl = Annotated[SecretStr, AfterValidator(_validate_database_url)]
 WebhookUrl = Annotated[str, AfterValidator(_validate_webhook_url)]
 Folder = Annotated[Path, AfterValidator(Path.expanduser)]
 AddressList = Annotated[tuple[Address, ...], NoDecode, BeforeValidator(_parse_address_list)]
+PluginList = Annotated[tuple[str, ...], NoDecode, BeforeValidator(_parse_plugin_list)]
 Country = Annotated[str, AfterValidator(_validate_country)]
 TimeZone = Annotated[ZoneInfo, BeforeValidator(_parse_time_zone)]
 LogLevel = Annotated[Literal["DEBUG", "INFO", "WARNING", "ERROR"], BeforeValidator(str.upper)]

@@ -80,6 +80,8 @@ class AppContext:
     identity: BotIdentity
     channels: tuple[str, ...] = (TELEGRAM,)
     """The configured channels through which people can be notified."""
+    plugins: tuple[str, ...] = ()
+    """The names of the loaded plug-ins."""
     public_url: str = ""
     """The base URL of the web interface; "" if there is none."""
     sender_email: str | None = None

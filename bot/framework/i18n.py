@@ -34,6 +34,7 @@ from bot.framework.screen import (
     Value,
 )
 from bot.lib.parsing.text_folding import fold_case
+from bot.lib.plugins import PLUGINS_DIR
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.dates import LONG_DATE_PATTERNS, TABLE_DATE_PATTERNS
 
@@ -390,6 +391,12 @@ def _format_constant(bundle: FluentBundle, key: str) -> str:
     return _format_message(bundle, key, {})
 
 
+def list_locale_files(locales_dir: Path, language: str) -> list[Path]:
+    """Return a language's files in the core's folder, and those of the installed plug-ins."""
+    core_files = sorted((locales_dir / language).rglob("*.ftl"))
+    return core_files + sorted(PLUGINS_DIR.glob(f"*/locales/{language}/*.ftl"))
+
+
 def load_messages() -> None:
     """Parse the locale files now, and not when the first `Translator` needs them."""
     for language in Language:
@@ -399,7 +406,7 @@ def load_messages() -> None:
 @cache  # the clusters of a process share the messages
 def _load_bundle(locales_dir: Path, language: Language) -> FluentBundle:
     bundle = FluentBundle([language], use_isolating=False)
-    for path in sorted((locales_dir / language).rglob("*.ftl")):
+    for path in list_locale_files(locales_dir, language):
         bundle.add_resource(FluentResource(path.read_text(encoding="utf-8")))
     return bundle
 

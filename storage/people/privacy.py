@@ -11,9 +11,9 @@ from functools import cache
 from typing import Any
 
 from bot.features.people.models import KnownPerson, Person
+from bot.plugins.spreadsheet_import.repository import ImportRepository
 from storage.files import FileRepository
 from storage.migrate import create_schema, list_migrations
-from storage.people.spreadsheets import ImportRepository
 from storage.sql import Repository
 
 DELETE = None

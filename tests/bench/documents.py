@@ -6,6 +6,7 @@ from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 
+from bot.plugins.documents.repository import DocumentRepository
 from bot.runtime.file_store import FILES_FOLDER, FileStore
 from storage.file_contents import FolderContents
 from storage.sqlite import open_database
@@ -50,7 +51,7 @@ async def _queue_versions(database_path: Path) -> None:
     references = [await files.add("strategy.docx", content) for content in contents]
 
     def queue(store: Store) -> None:
-        documents = store.documents
+        documents = store.use(DocumentRepository)
         for _ in range(DOCUMENTS):
             document_id = documents.add("Стратегия", None)
             for number in range(UPLOADS_PER_DOCUMENT + 1):

@@ -7,11 +7,11 @@ from pathlib import Path
 
 import pytest
 
-from bot.app.registry import ALL_FEATURES
 from bot.features.home.commands import list_commands_for_roles
 from bot.framework.permissions import Role
 from docs.site.build import list_navigation, page_name
 from tests.support.paths import ROOT
+from tests.support.plugins import ALL_FEATURES
 
 DOCS = ROOT / "docs"
 DOCUMENTS = [*ROOT.glob("*.md"), *DOCS.rglob("*.md")]

@@ -15,7 +15,6 @@ from zoneinfo import available_timezones
 from fluent.syntax import FluentParser, visitor
 from fluent.syntax import ast as ftl
 
-from bot.app.registry import ALL_FEATURES
 from bot.features.home.commands import describe_command
 from bot.framework.feature import FormRoute
 from bot.framework.forms import text_keys
@@ -24,6 +23,7 @@ from bot.framework.menu import SECTION_LABELS
 from bot.framework.records.declaration import CancelText
 from storage.people.privacy import list_references
 from tests.support.paths import ROOT, parse_module, python_files, relative_path
+from tests.support.plugins import ALL_FEATURES
 
 LOCALES = ROOT / "locales"
 VOCABULARY = ROOT / "bot/lib/vocabulary"
@@ -38,10 +38,10 @@ DERIVED_PREFIXES = {
     "record-replaced-": "bot/framework/",
     "zone-": "bot/framework/",
     "command-": "bot/features/home/",
-    "search-words-": "bot/features/search/",
+    "search-words-": "bot/plugins/search/",
     "data-table-": "bot/features/people/privacy/",
     "data-column-": "bot/features/people/privacy/",
-    "table-": "bot/features/people/spreadsheets/",
+    "table-": "bot/plugins/spreadsheet_import/",
 }
 """Keys that are named after a declaration, such as a question, and who may put them together."""
 
@@ -185,7 +185,7 @@ def list_synonym_keys() -> set[str]:
     searched_keys = {entry.label for entry in ALL_FEATURES.menu}
     searched_keys |= {label.key for label in SECTION_LABELS.values()}
     for path, node in product_nodes():
-        if path.startswith("bot/features/search/") and isinstance(node, ast.Constant):
+        if path.startswith("bot/plugins/search/") and isinstance(node, ast.Constant):
             searched_keys.add(node.value)
     return {f"search-words-{key}" for key in searched_keys & locale_messages("ru").keys()}
 

@@ -10,9 +10,9 @@ from pathlib import Path
 
 import pytest
 
-from bot.app.registry import ALL_FEATURES
 from bot.framework.records.declaration import RecordType
 from tests.support.paths import TESTS
+from tests.support.plugins import ALL_FEATURES
 
 EVERY_TYPE_FOLDER = TESTS / "scenarios/framework/records/every_type"
 SAMPLE_TYPES = {"announcement", "agenda_item", "report"}

@@ -8,8 +8,8 @@ from unittest.mock import patch
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import BallotKind, Procedure
-from bot.features.people.callbacks import ImportList
 from bot.framework.callbacks import Callback, LongJob, StartLongJob
+from bot.plugins.spreadsheet_import.callbacks import ImportList
 from bot.runtime.inbound.router import Router
 from bot.sandbox.demo.cluster import NEWCOMER, ORGANISERS, REPRESENTATIVE_ID_BASE
 from bot.sandbox.demo.content import load_content

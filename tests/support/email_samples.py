@@ -26,8 +26,6 @@ from bot.features.assembly.minutes import notices as minutes_notices
 from bot.features.assembly.minutes import services as minutes
 from bot.features.assembly.models import AbsenteeVote, Meeting
 from bot.features.assembly.polls import services as polls
-from bot.features.cooperation import services as cooperation
-from bot.features.documents import handlers as documents
 from bot.features.groups import services as groups
 from bot.features.groups.models import ChatProblem
 from bot.features.home import after_restore, status, weekly_note, weekly_note_view
@@ -40,8 +38,6 @@ from bot.features.people.listings import handlers as listings
 from bot.features.people.listings import losses, welcome
 from bot.features.people.models import OrganisationStatus, PowerOfAttorney
 from bot.features.people.organisations import services as organisations
-from bot.features.people.spreadsheets import services as spreadsheets
-from bot.features.people.spreadsheets import views as spreadsheet_views
 from bot.features.people.staff import services as staff
 from bot.features.roadmap import news
 from bot.features.roadmap.models import ActionItem, Stage
@@ -57,6 +53,10 @@ from bot.framework.screen import Attachments, Heading, Screen, Text, screen
 from bot.lib.address import email_address, telegram_address
 from bot.lib.parsing.rich_text import RichText
 from bot.lib.refusal import Refusal
+from bot.plugins.cooperation import services as cooperation
+from bot.plugins.documents import handlers as documents
+from bot.plugins.spreadsheet_import import services as spreadsheets
+from bot.plugins.spreadsheet_import import views as spreadsheet_views
 from bot.runtime import file_notices
 from bot.sandbox.demo.cluster import ORGANISERS
 from storage.store import Store

@@ -11,10 +11,10 @@ import re
 from datetime import date
 from zoneinfo import ZoneInfo
 
-from bot.app.registry import ALL_FEATURES
 from bot.framework.i18n import Language, Translator
 from bot.framework.screen import Text
 from bot.sandbox.telegram.text import plain_spaces
+from tests.support.plugins import ALL_FEATURES
 
 _TRANSLATOR = Translator(ZoneInfo("Asia/Novosibirsk"))
 _CHAT_TRANSLATOR = _TRANSLATOR.for_chat(date(2026, 3, 2))  # the day on which a `World` starts

@@ -6,9 +6,16 @@ from dataclasses import replace
 from datetime import timedelta
 from decimal import Decimal
 
-from bot.features.cooperation.models import Link, LinkKind, LinkState, Project, Stage
-from bot.features.dossier.models import ClusterProfile, ClusterType
-from bot.features.people.columns.models import (
+from bot.features.people.labels import CLUSTER_ROLE_LABELS
+from bot.features.people.models import OrganisationDetails, OrganisationStatus
+from bot.features.people.organisations.services import add_organisation
+from bot.features.roadmap.models import ActionItem, Phase, State
+from bot.framework.request import Request
+from bot.plugins.cooperation.models import Link, LinkKind, LinkState, Project, Stage
+from bot.plugins.cooperation.repository import LinkRepository, ProjectRepository
+from bot.plugins.dossier.models import ClusterProfile, ClusterType
+from bot.plugins.dossier.repository import DossierRepository
+from bot.plugins.figures.columns.models import (
     Cell,
     CellKey,
     CellValue,
@@ -16,11 +23,7 @@ from bot.features.people.columns.models import (
     Printing,
     RegisterColumn,
 )
-from bot.features.people.labels import CLUSTER_ROLE_LABELS
-from bot.features.people.models import OrganisationDetails, OrganisationStatus
-from bot.features.people.organisations.services import add_organisation
-from bot.features.roadmap.models import ActionItem, Phase, State
-from bot.framework.request import Request
+from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from tests.support.steps.assembly import add_body
 from tests.support.steps.people import as_organiser, register_organisers
 from tests.support.world import World
@@ -70,7 +73,7 @@ async def fill_huge(world: World) -> None:
             signer_post="Председатель совета кластера, генеральный директор технопарка",
             signer_name="К. К. Константинопольский-Преображенский",
         )
-        request.store.dossier.save_profile(profile)
+        request.store.use(DossierRepository).save_profile(profile)
         return ids
 
     await register_organisers(world)
@@ -102,13 +105,13 @@ def _add_organisations(request: Request) -> list[int]:
 
 def _add_columns(request: Request, ids: list[int]) -> None:
     def add(column: RegisterColumn, value: CellValue, step: int) -> None:
-        column_id = request.store.register_columns.add(column)
+        column_id = request.store.use(RegisterColumnRepository).add(column)
         years = [0]
         if column.is_yearly:
             years = [request.today.year - 2, request.today.year - 1]
         for year in years:
             cells = [Cell(CellKey(column_id, each, year), value) for each in ids[::step]]
-            request.store.register_columns.save_cells(cells)
+            request.store.use(RegisterColumnRepository).save_cells(cells)
 
     named = RegisterColumn(name="", kind=ColumnKind.NUMBER, printing=Printing.BY_ORGANISATION)
     yearly = replace(named, is_yearly=True, unit="тыс. руб.")
@@ -136,7 +139,7 @@ def _add_cooperation(request: Request, ids: list[int]) -> None:
             state=LinkState.CONFIRMED,
             is_entered=True,
         )
-        request.store.links.add(link)
+        request.store.use(LinkRepository).add(link)
     for number in range(1, 6):
         project = Project(
             title=f"{LONG_TITLE}, очередь {number}",
@@ -149,7 +152,7 @@ def _add_cooperation(request: Request, ids: list[int]) -> None:
             result=LONG_TITLE,
             needs="Соинвестор\nПлощадка для испытаний",
         )
-        request.store.projects.add(project)
+        request.store.use(ProjectRepository).add(project)
 
 
 def _add_milestones(request: Request, ids: list[int]) -> None:

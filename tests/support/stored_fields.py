@@ -13,13 +13,13 @@ from bot.channels.web.sessions import CodeRequest
 from bot.features.assembly.minutes.models import Content
 from bot.features.assembly.models import Bilingual, Option, PaperCount
 from bot.features.assembly.polls.models import DroppedAnswer, PollOption
-from bot.features.documents.word.rules import Comparison
 from bot.features.inbox.filing import _Undo
-from bot.features.people.spreadsheets.models import Layout, Note, ParsedList
 from bot.framework.rendered import RenderedScreen
-from bot.lib.charts.cluster_map.chart import ClusterMap
 from bot.lib.charts.gantt import Gantt
 from bot.lib.parsing.rich_text import RichText
+from bot.plugins.cooperation.cluster_map.chart import ClusterMap
+from bot.plugins.documents.word.rules import Comparison
+from bot.plugins.spreadsheet_import.models import Layout, Note, ParsedList
 from bot.sandbox.telegram.models import TelegramData
 
 STORED_CLASSES = {

@@ -5,10 +5,10 @@ Run this module before a release to add that version's names to RELEASED_NAMES.
 
 from __future__ import annotations
 
-from bot.app.registry import ALL_FEATURES
 from bot.framework.messages import MessageKind
 from storage.migrate import MIGRATIONS_DIR, checksum, list_migrations
 from tests.support.paths import ROOT
+from tests.support.plugins import ALL_FEATURES
 from tests.support.stored_fields import list_stored_fields
 
 RELEASED_NAMES = ROOT / "tests" / "fixtures" / "released_names.txt"

@@ -20,6 +20,7 @@ from bot.config.settings import Settings
 from bot.framework.i18n import restore_links
 from bot.framework.request import Context
 from bot.lib.address import telegram_address
+from bot.lib.plugins import list_installed
 from bot.runtime.delivery.rate_limit import RateLimiter
 from bot.runtime.file_store import FILES_FOLDER
 from bot.sandbox.demo.driver import ChatDriver, InstantClock, name_buttons
@@ -247,6 +248,7 @@ def make_settings(folder: Path, **overrides: object) -> Settings:
     """Return unvalidated test settings with `folder` as the data folder."""
     test_values = {
         "data_dir": folder,
+        "plugins": list_installed(),
         "database_url": SecretStr(engines.current.url(folder / "veche.db")),
         "cluster_name": "Медико-технологический кластер",
         "operator_name": "АО «Обской медтехнопарк»",

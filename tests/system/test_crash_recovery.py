@@ -20,7 +20,6 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import Route
 
-from bot.app.registry import ALL_FEATURES
 from bot.sandbox.demo.cluster import start_and_consent
 from storage.sql import from_micros
 from storage.sqlite import open_database
@@ -36,6 +35,7 @@ from tests.support.bot_process import (
 from tests.support.http_server import serve_asgi
 from tests.support.imap_server import serve_imap
 from tests.support.labels import ru
+from tests.support.plugins import ALL_FEATURES
 from tests.support.steps.application_form import fill_application
 from tests.support.steps.people import register_organisers
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS

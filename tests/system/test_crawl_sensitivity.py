@@ -7,16 +7,16 @@ from unittest.mock import patch
 
 import pytest
 
-from bot.app.registry import ALL_FEATURES
 from bot.features.people.callbacks import InviteEverybody
 from bot.framework.feature import Route
 from bot.framework.policies import Policy
+from bot.plugins.search.repository import SearchRepository
 from storage.people.organisations import OrganisationRepository
-from storage.search import SearchRepository
 from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.expectations import READERS, Checker
 from tests.support.crawl.growth import GrowthCheck
+from tests.support.plugins import ALL_FEATURES
 
 pytestmark = pytest.mark.nightly
 

@@ -13,13 +13,14 @@ from bot.features.assembly.models import FOR
 from bot.framework.forms.callbacks import ChooseAnswer, ResumeForm, SubmitForm
 from bot.framework.forms.engine import Draft, new_draft
 from bot.framework.forms.subjects import pack_ids
+from tests.plugins.figures import steps as figures
 from tests.support import users
 from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.roles import Role
 from tests.support.crawl.web import serve_from_copy
 from tests.support.labels import ru
-from tests.support.steps import assembly, figures
+from tests.support.steps import assembly
 from tests.support.steps.accounts import open_world_with_mail
 from tests.support.steps.people import admit_organisation, list_by_email, register_organisers
 from tests.support.web_client import WebClient, telegram_user_browser

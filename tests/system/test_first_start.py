@@ -24,13 +24,13 @@ import pytest
 from bot.sandbox.demo.cluster import ORGANISERS
 from bot.sandbox.telegram.bot_api import create_bot_api_app
 from bot.sandbox.telegram.fake import FakeTelegram
+from tests.plugins.dossier.steps import Archive
 from tests.support.bot_process import free_port, wait_until
 from tests.support.fake_telegram import TOKEN
 from tests.support.http_server import serve_asgi
 from tests.support.labels import ru
 from tests.support.paths import ROOT
 from tests.support.programs import require_program
-from tests.support.steps.dossier import Archive
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 OPERATOR = 77

@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 
-from bot.features.dossier.contents import load_contents
-from bot.features.dossier.document import render_document
 from bot.framework.i18n import Language
+from bot.plugins.dossier.contents import load_contents
+from bot.plugins.dossier.document import render_document
 from tests.support.paper_clusters import fill_huge
 from tests.support.programs import require_program
 from tests.support.steps.people import as_organiser

@@ -7,8 +7,8 @@ from typing import Any
 
 from xlsxwriter import Workbook
 
-from bot.features.people.spreadsheets.models import Layout
-from bot.runtime.workers.spreadsheet_process import parse_in_subprocess
+from bot.plugins.spreadsheet_import.models import Layout
+from bot.plugins.spreadsheet_import.process import parse_in_subprocess
 
 HEADER = ("Название", "ИНН")
 

@@ -8,14 +8,14 @@ from pathlib import Path
 from typing import TypeVar
 
 from bot.app.admin.checks import load_app_context, read_database
-from bot.app.registry import ALL_FEATURES
+from bot.app.registry import load_features
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
-from bot.features.dossier.archive import Archive, pack
-from bot.features.dossier.contents import load_contents
 from bot.framework.request import Context
 from bot.lib.reports.render_process import RenderError
 from bot.lib.reports.spreadsheet_writer import render_csv, render_xlsx
+from bot.plugins.dossier.archive import Archive, pack
+from bot.plugins.dossier.contents import load_contents
 from storage.database import DatabaseUnavailableError
 
 T = TypeVar("T")
@@ -34,7 +34,7 @@ def export_table(settings: Settings, name: str, file: Path) -> int:
     The format is CSV for a .csv file, otherwise XLSX. Raises FatalError if the database cannot be
     read or the file exists or cannot be written.
     """
-    build = ALL_FEATURES.exports[name]
+    build = load_features(settings.plugins).exports[name]
     table = _read(settings, lambda context: build(context, context.app.default_language))
     if file.suffix.lower() == ".csv":
         content = render_csv(table)

@@ -11,7 +11,6 @@ from bot.features.announcements.models import Announcement
 from bot.features.announcements.policies import POLICY
 from bot.features.home.views import menu_button
 from bot.features.inbox.views import write_button
-from bot.features.people.columns.callbacks import WriteToFiltered
 from bot.features.people.organisations import directory
 from bot.features.people.reachability import count_reached
 from bot.framework import dates, sending_time
@@ -65,6 +64,7 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.refusal import Refusal
+from bot.plugins.figures.columns.callbacks import WriteToFiltered
 
 ANNOUNCEMENT = RecordType[Announcement](
     model=Announcement,

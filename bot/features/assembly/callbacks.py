@@ -503,26 +503,6 @@ class GetExtract(Callback, tag="extract"):
 # The discussion under a remote ballot
 
 
-class ShowDiscussion(Callback, tag="talk"):
-    ballot_id: int
-
-
-class WriteBallotComment(Callback, tag="talkwrite"):
-    ballot_id: int
-    own_comment: int
-    """The id of the user's comment to edit; 0 for a new one."""
-
-
-class ShowBallotComment(Callback, tag="talkone"):
-    ballot_comment_id: int
-
-
-class RemoveBallotComment(Callback, tag="talkdel"):
-    """Delete one's own comment or, as staff, replace another's with a mark."""
-
-    ballot_comment_id: int
-
-
 # Decisions and dissents
 
 

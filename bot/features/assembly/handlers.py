@@ -12,7 +12,6 @@ from bot.features.assembly.ballots import handlers as ballots
 from bot.features.assembly.ballots import record
 from bot.features.assembly.bodies import handlers as bodies
 from bot.features.assembly.decisions import handlers as decisions
-from bot.features.assembly.discussion import handlers as discussion
 from bot.features.assembly.meetings import handlers as meetings
 from bot.features.assembly.minutes import handlers as minutes
 from bot.features.assembly.policies import POLICIES
@@ -36,7 +35,6 @@ FEATURE = merge_features(
         absentee.FEATURE,
         record.FEATURE,
         ballots.FEATURE,
-        discussion.FEATURE,
         minutes.FEATURE,
         decisions.FEATURE,
         action_items.FEATURE,

@@ -6,7 +6,7 @@ from bot.features.assembly.callbacks import NewMeeting
 from bot.features.assembly.models import ASSEMBLY_ID
 from bot.features.home.callbacks import EditClusterSettings, ShowChecklist
 from bot.features.home.views import menu_button
-from bot.features.people.callbacks import ImportList, NewOrganisation, ShowNotJoined
+from bot.features.people.callbacks import NewOrganisation, ShowNotJoined
 from bot.framework.callbacks import LongJob
 from bot.framework.feature import URGENT
 from bot.framework.permissions import Permission
@@ -24,6 +24,7 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.refusal import Refusal
+from bot.plugins.spreadsheet_import.callbacks import ImportList
 
 routes = Routes(Permission.MANAGE)
 

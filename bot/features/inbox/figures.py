@@ -14,6 +14,7 @@ from bot.framework.records.models import Record
 from bot.framework.request import Context
 from bot.framework.screen import Button
 from bot.lib.parsing.rich_text import strip_html
+from bot.plugins.figures.requests.repository import FigureRequestRepository
 
 FIGURE_REQUEST = "figure_request"
 """The record type of a request for figures."""
@@ -36,7 +37,9 @@ def _list_possible_requests(context: Context, item: InboxItem) -> list[tuple[Rec
     words = strip_html(item.html) + item.quoted + item.email_subject
     if not item.files and not any(character.isdigit() for character in words):
         return []
-    figure_requests = context.store.figure_requests.list_asked_of(_list_sender_ids(context, item))
+    figure_requests = context.store.use(FigureRequestRepository).list_asked_of(
+        _list_sender_ids(context, item)
+    )
     return [(each, each.due_at) for each in figure_requests]
 
 

@@ -2,21 +2,15 @@
 
 from __future__ import annotations
 
-from bot.features.people import activity
+from bot.features.people import activity, exports
 from bot.features.people.accounts import handlers as accounts
 from bot.features.people.applications import handlers as applications
-from bot.features.people.columns import cells
-from bot.features.people.columns import handlers as columns
-from bot.features.people.columns import history as value_history
-from bot.features.people.figures import handlers as figures
 from bot.features.people.listings import closed_addresses, invitations, welcome
 from bot.features.people.listings import handlers as listings
 from bot.features.people.organisations import directory
 from bot.features.people.organisations import handlers as organisations
 from bot.features.people.policies import POLICIES
 from bot.features.people.privacy import handlers as privacy
-from bot.features.people.spreadsheets import exports
-from bot.features.people.spreadsheets import handlers as imports
 from bot.features.people.staff import handlers as staff
 from bot.framework.feature import Feature, merge_features
 
@@ -26,16 +20,11 @@ FEATURE = merge_features(
         accounts.FEATURE,
         directory.FEATURE,
         organisations.FEATURE,
-        figures.FEATURE,
-        columns.FEATURE,
-        cells.FEATURE,
-        value_history.FEATURE,
         listings.FEATURE,
         invitations.FEATURE,
         welcome.FEATURE,
         applications.FEATURE,
         closed_addresses.FEATURE,
-        imports.FEATURE,
         exports.FEATURE,
         activity.FEATURE,
         staff.FEATURE,

@@ -7,8 +7,8 @@ from typing import Any
 from pydantic import TypeAdapter
 
 from bot.lib.charts.chart import Chart
-from bot.lib.charts.cluster_map.chart import ClusterMap
 from bot.lib.charts.gantt import Gantt
+from bot.plugins.cooperation.cluster_map.chart import ClusterMap
 
 KINDS: dict[str, type[Chart[str]]] = {"cluster_map": ClusterMap[str], "gantt": Gantt[str]}
 """The class of each kind, by the default value of its field `kind`."""

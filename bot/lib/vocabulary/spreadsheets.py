@@ -1,7 +1,7 @@
 """The words in lists of participants: column headings, and what people write in cells.
 
 All are in lower case unless said otherwise. Column keys are those of the import, `COLUMNS` in
-`bot.features.people.spreadsheets.models`.
+`bot.plugins.spreadsheet_import.models`.
 """
 
 from __future__ import annotations

@@ -9,17 +9,19 @@ from typing import Any, Generic, TypeVar
 
 import structlog
 
-from bot.features.documents import reading
-from bot.features.documents.reading import ReadFile, VersionReading
-from bot.features.documents.word.rules import Readability, WordContent
-from bot.features.people.spreadsheets.models import Import, ParsedList
-from bot.features.people.spreadsheets.services import save_parse_result
 from bot.framework.app_context import AppContext
 from bot.framework.request import Context
 from bot.lib.reports.spreadsheet_reader import UnreadableReason
+from bot.plugins.documents import reading
+from bot.plugins.documents.reading import ReadFile, VersionReading
+from bot.plugins.documents.word.rules import Readability, WordContent
+from bot.plugins.figures.columns.repository import RegisterColumnRepository
+from bot.plugins.spreadsheet_import.models import Import, ParsedList
+from bot.plugins.spreadsheet_import.process import parse_in_subprocess
+from bot.plugins.spreadsheet_import.repository import ImportRepository
+from bot.plugins.spreadsheet_import.services import save_parse_result
 from bot.runtime.delivery.channel import PERMANENT_OUTCOMES, DeliveryError
 from bot.runtime.workers.base import SleepingWorker
-from bot.runtime.workers.spreadsheet_process import parse_in_subprocess
 from storage.database import Database, DatabaseUnavailableError
 from storage.store import Store
 
@@ -46,7 +48,7 @@ class UploadKind(Generic[Upload, Result]):
 async def _read_spreadsheet(database: Database, read_file: ReadFile, queued: Import) -> ParsedList:
     content = await read_file(queued.file)
     settings = await database.read(lambda store: store.cluster_settings.get())
-    columns = await database.read(lambda store: store.register_columns.list_all())
+    columns = await database.read(lambda store: store.use(RegisterColumnRepository).list_all())
     return await parse_in_subprocess(
         content, queued.layout, phone_region=settings.country, own_columns=columns
     )
@@ -54,7 +56,7 @@ async def _read_spreadsheet(database: Database, read_file: ReadFile, queued: Imp
 
 _KINDS: tuple[UploadKind[Any, Any], ...] = (
     UploadKind(
-        list_queued=lambda store: store.imports.list_queued(),
+        list_queued=lambda store: store.use(ImportRepository).list_queued(),
         read=_read_spreadsheet,
         save=save_parse_result,
         lost=ParsedList(fault="lost"),

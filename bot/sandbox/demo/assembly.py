@@ -20,6 +20,7 @@ from bot.features.assembly.models import ABSTAIN, AGAINST, ASSEMBLY_ID, FOR, Age
 from bot.framework.callbacks import Callback
 from bot.framework.records.callbacks import EditRecord
 from bot.lib.reports.spreadsheet_writer import Table, render_xlsx
+from bot.plugins.discussion.callbacks import WriteBallotComment
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo.content import DemoContent, DemoItem, DemoMeeting, load_content
 from bot.sandbox.demo.dates import MORNING, SMALL_BODY_NOTICE, DemoDates
@@ -148,7 +149,7 @@ class AssemblyScript:
     async def discuss_legal_form(self) -> None:
         """Write comments under the ballot, which must be the latest vote or meeting."""
         [ballot] = await self._list_ballots(await self._find_latest_meeting_id())
-        write = callbacks.WriteBallotComment(ballot.id, own_comment=0)
+        write = WriteBallotComment(ballot.id, own_comment=0)
         comments = self._content.legal_form_comments
         for user_id, text in zip(self._user_ids(COMMENTERS), comments, strict=True):
             self.clock.advance(timedelta(minutes=37))

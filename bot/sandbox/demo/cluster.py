@@ -11,8 +11,6 @@ from pathlib import Path
 from typing import Literal
 
 from bot.features.assembly.models import ASSEMBLY_ID
-from bot.features.dossier.annual_report.forms import list_years
-from bot.features.dossier.annual_report.models import YearTexts
 from bot.features.groups.services import make_code
 from bot.features.home import weekly_note
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
@@ -30,16 +28,20 @@ from bot.framework.request import Context
 from bot.lib.address import email_address, telegram_address
 from bot.lib.parsing.phone_and_email import parse_phone
 from bot.lib.refusal import Refusal
+from bot.plugins.cooperation.demo import seed_links, seed_projects
+from bot.plugins.documents.demo import seed_strategy
+from bot.plugins.dossier.annual_report.forms import list_years
+from bot.plugins.dossier.annual_report.models import YearTexts
+from bot.plugins.dossier.annual_report.repository import AnnualReportRepository
+from bot.plugins.dossier.repository import DossierRepository
+from bot.plugins.figures.columns.demo import seed_columns
+from bot.plugins.figures.requests.demo import seed_figure_request
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo import activities
 from bot.sandbox.demo.assembly import AssemblyScript
-from bot.sandbox.demo.columns import seed_columns
 from bot.sandbox.demo.content import load_content
-from bot.sandbox.demo.cooperation import seed_links, seed_projects
 from bot.sandbox.demo.dates import MORNING, DemoDates, plan_dates
-from bot.sandbox.demo.documents import seed_strategy
 from bot.sandbox.demo.driver import ChatDriver, StepRefusedError, StrictDriver, button_label
-from bot.sandbox.demo.figures import seed_figure_request
 from bot.sandbox.telegram.fake import FakeTelegram
 from storage.store import Store
 
@@ -261,14 +263,16 @@ def _describe_cluster(driver: ChatDriver, store: Store) -> None:
     cluster = driver.app.context.cluster
     content = load_content(driver.language)
     cluster.save(store, replace(cluster.get(), front_text=content.front_text, shows_figures=True))
-    store.dossier.save_profile(content.profile)
+    store.use(DossierRepository).save_profile(content.profile)
 
 
 def _write_year_texts(driver: ChatDriver, store: Store) -> None:
     """Write the annual report's texts. A demo that is opened in January has two years."""
     content = load_content(driver.language)
     for year in list_years(driver.request_of(store, ORGANISERS[0])):
-        store.annual_reports.save_texts(YearTexts(year, content.year_results, content.year_plans))
+        store.use(AnnualReportRepository).save_texts(
+            YearTexts(year, content.year_results, content.year_plans)
+        )
 
 
 def _list_participants(driver: ChatDriver, listed: list[DemoParticipant], store: Store) -> None:

@@ -7,8 +7,8 @@ from pathlib import Path
 
 from pydantic import BaseModel
 
-from bot.features.dossier.models import ClusterProfile
 from bot.framework.i18n import Language
+from bot.plugins.dossier.models import ClusterProfile
 
 
 class DemoAccount(BaseModel):

@@ -12,14 +12,15 @@ from pathlib import Path
 import pytest
 
 from bot.features.assembly import callbacks
-from bot.features.dossier.callbacks import NewAnnualReport
 from bot.framework.forms.callbacks import SubmitForm
+from bot.plugins.discussion.callbacks import ShowDiscussion
+from bot.plugins.dossier.callbacks import NewAnnualReport
+from tests.plugins.documents.steps import docx_text, last_file
+from tests.plugins.dossier.steps import download_dossier
 from tests.support.labels import ru
 from tests.support.records.clients import ChatClient
 from tests.support.releases.activity import ANSWERING_MEMBER, CHAIR, DISSENTER, SECRETARY
 from tests.support.releases.saved import RELEASES_DIR, install_release, start_cluster
-from tests.support.steps.documents import docx_text, last_file
-from tests.support.steps.dossier import download_dossier
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
@@ -57,7 +58,7 @@ async def test_discussion_keeps_an_edit_and_a_removal(upgraded: World):
     [(ballot_id,)] = await upgraded.rows("SELECT max(ballot_id) FROM ballot_comments")
     member = await open_chat(upgraded, DISSENTER)
 
-    discussion = await member.send(callbacks.ShowDiscussion(ballot_id))
+    discussion = await member.send(ShowDiscussion(ballot_id))
 
     assert "Предлагаю май." in discussion
     assert ru("discussion-removed-mark") in discussion

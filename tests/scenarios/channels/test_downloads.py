@@ -8,12 +8,12 @@ import httpx
 
 from bot.channels.web import urls
 from bot.features.assembly import callbacks as assembly
-from bot.features.dossier import callbacks as dossier
 from bot.features.people import callbacks as people
 from bot.framework.callbacks import Callback
 from bot.framework.i18n import Language
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.request import Request
+from bot.plugins.dossier import callbacks as dossier
 from tests.support.demo import open_demo
 from tests.support.labels import ru
 from tests.support.web_client import WebClient, telegram_user_browser

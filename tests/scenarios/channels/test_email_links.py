@@ -13,10 +13,11 @@ import pytest
 from bot.channels.web.email_links import MAX_OPEN_DOWNLOADS
 from bot.features.assembly.callbacks import CastVote
 from bot.features.people.privacy.services import erase_person
+from tests.plugins.documents import steps as documents
 from tests.support import users
 from tests.support.bot_process import wait_until
 from tests.support.labels import ru
-from tests.support.steps import absentee, documents, meetings, polls
+from tests.support.steps import absentee, meetings, polls
 from tests.support.steps.announcements import (
     compose_announcement,
     send_announcement,

@@ -13,11 +13,12 @@ from pydantic import SecretStr
 from bot.channels.web.urls import to_callback_data
 from bot.features.people.models import ListingRole
 from bot.runtime.link_tokens import remove_link_tokens
+from tests.plugins.cooperation.steps import start_link_survey
+from tests.plugins.documents import steps as documents
 from tests.support.imap_server import ImapInbox
 from tests.support.labels import ru
-from tests.support.steps import absentee, documents, meetings
+from tests.support.steps import absentee, meetings
 from tests.support.steps.announcements import send_announcement
-from tests.support.steps.cooperation import start_link_survey
 from tests.support.steps.emails import (
     ANNA_EMAIL,
     EmailWorld,

@@ -8,11 +8,12 @@ from pathlib import Path
 import pytest
 from pydantic import SecretStr
 
+from tests.plugins.documents import steps as documents
 from tests.support import users
 from tests.support.imap_server import ImapInbox
 from tests.support.labels import ru
 from tests.support.samples.word import with_comment
-from tests.support.steps import absentee, documents, meetings
+from tests.support.steps import absentee, meetings
 from tests.support.steps.emails import (
     ANNA_EMAIL,
     EmailWorld,

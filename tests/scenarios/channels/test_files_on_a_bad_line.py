@@ -15,6 +15,16 @@ from bot.sandbox.telegram import api_sending
 from bot.sandbox.telegram.faults import Fault, FaultKind
 from bot.sandbox.telegram.models import BotApiError, StoredFile, Upload
 from bot.sandbox.telegram.params import Params
+from tests.plugins.documents.steps import (
+    add_document,
+    add_version,
+    last_file,
+    open_review,
+    open_version,
+    return_file,
+    strategy_file,
+)
+from tests.plugins.spreadsheet_import.steps import participants_xlsx, upload_spreadsheet
 from tests.support.labels import ru
 from tests.support.steps.announcements import (
     ANNA,
@@ -23,15 +33,6 @@ from tests.support.steps.announcements import (
     ORGANISER,
     SECOND_ORGANISER,
     set_up_audience,
-)
-from tests.support.steps.documents import (
-    add_document,
-    add_version,
-    last_file,
-    open_review,
-    open_version,
-    return_file,
-    strategy_file,
 )
 from tests.support.steps.records import (
     announce,
@@ -43,7 +44,6 @@ from tests.support.steps.records import (
     texts,
     wait,
 )
-from tests.support.steps.spreadsheets import participants_xlsx, upload_spreadsheet
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 

@@ -15,6 +15,7 @@ from bot.channels.email import parser
 from bot.features.inbox import services
 from bot.runtime import file_quota
 from bot.sandbox.demo.cluster import start_and_consent
+from tests.plugins.documents.steps import last_file
 from tests.support.imap_server import ImapInbox
 from tests.support.labels import ru
 from tests.support.steps import absentee
@@ -25,7 +26,6 @@ from tests.support.steps.announcements import (
     send_announcement,
     set_up_audience,
 )
-from tests.support.steps.documents import last_file
 from tests.support.steps.emails import (
     ANNA_EMAIL,
     EmailWorld,

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
+from tests.plugins.spreadsheet_import.steps import import_list, make_xlsx, upload_spreadsheet
 from tests.support.labels import ru
 from tests.support.steps.announcements import compose_announcement, send_announcement
 from tests.support.steps.bodies import open_bodies
 from tests.support.steps.meetings import fill_meeting_form
 from tests.support.steps.people import register_organisers
-from tests.support.steps.spreadsheets import import_list, make_xlsx, upload_spreadsheet
 from tests.support.users import ORGANISER
 from tests.support.world import World
 

@@ -10,13 +10,13 @@ import pytest
 from pydantic import SecretStr
 
 from bot.sandbox.demo.cluster import start_and_consent
+from tests.plugins.spreadsheet_import.steps import import_list
 from tests.support import users
 from tests.support.imap_server import ImapInbox
 from tests.support.labels import ru
 from tests.support.steps.emails import EmailWorld, make_email, open_email_world
 from tests.support.steps.incoming_email import deliver
 from tests.support.steps.people import list_by_email, register_organisers
-from tests.support.steps.spreadsheets import import_list
 from tests.support.web_client import WebSite, find_emailed_code
 
 NAME = "Орлова Вера Павловна"

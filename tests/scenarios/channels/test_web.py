@@ -10,17 +10,17 @@ from unittest.mock import patch
 import pytest
 
 from bot.features.assembly.callbacks import GetMinutesScan, ShowGuide
-from bot.features.cooperation.callbacks import ShowNeeds
 from bot.features.people.callbacks import ShowActivity
 from bot.framework.feature import MenuSection
 from bot.framework.menu import SECTION_LABELS
 from bot.framework.screen import Text
 from bot.lib.reports import render_process
+from bot.plugins.cooperation.callbacks import ShowNeeds
 from storage.database import DatabaseUnavailableError
+from tests.plugins.cooperation.steps import create_project
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.steps import announcements, assembly, meetings, minutes
-from tests.support.steps.cooperation import create_project
 from tests.support.steps.people import (
     admit_organisation,
     register_organisers,

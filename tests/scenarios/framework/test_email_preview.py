@@ -8,12 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from bot.app.registry import ALL_FEATURES
 from bot.channels.email.rendering import OutgoingEmail
 from bot.features.announcements import forms as announcement
 from bot.features.announcements.callbacks import NewAnnouncement
 from bot.features.assembly.callbacks import ClosePoll
-from bot.features.documents.callbacks import PublishVersion
 from bot.features.people import callbacks as people
 from bot.features.roadmap import forms as action_item
 from bot.features.roadmap.callbacks import NewRoadmapItem
@@ -24,8 +22,10 @@ from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.forms.questions import YES
 from bot.framework.records.callbacks import RemindByHand, ShowCallList
 from bot.framework.records.editing import TELL_KEY
+from bot.plugins.documents.callbacks import PublishVersion
 from tests.support import users
 from tests.support.labels import ru
+from tests.support.plugins import ALL_FEATURES
 from tests.support.records.clients import ChatClient, Client, PageClient
 from tests.support.records.samples import Sample
 from tests.support.records.setup import MEMBERS, set_up_cluster

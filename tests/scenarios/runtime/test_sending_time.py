@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 import pytest
 
 from bot.features.roadmap.models import Phase
+from tests.plugins.cooperation.steps import edit_fields
 from tests.support.labels import has_reminder, has_text, ru
 from tests.support.steps import groups
 from tests.support.steps.absentee import answer, compose_vote, send_vote
@@ -14,7 +15,6 @@ from tests.support.steps.announcements import (
     compose_announcement,
     send_announcement,
 )
-from tests.support.steps.cooperation import edit_fields
 from tests.support.steps.meetings import (
     TITLE,
     call_meeting,

@@ -16,10 +16,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.features.cooperation.handlers import LINK
-from bot.features.dossier.callbacks import DownloadDossier, NewAnnualReport
 from bot.features.people.callbacks import DownloadExport
-from bot.features.people.columns.models import Cell, CellKey, ColumnKind, Printing, RegisterColumn
 from bot.features.people.models import OrganisationDetails, OrganisationStatus
 from bot.features.people.organisations import services as organisations
 from bot.features.people.organisations.handlers import ORGANISATION
@@ -29,16 +26,20 @@ from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.records.declaration import RecordType
 from bot.framework.request import Request, Sender
 from bot.lib.address import telegram_address
+from bot.plugins.cooperation.handlers import LINK
+from bot.plugins.dossier.callbacks import DownloadDossier, NewAnnualReport
+from bot.plugins.figures.columns.models import Cell, CellKey, ColumnKind, Printing, RegisterColumn
+from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
 from bot.runtime.inbound.reply import Reply
 from bot.sandbox.demo.cluster import REPRESENTATIVE_ID_BASE, load_participants
+from tests.plugins.dossier.steps import download_dossier
 from tests.support.crawl.visits import extract_text, reply_text
 from tests.support.records.clients import ChatClient, Client, PageClient
 from tests.support.records.samples import Sample
 from tests.support.releases.activity import SECRETARY
 from tests.support.releases.saved import RELEASES_DIR, install_release, start_cluster
 from tests.support.steps.assembly import as_person
-from tests.support.steps.dossier import download_dossier
 from tests.support.world import World
 
 pytestmark = pytest.mark.sqlite_only
@@ -200,12 +201,12 @@ def add_columns(request: Request) -> None:
     ]
     for kind, printing, values in columns:
         column = RegisterColumn(name=f"Column {printing}", kind=kind, printing=printing)
-        column_id = request.store.register_columns.add(column)
+        column_id = request.store.use(RegisterColumnRepository).add(column)
         pairs = zip(ids, values, strict=False)
         cells = [Cell(CellKey(column_id, each), value) for each, value in pairs]
-        request.store.register_columns.save_cells(cells)
+        request.store.use(RegisterColumnRepository).save_cells(cells)
     limited = Cell(CellKey(column_id, ids[1]), "LimitedCell", Printing.TOTAL_ONLY)
-    request.store.register_columns.save_cells([limited])
+    request.store.use(RegisterColumnRepository).save_cells([limited])
 
 
 def list_downloads(request: Request) -> list[Callback]:

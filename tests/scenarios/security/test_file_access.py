@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
+from tests.plugins.documents import steps as documents
 from tests.support import users
 from tests.support.labels import ru
-from tests.support.steps import documents
 from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, ORGANISER
 from tests.support.steps.callbacks import dispatch_callbacks
 from tests.support.steps.concurrent_votes import (

@@ -10,11 +10,11 @@ from bot.framework.request import Sender
 from bot.lib.address import telegram_address
 from bot.runtime.inbound.events import FileMessage, IncomingUpdate, TextMessage
 from bot.sandbox.demo.cluster import start_and_consent
+from tests.plugins.spreadsheet_import.steps import make_xlsx, upload_spreadsheet
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.steps.concurrent_votes import open_two_channel_world
 from tests.support.steps.people import register_organisers
-from tests.support.steps.spreadsheets import make_xlsx, upload_spreadsheet
 from tests.support.web_client import WebSite
 from tests.support.world import World
 

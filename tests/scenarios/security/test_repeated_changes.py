@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from bot.features.people.accounts.handlers import MAX_DAILY_NAME_CHANGES
-from bot.features.people.callbacks import EditOwnName, GiveFigures
-from tests.support.labels import ru
-from tests.support.steps.callbacks import press
-from tests.support.steps.figures import (
+from bot.features.people.callbacks import EditOwnName
+from bot.plugins.figures.requests.callbacks import GiveFigures
+from tests.plugins.figures.steps import (
     EMPLOYEES,
     FIRST,
     ask_for_figures,
@@ -14,6 +13,8 @@ from tests.support.steps.figures import (
     read_cells,
     set_up_figures,
 )
+from tests.support.labels import ru
+from tests.support.steps.callbacks import press
 from tests.support.world import World
 
 
@@ -35,7 +36,7 @@ async def test_unchanged_name_leaves_no_trace_and_changes_are_limited(world: Wor
 
 
 async def test_figures_beyond_the_daily_limit_are_not_saved(world: World, monkeypatch):
-    monkeypatch.setattr("bot.features.people.figures.services.MAX_DAILY_CORRECTIONS", 1)
+    monkeypatch.setattr("bot.plugins.figures.requests.services.MAX_DAILY_CORRECTIONS", 1)
     await set_up_figures(world)
     await ask_for_figures(world)
     await give_figures(world, FIRST, "10", "20")

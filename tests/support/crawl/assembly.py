@@ -36,6 +36,7 @@ from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.records.editing import created
 from bot.framework.request import Request
+from bot.plugins.discussion.callbacks import WriteBallotComment
 from tests.support.crawl.roles import NEIGHBOUR, OWN, THIRD, UNREPRESENTED, Role
 from tests.support.records.clients import ChatClient
 from tests.support.records.samples import Sample
@@ -258,7 +259,7 @@ async def _add_absentee_votes(cluster: Cluster) -> None:
         await cluster.act(Role.MAIN, callbacks.CastVote(ballot_id, OWN, 0, FOR))
     await act(callbacks.CastVote(REMOTE_BALLOT, NEIGHBOUR, 0, FOR))
     for own_comment, text in enumerate(("EarlierComment", "RemoteComment")):
-        write = callbacks.WriteBallotComment(REMOTE_BALLOT, own_comment)
+        write = WriteBallotComment(REMOTE_BALLOT, own_comment)
         await cluster.act(Role.MAIN, write, text, SubmitForm)
     await _add_absentee_vote(cluster, UNSENT_VOTE)
 

@@ -15,7 +15,6 @@ from itertools import chain, islice, product
 
 import pytest
 
-from bot.app.registry import ALL_FEATURES
 from bot.features.announcements.callbacks import SendInTheMorning
 from bot.features.assembly.ballots.legal_form import OFFERED
 from bot.features.assembly.callbacks import ShowHands, ShowMeeting
@@ -61,6 +60,7 @@ from tests.support.crawl.states import (
     Step,
 )
 from tests.support.crawl.visits import Change, ChangeLog, Visit, reply_text
+from tests.support.plugins import ALL_FEATURES
 from tests.support.steps.invitations import extract_invitation_code
 
 _MAX_FORM_STEPS = 20

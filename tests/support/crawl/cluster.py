@@ -23,16 +23,8 @@ from bot.features.announcements import callbacks as announcements
 from bot.features.announcements import forms as announcement
 from bot.features.announcements.handlers import ANNOUNCEMENT
 from bot.features.assembly.operations import integrity
-from bot.features.cooperation import callbacks as cooperation
-from bot.features.cooperation.handlers import LINK
-from bot.features.documents import callbacks as documents
 from bot.features.inbox import callbacks as inbox
 from bot.features.people import callbacks as people
-from bot.features.people.columns import services as columns
-from bot.features.people.columns.models import CellKey, ColumnKind, RegisterColumn
-from bot.features.people.columns.services import set_values
-from bot.features.people.figures import forms as figure_forms
-from bot.features.people.figures.handlers import FIGURE_REQUEST
 from bot.features.people.listings import services as listings
 from bot.features.people.models import (
     ListingDetails,
@@ -58,6 +50,15 @@ from bot.framework.rendering import FIRST_PAGE, Renderer, Viewport
 from bot.framework.request import Request
 from bot.framework.screen import Heading, Screen, Text
 from bot.lib.address import EMAIL
+from bot.plugins.cooperation import callbacks as cooperation
+from bot.plugins.cooperation.handlers import LINK
+from bot.plugins.documents import callbacks as documents
+from bot.plugins.figures.columns import services as columns
+from bot.plugins.figures.columns.models import CellKey, ColumnKind, RegisterColumn
+from bot.plugins.figures.columns.services import set_values
+from bot.plugins.figures.requests import forms as figure_forms
+from bot.plugins.figures.requests.callbacks import GiveFigures
+from bot.plugins.figures.requests.handlers import FIGURE_REQUEST
 from bot.runtime.inbound.dispatch import Dispatcher
 from bot.runtime.inbound.events import (
     ButtonPress,
@@ -67,6 +68,8 @@ from bot.runtime.inbound.events import (
     TextMessage,
 )
 from bot.sandbox.demo.cluster import requisites_text
+from tests.plugins.figures import steps as figures
+from tests.plugins.spreadsheet_import.steps import import_list, make_xlsx, upload_spreadsheet
 from tests.support import users
 from tests.support.crawl.assembly import add_assembly
 from tests.support.crawl.roles import (
@@ -89,11 +92,9 @@ from tests.support.records.samples import Sample
 from tests.support.records.setup import link_groups
 from tests.support.run_cache import build_once
 from tests.support.samples import word
-from tests.support.steps import figures
 from tests.support.steps.emails import link_email
 from tests.support.steps.invitations import extract_invitation_code
 from tests.support.steps.people import as_organiser, organisation_details
-from tests.support.steps.spreadsheets import import_list, make_xlsx, upload_spreadsheet
 from tests.support.web_client import PUBLIC_URL, FakeMailer
 from tests.support.world import Snapshot, World, make_settings
 
@@ -503,7 +504,7 @@ async def _add_figures(cluster: Cluster) -> None:
     }
     staff = ChatClient(cluster, Role.ORGANISER.value)
     request_id = await staff.create(FIGURE_REQUEST, given=_to_samples(entered))
-    await cluster.act(Role.MAIN, people.GiveFigures(request_id, 0), "OwnFigure", SubmitForm)
+    await cluster.act(Role.MAIN, GiveFigures(request_id, 0), "OwnFigure", SubmitForm)
     await cluster.settle()
 
 

@@ -22,9 +22,10 @@ from bot.runtime.inbound.events import (
 )
 from bot.runtime.link_tokens import LINK_PATH
 from storage.store import Store
+from tests.plugins.documents import steps as documents
 from tests.support import users
 from tests.support.labels import ru
-from tests.support.steps import absentee, documents, meetings, polls
+from tests.support.steps import absentee, meetings, polls
 from tests.support.steps.announcements import send_announcement
 from tests.support.steps.emails import ANNA_EMAIL, link_email
 from tests.support.steps.people import add_colleague

@@ -12,10 +12,10 @@ from dataclasses import dataclass, replace
 from functools import cache
 from itertools import product
 
-from bot.app.registry import ALL_FEATURES
 from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.roles import ABSENT_LISTING, ORGANISATIONS, OWN, UNREPRESENTED, Role
 from tests.support.crawl.visits import Change, Visit
+from tests.support.plugins import ALL_FEATURES
 from tests.support.records.samples import SAMPLE_WORD
 from tests.support.steps.voting import TRACKING_CODE
 

@@ -12,7 +12,6 @@ from itertools import product
 from sqlite3 import Connection
 from typing import get_type_hints
 
-from bot.app.registry import ALL_FEATURES
 from bot.features.people.organisations.rules import CLUSTER_ROLES
 from bot.framework.callbacks import Callback
 from bot.framework.forms import engine
@@ -41,6 +40,7 @@ from tests.support.crawl.roles import (
     UNREPRESENTED,
     Role,
 )
+from tests.support.plugins import ALL_FEATURES
 
 MISSING = 999
 """An id that no object has."""

@@ -10,7 +10,7 @@ from pathlib import Path
 from unittest.mock import patch
 
 from bot.features.assembly.callbacks import GetMinutesFile, ShowBallot, ShowHands
-from bot.features.people.callbacks import ConfirmImport, GiveConsent
+from bot.features.people.callbacks import GiveConsent
 from bot.framework.chat_layout.paragraphs import list_paragraphs
 from bot.framework.chat_layout.sizes import FOLD, MAX_LINES, count_lines
 from bot.framework.forms.callbacks import SubmitForm
@@ -18,6 +18,7 @@ from bot.framework.i18n import Language
 from bot.framework.rendered import RenderedBlock, RenderedScreen
 from bot.framework.rendering import Renderer
 from bot.framework.screen import ButtonKind, Look, Placement, Screen, Text
+from bot.plugins.spreadsheet_import.callbacks import ConfirmImport
 from tests.support.button_checks import find_misfits, measure_height
 from tests.support.crawl.visits import Visit
 

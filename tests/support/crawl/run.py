@@ -7,7 +7,6 @@ from itertools import chain
 from pathlib import Path
 from typing import Literal
 
-from bot.app.registry import ALL_FEATURES
 from tests.support.crawl.chat import ChatCrawler, route_name
 from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.expectations import READERS, Checker
@@ -17,6 +16,7 @@ from tests.support.crawl.roles import CRAWLED_ROLES
 from tests.support.crawl.visits import Visit
 from tests.support.crawl.web import WebCrawler
 from tests.support.page_checks import PageSamples
+from tests.support.plugins import ALL_FEATURES
 
 Channel = Literal["chat", "web"]
 

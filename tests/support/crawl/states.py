@@ -7,18 +7,19 @@ from dataclasses import dataclass
 
 from bot.features.announcements.callbacks import NewAnnouncement
 from bot.features.assembly import callbacks as assembly
-from bot.features.documents import callbacks as documents
-from bot.features.documents.models import Conclusion
 from bot.features.home import callbacks as home
 from bot.features.home.places import option_id
 from bot.features.people import callbacks as people
-from bot.features.people.columns import callbacks as columns
-from bot.features.people.columns.models import CellFilter, Order
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
 from bot.framework.email_preview import PreviewEmail
 from bot.framework.forms import callbacks as forms
 from bot.framework.records.callbacks import EditRecord
+from bot.plugins.documents import callbacks as documents
+from bot.plugins.documents.models import Conclusion
+from bot.plugins.figures.columns import callbacks as columns
+from bot.plugins.figures.columns.models import CellFilter, Order
+from bot.plugins.spreadsheet_import.callbacks import AddLeftOutRow
 from tests.support.crawl.assembly import (
     FOREIGN,
     FOREIGN_DRAFT,
@@ -96,7 +97,7 @@ STATES = (
     State([people.StartApplication()], sql="UPDATE cluster_settings SET requires_identifiers = 0"),
     State([home.ChangeTimeZone(option_id("Europe/Moscow"))]),
     State(
-        [people.AddLeftOutRow(1)],
+        [AddLeftOutRow(1)],
         sql="""INSERT INTO import_tasks (id, row_number, note, created_at)
             VALUES (1, 2, '{"key": "doubtful", "column": "", "values": {"cell": "Роснано"}}', 0)""",
     ),

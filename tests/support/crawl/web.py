@@ -17,7 +17,6 @@ import httpx
 from starlette.applications import Starlette
 
 from bot.app.composition import build_web_routes
-from bot.app.registry import ALL_FEATURES
 from bot.channels.web import navigation, urls
 from bot.channels.web.sessions import Authenticator, Visitor
 from bot.features.people.accounts.rules import SESSION_TTL
@@ -39,6 +38,7 @@ from tests.support.crawl.roles import CRAWLED_ROLES, Role
 from tests.support.crawl.states import STATES, State
 from tests.support.crawl.visits import ChangeLog, Visit, chart_text, extract_text, render_once
 from tests.support.page_checks import PageSamples
+from tests.support.plugins import ALL_FEATURES
 from tests.support.web_client import PUBLIC_URL, SECRET
 
 _PAGES = (

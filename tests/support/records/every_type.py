@@ -11,13 +11,13 @@ from functools import partial
 
 import pytest
 
-from bot.app.registry import ALL_FEATURES
 from bot.framework.forms import pickers
 from bot.framework.forms.engine import InputKind, Question
 from bot.framework.records import history
 from bot.framework.records.declaration import RecordType
 from bot.framework.request import Request
 from bot.framework.screen import Text
+from tests.support.plugins import ALL_FEATURES
 from tests.support.records import samples
 from tests.support.records.clients import ChatClient, Client
 from tests.support.records.samples import SAMPLE_WORD, Sample

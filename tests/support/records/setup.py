@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+from tests.plugins.figures.steps import add_yearly_columns
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps.assembly import add_body
-from tests.support.steps.figures import add_yearly_columns
 from tests.support.steps.groups import connect_group
 from tests.support.steps.roadmap import STAFF, add_item
 from tests.support.steps.voters import VOTER_BASE, add_voters

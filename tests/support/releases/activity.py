@@ -16,11 +16,8 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, Ballot, Meeting, PaperCount, Rsvp
 from bot.features.assembly.operations import attendance, ballots, votes
 from bot.features.assembly.operations.roll import list_seats
-from bot.features.documents.callbacks import NewDocument, NewVersion, PutVersionToBallot
-from bot.features.dossier.callbacks import EditClusterProfile
 from bot.features.inbox import choices as filing_choices
 from bot.features.inbox.callbacks import FileItem, WriteToOrganisers
-from bot.features.people.callbacks import ConfirmImport, GiveFigures, ImportList
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
 from bot.framework.forms import engine
@@ -29,11 +26,16 @@ from bot.framework.forms.questions import NOW, YES, to_picked
 from bot.framework.forms.services import submit_draft
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.framework.request import Request
+from bot.plugins.discussion.callbacks import RemoveBallotComment, WriteBallotComment
+from bot.plugins.documents.callbacks import NewDocument, NewVersion, PutVersionToBallot
+from bot.plugins.dossier.callbacks import EditClusterProfile
+from bot.plugins.figures.requests.callbacks import GiveFigures
+from bot.plugins.spreadsheet_import.callbacks import ConfirmImport, ImportList
 from bot.sandbox.demo import cluster as demo
 from storage.store import Store
+from tests.plugins.documents.steps import DOCX_MIME, strategy_file
 from tests.support.records.clients import ChatClient
 from tests.support.steps.assembly import as_person
-from tests.support.steps.documents import DOCX_MIME, strategy_file
 from tests.support.world import World
 
 T = TypeVar("T")
@@ -187,14 +189,14 @@ class Activity:
         await self._write_comment(DISSENTER, ballot, "Продаём станки.")
         comment_id = await self._find_latest_id("ballot_comments")
         secretary = await self._open_chat(SECRETARY)
-        await secretary.send(callbacks.RemoveBallotComment(comment_id))
+        await secretary.send(RemoveBallotComment(comment_id))
         await secretary.press(Confirm)
 
     async def _write_comment(
         self, account: int, ballot: Ballot, text: str, *, own_comment: int = 0
     ) -> None:
         author = await self._open_chat(account)
-        await author.send(callbacks.WriteBallotComment(ballot.id, own_comment))
+        await author.send(WriteBallotComment(ballot.id, own_comment))
         await self.world.says(account, text)
         await author._read_chat()
         await author.press(SubmitForm)

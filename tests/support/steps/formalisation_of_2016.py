@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from bot.sandbox.demo.cooperation import seed_links, seed_projects
+from bot.plugins.cooperation.demo import seed_links, seed_projects
+from tests.plugins.cooperation.steps import show_connectedness, start_link_survey, state_link
+from tests.plugins.documents import steps as documents
+from tests.plugins.dossier.steps import open_dossier
 from tests.support.labels import ru
 from tests.support.samples.assembly_of_2016 import members, novosibirsk_time
 from tests.support.samples.word import Heading, pdf_file, with_change, with_comment, word_file
-from tests.support.steps import documents
 from tests.support.steps.absentee import latest_vote, reach_deadline
 from tests.support.steps.bodies import create_body
-from tests.support.steps.cooperation import show_connectedness, start_link_survey, state_link
-from tests.support.steps.dossier import open_dossier
 from tests.support.steps.roadmap import HEAD, OFFICIAL, complete_milestone, open_milestone
 from tests.support.steps.voting import CONFIRM
 from tests.support.users import ORGANISER

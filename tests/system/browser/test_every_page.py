@@ -7,12 +7,12 @@ from pathlib import Path
 import pytest
 from playwright.async_api import Browser
 
-from bot.app.registry import ALL_FEATURES
 from bot.sandbox.demo.cluster import NEWCOMER, ORGANISERS
 from bot.sandbox.demo.hints import UNDECIDED_VOTER
 from tests.support.crawl.run import assert_crawl_finds_nothing
 from tests.support.demo import open_demo
 from tests.support.page_checks import PageSamples, address_pattern, find_page_problems
+from tests.support.plugins import ALL_FEATURES
 from tests.support.sandbox_page import USES_BROWSER_LOOP
 from tests.support.web_client import WebClient, WebSite, parse_links, telegram_user_browser
 

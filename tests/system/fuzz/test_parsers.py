@@ -21,16 +21,16 @@ from hypothesis import strategies as st
 from telegram import MessageEntity
 
 import bot
-from bot.app.registry import ALL_FEATURES
 from bot.channels.telegram.decode import decode_update, parse_update
 from bot.features.assembly.models import BallotKind
-from bot.features.people.columns.models import ColumnKind, RegisterColumn
 from bot.framework.callbacks import CallbackCodec, UnknownCallbackError
 from bot.framework.forms.engine import InputKind, ParseContext, Question, parse_answers
 from bot.lib.parsing.matching import Term
 from bot.lib.parsing.rich_text import RichText
 from bot.lib.parsing.text import utf16_length
 from bot.lib.refusal import Refusal
+from bot.plugins.figures.columns.models import ColumnKind, RegisterColumn
+from tests.support.plugins import ALL_FEATURES
 from tests.support.samples.ballots import MOTION
 from tests.support.steps.assembly import options
 

@@ -10,7 +10,12 @@ from zoneinfo import ZoneInfo
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.features.people.callbacks import (
+from bot.framework.callbacks import CallbackCodec, ShowMoreButtons, ShowPage
+from bot.framework.i18n import Language, Translator
+from bot.framework.rendering import Renderer
+from bot.lib.reports.spreadsheet_reader import UnreadableSpreadsheetError, read_sheets
+from bot.lib.vocabulary.spreadsheets import HEADING_SYNONYMS
+from bot.plugins.spreadsheet_import.callbacks import (
     AnswerAboutAddress,
     AnswerAboutColumn,
     AnswerAboutOrganisation,
@@ -19,19 +24,14 @@ from bot.features.people.callbacks import (
     DiscardImport,
     ShowImport,
 )
-from bot.features.people.spreadsheets.cells import RowParser, list_choice_spellings
-from bot.features.people.spreadsheets.models import COLUMNS, Import, Layout, ParsedList
-from bot.features.people.spreadsheets.own_columns.offers import list_offers
-from bot.features.people.spreadsheets.own_columns.planning import plan_values
-from bot.features.people.spreadsheets.parser import parse_pasted, parse_sheets
-from bot.features.people.spreadsheets.rules import Register, plan_import
-from bot.features.people.spreadsheets.views import preview_screen
-from bot.framework.callbacks import CallbackCodec, ShowMoreButtons, ShowPage
-from bot.framework.i18n import Language, Translator
-from bot.framework.rendering import Renderer
-from bot.lib.reports.spreadsheet_reader import UnreadableSpreadsheetError, read_sheets
-from bot.lib.vocabulary.spreadsheets import HEADING_SYNONYMS
-from tests.support.steps.spreadsheets import participants_xlsx
+from bot.plugins.spreadsheet_import.cells import RowParser, list_choice_spellings
+from bot.plugins.spreadsheet_import.models import COLUMNS, Import, Layout, ParsedList
+from bot.plugins.spreadsheet_import.own_columns.offers import list_offers
+from bot.plugins.spreadsheet_import.own_columns.planning import plan_values
+from bot.plugins.spreadsheet_import.parser import parse_pasted, parse_sheets
+from bot.plugins.spreadsheet_import.rules import Register, plan_import
+from bot.plugins.spreadsheet_import.views import preview_screen
+from tests.plugins.spreadsheet_import.steps import participants_xlsx
 
 TEXTS = Translator(ZoneInfo("UTC"))
 RENDERER = Renderer(

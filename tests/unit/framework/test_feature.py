@@ -6,8 +6,8 @@ from dataclasses import fields
 
 import pytest
 
-from bot.app.registry import ALL_FEATURES
 from bot.framework.feature import Feature, merge_features
+from tests.support.plugins import ALL_FEATURES
 
 
 def test_merging_keeps_the_order_of_features():

@@ -6,12 +6,12 @@ from dataclasses import replace
 
 import pytest
 
-from bot.app.registry import ALL_FEATURES
 from bot.framework.callbacks import Callback
 from bot.framework.feature import Route
 from bot.framework.permissions import Permission
 from bot.framework.policies import check_policy_coverage
 from bot.framework.screen import Screen
+from tests.support.plugins import ALL_FEATURES
 
 
 class ShowInvoice(Callback, tag="test1"):

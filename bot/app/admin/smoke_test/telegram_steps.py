@@ -27,15 +27,15 @@ from bot.channels.telegram.startup import (
     find_webhook_fault,
 )
 from bot.config.settings import Settings
-from bot.features.cooperation.map_by_roles import make_wording
 from bot.features.home.callbacks import ShowMenu
 from bot.framework.feature import Command
 from bot.framework.rendered import RenderedScreen
 from bot.framework.screen import Button, Deadline, Heading, Markup, Screen, Text, Value, screen
-from bot.lib.charts.cluster_map.chart import ClusterMap
-from bot.lib.charts.cluster_map.models import Member, Role, Stage, Strength, Supply
 from bot.lib.reports import chart_cache
 from bot.lib.vocabulary.alphabet import SAMPLE_WORD
+from bot.plugins.cooperation.cluster_map.chart import ClusterMap
+from bot.plugins.cooperation.cluster_map.models import Member, Role, Stage, Strength, Supply
+from bot.plugins.cooperation.map_by_roles import make_wording
 from bot.runtime.delivery.channel import PERMANENT_OUTCOMES, DeliveryError, SendFailure, SendOutcome
 from bot.runtime.delivery.outbox import POST_IS_LOST
 from bot.runtime.delivery.rate_limit import RateLimiter

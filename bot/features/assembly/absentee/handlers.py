@@ -20,7 +20,6 @@ from bot.features.assembly.ballots.election_form import CANDIDATES
 from bot.features.assembly.ballots.new_body import add_new_body
 from bot.features.assembly.counting.majorities import fit_to_body
 from bot.features.assembly.decisions.wording import voted_resolution
-from bot.features.assembly.discussion.views import reminder_part
 from bot.features.assembly.models import AbsenteeVote, Ballot, Body, LegalForce, Stage
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.roll import build_roll
@@ -63,6 +62,7 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.refusal import Refusal
+from bot.plugins.discussion.views import reminder_part
 
 
 def _list_editable(request: Request, vote: AbsenteeVote) -> Collection[str]:

@@ -13,7 +13,6 @@ from bot.features.assembly.ballots.voters import may_enter_any
 from bot.features.assembly.ballots.voting_page import code_line, vote_line, voting_part
 from bot.features.assembly.counting.rules import is_unsettled, may_have_next_round
 from bot.features.assembly.decisions import views as decisions
-from bot.features.assembly.discussion.views import discussion_section
 from bot.features.assembly.models import AbsenteeVote, Ballot, BallotBox, Meeting, Stage
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.policies import runs_meeting
@@ -45,6 +44,7 @@ from bot.framework.screen import (
     joined,
     screen,
 )
+from bot.plugins.discussion.views import discussion_section
 
 MAX_DISSENTS_ON_CARD = 2
 

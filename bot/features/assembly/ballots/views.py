@@ -54,6 +54,7 @@ from bot.framework.screen import (
     Text,
     by_channel,
 )
+from bot.plugins.discussion.callbacks import ShowDiscussion
 
 NO_MARKS = "none"
 """The choice of a button that takes the last mark off. An empty one only opens the ballot."""
@@ -489,7 +490,7 @@ def reading_row(meeting: Meeting, ballot: Ballot) -> list[Button]:
     if ballot.is_on_legal_form:
         buttons.append(compare_button(ballot))
     if meeting.is_remote and ballot.opened_at:
-        buttons.append(Button(Text("discussion-start"), callbacks.ShowDiscussion(ballot.id)))
+        buttons.append(Button(Text("discussion-start"), ShowDiscussion(ballot.id)))
     buttons.append(details_button(ballot))
     return [button.in_row(3).chat_only() for button in buttons if button]
 

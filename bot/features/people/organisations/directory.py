@@ -8,10 +8,6 @@ from dataclasses import replace
 from bot.features.home.views import menu_button
 from bot.features.people import callbacks
 from bot.features.people.callbacks import Selection
-from bot.features.people.columns import register
-from bot.features.people.columns.callbacks import ArrangeRegister, NewColumn, WriteToFiltered
-from bot.features.people.columns.register import OwnColumns
-from bot.features.people.figures.views import list_register_buttons
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
 from bot.features.people.listings.rules import has_anybody_joined
 from bot.features.people.models import Listing, Organisation, OrganisationStatus
@@ -46,6 +42,11 @@ from bot.framework.screen import (
 )
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.refusal import Refusal
+from bot.plugins.figures.columns import register
+from bot.plugins.figures.columns.callbacks import ArrangeRegister, NewColumn, WriteToFiltered
+from bot.plugins.figures.columns.register import OwnColumns
+from bot.plugins.figures.requests.views import list_register_buttons
+from bot.plugins.spreadsheet_import.callbacks import ImportList
 
 _FILTER_LABELS = {
     Selection.ALL: Text("directory-filter-all"),
@@ -273,7 +274,7 @@ def _find_invite_button(
 def _staff_buttons(
     participants: Sequence[Organisation], invite: Button | None, write: Button | None
 ) -> list[Button]:
-    import_list = Button(Text("directory-import"), callbacks.ImportList(), long_job=LongJob.IMPORT)
+    import_list = Button(Text("directory-import"), ImportList(), long_job=LongJob.IMPORT)
     add = Button(Text("organisation-new"), callbacks.NewOrganisation())
     export = Button(Text("directory-export"), callbacks.ExportParticipants()).as_rare()
     if not participants:

@@ -7,7 +7,6 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bot.features.people import callbacks
-from bot.features.people.columns import card as column_parts
 from bot.features.people.labels import STATUS_LABELS
 from bot.features.people.listings import views as listing_views
 from bot.features.people.listings.rules import find_listing
@@ -50,6 +49,7 @@ from bot.framework.screen import (
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
+from bot.plugins.figures.columns import card as column_parts
 
 _PARTICIPATION_PERIOD = timedelta(days=365)
 

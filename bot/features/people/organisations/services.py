@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import asdict, replace
 
 from bot.features.people import activity, disclosure
-from bot.features.people.columns import services as columns
 from bot.features.people.listings import services as listings
 from bot.features.people.listings.rules import find_main
 from bot.features.people.members import members_have_changed
@@ -24,6 +23,8 @@ from bot.framework.records.models import Action, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Block, Heading, Text, screen
 from bot.lib.refusal import Refusal
+from bot.plugins.figures.columns import services as columns
+from bot.plugins.spreadsheet_import.repository import ImportRepository
 
 
 def find(context: Context, organisation_id: int) -> Organisation | None:
@@ -44,7 +45,10 @@ def load_index(context: Context) -> OrganisationIndex:
     """Return what finds "the same organisation" among present, former and merged ones."""
     organisations = context.store.organisations
     return OrganisationIndex(
-        [*organisations.list_all(), *context.store.imports.list_merged_organisations()],
+        [
+            *organisations.list_all(),
+            *context.store.use(ImportRepository).list_merged_organisations(),
+        ],
         organisations.list_former_names(),
         context.store.listings.list_by_organisation(),
     )

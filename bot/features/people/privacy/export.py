@@ -19,6 +19,7 @@ from bot.framework.request import Request
 from bot.framework.screen import Text, TextFile, Value
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.reports.html_page import PageSection, render_html_page
+from bot.plugins.dossier.repository import DossierRepository
 from storage.people.privacy import list_references
 from storage.sql import from_micros
 
@@ -83,7 +84,7 @@ def _collect_paragraphs(request: Request) -> dict[str, list[Text]]:
         if count
     ]
     if is_dossier_signer(request, accounts):
-        signer_name = request.store.dossier.get_profile().signer_name
+        signer_name = request.store.use(DossierRepository).get_profile().signer_name
         paragraphs["others"].append(Text.of("data-dossier-signer", name=signer_name))
     return paragraphs
 

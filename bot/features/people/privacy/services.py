@@ -14,6 +14,7 @@ from bot.features.people.organisations.views import people_buttons
 from bot.features.people.privacy.signer import is_dossier_signer
 from bot.framework.request import Context
 from bot.framework.screen import Heading, Text, screen
+from bot.plugins.dossier.repository import DossierRepository
 
 
 def erase_person(context: Context, person: Person) -> None:
@@ -27,7 +28,9 @@ def erase_person(context: Context, person: Person) -> None:
     privacy = store.privacy
     accounts = privacy.list_accounts(person.id)
     if is_dossier_signer(context, accounts):
-        store.dossier.save_profile(replace(store.dossier.get_profile(), signer_name=None))
+        store.use(DossierRepository).save_profile(
+            replace(store.use(DossierRepository).get_profile(), signer_name=None)
+        )
     for account in [*accounts, *_list_records_before_invitation(context, person, accounts)]:
         listings = store.listings.list_for_person(account.id)
         scans = []

@@ -7,11 +7,12 @@ from collections.abc import Sequence
 from bot.features.people.models import Person
 from bot.framework.request import Context
 from bot.lib.parsing.text_folding import fold_words
+from bot.plugins.dossier.repository import DossierRepository
 
 
 def is_dossier_signer(context: Context, accounts: Sequence[Person]) -> bool:
     """Return whether the dossier's signer has a name of one of these accounts."""
-    signer_name = context.store.dossier.get_profile().signer_name
+    signer_name = context.store.use(DossierRepository).get_profile().signer_name
     if not signer_name:
         return False
     names = []

@@ -14,8 +14,9 @@ from python_calamine import CalamineWorkbook
 
 from bot.app.admin.checks import verify_journal
 from bot.app.admin.exports import export_dossier
+from tests.plugins.dossier.steps import download_report
+from tests.plugins.dossier.tables import find_tables
 from tests.support import users
-from tests.support.dossier_tables import find_tables
 from tests.support.labels import ru
 from tests.support.samples.assembly_of_2016 import (
     TIED_BALLOT,
@@ -26,7 +27,6 @@ from tests.support.samples.minutes_of_2016 import (
 )
 from tests.support.samples.word import pdf_file
 from tests.support.steps import formalisation_of_2016 as formalisation
-from tests.support.steps.dossier import download_report
 from tests.support.steps.meetings import open_meeting
 from tests.support.steps.replay_of_2016 import (
     SHORT_TITLE,

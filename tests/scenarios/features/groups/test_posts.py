@@ -15,11 +15,11 @@ from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.groups.posts import POSTS
 from bot.framework.screen import Marker
 from bot.runtime.delivery import outbox
+from tests.plugins.cooperation.steps import edit_fields
 from tests.support.labels import ru
 from tests.support.steps import absentee, assembly, roadmap
 from tests.support.steps.announcements import ANNA, BORIS, ORGANISER
 from tests.support.steps.callbacks import press
-from tests.support.steps.cooperation import edit_fields
 from tests.support.steps.groups import TITLE, list_messages, list_posts, press_in_group
 from tests.support.steps.meetings import call_meeting, cancel_meeting, edit_meeting, open_meeting
 from tests.support.steps.polls import DATES, edit_poll, send_poll

@@ -6,7 +6,6 @@ from datetime import timedelta
 
 import pytest
 
-from bot.app.registry import ALL_FEATURES
 from bot.features.assembly.absentee.services import OPEN_JOB, WATCH_JOB
 from bot.features.assembly.meetings.services import CLOSE_JOB, REMIND_JOB
 from bot.features.assembly.polls.services import CLOSING_JOB
@@ -23,6 +22,7 @@ from bot.runtime.workers.scheduler import (
 )
 from storage.store import Store
 from tests.support.labels import ru
+from tests.support.plugins import ALL_FEATURES
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.absentee import QUESTION, latest_vote, reach_deadline, send_vote

@@ -8,17 +8,9 @@ from contextlib import contextmanager
 from datetime import date, datetime, time, timedelta
 
 from bot.features.assembly import callbacks
+from tests.plugins.documents import steps as documents
 from tests.support.labels import ru
-from tests.support.steps import (
-    absentee,
-    agenda,
-    attendance,
-    documents,
-    meetings,
-    minutes,
-    polls,
-    roadmap,
-)
+from tests.support.steps import absentee, agenda, attendance, meetings, minutes, polls, roadmap
 from tests.support.steps.announcements import send_announcement
 from tests.support.steps.callbacks import send_callback
 from tests.support.steps.people import as_organiser

@@ -6,10 +6,10 @@ import re
 
 import pytest
 
-from bot.app.registry import ALL_FEATURES
 from bot.channels.web.markup import SECTION_TEXT_KEYS
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support.labels import en, ru
+from tests.support.plugins import ALL_FEATURES
 from tests.support.snapshots import cached_step
 from tests.support.statements import count_statements
 from tests.support.steps import absentee, meetings

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from tests.plugins.documents import steps as documents
 from tests.support.labels import ru
-from tests.support.steps import absentee, documents
+from tests.support.steps import absentee
 from tests.support.steps.announcements import ANNA, ORGANISER, set_up_audience
 from tests.support.steps.inbox import (
     SEND,

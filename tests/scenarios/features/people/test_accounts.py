@@ -11,10 +11,10 @@ import pytest
 from bot.channels.email.rendering import OutgoingEmail
 from bot.channels.web.login import EmailLogin
 from bot.features.home.callbacks import SwitchLanguage
-from bot.features.people.callbacks import ImportList
 from bot.framework.callbacks import LongJob, StartLongJob
 from bot.framework.i18n import Language
 from bot.lib.address import Address
+from bot.plugins.spreadsheet_import.callbacks import ImportList
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users

@@ -8,10 +8,15 @@ import pytest
 
 from bot.framework.request import Request
 from bot.sandbox.demo.cluster import start_and_consent
+from tests.plugins.spreadsheet_import.steps import (
+    import_list,
+    make_xlsx,
+    paste_list,
+    upload_spreadsheet,
+)
 from tests.support.labels import ru
 from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.people import as_organiser, register_organisers
-from tests.support.steps.spreadsheets import import_list, make_xlsx, paste_list, upload_spreadsheet
 from tests.support.users import APPLICANT, ORGANISER
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World

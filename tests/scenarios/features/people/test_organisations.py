@@ -9,10 +9,10 @@ import pytest
 from bot.features.people import callbacks
 from bot.features.people.models import ListingRole, OrganisationStatus
 from bot.framework.records.callbacks import RemoveRecord
+from tests.plugins.cooperation.steps import create_project, open_projects, state_link
 from tests.support.labels import ru
 from tests.support.records.clients import ChatClient
 from tests.support.steps import assembly
-from tests.support.steps.cooperation import create_project, open_projects, state_link
 from tests.support.steps.counting import CountedChat
 from tests.support.steps.people import (
     add_colleague,

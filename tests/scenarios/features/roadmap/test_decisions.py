@@ -7,8 +7,9 @@ import pytest
 from bot.features.roadmap.callbacks import (
     ApplyTemplate,
 )
+from tests.plugins.documents import steps as documents
 from tests.support.labels import ru
-from tests.support.steps import absentee, assembly, documents, minutes
+from tests.support.steps import absentee, assembly, minutes
 from tests.support.steps.absentee import draft_legal_form_ballot
 from tests.support.steps.callbacks import press
 from tests.support.steps.records import wait

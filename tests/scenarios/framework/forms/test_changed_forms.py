@@ -7,7 +7,6 @@ from dataclasses import replace
 
 import pytest
 
-from bot.app.registry import ALL_FEATURES
 from bot.channels.web.urls import form_path
 from bot.features.announcements.callbacks import NewAnnouncement
 from bot.features.assembly.callbacks import NewMeeting
@@ -18,6 +17,7 @@ from bot.framework.records.declaration import RecordType
 from bot.framework.request import Request
 from bot.framework.screen import Screen
 from bot.lib.parsing.text import line_parser
+from tests.support.plugins import ALL_FEATURES
 from tests.support.records.clients import ChatClient, Client, PageClient
 from tests.support.records.every_type import every_type
 from tests.support.records.samples import Sample

@@ -6,9 +6,9 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.app.registry import ALL_FEATURES
 from bot.framework.forms.text_keys import prompt_key
 from bot.framework.i18n import Translator
+from tests.support.plugins import ALL_FEATURES
 
 
 @pytest.mark.parametrize("name", ALL_FEATURES.record_types)

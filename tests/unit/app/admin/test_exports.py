@@ -7,14 +7,14 @@ from pathlib import Path
 import pytest
 
 from bot.app.admin.exports import export_table
-from bot.app.registry import ALL_FEATURES
 from bot.cli.main import main
 from bot.config.errors import FatalError
-from tests.support import users
-from tests.support.steps.people import admit_organisation, register_organisers
-from tests.support.steps.spreadsheets import (
+from tests.plugins.spreadsheet_import.steps import (
     read_xlsx,
 )
+from tests.support import users
+from tests.support.plugins import ALL_FEATURES
+from tests.support.steps.people import admit_organisation, register_organisers
 from tests.support.world import World
 
 

@@ -8,9 +8,9 @@ import pytest
 
 from bot.features.people.models import ListingDetails, Organisation
 from bot.features.people.organisations.sameness import Match, OrganisationIndex, Reason
-from bot.features.people.spreadsheets.models import Entry
-from bot.features.people.spreadsheets.rules import Register, plan_import
-from tests.unit.features.people.test_import_plan import KNOWN, OFFICE, plan, row
+from bot.plugins.spreadsheet_import.models import Entry
+from bot.plugins.spreadsheet_import.rules import Register, plan_import
+from tests.plugins.spreadsheet_import.unit.test_import_plan import KNOWN, OFFICE, plan, row
 from tests.unit.features.people.test_organisations import INN, OTHER_INN, details, organisation
 
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from bot.lib.charts.cluster_map.names import fit_names
-from bot.lib.charts.cluster_map.plan import TEXT_WIDTH
 from bot.lib.charts.text import REGULAR
+from bot.plugins.cooperation.cluster_map.names import fit_names
+from bot.plugins.cooperation.cluster_map.plan import TEXT_WIDTH
 
 LONG = "Научно-производственное объединение медицинского приборостроения и материалов"
 

@@ -7,10 +7,17 @@ from dataclasses import replace
 from threading import Event
 from unittest.mock import Mock
 
-from bot.lib.charts.cluster_map.chart import ClusterMap
-from bot.lib.charts.cluster_map.models import Member, Role, Stage, Strength, Supply, Wording
 from bot.lib.reports import chart_cache, render_process
 from bot.lib.reports.chart_cache import ChartCache
+from bot.plugins.cooperation.cluster_map.chart import ClusterMap
+from bot.plugins.cooperation.cluster_map.models import (
+    Member,
+    Role,
+    Stage,
+    Strength,
+    Supply,
+    Wording,
+)
 from bot.sandbox.telegram.api_objects import image_size
 
 AWKWARD_NAME = "От $5 \\frac{ до $7 🚀\x07\n汉 " + "очень длинное название " * 10

@@ -16,10 +16,11 @@ from bot.features.assembly.meetings import papers
 from bot.framework.i18n import Language
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.request import Request
+from tests.plugins.documents import steps as documents
+from tests.plugins.documents.steps import last_file, press_old
 from tests.support.labels import ru
-from tests.support.steps import assembly, documents
+from tests.support.steps import assembly
 from tests.support.steps.callbacks import press
-from tests.support.steps.documents import last_file, press_old
 from tests.support.steps.emails import ANNA_EMAIL, email_links, open_email_world
 from tests.support.steps.meetings import (
     LINK,

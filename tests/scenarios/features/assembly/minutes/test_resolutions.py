@@ -31,6 +31,7 @@ from bot.features.groups.posts import POSTS
 from bot.framework.i18n import Language
 from bot.framework.records.callbacks import EditRecord
 from bot.lib.refusal import Refusal
+from tests.plugins.dossier.steps import download_dossier
 from tests.support import engines
 from tests.support.labels import has_text, ru
 from tests.support.samples import minutes as samples
@@ -39,7 +40,6 @@ from tests.support.snapshots import cached_step
 from tests.support.steps import assembly as steps
 from tests.support.steps.agenda import list_items, open_item
 from tests.support.steps.callbacks import press
-from tests.support.steps.dossier import download_dossier
 from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.minutes import (
     issue_minutes,

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from bot.app.registry import ALL_FEATURES
 from bot.framework.forms.engine import Draft
 from bot.framework.forms.questions import YES
 from bot.framework.records.declaration import RecordType
@@ -14,6 +13,7 @@ from bot.framework.screen import ButtonKind
 from bot.lib.parsing.rich_text import strip_html
 from bot.sandbox.telegram.text import plain_spaces
 from tests.support.labels import ru
+from tests.support.plugins import ALL_FEATURES
 from tests.support.records import samples
 from tests.support.records.clients import ChatClient, Client
 from tests.support.records.every_type import Connect, find_text_question, list_other_answers

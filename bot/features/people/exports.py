@@ -1,0 +1,213 @@
+"""Spreadsheets to download. The table of participants is also the template of an import."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Mapping, Sequence
+from decimal import Decimal
+from functools import partial
+
+from bot.features.home.views import menu_button
+from bot.features.people import callbacks
+from bot.features.people.labels import BACK_TO_REGISTER
+from bot.features.people.models import Listing, Organisation
+from bot.framework.feature import Feature
+from bot.framework.i18n import Language
+from bot.framework.permissions import Permission
+from bot.framework.records.responses import list_organisation_tasks
+from bot.framework.request import Context, Request
+from bot.framework.routing import Routes
+from bot.framework.screen import (
+    Button,
+    Heading,
+    Icon,
+    LazyFile,
+    Marker,
+    Row,
+    Screen,
+    Table,
+    Text,
+    screen,
+)
+from bot.lib.refusal import Refusal
+from bot.lib.reports.spreadsheet_writer import Table as Sheet
+from bot.lib.reports.spreadsheet_writer import render_xlsx
+from bot.plugins.figures.columns.labels import value_text
+from bot.plugins.figures.columns.models import NO_YEAR, Cell, CellKey, ColumnKind, RegisterColumn
+from bot.plugins.figures.columns.repository import RegisterColumnRepository
+from bot.plugins.spreadsheet_import import views
+from bot.plugins.spreadsheet_import.cells import CHOICES
+from bot.plugins.spreadsheet_import.models import COLUMNS, IDENTITY_COLUMNS
+from bot.plugins.spreadsheet_import.own_columns.headings import ColumnFinder
+
+routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory, marker=Marker.ORGANISATION)
+
+Translate = Callable[[Text], str]
+_CONTACT_COLUMNS = ("name", "position", "phone", "email")
+
+
+@routes.page(callbacks.ExportParticipants, path="/spreadsheets")
+def show_exports(request: Request) -> Screen:
+    def to_row(name: str) -> Row:
+        return Row(Text(f"table-{name}"), link=callbacks.DownloadExport(name), lead=Icon.FILE)
+
+    names = sorted(request.app.features.exports, key=lambda name: name != "participants")
+    directory = Button(BACK_TO_REGISTER, callbacks.ShowDirectory())
+    return screen(
+        Heading(Text("tables"), summary=Text("tables-details")),
+        Table(names, to_row),
+        buttons=[views.import_button(), directory.as_back()],
+        source=callbacks.ExportParticipants(),
+    )
+
+
+@routes.page(callbacks.DownloadExport)
+def download_export(request: Request, name: callbacks.ExportName) -> Screen:
+    build_table = request.app.features.exports.get(name)
+    if build_table is None:
+        raise Refusal("table-missing")
+    return export_file_screen(build_table(request, request.language))
+
+
+def export_file_screen(table: Sheet) -> Screen:
+    """Return a screen with the table attached as `<title> <DD.MM.YYYY>.xlsx`."""
+    file = LazyFile(f"{table.title} {table.created_at:%d.%m.%Y}.xlsx", partial(render_xlsx, table))
+    text = Text.of("table-ready", title=table.title, rows=len(table.rows))
+    return Screen((text, file), (menu_button(),))
+
+
+def participants_table(context: Context, language: Language) -> Sheet:
+    """Return a row per participant with its first person. Importing it again changes nothing.
+
+    Each further person has a row that repeats what identifies the organisation. Staff's own columns
+    come last, so only staff may get this table.
+    """
+    translate = _translator(context, language)
+    columns = context.store.use(RegisterColumnRepository).list_all()
+    cells = context.store.use(RegisterColumnRepository).load_cells_of_columns(
+        [each.id for each in columns]
+    )
+    own_columns = _list_columns_with_years(columns, cells, context.local_now.year)
+    rows = []
+    for organisation, people in _list_participants(context):
+        values = {**vars(organisation.details), "status": organisation.status}
+        if people:
+            values.update(vars(people[0]))
+        own_cells = []
+        for column, year in own_columns:
+            cell = cells.get(CellKey(column.id, organisation.id, year))
+            own_cells.append(_to_own_cell(cell, translate))
+        rows.append((*_to_cells(COLUMNS, values, translate), *own_cells))
+        identity = {key: values[key] for key in IDENTITY_COLUMNS}
+        for listing in people[1:]:
+            person_cells = _to_cells(COLUMNS, identity | vars(listing), translate)
+            rows.append((*person_cells, *[None] * len(own_columns)))
+
+    choices = {}
+    for key, labels in CHOICES.items():
+        choices[COLUMNS.index(key)] = tuple(translate(Text(label)) for label in labels.values())
+    title = translate(Text("table-participants"))
+    choices_title = translate(Text("sheet-values"))
+    header = _to_headings(COLUMNS, translate)
+    finder = ColumnFinder(columns)
+    mark = translate(Text("sheet-own-column"))
+    number_columns = set()
+    for column, year in own_columns:
+        if column.kind is ColumnKind.NUMBER:
+            number_columns.add(len(header))
+        header += (finder.to_heading(column, year, mark),)
+    return Sheet(
+        title,
+        header,
+        tuple(rows),
+        context.local_now,
+        choices,
+        choices_title,
+        number_columns=frozenset(number_columns),
+    )
+
+
+def _list_columns_with_years(
+    columns: Sequence[RegisterColumn], cells: Mapping[CellKey, Cell], this_year: int
+) -> list[tuple[RegisterColumn, int]]:
+    """Return each column with every year that has a value. An empty one has this year."""
+    years = defaultdict(set)
+    for key, cell in cells.items():
+        if cell.value is not None:
+            years[key.column_id].add(key.year)
+    listed = []
+    for column in columns:
+        if column.is_yearly:
+            listed += [(column, year) for year in sorted(years[column.id] or {this_year})]
+        else:
+            listed.append((column, NO_YEAR))
+    return listed
+
+
+def _to_own_cell(cell: Cell | None, translate: Translate) -> str | Decimal | None:
+    if cell is None:
+        return None
+    if isinstance(cell.value, bool):
+        return translate(value_text(cell.value))
+    return cell.value
+
+
+def organisation_tasks_table(context: Context, language: Language) -> Sheet:
+    """Return a row per open task, with its deadline and the organisation's first person."""
+    translate = _translator(context, language)
+    participants = _list_participants(context)
+    header = _to_headings(["short_name"], translate)
+    header += (translate(Text("table-task")), translate(Text("table-until")))
+    header += _to_headings(_CONTACT_COLUMNS, translate)
+    tasks = list_organisation_tasks(context, [organisation.id for organisation, _ in participants])
+    rows = []
+    for organisation, people in participants:
+        first_person = vars(people[0]) if people else {}
+        contact = _to_cells(_CONTACT_COLUMNS, first_person, translate)
+        for task in tasks[organisation.id]:
+            words = Text.of("table-task-text", request=task.detail, title=task.text)
+            if task.deadline and task.deadline < context.now:
+                words = Text.of("table-task-late", task=words)
+            text = translate(words)
+            deadline = task.deadline.astimezone(context.app.zone) if task.deadline else None
+            rows.append((organisation.name, text, deadline, *contact))
+    return Sheet(translate(Text("table-tasks")), header, tuple(rows), context.local_now)
+
+
+def _translator(context: Context, language: Language) -> Translate:
+    return partial(context.app.renderer.translator.to_plain_text, language=language)
+
+
+def _list_participants(context: Context) -> list[tuple[Organisation, list[Listing]]]:
+    people = context.store.listings.list_by_organisation()
+    participants = []
+    for organisation in context.store.organisations.list_all():
+        if organisation.is_participant:
+            participants.append((organisation, people.get(organisation.id, [])))
+    return participants
+
+
+def _to_headings(columns: Sequence[str], translate: Translate) -> tuple[str, ...]:
+    return tuple(translate(views.heading(column)) for column in columns)
+
+
+def _to_cells(
+    columns: Sequence[str], values: dict[str, str | None], translate: Translate
+) -> tuple[str | None, ...]:
+    cells = []
+    for column in columns:
+        value = values.get(column)
+        if value and (column in CHOICES or column == "phone"):
+            value = translate(views.cell_text(column, value))
+        cells.append(value)
+    return tuple(cells)
+
+
+FEATURE = routes.feature(
+    hooks=Feature(
+        exports={
+            "participants": participants_table,
+            "tasks": organisation_tasks_table,
+        }
+    )
+)

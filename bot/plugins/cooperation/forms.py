@@ -1,0 +1,201 @@
+"""The forms of a link and of a project, and their conversion to and from the records."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from datetime import date
+
+from bot.features.people.organisations.rules import MAX_NEEDS_CHARS
+from bot.framework.forms import questions
+from bot.framework.forms.engine import (
+    Answers,
+    Form,
+    ParseContext,
+    Question,
+    QuestionNeededError,
+    Tell,
+    Widget,
+)
+from bot.framework.forms.questions import picked_ids, to_picked
+from bot.framework.request import Context
+from bot.framework.screen import Text
+from bot.lib.parsing.document_dates import parse_document_date
+from bot.lib.parsing.text import line_parser, name_parser, paragraph_parser
+from bot.lib.refusal import Refusal
+from bot.plugins.cooperation.models import Link, LinkKind, Project, Stage
+
+SUPPLIER = "link_supplier"
+CUSTOMER = "link_customer"
+ACTIVE = "active"
+PLANNED = "planned"
+HAS_CONTRACT = "link_has_contract"
+LEAD = "project_lead"
+PARTICIPANTS = "project_participants"
+STAGE = "project_stage"
+BUDGET = "project_budget"
+END = "project_until"
+PRIORITY = "project_priority"
+
+_HAS_CONTRACT_BY_ANSWER = {"yes": True, "no": False, "unstated": None}
+_ANSWER_BY_HAS_CONTRACT = {True: "yes", False: "no", None: "unstated"}
+
+
+def _list_own_first(context: Context) -> dict[int, str]:
+    """Return the participants' names by id, first those for which the user acts."""
+    own_ids = context.store.organisations.list_acting_ids(context.actor_id)
+    names = questions.list_participants(context)
+    own_names = {id_: name for id_, name in names.items() if id_ in own_ids}
+    return own_names | names
+
+
+def _list_possible_leads(context: Context) -> dict[int, str]:
+    """Offer staff every participant, and a member only those for which they act."""
+    names = _list_own_first(context)
+    if context.actor_id in context.store.organisers.list_ids():
+        return names
+    own_ids = context.store.organisations.list_acting_ids(context.actor_id)
+    return {id_: name for id_, name in names.items() if id_ in own_ids}
+
+
+def _parse_date(text: str, context: ParseContext) -> str:
+    return parse_document_date(text, context.today).isoformat()
+
+
+def _read_optional_date(answer: str) -> date | None:
+    return date.fromisoformat(answer) if answer else None
+
+
+def _optional_date(key: str) -> Question:
+    return Question(
+        key,
+        _parse_date,
+        display=date.fromisoformat,
+        optional=True,
+        widget=Widget.DATE,
+        default="",
+    )
+
+
+def _parse_priority(text: str) -> str:
+    if not re.fullmatch("[1-9][0-9]{0,2}", text.strip()):
+        raise Refusal("project-priority-shape")
+    return text.strip()
+
+
+def _offer_contract(answers: Answers) -> list[Text]:
+    """Mention the contract in the chat's review, which would otherwise hide the empty field."""
+    if answers.get("link_contract") or answers.get(HAS_CONTRACT) != "yes":
+        return []
+    return [Text("link-contract-offer")]
+
+
+LINK_FORM = Form(
+    "link",
+    (
+        questions.pick_organisation(SUPPLIER, options=_list_own_first, tell=Tell.ALWAYS),
+        questions.pick_organisation(CUSTOMER, options=_list_own_first, tell=Tell.ALWAYS),
+        replace(questions.text_question("link_subject", name_parser(150)), tell=Tell.ALWAYS),
+        questions.choice_question("link_kind", tuple(LinkKind)),
+        questions.choice_question(
+            "link_status", (ACTIVE, PLANNED), default=ACTIVE, tell=Tell.ALWAYS
+        ),
+        replace(
+            questions.choice_question(HAS_CONTRACT, tuple(_HAS_CONTRACT_BY_ANSWER)),
+            preselected="unstated",
+        ),
+        replace(questions.optional_text("link_contract", line_parser(100)), notes=_offer_contract),
+    ),
+)
+
+PROJECT_FORM = Form(
+    "project",
+    (
+        questions.text_question("project_title", name_parser(120)),
+        questions.text_question("project_goal", paragraph_parser(500), Widget.TEXTAREA),
+        questions.pick_organisation(LEAD, options=_list_possible_leads, tell=Tell.ALWAYS),
+        questions.pick_organisation(PARTICIPANTS, many=True, optional=True, tell=Tell.NEVER),
+        questions.optional_text("project_roles", paragraph_parser(1000), Widget.TEXTAREA),
+        questions.choice_question(STAGE, tuple(Stage), default=Stage.IDEA),
+        questions.optional_text(BUDGET, line_parser(60)),
+        _optional_date("project_start"),
+        _optional_date(END),
+        questions.optional_text("project_result", paragraph_parser(500), Widget.TEXTAREA),
+        questions.optional_text(
+            "project_needs", paragraph_parser(MAX_NEEDS_CHARS), Widget.TEXTAREA
+        ),
+        questions.optional_text(PRIORITY, _parse_priority),
+    ),
+)
+
+
+def link_to_answers(link: Link) -> Answers:
+    status = ACTIVE if link.is_active else PLANNED
+    return {
+        SUPPLIER: str(link.supplier_id),
+        CUSTOMER: str(link.customer_id),
+        "link_subject": link.subject,
+        "link_kind": link.kind,
+        "link_status": status,
+        HAS_CONTRACT: _ANSWER_BY_HAS_CONTRACT[link.has_contract],
+        "link_contract": link.contract or "",
+    }
+
+
+def link_from_answers(answers: Answers, link_id: int = 0) -> Link:
+    """Return a link without its state; ask for the customer again if it is the supplier."""
+    if answers[SUPPLIER] == answers[CUSTOMER]:
+        raise QuestionNeededError(Refusal("link-same-sides"), {CUSTOMER: None})
+    return Link(
+        id=link_id,
+        supplier_id=int(answers[SUPPLIER]),
+        customer_id=int(answers[CUSTOMER]),
+        subject=answers["link_subject"],
+        kind=LinkKind(answers["link_kind"]),
+        is_active=answers["link_status"] == ACTIVE,
+        has_contract=_HAS_CONTRACT_BY_ANSWER[answers[HAS_CONTRACT]],
+        contract=answers["link_contract"] or None,
+    )
+
+
+def project_to_answers(project: Project) -> Answers:
+    values = {
+        "project_title": project.title,
+        "project_goal": project.goal,
+        LEAD: project.lead_id,
+        PARTICIPANTS: to_picked(project.ticked),
+        "project_roles": project.roles,
+        STAGE: project.stage,
+        BUDGET: project.budget,
+        "project_start": project.starts_on,
+        END: project.ends_on,
+        "project_result": project.result,
+        "project_needs": project.needs,
+        PRIORITY: project.priority,
+    }
+    return {key: str(value or "") for key, value in values.items()}
+
+
+def project_from_answers(answers: Answers, project_id: int = 0) -> Project:
+    """Return a project without names; ask for its end again if that is before its start."""
+    starts_on = _read_optional_date(answers["project_start"])
+    ends_on = _read_optional_date(answers[END])
+    if starts_on and ends_on and ends_on < starts_on:
+        reason = Refusal("project-ends-too-early", start=starts_on, end=ends_on)
+        raise QuestionNeededError(reason, {END: None})
+    priority = int(answers[PRIORITY]) if answers.get(PRIORITY) else None
+    return Project(
+        id=project_id,
+        title=answers["project_title"],
+        goal=answers["project_goal"],
+        lead_id=int(answers[LEAD]),
+        ticked=dict.fromkeys(picked_ids(answers.get(PARTICIPANTS, "")), ""),
+        roles=answers["project_roles"] or None,
+        stage=Stage(answers[STAGE]),
+        budget=answers[BUDGET] or None,
+        starts_on=starts_on,
+        ends_on=ends_on,
+        result=answers["project_result"] or None,
+        needs=answers["project_needs"] or None,
+        priority=priority,
+    )

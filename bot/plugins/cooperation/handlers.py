@@ -1,0 +1,525 @@
+"""The routes of links, connectedness, needs and joint projects, and their record types."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import replace
+
+from bot.features.home.views import menu_button
+from bot.features.people import disclosure
+from bot.features.people.callbacks import ShowOrganisation
+from bot.features.people.exports import export_file_screen
+from bot.features.people.models import Organisation
+from bot.features.people.organisations.partners import find_suppliers
+from bot.features.roadmap import forms as item_forms
+from bot.features.roadmap.lateness import visible_stages
+from bot.features.roadmap.services import EMAIL_PREVIEW
+from bot.features.roadmap.services import create as create_item
+from bot.features.roadmap.views import item_table
+from bot.framework.acting import Acting, ActingFor
+from bot.framework.confirmation import Confirmation
+from bot.framework.feature import Feature, MenuSection
+from bot.framework.forms.engine import HIDDEN_KEY, Answers
+from bot.framework.forms.services import open_form_with_defaults
+from bot.framework.menu import list_tabs
+from bot.framework.permissions import Permission
+from bot.framework.records.callbacks import EditRecord, GetGeneratedFile
+from bot.framework.records.cards import card
+from bot.framework.records.declaration import (
+    Editing,
+    Messages,
+    RecordType,
+    Removal,
+    Responding,
+)
+from bot.framework.records.editing import created
+from bot.framework.records.models import Audience, Response
+from bot.framework.request import Context, Request
+from bot.framework.routing import Routes
+from bot.framework.screen import (
+    Aside,
+    Block,
+    Button,
+    Callout,
+    ChatOnly,
+    Folded,
+    Heading,
+    Icon,
+    LazyFile,
+    Marker,
+    NotInChat,
+    Row,
+    Screen,
+    Section,
+    Table,
+    Text,
+    Unfolded,
+    by_channel,
+    screen,
+)
+from bot.plugins.cooperation import (
+    callbacks,
+    connectedness,
+    exports,
+    forms,
+    map_by_roles,
+    rules,
+    services,
+    views,
+)
+from bot.plugins.cooperation.models import Link, LinkState, Need, Project
+from bot.plugins.cooperation.policies import LINK_POLICY, PROJECT_POLICY, is_insider
+from bot.plugins.cooperation.repository import LinkRepository, ProjectRepository
+
+MAX_LIKELY_PARTNERS = 3
+MAX_SECTION_ROWS = 5
+
+
+def _entry_button(link: Link, _response: Response) -> Button:
+    return Button(Text("record-open"), callbacks.ShowLink(link.id))
+
+
+def _is_link_relied_on(_context: Context, link: Link) -> bool:
+    """Return whether a side has confirmed it, so that it can only be ended and not deleted."""
+    return link.is_confirmed and not link.is_entered
+
+
+LINK = RecordType[Link](
+    model=Link,
+    load=lambda context, link_id: context.store.use(LinkRepository).find(link_id),
+    policy=LINK_POLICY,
+    title=views.link_title,
+    show=callbacks.ShowLink,
+    show_list=callbacks.ShowCooperation(),
+    editing=Editing(
+        permission=Permission.REPRESENT,
+        form=forms.LINK_FORM,
+        to_answers=forms.link_to_answers,
+        save=services.save_link,
+    ),
+    removal=Removal(
+        delete=lambda request, link: request.store.use(LinkRepository).delete(link.id),
+        is_relied_on=_is_link_relied_on,
+        cancel=services.end_link,
+        cancel_wording="link",
+    ),
+    messages=Messages(
+        audience=services.link_audience,
+        notice=views.link_notice,
+        cancellation_notice=lambda _context, link: views.link_ended_notice(link),
+    ),
+    responding=Responding(entry_button=_entry_button, has_turnout=False),
+)
+
+
+def _list_editable(request: Request, project: Project) -> Collection[str]:
+    keys = list(forms.project_to_answers(project))
+    if not request.actor.is_organiser:
+        keys.remove(forms.LEAD)
+        keys.remove(forms.PRIORITY)
+    return keys
+
+
+def _passport(request: Request, project: Project) -> LazyFile:
+    return exports.passport_files(request, [project], request.language, visible_stages(request))[0]
+
+
+PROJECT = RecordType[Project](
+    model=Project,
+    load=lambda context, project_id: context.store.use(ProjectRepository).find(project_id),
+    policy=PROJECT_POLICY,
+    title=lambda project: project.title,
+    show=callbacks.ShowProject,
+    show_list=callbacks.ShowProjects(),
+    editing=Editing(
+        permission=Permission.REPRESENT,
+        form=forms.PROJECT_FORM,
+        to_answers=forms.project_to_answers,
+        editable=_list_editable,
+        save=services.save_project,
+    ),
+    removal=Removal(
+        delete=lambda request, project: request.store.use(ProjectRepository).delete(project.id),
+        is_relied_on=lambda context, project: context.store.use(ProjectRepository).has_milestones(
+            project.id
+        ),
+    ),
+    messages=Messages(
+        audience=lambda _context, project: Audience([project.lead_id, *project.participants]),
+        notice=views.project_notice,
+        amend_recall=lambda _context, _project, message: message.append(Text("project-recalled")),
+    ),
+    downloads={"passport": _passport},
+)
+
+routes = Routes(Permission.READ, section=callbacks.ShowCooperation, marker=Marker.ORGANISATION)
+routes.tab(MenuSection.PARTICIPANTS, callbacks.ShowCooperation(), "menu-cooperation", 4)
+
+
+def _may_create(request: Request, *, min_participants: int) -> bool:
+    """Return whether the user may add a link or a project, and has enough participants to pick.
+
+    A contact may not: contacts are only informed.
+    """
+    may_act = request.actor.is_organiser or bool(request.list_acting_ids())
+    return may_act and len(services.list_participants(request)) >= min_participants
+
+
+@routes.page(
+    callbacks.ShowCooperation,
+    path="/cooperation",
+    command="cooperation",
+)
+def show_cooperation(request: Request) -> Screen:
+    confirmed = [
+        link for link in request.store.use(LinkRepository).list_current() if link.is_confirmed
+    ]
+    total = Text.of("cooperation-links", count=len(confirmed))
+    rows = [
+        Row(Text("connectedness-title"), [total], callbacks.ShowConnectedness(), lead=Icon.PEOPLE)
+    ]
+    own_organisations = request.list_own_organisations()
+    label_key = "links-own" if len(own_organisations) == 1 else "links-of"
+    for organisation in own_organisations:
+        own_count = sum(organisation.id in link.side_ids for link in confirmed)
+        rows.append(
+            Row(
+                Text.of(label_key, organisation=organisation.name),
+                [Text.of("cooperation-links", count=own_count)],
+                callbacks.ShowLinks(organisation.id),
+                lead=Icon.COOPERATION,
+            )
+        )
+
+    projects = Section(Text("projects"), callbacks.ShowProjects(), MAX_SECTION_ROWS)
+    needs = Section(Text("needs"), callbacks.ShowNeeds(), MAX_SECTION_ROWS)
+    buttons = []
+    if _may_create(request, min_participants=2):
+        buttons.append(views.NEW_LINK)
+    buttons += [projects.button, needs.button]  # in a chat, before the tabs
+    buttons += list_tabs(request, callbacks.ShowCooperation())
+    return screen(
+        Heading(by_channel(chat=Text("menu-cooperation"), elsewhere=Text("menu-participants"))),
+        Aside(Table(rows, lambda row: row, caption=Text("cooperation-links-caption"))),
+        projects,
+        needs,
+        buttons=[*buttons, menu_button()],
+        source=callbacks.ShowCooperation(),
+    )
+
+
+# Connectedness
+
+
+@routes.page(callbacks.ShowConnectedness, path="/connectedness")
+def show_connectedness(request: Request) -> Screen:
+    """Show the cluster's figures and its map, and then the same as lists of participants."""
+    is_staff = request.actor.is_organiser
+    links = request.store.use(LinkRepository).list_current()
+    figures = rules.measure(services.list_participants(request), links)
+    unconfirmed = [link for link in links if is_staff and not link.is_confirmed]
+
+    blocks: list[Block | None] = [Heading(Text("connectedness-title"))]
+    if figures.links:
+        blocks.append(Folded(connectedness.main_figures(figures)))
+    else:
+        blocks.append(Callout("neutral", Text("connectedness-none"), text=Text("links-how")))
+    if is_staff:
+        blocks.append(map_by_roles.map_for_staff(figures))
+    else:
+        blocks.append(map_by_roles.map_for_members(figures))
+    blocks += [
+        connectedness.background(figures, is_staff=is_staff),
+        views.unconfirmed_links_table(unconfirmed),
+        *views.participant_tables(figures, is_staff=is_staff),
+    ]
+
+    buttons = []
+    if figures.links:
+        buttons.append(Button(Text("connectedness-matrix"), callbacks.DownloadLinkMatrix()))
+    if is_staff and len(figures.participants) > 1:
+        buttons.append(Button(Text("link-survey"), callbacks.StartLinkSurvey()).as_primary())
+    buttons.append(views.TO_COOPERATION)
+    return screen(*blocks, buttons=buttons, source=callbacks.ShowConnectedness())
+
+
+@routes.page(callbacks.DownloadLinkMatrix)
+def download_matrix(request: Request) -> Screen:
+    return export_file_screen(exports.matrix_table(request, request.language))
+
+
+@routes.button(callbacks.StartLinkSurvey, permission=Permission.MANAGE, refresh=show_connectedness)
+def start_link_survey(request: Request) -> Screen:
+    """Open the form of an action item that asks every participant to state its links."""
+    translate = request.app.in_default_language
+    text = translate(Text("link-survey-text"))
+    result = translate(Text("link-survey-result"))
+    answers = item_forms.answers_for_everybody(text, result, services.SURVEY_CODE)
+    return open_form_with_defaults(request, item_forms.ITEM_FORM, answers=answers)
+
+
+# Links
+
+
+@routes.page(callbacks.ShowLinks, path="/participants/{}/links")
+def show_links(request: Request, organisation: Organisation) -> Screen:
+    """Show an organisation's links and projects, which is also a section of its card.
+
+    Only its sides and staff see a link that is not confirmed.
+    """
+    own_ids = {own.id for own in request.list_own_organisations()}
+    links = []
+    for link in request.store.use(LinkRepository).list_current():
+        sees_unconfirmed = request.actor.is_organiser or not own_ids.isdisjoint(link.side_ids)
+        if organisation.id in link.side_ids and (link.is_confirmed or sees_unconfirmed):
+            links.append(link)
+    projects = [
+        project
+        for project in request.store.use(ProjectRepository).list_all()
+        if project.is_open and organisation.id in project.member_ids
+    ]
+
+    to_map = None
+    if any(link.is_confirmed for link in links):
+        to_map = Button(Text("links-on-map"), callbacks.ShowConnectedness())
+    blocks: list[Block] = [
+        Heading(Text("menu-cooperation"), summary=organisation.name, link=to_map)
+    ]
+    if not links:
+        blocks.append(Callout("neutral", Text("links-none"), text=Text("links-how")))
+    blocks.append(views.partner_table(organisation.id, links, projects))
+
+    buttons = []
+    if _may_create(request, min_participants=2):
+        buttons.append(Button(Text("link-new"), callbacks.NewLink()))
+    to_card = Button(Text("links-open-card"), ShowOrganisation(organisation.id))
+    buttons += [to_card.as_back().not_in_chat(), to_card.chat_only(), views.TO_COOPERATION]
+    return screen(*blocks, buttons=buttons, source=callbacks.ShowLinks(organisation.id))
+
+
+def add_links_section(_request: Request, organisation_id: int) -> Screen:
+    return screen(Section(Text("menu-cooperation"), callbacks.ShowLinks(organisation_id)))
+
+
+@routes.page(callbacks.ShowLink, path="/links/{}", allows_email_link=True)
+def show_link(request: Request, link: Link) -> Screen:
+    """Show a link. The contract is hidden from a visitor by email, which may be forwarded."""
+    is_asked = not set(link.answering_ids).isdisjoint(request.list_acting_ids())
+    may_enter = request.actor.is_organiser and rules.may_enter_answer(link)
+    question = None
+    if (is_asked or may_enter) and link.state is not LinkState.ENDED:
+        question = views.link_question(link)
+    with_contract = is_insider(request, link) and request.actor.link_subject is None
+    return card(
+        request,
+        link,
+        Unfolded(views.link_facts(link, with_contract=with_contract)),
+        question,
+        heading=views.link_heading(link),
+        has_progress=link.state is LinkState.PROPOSED,
+    )
+
+
+@routes.form(callbacks.NewLink, forms.LINK_FORM, refresh=show_cooperation)
+def submit_link(request: Request, answers: Answers) -> Screen:
+    link = forms.link_from_answers(answers)
+    if link.contract:
+        link = replace(link, contract_disclosure=disclosure.of_first_entry(answers))
+    services.answer_survey(request, link)
+    duplicate = rules.find_duplicate(link, request.store.use(LinkRepository).list_current())
+    if duplicate and is_insider(request, duplicate):
+        return show_link(request, duplicate).prepend(Text("link-exists"))
+    link_card = created(request, LINK, services.add_link(request, link))
+    return link_card.append_buttons(
+        Button(Text("link-new-another"), callbacks.NewLink()).as_primary()
+    )
+
+
+_ANSWERING = Acting(among=services.list_answering_ids)
+
+
+@routes.button(
+    callbacks.ConfirmLink,
+    permission=Permission.REPRESENT,
+    refresh=show_link,
+    acting=_ANSWERING,
+    is_answer=True,
+)
+def confirm_link(request: Request, link: Link, acting_for: ActingFor) -> Screen:
+    confirmed = services.answer_link(request, link, acting_for, LinkState.CONFIRMED)
+    toast = Text("record-saved") if confirmed.asked_id else Text("link-already-counts")
+    return show_link(request, confirmed).with_toast(toast)
+
+
+@routes.button(
+    callbacks.DisputeLink,
+    permission=Permission.REPRESENT,
+    refresh=show_link,
+    acting=_ANSWERING,
+    is_answer=True,
+)
+def dispute_link(request: Request, link: Link, acting_for: ActingFor) -> Screen:
+    disputed = services.answer_link(request, link, acting_for, LinkState.DISPUTED)
+    answered = show_link(request, disputed).prepend(NotInChat(Text("link-disputed")))
+    return answered.with_toast(Text("record-saved"))
+
+
+# Needs
+
+
+@routes.page(callbacks.ShowNeeds, path="/needs")
+def show_needs(request: Request) -> Screen:
+    """List all needs: the user's own first, then those that their organisation may meet."""
+    participants = services.list_participants(request)
+    own_organisations = request.list_own_organisations()
+    own_ids = {organisation.id for organisation in own_organisations}
+    acting_ids = request.list_acting_ids()
+
+    def sort_key(need: Need) -> tuple[bool, bool]:
+        is_own = need.owner_id in own_ids
+        may_meet = bool(find_suppliers(need.text, own_organisations))
+        return not is_own, not may_meet
+
+    def to_row(need: Need) -> Row:
+        others = [participant for participant in participants if participant.id != need.owner_id]
+        return views.need_row(need, find_suppliers(need.text, others)[:MAX_LIKELY_PARTNERS])
+
+    def to_chat_row(need: Need) -> Row:
+        """Name the partners only to those who would approach them."""
+        if request.actor.is_organiser or need.owner_id in own_ids:
+            return to_row(need)
+        return views.need_row(need, [])
+
+    needs = sorted(services.list_needs(request), key=sort_key)
+    buttons = []
+    edit_key = "needs-edit" if len(acting_ids) == 1 else "needs-edit-of"
+    for organisation in own_organisations:
+        if organisation.id in acting_ids:
+            label = Text.of(edit_key, name=organisation.name)
+            buttons.append(Button(label, EditRecord.at(organisation, "organisation_needs")))
+
+    edits = None
+    if len(buttons) > 1:  # their labels have names, which a chat lists
+        edits = ChatOnly(Table(buttons, lambda edit: Row(edit.label, chat_link=edit.callback)))
+        buttons = [button.not_in_chat() for button in buttons]
+
+    heading = Heading(Text("needs"), link=next(iter(buttons), None))
+    listing: Block = Callout("neutral", Text("needs-none"), text=Text("needs-how"))
+    if needs:
+        heading = replace(heading, summary=by_channel(elsewhere=Text("needs-hint")))
+        listing = Table(needs, to_row, in_chat=Table(needs, to_chat_row))
+    return screen(
+        heading,
+        edits,
+        listing,
+        buttons=[*buttons, views.TO_COOPERATION],
+        source=callbacks.ShowNeeds(),
+    )
+
+
+# Projects
+
+
+@routes.page(callbacks.ShowProjects, path="/projects")
+def show_projects(request: Request) -> Screen:
+    projects = request.store.use(ProjectRepository).list_all()
+    listing: Block = Callout("neutral", Text("projects-none"), text=Text("projects-how"))
+    if projects:
+        listing = views.project_table(projects)
+    new = None
+    if _may_create(request, min_participants=1):
+        new = Button(Text("project-new"), callbacks.NewProject())
+    return screen(
+        Heading(Text("projects"), link=new),
+        listing,
+        buttons=[views.TO_COOPERATION],
+        source=callbacks.ShowProjects(),
+    )
+
+
+@routes.page(callbacks.ShowProject, path="/projects/{}", allows_email_link=True)
+def show_project(request: Request, project: Project) -> Screen:
+    add = None
+    if request.actor.is_organiser and project.is_open:
+        add = Button(Text("project-add-milestone"), callbacks.NewProjectMilestone(project.id))
+    milestones = request.store.action_items.list_for_project(project.id)
+    blocks: list[Block] = [
+        views.describe_project(project),
+        Heading(Text("project-plan"), link=add),
+        item_table(request, milestones) if milestones else Text("project-no-milestones"),
+        views.project_aside(request, project),
+    ]
+
+    passport = Button(Text("project-download-passport"), GetGeneratedFile.of(project, "passport"))
+    buttons = [passport.as_primary(), add]
+    takes_part = not project.participants.keys().isdisjoint(request.list_acting_ids())
+    if takes_part:
+        leave = Button(Text("project-leave"), callbacks.LeaveProject(project.id, 0))
+        buttons.append(leave.as_destructive())
+    heading = views.project_heading(project)
+    return card(request, project, *blocks, heading=heading, buttons=buttons, has_progress=False)
+
+
+def hide_priority(request: Request) -> Answers:
+    """Hide the question about a project's priority from all but staff."""
+    if request.actor.is_organiser:
+        return {}
+    return {HIDDEN_KEY: forms.PRIORITY}
+
+
+@routes.form(callbacks.NewProject, forms.PROJECT_FORM, refresh=show_projects, initial=hide_priority)
+def submit_project(request: Request, answers: Answers) -> Screen:
+    return created(request, PROJECT, services.add_project(request, answers))
+
+
+def assign_to_lead(request: Request, project: Project) -> Answers:
+    """Suggest the project's lead as the owner of a milestone, unless it has left the cluster."""
+    if not request.store.organisations.get(project.lead_id).is_participant:
+        return {}
+    return {item_forms.ASSIGNEE: "organisation", item_forms.ORGANISATION: str(project.lead_id)}
+
+
+@routes.form(
+    callbacks.NewProjectMilestone,
+    item_forms.PROJECT_MILESTONE_FORM,
+    permission=Permission.MANAGE,
+    refresh=show_project,
+    initial=assign_to_lead,
+    email_preview=EMAIL_PREVIEW,
+)
+def submit_milestone(request: Request, project: Project, answers: Answers) -> Screen:
+    milestone = item_forms.from_answers(request, answers)
+    return create_item(request, replace(milestone, project_id=project.id))
+
+
+def warn_of_leaving(_request: Request, project: Project) -> Confirmation:
+    question = Heading(Text("project-leave-sure"), summary=project.title)
+    return Confirmation([question, Text("project-leave-effect")], Text("project-leave"))
+
+
+def list_participant_ids(_context: Context, project: Project) -> Collection[int]:
+    return project.participants.keys()
+
+
+@routes.button(
+    callbacks.LeaveProject,
+    refresh=show_project,
+    confirm=warn_of_leaving,
+    acting=Acting(among=list_participant_ids),
+)
+def leave_project(request: Request, project: Project, acting_for: ActingFor) -> Screen:
+    changed = services.leave_project(request, project, acting_for)
+    receipt = Text.of("project-left-notice", name=acting_for.name, title=project.title)
+    return show_project(request, changed).prepend(receipt)
+
+
+FEATURE = routes.feature(
+    LINK,
+    PROJECT,
+    hooks=Feature(
+        participant_card=(add_links_section,),
+        on_merged=(services.end_doubled_links,),
+        action_item_buttons={services.SURVEY_CODE: views.NEW_LINK},
+        exports={"links": exports.links_table},
+    ),
+)

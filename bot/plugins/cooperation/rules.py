@@ -1,0 +1,232 @@
+"""When a link counts, and how closely the participants are linked."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from bot.features.people.models import Organisation
+from bot.lib.parsing.text_folding import fold_words
+from bot.lib.refusal import Refusal
+from bot.plugins.cooperation.models import Link, LinkState
+from bot.plugins.figures.columns.rules import MIN_VALUES_IN_PRINTED_TOTAL
+
+INDUSTRIAL_ROLES = frozenset({"core_manufacturer", "supplier", "engineering"})
+SHARE_BENCHMARK_PERCENT = 20
+"""How much of an industrial participant's output the others should use; not a legal test.
+
+Source: Russian Government decree 779 of 31.07.2015, in its first wording.
+"""
+
+Neighbours = Mapping[int, set[int]]
+"""The partners of each organisation, whether suppliers or customers: id -> ids."""
+
+
+def state_link(link: Link, own_ids: Collection[int], *, is_staff: bool) -> Link:
+    """Return a link as somebody who acts for the organisations `own_ids` states it.
+
+    The other side is to confirm it. It counts at once if staff state it for two other
+    organisations, or if its author acts for both sides.
+
+    Raises:
+        Refusal: If a member acts for neither side.
+    """
+    other_ids = [side_id for side_id in link.side_ids if side_id not in own_ids]
+    if not other_ids:
+        return replace(link, state=LinkState.CONFIRMED, asked_id=link.customer_id, is_entered=False)
+    if len(other_ids) == 1:
+        return replace(link, state=LinkState.PROPOSED, asked_id=other_ids[0], is_entered=False)
+    if not is_staff:
+        raise Refusal("link-not-a-side")
+    return replace(link, state=LinkState.CONFIRMED, asked_id=None, is_entered=True)
+
+
+def edit_link(old: Link, new: Link, own_ids: Collection[int], *, is_staff: bool) -> Link:
+    """Return an edited link. For the arguments and errors, see `state_link`.
+
+    It is stated anew if it has another side, or if a side corrects it before both agree. Any other
+    edit keeps the answer: the other side is told, and can still say that the link is wrong.
+    """
+    has_other_sides = set(new.side_ids) != set(old.side_ids)
+    is_edited_by_side = any(side_id in own_ids for side_id in old.side_ids)
+    if has_other_sides or (is_edited_by_side and not old.is_confirmed):
+        return state_link(new, own_ids, is_staff=is_staff)
+    return replace(new, state=old.state, asked_id=old.asked_id, is_entered=old.is_entered)
+
+
+def may_enter_answer(link: Link) -> bool:
+    """Return whether staff may answer for the asked side. They never replace its own answer."""
+    return link.asked_id is not None and (link.state is LinkState.PROPOSED or link.is_entered)
+
+
+def find_duplicate(link: Link, others: Iterable[Link]) -> Link | None:
+    """Return another link with the same sides, kind and subject, ignoring case and punctuation."""
+    for other in others:
+        if other.id != link.id and _duplicate_key(other) == _duplicate_key(link):
+            return other
+    return None
+
+
+def _duplicate_key(link: Link) -> tuple[object, ...]:
+    return link.side_ids, link.kind, fold_words(link.subject)
+
+
+@dataclass(frozen=True)
+class Connectedness:
+    """The figures of a cluster. "Eligible" participants are those with a vote."""
+
+    participants: Sequence[Organisation]
+    """All participants, observers included, ordered by name."""
+    links: Sequence[Link]
+    """Confirmed links, active and planned."""
+    active_count: int
+    """How many of those links are active."""
+    eligible_count: int
+    pair_count: int
+    """Pairs of eligible participants with an active link in either direction."""
+    largest_group_size: int
+    """The most eligible participants that such pairs join; 0 if there is no pair."""
+    unlinked: Sequence[Organisation]
+    """Eligible participants without any active link."""
+    industrial: Sequence[Organisation]
+    """Eligible participants with one of INDUSTRIAL_ROLES."""
+    without_role: Sequence[Organisation]
+    """Eligible participants whose cluster role is empty, so that they cannot be industrial."""
+    at_share_benchmark: Sequence[Organisation]
+    """Industrial participants whose declared share is at least SHARE_BENCHMARK_PERCENT."""
+    below_share_benchmark: Sequence[Organisation]
+    """Industrial participants whose declared share is lower."""
+    without_share: Sequence[Organisation]
+    """Industrial participants that have declared no share."""
+
+    @property
+    def planned_count(self) -> int:
+        return len(self.links) - self.active_count
+
+    @property
+    def active_links(self) -> list[Link]:
+        return [link for link in self.links if link.is_active]
+
+    @property
+    def planned_links(self) -> list[Link]:
+        return [link for link in self.links if not link.is_active]
+
+    @property
+    def contracted_links(self) -> list[Link]:
+        """The active links for which a contract is stated, whether or not it may be printed."""
+        return [link for link in self.active_links if link.has_contract]
+
+    @property
+    def industrial_with_contract(self) -> list[Organisation]:
+        """The industrial participants that are a side of one of `contracted_links`."""
+        side_ids: set[int] = set()
+        for link in self.contracted_links:
+            side_ids.update(link.side_ids)
+        return [participant for participant in self.industrial if participant.id in side_ids]
+
+    @property
+    def density_percent(self) -> float:
+        """Linked pairs as a share of all pairs of eligible participants, to one decimal."""
+        possible_pairs = self.eligible_count * (self.eligible_count - 1) // 2
+        if possible_pairs == 0:
+            return 0.0
+        return round(100 * self.pair_count / possible_pairs, 1)
+
+
+def measure(participants: Sequence[Organisation], links: Sequence[Link]) -> Connectedness:
+    """Compute the figures, in linear time. Links that are not confirmed do not count."""
+    confirmed = [link for link in links if link.is_confirmed]
+    active = [link for link in confirmed if link.is_active]
+    eligible = [participant for participant in participants if participant.votes]
+    neighbours = find_neighbours([participant.id for participant in eligible], active)
+    group_sizes = [len(group) for group in list_groups(neighbours) if len(group) > 1]
+    linked_ids: set[int] = set()
+    for link in active:
+        linked_ids.update(link.side_ids)
+
+    industrial = [
+        participant
+        for participant in eligible
+        if participant.details.cluster_role in INDUSTRIAL_ROLES
+    ]
+    at_share_benchmark = []
+    below_share_benchmark = []
+    without_share = []
+    for participant in industrial:
+        share = participant.details.cluster_share
+        if not share:
+            without_share.append(participant)
+        elif int(share) >= SHARE_BENCHMARK_PERCENT:
+            at_share_benchmark.append(participant)
+        else:
+            below_share_benchmark.append(participant)
+
+    return Connectedness(
+        participants=participants,
+        links=confirmed,
+        active_count=len(active),
+        eligible_count=len(eligible),
+        pair_count=sum(len(partner_ids) for partner_ids in neighbours.values()) // 2,
+        largest_group_size=max(group_sizes, default=0),
+        unlinked=[participant for participant in eligible if participant.id not in linked_ids],
+        industrial=industrial,
+        without_role=[
+            participant for participant in eligible if not participant.details.cluster_role
+        ],
+        at_share_benchmark=at_share_benchmark,
+        below_share_benchmark=below_share_benchmark,
+        without_share=without_share,
+    )
+
+
+@dataclass(frozen=True)
+class AverageShare:
+    count: int
+    """How many organisations it covers."""
+    percent: int
+
+
+def average_confidential_share(participants: Iterable[Organisation]) -> AverageShare | None:
+    """Return the mean of the shares given in confidence, or None if it would give one away.
+
+    Printed shares are left out of it, because a reader could subtract them. A mean of 0 or 100 is
+    the share of each.
+    """
+    shares = []
+    for participant in participants:
+        if participant.confidential_share is not None:
+            shares.append(participant.confidential_share)
+    if len(shares) < MIN_VALUES_IN_PRINTED_TOTAL:
+        return None
+    percent = int(sum(shares) / len(shares) + 0.5)
+    if percent in {0, 100}:
+        return None
+    return AverageShare(len(shares), percent)
+
+
+def find_neighbours(ids: Iterable[int], links: Iterable[Link]) -> Neighbours:
+    """Return the partners of each id, counting only links with both sides among `ids`."""
+    neighbours: dict[int, set[int]] = {id_: set() for id_ in ids}
+    for link in links:
+        if link.supplier_id in neighbours and link.customer_id in neighbours:
+            neighbours[link.supplier_id].add(link.customer_id)
+            neighbours[link.customer_id].add(link.supplier_id)
+    return neighbours
+
+
+def list_groups(neighbours: Neighbours) -> list[list[int]]:
+    """Return the connected components, each in depth-first order."""
+    groups = []
+    seen_ids = set()
+    for first_id in neighbours:
+        group = []
+        stack = [first_id]
+        while stack:
+            current_id = stack.pop()
+            if current_id not in seen_ids:
+                seen_ids.add(current_id)
+                group.append(current_id)
+                stack += neighbours[current_id]
+        if group:
+            groups.append(group)
+    return groups

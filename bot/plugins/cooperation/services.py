@@ -1,0 +1,238 @@
+"""Saving and answering links, saving and leaving projects, and collecting needs."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import datetime, time
+
+from bot.features.people import disclosure
+from bot.features.people.models import Organisation
+from bot.features.people.organisations.rules import split_needs
+from bot.features.roadmap import lifecycle
+from bot.features.roadmap.services import mark_reported
+from bot.framework.acting import ActingFor
+from bot.framework.forms.engine import Answers
+from bot.framework.messages import MessageKind
+from bot.framework.records import copies, responses
+from bot.framework.records.declaration import type_of
+from bot.framework.records.models import Action, Audience, Subject
+from bot.framework.request import Context, Request
+from bot.lib.refusal import Refusal
+from bot.plugins.cooperation import forms, rules, views
+from bot.plugins.cooperation.models import Link, LinkState, Need, Project
+from bot.plugins.cooperation.repository import LinkRepository, ProjectRepository
+
+CONFIRMATION_WORKING_DAYS = 10
+CONFIRMATION_TIME = time(18)
+LINK_QUOTA = 10
+"""How often in a day a member may state or answer links between the same two organisations."""
+PROJECT_QUOTA = 10
+"""How often in a day a member may create a project or add participants to one."""
+SURVEY_CODE = "link survey"
+"""The code of the action item that asks everybody for their links."""
+
+PARTICIPANT_LEFT = MessageKind("project participant left")
+
+
+def list_participants(context: Context) -> list[Organisation]:
+    organisations = context.store.organisations.list_all()
+    return [organisation for organisation in organisations if organisation.is_participant]
+
+
+# Links
+
+
+def add_link(request: Request, link: Link) -> int:
+    """Store a link as the user states it, ask the other side to confirm it, and return its id."""
+    link = rules.state_link(link, request.list_acting_ids(), is_staff=request.actor.is_organiser)
+    link_id = request.store.use(LinkRepository).add(link)
+    _ask_for_confirmation(request, replace(link, id=link_id))
+    return link_id
+
+
+def answer_survey(request: Request, link: Link) -> None:
+    """Count a stated link as the answer of its author's side to any open survey."""
+    own_side_ids = set(request.list_acting_ids()) & set(link.side_ids)
+    surveys = [item for item in request.store.action_items.list_open() if item.code == SURVEY_CODE]
+    for side in request.store.organisations.get_many(own_side_ids).values():
+        for survey in surveys:
+            mark_reported(request, survey, ActingFor(side.id, side.name, is_entered=False))
+
+
+def save_link(request: Request, old: Link, answers: Answers) -> None:
+    """Save an edited link, and ask for confirmation again if the edit calls for it.
+
+    A side that was on the link before is sent the notice again here. A new side gets it from the
+    framework, like any recipient that an edit adds.
+    """
+    new = forms.link_from_answers(answers, old.id)
+    own_ids = request.list_acting_ids()
+    new = rules.edit_link(old, new, own_ids, is_staff=request.actor.is_organiser)
+    promise = old.contract_disclosure
+    if new.contract and new.contract != old.contract:
+        is_own = not set(own_ids).isdisjoint(old.side_ids)
+        promise = disclosure.after_entry(promise, answers, is_own=is_own)
+    new = replace(new, contract_disclosure=promise)
+    request.store.use(LinkRepository).update(new)
+    if (new.state, new.asked_id) != (old.state, old.asked_id):
+        request.store.responses.delete_all(Subject.of(old))
+        _ask_for_confirmation(request, new)
+        if new.state is LinkState.PROPOSED and new.asked_id in old.side_ids:
+            stored = type_of(request, new).get(request, new.id)  # with the names of its sides
+            copies.send_notice(request, stored, except_ids=copies.list_guest_ids(request, stored))
+
+
+def _ask_for_confirmation(request: Request, link: Link) -> None:
+    _use_link_quota(request, link)
+    if link.state is LinkState.PROPOSED:
+        day = request.app.calendar.add_working_days(request.today, CONFIRMATION_WORKING_DAYS)
+        due_at = datetime.combine(day, CONFIRMATION_TIME, request.app.zone)
+        responses.ask(request, link, link.answering_ids, due_at)
+
+
+def _use_link_quota(request: Request, link: Link) -> None:
+    key = f"{request.actor.id}:{min(link.side_ids)}:{max(link.side_ids)}"
+    request.use_daily_quota("link", key, LINK_QUOTA)
+
+
+def answer_link(request: Request, link: Link, acting_for: ActingFor, state: LinkState) -> Link:
+    """Confirm or dispute a link, tell the other side, and return the link as stored.
+
+    Raises:
+        Refusal: If staff would replace the organisation's own answer.
+    """
+    if acting_for.is_entered and not rules.may_enter_answer(link):
+        raise Refusal("link-answered-itself")
+    organisation_id = acting_for.organisation_id
+    answered = replace(
+        link, state=state, asked_id=organisation_id, is_entered=acting_for.is_entered
+    )
+    confirms_staff_entry = state is link.state and link.asked_id is None
+    if answered == link or confirms_staff_entry:
+        return link
+    _use_link_quota(request, link)
+    request.store.use(LinkRepository).update(answered)
+    request.audit(f"link {state}", link=link.id, organisation=organisation_id)
+    responses.mark_answered(request, link, acting_for)
+    copies.update_copies(request, answered)
+    if state is not link.state:
+        colleague_ids = [
+            listing.person_id for listing in request.store.listings.list_for(organisation_id)
+        ]
+        copies.send_notice(request, answered, except_ids=colleague_ids)
+    return answered
+
+
+def list_answering_ids(_context: Context, link: Link) -> tuple[int, ...]:
+    """Return the sides that may confirm or dispute a link; refuse if it has ended."""
+    if link.state is LinkState.ENDED:
+        raise Refusal("link-is-ended")
+    return link.answering_ids
+
+
+def link_audience(context: Context, link: Link) -> Audience:
+    """Return who gets a link's notice: both sides, with buttons only for those who may answer."""
+    other_side_person_ids = []
+    contact_ids = []
+    for side_id in link.side_ids:
+        for listing in context.store.listings.list_for(side_id):
+            if side_id not in link.answering_ids:
+                other_side_person_ids.append(listing.person_id)
+            elif listing.is_contact:
+                contact_ids.append(listing.person_id)
+    return Audience(link.answering_ids, person_ids=other_side_person_ids, informed_ids=contact_ids)
+
+
+def end_link(request: Request, link: Link, _reason: str) -> None:
+    request.store.use(LinkRepository).update(replace(link, state=LinkState.ENDED))
+
+
+def end_doubled_links(context: Context, organisation_id: int) -> None:
+    """End the links that a merge has made duplicates, keeping a confirmed, active one if any."""
+    links = [
+        link
+        for link in context.store.use(LinkRepository).list_current()
+        if organisation_id in link.side_ids
+    ]
+    links.sort(key=lambda link: (not link.is_confirmed, not link.is_active, link.is_entered))
+    for index, link in enumerate(links):
+        if rules.find_duplicate(link, links[:index]):
+            context.store.use(LinkRepository).update(replace(link, state=LinkState.ENDED))
+            responses.stop_asking(context, link)
+
+
+# Projects and needs
+
+
+def add_project(request: Request, answers: Answers) -> int:
+    request.use_daily_quota("project", str(request.actor.id), PROJECT_QUOTA)
+    project = forms.project_from_answers(answers)
+    if not request.actor.is_organiser:
+        project = replace(project, priority=None)
+    return request.store.use(ProjectRepository).add(project)
+
+
+def save_project(request: Request, old: Project, answers: Answers) -> None:
+    new = forms.project_from_answers(answers, old.id)
+    if new.participants.keys() - old.participants.keys():
+        request.use_daily_quota("project", str(request.actor.id), PROJECT_QUOTA)
+    _update_project(request, old, new)
+
+
+def _update_project(request: Request, old: Project, new: Project) -> None:
+    """Store a project, and hand the open milestones of those who leave it to staff.
+
+    An organisation that rejoins gets its milestones back.
+    """
+    request.store.use(ProjectRepository).update(new)
+    joined_or_left_ids = old.member_ids ^ new.member_ids
+    for item in request.store.action_items.list_for_project(old.id):
+        if item.is_open and item.organisation_id in joined_or_left_ids:
+            has_left = item.organisation_id not in new.member_ids
+            lifecycle.save(request, replace(item, has_owner_left_project=has_left))
+
+
+def leave_project(request: Request, project: Project, acting_for: ActingFor) -> Project:
+    """Take a participant off a project, tell the lead, and return the project as stored."""
+    staying = {
+        id_: name for id_, name in project.ticked.items() if id_ != acting_for.organisation_id
+    }
+    changed = replace(project, ticked=staying)
+    _update_project(request, project, changed)
+    request.store.changes.add(
+        Subject.of(project),
+        Action.EDITED,
+        request.actor.id,
+        request.now,
+        field=forms.PARTICIPANTS,
+        old_value=", ".join(project.ticked.values()),
+        new_value=", ".join(staying.values()),
+    )
+    entry_hash = request.audit(
+        "project left", project=project.id, organisation=acting_for.organisation_id
+    )
+    copies.update_copies(request, changed)
+    request.notify_all(
+        request.store.copies.list_addressees(Audience([project.lead_id])),
+        views.leaving_notice(project, acting_for.name),
+        kind=PARTICIPANT_LEFT,
+        key=entry_hash,
+        about=project,
+        exclude_id=request.actor.id,
+    )
+    return changed
+
+
+def list_needs(context: Context) -> list[Need]:
+    """Return the needs on the participants' cards, then those of the open projects they lead."""
+    participants = list_participants(context)
+    needs = []
+    for participant in participants:
+        for text in split_needs(participant.details.needs):
+            needs.append(Need(text, participant.id, participant.name))
+    participant_ids = {participant.id for participant in participants}
+    for project in context.store.use(ProjectRepository).list_all():
+        if project.is_open and project.lead_id in participant_ids:
+            for text in split_needs(project.needs):
+                needs.append(Need(text, project.lead_id, project.lead_name, project))
+    return needs

@@ -1,0 +1,542 @@
+"""The routes and record types of documents and their versions. Reviews are in `review`."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection
+from dataclasses import replace
+from functools import partial
+
+from bot.features.assembly.absentee.proposals import propose
+from bot.features.assembly.callbacks import ShowBallot, ShowBallotSubject
+from bot.features.assembly.models import Ballot, BallotSubjectKind
+from bot.features.home.views import menu_button
+from bot.features.people.reachability import count_reached
+from bot.framework.confirmation import Confirmation
+from bot.framework.dates import until_day
+from bot.framework.email_preview import EmailPreview
+from bot.framework.feature import BallotSubject, Feature, MenuSection, merge_features
+from bot.framework.forms.engine import HIDDEN_KEY, Answers, Draft
+from bot.framework.forms.questions import NO, YES, list_participants
+from bot.framework.menu import list_tabs
+from bot.framework.messages import MessageKind
+from bot.framework.permissions import Permission
+from bot.framework.records import copies
+from bot.framework.records.callbacks import GetGeneratedFile
+from bot.framework.records.cards import card
+from bot.framework.records.declaration import (
+    Editing,
+    Messages,
+    RecordType,
+    Removal,
+    Responding,
+)
+from bot.framework.records.editing import created
+from bot.framework.records.files import file_table
+from bot.framework.records.models import Audience
+from bot.framework.request import Context, Request
+from bot.framework.routing import Routes
+from bot.framework.screen import (
+    Aside,
+    Block,
+    Button,
+    Callout,
+    Facts,
+    Heading,
+    Icon,
+    Marker,
+    Meta,
+    NotInChat,
+    Row,
+    Screen,
+    Table,
+    Text,
+    Unfolded,
+    screen,
+)
+from bot.lib.refusal import Refusal
+from bot.plugins.documents import callbacks, forms, policies, services, views
+from bot.plugins.documents.models import (
+    Document,
+    DocumentVersion,
+    Review,
+    VersionChanges,
+    VersionStatus,
+)
+from bot.plugins.documents.repository import DocumentRepository
+from bot.plugins.documents.review import handlers as review_handlers
+from bot.plugins.documents.review import services as reviews
+from bot.plugins.documents.word.rules import Readability
+
+UPLOADED = MessageKind("version uploaded")
+_UNREADABLE_WARNINGS = {
+    Readability.ENCRYPTED: Text("version-unreadable-encrypted"),
+    Readability.DAMAGED: Text("version-unreadable-damaged"),
+    Readability.TOO_LARGE: Text("version-unreadable-too_large"),
+    Readability.MISSING: Text("version-unreadable-missing"),
+}
+
+
+def _list_editable(request: Request, version: DocumentVersion) -> Collection[str]:
+    keys = [forms.NOTE]
+    if not services.is_version_relied_on(request, version):
+        keys.append(forms.FILE)
+    if request.actor.is_organiser:
+        keys.append(forms.SEND)
+    return keys
+
+
+def _document_to_answers(document: Document) -> Answers:
+    return {forms.TITLE: document.title, forms.DRAFTER: str(document.drafter_id or "")}
+
+
+def _version_to_answers(version: DocumentVersion) -> Answers:
+    send = YES if version.is_sent else NO
+    return {forms.FILE: version.file, forms.NOTE: version.note, forms.SEND: send}
+
+
+def _document_audience(_context: Context, document: Document) -> Audience:
+    if document.drafter_id is None:
+        return Audience([])
+    return Audience([document.drafter_id])
+
+
+def _find_review_of_document(context: Context, document: Document) -> Review | None:
+    return reviews.find_latest(context, document.id)
+
+
+def _find_review_of_version(context: Context, version: DocumentVersion) -> Review | None:
+    """Return the version's own review or, failing that, the latest review of its document."""
+    review = reviews.find_for_version(context, version)
+    return review or reviews.find_latest(context, version.document_id)
+
+
+DOCUMENT = RecordType[Document](
+    model=Document,
+    load=lambda context, document_id: context.store.use(DocumentRepository).find(document_id),
+    policy=policies.DOCUMENT_POLICY,
+    title=lambda document: document.title,
+    show=callbacks.ShowDocument,
+    show_list=callbacks.ShowDocuments(),
+    editing=Editing(
+        permission=Permission.MANAGE,
+        form=forms.DOCUMENT_FORM,
+        to_answers=_document_to_answers,
+        save=services.save_document,
+    ),
+    removal=Removal(
+        delete=services.remove_document,
+        is_relied_on=services.is_document_relied_on,
+        cancel=services.remove_document,
+        is_permanent=services.is_document_permanent,
+    ),
+    messages=Messages(
+        audience=_document_audience,
+        notice=views.drafter_notice,
+    ),
+    responding=Responding(filing=reviews.filing(_find_review_of_document)),
+)
+
+VERSION = RecordType[DocumentVersion](
+    model=DocumentVersion,
+    load=lambda context, version_id: context.store.use(DocumentRepository).find_version(version_id),
+    policy=policies.VERSION_POLICY,
+    title=views.version_title,
+    show=callbacks.ShowVersion,
+    show_list=callbacks.ShowDocuments(),
+    show_parent=lambda version: callbacks.ShowDocument(version.document_id),
+    editing=Editing(
+        permission=Permission.REPRESENT,
+        form=forms.VERSION_FORM,
+        to_answers=_version_to_answers,
+        editable=_list_editable,
+        save=services.save_version,
+    ),
+    removal=Removal(
+        delete=services.remove_version,
+        is_relied_on=services.is_version_relied_on,
+        cancel=services.remove_version,
+        is_permanent=services.is_version_permanent,
+    ),
+    messages=Messages(audience=services.version_audience, notice=views.version_notice),
+    responding=Responding(filing=reviews.filing(_find_review_of_version)),
+    files=lambda version: version.file.split(),
+    downloads={"changes": services.changes_file},
+)
+
+routes = Routes(Permission.READ, section=callbacks.ShowDocuments, marker=Marker.DOCUMENT)
+routes.tab(MenuSection.DOCUMENTS, callbacks.ShowDocuments(), "menu-documents", 1)
+
+
+@routes.page(callbacks.ShowDocuments, path="/documents", command="documents")
+def show_documents(request: Request) -> Screen:
+    """List the documents of which the user may read a version, and those that they draft."""
+    is_staff = request.actor.is_organiser
+    acting_ids = request.list_acting_ids()
+    readable_versions = defaultdict(list)
+    for version in request.store.use(DocumentRepository).list_all_versions():
+        if version.is_public or is_staff or version.drafter_id in acting_ids:
+            readable_versions[version.document_id].append(version)
+    documents = []
+    for document in request.store.use(DocumentRepository).list_all():
+        if readable_versions[document.id] or is_staff or document.drafter_id in acting_ids:
+            documents.append(document)
+
+    def to_row(document: Document) -> Row:
+        return views.document_row(request, document, readable_versions[document.id])
+
+    listing: Block = Callout("neutral", Text("documents-none"), text=Text("documents-about"))
+    if documents:
+        listing = Table(documents, to_row, search=Text("documents-search"))
+    buttons = []
+    if is_staff:
+        buttons.append(Button(Text("document-new"), callbacks.NewDocument()).as_primary())
+    buttons += list_tabs(request, callbacks.ShowDocuments())
+    return screen(
+        Heading(Text("menu-documents")),
+        listing,
+        buttons=[*buttons, menu_button()],
+        source=callbacks.ShowDocuments(),
+    )
+
+
+@routes.page(callbacks.ShowDocument, path="/documents/{}", allows_email_link=True)
+def show_document(request: Request, document: Document) -> Screen:
+    """Show a document with its versions, and the file in force or, failing that, the latest."""
+    is_drafter = policies.is_drafter(request, document.drafter_id)
+    all_versions = request.store.use(DocumentRepository).list_versions(document.id)
+    versions = [version for version in all_versions if version.is_public or is_drafter]
+    uncancelled = [version for version in versions if not version.cancel_reason]
+
+    heading = Heading(
+        document.title,
+        status=views.document_status(document, versions),
+        meta=[Meta(Icon.PERSON, views.drafter_text(document))],
+    )
+    blocks: list[Block | None] = [views.cancellation(document.cancel_reason)]
+    buttons = []
+    review = reviews.find_latest(request, document.id)
+    if review is not None:
+        blocks.append(_review_callout(request, review))
+        buttons.append(_review_button(review.id))
+    steps = []
+    if uncancelled:
+        blocks.append(file_table(request, _choose_current(uncancelled)))
+        steps = _next_steps(request, uncancelled[0])
+    upload = None
+    if is_drafter and not document.cancel_reason:
+        upload = Button(Text("version-new"), callbacks.NewVersion(document.id))
+
+    blocks.append(Heading(Text("document-versions"), link=upload))
+    if versions:
+        blocks.append(Table(versions, partial(views.version_row, request)))
+    else:
+        blocks.append(Text("document-no-versions"))
+    if steps:
+        blocks.append(Aside(_steps_callout(uncancelled[0], steps)))
+    # In a chat, the likeliest step comes before "Upload a version", and the others after it.
+    ordered = [*buttons, *steps[:1], upload, *steps[1:]]
+    return card(request, document, *blocks, heading=heading, buttons=ordered, has_progress=False)
+
+
+def _choose_current(versions: list[DocumentVersion]) -> DocumentVersion:
+    """Return the version in force or, failing that, the first, which is the newest."""
+    for version in versions:
+        if version.status is VersionStatus.IN_FORCE:
+            return version
+    return versions[0]
+
+
+def _review_button(review_id: int) -> Button:
+    return Button(Text("review-show"), callbacks.ShowReview(review_id))
+
+
+def _review_callout(context: Context, review: Review) -> Callout:
+    buttons = [_review_button(review.id)]
+    if not review.is_open:
+        title = Text.of("review-of-version-over", edition=review.edition)
+        return Callout("neutral", title, buttons=buttons)
+    title = Text.of("review-of-version", edition=review.edition)
+    text = Text.of("review-until", until=until_day(context, review.due))
+    return Callout("active", title, text=text, buttons=buttons)
+
+
+def _steps_callout(version: DocumentVersion, steps: list[Button]) -> Block:
+    title = Text.of("version-next-steps", edition=version.edition)
+    return NotInChat(Callout("neutral", title, buttons=steps))
+
+
+def _next_steps(request: Request, version: DocumentVersion) -> list[Button]:
+    """Return what staff can do next with a version."""
+    if not request.actor.is_organiser or version.cancel_reason:
+        return []
+    buttons = []
+    if services.find_obstacle(request, version) is None:
+        if version.review_id is None:
+            buttons.append(Button(Text("review-new"), callbacks.NewReview(version.id)))
+        buttons.append(Button(Text("version-to-ballot"), callbacks.PutVersionToBallot(version.id)))
+    if not version.is_sent:
+        buttons.append(Button(Text("version-publish"), callbacks.PublishVersion(version.id)))
+    return buttons
+
+
+@routes.form(
+    callbacks.NewDocument, forms.DOCUMENT_FORM, permission=Permission.MANAGE, refresh=show_documents
+)
+def submit_document(request: Request, answers: Answers) -> Screen:
+    drafter_id = forms.read_drafter_id(answers)
+    document_id = request.store.use(DocumentRepository).add(answers[forms.TITLE], drafter_id)
+    if file := answers[forms.FIRST_FILE]:
+        version_id = request.store.use(DocumentRepository).add_version(
+            document_id, file, "", request.now, is_sent=False
+        )
+        created(request, VERSION, version_id)
+    return created(request, DOCUMENT, document_id)
+
+
+@routes.page(callbacks.ShowVersion, path="/documents/versions/{}", allows_email_link=True)
+def show_version(request: Request, document_version: DocumentVersion) -> Screen:
+    version = document_version
+    changes = services.find_changes(request, version)
+    is_drafter = policies.is_drafter(request, version.drafter_id)
+    is_unread = version.readability is None and version.edition > 1 and not version.cancel_reason
+
+    blocks: list[Block | None] = [views.cancellation(version.cancel_reason)]
+    buttons = []
+    if version.status is VersionStatus.DRAFT:
+        blocks.append(Unfolded(Text("version-is-draft")))
+    if is_drafter and version.readability in _UNREADABLE_WARNINGS:
+        warning = _UNREADABLE_WARNINGS[version.readability]
+        blocks.append(Callout("warning", Text("version-unreadable"), text=warning))
+    blocks.append(file_table(request, version))
+    if is_unread:
+        refresh = Button(Text("version-changes"), callbacks.ShowVersion(version.id)).as_primary()
+        blocks.append(Callout("neutral", Text("version-being-compared"), buttons=[refresh]))
+    if changes is not None:
+        download = _all_changes_button(version, changes)
+        blocks += [
+            Heading(Text("version-changes"), link=download),
+            *views.describe_changes(changes),
+        ]
+        buttons.append(download)
+
+    aside: list[Block] = []
+    if review := reviews.find_for_version(request, version):
+        aside.append(_review_callout(request, review))
+        buttons.append(_review_button(review.id))
+    if version.adopted_by_id is not None:
+        to_ballot = Button(Text("version-ballot"), ShowBallot(version.adopted_by_id))
+        aside.append(Callout("good", Text("version-is-adopted"), buttons=[to_ballot]))
+        buttons.append(to_ballot)
+    if steps := _next_steps(request, version):
+        aside.append(_steps_callout(version, steps))
+        buttons += steps
+    return card(
+        request,
+        version,
+        *blocks,
+        Aside(*aside),
+        heading=views.version_heading(request, version),
+        buttons=buttons,
+        has_file_table=False,
+        is_being_read=is_unread,
+    )
+
+
+def _all_changes_button(version: DocumentVersion, changes: VersionChanges) -> Button | None:
+    """Return the button that downloads all the changes, unless the text is the same."""
+    if not changes.comparison.paragraphs:
+        return None
+    return Button(Text("version-all-changes"), GetGeneratedFile.of(version, "changes"))
+
+
+def prepare_upload(request: Request, document: Document) -> Answers:
+    """Refuse a cancelled document, and hide the question about sending from all but staff."""
+    if document.cancel_reason:
+        raise Refusal("record-is-cancelled")
+    if request.actor.is_organiser:
+        return {}
+    return {HIDDEN_KEY: forms.SEND}
+
+
+def describe_upload(request: Request, document: Document, answers: Answers) -> Text:
+    if answers.get(forms.SEND) == YES:
+        return _describe_publishing(request, document.title, answers[forms.FILE])
+    return Text.of("version-preview-draft", title=document.title)
+
+
+def _describe_publishing(request: Request, title: str | Text, file: str) -> Text:
+    name = services.file_name(request, file)
+    count, unreached = count_reached(request, list_participants(request))
+    question = Text.of("version-preview-sending", title=title, name=name, count=count)
+    return Text.of("lines", lines=(question, *unreached))
+
+
+def _is_sent_at_once(_request: Request, draft: Draft) -> bool:
+    return draft.answers.get(forms.SEND) == YES
+
+
+@routes.form(
+    callbacks.NewVersion,
+    forms.VERSION_FORM,
+    permission=Permission.REPRESENT,
+    refresh=show_document,
+    initial=prepare_upload,
+    preview=describe_upload,
+    email_preview=EmailPreview(when=_is_sent_at_once),
+)
+def submit_version(request: Request, document: Document, answers: Answers) -> Screen:
+    """Add a draft, unless staff send it at once. Staff are told of a drafter's upload."""
+    prepare_upload(request, document)
+    reviews.count_upload(request)
+    is_staff = request.actor.is_organiser
+    version_id = request.store.use(DocumentRepository).add_version(
+        document.id,
+        answers[forms.FILE],
+        answers[forms.NOTE],
+        request.now,
+        is_sent=is_staff and answers.get(forms.SEND) == YES,
+    )
+    if not is_staff:
+        version = VERSION.get(request, version_id)
+        request.notify_all(
+            request.store.organisers.list_all(),
+            upload_notice(version),
+            kind=UPLOADED,
+            about=version,
+        )
+    return created(request, VERSION, version_id)
+
+
+def upload_notice(version: DocumentVersion) -> Screen:
+    """Tell staff of a drafter's new version."""
+    title = VERSION.title(version)
+    notice = screen(
+        Text("version-was-uploaded"),
+        Heading(title, meta=[Meta(Icon.PERSON, views.drafter_text(version))]),
+        buttons=[views.link_button(Text("version-check"), callbacks.ShowVersion(version.id))],
+    ).marked(Marker.DOCUMENT)
+    return notice.reworded_for_email(
+        Heading(title, eyebrow=Text("email-kind-draft")),
+        Text("email-draft"),
+        Facts({"email-drafter": version.drafter}),
+    )
+
+
+def confirm_publishing(request: Request, document_version: DocumentVersion) -> Confirmation | None:
+    version = document_version
+    if version.cancel_reason:
+        raise Refusal("record-is-cancelled")
+    question = _describe_publishing(request, views.version_title(version), version.file)
+    if version.is_sent:
+        return None
+    return Confirmation([question], Text("version-publish-yes"), is_destructive=False)
+
+
+@routes.button(
+    callbacks.PublishVersion,
+    permission=Permission.MANAGE,
+    refresh=show_version,
+    confirm=confirm_publishing,
+    email_preview=EmailPreview(),
+)
+def publish_version(request: Request, document_version: DocumentVersion) -> Screen:
+    sent = replace(document_version, is_sent=True)
+    if not document_version.is_sent:
+        services.update_version(request, document_version, sent)
+        request.audit("document_version published", document_version=sent.id)
+        copies.send_notice(request, sent)
+    return show_version(request, VERSION.get(request, sent.id))
+
+
+@routes.button(callbacks.PutVersionToBallot, permission=Permission.MANAGE, refresh=show_version)
+def put_to_ballot(request: Request, document_version: DocumentVersion) -> Screen:
+    """Open the form of a ballot on this exact version."""
+    ballot = Ballot(
+        question=services.ballot_question(request, document_version),
+        subject_kind=BallotSubjectKind.DOCUMENT,
+        subject_id=document_version.id,
+    )
+    return propose(request, ballot)
+
+
+def show_ballot_version(request: Request, ballot: Ballot) -> Screen:
+    """Show voters the very file that the ballot adopts, and what changed in it."""
+    version = services.get_version(request, ballot.subject_id)
+    back = Button(Text("form-back"), ShowBallot(ballot.id)).as_back()
+    if not policies.may_read_version(request, version):
+        key = "record-file-is-deleted" if version.cancel_reason else "version-shown-at-opening"
+        return screen(Text(key), buttons=[back])
+    blocks: list[Block | None] = [
+        Heading(views.version_title(version)),
+        file_table(request, version),
+    ]
+    changes = services.find_changes(request, version)
+    if changes is not None:
+        blocks.append(Heading(Text("version-changes"), link=_all_changes_button(version, changes)))
+        blocks += views.describe_changes(changes)
+    return screen(*blocks, buttons=[back], source=ShowBallotSubject(ballot.id))
+
+
+def list_ballot_files(request: Request, ballot: Ballot) -> list[str]:
+    """Return the file that a ballot adopts, unless it is a draft or the user is only a guest."""
+    version = services.get_version(request, ballot.subject_id)
+    if request.has_permission(Permission.READ) and policies.may_read_version(request, version):
+        return version.file.split()
+    return []
+
+
+def prepare_review(request: Request, document_version: DocumentVersion) -> Answers:
+    """Refuse a version that cannot be reviewed now, and suggest a deadline."""
+    if obstacle := services.find_obstacle(request, document_version):
+        raise obstacle
+    if document_version.review_id:
+        raise Refusal("review-exists")
+    if not reviews.list_asked_ids(request, document_version.drafter_id):
+        raise Refusal("review-nobody-to-ask")
+    return {forms.DUE: reviews.default_due(request).isoformat()}
+
+
+def describe_review(request: Request, document_version: DocumentVersion) -> Text:
+    version = document_version
+    asked_ids = reviews.list_asked_ids(request, version.drafter_id)
+    title = views.version_title(version)
+    name = services.file_name(request, version.file)
+    count, unreached = count_reached(request, asked_ids)
+    lines = [Text.of("review-preview", title=title, name=name, count=count)]
+    versions = request.store.use(DocumentRepository).list_versions(version.document_id)
+    if any(other.is_in_review for other in versions):
+        lines.append(Text("review-will-close-earlier"))
+    return Text.of("lines", lines=(*lines, *unreached))
+
+
+@routes.form(
+    callbacks.NewReview,
+    forms.REVIEW_FORM,
+    permission=Permission.MANAGE,
+    refresh=show_version,
+    initial=prepare_review,
+    preview=describe_review,
+    email_preview=EmailPreview(),
+)
+def submit_review(request: Request, document_version: DocumentVersion, answers: Answers) -> Screen:
+    prepare_review(request, document_version)
+    review_id = reviews.add(request, document_version, answers)
+    return created(request, review_handlers.REVIEW, review_id)
+
+
+_ADOPTION = BallotSubject(
+    show=show_ballot_version,
+    on_final=services.on_final_result,
+    check_may_open=services.check_ballot_may_open,
+    on_opened=services.on_ballot_opened,
+    list_preview_notes=services.list_ballot_notes,
+    list_files=list_ballot_files,
+)
+FEATURE = merge_features(
+    [
+        routes.feature(DOCUMENT, VERSION),
+        review_handlers.FEATURE,
+        Feature(ballot_subjects={BallotSubjectKind.DOCUMENT: _ADOPTION}),
+    ]
+)

@@ -1,0 +1,200 @@
+"""Documents, their versions, reviews of a version, and the comments made in a review."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date, datetime
+from enum import StrEnum
+
+from bot.plugins.documents.word.rules import Comparison, Readability
+
+
+@dataclass(frozen=True)
+class Document:
+    """A text that the cluster drafts and adopts, such as its charter. Each file is a version."""
+
+    id: int
+    title: str
+    drafter_id: int | None
+    """The organisation that uploads versions and answers comments; None for the staff."""
+    drafter: str | None
+    """The drafter's name."""
+    cancel_reason: str | None
+
+
+class VersionStatus(StrEnum):
+    """How far a version has got.
+
+    The members are in order, the most advanced first. A document has the most advanced status of
+    its versions.
+    """
+
+    IN_FORCE = "in_force"
+    ON_BALLOT = "on_ballot"
+    IN_REVIEW = "in_review"
+    SUPERSEDED = "superseded"
+    PUBLISHED = "published"
+    DRAFT = "draft"
+    CANCELLED = "cancelled"
+
+
+@dataclass(frozen=True)
+class DocumentVersion:
+    """A file of any format, with the title and drafter of its document."""
+
+    id: int
+    document_id: int
+    title: str
+    drafter_id: int | None
+    drafter: str | None
+    edition: int
+    """The version's number, from 1."""
+    file: str
+    """The reference of its file; "" once the version is cancelled."""
+    note: str
+    uploaded_at: datetime
+    is_sent: bool
+    """Whether all participants get its own notice."""
+    is_public: bool
+    """Whether members may read it: it was sent, is reviewed, or a ballot on it has opened."""
+    readability: Readability | None
+    """How far its file could be read; None while it waits for the upload worker."""
+    compared_id: int | None
+    """The earlier version with which it was compared."""
+    review_id: int | None
+    """Its review, unless that is cancelled."""
+    is_in_review: bool
+    has_ballot: bool
+    """Whether a ballot on it has ever opened."""
+    is_on_ballot: bool
+    """Whether a ballot is open, or has adopted it and awaits a signature."""
+    adopted_by_id: int | None
+    """The ballot whose final result adopted it."""
+    is_outdated: bool
+    """Whether a later version was adopted, or its own adoption repealed."""
+    cancel_reason: str | None
+
+    @property
+    def is_undecided(self) -> bool:
+        return not (self.adopted_by_id or self.is_outdated or self.cancel_reason)
+
+    @property
+    def status(self) -> VersionStatus:
+        if self.cancel_reason:
+            status = VersionStatus.CANCELLED
+        elif not self.is_public:
+            status = VersionStatus.DRAFT
+        elif self.is_outdated:
+            status = VersionStatus.SUPERSEDED
+        elif self.adopted_by_id:
+            status = VersionStatus.IN_FORCE
+        elif self.is_on_ballot:
+            status = VersionStatus.ON_BALLOT
+        elif self.is_in_review:
+            status = VersionStatus.IN_REVIEW
+        else:
+            status = VersionStatus.PUBLISHED
+        return status
+
+
+@dataclass(frozen=True)
+class VersionChanges:
+    """How a version differs from an earlier one."""
+
+    comparison: Comparison
+    previous_edition: int
+    """The number of the earlier version."""
+
+
+@dataclass(frozen=True)
+class AdoptedDocument:
+    """A version that a final decision adopted."""
+
+    version_id: int
+    title: str
+    file: str
+    """The reference of the adopted file."""
+    decision_id: int
+    decided_on: date
+    is_in_force: bool
+    """False once a later version is adopted or the decision is repealed."""
+
+
+@dataclass(frozen=True)
+class Review:
+    """A request for comments on one version. It takes them until it is closed, even if late."""
+
+    id: int
+    version_id: int
+    document_id: int
+    title: str
+    edition: int
+    drafter_id: int | None
+    drafter: str | None
+    file: str
+    """The reference of the version's file."""
+    has_earlier: bool
+    """Whether members may read an earlier version, to compare this one with."""
+    note: str
+    due: date
+    """The last local day for comments."""
+    asked_ids: tuple[int, ...]
+    """The organisations that were asked for comments."""
+    commenter_ids: tuple[int, ...]
+    """The organisations that have comments."""
+    is_closed: bool
+    cancel_reason: str | None
+
+    @property
+    def is_open(self) -> bool:
+        return not (self.is_closed or self.cancel_reason)
+
+
+class Conclusion(StrEnum):
+    """The drafter's answer to a comment."""
+
+    ACCEPTED = "accepted"
+    NOTED = "noted"
+    PARTLY = "partly"
+    REJECTED = "rejected"
+
+    @property
+    def needs_explanation(self) -> bool:
+        return self in {Conclusion.PARTLY, Conclusion.REJECTED}
+
+
+@dataclass(frozen=True, kw_only=True)
+class Comment:
+    """What an organisation sent (a text, files or both), or one remark found in such a file."""
+
+    id: int = 0
+    review_id: int
+    organisation_id: int
+    organisation: str = ""
+    html: str
+    """The text, as sanitised Telegram HTML. For a change it is the new wording."""
+    files: str = ""
+    """The references of its files, separated by spaces."""
+    is_entered: bool
+    """Whether staff entered it for the organisation."""
+    is_read: bool = True
+    """False while its files wait to be searched for remarks."""
+    is_cut: bool = False
+    """Whether its files have more remarks, or longer ones, than were listed."""
+    source_id: int | None = None
+    """The comment in whose file it was found."""
+    section: str = ""
+    """The heading above it in the reviewed version; "" for a general comment."""
+    section_index: int | None = None
+    """The position of that heading among all the headings, from 0."""
+    quotation: str = ""
+    """The passage commented on or, for a change, the old wording."""
+    is_change: bool = False
+    """Whether it is an edit of the reviewed text, rather than a comment on it."""
+    is_only_source: bool = False
+    """Whether it needs no answer: it has no text, and the remarks in its files stand for it."""
+    conclusion: Conclusion | None = None
+    """The drafter's answer."""
+    explanation: str = ""
+    revision: int = 0
+    """How many times it has been answered."""

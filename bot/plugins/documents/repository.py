@@ -1,0 +1,154 @@
+"""Documents with their versions, and reviews with their comments."""
+
+from __future__ import annotations
+
+import json
+from dataclasses import asdict
+from datetime import date, datetime
+
+from bot.plugins.documents.models import (
+    AdoptedDocument,
+    Comment,
+    Document,
+    DocumentVersion,
+    Review,
+)
+from bot.plugins.documents.word.rules import Comparison, WordContent
+from storage.sql import Repository, from_row
+
+
+class DocumentRepository(Repository):
+    def add(self, title: str, drafter_id: int | None) -> int:
+        return int(self._sql.value("insert_document", title=title, drafter_id=drafter_id))
+
+    def update(self, document: Document) -> None:
+        self._sql.change("update_document", **asdict(document))
+
+    def delete(self, document_id: int) -> None:
+        self._sql.change("delete_document", id=document_id)
+
+    def find(self, document_id: int) -> Document | None:
+        return self._sql.find("find_document", Document, id=document_id)
+
+    def list_all(self) -> list[Document]:
+        """Return all documents, newest first, including drafts and cancelled ones."""
+        return self._sql.list_of("list_documents", Document)
+
+    def list_adopted(self) -> list[AdoptedDocument]:
+        """Return every version that was ever adopted, oldest decision first."""
+        return self._sql.list_of("list_adopted_documents", AdoptedDocument)
+
+    def add_version(
+        self, document_id: int, file: str, note: str, now: datetime, *, is_sent: bool
+    ) -> int:
+        """Add the next version, which waits to be read, and return its id."""
+        params = {"document_id": document_id, "file": file, "note": note, "is_sent": is_sent}
+        return int(self._sql.value("insert_document_version", **params, now=now))
+
+    def update_version(self, version: DocumentVersion) -> None:
+        self._sql.change("update_document_version", **asdict(version))
+
+    def delete_version(self, version_id: int) -> None:
+        self._sql.change("delete_document_version", id=version_id)
+
+    def find_version(self, version_id: int) -> DocumentVersion | None:
+        return self._sql.find("find_document_version", DocumentVersion, id=version_id)
+
+    def list_versions(self, document_id: int) -> list[DocumentVersion]:
+        """Return the versions of a document, newest first."""
+        return self._sql.list_of("list_document_versions", DocumentVersion, document_id=document_id)
+
+    def list_all_versions(self) -> list[DocumentVersion]:
+        return self._sql.list_of("list_all_document_versions", DocumentVersion)
+
+    def list_unread_versions(self) -> list[DocumentVersion]:
+        return self._sql.list_of("list_unread_document_versions", DocumentVersion)
+
+    def list_with_unanswered_comments(self) -> list[DocumentVersion]:
+        return self._sql.list_of("list_versions_with_unanswered_comments", DocumentVersion)
+
+    def mark_unread(self, document_id: int, from_edition: int) -> None:
+        """Drop the comparisons of this and all later versions, and have them read again."""
+        self._sql.change(
+            "mark_document_versions_unread", document_id=document_id, edition=from_edition
+        )
+
+    def save_reading(
+        self,
+        version_id: int,
+        content: WordContent,
+        compared_id: int | None,
+        comparison: Comparison | None,
+    ) -> None:
+        """Store the text of a version's file, and how it differs from the version `compared_id`.
+
+        Without a `comparison`, `compared_id` is not stored either.
+        """
+        if comparison:
+            comparison_json = comparison.to_json()
+        else:
+            comparison_json = None
+            compared_id = None
+        self._sql.change(
+            "save_document_version_reading",
+            id=version_id,
+            readability=content.readability,
+            text=content.text,
+            compared_id=compared_id,
+            comparison=comparison_json,
+        )
+
+    def find_comparison(self, version_id: int) -> Comparison | None:
+        stored = self._sql.value("find_document_version_comparison", id=version_id)
+        return Comparison.from_json(stored) if stored else None
+
+
+class ReviewRepository(Repository):
+    def add(self, version_id: int, note: str, due: date) -> int:
+        return int(self._sql.value("insert_review", version_id=version_id, note=note, due=due))
+
+    def update(self, review: Review) -> None:
+        params = asdict(review) | {"asked_ids": json.dumps(review.asked_ids)}
+        self._sql.change("update_review", **params)
+
+    def delete(self, review_id: int) -> None:
+        self._sql.change("delete_review", id=review_id)
+
+    def find(self, review_id: int) -> Review | None:
+        row = self._sql.one("find_review", id=review_id)
+        if row is None:
+            return None
+        commenters = self._sql.all("list_review_commenters", id=review_id)
+        return from_row(
+            Review,
+            row,
+            asked_ids=tuple(json.loads(row["asked_ids"])),
+            commenter_ids=tuple(commenter["organisation_id"] for commenter in commenters),
+        )
+
+    def list_cancelled_ids(self, version_id: int) -> list[int]:
+        return [row[0] for row in self._sql.all("list_cancelled_reviews", version_id=version_id)]
+
+    def add_comment(self, comment: Comment) -> int:
+        return int(self._sql.value("insert_comment", **asdict(comment)))
+
+    def update_comment(self, comment: Comment) -> None:
+        self._sql.change("update_comment", **asdict(comment))
+
+    def delete_comment(self, comment_id: int) -> None:
+        self._sql.change("delete_comment", id=comment_id)
+
+    def find_comment(self, comment_id: int) -> Comment | None:
+        return self._sql.find("find_comment", Comment, id=comment_id)
+
+    def list_comments(self, review_id: int) -> list[Comment]:
+        """Return the comments that need an answer: general ones, then in the document's order."""
+        comments = self._sql.list_of("list_comments", Comment, review_id=review_id)
+        return [comment for comment in comments if not comment.is_only_source]
+
+    def list_remarks(self, comment_id: int) -> list[Comment]:
+        """Return the comments that were found in this one's files."""
+        return self._sql.list_of("list_remarks_of_comment", Comment, id=comment_id)
+
+    def list_unread_comments(self) -> list[Comment]:
+        return self._sql.list_of("list_unread_comments", Comment)

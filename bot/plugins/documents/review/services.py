@@ -1,0 +1,382 @@
+"""Opening, closing and removing reviews; adding, answering and removing comments."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import date, datetime, time
+from typing import TypeVar
+
+from bot.framework.acting import ActingFor
+from bot.framework.forms.engine import Answers
+from bot.framework.forms.questions import list_participants
+from bot.framework.messages import MessageKind
+from bot.framework.records import access, copies, editing, responses
+from bot.framework.records.filing import Filing, Reply
+from bot.framework.records.models import CORRECTION_WINDOW, Audience, Response, Subject
+from bot.framework.request import Context, Request
+from bot.framework.screen import (
+    Button,
+    Marker,
+    Text,
+    screen,
+)
+from bot.lib.refusal import Refusal
+from bot.plugins.documents import callbacks, forms
+from bot.plugins.documents.models import Comment, Conclusion, DocumentVersion, Review
+from bot.plugins.documents.repository import DocumentRepository, ReviewRepository
+from bot.plugins.documents.views import version_title
+
+DEFAULT_WORKING_DAYS = 10
+DEADLINE_TIME = time(23, 59)
+DEADLINE_JOB = "notify of review deadline"
+MAX_COMMENTS = 300
+"""The most comments from one organisation in one review."""
+MAX_DAILY_UPLOADS = 20
+"""The most uploads by one member in a day. A single worker reads everybody's files."""
+
+# The options under which staff can file a reply from the inbox.
+AS_COMMENT = 1
+AS_NO_COMMENTS = 2
+
+R = TypeVar("R")
+
+
+def _is_not_cancelled(context: Context, _person_id: int, subject: Subject) -> bool:
+    return not access.is_cancelled(context, subject)
+
+
+NEWS = MessageKind("review news", before_send=_is_not_cancelled)
+
+
+def find(context: Context, review_id: int) -> Review | None:
+    return context.store.use(ReviewRepository).find(review_id)
+
+
+def get(context: Context, review_id: int) -> Review:
+    review: Review = access.load(context, Subject("review", review_id))
+    return review
+
+
+def find_for_version(context: Context, version: DocumentVersion) -> Review | None:
+    """Return the review of a version, unless it has none or that is cancelled."""
+    if version.review_id is None:
+        return None
+    return find(context, version.review_id)
+
+
+def find_latest(context: Context, document_id: int) -> Review | None:
+    """Return a document's open review or, failing that, its newest one."""
+    versions = context.store.use(DocumentRepository).list_versions(document_id)
+    in_review = [version for version in versions if version.is_in_review]
+    candidates = in_review or versions
+    review_ids = [version.review_id for version in candidates if version.review_id is not None]
+    if not review_ids:
+        return None
+    return find(context, max(review_ids))
+
+
+def is_undecided(context: Context, review: Review) -> bool:
+    """Return whether the review is not cancelled, and its version can still be adopted."""
+    version = context.store.use(DocumentRepository).find_version(review.version_id)
+    return version is not None and version.is_undecided and not review.cancel_reason
+
+
+def may_reopen(context: Context, review: Review) -> bool:
+    versions = context.store.use(DocumentRepository).list_versions(review.document_id)
+    return is_undecided(context, review) and not any(version.is_on_ballot for version in versions)
+
+
+def notify_organisation(
+    context: Context, review: Review, organisation_id: int, text: Text, *, key: str
+) -> None:
+    """Send an organisation's people, except the user, one line about a review."""
+    buttons = [
+        Button(Text("review-all-comments"), callbacks.ShowComments(review.id)).chat_only(),
+        Button(Text("record-open"), callbacks.ShowReview(review.id)).not_in_chat(),
+    ]
+    notice = screen(text, buttons=buttons).marked(Marker.DOCUMENT)
+    context.notify_all(
+        context.store.copies.list_addressees(Audience([organisation_id])),
+        notice.titled_for_email(version_title(review), kind=Text("record-name-review")),
+        kind=NEWS,
+        key=key,
+        about=review,
+        exclude_id=context.actor_id,
+    )
+
+
+def count_upload(request: Request) -> None:
+    """Count an upload against the user's daily limit; raise Refusal if that is reached."""
+    request.use_daily_quota("document upload", str(request.actor.id), MAX_DAILY_UPLOADS)
+
+
+# Reviews
+
+
+def list_asked_ids(context: Context, drafter_id: int | None) -> tuple[int, ...]:
+    """Return the organisations that a review asks: all participants except the drafter."""
+    participant_ids = list_participants(context)
+    return tuple(
+        participant_id for participant_id in participant_ids if participant_id != drafter_id
+    )
+
+
+def default_due(context: Context) -> date:
+    return context.app.calendar.add_working_days(context.today, DEFAULT_WORKING_DAYS)
+
+
+def due_at(context: Context, review: Review) -> datetime:
+    return datetime.combine(review.due, DEADLINE_TIME, context.app.zone)
+
+
+def audience(context: Context, review: Review) -> Audience:
+    """Return who gets the notice of a review.
+
+    The representatives of the asked organisations get it with the buttons. Their contacts and the
+    drafter's people are only informed.
+    """
+    listings_by_organisation = context.store.listings.list_by_organisation()
+    listed_ids = set()
+    representative_ids = set()
+    for organisation_id in review.asked_ids:
+        for listing in listings_by_organisation.get(organisation_id, ()):
+            listed_ids.add(listing.person_id)
+            if not listing.is_contact:
+                representative_ids.add(listing.person_id)
+    drafter_person_ids = []
+    if review.drafter_id is not None:
+        addressees = context.store.copies.list_addressees(Audience([review.drafter_id]))
+        drafter_person_ids = [addressee.person_id for addressee in addressees]
+    return Audience(
+        review.asked_ids,
+        person_ids=drafter_person_ids,
+        informed_ids=listed_ids - representative_ids,
+    )
+
+
+def add(request: Request, version: DocumentVersion, answers: Answers) -> int:
+    """Open a review of a version, close any other of its document, and return the new id."""
+    due = date.fromisoformat(answers[forms.DUE])
+    review_id = request.store.use(ReviewRepository).add(version.id, answers[forms.REVIEW_NOTE], due)
+    _open(request, get(request, review_id))
+    request.store.use(DocumentRepository).mark_unread(version.document_id, version.edition + 1)
+    return review_id
+
+
+def save_edit(request: Request, old: Review, answers: Answers) -> None:
+    """Save an edit. A new deadline reopens the review, and asks those who have joined since."""
+    new = replace(old, note=answers[forms.REVIEW_NOTE], due=date.fromisoformat(answers[forms.DUE]))
+    if new.due == old.due:
+        request.store.use(ReviewRepository).update(new)
+    else:
+        _open(request, new)
+
+
+def _open(context: Context, review: Review) -> None:
+    close_all(context, review.document_id, except_id=review.id)
+    asked_ids = list_asked_ids(context, review.drafter_id)
+    context.store.use(ReviewRepository).update(
+        replace(review, asked_ids=asked_ids, is_closed=False)
+    )
+    responses.ask(context, review, asked_ids, due_at(context, review))
+    context.store.jobs.schedule(
+        DEADLINE_JOB, str(review.id), due_at(context, review), is_automatic=True
+    )
+
+
+def close(context: Context, review: Review) -> None:
+    """Stop asking, and take the buttons off the notices."""
+    context.store.use(ReviewRepository).update(replace(review, is_closed=True))
+    responses.stop_asking(context, review)
+    context.audit("review closed", review=review.id)
+    copies.update_copies(context, review)
+
+
+def close_all(context: Context, document_id: int, *, except_id: int | None = None) -> None:
+    for version in context.store.use(DocumentRepository).list_versions(document_id):
+        if version.review_id and version.is_in_review and version.review_id != except_id:
+            close(context, get(context, version.review_id))
+
+
+def is_answered(context: Context, review: Review) -> bool:
+    """Return whether any organisation has commented, or said that it has no comments."""
+    if review.commenter_ids:
+        return True
+    return any(response.answered_at for response in responses.list_for(context, review))
+
+
+def remove(request: Request, review: Review, reason: str | None = None) -> None:
+    """Delete a review or, given a reason, cancel it. Unless sent, its version is a draft again."""
+    if reason:
+        request.store.use(ReviewRepository).update(replace(review, cancel_reason=reason))
+    else:
+        request.store.use(ReviewRepository).delete(review.id)
+    request.store.use(DocumentRepository).mark_unread(review.document_id, review.edition + 1)
+
+
+def find_response(context: Context, review: Review, organisation_id: int) -> Response | None:
+    for response in responses.list_for(context, review):
+        if response.organisation_id == organisation_id:
+            return response
+    return None
+
+
+def split_responses(context: Context, review: Review) -> tuple[list[str], list[str]]:
+    """Return the names of the participants that have no comments, and of the silent ones."""
+    all_responses = responses.list_for(context, review)
+    answered_ids = {response.organisation_id for response in all_responses if response.answered_at}
+    agreeing = []
+    silent = []
+    for organisation_id, name in list_participants(context).items():
+        if organisation_id in review.commenter_ids:
+            continue
+        if organisation_id in answered_ids:
+            agreeing.append(name)
+        elif organisation_id in review.asked_ids:
+            silent.append(name)
+    return agreeing, silent
+
+
+def _mark_answered(request: Request, review: Review, acting_for: ActingFor, answer: Text) -> bool:
+    """Record an organisation's response, and return False if it was on record already.
+
+    The row for the response is added if it is missing: the organisation may have joined since the
+    review opened, or the review may be closed.
+    """
+    request.store.responses.add_all(
+        Subject.of(review), [acting_for.organisation_id], due_at(request, review)
+    )
+    return responses.mark_answered(request, review, acting_for, answer)
+
+
+def confirm_no_comments(request: Request, review: Review, acting_for: ActingFor) -> None:
+    if acting_for.organisation_id in review.commenter_ids:
+        raise Refusal("review-has-comments", name=acting_for.name)
+    _mark_answered(request, review, acting_for, Text("review-no-comments"))
+
+
+# Comments
+
+
+def count_unanswered(context: Context, review_id: int) -> int:
+    comments = context.store.use(ReviewRepository).list_comments(review_id)
+    return sum(not comment.conclusion for comment in comments)
+
+
+def add_comment(
+    request: Request, review: Review, acting_for: ActingFor, html: str, files: str
+) -> int:
+    """Store a comment as the organisation's response. A worker then reads its files."""
+    organisation_id = acting_for.organisation_id
+    existing = request.store.use(ReviewRepository).list_comments(review.id)
+    if sum(comment.organisation_id == organisation_id for comment in existing) >= MAX_COMMENTS:
+        raise Refusal("comment-too-many", limit=MAX_COMMENTS)
+    if files:
+        count_upload(request)
+    comment = Comment(
+        review_id=review.id,
+        organisation_id=organisation_id,
+        html=html,
+        files=files,
+        is_entered=acting_for.is_entered,
+        is_read=not files,
+    )
+    comment_id = request.store.use(ReviewRepository).add_comment(comment)
+    is_first = _mark_answered(request, review, acting_for, Text("record-name-comment"))
+    if not is_first and acting_for.is_entered:
+        text = Text.of("response-entered", name=acting_for.name, title=version_title(review))
+        notify_organisation(request, review, organisation_id, text, key=f"entered:{comment_id}")
+    return comment_id
+
+
+def save_comment(request: Request, old: Comment, answers: Answers) -> None:
+    """Save an edited comment.
+
+    If its files have changed, the unanswered remarks that were found in the old files are deleted,
+    and the new files are left for the upload worker to read.
+    """
+    new = replace(old, html=answers[forms.TEXT], files=answers[forms.FILES])
+    if not (new.html or new.files or new.quotation):
+        raise Refusal("comment-is-empty")
+    if new.files != old.files:
+        count_upload(request)
+        for remark in request.store.use(ReviewRepository).list_remarks(old.id):
+            if not remark.conclusion:
+                editing.delete_record(request, remark)
+        new = replace(new, is_read=not new.files, is_cut=False)
+    request.store.use(ReviewRepository).update_comment(new)
+
+
+def delete_comment(request: Request, comment: Comment) -> None:
+    """Delete a comment together with the remarks found in its files.
+
+    If it was the organisation's last comment, its response is awaited again. The organisation is
+    told if staff deleted something that it had sent.
+    """
+    for remark in request.store.use(ReviewRepository).list_remarks(comment.id):
+        editing.delete_record(request, remark)
+    request.store.use(ReviewRepository).delete_comment(comment.id)
+    review = get(request, comment.review_id)
+    organisation_id = comment.organisation_id
+    if organisation_id not in review.commenter_ids:
+        request.store.responses.clear(Subject.of(review), [organisation_id])
+        if not review.is_open:
+            responses.stop_asking(request, review)
+    if not (comment.source_id or request.may_act_for(organisation_id)):
+        text = Text.of("comment-was-deleted", title=version_title(review))
+        notify_organisation(request, review, organisation_id, text, key=f"deleted:{comment.id}")
+
+
+def answer(request: Request, comment: Comment, conclusion: Conclusion, explanation: str) -> None:
+    """Store the drafter's answer, and tell the organisation at most once in each ten minutes."""
+    revision = comment.revision + 1
+    answered = replace(comment, conclusion=conclusion, explanation=explanation, revision=revision)
+    request.store.use(ReviewRepository).update_comment(answered)
+    request.audit("comment answered", comment=comment.id, conclusion=conclusion)
+    review = get(request, comment.review_id)
+    period = request.now.timestamp() // CORRECTION_WINDOW.total_seconds()
+    text = Text.of("comment-was-answered", title=version_title(review))
+    notify_organisation(request, review, comment.organisation_id, text, key=f"answered:{period}")
+
+
+def filing(find_review: Callable[[Context, R], Review | None]) -> Filing[R]:
+    """Return how a reply about a record is filed in its review, even a closed or overdue one."""
+
+    def options(context: Context, record: R) -> dict[int, Text]:
+        review = find_review(context, record)
+        if review is None or not is_undecided(context, review):
+            return {}
+        return {AS_COMMENT: Text("record-name-comment"), AS_NO_COMMENTS: Text("review-no-comments")}
+
+    def file_reply(
+        request: Request, record: R, acting_for: ActingFor, reply: Reply, number: int
+    ) -> Subject | None:
+        review = find_review(request, record)
+        if review is None or number not in options(request, record):
+            raise Refusal("review-is-closed")
+        if number == AS_NO_COMMENTS:
+            confirm_no_comments(request, review, acting_for)
+            return None
+        return _file_as_comment(request, review, acting_for, reply)
+
+    def list_chosen(context: Context, record: R, organisation_id: int) -> list[int]:
+        review = find_review(context, record)
+        if review is not None and organisation_id in review.commenter_ids:
+            return [AS_COMMENT]
+        return []
+
+    return Filing(options, file_reply, list_chosen, find_request=find_review)
+
+
+def _file_as_comment(
+    request: Request, review: Review, acting_for: ActingFor, reply: Reply
+) -> Subject:
+    """Copy a reply into a comment, unless the organisation itself has since said "no comments"."""
+    response = find_response(request, review, acting_for.organisation_id)
+    has_answered_since = response is not None and response.is_own_after(reply.sent_at)
+    if has_answered_since and acting_for.organisation_id not in review.commenter_ids:
+        raise Refusal("filing-answered-since")
+    comment_id = add_comment(request, review, acting_for, reply.html, " ".join(reply.files))
+    editing.created(request, request.app.features.record_types["comment"], comment_id)
+    return Subject("comment", comment_id)

@@ -1,0 +1,263 @@
+"""Saving and removing documents and versions, and what a ballot on a version does."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+
+from bot.features.assembly.models import Ballot, Outcome, Verdict
+from bot.framework.forms.engine import Answers
+from bot.framework.forms.questions import YES
+from bot.framework.records import access, copies, editing
+from bot.framework.records.declaration import type_of
+from bot.framework.records.models import Audience, Record, Subject
+from bot.framework.request import Context, Request
+from bot.framework.screen import LazyFile, Text
+from bot.lib.refusal import Refusal
+from bot.plugins.documents import forms, views
+from bot.plugins.documents.models import Document, DocumentVersion, VersionChanges
+from bot.plugins.documents.policies import may_read_version
+from bot.plugins.documents.repository import DocumentRepository, ReviewRepository
+from bot.plugins.documents.review import services as reviews
+from bot.plugins.documents.word.changes import render_changes
+
+
+def get_version(context: Context, version_id: int | None) -> DocumentVersion:
+    """Return a version without authorising; raise Refusal if it was deleted."""
+    if version_id is None:
+        raise Refusal("button-expired")
+    version: DocumentVersion = access.load(context, Subject("document_version", version_id))
+    return version
+
+
+def file_name(context: Context, reference: str) -> str:
+    """Return the name of a stored file, or "" if there is no such file."""
+    return "".join(file.name for file in context.store.files.list_by_reference([reference]))
+
+
+def _remove_part(request: Request, part: Record, whole: Record, reason: str | None) -> None:
+    """Remove a version together with its document, or a review together with its version.
+
+    The part is cancelled if there is a reason and somebody has relied on it, and otherwise deleted.
+    Its recalled messages move to `whole`, so that one list shows who may still have a copy.
+    """
+    if reason and type_of(request, part).removal.is_relied_on(request, part):
+        editing.cancel_record(request, part, reason)
+    else:
+        editing.delete_record(request, part)
+    request.store.copies.move_recalled(Subject.of(part), Subject.of(whole))
+
+
+# Documents
+
+
+def save_document(request: Request, document: Document, answers: Answers) -> None:
+    drafter_id = forms.read_drafter_id(answers)
+    edited = replace(document, title=answers[forms.TITLE], drafter_id=drafter_id)
+    request.store.use(DocumentRepository).update(edited)
+    for version in request.store.use(DocumentRepository).list_versions(document.id):
+        copies.update_copies(request, version)
+        _update_review_copies(request, version)
+
+
+def is_document_relied_on(context: Context, document: Document) -> bool:
+    versions = context.store.use(DocumentRepository).list_versions(document.id)
+    return any(is_version_relied_on(context, version) for version in versions)
+
+
+def is_document_permanent(context: Context, document: Document) -> bool:
+    versions = context.store.use(DocumentRepository).list_versions(document.id)
+    return any(is_version_permanent(context, version) for version in versions)
+
+
+def remove_document(request: Request, document: Document, reason: str | None = None) -> None:
+    """Delete a document or, given a reason, cancel it. Its versions go the same way."""
+    for version in request.store.use(DocumentRepository).list_versions(document.id):
+        if not version.cancel_reason:
+            _remove_part(request, version, document, reason)
+    if reason:
+        request.store.use(DocumentRepository).update(replace(document, cancel_reason=reason))
+    else:
+        request.store.use(DocumentRepository).delete(document.id)
+
+
+# Versions
+
+
+def version_audience(context: Context, version: DocumentVersion) -> Audience:
+    if version.is_sent:
+        return copies.all_participants(context, version)
+    return Audience()
+
+
+def save_version(request: Request, old: DocumentVersion, answers: Answers) -> None:
+    new = replace(
+        old, file=answers[forms.FILE], note=answers[forms.NOTE], is_sent=answers[forms.SEND] == YES
+    )
+    update_version(request, old, new)
+
+
+def update_version(context: Context, old: DocumentVersion, new: DocumentVersion) -> None:
+    """Store a version, and have the comparisons that the change affects made again."""
+    context.store.use(DocumentRepository).update_version(new)
+    if new.file != old.file:
+        first_affected_edition = old.edition
+    elif new.is_sent != old.is_sent:
+        # Later versions are compared with the last one that members have seen.
+        first_affected_edition = old.edition + 1
+    else:
+        return
+    context.store.use(DocumentRepository).mark_unread(old.document_id, first_affected_edition)
+    _update_review_copies(context, old)
+
+
+def _update_review_copies(context: Context, version: DocumentVersion) -> None:
+    if version.review_id:
+        copies.update_copies(context, Subject("review", version.review_id))
+
+
+def is_version_relied_on(context: Context, version: DocumentVersion) -> bool:
+    """Return whether it was voted on or answered in a review, so that its file must stay."""
+    if version.cancel_reason or version.has_ballot:
+        return True
+    if context.store.use(ReviewRepository).list_cancelled_ids(version.id):
+        return True
+    review = reviews.find_for_version(context, version)
+    return review is not None and reviews.is_answered(context, review)
+
+
+def is_version_permanent(_context: Context, version: DocumentVersion) -> bool:
+    """Return whether it cannot be removed: it is adopted, or on a ballot that may adopt it."""
+    return bool(version.adopted_by_id or version.is_on_ballot)
+
+
+def remove_version(request: Request, version: DocumentVersion, reason: str | None = None) -> None:
+    """Delete a version or, given a reason, cancel it. Its file and its review go either way."""
+    if review := reviews.find_for_version(request, version):
+        _remove_part(request, review, version, reason)
+    request.store.use(DocumentRepository).mark_unread(version.document_id, version.edition)
+    if reason:
+        request.store.use(DocumentRepository).update_version(
+            replace(version, file="", cancel_reason=reason)
+        )
+    else:
+        request.store.use(DocumentRepository).delete_version(version.id)
+    for later in request.store.use(DocumentRepository).list_versions(version.document_id):
+        if later.edition > version.edition:
+            _update_review_copies(request, later)
+
+
+def find_changes(request: Request, version: DocumentVersion) -> VersionChanges | None:
+    """Return what changed since the earlier version, provided that the user may read that one."""
+    if version.compared_id is None:
+        return None
+    earlier = request.store.use(DocumentRepository).find_version(version.compared_id)
+    if earlier is None or not may_read_version(request, earlier):
+        return None
+    comparison = request.store.use(DocumentRepository).find_comparison(version.id)
+    if comparison is None:
+        return None
+    return VersionChanges(comparison, earlier.edition)
+
+
+def changes_file(request: Request, version: DocumentVersion) -> LazyFile:
+    """Return the Word file that shows all the changes; raise Refusal if there is no comparison."""
+    changes = find_changes(request, version)
+    if changes is None:
+        raise Refusal("version-not-compared")
+    translate = request.app.renderer.translator.for_language(request.language)
+    title = translate(
+        "version-changes-title",
+        title=version.title,
+        edition=version.edition,
+        previous=changes.previous_edition,
+    )
+    render = partial(
+        render_changes,
+        title,
+        changes.comparison,
+        translate,
+        author=request.app.cluster_name,
+        created_on=request.today,
+    )
+    return LazyFile(translate("version-changes-file", edition=version.edition), render)
+
+
+# Adoption
+
+
+def find_obstacle(context: Context, version: DocumentVersion) -> Refusal | None:
+    """Return why a version can be neither reviewed nor put to a ballot now, if anything."""
+    if version.cancel_reason:
+        return Refusal("record-is-cancelled")
+    if not version.is_undecided:
+        return Refusal("version-is-decided")
+    for other in context.store.use(DocumentRepository).list_versions(version.document_id):
+        if other.is_on_ballot:
+            return Refusal("version-is-on-ballot", title=views.version_title(other))
+    return None
+
+
+def ballot_question(context: Context, version: DocumentVersion) -> str:
+    question = Text.of("version-ballot-question", title=version.title, edition=version.edition)
+    return context.app.in_default_language(question)
+
+
+def check_ballot_may_open(context: Context, ballot: Ballot) -> None:
+    """Refuse a second ballot on a document, an old version, or words that no longer fit it."""
+    version = get_version(context, ballot.subject_id)
+    if obstacle := find_obstacle(context, version):
+        raise obstacle
+    question = ballot_question(context, version)
+    # A ballot that was prepared in version 1.1.0 names the file too.
+    with_file = Text.of(
+        "version-ballot-with-file", question=question, name=file_name(context, version.file)
+    )
+    wordings = (question.split(), context.app.in_default_language(with_file).split())
+    if ballot.question.split() not in wordings:
+        raise Refusal("version-ballot-outdated")
+
+
+def list_ballot_notes(request: Request, ballot: Ballot) -> list[Text]:
+    """Return the notes in a ballot's preview: what is unfinished, and what the ballot will do."""
+    version = get_version(request, ballot.subject_id)
+    versions = request.store.use(DocumentRepository).list_versions(version.document_id)
+    notes = []
+    if not version.is_public:
+        notes.append(Text("version-not-seen"))
+    if version.review_id is not None:
+        unanswered_count = reviews.count_unanswered(request, version.review_id)
+        if unanswered_count:
+            notes.append(Text.of("version-has-unanswered", count=unanswered_count))
+    if any(other.is_in_review for other in versions):
+        notes.append(Text("version-will-close-review"))
+    for other in versions:
+        if other.adopted_by_id and not other.is_outdated:
+            notes.append(Text.of("version-will-replace", edition=other.edition))
+    return notes
+
+
+def on_ballot_opened(context: Context, ballot: Ballot) -> None:
+    """Close the document's review, and have the later versions compared again."""
+    version = get_version(context, ballot.subject_id)
+    reviews.close_all(context, version.document_id)
+    context.store.use(DocumentRepository).mark_unread(version.document_id, version.edition + 1)
+
+
+def on_final_result(context: Context, ballot: Ballot, outcome: Outcome) -> None:
+    """Journal the hash of an adopted file.
+
+    Nothing else is stored: a version is in force because a decision on it exists.
+    """
+    if outcome.verdict is not Verdict.ADOPTED:
+        return
+    version = get_version(context, ballot.subject_id)
+    file = context.store.files.find(version.file, channel="")
+    sha256 = file.sha256 if file else None
+    context.audit(
+        "document adopted",
+        document=version.document_id,
+        version=version.id,
+        ballot=ballot.id,
+        sha256=sha256,
+    )

@@ -1,0 +1,27 @@
+"""The dossier, a ZIP file that staff can hand to an authority, and the annual report.
+
+The archive holds a Word file and its annexes: minutes, adopted documents, the register, the matrix
+of links and the passports of projects. It is not stored. It is made in two steps, because rendering
+takes seconds and must not hold a transaction:
+
+1. `contents` reads all that is needed from the database, within the request. `register` makes the
+   annexed register for it.
+2. `archive` renders and packs the files afterwards. It uses `document` for the Word file.
+
+The parts of the Word file:
+
+* `summary`: its first page, with the facts of `formalisation`.
+* `chapters`: a module for each numbered chapter.
+* `column_tables`: the register's own columns, in the summary and in the chapters' tables.
+* `roles`: the order in which the chapters and the register list the participants.
+* `proceedings` reads the meetings and decisions of a period, and `decision_table` lays them out.
+  The annual report uses both too.
+
+Beside the paper:
+
+* `profile`: the form of the secretary's texts.
+* `page`: what she sees before the download, above all what is still missing.
+* `annual_report`: the report on one year, with its own form.
+"""
+
+NEEDS = ("cooperation", "documents", "figures")

@@ -1,0 +1,224 @@
+"""The chapter on the links between participants, with their contracts and shares of output.
+
+What was given in confidence is never printed: such a contract is only said to exist, and such
+shares appear only in an average. See `bot.features.people.disclosure`.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Sequence
+
+from bot.features.people.models import Organisation
+from bot.lib.reports import render_process
+from bot.lib.reports.docx_model import (
+    Alignment,
+    GroupRow,
+    Picture,
+    Row,
+    RuledColumn,
+    RuledTable,
+    cell,
+)
+from bot.lib.reports.models import Translate
+from bot.lib.reports.paper import UNKNOWN, Chapters, number_column
+from bot.lib.vocabulary.organisations import CONTRACT_WORDS
+from bot.plugins.cooperation.map_by_roles import map_for_staff
+from bot.plugins.cooperation.models import Link
+from bot.plugins.cooperation.rules import Connectedness, average_confidential_share
+from bot.plugins.dossier.contents import AnnexKind, Contents
+from bot.plugins.dossier.models import ClusterType
+from bot.plugins.dossier.roles import sort_by_role
+
+_FIGURE_WIDTHS_MM = {
+    "dossier-links-active": 24,
+    "dossier-links-contracted": 22,
+    "dossier-links-planned": 24,
+    "dossier-links-share": 25,
+}
+_SUBJECT_WIDTH_MM = 56
+_NUMBER_SIGNS = ("№", "No.", "No ", "#")
+
+
+def add_chapter(chapters: Chapters, contents: Contents) -> None:
+    figures = contents.connectedness
+    cluster_map = map_for_staff(figures)
+    if cluster_map is None:  # there are no links
+        return
+    chapters.start(contents.translate("dossier-links"))
+    chapters.add_lead(_describe_links(figures, contents.translate))
+    chart = cluster_map.translate(contents.plain)
+    picture = Picture(render_process.render(chart), chart.alt_text)
+    chapters.add_figure(contents.translate("dossier-links-map"), picture)
+    _add_industrial(chapters, contents)
+    _add_links(chapters, contents)
+
+
+def _describe_links(figures: Connectedness, translate: Translate) -> str:
+    if not figures.active_count:
+        return translate("dossier-links-only-planned", planned=figures.planned_count)
+    sentences = []
+    linked_count = figures.eligible_count - len(figures.unlinked)
+    if linked_count and figures.unlinked:
+        total = figures.eligible_count
+        sentences.append(translate("dossier-links-some-linked", count=linked_count, total=total))
+    elif linked_count:
+        sentences.append(translate("dossier-links-all-linked"))
+    counts = translate(
+        "dossier-links-counts",
+        active=figures.active_count,
+        contracted=len(figures.contracted_links),
+        planned=figures.planned_count,
+    )
+    return " ".join([*sentences, counts, translate("dossier-links-confirmed-only")])
+
+
+def _add_industrial(chapters: Chapters, contents: Contents) -> None:
+    """Add a table of the industrial participants, unless it would have nothing but names."""
+    translate = contents.translate
+    figures = contents.connectedness
+    industrial = sort_by_role(figures.industrial)
+    columns = _list_industrial_columns(figures, industrial, translate)
+    average = _describe_confidential_shares(figures.industrial, translate)
+    if not columns:
+        if average:
+            chapters.add_prose(average)
+        return
+
+    sentences = []
+    if figures.industrial_with_contract:
+        count = len(figures.industrial_with_contract)
+        total = len(figures.industrial)
+        sentences.append(translate("dossier-links-with-contract", count=count, total=total))
+    if contents.profile.cluster_type is ClusterType.INDUSTRIAL and contents.country == "RU":
+        sentences.append(translate("dossier-links-decree"))
+    else:
+        sentences.append(translate("dossier-links-self-reported"))
+    chapters.add_prose(" ".join(sentences))
+
+    heads = [
+        number_column(translate, len(industrial)),
+        RuledColumn(translate("dossier-links-participant")),
+    ]
+    for key in columns:
+        heads.append(RuledColumn(translate(key), _FIGURE_WIDTHS_MM[key], Alignment.CENTRE))
+    rows: list[Row] = []
+    for index, participant in enumerate(industrial):
+        values = [column[index] for column in columns.values()]
+        rows.append((str(index + 1), participant.name, *values))
+    table = RuledTable(tuple(heads), tuple(rows))
+    chapters.add_table(translate("dossier-links-industrial"), table)
+
+    remarks = _explain_shares(figures.industrial, translate)
+    if average:
+        remarks.append(average)
+    if remarks:
+        chapters.add_remark(" ".join(remarks))
+
+
+def _list_industrial_columns(
+    figures: Connectedness, industrial: Sequence[Organisation], translate: Translate
+) -> dict[str, list[str]]:
+    """Return {key of a heading: a cell for each industrial participant}, except empty columns."""
+    links_by_key = {
+        "dossier-links-active": figures.active_links,
+        "dossier-links-contracted": figures.contracted_links,
+        "dossier-links-planned": figures.planned_links,
+    }
+    columns = {}
+    for key, links in links_by_key.items():
+        link_counts = _count_by_side(links)
+        counts = [link_counts[participant.id] for participant in industrial]
+        if any(counts):
+            columns[key] = [str(count) for count in counts]
+    if _has_printed_share(industrial):
+        shares = [_share_cell(participant, translate) for participant in industrial]
+        columns["dossier-links-share"] = shares
+    return columns
+
+
+def _count_by_side(links: Iterable[Link]) -> Counter[int]:
+    counts: Counter[int] = Counter()
+    for link in links:
+        counts.update(link.side_ids)
+    return counts
+
+
+def _has_printed_share(participants: Iterable[Organisation]) -> bool:
+    return any(participant.printed_share is not None for participant in participants)
+
+
+def _share_cell(participant: Organisation, translate: Translate) -> str:
+    if participant.printed_share is not None:
+        return str(participant.printed_share)
+    if participant.confidential_share is not None:
+        return translate("dossier-links-share-stated")
+    return UNKNOWN
+
+
+def _explain_shares(industrial: Sequence[Organisation], translate: Translate) -> list[str]:
+    """Explain the cells of the column of shares that are not numbers."""
+    if not _has_printed_share(industrial):
+        return []
+    sentences = []
+    if any(not participant.details.cluster_share for participant in industrial):
+        sentences.append(translate("dossier-links-share-unknown"))
+    if any(participant.confidential_share is not None for participant in industrial):
+        sentences.append(translate("dossier-links-share-withheld"))
+    return sentences
+
+
+def _describe_confidential_shares(
+    industrial: Sequence[Organisation], translate: Translate
+) -> str | None:
+    average = average_confidential_share(industrial)
+    if average is None:
+        return None
+    return translate("dossier-links-share-average", count=average.count, percent=average.percent)
+
+
+def _add_links(chapters: Chapters, contents: Contents) -> None:
+    translate = contents.translate
+    figures = contents.connectedness
+    without_contract = [link for link in figures.active_links if not link.has_contract]
+    groups = {
+        "dossier-links-group-contracted": figures.contracted_links,
+        "dossier-links-group-no-contract": without_contract,
+        "dossier-links-group-planned": figures.planned_links,
+    }
+    rows: list[Row | GroupRow] = []
+    number = 0
+    for key, links in groups.items():
+        if links:
+            rows.append(GroupRow(translate(key), f"— {len(links)}"))
+        for link in links:
+            number += 1
+            subject = cell(link.subject, notes=[_describe_contract(link, translate)])
+            rows.append((str(number), link.supplier_name, link.customer_name, subject))
+
+    subject_heading = translate("dossier-column-subject")
+    if any(link.has_contract for link in figures.links):
+        subject_heading = translate("dossier-links-subject-and-contract")
+    columns = (
+        number_column(translate, number),
+        RuledColumn(translate("dossier-column-supplier")),
+        RuledColumn(translate("dossier-column-customer")),
+        RuledColumn(subject_heading, _SUBJECT_WIDTH_MM),
+    )
+    [matrix_number] = contents.list_annex_numbers(AnnexKind.MATRIX)
+    title = translate("dossier-links-table", annex=str(matrix_number))
+    chapters.add_table(title, RuledTable(columns, tuple(rows)))
+
+
+def _describe_contract(link: Link, translate: Translate) -> str | None:
+    """Return "Contract No. 5 of …". What was typed may begin with such a word itself."""
+    if not link.has_contract:
+        return None
+    typed = link.printed_contract
+    if typed is None:
+        return translate("dossier-links-contract-stated")
+    if any(word in typed.casefold() for word in CONTRACT_WORDS):
+        return typed[0].upper() + typed[1:]
+    if typed.startswith(_NUMBER_SIGNS):
+        return translate("dossier-links-contract-number", contract=typed)
+    return translate("dossier-links-contract", contract=typed)

@@ -1,0 +1,99 @@
+"""What the columns add, for staff, to an organisation's card and to its merging and deletion."""
+
+from __future__ import annotations
+
+from bot.features.people.models import Organisation
+from bot.framework.request import Context, Request
+from bot.framework.screen import (
+    Block,
+    Button,
+    ChatOnly,
+    Facts,
+    Heading,
+    NotInChat,
+    Row,
+    Table,
+    Text,
+    Value,
+)
+from bot.plugins.figures.columns import labels, services, views
+from bot.plugins.figures.columns.callbacks import EditCell, Origin, ShowValueHistory
+from bot.plugins.figures.columns.repository import RegisterColumnRepository
+from bot.plugins.figures.requests.repository import FigureRequestRepository
+
+_MAX_NAMED_CONFLICTS = 3
+
+
+def staff_blocks(request: Request, organisation: Organisation) -> list[Block]:
+    """Return an organisation's values, each for the year that the register shows at first."""
+    columns = request.store.use(RegisterColumnRepository).list_all()
+    if not columns:
+        return []
+    pairs: list[tuple[Value, Value]] = []
+    rows = []
+    for shown in services.load_values(request, columns):
+        name = views.name_with_year(shown.column, shown.year)
+        label = views.mark_if_seen(name, shown, organisation.id)
+        choice = views.cell_choice(shown, organisation, request.language, with_unit=True)
+        pairs.append((label, choice))
+        value = labels.value_text(shown.values.get(organisation.id), shown.column.unit)
+        edit = EditCell(*shown.key(organisation.id), Origin.ORGANISATION)
+        rows.append(Row(Text.of("data-line", label=label, value=value), link=edit))
+    history = Button(Text("value-history"), ShowValueHistory(organisation.id)).as_rare()
+    caption = Heading(Text("column-for-staff"), link=history)
+    return [caption, NotInChat(Facts(pairs)), ChatOnly(Table(rows, lambda row: row))]
+
+
+def describe_loss(context: Context, organisation: Organisation) -> Text | None:
+    """Say how many values would be deleted with an organisation; None if it has none."""
+    cells = context.store.use(RegisterColumnRepository).load_cells_of_organisations(
+        [organisation.id]
+    )
+    count = sum(cell.value is not None for cell in cells.values())
+    if not count:
+        return None
+    return Text.of("column-loss-with-organisation", count=count)
+
+
+def describe_seen_values(
+    context: Context, duplicate: Organisation, survivor: Organisation
+) -> Text | None:
+    """Name the columns whose values the people of both would see after a merge; None if none."""
+    ids = {duplicate.id, survivor.id}
+    asked_by_place = context.store.use(FigureRequestRepository).load_asked_ids()
+    column_ids = set()
+    for key, cell in (
+        context.store.use(RegisterColumnRepository).load_cells_of_organisations(ids).items()
+    ):
+        asked_ids = asked_by_place.get((key.column_id, key.year), set())
+        if cell.value is not None and ids & asked_ids:
+            column_ids.add(key.column_id)
+    if not column_ids:
+        return None
+    columns = context.store.use(RegisterColumnRepository).list_all()
+    names = [column.name for column in columns if column.id in column_ids]
+    return Text.of("column-merge-seen", names="; ".join(names))
+
+
+def describe_conflicts(
+    context: Context, duplicate: Organisation, survivor: Organisation
+) -> Text | None:
+    """Say which values a merge would not take over; None if the two agree."""
+    conflicts = services.plan_merge(context, duplicate.id, survivor.id).conflicts
+    if not conflicts:
+        return None
+    columns = {
+        column.id: column for column in context.store.use(RegisterColumnRepository).list_all()
+    }
+    lines = []
+    for kept, dropped in conflicts[:_MAX_NAMED_CONFLICTS]:
+        line = Text.of(
+            "column-merge-conflict",
+            column=labels.column_label(columns[kept.key.column_id], kept.key.year),
+            kept=labels.value_text(kept.value),
+            dropped=labels.value_text(dropped.value),
+        )
+        lines.append(line)
+    if len(conflicts) > len(lines):
+        lines.append(Text.of("pending-more", count=len(conflicts) - len(lines)))
+    return Text.of("column-merge-conflicts", lines=tuple(lines))

@@ -1,0 +1,89 @@
+"""Seeds a request for last year's figures, which two thirds of the participants have answered."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import date, datetime
+from decimal import Decimal
+
+from bot.framework.acting import ActingFor
+from bot.framework.forms.questions import END_OF_WORKING_DAY, to_picked
+from bot.framework.records.editing import created
+from bot.framework.request import Request
+from bot.plugins.figures.columns.demo import load_columns
+from bot.plugins.figures.columns.models import CellKey, CellValue
+from bot.plugins.figures.columns.repository import RegisterColumnRepository
+from bot.plugins.figures.requests import forms, services
+from bot.plugins.figures.requests.answer_form import find_value
+from bot.plugins.figures.requests.handlers import FIGURE_REQUEST
+from bot.plugins.figures.requests.models import FigureRequest
+from bot.sandbox.demo.content import load_content
+from bot.sandbox.demo.driver import ChatDriver
+from storage.store import Store
+
+ASKED_COLUMNS = ("employees", "revenue")
+ANSWERING = (
+    *("org-01", "org-02", "org-03", "org-04", "org-05", "org-06", "org-07"),
+    *("org-08", "org-09", "org-10", "org-13", "org-14", "org-17"),
+)
+PHONED = "org-19"
+"""The participant whose answer the secretary has entered."""
+
+
+async def seed_figure_request(
+    driver: ChatDriver, organiser_id: int, members: Mapping[str, tuple[int, str]], *, due: date
+) -> None:
+    """Send the request and answer it. `members` has a Telegram id and a name by participant id."""
+
+    def send(store: Store) -> int:
+        request = driver.request_of(store, organiser_id)
+        names = [load_columns()[key].name[driver.language] for key in ASKED_COLUMNS]
+        columns = [
+            column
+            for column in store.use(RegisterColumnRepository).list_all()
+            if column.name in names
+        ]
+        answers = {
+            forms.COLUMNS: to_picked(column.id for column in columns),
+            forms.AUDIENCE: forms.EVERYBODY,
+            forms.DEADLINE: datetime.combine(due, END_OF_WORKING_DAY, request.app.zone).isoformat(),
+            forms.TEXT: load_content(driver.language).figures_text,
+        }
+        figure_request = forms.from_answers(request, answers)
+        request_id = services.add(request, figure_request, forms.list_voter_ids(request))
+        created(request, FIGURE_REQUEST, request_id)
+        return request_id
+
+    def answer(store: Store) -> None:
+        staff = driver.request_of(store, organiser_id)
+        figure_request = FIGURE_REQUEST.get(staff, request_id)
+        ids_by_name = {each.name: each.id for each in store.organisations.list_all()}
+        for participant_id in (*ANSWERING, PHONED):
+            user_id, name = members[participant_id]
+            acting_for = ActingFor(ids_by_name[name], name, is_entered=participant_id == PHONED)
+            request = staff if acting_for.is_entered else driver.request_of(store, user_id)
+            values = _invent_values(request, figure_request, acting_for.organisation_id)
+            services.answer(request, figure_request, acting_for, values)
+
+    request_id = await driver.app.database.transaction(send)
+    await driver.settle()
+    await driver.app.database.transaction(answer)
+    await driver.settle()
+
+
+def _invent_values(
+    request: Request, figure_request: FigureRequest, organisation_id: int
+) -> dict[CellKey, CellValue | None]:
+    """Return the year before's numbers, grown by a few per cent. An unknown one stays unknown."""
+    cells = request.store.use(RegisterColumnRepository).load_cells_of_organisations(
+        [organisation_id]
+    )
+    growth = 1 + Decimal(organisation_id % 7 + 2) / 100
+    values: dict[CellKey, CellValue | None] = {}
+    for asked in figure_request.asked_columns:
+        year_before = replace(asked, year=asked.year - 1)
+        earlier = find_value(cells, year_before.cell_of(organisation_id))
+        if isinstance(earlier, Decimal):
+            values[asked.cell_of(organisation_id)] = (earlier * growth).quantize(earlier)
+    return values

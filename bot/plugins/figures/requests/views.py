@@ -1,0 +1,176 @@
+"""The heading, notice and preview of a request for figures. None of them shows a value."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from functools import reduce
+
+from bot.features.people.reachability import list_unable_to_vote, unreachable_names_lines
+from bot.framework.dates import deadline_meta, local_day, short_day
+from bot.framework.records.models import Change, Response
+from bot.framework.request import Context
+from bot.framework.screen import (
+    Button,
+    Heading,
+    Linkified,
+    Marker,
+    Row,
+    Screen,
+    Status,
+    Table,
+    Text,
+    Unfolded,
+    lines,
+    screen,
+)
+from bot.plugins.figures.columns.repository import RegisterColumnRepository
+from bot.plugins.figures.requests.callbacks import (
+    AskForFigures,
+    GiveFigures,
+    ShowFigureRequest,
+    ShowFigureRequests,
+)
+from bot.plugins.figures.requests.models import COLUMNS_KEY, AskedColumn, FigureRequest
+from bot.plugins.figures.requests.policies import list_asked_ids
+from bot.plugins.figures.requests.repository import FigureRequestRepository
+from bot.plugins.figures.requests.wording import PROMISES, PROMISES_FOR_STAFF, question_label, title
+
+
+def status(context: Context, figure_request: FigureRequest) -> Status:
+    if figure_request.cancel_reason:
+        return Status(Text("figures-state-cancelled"))
+    if figure_request.is_running(context.now):
+        return Status(Text("figures-state-running"), "active")
+    if figure_request.takes_answers:
+        return Status(Text("figures-state-after-deadline"))
+    return Status(Text("figures-state-past"))
+
+
+def heading(context: Context, figure_request: FigureRequest) -> Heading:
+    head = Heading(title(figure_request), eyebrow=Text("record-name-figure_request"))
+    if not figure_request.takes_answers:
+        return head
+    return replace(head, meta=[deadline_meta(context, figure_request.due_at)])
+
+
+def covering_text(figure_request: FigureRequest) -> Text | None:
+    if not figure_request.text:
+        return None
+    return Text.of("as-is", text=Linkified(figure_request.text))
+
+
+def asked_table(figure_request: FigureRequest) -> Unfolded:
+    """List what is asked for, and how each answer will be printed."""
+
+    def to_row(asked: AskedColumn) -> Row:
+        return Row(question_label(asked), [PROMISES[asked.printing]])
+
+    return Unfolded(Table(figure_request.asked_columns, to_row, caption=Text("figures-asked")))
+
+
+def notice(context: Context, figure_request: FigureRequest) -> Screen:
+    head = heading(context, figure_request)
+    if not figure_request.takes_answers:
+        return screen(head, Text("figures-no-columns-left"))
+    message = screen(
+        head,
+        covering_text(figure_request) or Text("figures-default-text"),
+        asked_table(figure_request),
+        Text("figures-confidential"),
+        buttons=[
+            answer_button(figure_request),
+            Button(Text("record-open"), ShowFigureRequest(figure_request.id)).not_in_chat(),
+        ],
+    )
+    day = short_day(context, local_day(context, figure_request.due_at))
+    subject = Text.of("figures-email-subject", title=title(figure_request), day=day)
+    return replace(message, email_subject=subject, marker=Marker.DOCUMENT)
+
+
+def answer_button(figure_request: FigureRequest) -> Button:
+    """Return "Answer" for any recipient: the organisation is found at the press."""
+    return Button(Text("figures-answer"), GiveFigures(figure_request.id, 0)).as_primary()
+
+
+def amend_correction(
+    _context: Context, figure_request: FigureRequest, changes: Sequence[Change], message: Screen
+) -> Screen:
+    """After a change of the columns, repeat what is asked for now and how it will be printed."""
+    if not figure_request.takes_answers or all(change.field != COLUMNS_KEY for change in changes):
+        return message
+    return message.append(asked_table(figure_request))
+
+
+def entry_button(figure_request: FigureRequest, response: Response) -> Button | None:
+    if not figure_request.takes_answers:
+        return None
+    label = Text("figures-correct-entry") if response.answered_at else Text("figures-enter")
+    return Button(label, GiveFigures(figure_request.id, response.organisation_id))
+
+
+def preview(context: Context, figure_request: FigureRequest, asked_ids: Collection[int]) -> Text:
+    """Say who will be asked, what they will see and what they will be promised."""
+    promises = []
+    for asked in figure_request.asked_columns:
+        promise = PROMISES_FOR_STAFF[asked.printing]
+        promises.append(Text.of("figures-preview-promise", name=asked.column.name, promise=promise))
+    unreached_names = list_unable_to_vote(context, asked_ids)
+    paragraphs = [
+        Text.of("figures-preview", count=len(asked_ids) - len(unreached_names)),
+        Text.of("figures-warning", count=_count_values(context, figure_request, asked_ids)),
+        lines(*promises),
+    ]
+    for other in context.store.use(FigureRequestRepository).list_running(context.now):
+        if _overlaps(context, figure_request, asked_ids, other):
+            paragraphs.append(Text.of("figures-already-asked", title=title(other)))
+    paragraphs += unreachable_names_lines(unreached_names)
+    return reduce(_with_next_paragraph, paragraphs)
+
+
+def _with_next_paragraph(first: Text, second: Text) -> Text:
+    return Text.of("figures-paragraphs", first=first, second=second)
+
+
+def _count_values(
+    context: Context, figure_request: FigureRequest, asked_ids: Collection[int]
+) -> int:
+    """Return how many of the asked cells are filled in already."""
+    cells = context.store.use(RegisterColumnRepository).load_cells_of_columns(
+        figure_request.column_ids
+    )
+    count = 0
+    for asked in figure_request.asked_columns:
+        for organisation_id in asked_ids:
+            cell = cells.get(asked.cell_of(organisation_id))
+            if cell is not None and cell.value is not None:
+                count += 1
+    return count
+
+
+def _overlaps(
+    context: Context,
+    figure_request: FigureRequest,
+    asked_ids: Collection[int],
+    other: FigureRequest,
+) -> bool:
+    """Return whether another request asks one of these organisations for one of the same cells."""
+    places = {(asked.column.id, asked.year) for asked in figure_request.asked_columns}
+    if not any((asked.column.id, asked.year) in places for asked in other.asked_columns):
+        return False
+    return not set(asked_ids).isdisjoint(list_asked_ids(context, other))
+
+
+def list_register_buttons(context: Context, *, has_participants: bool) -> list[Button]:
+    """Return the register's ways to a new request and to those that were sent.
+
+    Without columns, "Ask for figures" leads to the page that offers to add one.
+    """
+    buttons = []
+    if has_participants:
+        has_columns = bool(context.store.use(RegisterColumnRepository).list_all())
+        target = AskForFigures() if has_columns else ShowFigureRequests()
+        buttons.append(Button(Text("figures-ask"), target))
+    if context.store.use(FigureRequestRepository).list_all():
+        buttons.append(Button(Text("figures-list"), ShowFigureRequests()).as_rare())
+    return buttons

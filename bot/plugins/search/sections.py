@@ -1,0 +1,128 @@
+"""The screens that a typed text can open at once, and the words that name them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+
+from bot.features.assembly import callbacks as assembly
+from bot.features.assembly.meetings.services import list_upcoming
+from bot.features.assembly.policies import may_see
+from bot.features.home.callbacks import ShowMenu
+from bot.features.people import callbacks as people
+from bot.framework.callbacks import Callback
+from bot.framework.feature import MenuSection
+from bot.framework.i18n import Language
+from bot.framework.menu import SECTION_ICONS, SECTION_LABELS, group_tabs, list_entries
+from bot.framework.permissions import Permission
+from bot.framework.request import Request
+from bot.framework.screen import Icon, Text
+from bot.lib.parsing.matching import list_words
+from bot.plugins.cooperation import callbacks as cooperation
+from bot.plugins.search import rules
+
+_NEXT_MEETING_KEY = "meeting-next"
+_AGENDA_KEY = "label-meeting_agenda"
+_PAGES_OUTSIDE_MENU: dict[str, Callback] = {
+    _NEXT_MEETING_KEY: assembly.ShowNextMeeting(),
+    "polls": assembly.ShowPolls(),
+    "projects": cooperation.ShowProjects(),
+    "needs": cooperation.ShowNeeds(),
+    "connectedness-title": cooperation.ShowConnectedness(),
+    "menu-participants": people.ShowDirectory(),
+    "tables": people.ExportParticipants(),
+    "menu-button": ShowMenu(),
+}
+"""The pages that a text can open although the menu lacks them, by the keys of their labels."""
+
+
+@dataclass(frozen=True)
+class Section:
+    """A screen that can be found by its name."""
+
+    label: str
+    """Its name in the user's language."""
+    callback: Callback
+    names: str
+    """Its label and its synonyms, in all languages."""
+    details: str = ""
+    """Other words that may be said of it."""
+    parent: str = ""
+    """The name of the menu's section, if this is one of its later tabs."""
+    icon: Icon = Icon.INFO
+
+
+def list_names(request: Request, key: str) -> str:
+    """Return a locale message and its synonyms, `search-words-<key>`, in all languages."""
+    translator = request.app.renderer.translator
+    keys = {key, translator.choose_key(f"search-words-{key}", key)}
+    names = []
+    for name_key in keys:
+        for language in Language:
+            names.append(translator.to_plain_text(Text(name_key), language))
+    return " ".join(names)
+
+
+def list_sections(request: Request) -> list[Section]:
+    """Return the user's sections, tabs and other menu entries, and the lists a step further.
+
+    A page that goes by several names, as a section and its first tab do, is listed once.
+    """
+    translate = request.app.renderer.translator.for_language(request.language)
+    sections: dict[Callback, Section] = {}
+
+    def add(key: str, callback: Callback) -> None:
+        if not request.has_permission(request.app.routes[type(callback)].permission):
+            return
+        names = list_names(request, key)
+        if known := sections.get(callback):
+            sections[callback] = replace(known, names=f"{known.names} {names}")
+        else:
+            sections[callback] = Section(translate(key), callback, names)
+
+    entries = list_entries(request)
+    tabs_by_section = group_tabs(entries)
+    tabs_by_section.pop(MenuSection.HOME, None)  # its only tab has a name of its own
+    for key, callback in _PAGES_OUTSIDE_MENU.items():
+        add(key, callback)
+    for menu_section, tabs in tabs_by_section.items():
+        add(SECTION_LABELS[menu_section].key, tabs[0].callback)
+    for entry in entries:
+        add(entry.label, entry.callback)
+
+    for menu_section, tabs in tabs_by_section.items():
+        key = SECTION_LABELS[menu_section].key
+        for tab in tabs:
+            section = replace(sections[tab.callback], icon=SECTION_ICONS[menu_section])
+            if tab is not tabs[0]:
+                section = replace(section, parent=translate(key), details=list_names(request, key))
+            sections[tab.callback] = section
+    return list(sections.values())
+
+
+def _list_coming_meetings(request: Request) -> Iterator[Section]:
+    """Yield each meeting and its agenda, the nearest first."""
+    if not request.has_permission(Permission.SEE_MEETINGS):
+        return
+    names = list_names(request, _NEXT_MEETING_KEY)
+    agenda_names = list_names(request, _AGENDA_KEY)
+    visible = (meeting for meeting in list_upcoming(request) if may_see(request, meeting))
+    for position, meeting in enumerate(visible):
+        card = assembly.ShowNextMeeting() if position == 0 else assembly.ShowMeeting(meeting.id)
+        yield Section("", card, names, meeting.title)
+        yield Section("", assembly.ShowAgenda(meeting.id), agenda_names, f"{names} {meeting.title}")
+
+
+def find_asked(request: Request, text: str, sections: list[Section]) -> Section | None:
+    """Return the page whose label was typed, or else the first that covers all the keywords."""
+    if rules.asks_for(text, list_names(request, "search-common-word")):
+        return None  # several labels have it, and it names none of them
+    words = list_words(text)
+    candidates = [section for section in sections if list_words(section.label) == words]
+    candidates += _list_coming_meetings(request)
+    candidates += sections
+    for section in candidates:
+        is_page = request.app.routes[type(section.callback)].is_read_only
+        if is_page and rules.asks_for(text, section.names, section.details):
+            return section
+    return None

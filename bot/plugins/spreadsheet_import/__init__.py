@@ -1,0 +1,24 @@
+"""Importing participants from a spreadsheet or a pasted list, and exporting tables.
+
+An import goes through these steps:
+
+1. `handlers` stores the file or the text as an `Import` (`models`). A text is parsed at once. A
+   file is parsed later, in a child process (`bot.plugins.spreadsheet_import.process`).
+2. `parser` turns it into entries. It uses `pasted` to split a text into cells, `headers` to find
+   what each column means, and `cells` to validate the values. A bad cell only gives a note.
+   `other_columns` picks out the columns that are none of the built-in ones.
+3. `rules` compares the entries with the register and makes a `Plan`, which `views` shows as a
+   preview, with a question for each likely duplicate (`organisations.sameness`) and for each row
+   that may be a subheading (`doubtful_rows`).
+   `own_columns` adds to the plan what becomes of the other columns, and their values.
+   The organiser can correct how the list is read with a form from `forms`.
+4. `services` applies the plan. The plan is never stored: it is made again when the button is
+   pressed, and is refused if its fingerprint differs from that of the preview.
+5. `tasks` keeps what could not be read, and unanswered likely duplicates, as tasks for staff.
+
+An import only adds and completes cards. It replaces values only in staff's own columns, and the
+preview lists those. `exports` writes the participants in the same columns, so importing an export
+changes nothing.
+"""
+
+NEEDS = ("figures",)

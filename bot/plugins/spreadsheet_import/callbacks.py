@@ -1,0 +1,69 @@
+"""The buttons of an import."""
+
+from __future__ import annotations
+
+from bot.framework.callbacks import Callback
+
+
+class ImportList(Callback, tag="import"):
+    pass
+
+
+class ShowImport(Callback, tag="imp"):
+    import_id: int
+
+
+class ChangeImportLayout(Callback, tag="implayout"):
+    import_id: int
+
+
+class AnswerAboutAddress(Callback, tag="impaddr"):
+    """Say whether an address of a list is a shared mailbox (`enabled`) or one person's."""
+
+    import_id: int
+    digest: int
+    enabled: int
+
+
+class AnswerAboutOrganisation(Callback, tag="impsame"):
+    """Say yes (`enabled`) or no about a row of a list.
+
+    The question is whether it is the organisation that it resembles or, if it may be a subheading,
+    whether it is a participant.
+    """
+
+    import_id: int
+    digest: int
+    enabled: int
+
+
+class AnswerAboutColumn(Callback, tag="impcol"):
+    """Say what becomes of one of a list's other columns, or how its ambiguous numbers are read."""
+
+    import_id: int
+    digest: int
+    number: int
+    """The answer: a member of `spreadsheets.own_columns.models.Answer`, or a year."""
+
+
+class AddLeftOutRow(Callback, tag="impadd"):
+    """Begin to add the organisation of a row that an import left out."""
+
+    number: int
+    """The id of the row's task."""
+
+
+class DismissImportTask(Callback, tag="impdone"):
+    number: int
+    """The id of the task. Any organiser may dismiss any of them."""
+
+
+class ConfirmImport(Callback, tag="impyes"):
+    IS_SUBMISSION = True
+
+    import_id: int
+    fingerprint: int
+
+
+class DiscardImport(Callback, tag="impno"):
+    import_id: int

@@ -1,0 +1,274 @@
+"""Validates the cells of one row, noting what is left out or read as something else."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from functools import partial
+
+from bot.features.people.labels import CLUSTER_ROLE_LABELS, LEGAL_FORM_LABELS
+from bot.features.people.models import ListingRole, OrganisationStatus
+from bot.features.people.organisations.rules import CLUSTER_ROLES, LEGAL_FORMS
+from bot.framework.i18n import Language, Translator
+from bot.lib.parsing import spreadsheet_cells as repairs
+from bot.lib.parsing.legal_forms import abbreviate_legal_form, find_legal_form
+from bot.lib.parsing.person_names import split_leading_title
+from bot.lib.parsing.phone_and_email import parse_email, parse_phone
+from bot.lib.parsing.tax_numbers import check_ogrn_matches_inn, parse_inn, parse_kpp, parse_ogrn
+from bot.lib.parsing.text import (
+    MAX_MESSAGE_UTF16_UNITS,
+    name_parser,
+    normalise_text,
+    paragraph_parser,
+    visible_length,
+)
+from bot.lib.parsing.text_folding import fold_case
+from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.spreadsheets import (
+    CONTACT_SYNONYMS,
+    CORE_MANUFACTURER_SYNONYMS,
+    MAIN_REPRESENTATIVE_SYNONYMS,
+    OBSERVING_SYNONYMS,
+    VOTING_SYNONYMS,
+)
+from bot.plugins.spreadsheet_import.models import COLUMNS, Entry, Note, NoteKind
+
+Spellings = Mapping[str, Mapping[str, str]]
+"""How choices are written, as {column key: {case-folded text of a cell: stored value}}."""
+
+CHOICES: Mapping[str, Mapping[str, str]] = {
+    "legal_form": {form: LEGAL_FORM_LABELS[form].key for form in LEGAL_FORMS},
+    "cluster_role": {role: CLUSTER_ROLE_LABELS[role].key for role in CLUSTER_ROLES},
+    "status": {
+        OrganisationStatus.VOTES: "sheet-status-votes",
+        OrganisationStatus.OBSERVES: "sheet-status-observes",
+    },
+    "role": {
+        ListingRole.MAIN: "sheet-role-main",
+        ListingRole.REPRESENTATIVE: "sheet-role-representative",
+        ListingRole.CONTACT: "sheet-role-contact",
+    },
+}
+"""The columns with a fixed set of values, as {column key: {stored value: key of its label}}."""
+
+_CHOICE_SYNONYMS: Mapping[str, Mapping[str, tuple[str, ...]]] = {
+    "status": {
+        OrganisationStatus.VOTES: VOTING_SYNONYMS,
+        OrganisationStatus.OBSERVES: OBSERVING_SYNONYMS,
+    },
+    "cluster_role": {"core_manufacturer": CORE_MANUFACTURER_SYNONYMS},
+    "role": {
+        ListingRole.MAIN: MAIN_REPRESENTATIVE_SYNONYMS,
+        ListingRole.CONTACT: CONTACT_SYNONYMS,
+    },
+}
+"""What people write besides the labels, as {column key: {stored value: its synonyms}}."""
+
+_MAX_NAME_CHARS = 100
+_MAX_QUOTED_CHARS = 40
+MAX_UNREAD_CHARS = 120
+"""How much of an unread value is kept. Staff mend it from that, when the list is gone."""
+_PARSERS: Mapping[str, Callable[[str], str]] = {
+    "short_name": name_parser(_MAX_NAME_CHARS),
+    "full_name": name_parser(300),
+    "inn": parse_inn,
+    "ogrn": parse_ogrn,
+    "kpp": parse_kpp,
+    "specialisation": name_parser(200),
+    "offers": paragraph_parser(500),
+    "needs": paragraph_parser(500),
+    "address": name_parser(300),
+    "name": name_parser(_MAX_NAME_CHARS),
+    "position": name_parser(_MAX_NAME_CHARS),
+    "email": parse_email,
+}
+_IDENTIFIER_LENGTHS = {"inn": (10, 12), "kpp": (9,)}
+_OWN_COLUMNS = ("name", "position", "phone", "email")
+"""The cells that belong to one person."""
+_COMMA_FOR_DOT = re.compile(r"[^\s@]+@[\w.-]+,[a-z]{2,4}")
+"""One mistyped address, which must not be split at its comma."""
+_NOT_IN_A_NAME = re.compile(r"[@«]|\d[\d ()-]{4}")
+
+
+def excerpt(text: str, limit: int = _MAX_QUOTED_CHARS) -> str:
+    """Return the start of a cell as one line, for quoting it."""
+    line = normalise_text(text[: 2 * limit])
+    if len(line) <= limit:
+        return line
+    return f"{line[:limit].rstrip()}…"
+
+
+def list_choice_spellings(texts: Translator) -> Spellings:
+    """Return the labels of CHOICES in every language, and their synonyms."""
+    spellings = {}
+    for column, labels in CHOICES.items():
+        value_by_spelling = {}
+        for value, label in labels.items():
+            for language in Language:
+                translate = texts.for_language(language)
+                value_by_spelling[fold_case(translate(label))] = value
+        for value, synonyms in _CHOICE_SYNONYMS.get(column, {}).items():
+            for synonym in synonyms:
+                value_by_spelling[synonym] = value
+        spellings[column] = value_by_spelling
+    return spellings
+
+
+class RowParser:
+    """Parses rows whose choices, such as the status, are written in any supported language."""
+
+    def __init__(self, spellings: Spellings, phone_region: str | None) -> None:
+        self._parsers = dict(_PARSERS)
+        self._parsers["phone"] = partial(parse_phone, region=phone_region)
+        self._choices = spellings
+
+    def find_choice(self, column: str, cell: str) -> str | None:
+        """Return the stored value that a cell of one of the CHOICES columns stands for."""
+        choice = self._choices[column].get(fold_case(normalise_text(cell)))
+        if choice is None and column == "legal_form":
+            return find_legal_form(cell) or None
+        return choice
+
+    def parse(self, row: int, typed: Mapping[str, str]) -> Entry:
+        """Parse the non-empty cells of a row, given by column key. Never raises."""
+        notes = []
+        people = repairs.list_people(typed.get("name", "")[:MAX_MESSAGE_UTF16_UNITS])
+        if len(people) > 1:
+            unread = [typed[key] for key in _OWN_COLUMNS if key in typed]
+            quote = excerpt("; ".join(unread), 2 * MAX_UNREAD_CHARS)
+            notes.append(Note(NoteKind.SEVERAL_PEOPLE, values={"cell": quote}))
+            typed = {key: cell for key, cell in typed.items() if key not in _OWN_COLUMNS}
+            typed["name"] = people[0]
+        cells = _with_derived_cells(typed)
+        values: dict[str, str] = {}
+        for column in COLUMNS:
+            if column not in cells:
+                continue
+            cell = cells[column]
+            try:
+                values[column], is_altered = self._parse_cell(column, cell, values)
+            except Refusal as refusal:
+                notes.append(_explain(column, cell, refusal))
+                continue
+            if is_altered:
+                details = {"cell": excerpt(cell), "value": values[column]}
+                notes.append(Note(NoteKind.READ_AS, column, details))
+            if is_altered and column in {"phone", "email"}:
+                notes += self._note_surplus(column, cell, values[column])
+        values.update(self._find_misplaced_contacts(cells))
+        if "status" in cells:  # a status that was not understood must not give the vote
+            values.setdefault("status", OrganisationStatus.OBSERVES)
+        return Entry(row, values, notes, normalise_text(typed.get("name", "")[:_MAX_NAME_CHARS]))
+
+    def _note_surplus(self, column: str, cell: str, taken: str) -> list[Note]:
+        """Return a note about any other addresses or telephones in a cell, valid or not."""
+        surplus = []
+        for part in repairs.list_contacts(cell):
+            with suppress(Refusal):
+                if self._parsers[column](part) == taken:
+                    continue
+            if column == "phone" and "@" in part:  # see `_find_misplaced_contacts`
+                continue
+            if column == "phone" or "@" in part:
+                surplus.append(part)
+        if not surplus:
+            return []
+        quote = excerpt(", ".join(surplus), MAX_UNREAD_CHARS)
+        return [Note(NoteKind.SURPLUS, values={"cell": quote})]
+
+    def _find_misplaced_contacts(self, cells: Mapping[str, str]) -> dict[str, str]:
+        """Return a telephone or an address that has no cell, but is written in a related one."""
+        contacts = [cells[key] for key in ("phone", "email", "name") if key in cells]
+        text = "; ".join(contacts)[:MAX_MESSAGE_UTF16_UNITS]
+        found = {}
+        for column, pattern in repairs.CONTACT_PATTERNS.items():
+            match = pattern.search(text)
+            if match and column not in cells:
+                with suppress(Refusal):
+                    found[column] = self._parsers[column](match[0])
+        return found
+
+    def _parse_cell(self, column: str, cell: str, values: Mapping[str, str]) -> tuple[str, bool]:
+        """Return the value, and whether it is not simply what the cell says."""
+        if len(cell) > MAX_MESSAGE_UTF16_UNITS:
+            raise Refusal("answers-too-long")
+        if repairs.is_formula_error(cell):
+            raise Refusal("import-note-formula")
+        if column in CHOICES:
+            return self._parse_choice(column, cell), False
+        parse = self._parsers[column]
+        if column == "name":
+            typed_name, _position = repairs.split_first_person(cell)
+            name = parse(typed_name)
+            if _NOT_IN_A_NAME.search(name):
+                raise Refusal("answers-name-letters")
+            return name, name != normalise_text(cell)
+        if column in {"phone", "email"}:
+            if column == "phone":
+                cell = repairs.separate_phones(cell)
+            if column == "email" and _COMMA_FOR_DOT.fullmatch(cell.strip()):
+                return parse(cell), False
+            with suppress(Refusal):
+                return parse(cell), False
+            return repairs.parse_first_valid(repairs.separate_emails(cell), parse), True
+        restored = repairs.restore_leading_zero(cell, _IDENTIFIER_LENGTHS.get(column, ()))
+        value = parse(restored)
+        if column == "ogrn":
+            check_ogrn_matches_inn(value, values.get("inn", ""))
+        return value, restored != cell
+
+    def _parse_choice(self, column: str, cell: str) -> str:
+        if choice := self.find_choice(column, cell):
+            return choice
+        if column == "legal_form":
+            return "other"
+        raise Refusal("form-choose-button")
+
+
+def _with_derived_cells(typed: Mapping[str, str]) -> dict[str, str]:
+    """Add a short name that fits a button, and a position that is written with the name."""
+    cells = dict(typed)
+    titled = split_leading_title(cells.get("name", "")[:MAX_MESSAGE_UTF16_UNITS])
+    if titled.position and not titled.name and not cells["name"].islower():  # only a title
+        del cells["name"]
+        cells.setdefault("position", titled.position)
+    _name, position = repairs.split_first_person(cells.get("name", ""))
+    if position:
+        cells.setdefault("position", position)
+    name = cells.get("short_name") or cells.get("full_name", "")
+    if not name:
+        return cells
+
+    plain = normalise_text(name)
+    has_both_names = "short_name" in cells and "full_name" in cells
+    short = plain
+    if not (has_both_names and 0 < visible_length(plain) <= _MAX_NAME_CHARS):
+        short = abbreviate_legal_form(plain)
+    if visible_length(short) > _MAX_NAME_CHARS:
+        short = short[: _MAX_NAME_CHARS - 1].rpartition(" ")[0] + "…"
+    if len(short) < len(plain):
+        cells.setdefault("full_name", name)
+        cells["short_name"] = short
+    else:
+        cells["short_name"] = name
+    return cells
+
+
+def _explain(column: str, cell: str, refusal: Refusal) -> Note:
+    """Turn a parser's refusal into a note that says how to correct the cell."""
+    values = {"cell": excerpt(cell, MAX_UNREAD_CHARS)}
+    if repairs.is_formula_error(cell):
+        return Note(NoteKind.FORMULA, column, values)
+    if repairs.is_scientific_notation(cell):
+        return Note(NoteKind.ROUNDED, column, values)
+    if refusal.suggestion:
+        return Note(NoteKind.TYPO, column, {**values, "value": refusal.suggestion})
+    if refusal.key.endswith("-checksum"):
+        return Note(NoteKind.CHECKSUM, column, values)
+    if refusal.key.startswith("answers-too-long"):
+        return Note(NoteKind.TOO_LONG, column, {"cell": excerpt(cell)})
+    expected = column
+    if refusal.key in {"answers-phone-no-country", "answers-phone-foreign"}:
+        expected = "country_code"
+    return Note(NoteKind.INVALID, column, {**values, "expected": expected})

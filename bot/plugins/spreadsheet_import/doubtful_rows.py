@@ -1,0 +1,78 @@
+"""Finds the rows of a list that may be subheadings or a signature rather than participants.
+
+The preview asks about each of them. Leaving out a real participant is worse than asking, so any
+sign of an organisation is enough, unless the words are plainly those of a subheading.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from bot.lib.parsing.legal_forms import find_legal_form
+from bot.lib.parsing.spreadsheet_cells import looks_like_organisation
+from bot.lib.vocabulary.spreadsheets import COURTESIES, ORGANISATION_WORDS, SUBHEADINGS
+from bot.plugins.spreadsheet_import.models import NAME_COLUMNS, Entry
+
+_MIN_ACRONYM_CAPITALS = 3
+_MAX_ACRONYM_CHARS = 6
+_COURTESY = re.compile(rf"(?:{COURTESIES})\b", re.IGNORECASE)
+_SUBHEADING = re.compile(rf"(?:[IVX\d.]+[.) ] ?)?(?:{SUBHEADINGS})\b", re.IGNORECASE)
+_ORGANISATION_WORD = re.compile(rf"\b(?:{ORGANISATION_WORDS})\b", re.IGNORECASE)
+_QUOTE = re.compile('[«"“„]')
+
+
+def find_doubtful_names(entries: Sequence[Entry]) -> set[str]:
+    """Return the names of greetings, signatures and subheadings, and bare names among fuller rows.
+
+    A bare name has no list number, nothing beside it and no sign of an organisation. Such names
+    are not doubtful if they outnumber the others. A row with people or numbers counts twice, since
+    it shows more clearly what the list's rows look like. A cell in another column, such as a fee,
+    speaks for its own row and against no other. A bare name below the totals is always doubtful.
+    """
+    names = set()
+    detailed = set()
+    numbered = set()
+    with_other_cells = set()
+    for entry in entries:
+        name = entry.values["short_name"]
+        names.add(name)
+        if entry.notes or entry.values.keys() - NAME_COLUMNS:
+            detailed.add(name)
+        if entry.is_numbered:
+            numbered.add(name)
+        if entry.other_cells:
+            with_other_cells.add(name)
+
+    doubtful = set()
+    bare = set()
+    for name in names:
+        if _has_legal_form(name):
+            continue
+        is_alone = name not in detailed
+        # A signature may have a telephone beside it, and a subheading has nothing.
+        if _COURTESY.match(name) or (is_alone and _SUBHEADING.match(name)):
+            doubtful.add(name)
+        elif is_alone and name not in numbered and not _has_sign_of_organisation(name):
+            bare.add(name)
+    doubtful |= bare & {entry.values["short_name"] for entry in entries if entry.is_below_total}
+    if len(bare) > len(names - bare - doubtful) + len(detailed):
+        return doubtful
+    return doubtful | (bare - with_other_cells)
+
+
+def _has_legal_form(name: str) -> bool:
+    """Guillemets alone do not count, since «Секция «Наука»» has them too."""
+    return bool(find_legal_form(name)) or looks_like_organisation(name.replace("«", ""))
+
+
+def _has_sign_of_organisation(name: str) -> bool:
+    return bool(_QUOTE.search(name) or _ORGANISATION_WORD.search(name)) or _has_acronym(name)
+
+
+def _has_acronym(name: str) -> bool:
+    """Return whether a name is like «НГУ» or «СибГУТИ», and not a heading in capitals."""
+    words = re.findall(r"\w+", name)
+    if name.isupper():
+        return all(len(word) <= _MAX_ACRONYM_CHARS for word in words)
+    return any(sum(map(str.isupper, word)) >= _MIN_ACRONYM_CAPITALS for word in words)

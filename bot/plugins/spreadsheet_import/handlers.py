@@ -1,0 +1,219 @@
+"""Importing participants from a file or a pasted text, after a preview."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+
+from bot.features.home.handlers import show_tasks
+from bot.features.people import callbacks
+from bot.features.people.listings.welcome import list_unwelcomed_ids
+from bot.features.people.organisations.forms import ORGANISATION_FORM, PREFIX
+from bot.framework.email_preview import preview_button
+from bot.framework.feature import Feature, FreeMessage
+from bot.framework.forms.engine import Answers
+from bot.framework.forms.services import open_form_with_defaults
+from bot.framework.permissions import Permission
+from bot.framework.policies import Condition, Policy
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Marker, Screen, Text
+from bot.lib.parsing.rich_text import RichText, strip_html
+from bot.lib.parsing.spreadsheet_cells import looks_like_organisation
+from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
+from bot.lib.refusal import Refusal
+from bot.plugins.spreadsheet_import import forms, services, tasks, views
+from bot.plugins.spreadsheet_import.callbacks import (
+    AddLeftOutRow,
+    AnswerAboutAddress,
+    AnswerAboutColumn,
+    AnswerAboutOrganisation,
+    ChangeImportLayout,
+    ConfirmImport,
+    DiscardImport,
+    DismissImportTask,
+    ImportList,
+    ShowImport,
+)
+from bot.plugins.spreadsheet_import.models import Import, ParsedList
+from bot.plugins.spreadsheet_import.repository import ImportRepository
+
+routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory, marker=Marker.ORGANISATION)
+
+
+def _load(request: Request, import_id: int) -> Import:
+    return request.store.use(ImportRepository).get(import_id)
+
+
+def _is_sender(request: Request, pending: Import) -> bool:
+    return pending.sent_by == request.actor.id
+
+
+def _show_home(request: Request) -> Screen:
+    return request.app.show_home(request, None)
+
+
+@routes.form(ImportList, forms.IMPORT_FORM, refresh=_show_home)
+def receive_list(request: Request, answers: Answers) -> Screen:
+    return _start(request, RichText.from_json(answers[forms.SOURCE]))
+
+
+def _start(request: Request, message: RichText) -> Screen:
+    """Take a file or else the text, in place of any list that the user has left undecided."""
+    messages = [] if message.file else [strip_html(message.html)]
+    pending = request.store.use(ImportRepository).add(
+        request.actor.id, request.now, message.file, messages
+    )
+    return services.read_again(request, pending)
+
+
+def _receive_unasked_file(request: Request, message: FreeMessage) -> Screen | None:
+    is_list = message.file_name.lower().endswith(forms.EXTENSIONS)
+    if is_list and request.actor.is_organiser:
+        return _start(request, message.content)
+    return None
+
+
+def _receive_more_lines(
+    request: Request, callback: ShowImport, message: FreeMessage
+) -> Screen | None:
+    """Add the next part of a pasted list. A short remark or question is left to others."""
+    pending = _load(request, callback.import_id)
+    text = strip_html(message.content.html)
+    if pending.file:
+        return None
+    follows_long_part = len(pending.messages[-1]) > MAX_MESSAGE_UTF16_UNITS // 2
+    if not (follows_long_part or re.search("[\n\t@]", text) or looks_like_organisation(text)):
+        return None
+    messages = [*pending.messages, text]
+    if sum(map(len, messages)) > forms.MAX_PASTED_CHARS:
+        raise Refusal("import-paste-too-long")
+    return services.read_again(request, replace(pending, messages=messages))
+
+
+@routes.page(ShowImport, path="/imports/{}")
+def show_import(request: Request, import_id: int) -> Screen:
+    return services.show(request, _load(request, import_id))
+
+
+def _get_parsed(pending: Import) -> ParsedList:
+    if pending.parsed is None or not pending.parsed.sheet:
+        raise Refusal("button-expired")
+    return pending.parsed
+
+
+def _current_layout(request: Request, import_id: int) -> Answers:
+    pending = _load(request, import_id)
+    return forms.layout_answers(pending, _get_parsed(pending))
+
+
+@routes.form(ChangeImportLayout, forms.LAYOUT_FORM, refresh=show_import, initial=_current_layout)
+def change_layout(request: Request, import_id: int, answers: Answers) -> Screen:
+    pending = _load(request, import_id)
+    layout = forms.apply_layout_answers(pending, _get_parsed(pending), answers)
+    return services.read_again(request, replace(pending, layout=layout))
+
+
+@routes.button(AnswerAboutAddress, refresh=show_import)
+def answer_about_address(request: Request, import_id: int, digest: int, enabled: int) -> Screen:
+    pending = _load(request, import_id)
+    shared_mailboxes = dict(pending.shared_mailboxes)
+    for question in services.make_plan(request, pending).questions:
+        if question.digest == digest:
+            shared_mailboxes[question.address] = bool(enabled)
+    pending = replace(pending, shared_mailboxes=shared_mailboxes)
+    request.store.use(ImportRepository).save(pending)
+    return replace(services.show(request, pending), edit_in_place=True)
+
+
+@routes.button(AnswerAboutOrganisation, refresh=show_import)
+def answer_about_organisation(
+    request: Request, import_id: int, digest: int, enabled: int
+) -> Screen:
+    pending = _load(request, import_id)
+    answers = dict(pending.same_organisations)
+    plan = services.make_plan(request, pending)
+    digests = {question.digest for question in plan.sameness_questions}
+    digests |= {row.digest for row in plan.doubtful_rows}
+    if digest in digests:
+        answers[str(digest)] = bool(enabled)
+    pending = replace(pending, same_organisations=answers)
+    request.store.use(ImportRepository).save(pending)
+    return replace(services.show(request, pending), edit_in_place=True)
+
+
+@routes.button(AnswerAboutColumn, refresh=show_import)
+def answer_about_column(request: Request, import_id: int, digest: int, number: int) -> Screen:
+    pending = _load(request, import_id)
+    answers = dict(pending.layout.column_answers)
+    plan = services.make_plan(request, pending).columns
+    digests = {offer.digest for offer in plan.offers}
+    digests |= {question.digest for question in plan.questions}
+    if digest in digests:
+        answers[str(digest)] = number
+    pending = replace(pending, layout=replace(pending.layout, column_answers=answers))
+    request.store.use(ImportRepository).save(pending)
+    return replace(services.show(request, pending), edit_in_place=True)
+
+
+@routes.button(ConfirmImport, refresh=show_import)
+def confirm_import(request: Request, import_id: int, fingerprint: int) -> Screen:
+    """Import what the preview showed; if that is no longer what would happen, show it again.
+
+    The preview offers the plan with and without its new columns, and the fingerprint says which.
+    """
+    plan = services.make_plan(request, _load(request, import_id))
+    if plan.fingerprint != fingerprint:
+        plan = plan.without_new_columns()
+    if plan.fingerprint != fingerprint:
+        raise Refusal("import-changed")
+    task_count = services.apply_plan(request, plan)
+    request.store.use(ImportRepository).delete_of_person(request.actor.id)
+    result = views.result_screen(plan, len(list_unwelcomed_ids(request)), task_count)
+    return replace(_with_preview(request, result), edit_in_place=True, permanent=True)
+
+
+def _with_preview(request: Request, result: Screen) -> Screen:
+    """Put "Preview the email" right after "Welcome everybody", if the screen offers that."""
+    buttons = []
+    for button in result.buttons:
+        buttons.append(button)
+        if isinstance(button.callback, callbacks.WelcomeEverybody):
+            buttons.append(preview_button(request.app.renderer.codec, button.callback))
+    return replace(result, buttons=tuple(buttons))
+
+
+@routes.button(DiscardImport, refresh=show_import)
+def discard_import(request: Request) -> Screen:
+    request.store.use(ImportRepository).delete_of_person(request.actor.id)
+    return replace(_show_home(request).prepend(Text("import-discarded")), edit_in_place=True)
+
+
+@routes.button(AddLeftOutRow, refresh=_show_home)
+def add_left_out_row(request: Request, number: int) -> Screen:
+    """Open the form of a new organisation, with the row's name if it had one."""
+    for task in tasks.list_open(request):
+        if task.id == number:
+            answers = {}
+            if name := task.note.values.get("short_name"):
+                answers[f"{PREFIX}short_name"] = name
+            return open_form_with_defaults(request, ORGANISATION_FORM, answers=answers)
+    raise Refusal("button-expired")
+
+
+@routes.button(DismissImportTask, refresh=_show_home)
+def dismiss_task(request: Request, number: int) -> Screen:
+    request.store.use(ImportRepository).delete_task(number)
+    return replace(show_tasks(request).prepend(Text("import-task-dismissed")), edit_in_place=True)
+
+
+_POLICY = Policy(only_if={Permission.MANAGE: Condition(_is_sender, "import-gone")}, load=_load)
+
+FEATURE = routes.feature(
+    hooks=Feature(
+        policies={"import": _POLICY},
+        tasks=(tasks.list_tasks,),
+        message_handlers=(_receive_unasked_file,),
+        text_handlers={ShowImport: _receive_more_lines},
+    )
+)

@@ -1,0 +1,317 @@
+"""Turns the sheets of a file, or a pasted text, into entries. Bad input never raises."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from itertools import islice, zip_longest
+
+from bot.lib.parsing.spreadsheet_cells import (
+    is_placeholder,
+    looks_like_organisation,
+    normalise_heading,
+    split_inn_and_kpp,
+)
+from bot.lib.parsing.tax_numbers import is_valid_inn
+from bot.lib.reports.spreadsheet_reader import ExcludedCell, Row, UnreadableReason
+from bot.lib.vocabulary.spreadsheets import DITTO_MARKS, DITTO_WORDS, TOTAL_LABELS
+from bot.plugins.figures.columns.models import RegisterColumn
+from bot.plugins.spreadsheet_import import other_columns, pasted
+from bot.plugins.spreadsheet_import.cells import MAX_UNREAD_CHARS, RowParser, excerpt
+from bot.plugins.spreadsheet_import.headers import (
+    MAX_COLUMNS,
+    Header,
+    find_header,
+    is_column_of_people,
+    match_columns,
+)
+from bot.plugins.spreadsheet_import.models import (
+    IDENTITY_COLUMNS,
+    NAME_COLUMNS,
+    PERSON_COLUMNS,
+    Column,
+    Entry,
+    Fault,
+    Layout,
+    Note,
+    NoteKind,
+    ParsedList,
+)
+from bot.plugins.spreadsheet_import.own_columns.headings import ColumnFinder
+
+MAX_ROWS = 5000
+_HEADER_CHOICES = 10
+_SHOWN_VALUES = 3
+_GLANCED_ROWS = 60
+"""How much of an unread sheet or column shows whether it has participants or people."""
+_TOTAL_LABEL = re.compile(TOTAL_LABELS)
+_DITTO = re.compile(rf"(?:{DITTO_WORDS})\.?|{DITTO_MARKS}|//|[\"»]", re.IGNORECASE)
+_LIST_NUMBER = re.compile(r"\d{1,4}(?:\.\d{1,3})?[.)]?")
+
+
+def parse_sheets(
+    sheets: Mapping[str, Sequence[Row]],
+    layout: Layout,
+    parser: RowParser,
+    known_keys: Mapping[int, str] | None = None,
+    *,
+    own_columns: Sequence[RegisterColumn] = (),
+) -> ParsedList:
+    """Parse one of `sheets` (rows by sheet name), guessing whatever `layout` leaves open.
+
+    The default sheet is the first with headings for names and INNs, or else for names.
+    `known_keys` are the column keys, by number, of rows that have no header. `own_columns` are
+    those that staff have added to the register.
+    """
+    tables = dict(enumerate(sheets.values(), start=1))
+    sheet = layout.sheet or max(
+        tables, key=lambda number: _score(tables[number], parser), default=0
+    )
+    if sheet not in tables:
+        return ParsedList(fault=Fault.EMPTY)
+    rows = tables[sheet]
+    header_row = layout.header_row
+    if header_row is None and known_keys:
+        header_row = 0
+    finder = ColumnFinder(own_columns)
+    if header_row is None:
+        header = other_columns.find_header_with_own(rows, finder)
+    else:
+        header = find_header(rows, header_row)
+    own_numbers = other_columns.find_own_numbers(header, layout, finder)
+    other_rows, other_header = other_columns.hide_columns(rows, header, own_numbers)
+    keys = layout.override(known_keys or match_columns(other_rows, other_header, parser))
+
+    body, skipped = _split_rows(rows, header, keys, layout)
+    others = other_columns.list_other_columns(header, body, keys, layout, own_numbers)
+    # Values for participants that the register has need only their numbers.
+    is_keyed_by_number = bool(others) and not {"inn", "ogrn"}.isdisjoint(keys.values())
+
+    fault = ""
+    entries = []
+    if NAME_COLUMNS.isdisjoint(keys.values()) and not is_keyed_by_number:
+        fault = Fault.NO_NAMES
+    elif len(rows) > MAX_ROWS:
+        fault = UnreadableReason.TOO_LARGE
+        skipped = []
+    elif not body:
+        fault = Fault.EMPTY
+    else:
+        totals = [number for number, cells in skipped if _is_total(cells, keys)]
+        last_total = max(totals, default=0)
+        for entry, (_, cells) in zip(_parse_rows(keys, body, parser), body, strict=True):
+            other_cells = other_columns.list_other_cells(cells, others, header)
+            is_below_total = body[0][0] < last_total < entry.row
+            entries.append(replace(entry, other_cells=other_cells, is_below_total=is_below_total))
+        if known_keys and pasted.REST_COLUMN not in dict(layout.columns):
+            entries = list(map(_with_unrecognised_text, entries, body))
+    return ParsedList(
+        entries=entries,
+        fault=fault,
+        sheet=sheet,
+        header_row=min(header.rows, default=0),
+        sheet_names=list(sheets),
+        columns=list(_describe_columns(header, keys, body)),
+        top_rows=_summarise(rows[:_HEADER_CHOICES]),
+        skipped=_summarise(skipped),
+        left_out=[
+            *_note_other_sheets(sheets, sheet, parser),
+            *_note_other_people(header, {*keys, *dict(layout.columns), *own_numbers}, body),
+        ],
+        other_columns=others,
+        hidden_rows=[number for number, cells in skipped if _is_hidden(cells, keys)],
+    )
+
+
+def _split_rows(
+    rows: Sequence[Row], header: Header, keys: Mapping[int, str], layout: Layout
+) -> tuple[list[Row], list[Row]]:
+    """Return the rows of organisations, and the others apart from the header."""
+    body: list[Row] = []
+    skipped: list[Row] = []
+    for number, cells in rows:
+        is_wanted = number > max(header.rows, default=0) and number not in layout.excluded_rows
+        if is_wanted and _is_organisation_row(cells, keys, header):
+            body.append((number, cells))
+        elif number not in header.rows:
+            skipped.append((number, cells))
+    return body, skipped
+
+
+def _note_other_sheets(
+    sheets: Mapping[str, Sequence[Row]], read_sheet: int, parser: RowParser
+) -> Iterator[Note]:
+    """Yield a note for each unread sheet with participants, with the name of one of them."""
+    for number, (title, rows) in enumerate(sheets.items(), start=1):
+        if number == read_sheet or not rows:
+            continue
+        parsed = parse_sheets({title: rows[:_GLANCED_ROWS]}, Layout(), parser)
+        names = [
+            each.values["short_name"] for each in parsed.entries if "short_name" in each.values
+        ]
+        if names and (parsed.header_row or any(map(looks_like_organisation, names))):
+            yield Note(NoteKind.OTHER_SHEET, values={"cell": title, "short_name": names[-1]})
+
+
+def _note_other_people(header: Header, settled: set[int], body: Sequence[Row]) -> Iterator[Note]:
+    """Yield a note for each column of people, unless it is read or staff left it out."""
+    for index, heading in enumerate(header.headings[:MAX_COLUMNS]):
+        if index + 1 in settled:
+            continue
+        column = [cells[index] for _, cells in body[:_GLANCED_ROWS] if index < len(cells)]
+        if is_column_of_people(heading, column):
+            yield Note(NoteKind.OTHER_PEOPLE, values={"cell": excerpt(header.titles[index])})
+
+
+def parse_pasted(
+    messages: Sequence[str],
+    layout: Layout,
+    parser: RowParser,
+    own_columns: Sequence[RegisterColumn] = (),
+) -> ParsedList:
+    """Parse a list that was pasted in one or more messages: copied cells, or plain lines."""
+    text = pasted.join_messages(messages)
+    if rows := pasted.split_table(text):
+        return parse_sheets({"": rows}, layout, parser, own_columns=own_columns)
+    rows = pasted.split_lines(text)
+    sheets = {"": rows} if rows else {}
+    parsed = parse_sheets(sheets, layout, parser, pasted.LINE_KEYS)
+    return replace(parsed, entries=list(_mark_lines(parsed.entries, text.splitlines())))
+
+
+def _mark_lines(entries: Sequence[Entry], lines: Sequence[str]) -> Iterator[Entry]:
+    """Mark the numbered lines, a line's further people, and people without an organisation."""
+    previous_row = 0
+    for entry in entries:
+        line = lines[entry.row - 1]
+        last_word = normalise_heading(entry.values.get("short_name", "")).rpartition(" ")[2]
+        is_named = last_word in normalise_heading(line).split()
+        is_further = entry.row == previous_row or not is_named
+        yield replace(entry, is_continuation=is_further, is_numbered=pasted.has_number(line))
+        previous_row = entry.row
+
+
+def _with_unrecognised_text(entry: Entry, row: Row) -> Entry:
+    """Note the part of a pasted line that fitted no column, such as a mistyped address."""
+    _number, cells = row
+    rest = cells[pasted.REST_COLUMN - 1]
+    if is_placeholder(rest):
+        return entry
+    note = Note(NoteKind.NOT_UNDERSTOOD, values={"cell": excerpt(rest, MAX_UNREAD_CHARS)})
+    return replace(entry, notes=[*entry.notes, note])
+
+
+def _score(rows: Sequence[Row], parser: RowParser) -> tuple[bool, bool]:
+    """Rank a sheet by whether it has a heading for names, and then a column of INNs."""
+    header = find_header(rows)
+    keys = match_columns(rows, header, parser).values()
+    return bool(header.rows and NAME_COLUMNS.intersection(keys)), "inn" in keys
+
+
+def _is_organisation_row(cells: Sequence[str], keys: Mapping[int, str], header: Header) -> bool:
+    """Rule out column numbers, a repeated header, totals, remarks, and what is struck out."""
+    filled = [cell.strip() for cell in cells if cell.strip()]
+    if all(re.fullmatch(r"\d{1,2}", cell) for cell in filled) or cells == header.titles:
+        return False
+    values = _extract_values(keys, cells)
+    if _is_hidden(cells, keys):
+        return False
+    if _is_total(cells, keys):
+        return is_valid_inn(values.get("inn", ""))
+    return bool(values or not keys)
+
+
+def _is_hidden(cells: Sequence[str], keys: Mapping[int, str]) -> bool:
+    """Return whether a row's name, or all that it has, is hidden or struck out."""
+    excluded = {
+        keys.get(number) for number, cell in enumerate(cells, 1) if isinstance(cell, ExcludedCell)
+    }
+    return bool(excluded & NAME_COLUMNS) or not any(cells)
+
+
+def _is_total(cells: Sequence[str], keys: Mapping[int, str]) -> bool:
+    values = _extract_values(keys, cells)
+    first = next(filter(str.strip, cells), "")
+    labels = (first, values.get("short_name") or values.get("full_name", ""))
+    return any(_TOTAL_LABEL.match(normalise_heading(label)) for label in labels)
+
+
+def _parse_rows(keys: Mapping[int, str], body: Sequence[Row], parser: RowParser) -> Iterator[Entry]:
+    """Yield an entry for each row.
+
+    A row with only a person continues the organisation above it, as under merged cells. So does
+    one with "the same" for a name.
+    """
+    number_above = 0
+    values_above: dict[str, str] = {}
+    for number, cells in body:
+        values = _extract_values(keys, cells)
+        is_only_person = not cells[0] and values.keys() <= set(PERSON_COLUMNS)
+        is_continuation = is_only_person and number - number_above <= 1
+        for key, cell in list(values.items()):
+            if _DITTO.fullmatch(cell.strip()):
+                is_continuation = is_continuation or key in NAME_COLUMNS
+                del values[key]
+                if key in values_above:
+                    values[key] = values_above[key]
+        if is_continuation:
+            values = _pick_identity(values_above) | values
+        entry = parser.parse(number, values)
+        yield replace(entry, is_continuation=is_continuation, is_numbered=_has_number(cells))
+        number_above = number
+        values_above = values
+
+
+def _has_number(cells: Sequence[str]) -> bool:
+    """Return whether a row's first filled cell is its number in the list."""
+    first = next(filter(str.strip, cells), "")
+    return bool(_LIST_NUMBER.fullmatch(first.strip()))
+
+
+def _pick_identity(values: Mapping[str, str]) -> dict[str, str]:
+    return {key: values[key] for key in ("full_name", *IDENTITY_COLUMNS) if key in values}
+
+
+def _extract_values(keys: Mapping[int, str], cells: Sequence[str]) -> dict[str, str]:
+    """Return a row's filled cells by column key. Columns that share a key are joined."""
+    values: dict[str, str] = {}
+    for number, cell in enumerate(cells, start=1):
+        key = keys.get(number)
+        if not key or _is_blank(key, cell):
+            continue
+        if key in values:
+            values[key] += f" {cell}"
+        else:
+            values[key] = cell
+    inn, kpp = split_inn_and_kpp(values.get("inn", ""))
+    values |= {"inn": inn, "kpp": values.get("kpp") or kpp}
+    return {key: cell for key, cell in values.items() if cell}
+
+
+def _is_blank(key: str, cell: str) -> bool:
+    """Return whether a cell has no value. For a status or a role, even "no" may be one."""
+    if key in {"status", "role"} and cell.strip(" -–—"):
+        return False
+    return is_placeholder(cell)
+
+
+def _describe_columns(
+    header: Header, keys: Mapping[int, str], body: Sequence[Row]
+) -> Iterator[Column]:
+    """Yield the columns that have a heading or a value."""
+    table = zip_longest(header.titles, *(cells for _, cells in body), fillvalue="")
+    for number, (heading, *cells) in enumerate(islice(table, MAX_COLUMNS), start=1):
+        values = list(islice(filter(None, map(excerpt, cells)), _SHOWN_VALUES))
+        if title := excerpt(heading) or next(iter(values), ""):
+            whole_heading = excerpt(heading, other_columns.MAX_TITLE_CHARS)
+            yield Column(number, title, keys.get(number), whole_heading, "; ".join(values))
+
+
+def _summarise(rows: Iterable[Row]) -> list[tuple[int, str]]:
+    summaries = []
+    for number, cells in rows:
+        texts = [cell.text if isinstance(cell, ExcludedCell) else cell for cell in cells]
+        text = "; ".join(filter(None, texts))
+        summaries.append((number, excerpt(text)))
+    return summaries

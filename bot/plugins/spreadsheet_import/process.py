@@ -1,0 +1,56 @@
+"""Parses an untrusted spreadsheet in a child process with memory and time limits."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from zoneinfo import ZoneInfo
+
+import structlog
+
+from bot.framework.i18n import Translator
+from bot.lib.limited_process import LimitExceededError, ProcessFailedError, run_limited
+from bot.lib.reports.spreadsheet_reader import (
+    UnreadableReason,
+    UnreadableSpreadsheetError,
+    read_sheets,
+)
+from bot.plugins.figures.columns.models import RegisterColumn
+from bot.plugins.spreadsheet_import.cells import RowParser, Spellings, list_choice_spellings
+from bot.plugins.spreadsheet_import.models import Layout, ParsedList
+from bot.plugins.spreadsheet_import.parser import parse_sheets
+
+log = structlog.get_logger("veche.spreadsheets")
+
+
+async def parse_in_subprocess(
+    content: bytes,
+    layout: Layout,
+    *,
+    phone_region: str | None = "RU",
+    own_columns: Sequence[RegisterColumn] = (),
+) -> ParsedList:
+    """Parse a file of participants. A bad file, a crash or a timeout sets the result's `fault`."""
+    # Done here, because the child process would have to parse all the locale files for it.
+    spellings = list_choice_spellings(Translator(ZoneInfo("UTC")))
+    try:
+        output = await run_limited(_parse, content, layout, spellings, phone_region, own_columns)
+        return ParsedList.from_json(output)
+    except LimitExceededError:
+        return ParsedList(fault=UnreadableReason.TOO_LARGE)
+    except ProcessFailedError as error:
+        log.warning("spreadsheet parser failed", reason=str(error))
+        return ParsedList(fault=UnreadableReason.BROKEN)
+
+
+def _parse(
+    content: bytes,
+    layout: Layout,
+    spellings: Spellings,
+    phone_region: str | None,
+    own_columns: Sequence[RegisterColumn],
+) -> str:
+    parser = RowParser(spellings, phone_region)
+    try:
+        return parse_sheets(read_sheets(content), layout, parser, own_columns=own_columns).to_json()
+    except UnreadableSpreadsheetError as error:
+        return ParsedList(fault=error.reason).to_json()

@@ -1,0 +1,54 @@
+"""Steps that download the dossier or a report and read its files."""
+
+from __future__ import annotations
+
+from io import BytesIO
+from zipfile import ZipFile
+
+from tests.plugins.documents.steps import last_file
+from tests.support.labels import ru
+from tests.support.users import ORGANISER
+from tests.support.word_text import text_lines
+from tests.support.world import World
+
+
+class Archive:
+    """An unpacked dossier or report."""
+
+    def __init__(self, content: bytes) -> None:
+        with ZipFile(BytesIO(content)) as archive:
+            self.files = {name: archive.read(name) for name in archive.namelist()}
+        [self.name] = (name for name in self.files if "/" not in name)
+        self.summary = self.files[self.name]
+        self.lines = text_lines(self.summary)
+        self.text = "\n".join(self.lines)
+        self.annexes = {
+            name.partition("/")[2]: file for name, file in self.files.items() if "/" in name
+        }
+
+
+async def open_dossier(world: World, account: int = ORGANISER) -> str:
+    await world.says(account, "/menu")
+    return await world.presses_keys(account, "menu-documents", "dossier")
+
+
+async def download_dossier(world: World, account: int = ORGANISER) -> Archive:
+    await open_dossier(world, account)
+    await world.presses_keys(account, "dossier-download")
+    return Archive(last_file(world, account))
+
+
+async def open_report_form(world: World, year: int | None = None) -> str:
+    """Return the form's review. Without a `year`, the suggested one stays."""
+    await open_dossier(world)
+    review = await world.presses(ORGANISER, ru("dossier-report-new"))
+    if year is None:
+        return review
+    return await world.presses(ORGANISER, ru("annual-form-year"), str(year))
+
+
+async def download_report(world: World, year: int | None = None) -> str:
+    """Return the annual report's text, with a line for each paragraph and cell."""
+    await open_report_form(world, year)
+    await world.presses(ORGANISER, ru("form-send-report_period"))
+    return "\n".join(text_lines(last_file(world, ORGANISER)))
