@@ -38,6 +38,7 @@ if TYPE_CHECKING:
     from bot.framework.email_preview import EmailPreview
     from bot.framework.forms.reviews import Review
     from bot.framework.records.declaration import RecordType
+    from bot.framework.uploads import UploadKind
     from bot.lib.reports.spreadsheet_writer import Table
 
 Handler = Callable[[Request, Any], Screen]
@@ -355,6 +356,26 @@ class Task:
 TaskProvider = Callable[[Request], list[Task]]
 
 
+@dataclass(frozen=True)
+class PagePart:
+    """What one feature adds to a page of another, which it then need not import."""
+
+    page: type[Callback]
+    """The page. Its handler must call `bot.framework.parts.page_parts`."""
+    build: Handler
+    """Returns blocks and buttons, given the page's callback. It checks who may see them."""
+
+
+@dataclass(frozen=True)
+class NoticePart:
+    """What one feature adds to the messages that another sends about a record."""
+
+    model: type
+    """The record's class. Its notice must call `bot.framework.parts.notice_parts`."""
+    build: Callable[[Context, Any], Screen]
+    """Returns blocks and buttons, given the record. All recipients get the same."""
+
+
 ProblemFinder = Callable[[Context], list[Problem]]
 """Returns current problems for `check`, `/readyz` and the metrics. Must not write."""
 
@@ -453,14 +474,14 @@ class Feature:
     The row's title is the citation, its one detail the object's words, and its link opens it.
     """
 
-    participant_card: tuple[SubjectHandler, ...] = ()
-    """Give blocks and buttons for a participant's card, whoever reads it, given its id."""
+    page_parts: tuple[PagePart, ...] = ()
+    """Blocks and buttons for the pages of other features. `Routes.part` declares one."""
 
-    newcomer_news: tuple[Callable[[Context, int], Sequence[Block]], ...] = ()
-    """Tell an accepted applicant what is going on, given the id of their organisation."""
+    notice_parts: tuple[NoticePart, ...] = ()
+    """Blocks and buttons for the notices of other features."""
 
-    action_item_buttons: Mapping[str, Button] = field(default_factory=dict)
-    """Lead an action item's owner to where it is done, by `ActionItem.code`."""
+    uploads: tuple[UploadKind[Any, Any], ...] = ()
+    """The kinds of file that a worker reads, outside any transaction."""
 
     exports: Mapping[str, ExportBuilder] = field(default_factory=dict)
     """Spreadsheet exports, by name. The title of each is the locale message `table-<name>`."""

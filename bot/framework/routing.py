@@ -34,6 +34,7 @@ from bot.framework.feature import (
     JobHandler,
     MenuEntry,
     MenuSection,
+    PagePart,
     Route,
     merge_features,
 )
@@ -325,6 +326,18 @@ class Routes:
             if preview:
                 form_route = replace(form_route, warning=_bind_to_draft(preview, opener_type))
             self._parts.append(Feature(forms=(form_route,)))
+            return handler
+
+        return register
+
+    def part(self, page: type[Callback]) -> Callable[[H], H]:
+        """Declare a handler whose blocks and buttons join another feature's page.
+
+        It takes the arguments that the page's own handler can. See `PagePart`.
+        """
+
+        def register(handler: H) -> H:
+            self._parts.append(Feature(page_parts=(PagePart(page, _bind(handler)),)))
             return handler
 
         return register

@@ -11,12 +11,13 @@ from bot.features.announcements.models import Announcement
 from bot.features.announcements.policies import POLICY
 from bot.features.home.views import menu_button
 from bot.features.inbox.views import write_button
+from bot.features.people.callbacks import ShowOrganisation
 from bot.features.people.organisations import directory
 from bot.features.people.reachability import count_reached
 from bot.framework import dates, sending_time
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.email_preview import EmailPreview
-from bot.framework.feature import Feature, MenuSection
+from bot.framework.feature import MenuSection
 from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.forms.engine import HIDDEN_KEY, Answers
 from bot.framework.forms.handlers import submit_form
@@ -352,6 +353,7 @@ def write_to_filtered(request: Request, callback: WriteToFiltered) -> Screen:
     return open_form_with_defaults(request, forms.ANNOUNCEMENT_FORM, recipient_ids[0], answers)
 
 
+@routes.part(ShowOrganisation)
 def offer_to_write(request: Request, organisation_id: int) -> Screen:
     """Give staff the button that writes to one organisation, unless nobody is listed for it."""
     if not request.actor.is_organiser or not request.store.listings.list_for(organisation_id):
@@ -433,4 +435,4 @@ def undo_acknowledgement(
     return show_call_list(request, announcement)
 
 
-FEATURE = routes.feature(ANNOUNCEMENT, hooks=Feature(participant_card=(offer_to_write,)))
+FEATURE = routes.feature(ANNOUNCEMENT)

@@ -8,8 +8,9 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.models import Ballot, Meeting, RollEntry, Stage
 from bot.features.assembly.operations.absentee import shorten
+from bot.features.people.models import Organisation
 from bot.framework.dates import by_time, until_time, weekday_and_time
-from bot.framework.feature import Feature
+from bot.framework.feature import Feature, NoticePart
 from bot.framework.records import responses
 from bot.framework.request import Context
 from bot.framework.screen import (
@@ -19,11 +20,13 @@ from bot.framework.screen import (
     Marker,
     NotInChat,
     Row,
+    Screen,
     Table,
     Text,
     Value,
     by_channel,
     joined,
+    screen,
 )
 
 _MAX_LISTED_BALLOTS = 2
@@ -135,4 +138,8 @@ def _ballot_row(context: Context, ballot: Ballot, vote: Meeting, organisation_id
     return Row(show_wording(ballot), [deadline, standing], callbacks.ShowBallot(ballot.id))
 
 
-FEATURE = Feature(newcomer_news=(list_news,))
+def _welcome_part(context: Context, organisation: Organisation) -> Screen:
+    return screen(*list_news(context, organisation.id))
+
+
+FEATURE = Feature(notice_parts=(NoticePart(Organisation, _welcome_part),))

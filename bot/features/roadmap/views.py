@@ -13,6 +13,7 @@ from bot.features.roadmap.labels import PHASE_LABELS
 from bot.features.roadmap.lateness import visible_stages
 from bot.features.roadmap.models import ActionItem, Report, Stage
 from bot.framework.dates import local_day, short_day
+from bot.framework.parts import notice_parts
 from bot.framework.records.models import Response
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
@@ -202,8 +203,8 @@ def owner_buttons(context: Context, item: ActionItem) -> list[Button]:
     report = report_button(item)
     write = Button(Text("inbox-write"), WriteToOrganisers(item.id, Topic.ACTION_ITEM)).chat_only()
     # Another feature may have a button that does the very thing which the item asks for.
-    if action := context.app.features.action_item_buttons.get(item.code or ""):
-        return [action, report, write]
+    if actions := notice_parts(context, item).buttons:
+        return [*actions, report, write]
     return [report.as_primary(), write]
 
 

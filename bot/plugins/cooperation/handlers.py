@@ -13,12 +13,13 @@ from bot.features.people.models import Organisation
 from bot.features.people.organisations.partners import find_suppliers
 from bot.features.roadmap import forms as item_forms
 from bot.features.roadmap.lateness import visible_stages
+from bot.features.roadmap.models import ActionItem
 from bot.features.roadmap.services import EMAIL_PREVIEW
 from bot.features.roadmap.services import create as create_item
 from bot.features.roadmap.views import item_table
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.confirmation import Confirmation
-from bot.framework.feature import Feature, MenuSection
+from bot.framework.feature import Feature, MenuSection, NoticePart
 from bot.framework.forms.engine import HIDDEN_KEY, Answers
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.menu import list_tabs
@@ -297,6 +298,14 @@ def show_links(request: Request, organisation: Organisation) -> Screen:
     return screen(*blocks, buttons=buttons, source=callbacks.ShowLinks(organisation.id))
 
 
+def _offer_new_link(_context: Context, item: ActionItem) -> Screen:
+    """Lead from the action item that asks for links to the form that states one."""
+    if item.code != services.SURVEY_CODE:
+        return screen()
+    return screen(buttons=[views.NEW_LINK])
+
+
+@routes.part(ShowOrganisation)
 def add_links_section(_request: Request, organisation_id: int) -> Screen:
     return screen(Section(Text("menu-cooperation"), callbacks.ShowLinks(organisation_id)))
 
@@ -517,9 +526,8 @@ FEATURE = routes.feature(
     LINK,
     PROJECT,
     hooks=Feature(
-        participant_card=(add_links_section,),
         on_merged=(services.end_doubled_links,),
-        action_item_buttons={services.SURVEY_CODE: views.NEW_LINK},
+        notice_parts=(NoticePart(ActionItem, _offer_new_link),),
         exports={"links": exports.links_table},
     ),
 )

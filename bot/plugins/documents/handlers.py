@@ -55,7 +55,7 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.refusal import Refusal
-from bot.plugins.documents import callbacks, forms, policies, services, views
+from bot.plugins.documents import callbacks, forms, policies, services, uploads, views
 from bot.plugins.documents.models import (
     Document,
     DocumentVersion,
@@ -537,6 +537,6 @@ FEATURE = merge_features(
     [
         routes.feature(DOCUMENT, VERSION),
         review_handlers.FEATURE,
-        Feature(ballot_subjects={BallotSubjectKind.DOCUMENT: _ADOPTION}),
+        Feature(uploads=uploads.KINDS, ballot_subjects={BallotSubjectKind.DOCUMENT: _ADOPTION}),
     ]
 )

@@ -8,12 +8,13 @@ so the result is saved only if the record is still waiting with the same files.
 from __future__ import annotations
 
 import html
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.framework.records.models import StoredFile
 from bot.framework.request import Context
+from bot.framework.uploads import ReadFile
 from bot.plugins.documents.models import Comment, DocumentVersion
 from bot.plugins.documents.repository import DocumentRepository, ReviewRepository
 from bot.plugins.documents.review.services import MAX_COMMENTS
@@ -33,9 +34,6 @@ from bot.plugins.documents.word.rules import (
 
 if TYPE_CHECKING:
     from storage.store import Store
-
-ReadFile = Callable[[str], Awaitable[bytes]]
-"""A function that returns the bytes for a file reference, or raises DeliveryError."""
 
 
 @dataclass(frozen=True)

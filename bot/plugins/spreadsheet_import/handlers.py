@@ -22,7 +22,7 @@ from bot.lib.parsing.rich_text import RichText, strip_html
 from bot.lib.parsing.spreadsheet_cells import looks_like_organisation
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.lib.refusal import Refusal
-from bot.plugins.spreadsheet_import import forms, services, tasks, views
+from bot.plugins.spreadsheet_import import forms, services, tasks, uploads, views
 from bot.plugins.spreadsheet_import.callbacks import (
     AddLeftOutRow,
     AnswerAboutAddress,
@@ -211,6 +211,7 @@ _POLICY = Policy(only_if={Permission.MANAGE: Condition(_is_sender, "import-gone"
 
 FEATURE = routes.feature(
     hooks=Feature(
+        uploads=uploads.KINDS,
         policies={"import": _POLICY},
         tasks=(tasks.list_tasks,),
         message_handlers=(_receive_unasked_file,),

@@ -18,11 +18,11 @@ from bot.features.people.organisations.rules import fill_missing, is_same
 from bot.features.people.organisations.services import load_index, set_status, update_details
 from bot.framework.forms.engine import Answers
 from bot.framework.messages import MessageKind
+from bot.framework.parts import notice_parts
 from bot.framework.records.models import Subject
 from bot.framework.records.responses import list_organisation_tasks
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
-    Block,
     ChatOnly,
     Heading,
     Icon,
@@ -51,11 +51,9 @@ def _current_card(context: Context, _person_id: int, subject: Subject) -> Screen
 
 
 def _welcome(context: Context, organisation_id: int) -> Screen:
-    news: list[Block] = []
-    for hook in context.app.features.newcomer_news:
-        news += hook(context, organisation_id)
     tasks = list_organisation_tasks(context, [organisation_id])[organisation_id]
     organisation = context.store.organisations.get(organisation_id)
+    news = notice_parts(context, organisation).blocks
     return views.acceptance_notice(organisation, news, len(tasks)).marked(Marker.ORGANISATION)
 
 

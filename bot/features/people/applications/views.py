@@ -333,7 +333,7 @@ def ways_to_accept(review: ApplicationReview, *, has_participants: bool) -> Scre
 
 
 def acceptance_notice(organisation: Organisation, news: Sequence[Block], task_count: int) -> Screen:
-    """Welcome an applicant. `news` is what is going on; see `Feature.newcomer_news`."""
+    """Welcome an applicant. `news` is what is going on; see `NoticePart`."""
     key = "application-accepted-voter" if organisation.votes else "application-accepted-observer"
     standing = Text.of(key, name=organisation.name)
     heading = Heading(Text("application-accepted"), summary=by_channel(elsewhere=standing))

@@ -17,6 +17,7 @@ from bot.framework.callbacks import LongJob
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers, QuestionNeededError
+from bot.framework.parts import page_parts
 from bot.framework.permissions import Permission
 from bot.framework.records.cards import card
 from bot.framework.records.declaration import (
@@ -145,10 +146,9 @@ def show_organisation(request: Request, organisation: Organisation) -> Screen:
     blocks.append(Aside(*aside, NotInChat(*views.requisites_blocks(organisation))))
 
     if organisation.is_participant:
-        for hook in request.app.features.participant_card:
-            addition = hook(request, organisation.id)
-            blocks.append(Folded(*addition.blocks))
-            buttons += addition.buttons
+        addition = page_parts(request, callbacks.ShowOrganisation(organisation.id))
+        blocks.append(Folded(*addition.blocks))
+        buttons += addition.buttons
     heading = views.card_heading(organisation, bodies, change_status, is_insider=is_insider)
     return card(request, organisation, *blocks, heading=heading, buttons=buttons)
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bot.features.people import callbacks
+from bot.features.people.callbacks import ShowOrganisation
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import Feature
@@ -81,6 +82,7 @@ FIGURE_REQUEST = RecordType[FigureRequest](
 )
 
 routes = Routes(Permission.READ, section=callbacks.ShowDirectory, marker=Marker.DOCUMENT)
+routes.part(ShowOrganisation)(cards.organisation_part)
 
 
 @routes.page(ShowFigureAnswers, permission=Permission.MANAGE)
@@ -177,7 +179,6 @@ def submit_answer(
 _HOOKS = Feature(
     jobs={services.MEMBERS_JOB: services.update_members},
     on_members_changed=(services.schedule_member_updates,),
-    participant_card=(cards.organisation_part,),
     overviews=(cards.build_overview,),
 )
 
