@@ -23,6 +23,7 @@ from bot.plugins.cooperation.handlers import LINK, PROJECT
 from bot.plugins.cooperation.models import Link, LinkKind, LinkState, Project, Stage
 from bot.plugins.cooperation.repository import ProjectRepository
 from bot.sandbox.demo.driver import ChatDriver
+from bot.sandbox.demo.scene import Moment, Scene
 from storage.store import Store
 
 DATA_YEAR = 2016
@@ -162,3 +163,13 @@ async def seed_projects(
 
     await driver.app.database.transaction(seed)
     await driver.settle()
+
+
+async def _seed(scene: Scene) -> None:
+    await seed_links(scene.driver, scene.members)
+    await seed_projects(
+        scene.driver, scene.organisers[0], scene.members, year=scene.dates.preparation.year
+    )
+
+
+STEPS = {Moment.FIRST_MEETINGS_HELD: _seed}

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from datetime import date
 
 from bot.lib.reports import render_process
@@ -10,14 +9,17 @@ from bot.lib.reports.docx_model import Block, Column, Document, Style, paragraph
 from bot.lib.threads import run_in_thread
 from bot.sandbox.demo.content import DemoStrategy, load_content
 from bot.sandbox.demo.driver import ChatDriver, button_label
+from bot.sandbox.demo.scene import Moment, Scene
 
 DOCX_MIME = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 
 
-async def seed_strategy(
-    driver: ChatDriver, organiser_id: int, user_ids: Sequence[int], *, today: date
-) -> None:
+async def seed_strategy(scene: Scene) -> None:
     """Send a strategy for review. Some users comment, one has none, and one comment is answered."""
+    driver = scene.driver
+    organiser_id = scene.organisers[1]
+    user_ids = [user_id for user_id, _name in scene.members.values()][1:]
+    today = scene.dates.preparation
     strategy = load_content(driver.language).strategy
     content = await run_in_thread(render_process.render, _build_document(driver, strategy, today))
     await driver.says(organiser_id, "/documents")
@@ -46,3 +48,6 @@ def _build_document(driver: ChatDriver, strategy: DemoStrategy, today: date) -> 
     author = driver.app.context.cluster_name
     language = button_label(driver, "doc-language")
     return Document(tuple(blocks), strategy.title, author, language, today)
+
+
+STEPS = {Moment.ROADMAP_DRAWN: seed_strategy}

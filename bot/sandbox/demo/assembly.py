@@ -20,7 +20,6 @@ from bot.features.assembly.models import ABSTAIN, AGAINST, ASSEMBLY_ID, FOR, Age
 from bot.framework.callbacks import Callback
 from bot.framework.records.callbacks import EditRecord
 from bot.lib.reports.spreadsheet_writer import Table, render_xlsx
-from bot.plugins.discussion.callbacks import WriteBallotComment
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo.content import DemoContent, DemoItem, DemoMeeting, load_content
 from bot.sandbox.demo.dates import MORNING, SMALL_BODY_NOTICE, DemoDates
@@ -55,8 +54,6 @@ LEGAL_FORM_VOTES = {
     "guide-option-existing_organisation": 1,
 }
 """How many voters choose each legal form, by the locale key of its button."""
-COMMENTERS = _participant_ids(7, 23, 19)
-"""The authors of the comments under that ballot. The second one is an observer."""
 RSVPS = {"rsvp-coming": 9, "rsvp-online": 3, "rsvp-not_coming": 2}
 """How many give each answer to the second assembly's notice, by the locale key of its button."""
 POLL_ANSWERS = ((0, 1), (1,), (1, 2), (0, 1), (1,), (2,)) + ((1,), (0, 1), (1, 2)) * 2
@@ -145,17 +142,6 @@ class AssemblyScript:
         await self._say(self._content.legal_form_covering_text)
         await self._press("form-send-proposal")
         await self._press_as_voters(LEGAL_FORM_VOTES)
-
-    async def discuss_legal_form(self) -> None:
-        """Write comments under the ballot, which must be the latest vote or meeting."""
-        [ballot] = await self._list_ballots(await self._find_latest_meeting_id())
-        write = WriteBallotComment(ballot.id, own_comment=0)
-        comments = self._content.legal_form_comments
-        for user_id, text in zip(self._user_ids(COMMENTERS), comments, strict=True):
-            self.clock.advance(timedelta(minutes=37))
-            await self.driver.all_trigger({user_id: write})
-            await self.driver.says(user_id, text)
-            await self.driver.presses_keys(user_id, "form-send-ballot_comment")
 
     async def send_date_poll(self) -> None:
         """Send a poll on three working days; the second would reach a quorum."""

@@ -28,20 +28,13 @@ from bot.framework.request import Context
 from bot.lib.address import email_address, telegram_address
 from bot.lib.parsing.phone_and_email import parse_phone
 from bot.lib.refusal import Refusal
-from bot.plugins.cooperation.demo import seed_links, seed_projects
-from bot.plugins.documents.demo import seed_strategy
-from bot.plugins.dossier.annual_report.forms import list_years
-from bot.plugins.dossier.annual_report.models import YearTexts
-from bot.plugins.dossier.annual_report.repository import AnnualReportRepository
-from bot.plugins.dossier.repository import DossierRepository
-from bot.plugins.figures.columns.demo import seed_columns
-from bot.plugins.figures.requests.demo import seed_figure_request
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo import activities
 from bot.sandbox.demo.assembly import AssemblyScript
 from bot.sandbox.demo.content import load_content
-from bot.sandbox.demo.dates import MORNING, DemoDates, plan_dates
+from bot.sandbox.demo.dates import MORNING, plan_dates
 from bot.sandbox.demo.driver import ChatDriver, StepRefusedError, StrictDriver, button_label
+from bot.sandbox.demo.scene import Moment, Scene
 from bot.sandbox.telegram.fake import FakeTelegram
 from storage.store import Store
 
@@ -188,11 +181,18 @@ async def _play_script(driver: ChatDriver, clock: SandboxClock) -> None:
     now = clock.now().astimezone(driver.app.context.zone)
     body = await driver.app.database.read(lambda store: store.bodies.get(ASSEMBLY_ID))
     dates = plan_dates(now.date(), driver.app.context.calendar, body)
-    year = dates.preparation.year
     everybody = load_participants(driver.language)
     listed = [participant for participant in everybody if participant.status == "listed"]
     applicants = [participant for participant in everybody if participant.status != "listed"]
     in_telegram = [member for member in listed if member.id != EMAIL_ONLY_PARTICIPANT]
+    scene = Scene(
+        driver,
+        clock,
+        dates,
+        ORGANISERS,
+        short_names={member.id: member.short_name for member in listed},
+        members={member.id: (member.person, member.short_name) for member in in_telegram},
+    )
 
     clock.offset -= now - datetime.combine(dates.listing, MORNING, now.tzinfo)
     driver.app.context.availability.up_since = clock.now()  # or the past would count as an outage
@@ -201,7 +201,7 @@ async def _play_script(driver: ChatDriver, clock: SandboxClock) -> None:
     for user_id in (*ORGANISERS, *member_user_ids):
         await start_and_consent(driver, user_id)
     await driver.app.database.transaction(partial(_list_participants, driver, listed))
-    await seed_columns(driver, ORGANISERS[0], {m.id: m.short_name for m in listed}, year=year)
+    await scene.let_plugins_act(Moment.PARTICIPANTS_LISTED)
     await driver.app.database.transaction(partial(_describe_cluster, driver))
     await driver.all_say(dict.fromkeys(member_user_ids, "/menu"))
 
@@ -217,21 +217,18 @@ async def _play_script(driver: ChatDriver, clock: SandboxClock) -> None:
     await assembly.seed_past_meetings()
 
     await assembly.wait_until(dates.preparation, MORNING)
-    members = {member.id: (member.person, member.short_name) for member in in_telegram}
-    await seed_links(driver, members)
-    await seed_projects(driver, ORGANISERS[0], members, year=year)
-    await seed_figure_request(driver, ORGANISERS[0], members, due=dates.second_assembly)
-    await _seed_activities(driver, in_telegram, clock, dates)
+    await scene.let_plugins_act(Moment.FIRST_MEETINGS_HELD)
+    await _seed_activities(scene, in_telegram)
     await assembly.call_second_assembly()
     await assembly.open_legal_form_ballot()
-    await assembly.discuss_legal_form()
+    await scene.let_plugins_act(Moment.BALLOT_OPENED)
     await assembly.send_date_poll()
     await _connect_group(driver, clock, in_telegram[0].person)
 
     clock.offset = original_offset - timedelta(days=1)
     await _seed_last_day(driver, clock, applicants)
     clock.offset = original_offset
-    await driver.app.database.transaction(partial(_write_year_texts, driver))
+    await scene.let_plugins_act(Moment.TODAY)
     await driver.settle()  # or what fell due this morning would be reported as late
 
 
@@ -259,20 +256,10 @@ def _start_weekly_notes(driver: ChatDriver, store: Store) -> None:
 
 
 def _describe_cluster(driver: ChatDriver, store: Store) -> None:
-    """Fill in the website's front page and the texts for the dossier."""
+    """Fill in the website's front page."""
     cluster = driver.app.context.cluster
     content = load_content(driver.language)
     cluster.save(store, replace(cluster.get(), front_text=content.front_text, shows_figures=True))
-    store.use(DossierRepository).save_profile(content.profile)
-
-
-def _write_year_texts(driver: ChatDriver, store: Store) -> None:
-    """Write the annual report's texts. A demo that is opened in January has two years."""
-    content = load_content(driver.language)
-    for year in list_years(driver.request_of(store, ORGANISERS[0])):
-        store.use(AnnualReportRepository).save_texts(
-            YearTexts(year, content.year_results, content.year_plans)
-        )
 
 
 def _list_participants(driver: ChatDriver, listed: list[DemoParticipant], store: Store) -> None:
@@ -301,23 +288,17 @@ def _listing_details(participant: DemoParticipant, today: date) -> ListingDetail
     return ListingDetails(participant.name, participant.email, participant.position, phone, power)
 
 
-async def _seed_activities(
-    driver: ChatDriver,
-    in_telegram: list[DemoParticipant],
-    clock: SandboxClock,
-    dates: DemoDates,
-) -> None:
-    """Seed the road map, the strategy's review, an announcement and a reply to it."""
+async def _seed_activities(scene: Scene, in_telegram: list[DemoParticipant]) -> None:
+    """Seed the road map, an announcement and a reply to it."""
+    driver = scene.driver
     organiser_id = ORGANISERS[1]
-    today = clock.now().astimezone(driver.app.context.zone)
-    user_ids = [participant.person for participant in in_telegram]
     owners = [member.short_name for member in in_telegram if member.id in MILESTONE_OWNERS]
 
     def seed_roadmap(store: Store) -> None:
-        activities.seed_roadmap(driver.request_of(store, ORGANISERS[0]), owners, dates)
+        activities.seed_roadmap(driver.request_of(store, ORGANISERS[0]), owners, scene.dates)
 
     await driver.app.database.transaction(seed_roadmap)
-    await seed_strategy(driver, organiser_id, user_ids[1:], today=today.date())
+    await scene.let_plugins_act(Moment.ROADMAP_DRAWN)
     await activities.seed_announcement(driver, organiser_id)
     await driver.settle()
     await activities.seed_inbox(driver, in_telegram[3].person)

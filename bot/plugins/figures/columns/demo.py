@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from pathlib import Path
 
 from pydantic import BaseModel, TypeAdapter
@@ -16,7 +15,7 @@ from bot.plugins.figures.columns.models import (
     Printing,
     RegisterColumn,
 )
-from bot.sandbox.demo.driver import ChatDriver
+from bot.sandbox.demo.scene import Scene
 from storage.store import Store
 
 
@@ -58,10 +57,12 @@ def load_columns() -> dict[str, DemoColumn]:
     return TypeAdapter(dict[str, DemoColumn]).validate_json(content)
 
 
-async def seed_columns(
-    driver: ChatDriver, organiser_id: int, short_names: Mapping[str, str], *, year: int
-) -> None:
-    """Have the organiser add the columns and fill them in. `short_names` are by participant id."""
+async def seed_columns(scene: Scene) -> None:
+    """Have the organiser add the columns and fill them in."""
+    driver = scene.driver
+    organiser_id = scene.organisers[0]
+    short_names = scene.short_names
+    year = scene.dates.preparation.year
 
     def seed(store: Store) -> None:
         request = driver.request_of(store, organiser_id)

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import datetime
 from decimal import Decimal
 
 from bot.framework.acting import ActingFor
@@ -19,7 +18,7 @@ from bot.plugins.figures.requests.answer_form import find_value
 from bot.plugins.figures.requests.handlers import FIGURE_REQUEST
 from bot.plugins.figures.requests.models import FigureRequest
 from bot.sandbox.demo.content import load_content
-from bot.sandbox.demo.driver import ChatDriver
+from bot.sandbox.demo.scene import Scene
 from storage.store import Store
 
 ASKED_COLUMNS = ("employees", "revenue")
@@ -31,10 +30,12 @@ PHONED = "org-19"
 """The participant whose answer the secretary has entered."""
 
 
-async def seed_figure_request(
-    driver: ChatDriver, organiser_id: int, members: Mapping[str, tuple[int, str]], *, due: date
-) -> None:
-    """Send the request and answer it. `members` has a Telegram id and a name by participant id."""
+async def seed_figure_request(scene: Scene) -> None:
+    """Send the request and answer it."""
+    driver = scene.driver
+    organiser_id = scene.organisers[0]
+    members = scene.members
+    due = scene.dates.second_assembly
 
     def send(store: Store) -> int:
         request = driver.request_of(store, organiser_id)
