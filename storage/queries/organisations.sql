@@ -26,13 +26,6 @@ UPDATE organisations SET share_disclosure = :disclosure WHERE id = :id;
 -- Set an organisation's status and the reason for it.
 UPDATE organisations SET status = :status, status_reason = :reason WHERE id = :id;
 
--- name: delete_organisation!
--- Mark an organisation as deleted and clear its details, so that its INN can be used again. Its names stay.
-UPDATE organisations
-SET deleted_at = :at, status = 'former', status_reason = NULL, inn = NULL, ogrn = NULL, kpp = NULL,
-    specialisation = NULL, offers = NULL, needs = NULL, partner_contact = NULL, cluster_share = NULL, address = NULL
-WHERE id = :id;
-
 -- name: get_organisation^
 -- Find an organisation in any state.
 SELECT * FROM organisations WHERE id = :id;
@@ -84,22 +77,6 @@ JOIN listings r ON r.organisation_id = o.id AND r.ended_at IS NULL AND r.role <>
 JOIN reachable_identities d ON d.person_id = r.person_id AND d.channel IN (SELECT value FROM json_each(:channels))
 WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND o.status <> 'former' ORDER BY o.id;
 
--- name: is_organisation_relied_on$
--- Return whether other records rely on an organisation. Having been asked something is not enough, except for being on
--- the roll of a formal ballot or of a meeting that has begun.
--- Full scan: once for a card that staff open; each part stops at its first row.
-SELECT EXISTS (
-    SELECT 1 FROM ballot_rolls WHERE organisation_id = :id
-    UNION ALL SELECT 1 FROM seats WHERE organisation_id = :id
-    UNION ALL SELECT 1 FROM documents WHERE drafter_id = :id
-    UNION ALL SELECT 1 FROM links WHERE :id IN (supplier_id, customer_id) AND (state = 'confirmed' OR asked_id <> :id)
-    UNION ALL SELECT 1 FROM projects WHERE lead_id = :id
-    UNION ALL SELECT 1 FROM project_participants WHERE organisation_id = :id
-    UNION ALL SELECT 1 FROM responses WHERE organisation_id = :id AND answered_at IS NOT NULL
-    UNION ALL SELECT 1 FROM action_items WHERE organisation_id = :id
-    UNION ALL SELECT 1 FROM reports WHERE organisation_id = :id
-);
-
 -- name: find_running_title$
 -- Return the title of something that an organisation is in the middle of: a meeting or absentee vote with an open
 -- ballot, a meeting that it attends, or a meeting of its body that has begun.
@@ -114,85 +91,6 @@ SELECT m.title FROM meetings m
 WHERE m.is_remote = 0 AND m.starts_at <= :now AND m.closed_at IS NULL AND m.cancel_reason IS NULL
     AND m.body_id IN (SELECT c.body_id FROM current_body_members c WHERE c.organisation_id = :id)
 ORDER BY 1 LIMIT 1;
-
--- name: mark_organisation_merged!
--- Mark the duplicate as merged into the survivor, and free its INN. It keeps its names for closed rolls, votes and
--- minutes. Organisations that were merged into it earlier follow, so that merged_into_id is never a chain.
--- Full scan: once for a merge.
-UPDATE organisations SET merged_into_id = :survivor_id, status = 'former', status_reason = NULL, inn = NULL
-WHERE id = :duplicate_id OR merged_into_id = :duplicate_id;
-
--- name: move_reports_on_open_action_items!
--- Give the duplicate's reports on open action items to the survivor, so that it can read and correct them.
-UPDATE reports SET organisation_id = :survivor_id
-WHERE organisation_id = :duplicate_id AND (SELECT a.state FROM action_items a WHERE a.id = reports.action_item_id) = 'open';
-
--- name: move_open_action_items!
--- Give the duplicate's open action items to the survivor. Finished ones keep the name under which they were done.
-UPDATE action_items SET organisation_id = :survivor_id WHERE organisation_id = :duplicate_id AND state = 'open';
-
--- name: move_announcement_recipients!
--- Put the survivor in the duplicate's place in the audiences of announcements, so that it can read what either could.
--- Full scan: once for a merge.
-UPDATE announcement_organisations SET organisation_id = :survivor_id
-WHERE organisation_id = :duplicate_id AND announcement_id NOT IN (
-    SELECT s.announcement_id FROM announcement_organisations s WHERE s.organisation_id = :survivor_id
-);
-
--- name: move_documents!
--- Make the survivor the drafter of the duplicate's documents.
-UPDATE documents SET drafter_id = :survivor_id WHERE drafter_id = :duplicate_id;
-
--- name: move_open_review_comments!
--- Give the duplicate's comments in open reviews to the survivor. Closed reviews keep both names.
-UPDATE review_comments SET organisation_id = :survivor_id
-WHERE organisation_id = :duplicate_id AND (SELECT r.is_closed FROM document_reviews r WHERE r.id = review_id) = 0;
-
--- name: delete_responses_answered_by_duplicate!
--- Delete the survivor's awaited responses where the duplicate has answered, so that move_responses can move the answer.
-DELETE FROM responses WHERE organisation_id = :survivor_id AND answered_at IS NULL AND EXISTS (
-    SELECT 1 FROM responses d WHERE d.subject_type = responses.subject_type AND d.subject_id = responses.subject_id
-        AND d.organisation_id = :duplicate_id AND d.answered_at IS NOT NULL
-);
-
--- name: move_responses!
--- Give the duplicate's responses to the survivor, unless the survivor was asked too.
--- Full scan: once for a merge.
-UPDATE responses SET organisation_id = :survivor_id WHERE organisation_id = :duplicate_id AND NOT EXISTS (
-    SELECT 1 FROM responses s WHERE s.subject_type = responses.subject_type AND s.subject_id = responses.subject_id
-        AND s.organisation_id = :survivor_id
-);
-
--- name: move_upcoming_rsvps!
--- Give the duplicate's seats at meetings that are not closed to the survivor, unless the survivor has its own.
--- Full scan: once for a merge.
-UPDATE seats SET organisation_id = :survivor_id
-WHERE organisation_id = :duplicate_id AND meeting_id IN (SELECT id FROM meetings WHERE closed_at IS NULL)
-    AND meeting_id NOT IN (SELECT s.meeting_id FROM seats s WHERE s.organisation_id = :survivor_id);
-
--- name: copy_body_memberships!
--- Make the survivor a member of each of the duplicate's bodies, in the way that the duplicate came there.
-INSERT INTO body_members (body_id, organisation_id, election_id)
-SELECT body_id, :survivor_id, election_id FROM body_members WHERE organisation_id = :duplicate_id
-ON CONFLICT DO NOTHING;
-
--- name: delete_merged_body_memberships!
--- Remove the duplicate from its bodies, after copy_body_memberships.
-DELETE FROM body_members WHERE organisation_id = :duplicate_id;
-
--- name: copy_open_poll_answers!
--- Copy the duplicate's answers in open polls to the survivor, unless the survivor has answered itself.
--- Full scan: once for a merge.
-INSERT INTO poll_answers (poll_id, organisation_id, marks, dropped)
-SELECT a.poll_id, :survivor_id, a.marks, a.dropped FROM poll_answers a JOIN polls p ON p.id = a.poll_id
-WHERE a.organisation_id = :duplicate_id AND p.closes_at > :now
-ON CONFLICT (poll_id, organisation_id) DO UPDATE SET marks = excluded.marks, dropped = excluded.dropped
-WHERE poll_answers.marks = '' AND (excluded.marks <> '' OR poll_answers.dropped IS NULL);
-
--- name: delete_merged_poll_answers!
--- Remove the duplicate from open polls, after copy_open_poll_answers. Closed polls keep both names.
--- Full scan: once for a merge.
-DELETE FROM poll_answers WHERE organisation_id = :duplicate_id AND poll_id IN (SELECT id FROM polls WHERE closes_at > :now);
 
 -- name: list_unreachable_organisations
 -- List the participants with nobody who gets messages on one of the JSON array :channels, by name.

@@ -10,7 +10,7 @@ import pytest
 from bot.features.home.commands import list_commands_for_roles
 from bot.framework.permissions import Role
 from docs.site.build import list_navigation, page_name
-from tests.support.paths import ROOT
+from tests.support.paths import ROOT, locale_files
 from tests.support.plugins import ALL_FEATURES
 
 DOCS = ROOT / "docs"
@@ -24,7 +24,7 @@ def read(path: Path) -> str:
 
 
 def locale_source(language: str) -> str:
-    return "\n".join(read(path) for path in (ROOT / "locales" / language).rglob("*.ftl"))
+    return "\n".join(read(path) for path in locale_files(language))
 
 
 def test_readme_lists_the_main_make_commands():

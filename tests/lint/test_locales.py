@@ -22,11 +22,10 @@ from bot.framework.i18n import zone_text_key
 from bot.framework.menu import SECTION_LABELS
 from bot.framework.records.declaration import CancelText
 from storage.people.privacy import list_references
-from tests.support.paths import ROOT, parse_module, python_files, relative_path
+from tests.support.paths import ROOT, locale_files, parse_module, python_files, relative_path
 from tests.support.plugins import ALL_FEATURES
 
-LOCALES = ROOT / "locales"
-VOCABULARY = ROOT / "bot/lib/vocabulary"
+VOCABULARY = re.compile(r"bot/(lib|plugins/\w+)/vocabulary\b")
 
 DERIVED_PREFIXES = {
     "question-": "bot/framework/",
@@ -41,7 +40,7 @@ DERIVED_PREFIXES = {
     "search-words-": "bot/plugins/search/",
     "data-table-": "bot/features/people/privacy/",
     "data-column-": "bot/features/people/privacy/",
-    "table-": "bot/plugins/spreadsheet_import/",
+    "table-": "bot/features/people/",
 }
 """Keys that are named after a declaration, such as a question, and who may put them together."""
 
@@ -69,7 +68,7 @@ class VariableCollector(visitor.Visitor):
 def locale_messages(language: str) -> dict[str, set[str]]:
     """Return message key -> variable names. Fails on syntax errors and duplicate keys."""
     messages: dict[str, set[str]] = {}
-    for path in sorted((LOCALES / language).rglob("*.ftl")):
+    for path in sorted(locale_files(language)):
         for entry in FluentParser().parse(path.read_text(encoding="utf-8")).body:
             assert not isinstance(entry, ftl.Junk), f"{relative_path(path)}: {entry.content[:60]!r}"
             if isinstance(entry, ftl.Message):
@@ -93,7 +92,7 @@ def test_messages_use_the_same_variables_in_both_languages():
 
 def test_both_languages_have_the_same_files():
     russian, english = (
-        {path.relative_to(LOCALES / language) for path in (LOCALES / language).rglob("*.ftl")}
+        {relative_path(path).replace(f"/{language}/", "/") for path in locale_files(language)}
         for language in ("ru", "en")
     )
     assert russian == english
@@ -262,6 +261,6 @@ def test_russian_words_are_only_in_the_vocabulary():
         if not isinstance(node, ast.Constant) or node in docstrings:
             continue
         is_russian = re.search("[а-яё]", str(node.value), re.IGNORECASE)
-        if is_russian and not (ROOT / path).is_relative_to(VOCABULARY):
+        if is_russian and not VOCABULARY.match(path):
             offenders.append(f"{path}:{node.lineno}")
     assert not offenders, "\n".join(offenders)

@@ -9,7 +9,7 @@ import pytest
 from fluent.syntax import FluentParser, visitor
 from fluent.syntax import ast as ftl
 
-from tests.support.paths import ROOT
+from tests.support.paths import locale_files
 
 BRACKETED_ENDING = re.compile(r"[а-яё][(/](?:а|на|ла|ая|ась|ей|ов|ы|и)\b|[a-z]\(e?s\)")
 """A gender or a plural that is left to the reader, as in «указал(а)» or "file(s)"."""
@@ -50,7 +50,7 @@ class MessageReader(visitor.Visitor):
 @cache
 def read_messages(language: str) -> dict[str, MessageReader]:
     messages = {}
-    for path in (ROOT / "locales" / language).rglob("*.ftl"):
+    for path in locale_files(language):
         for entry in FluentParser(with_spans=False).parse(path.read_text(encoding="utf-8")).body:
             if isinstance(entry, ftl.Message):
                 messages[entry.id.name] = MessageReader(entry)

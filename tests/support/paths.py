@@ -6,6 +6,8 @@ import ast
 from functools import cache
 from pathlib import Path
 
+from bot.framework.i18n import list_locale_files
+
 ROOT = next(path for path in Path(__file__).resolve().parents if (path / "pyproject.toml").exists())
 TESTS = ROOT / "tests"
 FIXTURES = TESTS / "fixtures"
@@ -25,3 +27,7 @@ def parse_module(path: Path) -> ast.Module:
 
 def relative_path(path: Path) -> str:
     return str(path.relative_to(ROOT))
+
+
+def locale_files(language: str) -> list[Path]:
+    return list_locale_files(ROOT / "locales", language)

@@ -21,7 +21,7 @@ from bot.sandbox.demo.hints import UNDECIDED_VOTER, list_hints, open_hint, prepa
 from storage.sql import from_micros
 from tests.support.demo import open_demo
 from tests.support.labels import ru
-from tests.support.paths import ROOT
+from tests.support.paths import locale_files
 from tests.support.steps.bodies import open_body
 from tests.support.steps.groups import list_messages, press_in_group
 from tests.support.web_client import (
@@ -234,7 +234,7 @@ async def test_english_demo_has_no_cyrillic_in_chats_pages_emails_or_documents(t
 
 
 def test_english_messages_have_no_cyrillic():
-    paths = list((ROOT / "locales/en").rglob("*.ftl"))
+    paths = list(locale_files("en"))
     assert paths
     assert [path.name for path in paths if _cyrillic(path.read_text("utf-8"))] == []
 

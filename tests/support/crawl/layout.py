@@ -6,7 +6,6 @@ import json
 import re
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
-from pathlib import Path
 from unittest.mock import patch
 
 from bot.features.assembly.callbacks import GetMinutesFile, ShowBallot, ShowHands
@@ -21,9 +20,9 @@ from bot.framework.screen import ButtonKind, Look, Placement, Screen, Text
 from bot.plugins.spreadsheet_import.callbacks import ConfirmImport
 from tests.support.button_checks import find_misfits, measure_height
 from tests.support.crawl.visits import Visit
+from tests.support.paths import locale_files
 
-_LOCALES = Path(__file__).parents[3] / "locales"
-_OWN_TEXTS = "".join(path.read_text("utf-8") for path in _LOCALES.rglob("*.ftl"))
+_OWN_TEXTS = "".join(path.read_text("utf-8") for path in locale_files("ru") + locale_files("en"))
 """A label of ours may end in an ellipsis, as "More…" does."""
 _WORDING_CARDS = (ShowBallot, ShowHands)
 """They show a motion in full even to somebody who has nothing to press."""

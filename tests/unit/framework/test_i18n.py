@@ -25,12 +25,11 @@ from bot.framework.i18n import (
 )
 from bot.framework.screen import Linkified, Text
 from bot.lib.refusal import Refusal
-from tests.support.paths import ROOT
+from tests.support.paths import locale_files
 from tests.support.telegram_oracles import tdlib_detect_entities
 
 RU, EN = Language.RU, Language.EN
 REAL_TEXTS = Translator(ZoneInfo("Asia/Novosibirsk"))
-LOCALES = ROOT / "locales"
 
 SAMPLE_FTL = """\
 greeting = Здравствуйте, <b>{ $name }</b> &amp; коллеги
@@ -210,7 +209,7 @@ def _render_errors(key: str, texts: Translator, language: Language) -> list[str]
 @pytest.mark.parametrize("language", Language)
 def test_every_message_resolves_without_referring_to_another(language: Language) -> None:
     texts = Translator(ZoneInfo("Asia/Novosibirsk"))
-    files = sorted((LOCALES / language).rglob("*.ftl"))
+    files = sorted(locale_files(language))
     entries = [e for file in files for e in FluentParser().parse(file.read_text("utf-8")).body]
     keys = [entry.id.name for entry in entries if isinstance(entry, Message)]
     assert len(keys) > 100
@@ -219,7 +218,7 @@ def test_every_message_resolves_without_referring_to_another(language: Language)
 
 def test_english_messages_use_english_typography():
     """English uses "No. 5" instead of the numero sign, and curly quotation marks."""
-    for path in (LOCALES / "en").rglob("*.ftl"):
+    for path in locale_files("en"):
         for line in path.read_text(encoding="utf-8").splitlines():
             without_literals = re.sub(r'\{ ?"[^"]*" ?(?:\}|->)', "", line)
             assert line.startswith("#") or not {"№", '"'} & set(without_literals), (
