@@ -3,12 +3,25 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from datetime import datetime
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import AgendaItem, Body, Meeting, Stage
+from bot.features.assembly.models import (
+    AgendaItem,
+    Body,
+    Meeting,
+    Stage,
+)
 from bot.framework.callbacks import Callback
-from bot.framework.screen import Icon, Linkified, Meta, Status, Text, by_channel
+from bot.framework.screen import (
+    Icon,
+    Linkified,
+    Meta,
+    Status,
+    Text,
+    by_channel,
+)
 from bot.lib.vocabulary.ballots import UNDECLINED_BODY_PATTERN
 
 
@@ -74,3 +87,30 @@ def body_as_object(name: str) -> Text:
     if not re.match(UNDECLINED_BODY_PATTERN, name):
         return quoted
     return Text.of("in-own-language", ru=name[0].lower() + name[1:], en=quoted)
+
+
+def lines(*texts: Text | None) -> Text | None:
+    """Return the texts that are not None as one paragraph; None if there are none."""
+    present = tuple(text for text in texts if text is not None)
+    if not present:
+        return None
+    return Text.of("lines", lines=present)
+
+
+def sentences(*texts: Text | None) -> Text | None:
+    """Return the texts that are not None, separated by spaces; None if there are none."""
+    paragraph = None
+    for text in texts:
+        if paragraph is None:
+            paragraph = text
+        elif text is not None:
+            paragraph = Text.of("ballot-sentences", first=paragraph, second=text)
+    return paragraph
+
+
+def join_texts(texts: Iterable[Text]) -> Text:
+    """Join at least one text with semicolons, since titles may contain commas."""
+    joined, *others = texts
+    for text in others:
+        joined = Text.of("ballot-and", before=joined, last=text)
+    return joined

@@ -22,13 +22,14 @@ from bot.features.assembly.attendance.rules import takes_rsvps
 from bot.features.assembly.attendance.seats import count_quorum
 from bot.features.assembly.attendance.views import rsvp_options
 from bot.features.assembly.ballot_words import show_wording
-from bot.features.assembly.ballots.views import lines, round_note
+from bot.features.assembly.ballots.status_and_terms import round_note
 from bot.features.assembly.meetings.views import period
 from bot.features.assembly.models import ASSEMBLY_ID, AbsenteeVote, Ballot, Meeting, Stage
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.polls import views as poll_views
 from bot.features.assembly.polls.models import Poll
 from bot.features.assembly.polls.rules import result_useful_until
+from bot.features.assembly.views import lines
 from bot.features.groups.models import GroupChat
 from bot.features.roadmap import notices as milestone_notices
 from bot.features.roadmap.models import ActionItem, State

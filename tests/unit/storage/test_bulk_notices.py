@@ -10,7 +10,7 @@ from pathlib import Path
 
 from bot.app.registry import build_app_context
 from bot.features.assembly.absentee import services as absentee
-from bot.features.assembly.ballots.hall import send_ballot
+from bot.features.assembly.ballots.sending_to_phones import send_ballot
 from bot.features.assembly.meetings import services as meetings
 from bot.features.assembly.minutes import services as minutes
 from bot.features.assembly.models import (

@@ -7,9 +7,8 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.absentee import forms, services, views
-from bot.features.assembly.ballots import cards as ballot_cards
-from bot.features.assembly.ballots import question, record
-from bot.features.assembly.ballots import views as ballot_views
+from bot.features.assembly.ballots import ballot_page, question_heading, record, status_and_terms
+from bot.features.assembly.ballots.links import start_voting_button
 from bot.features.assembly.minutes.views import card_part
 from bot.features.assembly.models import AbsenteeVote, Ballot, Outcome, Stage
 from bot.features.assembly.operations import absentee, ballots
@@ -37,7 +36,7 @@ from bot.framework.screen import (
 def show_card(request: Request, vote: AbsenteeVote) -> Screen:
     if len(vote.ballots) == 1:
         [ballot] = vote.ballots
-        return ballot_cards.build_page(request, vote, ballot, _part_for_ballot(request, vote))
+        return ballot_page.build_page(request, vote, ballot, _part_for_ballot(request, vote))
     return _show_questions(request, vote)
 
 
@@ -116,7 +115,7 @@ def _show_questions(request: Request, vote: AbsenteeVote) -> Screen:
     outcomes = {}
     own_states: dict[int, Status] = {}
     if vote.cancel_reason:
-        blocks.append(ballot_views.cancelled_callout(vote.cancel_reason))
+        blocks.append(status_and_terms.cancelled_callout(vote.cancel_reason))
     elif vote.closed_at:
         outcomes = {each.id: ballots.count(request, each) for each in views.list_standing(vote)}
         buttons += minutes.buttons
@@ -143,12 +142,12 @@ def _question_row(ballot: Ballot, outcome: Outcome | None, own_state: Status | N
     link = callbacks.ShowBallot(ballot.id)
     if ballot.cancel_reason:
         return views.withdrawn_row(ballot)
-    details: list[Value] = [question.summary(ballot)]
+    details: list[Value] = [question_heading.summary(ballot)]
     if outcome is None:
-        return Row(question.title(ballot), details, link=link, status=own_state)
+        return Row(question_heading.title(ballot), details, link=link, status=own_state)
     details.append(views.list_tallies(ballot, outcome))
-    status = ballot_views.status(ballot)
-    return Row(question.title(ballot), details, link=link, status=status, tone=status.tone)
+    status = status_and_terms.status(ballot)
+    return Row(question_heading.title(ballot), details, link=link, status=status, tone=status.tone)
 
 
 _AWAITED = Status(Text("ballots-awaits-vote"), "active")
@@ -174,7 +173,7 @@ def _find_own_states(request: Request, vote: AbsenteeVote) -> dict[int, Status]:
 
 def _list_voting_buttons(vote: AbsenteeVote, own_states: Mapping[int, Status]) -> list[Button]:
     if _AWAITED in own_states.values():
-        return [ballot_views.start_voting_button(vote)]
+        return [start_voting_button(vote)]
     if own_states:
         return [Button(Text("absentee-my-vote"), callbacks.StartVoting(vote.id, 0))]
     return []

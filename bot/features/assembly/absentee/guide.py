@@ -7,7 +7,7 @@ from bot.features.assembly.absentee.legal_forms import LegalForm, load_guide
 from bot.features.assembly.absentee.proposals import propose
 from bot.features.assembly.ballot_words import LEGAL_FORM_TITLES
 from bot.features.assembly.ballots import legal_form
-from bot.features.assembly.ballots.views import card_button
+from bot.features.assembly.ballots.links import card_button
 from bot.features.assembly.models import Ballot
 from bot.framework.forms.engine import Answers
 from bot.framework.permissions import Permission

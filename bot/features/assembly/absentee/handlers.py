@@ -13,10 +13,10 @@ from bot.features.assembly.ballot_words import (
     show_question,
     show_title,
 )
-from bot.features.assembly.ballots import election_form, record
+from bot.features.assembly.ballots import election_form, record, status_and_terms
 from bot.features.assembly.ballots import forms as ballot_forms
-from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.ballots.election_form import CANDIDATES
+from bot.features.assembly.ballots.links import entry_button
 from bot.features.assembly.ballots.new_body import add_new_body
 from bot.features.assembly.counting.majorities import fit_to_body
 from bot.features.assembly.decisions.wording import voted_resolution
@@ -82,7 +82,7 @@ def _entry_button(vote: AbsenteeVote, response: Response) -> Button | None:
     """Return the button for entering a phoned vote; None if every question is secret."""
     if all(ballot.is_secret for ballot in views.list_standing(vote)):
         return None
-    return ballot_views.entry_button(vote, response)
+    return entry_button(vote, response)
 
 
 def _list_scheduled_ids(context: Context) -> list[int]:
@@ -222,7 +222,7 @@ def _submit_label(usual_label: Text, request: Request, answers: Answers) -> Text
 def _describe_round_and_resolution(context: Context, ballot: Ballot) -> list[Text]:
     """Say that it is a next round, and give an example of the options' own resolutions."""
     lines = []
-    if round_note := ballot_views.round_note(context, ballot):
+    if round_note := status_and_terms.round_note(context, ballot):
         lines.append(round_note)
     if ballot.has_option_resolutions:
         example = voted_resolution(ballot, ballot.options[:1])

@@ -14,11 +14,12 @@ from bot.features.assembly.ballot_words import (
     show_stored_title,
     show_wording,
 )
-from bot.features.assembly.ballots import views as ballot_views
+from bot.features.assembly.ballots import status_and_terms
 from bot.features.assembly.models import Ballot, ClosedBallot, Meeting, Stage
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.policies import may_see
 from bot.features.assembly.polls.models import Poll
+from bot.features.assembly.views import join_texts
 from bot.features.home.views import menu_button
 from bot.framework import dates
 from bot.framework.callbacks import Callback
@@ -68,7 +69,7 @@ def _to_row(request: Request, item: Meeting | Ballot | Poll) -> Row:
             [Text("ballots-kind-hall")],
             link=callbacks.ShowBallot(item.id),
             lead=Icon.VOTE,
-            status=ballot_views.status(item),
+            status=status_and_terms.status(item),
         )
     if isinstance(item, Poll):
         return Row(
@@ -215,12 +216,12 @@ def _closed_row(item: ClosedBallot | Poll) -> Row:
         kind = Text("ballots-kind-remote")
     winners = None
     if item.winners:
-        winners = ballot_views.join_texts(map(show_stored_title, item.winners.splitlines()))
+        winners = join_texts(map(show_stored_title, item.winners.splitlines()))
     return Row(
         _row_title(ballot),
         [by_channel(chat=joined(winners, item.body), elsewhere=joined(winners, item.body, kind))],
         link=callbacks.ShowBallot(ballot.id),
-        status=ballot_views.status(ballot),
+        status=status_and_terms.status(ballot),
     )
 
 

@@ -11,16 +11,22 @@ from bot.features.assembly.ballot_words import (
     show_titles,
     show_wording,
 )
-from bot.features.assembly.ballots import question, results
-from bot.features.assembly.ballots import views as ballot_views
+from bot.features.assembly.ballots import question_heading, status_and_terms, verdict_and_bars
+from bot.features.assembly.ballots.links import (
+    details_button,
+    reading_buttons,
+    result_rows,
+    start_voting_button,
+    subject_button,
+)
+from bot.features.assembly.ballots.options_panel import takes_one_press
 from bot.features.assembly.ballots.roll_changes import roll_change_line
-from bot.features.assembly.ballots.views import lines
-from bot.features.assembly.ballots.voting_page import NOT_OWN_EXPLANATIONS, code_line, vote_line
+from bot.features.assembly.ballots.voting_section import NOT_OWN_EXPLANATIONS, code_line, vote_line
 from bot.features.assembly.counting.choices import winning_options
 from bot.features.assembly.counting.rules import list_evenly_split, may_have_next_round
 from bot.features.assembly.decisions.wording import voted_resolution
 from bot.features.assembly.models import AbsenteeVote, Ballot, Meeting, Outcome, Stage, Verdict
-from bot.features.assembly.views import body_name, covering_text
+from bot.features.assembly.views import body_name, covering_text, join_texts, lines
 from bot.framework import dates
 from bot.framework.i18n import refusal_text
 from bot.framework.records.declaration import GivenAnswer
@@ -68,7 +74,7 @@ def status(context: Context, vote: Meeting) -> Status:
     if vote.cancel_reason:
         return Status(Text("ballot-state-cancelled"))
     if vote.stage(context.now) is Stage.BEFORE:
-        return ballot_views.unsent_status(context, vote)
+        return status_and_terms.unsent_status(context, vote)
     if vote.stage(context.now) is Stage.RUNNING:
         return Status(Text("ballot-state-open"), "active")
     day = dates.local_day(context, vote.closed_at or vote.ends_at)
@@ -93,17 +99,17 @@ def _describe_questions(context: Context, vote: AbsenteeVote) -> list[Block | No
         if ballot.cancel_reason:
             blocks.append(words)
             continue
-        details = ballot_views.list_notes(context, ballot)
+        details = status_and_terms.list_notes(context, ballot)
         if any(option.hint for option in ballot.options):
-            details += [ballot_views.option_line(option) for option in ballot.options]
+            details += [status_and_terms.option_line(option) for option in ballot.options]
         elif ballot.options:
             details.append(Text.of("absentee-options", options=show_titles(ballot.options)))
         if ballot.is_secret:
             details.append(Text("absentee-is-secret"))
         own_terms = None
         if common_terms is None:
-            own_terms = ballot_views.terms_note(context, ballot)
-        left_out = ballot_views.left_out_line(context, vote, ballot)
+            own_terms = status_and_terms.terms_note(context, ballot)
+        left_out = status_and_terms.left_out_line(context, vote, ballot)
         blocks.append(lines(words, *details, own_terms, left_out))
     blocks.append(common_terms)
     return blocks
@@ -111,7 +117,7 @@ def _describe_questions(context: Context, vote: AbsenteeVote) -> list[Block | No
 
 def find_common_terms(context: Context, vote: AbsenteeVote) -> Text | None:
     """Return the line with the quorum and the majority, if it is the same for every question."""
-    notes = [ballot_views.terms_note(context, ballot) for ballot in list_standing(vote)]
+    notes = [status_and_terms.terms_note(context, ballot) for ballot in list_standing(vote)]
     if notes and all(note == notes[0] for note in notes):
         return notes[0]
     return None
@@ -123,12 +129,12 @@ def reference_buttons(vote: AbsenteeVote) -> list[Button]:
     if not standing:
         return []
     buttons = []
-    subject_button = ballot_views.subject_button(standing[0])
-    if subject_button:
-        buttons.append(subject_button)
+    show_subject = subject_button(standing[0])
+    if show_subject:
+        buttons.append(show_subject)
     for ballot in standing:
-        if reading_buttons := ballot_views.reading_buttons(ballot):
-            return buttons + reading_buttons  # those of further questions are on their cards
+        if ways_to_read := reading_buttons(ballot):
+            return buttons + ways_to_read  # those of further questions are on their cards
     return buttons
 
 
@@ -140,10 +146,10 @@ def heading(vote: AbsenteeVote) -> Heading:
 def list_meta(context: Context, vote: AbsenteeVote) -> list[Meta]:
     """Return the deadline and, if that is the same for all questions, how votes are published."""
     body = Meta(Icon.BODY, by_channel(chat=_find_body_name(context, vote)))
-    meta = [question.deadline_meta(context, vote), body]
+    meta = [question_heading.deadline_meta(context, vote), body]
     first, *others = list_standing(vote) or vote.ballots
     if all(ballot.procedure is first.procedure for ballot in others):
-        meta.append(question.publicity_meta(first))
+        meta.append(question_heading.publicity_meta(first))
     return meta
 
 
@@ -166,7 +172,7 @@ def _questions_part(context: Context, vote: AbsenteeVote, first: Ballot) -> Scre
         if ballot.cancel_reason:
             return withdrawn_row(ballot)
         return Row(
-            show_wording(ballot), [ballot_views.left_out_line(context, vote, ballot)], link=link
+            show_wording(ballot), [status_and_terms.left_out_line(context, vote, ballot)], link=link
         )
 
     changes = roll_change_line(context, first)
@@ -174,7 +180,7 @@ def _questions_part(context: Context, vote: AbsenteeVote, first: Ballot) -> Scre
     return screen(
         NotInChat(*_describe_questions(context, vote), Aside(changes)),
         ChatOnly(Unfolded(Table(vote.ballots, to_row), changes), Folded(covering_text(vote))),
-        buttons=[*links, ballot_views.details_button(first).chat_only()],
+        buttons=[*links, details_button(first).chat_only()],
     )
 
 
@@ -182,12 +188,12 @@ def notice(context: Context, vote: AbsenteeVote) -> Screen:
     """Return the one message that announces all questions."""
     first = (list_standing(vote) or vote.ballots)[0]
     body = _find_body_name(context, vote)
-    start = ballot_views.start_voting_button(vote)
+    start = start_voting_button(vote)
     if len(vote.ballots) == 1:
         title = replace(
-            question.heading(context, vote, first), eyebrow=joined(heading(vote).text, body)
+            question_heading.heading(context, vote, first), eyebrow=joined(heading(vote).text, body)
         )
-        part = question.notice_part(context, vote, first)
+        part = question_heading.notice_part(context, vote, first)
         start = start.not_in_chat()
     else:
         title = replace(heading(vote), eyebrow=body, meta=list_meta(context, vote))
@@ -196,14 +202,14 @@ def notice(context: Context, vote: AbsenteeVote) -> Screen:
     buttons = [
         *part.buttons,
         open_button(vote).not_in_chat(),
-        ballot_views.details_button(first).not_in_chat(),
+        details_button(first).not_in_chat(),
     ]
     opening = None
     if vote.closed_at:
         title = replace(title, status=Status(Text("absentee-is-over")), meta=[])
     else:
         opening = covering_text(vote) or Text("absentee-covering-text")
-        if len(vote.ballots) > 1 or not ballot_views.takes_one_press(first):
+        if len(vote.ballots) > 1 or not takes_one_press(first):
             buttons.insert(0, start)
     message = screen(title, NotInChat(opening), *part.blocks, buttons=buttons)
     day = dates.short_day(context, dates.local_day(context, vote.ends_at))
@@ -272,7 +278,7 @@ def add_questions_to_email(vote: AbsenteeVote, part: Screen) -> Screen:
 
 def _name_questions(vote: AbsenteeVote) -> Text:
     """Return the questions in one line, for the subject of an email."""
-    return ballot_views.join_texts(map(question.title, list_standing(vote) or vote.ballots))
+    return join_texts(map(question_heading.title, list_standing(vote) or vote.ballots))
 
 
 def amend_correction(
@@ -280,7 +286,7 @@ def amend_correction(
 ) -> Screen:
     """Give the questions in full, since the correction has the buttons that vote on them."""
     if len(vote.ballots) == 1:
-        title = question.title(vote.ballots[0])
+        title = question_heading.title(vote.ballots[0])
         changed = Text.of("record-changed", title=title)
         message = message.amend_heading(text=by_channel(chat=title, elsewhere=changed))
     else:
@@ -326,17 +332,17 @@ def _describe_only_result(
 ) -> list[Block | None]:
     """Return the result of a vote's only question, which has no outcome if it was cancelled."""
     if outcome is None:
-        return [ballot_views.cancelled_callout(ballot.cancel_reason or "")]
-    blocks: list[Block | None] = [*results.result_blocks(ballot, outcome)]
+        return [status_and_terms.cancelled_callout(ballot.cancel_reason or "")]
+    blocks: list[Block | None] = [*verdict_and_bars.result_blocks(ballot, outcome)]
     if ballot.options:
-        blocks.append(question.full_words(ballot))
-    blocks.append(ballot_views.round_note(context, ballot))
+        blocks.append(question_heading.full_words(ballot))
+    blocks.append(status_and_terms.round_note(context, ballot))
     return blocks
 
 
 def _tell_only_result(context: Context, ballot: Ballot, outcome: Outcome) -> list[Block | None]:
     """Open a chat message with the verdict, above the resolution or else the question."""
-    news = results.chat_verdict(ballot, outcome)
+    news = verdict_and_bars.chat_verdict(ballot, outcome)
     words = show_question(ballot.question)
     if winners := winning_options(ballot, outcome):
         words = voted_resolution(ballot, winners)
@@ -344,8 +350,11 @@ def _tell_only_result(context: Context, ballot: Ballot, outcome: Outcome) -> lis
         news = Text.of("result-tally", choice=news, votes=show_titles(winners))
     return [
         Heading(news),
-        Unfolded(lines(words, question.summary(ballot)), ballot_views.round_note(context, ballot)),
-        results.chat_numbers(ballot, outcome, if_final=Text("result-is-final")),
+        Unfolded(
+            lines(words, question_heading.summary(ballot)),
+            status_and_terms.round_note(context, ballot),
+        ),
+        verdict_and_bars.chat_numbers(ballot, outcome, if_final=Text("result-is-final")),
     ]
 
 
@@ -374,15 +383,15 @@ def _describe_results_for_email(
     blocks: list[Block | None] = []
     for number, ballot in enumerate(vote.ballots, 1):
         words = _numbered_question(number, ballot)
-        if question.fits_title(ballot):
+        if question_heading.fits_title(ballot):
             blocks.append(Heading(words))
         else:
             blocks.append(words)
         if ballot.cancel_reason:
             continue
-        blocks.append(ballot_views.round_note(context, ballot))
+        blocks.append(status_and_terms.round_note(context, ballot))
         if len(vote.ballots) <= MAX_FULL_RESULTS:
-            blocks += results.result_blocks(ballot, outcomes[ballot.id])
+            blocks += verdict_and_bars.result_blocks(ballot, outcomes[ballot.id])
         else:
             blocks.append(lines(*short_result(ballot, outcomes[ballot.id])))
     return blocks
@@ -390,7 +399,7 @@ def _describe_results_for_email(
 
 def short_result(ballot: Ballot, outcome: Outcome) -> list[Text]:
     """Return the verdict, and a line with the numbers of a motion or of the leading options."""
-    result = [Text.of("absentee-verdict", verdict=ballot_views.status(ballot).text)]
+    result = [Text.of("absentee-verdict", verdict=status_and_terms.status(ballot).text)]
     if tallies := list_tallies(ballot, outcome):
         result.append(tallies)
     return result
@@ -406,7 +415,7 @@ def list_tallies(ballot: Ballot, outcome: Outcome) -> Text | None:
         keys += list_evenly_split(ballot, outcome)
     if not keys:
         return None
-    return ballot_views.join_texts(results.tally_text(ballot, outcome, key) for key in keys)
+    return join_texts(verdict_and_bars.tally_text(ballot, outcome, key) for key in keys)
 
 
 def result_notice(context: Context, vote: AbsenteeVote, outcomes: Mapping[int, Outcome]) -> Screen:
@@ -424,7 +433,7 @@ def result_notice(context: Context, vote: AbsenteeVote, outcomes: Mapping[int, O
         blocks = _tell_only_result(context, first, outcomes[first.id])
         dissent = Button(Text("dissent-button"), callbacks.AddDissent(first.id, 0))
         buttons = [button.not_in_chat() for button in buttons]
-        buttons += ballot_views.result_rows(first, has_minutes=has_minutes, dissent=[dissent])
+        buttons += result_rows(first, has_minutes=has_minutes, dissent=[dissent])
     body = Facts({"ballot-fact-body": _find_body_name(context, vote)})
     message = screen(*blocks, body, buttons=buttons).marked(Marker.BALLOT)
 
@@ -434,8 +443,8 @@ def result_notice(context: Context, vote: AbsenteeVote, outcomes: Mapping[int, O
         head = Heading(title, eyebrow=email_kind(context, vote), summary=opening)
         blocks = _describe_results_for_email(context, vote, outcomes)
     else:
-        summary = lines(opening, question.summary(first))
-        head = Heading(question.title(first), email_kind(context, vote, title), summary)
+        summary = lines(opening, question_heading.summary(first))
+        head = Heading(question_heading.title(first), email_kind(context, vote, title), summary)
         blocks = _describe_only_result(context, first, outcomes.get(first.id))
     if is_unsigned and len(vote.ballots) > MAX_FULL_RESULTS:  # a full result says that itself
         blocks.append(Text("absentee-awaits-signature"))

@@ -19,8 +19,8 @@ from bot.features.assembly.attendance.quorum import (
 )
 from bot.features.assembly.attendance.seats import count_quorum
 from bot.features.assembly.ballot_words import show_question, show_wording
-from bot.features.assembly.ballots import views as ballot_views
-from bot.features.assembly.ballots.results import (
+from bot.features.assembly.ballots import status_and_terms
+from bot.features.assembly.ballots.verdict_and_bars import (
     chat_numbers,
     chat_verdict,
     verdict_callout,
@@ -127,10 +127,10 @@ def result_screen(request: Request, item: AgendaItem, ballot: Ballot) -> Screen:
     state = load_item_state(request, item)
     outcome = count(request, ballot)
     others = [each for each in (*state.ballots, *state.ballots_left_open) if each.id != ballot.id]
-    words = ballot_views.mark_if_procedural(ballot, show_question(ballot.question))
+    words = status_and_terms.mark_if_procedural(ballot, show_question(ballot.question))
     blocks = (
         Heading(chat_verdict(ballot, outcome)),
-        Unfolded(lines(words, ballot_views.round_note(request, ballot))),
+        Unfolded(lines(words, status_and_terms.round_note(request, ballot))),
         Unfolded(lines(verdict_callout(ballot, outcome).quote) if ballot.options else None),
         chat_numbers(ballot, outcome),
         Unfolded(Text.of("as-is", text=joined(_position(state), item.title))),
@@ -265,7 +265,7 @@ def notes_blocks(request: Request, state: ItemState) -> list[Block]:
 
 def ballot_row(ballot: Ballot) -> Row:
     show = callbacks.ShowBallot(ballot.id)
-    return Row(_wording(ballot), link=show, status=ballot_views.status(ballot), lead=Icon.VOTE)
+    return Row(_wording(ballot), link=show, status=status_and_terms.status(ballot), lead=Icon.VOTE)
 
 
 def _ballot_blocks(request: Request, state: ItemState) -> list[Block]:
@@ -302,4 +302,4 @@ def _action_item_blocks(request: Request, state: ItemState) -> list[Block]:
 
 def _wording(ballot: Ballot) -> Text:
     question = show_wording(ballot)
-    return ballot_views.mark_if_procedural(ballot, question)
+    return status_and_terms.mark_if_procedural(ballot, question)

@@ -21,9 +21,9 @@ from bot.features.assembly.ballots.forms import (
     offer_former_members,
     parse_question,
 )
-from bot.features.assembly.ballots.hall import send_ballot
 from bot.features.assembly.ballots.new_body import add_new_body
 from bot.features.assembly.ballots.record import BALLOT
+from bot.features.assembly.ballots.sending_to_phones import send_ballot
 from bot.features.assembly.callbacks import HandMark
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.decisions.wording import starts_with_verb

@@ -10,9 +10,10 @@ from bot.features.assembly.agenda import hall_views, rules
 from bot.features.assembly.agenda.hall_state import Hall
 from bot.features.assembly.agenda.rules import ABSENT
 from bot.features.assembly.ballot_words import show_question, show_title
-from bot.features.assembly.ballots import views as ballot_views
-from bot.features.assembly.ballots.hall import was_sent
-from bot.features.assembly.ballots.results import result_blocks
+from bot.features.assembly.ballots import status_and_terms
+from bot.features.assembly.ballots.links import card_button, reading_buttons
+from bot.features.assembly.ballots.sending_to_phones import was_sent
+from bot.features.assembly.ballots.verdict_and_bars import result_blocks
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.models import (
     ABSTAIN,
@@ -119,7 +120,7 @@ def _list_hands_after_phones(hall: Hall) -> list[Button]:
         return [mark_hands]
     # The card's button lifts "The others are for" above the item's button that leads here.
     others_for = hall_views.list_others_for_buttons(hall)[:1]
-    return [*others_for, mark_hands, ballot_views.card_button(hall.ballot)]
+    return [*others_for, mark_hands, card_button(hall.ballot)]
 
 
 def _arrange_steps(hall: Hall, actions: Sequence[Button]) -> list[Button]:
@@ -130,7 +131,7 @@ def _arrange_steps(hall: Hall, actions: Sequence[Button]) -> list[Button]:
     """
     ballot = hall.ballot
     if not ballot.opened_at:
-        actions = [*ballot_views.reading_buttons(ballot), *actions]
+        actions = [*reading_buttons(ballot), *actions]
     opening_row = len(actions) + 1
     buttons = []
     for row, action in enumerate(actions, 1):
@@ -167,10 +168,10 @@ def _marking_screen(request: Request, hall: Hall, mark: str, found: Sequence[int
     notes = hall_views.list_question_notes(request, ballot, has_terms=False, has_options=False)
     heading = Heading(show_question(ballot.question), summary=_describe_turnout(hall))
     if ballot.verdict:
-        heading = replace(heading, status=ballot_views.status(ballot))
+        heading = replace(heading, status=status_and_terms.status(ballot))
     blocks: list[Block] = [heading, Unfolded(lines(*notes, *hall_views.list_hints(hall)))]
     if not ballot.is_for_or_against:
-        blocks += [Unfolded(lines(*legend)), Folded(ballot_views.terms_note(request, ballot))]
+        blocks += [Unfolded(lines(*legend)), Folded(status_and_terms.terms_note(request, ballot))]
 
     buttons = _list_marking_buttons(request, hall, mark, labels[mark])
     entries = _list_entries(request, hall, found)

@@ -10,8 +10,8 @@ from bot.features.assembly.agenda.hall_state import Hall
 from bot.features.assembly.agenda.item_state import load_item_state
 from bot.features.assembly.agenda.rules import ABSENT
 from bot.features.assembly.ballot_words import show_question
-from bot.features.assembly.ballots import views as ballot_views
-from bot.features.assembly.ballots.results import worded_result
+from bot.features.assembly.ballots.links import reading_buttons
+from bot.features.assembly.ballots.verdict_and_bars import worded_result
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, RollEntry, Stage, Threshold
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
@@ -91,7 +91,7 @@ def _list_head_buttons(hall: Hall, item_page: Screen) -> tuple[Button, ...]:
             Button(Text("hall-to-item"), callbacks.ShowAgendaItem(ballot.agenda_item_id))
         )
     if not ballot.opened_at:
-        buttons += ballot_views.reading_buttons(ballot)
+        buttons += reading_buttons(ballot)
     for button in item_page.buttons:
         if button.callback == callbacks.ShowHands(ballot.id):
             continue

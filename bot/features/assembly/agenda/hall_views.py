@@ -9,7 +9,8 @@ from bot.features.assembly.agenda import rules
 from bot.features.assembly.agenda.hall_state import Hall
 from bot.features.assembly.agenda.rules import ABSENT
 from bot.features.assembly.attendance.cards import who_came_button
-from bot.features.assembly.ballots import views as ballot_views
+from bot.features.assembly.ballots import status_and_terms
+from bot.features.assembly.ballots.links import card_button, next_round_button
 from bot.features.assembly.counting.choices import selected_keys
 from bot.features.assembly.counting.rules import count_box, may_have_next_round
 from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, Ballot, Procedure, RollEntry, Stage
@@ -46,11 +47,11 @@ def list_question_notes(
         notes.append(Text.of("ballot-corrected", text=ballot.correction))
     if ballot.is_procedural:
         notes.append(Text("ballot-procedural"))
-    notes += ballot_views.list_notes(request, ballot)
-    if has_terms and (terms := ballot_views.terms_note(request, ballot)):
+    notes += status_and_terms.list_notes(request, ballot)
+    if has_terms and (terms := status_and_terms.terms_note(request, ballot)):
         notes.append(terms)
     if has_options:
-        notes += map(ballot_views.option_line, ballot.options)
+        notes += map(status_and_terms.option_line, ballot.options)
     return notes
 
 
@@ -77,7 +78,7 @@ def name_marks(ballot: Ballot) -> dict[str, Text]:
         if ballot.is_for_or_against or mark in {ABSTAIN, ABSENT}:
             labels[mark] = _MOTION_LABELS[mark]
         else:
-            labels[mark] = ballot_views.key_text(ballot, selected_keys(ballot, mark)[0])
+            labels[mark] = status_and_terms.key_text(ballot, selected_keys(ballot, mark)[0])
     return labels
 
 
@@ -101,7 +102,7 @@ def closing_button(hall: Hall) -> Button:
         return Button(Text("record-edit"), EditRecord.of(ballot))
     if ballot.is_open and not ballot.is_on_paper:
         if not hall.box.votes:
-            return ballot_views.card_button(ballot)
+            return card_button(ballot)
         close = Button(Text("hall-close"), callbacks.CloseInHall(ballot.id))
         if hall.awaits_hands_for:
             return close
@@ -123,7 +124,7 @@ def list_actions(request: Request, hall: Hall) -> list[Button]:
         actions.append(Button(label, callbacks.EnterPaperCount(ballot.id)))
     is_undecided = may_have_next_round(ballot, count_box(ballot, hall.box))
     if is_undecided and not request.store.ballots.find_next_round(ballot.id):
-        actions.append(ballot_views.next_round_button(ballot))
+        actions.append(next_round_button(ballot))
     return actions
 
 
@@ -206,10 +207,12 @@ def describe_vote(hall: Hall, entry: RollEntry) -> Text:
     choice = hall.get_choice(entry)
     if hall.has_pressed(entry):
         if choice and ballot.verdict:
-            return Text.of("hall-pressed-choice", choice=ballot_views.choice_text(ballot, choice))
+            return Text.of(
+                "hall-pressed-choice", choice=status_and_terms.choice_text(ballot, choice)
+            )
         return Text("hall-pressed")
     if choice:
-        return ballot_views.choice_text(ballot, choice)
+        return status_and_terms.choice_text(ballot, choice)
     if entry.is_present:
         return Text("hall-no-vote")
     return Text("hall-absent")

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from bot.features.assembly import callbacks
 from bot.features.assembly.agenda.item_state import ItemState
 from bot.features.assembly.attendance import cards as attendance_cards
-from bot.features.assembly.ballots import views as ballot_views
+from bot.features.assembly.ballots.links import next_round_button
 from bot.features.assembly.counting.rules import is_unsettled, needs_next_round
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting
 from bot.features.assembly.operations.ballots import count
@@ -63,7 +63,7 @@ def minuting_buttons(request: Request, state: ItemState) -> list[Button]:
     buttons = [primary.as_primary(), onwards]  # `merge_buttons` drops a repeat
     unsettled = _list_unsettled(request, state.ballots)
     if unsettled and not isinstance(primary.callback, callbacks.NextRoundInHall):
-        buttons.append(ballot_views.next_round_button(unsettled[-1]))
+        buttons.append(next_round_button(unsettled[-1]))
     if not state.is_current:
         buttons.append(Button(Text("item-current"), _show(state.current)))
     buttons.append(motion_button(request, state))
@@ -88,7 +88,7 @@ def _pending_ballot_button(context: Context, ballots: Sequence[Ballot]) -> Butto
 
     for ballot in _list_unsettled(context, ballots):
         if needs_next_round(ballot, count(context, ballot)):
-            return ballot_views.next_round_button(ballot)
+            return next_round_button(ballot)
     return None
 
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.ballots import views as ballot_views
+from bot.features.assembly.ballots import status_and_terms
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage
 from bot.features.assembly.operations.agenda import find_current
 from bot.features.assembly.policies import runs_meeting
@@ -84,7 +84,7 @@ def _agenda_table(
         if stage is Stage.RUNNING and item is current:
             return replace(row, status=Status(Text("item-is-current"), "active"), tone="active")
         if ballot and ballot.verdict:
-            return replace(row, status=ballot_views.status(ballot), tone="good")
+            return replace(row, status=status_and_terms.status(ballot), tone="good")
         if item.is_reached:
             return replace(row, status=Text("label-item_reached"), tone="good")
         if stage is Stage.AFTER:

@@ -8,8 +8,8 @@ from dataclasses import replace
 from bot.features.assembly.attendance.quorum import quorum_figures
 from bot.features.assembly.attendance.seats import count_quorum
 from bot.features.assembly.ballot_words import show_question, show_titles
-from bot.features.assembly.ballots import views as ballot_views
-from bot.features.assembly.ballots.results import worded_result
+from bot.features.assembly.ballots import status_and_terms
+from bot.features.assembly.ballots.verdict_and_bars import worded_result
 from bot.features.assembly.models import Ballot, Meeting, Stage
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.agenda import find_current
@@ -115,7 +115,9 @@ def _open_ballot_blocks(context: Context, ballot: Ballot) -> list[Block]:
     if ballot.options:
         notes.append(show_titles(ballot.options, " · "))
     text = lines(
-        *notes, *ballot_views.list_notes(context, ballot), ballot_views.terms_note(context, ballot)
+        *notes,
+        *status_and_terms.list_notes(context, ballot),
+        status_and_terms.terms_note(context, ballot),
     )
     callout = Callout("active", title, show_question(ballot.question), text)
 

@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.features.assembly.attendance import rules
 from bot.features.assembly.attendance.labels import RSVP_LABELS
 from bot.features.assembly.attendance.seats import get_seat, list_entered_rsvp_ids, rsvp_version
-from bot.features.assembly.ballots.hall import send_to_latecomers
+from bot.features.assembly.ballots.sending_to_phones import send_to_latecomers
 from bot.features.assembly.models import Meeting, Presence, Rsvp, Seat, Stage
 from bot.features.assembly.operations import attendance
 from bot.features.people.models import Listing

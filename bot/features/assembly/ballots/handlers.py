@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballots import (
-    cards,
-    details,
-    question,
-    result_page,
-    typed,
+    ballot_page,
+    code_lookup,
+    details_page,
+    question_heading,
+    result_section,
     verification,
     voting,
 )
@@ -26,22 +26,22 @@ routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowBallots, marker=M
 
 @routes.page(callbacks.ShowBallot, path="/ballots/{}", allows_email_link=True)
 def show_ballot(request: Request, ballot: Ballot) -> Screen:
-    return cards.show_card(request, ballot)
+    return ballot_page.show_card(request, ballot)
 
 
 @routes.page(callbacks.ShowBallotDetails, path="/ballots/{}/details", allows_email_link=True)
 def show_ballot_details(request: Request, ballot: Ballot) -> Screen:
-    return details.show_details(request, ballot)
+    return details_page.show_details(request, ballot)
 
 
 @routes.page(callbacks.ShowResolutions, path="/ballots/{}/resolutions", allows_email_link=True)
 def show_resolutions(_request: Request, ballot: Ballot) -> Screen:
-    return question.resolutions_screen(ballot)
+    return question_heading.resolutions_screen(ballot)
 
 
 @routes.page(callbacks.ShowBallotVotes, path="/ballots/{}/votes", allows_email_link=True)
 def show_ballot_votes(request: Request, ballot: Ballot) -> Screen:
-    return result_page.votes_screen(request, ballot)
+    return result_section.votes_screen(request, ballot)
 
 
 @routes.page(callbacks.ShowBallotSubject, permission=Permission.READ)
@@ -53,9 +53,9 @@ def show_ballot_subject(request: Request, ballot: Ballot) -> Screen:
 
 
 _HOOKS = Feature(
-    confidential_message_handlers=(typed.look_up_tracking_code,),
-    text_handlers={callbacks.ShowBallotDetails: typed.refuse_other_than_code},
-    exports={"votes": details.export_votes},
+    confidential_message_handlers=(code_lookup.look_up_tracking_code,),
+    text_handlers={callbacks.ShowBallotDetails: code_lookup.refuse_other_than_code},
+    exports={"votes": details_page.export_votes},
     problems=(verification.find_altered_results,),
     integrity_checks=(verification.find_altered_ballots, verification.find_altered_typed_decisions),
 )

@@ -9,8 +9,8 @@ from bot.features.assembly.ballot_words import (
     show_wording,
 )
 from bot.features.assembly.ballots import downloads, forms, withdrawal
-from bot.features.assembly.ballots.hall import correct_sent_ballot
 from bot.features.assembly.ballots.new_body import add_new_body
+from bot.features.assembly.ballots.sending_to_phones import correct_sent_ballot
 from bot.features.assembly.models import Ballot, Meeting
 from bot.features.assembly.operations import absentee, ballots
 from bot.features.assembly.policies import PART_POLICY

@@ -5,12 +5,20 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.ballots import question, views, voting_page
+from bot.features.assembly.ballots import question_heading, status_and_terms, voting_section
+from bot.features.assembly.ballots.links import compare_button, details_button, reading_row
+from bot.features.assembly.ballots.options_panel import (
+    NO_MARKS,
+    confirm_button,
+    own_panel,
+    takes_one_press,
+    takes_several,
+)
 from bot.features.assembly.ballots.voters import Voter, get_voter, list_own_voters
 from bot.features.assembly.models import Ballot, BallotBox, Meeting
 from bot.features.assembly.operations import votes
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.views import show_meeting
+from bot.features.assembly.views import lines, show_meeting
 from bot.framework.callbacks import Callback
 from bot.framework.records.callbacks import ShowCallList
 from bot.framework.request import Request
@@ -56,12 +64,12 @@ def voter_card(
         card = _secret_vote_part(request, ballot, box, voter)
     else:
         card = _choices_part(request, meeting, ballot, voter, marks)
-    card = card.prepend(question.heading(request, meeting, ballot))
+    card = card.prepend(question_heading.heading(request, meeting, ballot))
     back: Callback = callbacks.ShowBallot(ballot.id)
     if request.is_in_chat:
         steps = list_next_steps(request, meeting, ballot, box, voter)
         card = replace(card, source=back).append_buttons(*steps)
-        card = card.append(Unfolded(*voting_page.explain_missing_vote(request, ballot, box)))
+        card = card.append(Unfolded(*voting_section.explain_missing_vote(request, ballot, box)))
     if find_sole_voter(request, meeting, ballot, box):
         back = show_parent(request, meeting, ballot)
     return card.append_buttons(Button(Text("form-back"), back).as_back())
@@ -79,52 +87,52 @@ def _secret_vote_part(request: Request, ballot: Ballot, box: BallotBox, voter: V
     vote = box.votes[voter.organisation_id]
     remark = None
     if vote.person_id == request.actor.id:
-        remark = voting_page.NOT_OWN_EXPLANATIONS.get(vote.source)
-    receipt = views.lines(Text.of("ballot-secret-cast", name=voter.name), remark)
-    return screen(Closing(receipt), buttons=[views.details_button(ballot).in_row(3)])
+        remark = voting_section.NOT_OWN_EXPLANATIONS.get(vote.source)
+    receipt = lines(Text.of("ballot-secret-cast", name=voter.name), remark)
+    return screen(Closing(receipt), buttons=[details_button(ballot).in_row(3)])
 
 
 def _choices_part(
     request: Request, meeting: Meeting, ballot: Ballot, voter: Voter, marks: str
 ) -> Screen:
-    roll = question.get_roll_notes(request, meeting, ballot)
-    blocks = question.list_blocks(request, meeting, ballot, roll)
-    buttons = views.reading_row(meeting, ballot)
+    roll = question_heading.get_roll_notes(request, meeting, ballot)
+    blocks = question_heading.list_blocks(request, meeting, ballot, roll)
+    buttons = reading_row(meeting, ballot)
     if voter.is_entered:
         blocks.append(Unfolded(Text("ballot-entering")))
     if (voter.is_entered or len(request.list_acting_ids()) > 1) and (marks or not voter.has_voted):
         blocks.append(ChatOnly(Closing(Text.of("ballot-vote-of", name=voter.name))))
 
     chosen = marks
-    if marks == views.NO_MARKS:
-        blocks.append(views.own_panel(meeting, ballot, voter, ""))
+    if marks == NO_MARKS:
+        blocks.append(own_panel(meeting, ballot, voter, ""))
         chosen = ""
     elif marks:
         blocks += _ask_to_confirm(meeting, ballot, voter, marks)
     else:
-        blocks.append(voting_page.answered_panel(request, meeting, ballot, voter))
+        blocks.append(voting_section.answered_panel(request, meeting, ballot, voter))
         chosen = voter.visible_vote.choice if voter.visible_vote else ""
-    if not views.takes_one_press(ballot):
-        buttons.append(views.confirm_button(ballot, voter.organisation_id, chosen).chat_only())
+    if not takes_one_press(ballot):
+        buttons.append(confirm_button(ballot, voter.organisation_id, chosen).chat_only())
 
-    blocks.append(question.resolutions_part(ballot))
+    blocks.append(question_heading.resolutions_part(ballot))
     if voter.is_entered and voter.has_voted:
         take_back = callbacks.TakeBackVote(ballot.id, voter.organisation_id)
         buttons.append(Button(Text("ballot-take-back"), take_back, row=4).as_destructive())
     if ballot.is_on_legal_form:
-        buttons.append(views.compare_button(ballot).not_in_chat())
+        buttons.append(compare_button(ballot).not_in_chat())
     return screen(*blocks, buttons=buttons)
 
 
 def _ask_to_confirm(meeting: Meeting, ballot: Ballot, voter: Voter, marks: str) -> list[Block]:
-    choice = views.choice_text(ballot, marks)
+    choice = status_and_terms.choice_text(ballot, marks)
     chosen = Text.of("ballot-chosen", choice=choice)
     marked = Text.of("ballot-strong", text=chosen)
-    if views.takes_several(ballot) and marks.isupper():
+    if takes_several(ballot) and marks.isupper():
         marked = Text.of("ballot-marked", count=len(marks), most=ballot.max_marks, choice=choice)
     warning = Text("ballot-confirm-secret" if ballot.is_secret else "ballot-confirm-open")
-    panel = views.own_panel(meeting, ballot, voter, marks)
-    confirm = views.confirm_button(ballot, voter.organisation_id, marks)
+    panel = own_panel(meeting, ballot, voter, marks)
+    confirm = confirm_button(ballot, voter.organisation_id, marks)
     return [
         ChatOnly(Closing(marked, warning)),
         replace(

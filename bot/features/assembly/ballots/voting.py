@@ -8,7 +8,15 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import (
     show_question,
 )
-from bot.features.assembly.ballots import cards, question, views, vote_emails, voting_page
+from bot.features.assembly.ballots import (
+    ballot_page,
+    question_heading,
+    status_and_terms,
+    vote_emails,
+    voting_section,
+)
+from bot.features.assembly.ballots.links import card_button
+from bot.features.assembly.ballots.options_panel import NO_MARKS
 from bot.features.assembly.ballots.voter_card import (
     find_unanswered,
     list_next_steps,
@@ -24,6 +32,7 @@ from bot.features.assembly.ballots.voters import (
 from bot.features.assembly.counting.choices import check_choice
 from bot.features.assembly.models import AbsenteeVote, Ballot, BallotKind, Meeting, Vote
 from bot.features.assembly.operations import ballots, votes
+from bot.features.assembly.views import lines
 from bot.framework.acting import FIELD, WITHHELD, Acting, ActingFor
 from bot.framework.callbacks import Callback
 from bot.framework.messages import MessageKind
@@ -86,7 +95,7 @@ remain correctable.
 
 def redraw(request: Request, ballot: Ballot, choice: callbacks.Choice) -> Screen:
     """Show the ballot as it stands, after a press that was refused or has been handled before."""
-    return _in_place(cards.show_card(request, ballot), ballot, choice)
+    return _in_place(ballot_page.show_card(request, ballot), ballot, choice)
 
 
 def _in_place(card: Screen, ballot: Ballot, choice: str) -> Screen:
@@ -111,7 +120,7 @@ def choose(
 ) -> Screen:
     """Show an organisation's choices, with a `choice` that is still to be confirmed."""
     if choice == WITHHELD:
-        card = choose(request, ballot, acting_for, views.NO_MARKS)
+        card = choose(request, ballot, acting_for, NO_MARKS)
         return card.amend_options(prompt=Text("ballot-mark-again"))
     _check_is_not_over(ballot, acting_for)
     meeting = request.store.meetings.get(ballot.meeting_id)
@@ -125,7 +134,7 @@ def choose(
         raise explain_refusal(request, ballot, voter)
     is_only_voter = list_own_voters(request, ballot, box) == [voter] and not voter.is_entered
     if is_only_voter and not (choice or voter.has_voted or request.is_in_chat):
-        return cards.show_card(request, ballot)
+        return ballot_page.show_card(request, ballot)
 
     alert = None
     if choice.isupper():  # letters that mark options, rather than a built-in choice
@@ -134,7 +143,7 @@ def choose(
         choice = choice[: ballot.max_marks]
         if ballot.kind is not BallotKind.RANKING:
             choice = "".join(sorted(choice))
-    has_marks = choice not in {"", views.NO_MARKS}
+    has_marks = choice not in {"", NO_MARKS}
     if has_marks:
         check_choice(ballot, choice)
     card = replace(voter_card(request, ballot, box, voter, choice), alert=alert)
@@ -144,9 +153,10 @@ def choose(
 
 def _quote_question(request: Request, ballot: Ballot) -> Screen:
     meeting = request.store.meetings.get(ballot.meeting_id)
-    roll = question.get_roll_notes(request, meeting, ballot)
+    roll = question_heading.get_roll_notes(request, meeting, ballot)
     return screen(
-        Unfolded(question.title(ballot)), *question.list_blocks(request, meeting, ballot, roll)
+        Unfolded(question_heading.title(ballot)),
+        *question_heading.list_blocks(request, meeting, ballot, roll),
     )
 
 
@@ -169,7 +179,7 @@ def cast_vote(
         card = redraw(request, ballot, choice).prepend(Text("ballot-was-reworded"))
         return replace(card, is_refusal=True)
     if not choice:
-        card = choose(request, ballot, acting_for, views.NO_MARKS)
+        card = choose(request, ballot, acting_for, NO_MARKS)
         return replace(card, alert=Text("ballot-mark-first"), is_refusal=True)
     receipt = votes.cast_vote(request, ballot, acting_for.organisation_id, choice)
     meeting = request.store.meetings.get(ballot.meeting_id)
@@ -190,10 +200,10 @@ def _show_saved_vote(
     receipt: votes.Receipt,
 ) -> Screen:
     if not ballot.is_open:  # an entered vote has been recounted, and may have made it final
-        recounted = cards.show_card(request, request.store.ballots.get(ballot.id))
-        return recounted.prepend(voting_page.vote_line(ballot, receipt.vote, receipt.name))
+        recounted = ballot_page.show_card(request, request.store.ballots.get(ballot.id))
+        return recounted.prepend(voting_section.vote_line(ballot, receipt.vote, receipt.name))
     if not (request.is_in_chat or ballot.is_secret or acting_for.is_entered):
-        return cards.show_card(request, ballot)  # a page has the receipt under its options
+        return ballot_page.show_card(request, ballot)  # a page has the receipt under its options
     box = votes.load_accessible_box(request, ballot)
     voter = get_voter(request, ballot, box, acting_for.organisation_id)
     if not request.is_in_chat:
@@ -210,7 +220,7 @@ def _show_saved_vote(
 
 
 def _news(news: Text, ballot: Ballot, text: Text | None) -> Screen:
-    message = screen(news, Heading(views.short_question(ballot)), Closing(text))
+    message = screen(news, Heading(status_and_terms.short_question(ballot)), Closing(text))
     return message.marked(Marker.BALLOT)
 
 
@@ -218,7 +228,7 @@ def _receipt_screen(ballot: Ballot, receipt: votes.Receipt) -> Screen:
     """Return a receipt that stands without the card: a page's status, or a late message."""
     vote = receipt.vote
     values = {
-        "question": views.short_question(ballot),
+        "question": status_and_terms.short_question(ballot),
         "name": receipt.name,
         "code": vote.tracking_code,
     }
@@ -226,9 +236,9 @@ def _receipt_screen(ballot: Ballot, receipt: votes.Receipt) -> Screen:
         text = Text.of("ballot-receipt-secret", **values)
     else:
         key = "ballot-receipt" if vote.source.is_pressed else "ballot-receipt-entered"
-        text = Text.of(key, choice=views.choice_text(ballot, vote.choice), **values)
-    remark = voting_page.NOT_OWN_EXPLANATIONS.get(vote.source)
-    message = screen(views.lines(text, remark), buttons=[views.card_button(ballot)])
+        text = Text.of(key, choice=status_and_terms.choice_text(ballot, vote.choice), **values)
+    remark = voting_section.NOT_OWN_EXPLANATIONS.get(vote.source)
+    message = screen(lines(text, remark), buttons=[card_button(ballot)])
     return message.marked(Marker.BALLOT)
 
 
@@ -236,7 +246,7 @@ def _queue_receipt(request: Request, ballot: Ballot, receipt: votes.Receipt) -> 
     vote = receipt.vote
     if ballot.is_secret:
         message = _news(Text("ballot-vote-recorded"), ballot, Text("ballot-secret-counted"))
-        message = message.append_buttons(views.card_button(ballot))
+        message = message.append_buttons(card_button(ballot))
         request.queue_receipt(message, key=f"{ballot.id}:{vote.organisation_id}", is_chat_only=True)
         return
     message = vote_emails.reword_receipt(
@@ -289,22 +299,22 @@ def tell_entries(job: JobContext) -> None:
     names = {entry.organisation_id: entry.name for entry in store.votes.list_roll(last_ballot.id)}
     name = names[organisation_id]
 
-    lines = [Text.of("ballot-vote-entered", name=name, count=len(entries))]
+    texts = [Text.of("ballot-vote-entered", name=name, count=len(entries))]
     for ballot, vote in entries:
         answer = Text.of(
             "ballot-entered-answer",
-            question=views.short_question(ballot),
-            choice=views.choice_text(ballot, vote.choice),
+            question=status_and_terms.short_question(ballot),
+            choice=status_and_terms.choice_text(ballot, vote.choice),
         )
-        lines.append(answer)
+        texts.append(answer)
     if len(entries) == 1:
-        button = views.card_button(last_ballot)
+        button = card_button(last_ballot)
     else:
         button = Button(Text("ballot-to-card"), callbacks.ShowAbsenteeVote(meeting_id))
     notice = screen(
         Text("ballot-entered-title"),
         Heading(show_question(meeting.title)),
-        Unfolded(views.lines(*lines), Text("ballot-entered-if-wrong")),
+        Unfolded(lines(*texts), Text("ballot-entered-if-wrong")),
         buttons=[button],
     ).marked(Marker.BALLOT)
     notice = vote_emails.reword_entries(notice, meeting, entries, name)
@@ -334,7 +344,7 @@ def _list_entered_votes(
 def _tell_taken_back(request: Request, ballot: Ballot, acting_for: ActingFor) -> None:
     text = Text.of("ballot-vote-taken-back", name=acting_for.name)
     notice = _news(Text("ballot-taken-back-title"), ballot, text).append_buttons(
-        views.card_button(ballot)
+        card_button(ballot)
     )
     request.notify_all(
         request.store.copies.list_addressees(Audience([acting_for.organisation_id])),
@@ -357,9 +367,11 @@ def _tell_colleague(request: Request, ballot: Ballot, previous: Vote, vote: Vote
     new_choice = None
     able = votes.list_able_to_replace(request, ballot, vote.organisation_id)
     if any(listing.person_id == previous.person_id for listing in able):
-        new_choice = Text.of("ballot-vote-now", choice=views.choice_text(ballot, vote.choice))
-    notice = _news(Text("ballot-replaced-title"), ballot, views.lines(replaced, new_choice))
-    notice = notice.append_buttons(views.card_button(ballot))
+        new_choice = Text.of(
+            "ballot-vote-now", choice=status_and_terms.choice_text(ballot, vote.choice)
+        )
+    notice = _news(Text("ballot-replaced-title"), ballot, lines(replaced, new_choice))
+    notice = notice.append_buttons(card_button(ballot))
     request.notify_all(
         recipients,
         vote_emails.reword_replaced(notice, ballot, request.actor.name, new_choice),
@@ -377,7 +389,7 @@ def _list_enterable_ids(request: Request, ballot: Ballot) -> set[int]:
 @routes.button(
     callbacks.EnterVote,
     permission=Permission.MANAGE,
-    refresh=cards.show_card,
+    refresh=ballot_page.show_card,
     acting=Acting(among=_list_enterable_ids, with_former=True),
 )
 def enter_vote(request: Request, ballot: Ballot, acting_for: ActingFor) -> Screen:
@@ -385,7 +397,10 @@ def enter_vote(request: Request, ballot: Ballot, acting_for: ActingFor) -> Scree
 
 
 @routes.button(
-    callbacks.TakeBackVote, permission=Permission.MANAGE, refresh=cards.show_card, acting=_VOTERS
+    callbacks.TakeBackVote,
+    permission=Permission.MANAGE,
+    refresh=ballot_page.show_card,
+    acting=_VOTERS,
 )
 def take_back_vote(request: Request, ballot: Ballot, acting_for: ActingFor) -> Screen:
     """Remove a vote that staff entered, and tell the organisation."""
@@ -394,7 +409,7 @@ def take_back_vote(request: Request, ballot: Ballot, acting_for: ActingFor) -> S
     if had_voted and request.store.meetings.get(ballot.meeting_id).is_remote:
         _tell_taken_back(request, ballot, acting_for)
     status = Text.of("ballot-taken-back", name=acting_for.name)
-    return cards.show_card(request, ballot).prepend(status)
+    return ballot_page.show_card(request, ballot).prepend(status)
 
 
 def _list_all_voter_ids(request: Request, absentee_vote: AbsenteeVote) -> set[int]:
@@ -410,7 +425,7 @@ def _list_all_voter_ids(request: Request, absentee_vote: AbsenteeVote) -> set[in
 
 @routes.button(
     callbacks.StartVoting,
-    refresh=cards.show_absentee_vote,
+    refresh=ballot_page.show_absentee_vote,
     acting=Acting(among=_list_all_voter_ids),
 )
 def start_voting(request: Request, absentee_vote: AbsenteeVote, acting_for: ActingFor) -> Screen:
@@ -429,12 +444,12 @@ def start_voting(request: Request, absentee_vote: AbsenteeVote, acting_for: Acti
     def to_row(ballot: Ballot) -> Row:
         box = request.store.votes.load_box(ballot)
         if all(entry.organisation_id != organisation_id for entry in box.voters):
-            return Row(views.short_question(ballot), [Text("ballot-not-on-roll")])
+            return Row(status_and_terms.short_question(ballot), [Text("ballot-not-on-roll")])
         voter = get_voter(request, ballot, box, organisation_id)
         link = callbacks.Choose(ballot.id, organisation_id, "") if voter.may_vote else None
         return Row(
-            views.short_question(ballot),
-            [voting_page.voter_line(request, ballot, voter)],
+            status_and_terms.short_question(ballot),
+            [voting_section.voter_line(request, ballot, voter)],
             link=link,
         )
 

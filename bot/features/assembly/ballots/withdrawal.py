@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
-from bot.features.assembly.ballots import question
+from bot.features.assembly.ballots import question_heading
 from bot.features.assembly.models import Ballot, Meeting, Stage
 from bot.features.assembly.operations.absentee import shorten
 from bot.framework import dates
@@ -65,7 +65,7 @@ def _build_message(
     heading = Heading(
         title,
         eyebrow=Text("record-name-absentee_vote"),
-        meta=[question.deadline_meta(context, vote)],
+        meta=[question_heading.deadline_meta(context, vote)],
     )
     message = screen(
         heading,

@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question, with_correction
-from bot.features.assembly.ballots.views import mark_if_procedural, short_question
+from bot.features.assembly.ballots.status_and_terms import mark_if_procedural, short_question
 from bot.features.assembly.decisions.typed import has_stray_resolution
 from bot.features.assembly.minutes import (
     chairs,

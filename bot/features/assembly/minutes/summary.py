@@ -14,7 +14,7 @@ from bot.features.assembly.ballot_words import (
     show_question,
     with_correction,
 )
-from bot.features.assembly.ballots.views import mark_if_procedural
+from bot.features.assembly.ballots.status_and_terms import mark_if_procedural
 from bot.features.assembly.decisions.wording import typed_resolution
 from bot.features.assembly.minutes import wording
 from bot.features.assembly.minutes.clauses import list_resolutions

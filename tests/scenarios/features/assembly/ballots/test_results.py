@@ -7,7 +7,7 @@ from hashlib import sha256
 
 import pytest
 
-from bot.features.assembly.ballots.details import export_votes
+from bot.features.assembly.ballots.details_page import export_votes
 from bot.features.assembly.callbacks import ShowBallotVotes
 from bot.features.assembly.models import (
     Ballot,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.features.assembly.ballots.hall import send_ballot
+from bot.features.assembly.ballots.sending_to_phones import send_ballot
 from bot.features.assembly.operations import ballots
 from bot.features.people.listings import services as listings
 from bot.features.people.models import ListingDetails, ListingRole

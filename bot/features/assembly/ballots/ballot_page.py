@@ -6,17 +6,26 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.ballots import question, views
-from bot.features.assembly.ballots.result_page import result_part
+from bot.features.assembly.ballots import question_heading, status_and_terms
+from bot.features.assembly.ballots.links import (
+    compare_button,
+    details_button,
+    next_round_button,
+    reading_row,
+    result_rows,
+    subject_button,
+)
+from bot.features.assembly.ballots.options_panel import takes_several
+from bot.features.assembly.ballots.result_section import result_part
 from bot.features.assembly.ballots.voter_card import find_sole_voter, show_parent, voter_card
 from bot.features.assembly.ballots.voters import may_enter_any
-from bot.features.assembly.ballots.voting_page import code_line, vote_line, voting_part
+from bot.features.assembly.ballots.voting_section import code_line, vote_line, voting_part
 from bot.features.assembly.counting.rules import is_unsettled, may_have_next_round
 from bot.features.assembly.decisions import views as decisions
 from bot.features.assembly.models import AbsenteeVote, Ballot, BallotBox, Meeting, Stage
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.views import body_name, covering_text
+from bot.features.assembly.views import body_name, covering_text, lines
 from bot.framework import dates
 from bot.framework.callbacks import Callback
 from bot.framework.records.callbacks import EditRecord
@@ -83,9 +92,11 @@ def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: 
     elif ballot.is_open:
         part = voting_part(request, meeting, ballot, box)
     else:
-        roll = question.describe_roll(request, meeting, ballot)
-        blocks = question.list_blocks(request, meeting, ballot, roll)
-        part = screen(*blocks, question.resolutions_part(ballot), question.option_list(ballot))
+        roll = question_heading.describe_roll(request, meeting, ballot)
+        blocks = question_heading.list_blocks(request, meeting, ballot, roll)
+        part = screen(
+            *blocks, question_heading.resolutions_part(ballot), question_heading.option_list(ballot)
+        )
 
     dissent_buttons = []
     if not ballot.cancel_reason:
@@ -109,7 +120,7 @@ def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: 
     )
 
     buttons = [*_list_staff_buttons(request, meeting, ballot, box), *record_part.buttons]
-    buttons += [views.details_button(ballot), *dissent_buttons, *part.buttons]
+    buttons += [details_button(ballot), *dissent_buttons, *part.buttons]
     if request.is_in_chat:
         page = page.for_chat()
         buttons = _fix_rows(meeting, ballot, buttons, dissent_buttons)
@@ -127,8 +138,8 @@ def _heading(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox)
     if meeting.is_remote:
         eyebrow = Text.of("ballot-remote", body=body)
 
-    heading = replace(question.heading(request, meeting, ballot), eyebrow=eyebrow)
-    status = views.status(ballot)
+    heading = replace(question_heading.heading(request, meeting, ballot), eyebrow=eyebrow)
+    status = status_and_terms.status(ballot)
     in_chat = None
     if ballot.cancel_reason:
         heading = replace(heading, meta=[])
@@ -140,14 +151,14 @@ def _heading(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox)
         )
         heading = replace(heading, meta=[_describe_own_vote(request, ballot, box)])
     if meeting.is_remote and meeting.stage(request.now) is Stage.BEFORE:
-        return replace(heading, status=views.unsent_status(request, meeting))
+        return replace(heading, status=status_and_terms.unsent_status(request, meeting))
     return replace(
         heading, status=replace(status, text=by_channel(chat=in_chat, elsewhere=status.text))
     )
 
 
 def _closed_status(request: Request, ballot: Ballot) -> Status:
-    if ballot.awaits_signature and views.status(ballot).tone == "warning":
+    if ballot.awaits_signature and status_and_terms.status(ballot).tone == "warning":
         return Status(Text("absentee-state-unsigned"), "warning")
     day = dates.local_day(request, ballot.closed_at or request.now)
     return Status(Text.of("absentee-state-closed", at=dates.short_day(request, day)))
@@ -156,12 +167,12 @@ def _closed_status(request: Request, ballot: Ballot) -> Status:
 def _describe_own_vote(request: Request, ballot: Ballot, box: BallotBox) -> Meta:
     """Say how the reader's only organisation voted in a counted ballot, if that is public."""
     if ballot.is_secret:
-        return question.publicity_meta(ballot)
+        return question_heading.publicity_meta(ballot)
     own_ids = {organisation.id for organisation in request.list_own_organisations()}
     own_votes = [vote for vote in box.votes.values() if vote.organisation_id in own_ids]
-    if len(own_votes) != 1 or views.takes_several(ballot):
+    if len(own_votes) != 1 or takes_several(ballot):
         return Meta(Icon.CHECK, None)
-    choice = views.choice_text(ballot, own_votes[0].choice)
+    choice = status_and_terms.choice_text(ballot, own_votes[0].choice)
     return Meta(Icon.CHECK, by_channel(elsewhere=Text.of("ballot-meta-own-vote", choice=choice)))
 
 
@@ -173,13 +184,13 @@ def _own_receipts(request: Request, ballot: Ballot, box: BallotBox) -> Block:
         vote = box.votes.get(entry.organisation_id)
         if vote and vote.organisation_id in own_ids and not ballot.is_secret:
             line = Text.of("ballot-ticked", text=vote_line(ballot, vote, entry.name))
-            receipts.append(views.lines(line, code_line(vote)))
+            receipts.append(lines(line, code_line(vote)))
     return ChatOnly(Closing(*receipts))
 
 
 def _state_callout(ballot: Ballot) -> Callout | None:
     if ballot.cancel_reason:
-        return views.cancelled_callout(ballot.cancel_reason)
+        return status_and_terms.cancelled_callout(ballot.cancel_reason)
     if not ballot.opened_at:
         return Callout("neutral", Text("ballot-is-prepared"))
     return None
@@ -187,9 +198,9 @@ def _state_callout(ballot: Ballot) -> Callout | None:
 
 def _materials(request: Request, meeting: Meeting, ballot: Ballot) -> Table[Row]:
     """List what helps to decide: the ballot's subject, the legal forms, and a vote's files."""
-    buttons = [views.subject_button(ballot)]
+    buttons = [subject_button(ballot)]
     if ballot.is_on_legal_form and not (ballot.verdict or ballot.cancel_reason):
-        buttons.append(views.compare_button(ballot))
+        buttons.append(compare_button(ballot))
     rows = [Row(button.label, link=button.callback, lead=Icon.FILE) for button in buttons if button]
     if request.is_in_chat:  # it has buttons for these
         rows = []
@@ -235,10 +246,10 @@ def _fix_rows(
     meeting: Meeting, ballot: Ballot, buttons: Sequence[Button], dissent_buttons: Sequence[Button]
 ) -> list[Button]:
     """Return a chat's buttons. Those without a row, but for the main one, go under "More"."""
-    last_rows = views.reading_row(meeting, ballot)
+    last_rows = reading_row(meeting, ballot)
     if ballot.verdict:
         has_minutes = any(isinstance(each.callback, callbacks.ShowMinutes) for each in buttons)
-        last_rows = views.result_rows(ballot, has_minutes=has_minutes, dissent=dissent_buttons[:1])
+        last_rows = result_rows(ballot, has_minutes=has_minutes, dissent=dissent_buttons[:1])
     placed = []
     for button in buttons:
         if isinstance(button.callback, callbacks.EnterVote):
@@ -247,7 +258,7 @@ def _fix_rows(
             placed.append(button.in_row(1))
         elif button.is_in_chat:
             placed.append(button)
-    if subject := views.subject_button(ballot):
+    if subject := subject_button(ballot):
         placed.append(subject)
     return [*last_rows, *placed]
 
@@ -261,7 +272,7 @@ def _next_round_button(request: Request, meeting: Meeting, ballot: Ballot) -> Bu
         if request.actor.is_organiser and may_have_next_round(ballot, outcome):
             return Button(Text("ballot-call-next-round"), callbacks.NextRound(ballot.id))
     elif is_unsettled(ballot, outcome):
-        return views.next_round_button(ballot)
+        return next_round_button(ballot)
     return None
 
 

@@ -1,19 +1,13 @@
-"""A ballot's words, state and buttons, for its page and for the screens of others."""
+"""A ballot's status, options and terms in words, for its page and for the screens of others."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
-from dataclasses import replace
-from string import ascii_uppercase
-
-from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import (
     bilingual_text,
     show_title,
     show_wording,
 )
-from bot.features.assembly.ballots.voters import Voter
-from bot.features.assembly.counting.choices import choice_from_keys, selected_keys
+from bot.features.assembly.counting.choices import selected_keys
 from bot.features.assembly.counting.majorities import (
     apply_body_terms,
     asks_for_too_little,
@@ -28,10 +22,8 @@ from bot.features.assembly.models import (
     AGAINST_ALL,
     BUILT_IN_CHOICES,
     FOR,
-    AbsenteeVote,
     Ballot,
     BallotKind,
-    BallotSubjectKind,
     Meeting,
     Option,
     Procedure,
@@ -41,29 +33,16 @@ from bot.features.assembly.models import (
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.operations.ballots import count, get_body_terms, must_be_edited
 from bot.features.assembly.operations.roll import build_roll
-from bot.framework.callbacks import Callback
-from bot.framework.records.models import Response
+from bot.features.assembly.views import join_texts
 from bot.framework.request import Context
 from bot.framework.screen import (
-    Button,
     Callout,
-    Options,
     ShortTime,
     Status,
     StatusTone,
     Text,
-    by_channel,
 )
-from bot.plugins.discussion.callbacks import ShowDiscussion
 
-NO_MARKS = "none"
-"""The choice of a button that takes the last mark off. An empty one only opens the ballot."""
-
-_SUBJECT_LABELS = {
-    BallotSubjectKind.BODY: Text("ballot-subject-body"),
-    BallotSubjectKind.BY_ELECTION: Text("ballot-subject-body"),
-    BallotSubjectKind.DOCUMENT: Text("ballot-subject-document"),
-}
 _CHOICE_LABELS = {
     FOR: Text("ballot-choice-for"),
     AGAINST: Text("ballot-choice-against"),
@@ -75,10 +54,6 @@ _NEXT_ROUND_REASONS = {
     Verdict.TIE: Text("ballot-round-after-tie"),
     Verdict.NO_QUORUM: Text("ballot-round-after-no_quorum"),
     Verdict.NOT_ADOPTED: Text("ballot-round-after-not_adopted"),
-}
-_BUILT_IN_HINTS = {
-    ABSTAIN: Text("ballot-hint-abstain"),
-    AGAINST_ALL: Text("ballot-hint-against_all"),
 }
 _VERDICT_LABELS = {
     Verdict.ADOPTED: Text("ballot-verdict-adopted"),
@@ -100,33 +75,6 @@ _PUBLICITY_TEXTS = {
 }
 
 
-def lines(*texts: Text | None) -> Text | None:
-    """Return the texts that are not None as one paragraph; None if there are none."""
-    present = tuple(text for text in texts if text is not None)
-    if not present:
-        return None
-    return Text.of("lines", lines=present)
-
-
-def sentences(*texts: Text | None) -> Text | None:
-    """Return the texts that are not None, separated by spaces; None if there are none."""
-    paragraph = None
-    for text in texts:
-        if paragraph is None:
-            paragraph = text
-        elif text is not None:
-            paragraph = Text.of("ballot-sentences", first=paragraph, second=text)
-    return paragraph
-
-
-def join_texts(texts: Iterable[Text]) -> Text:
-    """Join at least one text with semicolons, since titles may contain commas."""
-    joined, *others = texts
-    for text in others:
-        joined = Text.of("ballot-and", before=joined, last=text)
-    return joined
-
-
 def short_question(ballot: Ballot) -> Text:
     return show_wording(ballot, shorten)
 
@@ -142,10 +90,10 @@ def key_text(ballot: Ballot, key: str) -> Text:
     """Return the label of one of `Ballot.keys`."""
     if key in BUILT_IN_CHOICES:
         return _CHOICE_LABELS[key]
-    return show_title(_get_option(ballot, key))
+    return show_title(get_option(ballot, key))
 
 
-def _get_option(ballot: Ballot, key: str) -> Option:
+def get_option(ballot: Ballot, key: str) -> Option:
     options = {option.key: option for option in ballot.options}
     return options[key]
 
@@ -154,11 +102,11 @@ def choice_text(ballot: Ballot, choice: str) -> Text:
     """Return a vote's choice in words; a ranking has its places."""
     titles = [key_text(ballot, key) for key in selected_keys(ballot, choice)]
     if ballot.kind is BallotKind.RANKING and choice not in BUILT_IN_CHOICES:
-        titles = [_numbered(place, title) for place, title in enumerate(titles, 1)]
+        titles = [numbered(place, title) for place, title in enumerate(titles, 1)]
     return join_texts(titles)
 
 
-def _numbered(place: int, option: Text | str) -> Text:
+def numbered(place: int, option: Text | str) -> Text:
     return Text.of("ballot-numbered-option", place=place, option=option)
 
 
@@ -361,184 +309,4 @@ def publicity_text(ballot: Ballot) -> Text:
     return _PUBLICITY_TEXTS[ballot.procedure]
 
 
-def takes_several(ballot: Ballot) -> bool:
-    """Return whether a vote can name several options, and is therefore built press by press."""
-    return not ballot.is_for_or_against and ballot.max_marks > 1
-
-
-def voting_hint(ballot: Ballot) -> Text:
-    """Say on a page or in an email what a press on an option does."""
-    if not takes_several(ballot):
-        return Text("ballot-how-to-vote-secret" if ballot.is_secret else "ballot-how-to-vote")
-    if ballot.kind is BallotKind.RANKING:
-        return Text("ballot-how-to-rank")
-    return Text.of("ballot-how-to-mark", most=ballot.max_marks)
-
-
-def _chat_prompt(ballot: Ballot) -> Text:
-    if not takes_several(ballot):
-        return Text("ballot-prompt-motion" if ballot.is_for_or_against else "ballot-prompt-choice")
-    if ballot.kind is BallotKind.RANKING:
-        return Text("ballot-prompt-rank")
-    return Text.of("ballot-prompt-mark", most=ballot.max_marks)
-
-
-def change_note(meeting: Meeting) -> Text:
-    """Say until when an open vote can be changed."""
-    return Text("ballot-can-change" if meeting.is_remote else "ballot-can-change-in-hall")
-
-
 # Voting
-
-
-def takes_one_press(ballot: Ballot) -> bool:
-    return not (ballot.is_secret or takes_several(ballot))
-
-
-def choice_panel(
-    meeting: Meeting, ballot: Ballot, organisation_id: int = 0, chosen: str = ""
-) -> Options:
-    """Return the choices under their prompt; see `choice_buttons`."""
-    note = sentences(change_note(meeting), Text("ballot-published-by-name"))
-    if ballot.is_secret:
-        note = publicity_text(ballot)
-    return Options(
-        by_channel(chat=_chat_prompt(ballot), elsewhere=Text("ballot-your-vote")),
-        choice_buttons(ballot, organisation_id, chosen),
-        note=by_channel(chat=note, elsewhere=voting_hint(ballot)),
-        is_multiple=takes_several(ballot),
-        is_ballot=True,
-    )
-
-
-def own_panel(meeting: Meeting, ballot: Ballot, voter: Voter, chosen: str) -> Options:
-    """Return the choices of one organisation. A page names it above them."""
-    prompt = by_channel(
-        chat=_chat_prompt(ballot), elsewhere=Text.of("ballot-vote-of", name=voter.name)
-    )
-    return replace(choice_panel(meeting, ballot, voter.organisation_id, chosen), prompt=prompt)
-
-
-def confirm_button(ballot: Ballot, organisation_id: int, choice: str) -> Button:
-    cast = callbacks.CastVote(ballot.id, organisation_id, ballot.wording_version, choice)
-    return Button(Text("ballot-confirm"), cast).as_primary()
-
-
-def choice_buttons(ballot: Ballot, organisation_id: int, chosen: str = "") -> list[Button]:
-    """Return a button for each choice. Where a vote takes several, it toggles one in `chosen`.
-
-    Args:
-        organisation_id: 0 to find out at the press.
-    """
-    marks = chosen if chosen.isupper() else ""  # a built-in choice is in lower case
-    buttons = []
-    for index, key in enumerate(ballot.keys):
-        label = key_text(ballot, key)
-        is_toggle = takes_several(ballot) and key not in BUILT_IN_CHOICES
-        if is_toggle:
-            letter = ascii_uppercase[index]
-            is_chosen = letter in marks
-            choice = marks.replace(letter, "") if is_chosen else marks + letter
-            if is_chosen and ballot.kind is BallotKind.RANKING:
-                label = by_channel(chat=label, elsewhere=_numbered(marks.index(letter) + 1, label))
-        else:
-            choice = choice_from_keys(ballot, [key])
-            is_chosen = choice == chosen
-
-        callback: Callback
-        if is_toggle or ballot.is_secret:  # the vote is confirmed by another press
-            callback = callbacks.Choose(ballot.id, organisation_id, choice or NO_MARKS)
-        else:
-            version = ballot.wording_version
-            callback = callbacks.CastVote(ballot.id, organisation_id, version, choice)
-        hint = by_channel(elsewhere=_find_hint(ballot, key))  # a chat has them in its text
-        row = int(key in {AGAINST_ALL, ABSTAIN})
-        buttons.append(Button(label, callback, is_chosen=is_chosen, hint=hint, row=row))
-    return buttons
-
-
-def _find_hint(ballot: Ballot, key: str) -> Text | None:
-    """Return the line under a choice. A built-in one is explained only if the options are."""
-    if key not in BUILT_IN_CHOICES:
-        return describe_option(_get_option(ballot, key))
-    if not ballot.is_for_or_against and any(map(describe_option, ballot.options)):
-        return _BUILT_IN_HINTS.get(key)
-    return None
-
-
-def reading_buttons(ballot: Ballot) -> list[Button]:
-    """Return the ways to what helps to choose, until the ballot is counted or cancelled."""
-    if ballot.verdict or ballot.cancel_reason:
-        return []
-    buttons = []
-    if ballot.is_on_legal_form:
-        buttons.append(compare_button(ballot))
-    if ballot.has_option_resolutions and not ballot.is_for_or_against:
-        buttons.append(resolutions_button(ballot))
-    return buttons
-
-
-def compare_button(ballot: Ballot) -> Button:
-    label = by_channel(chat=Text("guide-compare-short"), elsewhere=Text("guide-compare"))
-    compare = Button(label, callbacks.CompareLegalForms(ballot.id))
-    return compare.as_fallback()  # a reminder's email keeps this kind
-
-
-def reading_row(meeting: Meeting, ballot: Ballot) -> list[Button]:
-    """Return the last buttons of an uncounted ballot in a chat, on its notice and on every card."""
-    buttons = [subject_button(ballot)]
-    if ballot.is_on_legal_form:
-        buttons.append(compare_button(ballot))
-    if meeting.is_remote and ballot.opened_at:
-        buttons.append(Button(Text("discussion-start"), ShowDiscussion(ballot.id)))
-    buttons.append(details_button(ballot))
-    return [button.in_row(3).chat_only() for button in buttons if button]
-
-
-def result_rows(ballot: Ballot, *, has_minutes: bool, dissent: Sequence[Button]) -> list[Button]:
-    """Return the last buttons of a result in a chat, on its notice and on its card."""
-    buttons = []
-    if has_minutes:
-        minutes = callbacks.ShowMinutes(ballot.meeting_id)
-        buttons.append(Button(Text("ballot-minutes"), minutes, row=3))
-    if not ballot.is_secret:
-        buttons.append(
-            Button(Text("ballot-all-votes"), callbacks.ShowBallotVotes(ballot.id), row=3)
-        )
-    buttons += [button.in_row(4) for button in (*dissent, details_button(ballot))]
-    return [button.chat_only() for button in buttons]
-
-
-def resolutions_button(ballot: Ballot) -> Button:
-    return Button(Text("ballot-resolutions"), callbacks.ShowResolutions(ballot.id))
-
-
-def subject_button(ballot: Ballot) -> Button | None:
-    """Return the button to the body or document that the ballot decides on, if there is one."""
-    if ballot.subject_kind is None:
-        return None
-    return Button(_SUBJECT_LABELS[ballot.subject_kind], callbacks.ShowBallotSubject(ballot.id))
-
-
-def details_button(ballot: Ballot) -> Button:
-    return Button(Text("ballot-details"), callbacks.ShowBallotDetails(ballot.id))
-
-
-def next_round_button(ballot: Ballot) -> Button:
-    """Return the button that prepares the next round in the same hall."""
-    return Button(Text("hall-next-round"), callbacks.NextRoundInHall(ballot.id))
-
-
-def card_button(ballot: Ballot) -> Button:
-    return Button(Text("ballot-to-card"), callbacks.ShowBallot(ballot.id))
-
-
-def start_voting_button(vote: AbsenteeVote) -> Button:
-    """Return the button that leads to the first question that the user has not answered."""
-    return Button(Text("ballot-go-vote"), callbacks.StartVoting(vote.id, 0)).as_primary()
-
-
-def entry_button(vote: AbsenteeVote, response: Response) -> Button:
-    """Return the call list's button with which staff enter or correct a phoned vote."""
-    label = Text("ballot-correct-entry") if response.answered_at else Text("ballot-enter-vote")
-    return Button(label, callbacks.StartVoting(vote.id, response.organisation_id))

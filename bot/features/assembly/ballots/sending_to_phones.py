@@ -6,7 +6,9 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.ballots import question, views
+from bot.features.assembly.ballots import question_heading
+from bot.features.assembly.ballots.links import details_button
+from bot.features.assembly.ballots.options_panel import takes_one_press
 from bot.features.assembly.models import Ballot, Meeting
 from bot.features.assembly.operations.votes import is_taking_votes
 from bot.framework.messages import MessageKind, Sound
@@ -20,11 +22,11 @@ def voting_notice(context: Context, ballot: Ballot) -> Screen:
     """Return the message that asks for a vote in a hall."""
     meeting = context.store.meetings.get(ballot.meeting_id)
     heading = replace(
-        question.heading(context, meeting, ballot), eyebrow=Text("ballot-notice-in-hall")
+        question_heading.heading(context, meeting, ballot), eyebrow=Text("ballot-notice-in-hall")
     )
-    body = question.notice_part(context, meeting, ballot)
-    buttons = [*body.buttons, views.details_button(ballot).not_in_chat()]
-    if not views.takes_one_press(ballot):
+    body = question_heading.notice_part(context, meeting, ballot)
+    buttons = [*body.buttons, details_button(ballot).not_in_chat()]
+    if not takes_one_press(ballot):
         go_vote = Button(Text("ballot-go-vote"), callbacks.ShowBallot(ballot.id))
         buttons.insert(0, go_vote.as_primary().not_in_chat())
     notice = screen(heading, *body.blocks, buttons=buttons).marked(Marker.BALLOT)

@@ -8,13 +8,25 @@ from typing import NamedTuple
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question, show_title, show_titles
-from bot.features.assembly.ballots import views
+from bot.features.assembly.ballots import status_and_terms
+from bot.features.assembly.ballots.links import (
+    card_button,
+    compare_button,
+    reading_row,
+    resolutions_button,
+    subject_button,
+)
+from bot.features.assembly.ballots.options_panel import (
+    choice_panel,
+    confirm_button,
+    takes_one_press,
+)
 from bot.features.assembly.ballots.roll_changes import roll_change_line
 from bot.features.assembly.counting.majorities import needs_more_than_simple_majority
 from bot.features.assembly.decisions.wording import voted_resolution
 from bot.features.assembly.models import Ballot, Meeting, Option, Procedure
 from bot.features.assembly.operations.absentee import shorten
-from bot.features.assembly.views import covering_text
+from bot.features.assembly.views import covering_text, lines
 from bot.framework import dates
 from bot.framework.request import Context
 from bot.framework.screen import (
@@ -63,9 +75,9 @@ class RollNotes(NamedTuple):
 
 def describe_roll(context: Context, meeting: Meeting, ballot: Ballot) -> RollNotes:
     return RollNotes(
-        views.left_out_line(context, meeting, ballot),
+        status_and_terms.left_out_line(context, meeting, ballot),
         roll_change_line(context, ballot),
-        views.terms_note(context, ballot),
+        status_and_terms.terms_note(context, ballot),
     )
 
 
@@ -94,7 +106,7 @@ def summary(ballot: Ballot) -> Text | None:
         remarks.append(Text.of("ballot-corrected", text=ballot.correction))
     if ballot.is_procedural:
         remarks.append(Text("ballot-procedural"))
-    return views.lines(*remarks)
+    return lines(*remarks)
 
 
 def heading(context: Context, meeting: Meeting, ballot: Ballot) -> Heading:
@@ -139,13 +151,13 @@ def list_blocks(
     notes = []
     if len(ballot.options) == 1:
         notes.append(Text.of("ballot-single-option", option=show_title(ballot.options[0])))
-    for note in views.list_rule_notes(context, ballot):
+    for note in status_and_terms.list_rule_notes(context, ballot):
         is_in_heading = note.key == "ballot-seats" and ballot.seats > 1
         notes.append(by_channel(elsewhere=note) if is_in_heading else note)
     return [
         full_words(ballot),
         ChatOnly(Unfolded(summary(ballot))),
-        Unfolded(views.lines(*notes, roll.left_out)),
+        Unfolded(lines(*notes, roll.left_out)),
         _quote_resolution(ballot),
         _quote_typed_options(ballot),
         ChatOnly(Unfolded(roll.changes), _fold(meeting, ballot, roll)),
@@ -155,7 +167,7 @@ def list_blocks(
 def _quote_resolution(ballot: Ballot) -> Block | None:
     """Quote what a choice will resolve."""
     caption = Text("ballot-draft")
-    draft = views.find_draft_resolution(ballot)
+    draft = status_and_terms.find_draft_resolution(ballot)
     if draft and ballot.is_for_or_against:
         return Callout("neutral", caption, quote=draft)
     if words := draft or ballot.resolution:  # the latter is for options that have none of their own
@@ -166,10 +178,10 @@ def _quote_resolution(ballot: Ballot) -> Block | None:
 def _quote_typed_options(ballot: Ballot) -> Block | None:
     """Quote the resolutions typed for single options. A page has them inside the buttons."""
     caption = Text("ballot-resolutions-heading")
-    typed = [views.option_line(option) for option in ballot.options if _is_typed(option)]
+    typed = [status_and_terms.option_line(option) for option in ballot.options if _is_typed(option)]
     if not typed or ballot.is_for_or_against:
         return None
-    return ChatOnly(Callout("neutral", caption, text=views.lines(*typed)))
+    return ChatOnly(Callout("neutral", caption, text=lines(*typed)))
 
 
 def _is_typed(option: Option) -> bool:
@@ -178,7 +190,7 @@ def _is_typed(option: Option) -> bool:
 
 def _find_gist(ballot: Ballot) -> Text | None:
     """Sum up the resolutions, if each option has its own."""
-    if not ballot.has_option_resolutions or views.find_draft_resolution(ballot):
+    if not ballot.has_option_resolutions or status_and_terms.find_draft_resolution(ballot):
         return None
     if all(option.resolution and not _is_typed(option) for option in ballot.options):
         return Text("guide-resolution-gist")
@@ -190,7 +202,7 @@ def resolutions_part(ballot: Ballot) -> Block | None:
     gist = _find_gist(ballot)
     if gist is None:
         return None
-    return NotInChat(Heading(Text("ballot-draft"), link=views.resolutions_button(ballot)), gist)
+    return NotInChat(Heading(Text("ballot-draft"), link=resolutions_button(ballot)), gist)
 
 
 def _fold(meeting: Meeting, ballot: Ballot, roll: RollNotes) -> Folded:
@@ -203,9 +215,9 @@ def _fold(meeting: Meeting, ballot: Ballot, roll: RollNotes) -> Folded:
     hints = []
     for option in ballot.options:
         if option.hint and not _is_typed(option):
-            hint = views.describe_option(option)
+            hint = status_and_terms.describe_option(option)
             hints.append(Text.of("ballot-captioned", caption=show_title(option), text=hint))
-    paragraphs.append(views.lines(*hints))
+    paragraphs.append(lines(*hints))
     if any(paragraphs) or needs_more_than_simple_majority(ballot.terms):
         paragraphs.append(roll.terms)
     return Folded(*paragraphs)
@@ -217,10 +229,12 @@ def option_list(ballot: Ballot) -> Block | None:
         return None
 
     def to_row(option: Option) -> Row:
-        return Row(show_title(option), [views.describe_option(option)])
+        return Row(show_title(option), [status_and_terms.describe_option(option)])
 
     table = Table(ballot.options, to_row, caption=Text("ballot-options"))
-    if all(map(views.describe_option, ballot.options)):  # a chat has them in `list_blocks`
+    if all(
+        map(status_and_terms.describe_option, ballot.options)
+    ):  # a chat has them in `list_blocks`
         return NotInChat(table)
     titles = Text.of("absentee-options", options=show_titles(ballot.options))
     return Unfolded(NotInChat(table), ChatOnly(titles))
@@ -234,20 +248,20 @@ def notice_part(context: Context, meeting: Meeting, ballot: Ballot) -> Screen:
     """
     roll = describe_roll(context, meeting, ballot)
     blocks = [*list_blocks(context, meeting, ballot, roll), resolutions_part(ballot)]
-    buttons = views.reading_row(meeting, ballot)
-    panel = views.choice_panel(meeting, ballot)
+    buttons = reading_row(meeting, ballot)
+    panel = choice_panel(meeting, ballot)
     if not ballot.is_open or ballot.is_on_paper:
         blocks.append(option_list(ballot))
-    elif views.takes_one_press(ballot):
+    elif takes_one_press(ballot):
         blocks.append(panel)
     else:
         choices = [button.chat_only() for button in panel.buttons]
         blocks += [NotInChat(option_list(ballot)), replace(panel, buttons=choices)]
-        buttons.append(views.confirm_button(ballot, 0, "").chat_only())
+        buttons.append(confirm_button(ballot, 0, "").chat_only())
 
-    links = [views.subject_button(ballot)]
+    links = [subject_button(ballot)]
     if ballot.is_on_legal_form and ballot.is_open:
-        links.append(views.compare_button(ballot))
+        links.append(compare_button(ballot))
     buttons += [link.not_in_chat() for link in links if link]
     return screen(*blocks, NotInChat(Aside(roll.terms), Aside(roll.changes)), buttons=buttons)
 
@@ -262,6 +276,6 @@ def resolutions_screen(ballot: Ballot) -> Screen:
     return screen(
         Heading(Text("ballot-resolutions-heading"), summary=Text("ballot-resolutions-intro")),
         Table(ballot.options, to_row),
-        buttons=[views.card_button(ballot).as_back()],
+        buttons=[card_button(ballot).as_back()],
         source=callbacks.ShowResolutions(ballot.id),
     )

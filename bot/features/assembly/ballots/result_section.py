@@ -5,7 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.ballots import question, results, views
+from bot.features.assembly.ballots import question_heading, status_and_terms, verdict_and_bars
+from bot.features.assembly.ballots.links import card_button, details_button
 from bot.features.assembly.counting.ballot_file import check_code, file_sha256, write_ballot_file
 from bot.features.assembly.counting.choices import selected_keys
 from bot.features.assembly.counting.rules import count_box, is_unsettled
@@ -21,6 +22,7 @@ from bot.features.assembly.models import (
     VoteSource,
 )
 from bot.features.assembly.operations import integrity
+from bot.features.assembly.views import lines, sentences
 from bot.framework import dates
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
@@ -56,7 +58,7 @@ def result_part(request: Request, meeting: Meeting, ballot: Ballot) -> Screen:
     """Return the resolution, the bars, the votes by name, and the facts of the count."""
     store = request.store
     if integrity.find_mismatches(store, ballot.id):
-        return screen(question.full_words(ballot), altered_callout())
+        return screen(question_heading.full_words(ballot), altered_callout())
     box = store.votes.load_box(ballot)
     outcome = count_box(ballot, box)
     decision = None
@@ -67,19 +69,23 @@ def result_part(request: Request, meeting: Meeting, ballot: Ballot) -> Screen:
         ballot, file_sha256=ballot.file_sha256 or file_sha256(write_ballot_file(ballot, box))
     )
     verdict = _verdict(request, meeting, ballot, outcome)
-    in_chat = Callout(verdict.tone, results.chat_verdict(ballot, outcome), text=verdict.quote)
+    in_chat = Callout(
+        verdict.tone, verdict_and_bars.chat_verdict(ballot, outcome), text=verdict.quote
+    )
     blocks: list[Block | None] = [
         NotInChat(verdict),
-        ChatOnly(in_chat, Unfolded(question.summary(ballot))),
+        ChatOnly(in_chat, Unfolded(question_heading.summary(ballot))),
     ]
     if ballot.options:
-        blocks.append(question.full_words(ballot))
-    blocks.append(NotInChat(views.lines(*views.list_rule_notes(request, ballot))))
-    blocks.append(ChatOnly(views.round_note(request, ballot)))
-    blocks.append(Unfolded(views.left_out_line(request, meeting, ballot)))
-    blocks.append(results.chat_numbers(ballot, outcome))
+        blocks.append(question_heading.full_words(ballot))
+    blocks.append(NotInChat(lines(*status_and_terms.list_rule_notes(request, ballot))))
+    blocks.append(ChatOnly(status_and_terms.round_note(request, ballot)))
+    blocks.append(Unfolded(status_and_terms.left_out_line(request, meeting, ballot)))
+    blocks.append(verdict_and_bars.chat_numbers(ballot, outcome))
     if not outcome.is_withheld:
-        blocks.append(NotInChat(Heading(Text("result-bars")), *results.bar_blocks(ballot, outcome)))
+        blocks.append(
+            NotInChat(Heading(Text("result-bars")), *verdict_and_bars.bar_blocks(ballot, outcome))
+        )
     if box.votes and not ballot.is_secret:
         blocks.append(Section(Text("ballot-votes"), callbacks.ShowBallotVotes(ballot.id)))
     blocks.append(
@@ -98,10 +104,10 @@ def result_part(request: Request, meeting: Meeting, ballot: Ballot) -> Screen:
 
 def _verdict(request: Request, meeting: Meeting, ballot: Ballot, outcome: Outcome) -> Callout:
     """Return the verdict with the day since when it holds, and the way to what follows from it."""
-    callout = results.verdict_callout(ballot, outcome)
+    callout = verdict_and_bars.verdict_callout(ballot, outcome)
     if ballot.final_at and outcome.winners and not ballot.is_procedural:
         since = Text.of("result-final-since", day=dates.local_day(request, ballot.final_at))
-        callout = results.verdict_callout(ballot, outcome, since)
+        callout = verdict_and_bars.verdict_callout(ballot, outcome, since)
 
     buttons = []
     next_round = request.store.ballots.find_next_round(ballot.id)
@@ -121,12 +127,12 @@ def _turnout(ballot: Ballot, outcome: Outcome) -> Figures:
     mark = None
     if outcome.quorum:
         mark = Mark(outcome.quorum, Text.of("ballot-mark-quorum", needed=outcome.quorum))
-    count = results.count_towards_quorum(outcome)
+    count = verdict_and_bars.count_towards_quorum(outcome)
     figure = Figure(
         Text("ballot-voted" if outcome.is_withheld else "result-took-part"),
         count,
         unit=Text.of("ballot-of-organisations", count=outcome.eligible),
-        note=views.sentences(*results.list_turnout_notes(ballot, outcome)),
+        note=sentences(*verdict_and_bars.list_turnout_notes(ballot, outcome)),
         done=count,
         total=outcome.eligible,
         mark=mark,
@@ -143,7 +149,7 @@ def _describe_count(ballot: Ballot, box: BallotBox, decision: Decision | None) -
     if box.votes:
         facts["result-fact-votes"] = _describe_sources(box)
     facts["result-fact-code"] = Text.of("result-code", code=check_code(str(ballot.file_sha256)))
-    return [Heading(Text("result-count"), link=views.details_button(ballot)), Facts(facts)]
+    return [Heading(Text("result-count"), link=details_button(ballot)), Facts(facts)]
 
 
 def _describe_sources(box: BallotBox) -> Text:
@@ -182,7 +188,7 @@ def votes_screen(request: Request, ballot: Ballot) -> Screen:
         note,
         NotInChat(Facts([(label, ", ".join(names)) for label, names in groups])),
         ChatOnly(Table(rows, lambda row: row)),
-        buttons=[views.card_button(ballot).as_back()],
+        buttons=[card_button(ballot).as_back()],
         source=callbacks.ShowBallotVotes(ballot.id),
     )
 
@@ -201,9 +207,9 @@ def _group_by_choice(ballot: Ballot, box: BallotBox) -> list[tuple[Text, list[st
         for key in keys:
             names_by_key[key].append(entry.name)
 
-    options = results.list_ordered_keys(ballot, count_box(ballot, box))
+    options = verdict_and_bars.list_ordered_keys(ballot, count_box(ballot, box))
     groups: list[tuple[Text, list[str]]] = []
     for key in [*options, *ballot.built_in_choices]:
         if names_by_key[key]:
-            groups.append((results.tally_label(ballot, key), names_by_key[key]))
+            groups.append((verdict_and_bars.tally_label(ballot, key), names_by_key[key]))
     return groups

@@ -6,12 +6,19 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.ballots import question, views
+from bot.features.assembly.ballots import question_heading, status_and_terms
+from bot.features.assembly.ballots.links import details_button
+from bot.features.assembly.ballots.options_panel import (
+    change_note,
+    choice_panel,
+    own_panel,
+    takes_one_press,
+)
 from bot.features.assembly.ballots.voters import Voter, explain_refusal, list_own_voters
 from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.models import Ballot, BallotBox, Meeting, Vote, VoteSource
 from bot.features.assembly.operations import votes
-from bot.features.assembly.views import covering_text
+from bot.features.assembly.views import covering_text, lines, sentences
 from bot.framework import dates
 from bot.framework.i18n import refusal_text
 from bot.framework.request import Request
@@ -56,30 +63,30 @@ def voting_part(request: Request, meeting: Meeting, ballot: Ballot, box: BallotB
         voters = []  # an email may have been forwarded, so no vote is shown
     missing_notes = explain_missing_vote(request, ballot, box)
 
-    roll = question.get_roll_notes(request, meeting, ballot)
-    blocks = question.list_blocks(request, meeting, ballot, roll)
+    roll = question_heading.get_roll_notes(request, meeting, ballot)
+    blocks = question_heading.list_blocks(request, meeting, ballot, roll)
     notes = [voter_line(request, ballot, voter) for voter in voters] + missing_notes
     buttons = []
     if is_by_link and able_voters:
         blocks += _blocks_for_link(meeting, ballot)
     elif len(voters) == len(able_voters) == 1:
         panel = answered_panel(request, meeting, ballot, voters[0])
-        blocks.append(NotInChat(panel, views.lines(*missing_notes)))
-        blocks.append(ChatOnly(question.option_list(ballot), Unfolded(views.lines(*notes))))
+        blocks.append(NotInChat(panel, lines(*missing_notes)))
+        blocks.append(ChatOnly(question_heading.option_list(ballot), Unfolded(lines(*notes))))
         go_vote = callbacks.Choose(ballot.id, voters[0].organisation_id, "")
         buttons.append(Button(Text("ballot-go-vote"), go_vote).as_option().chat_only())
     elif able_voters:
         names = [vote_for_button(ballot, voter) for voter in able_voters]
-        blocks.append(question.option_list(ballot))
-        blocks.append(Options(Text("ballot-for-whom"), names, note=views.lines(*notes)))
+        blocks.append(question_heading.option_list(ballot))
+        blocks.append(Options(Text("ballot-for-whom"), names, note=lines(*notes)))
     else:
         blocks.append(_state_callout(ballot, notes, is_taking_votes=is_taking_votes))
-        blocks.append(question.option_list(ballot))
+        blocks.append(question_heading.option_list(ballot))
     if len(voters) == 1 and voters[0].has_voted and meeting.is_remote and is_taking_votes:
         blocks.append(NotInChat(_offer_next_question(request, meeting, voters[0])))
     if meeting.is_remote:  # below the options, which a phone then shows on its first screen
         blocks.append(NotInChat(covering_text(meeting)))
-    blocks.append(question.resolutions_part(ballot))
+    blocks.append(question_heading.resolutions_part(ballot))
     return screen(*blocks, *_describe_turnout(request, meeting, ballot, roll), buttons=buttons)
 
 
@@ -88,29 +95,32 @@ def _blocks_for_link(meeting: Meeting, ballot: Ballot) -> list[Block | None]:
 
     Each button first asks for the emailed code, so none may carry a secret choice.
     """
-    if views.takes_one_press(ballot):
-        return [views.choice_panel(meeting, ballot)]
+    if takes_one_press(ballot):
+        return [choice_panel(meeting, ballot)]
     go_vote = Button(Text("ballot-go-vote"), callbacks.Choose(ballot.id, 0, "")).as_primary()
     invitation = Callout(
-        "active", Text("ballot-your-vote"), text=views.publicity_text(ballot), buttons=[go_vote]
+        "active",
+        Text("ballot-your-vote"),
+        text=status_and_terms.publicity_text(ballot),
+        buttons=[go_vote],
     )
-    return [question.option_list(ballot), invitation]
+    return [question_heading.option_list(ballot), invitation]
 
 
 def answered_panel(request: Request, meeting: Meeting, ballot: Ballot, voter: Voter) -> Options:
     """Return an organisation's choices, with its vote and the receipt if the user may see them."""
     vote = voter.visible_vote
     if vote is None:
-        return views.own_panel(meeting, ballot, voter, "")
-    panel = views.own_panel(meeting, ballot, voter, vote.choice)
+        return own_panel(meeting, ballot, voter, "")
+    panel = own_panel(meeting, ballot, voter, vote.choice)
     receipt = _describe_receipt(request, ballot, vote, voter.name)
-    note = by_channel(chat=views.change_note(meeting), elsewhere=panel.note)
+    note = by_channel(chat=change_note(meeting), elsewhere=panel.note)
     return replace(panel, receipt=receipt, note=note)
 
 
 def vote_line(ballot: Ballot, vote: Vote, name: str) -> Text:
     """Return a chat's receipt. `name` is the one on the roll, which the minutes will have."""
-    choice = views.choice_text(ballot, vote.choice)
+    choice = status_and_terms.choice_text(ballot, vote.choice)
     return Text.of(
         "ballot-vote-line", source=vote.source.value, name=name, kind=vote.choice, choice=choice
     )
@@ -126,26 +136,26 @@ def _describe_receipt(request: Request, ballot: Ballot, vote: Vote, name: str) -
         source=vote.source.value,
         day=dates.short_day(request, dates.local_day(request, vote.at)),
         time=dates.clock_time(request, vote.at),
-        choice=views.choice_text(ballot, vote.choice),
+        choice=status_and_terms.choice_text(ballot, vote.choice),
         code=vote.tracking_code,
     )
-    in_chat = views.lines(vote_line(ballot, vote, name), code_line(vote))
+    in_chat = lines(vote_line(ballot, vote, name), code_line(vote))
     receipt = by_channel(chat=in_chat, elsewhere=on_page)
     if vote.person_id == request.actor.id:
-        return views.lines(receipt, NOT_OWN_EXPLANATIONS.get(vote.source))
+        return lines(receipt, NOT_OWN_EXPLANATIONS.get(vote.source))
     return receipt
 
 
 def _state_callout(ballot: Ballot, notes: Sequence[Text], *, is_taking_votes: bool) -> Block:
     """Tell a reader who has nothing to press how the voting stands. `notes` are about their own."""
     if ballot.is_on_paper:
-        return Callout("active", Text("ballot-on-paper"), text=views.lines(*notes))
+        return Callout("active", Text("ballot-on-paper"), text=lines(*notes))
     if not is_taking_votes:
-        return Callout("neutral", Text("ballot-awaits-count"), text=views.lines(*notes))
+        return Callout("neutral", Text("ballot-awaits-count"), text=lines(*notes))
     if notes:
-        return Callout("neutral", Text("ballot-your-vote"), text=views.lines(*notes))
+        return Callout("neutral", Text("ballot-your-vote"), text=lines(*notes))
     return NotInChat(
-        Callout("active", Text("ballot-awaits-votes"), text=views.publicity_text(ballot))
+        Callout("active", Text("ballot-awaits-votes"), text=status_and_terms.publicity_text(ballot))
     )
 
 
@@ -166,9 +176,9 @@ def _offer_next_question(request: Request, vote: Meeting, voter: Voter) -> Callo
 
 
 def _describe_turnout(
-    request: Request, meeting: Meeting, ballot: Ballot, roll: question.RollNotes
+    request: Request, meeting: Meeting, ballot: Ballot, roll: question_heading.RollNotes
 ) -> list[Block]:
-    caption = Heading(Text("ballot-progress"), link=views.details_button(ballot))
+    caption = Heading(Text("ballot-progress"), link=details_button(ballot))
     if ballot.is_on_paper:
         return [NotInChat(Aside(caption, roll.terms))]
     figure = turnout_figure(request, meeting, ballot)
@@ -187,7 +197,7 @@ def turnout_figure(request: Request, meeting: Meeting, ballot: Ballot) -> Figure
     if not meeting.is_remote:
         present = request.store.votes.count_roll(ballot.id).present
         unit = Text.of("ballot-of-present", count=present)
-        note = by_channel(elsewhere=views.terms_note(request, ballot))
+        note = by_channel(elsewhere=status_and_terms.terms_note(request, ballot))
         return replace(figure, unit=unit, total=present, note=note)
 
     needed = quorum_needed(ballot.terms.quorum, eligible)
@@ -200,10 +210,12 @@ def turnout_figure(request: Request, meeting: Meeting, ballot: Ballot) -> Figure
         figure = replace(figure, tone="warning")
     majority = None
     if ballot.seats:
-        majority = Text.of("ballot-needs-majority", majority=views.describe_majority(ballot))
+        majority = Text.of(
+            "ballot-needs-majority", majority=status_and_terms.describe_majority(ballot)
+        )
     unit = Text.of("ballot-of-organisations", count=eligible)
     note = by_channel(
-        chat=Text.of("ballot-strong", text=quorum), elsewhere=views.sentences(quorum, majority)
+        chat=Text.of("ballot-strong", text=quorum), elsewhere=sentences(quorum, majority)
     )
     return replace(figure, unit=unit, total=eligible, mark=mark, note=note)
 
@@ -223,7 +235,7 @@ def voter_line(request: Request, ballot: Ballot, voter: Voter) -> Text:
         return Text.of(
             "ballot-voter-chose",
             name=voter.name,
-            choice=views.choice_text(ballot, vote.choice),
+            choice=status_and_terms.choice_text(ballot, vote.choice),
             source=vote.source.value,
             code=vote.tracking_code,
         )

@@ -7,7 +7,7 @@ from dataclasses import replace
 from itertools import chain
 
 from bot.features.assembly.ballot_words import show_wording
-from bot.features.assembly.ballots import question, views
+from bot.features.assembly.ballots import question_heading, status_and_terms
 from bot.features.assembly.counting.ballot_file import check_code
 from bot.features.assembly.counting.choices import winning_options
 from bot.features.assembly.counting.rules import list_evenly_split
@@ -24,6 +24,7 @@ from bot.features.assembly.models import (
     Threshold,
     Verdict,
 )
+from bot.features.assembly.views import join_texts, lines, sentences
 from bot.framework.screen import (
     Block,
     Callout,
@@ -70,7 +71,7 @@ def _describe_turnout(outcome: Outcome) -> Text:
 
 
 def chat_verdict(ballot: Ballot, outcome: Outcome) -> Text:
-    verdict = views.verdict_text(ballot, outcome.verdict)
+    verdict = status_and_terms.verdict_text(ballot, outcome.verdict)
     if ballot.is_procedural:
         return verdict
     return Text.of("result-news", verdict=outcome.verdict.value, label=verdict)
@@ -91,13 +92,11 @@ def chat_numbers(ballot: Ballot, outcome: Outcome, *, if_final: Text | None = No
         del explanations[0]  # the bars have those votes
         if _has_threshold(ballot):
             explanations.insert(0, Text.of("result-needed", needed=outcome.needed))
-    numbers = views.lines(
-        _describe_turnout(outcome), *list_turnout_notes(ballot, outcome), *explanations
-    )
+    numbers = lines(_describe_turnout(outcome), *list_turnout_notes(ballot, outcome), *explanations)
     code = None
     if ballot.file_sha256:
         code = Text.of("result-check-code", code=check_code(ballot.file_sha256))
-    force = views.lines(_describe_force(ballot, outcome) or if_final, code)
+    force = lines(_describe_force(ballot, outcome) or if_final, code)
     return ChatOnly(*blocks, Unfolded(numbers, force))
 
 
@@ -115,12 +114,12 @@ def worded_result(ballot: Ballot, outcome: Outcome) -> tuple[Callout, list[Block
 
 def verdict_callout(ballot: Ballot, outcome: Outcome, ending: Text | None = None) -> Callout:
     """Return the verdict, the resolution, and a sentence on the votes and on what comes next."""
-    sentences = [*_explain_verdict(ballot, outcome), _describe_force(ballot, outcome), ending]
+    explanation = [*_explain_verdict(ballot, outcome), _describe_force(ballot, outcome), ending]
     return Callout(
         _choose_tone(ballot, outcome),
-        views.verdict_text(ballot, outcome.verdict),
+        status_and_terms.verdict_text(ballot, outcome.verdict),
         quote=_find_quotation(ballot, outcome),
-        text=views.sentences(*sentences),
+        text=sentences(*explanation),
     )
 
 
@@ -142,7 +141,7 @@ def _find_quotation(ballot: Ballot, outcome: Outcome) -> Text | None:
         return voted_resolution(ballot, winners)
     if len(ballot.options) == 1:
         return voted_resolution(ballot, ballot.options)
-    if not ballot.options and not question.fits_title(ballot):
+    if not ballot.options and not question_heading.fits_title(ballot):
         return voted_resolution(ballot, [])
     return None
 
@@ -182,10 +181,10 @@ def _describe_votes(ballot: Ballot, outcome: Outcome) -> Text | None:
 
 
 def _join_titles(ballot: Ballot, keys: Sequence[str]) -> Text:
-    *others, last = [views.key_text(ballot, key) for key in keys]
+    *others, last = [status_and_terms.key_text(ballot, key) for key in keys]
     if not others:
         return last
-    return Text.of("result-and", others=views.join_texts(others), last=last)
+    return Text.of("result-and", others=join_texts(others), last=last)
 
 
 def _has_threshold(ballot: Ballot) -> bool:
@@ -279,7 +278,7 @@ def _place_bar(ballot: Ballot, outcome: Outcome, key: str) -> Figure:
     same_place = next(keys for keys in outcome.order if key in keys)
     options_below = len(ballot.options) - (place - 1) - len(same_place)
     return Figure(
-        views.key_text(ballot, key),
+        status_and_terms.key_text(ballot, key),
         Text.of("result-place", place=place),
         done=options_below,
         total=len(ballot.options) - 1,
@@ -304,7 +303,7 @@ def tally_label(ballot: Ballot, key: str) -> Text:
     """Return what a result calls one of `Ballot.keys`: "Abstained" rather than "Abstain"."""
     if key in BUILT_IN_CHOICES:
         return _TALLY_LABELS[key]
-    return views.key_text(ballot, key)
+    return status_and_terms.key_text(ballot, key)
 
 
 def tally_text(ballot: Ballot, outcome: Outcome, key: str) -> Text:

@@ -8,9 +8,17 @@ from itertools import combinations
 from typing import Any, NamedTuple
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.ballots import downloads, question, results, roll_changes, views
-from bot.features.assembly.ballots.result_page import altered_callout
-from bot.features.assembly.ballots.voting_page import turnout_figure, turnout_in_chat
+from bot.features.assembly.ballots import (
+    downloads,
+    question_heading,
+    roll_changes,
+    status_and_terms,
+    verdict_and_bars,
+)
+from bot.features.assembly.ballots.links import resolutions_button
+from bot.features.assembly.ballots.options_panel import takes_several
+from bot.features.assembly.ballots.result_section import altered_callout
+from bot.features.assembly.ballots.voting_section import turnout_figure, turnout_in_chat
 from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot_file
 from bot.features.assembly.counting.majorities import apply_body_terms, quorum_needed
 from bot.features.assembly.counting.rules import count_box
@@ -29,7 +37,7 @@ from bot.features.assembly.operations import integrity
 from bot.features.assembly.operations.ballots import get_body_terms
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.views import body_name
+from bot.features.assembly.views import body_name, lines
 from bot.framework.i18n import Language
 from bot.framework.records import access
 from bot.framework.records.callbacks import GetGeneratedFile, ShowHistory
@@ -92,7 +100,7 @@ def _rules_aside(ballot: Ballot, box: BallotBox, body: Body) -> Aside:
     }
     rules: list[Block] = [Heading(Text("ballot-rules")), Facts(facts)]
     if ballot.is_secret or not ballot.verdict:
-        rules.append(views.publicity_text(ballot))
+        rules.append(status_and_terms.publicity_text(ballot))
     if ballot.is_secret and not ballot.is_on_paper:
         rules.append(Text("ballot-secrecy-limits"))
     return Aside(*rules)
@@ -112,7 +120,7 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
         box = replace(box, roll=tuple(build_roll(request, meeting, ballot)))
     heading = Heading(
         Text.of("ballot-details-heading", number=str(ballot.id)),
-        summary=views.lines(question.title(ballot), question.summary(ballot)),
+        summary=lines(question_heading.title(ballot), question_heading.summary(ballot)),
     )
     back = Button(Text("form-back"), callbacks.ShowBallot(ballot.id)).as_back()
     source = callbacks.ShowBallotDetails(ballot.id)
@@ -121,7 +129,7 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
 
     blocks: list[Block | None] = [
         heading,
-        question.full_words(ballot),
+        question_heading.full_words(ballot),
         _rules_aside(ballot, box, body),
     ]
     if meeting.is_remote and meeting.files:  # on the card, their numbers would look like options
@@ -151,7 +159,7 @@ def _list_buttons(ballot: Ballot) -> list[Button]:
     if ballot.verdict:
         buttons.append(Button(Text("ballot-file"), GetGeneratedFile.of(ballot, downloads.FILE)))
     if ballot.has_option_resolutions:
-        buttons.append(views.resolutions_button(ballot).chat_only())
+        buttons.append(resolutions_button(ballot).chat_only())
     if ballot.previous_id is not None:
         show_previous = callbacks.ShowBallot(ballot.previous_id)
         buttons.append(Button(Text("ballot-previous-round"), show_previous))
@@ -169,11 +177,11 @@ def _describe_rules(ballot: Ballot, box: BallotBox) -> dict[str, Value]:
     )
     facts: dict[str, Value] = {
         "ballot-fact-quorum": quorum,
-        "ballot-fact-majority": views.describe_majority(ballot),
+        "ballot-fact-majority": status_and_terms.describe_majority(ballot),
     }
     if ballot.seats > 1:
         facts["ballot-fact-seats"] = ballot.seats
-    if views.takes_several(ballot):
+    if takes_several(ballot):
         facts["ballot-fact-marks"] = ballot.max_marks
     if ballot.is_procedural:
         facts["ballot-fact-force"] = Text("ballot-force-procedural")
@@ -184,15 +192,17 @@ def _describe_rules(ballot: Ballot, box: BallotBox) -> dict[str, Value]:
 
 def _describe_count(ballot: Ballot, box: BallotBox) -> list[Block | None]:
     outcome = count_box(ballot, box)
-    keys = results.list_ordered_keys(ballot, outcome)
+    keys = verdict_and_bars.list_ordered_keys(ballot, outcome)
     file_lines = [Text.of("ballot-file-hash", sha256=file_sha256(write_ballot_file(ballot, box)))]
     if box.votes and not outcome.is_withheld:
         file_lines.append(Text("ballot-code-hint"))
 
-    blocks: list[Block | None] = [Folded(Heading(Text("ballot-verify")), views.lines(*file_lines))]
+    blocks: list[Block | None] = [Folded(Heading(Text("ballot-verify")), lines(*file_lines))]
     if keys:
         blocks.append(
-            Folded(Heading(Text("ballot-all-options")), results.bars(ballot, outcome, keys))
+            Folded(
+                Heading(Text("ballot-all-options")), verdict_and_bars.bars(ballot, outcome, keys)
+            )
         )
     if outcome.pairwise:
         blocks.append(_pairwise_table(ballot, outcome, keys))
@@ -205,8 +215,8 @@ def _pairwise_table(ballot: Ballot, outcome: Outcome, keys: list[str]) -> Table[
     def to_row(pair: tuple[str, str]) -> Row:
         first, second = pair
         score = f"{outcome.pairwise[first, second]} : {outcome.pairwise[second, first]}"
-        option = views.key_text(ballot, first)
-        rival = views.key_text(ballot, second)
+        option = status_and_terms.key_text(ballot, first)
+        rival = status_and_terms.key_text(ballot, second)
         return Row(Text.of("ballot-pair", option=option, rival=rival, score=score))
 
     return Table(list(combinations(keys, 2)), to_row, caption=Text("ballot-pairwise"))
@@ -277,7 +287,7 @@ def _describe_votes(
                 lines.append(_VoteLine(entry.name, Text("ballot-roll-absent"), None))
             continue
         if ballot.verdict and not ballot.is_secret:
-            choice = views.choice_text(ballot, vote.choice)
+            choice = status_and_terms.choice_text(ballot, vote.choice)
         else:
             choice = Text("ballot-roll-voted")
         source = Text.of(_SOURCE_TEXT_KEYS[vote.source], person=person_names[entry.organisation_id])
@@ -296,7 +306,7 @@ def export_votes(context: Context, language: Language) -> spreadsheet_writer.Tab
             continue
         meeting = store.meetings.get(ballot.meeting_id)
         box = store.votes.load_box(ballot)
-        result = translate(Text.of("as-is", text=views.status(ballot)))
+        result = translate(Text.of("as-is", text=status_and_terms.status(ballot)))
         for line in _describe_votes(context, meeting, ballot, box):
             vote = translate(line.vote)
             source = translate(line.source) if line.source else ""

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from bot.features.assembly.ballots import views
+from bot.features.assembly.ballots import status_and_terms
+from bot.features.assembly.ballots.links import card_button
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.counting.tracking_codes import find_tracking_code, looks_like_only_a_code
 from bot.features.assembly.models import Ballot
 from bot.features.assembly.operations import integrity
+from bot.features.assembly.views import lines
 from bot.framework.feature import FreeMessage
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
@@ -44,11 +46,11 @@ def _show_vote_with_code(request: Request, ballot: Ballot, code: str) -> Screen:
         choice = Text("result-withheld")
     else:
         open_choices = {vote.tracking_code: vote.choice for vote in box.votes.values()}
-        choice = views.choice_text(ballot, box.secret_choices.get(code) or open_choices[code])
-    heading = Text.of("ballot-code-found", question=views.short_question(ballot))
-    return screen(views.lines(heading, choice), buttons=[views.card_button(ballot)]).marked(
-        Marker.BALLOT
-    )
+        choice = status_and_terms.choice_text(
+            ballot, box.secret_choices.get(code) or open_choices[code]
+        )
+    heading = Text.of("ballot-code-found", question=status_and_terms.short_question(ballot))
+    return screen(lines(heading, choice), buttons=[card_button(ballot)]).marked(Marker.BALLOT)
 
 
 def refuse_other_than_code(_request: Request, _target: object, message: FreeMessage) -> None:
