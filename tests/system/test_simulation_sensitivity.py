@@ -8,9 +8,9 @@ from datetime import timedelta
 
 import pytest
 
-from bot.features.assembly.agenda import hall_views
 from bot.features.assembly.ballots import election_form
 from bot.features.assembly.counting import rules
+from bot.features.assembly.hall import views as hall_views
 from bot.features.assembly.minutes import summary
 from bot.features.assembly.models import AbsenteeVote, BallotSubjectKind
 from bot.features.assembly.operations import ballots, votes

@@ -64,20 +64,21 @@ Subpackages
 Each imports only from those below it, and links to those above it through callbacks.
 
 * `meetings`: the list of meetings, and a meeting's form, card and notice.
-* `agenda`: an item's screen, notes, motions, shows of hands and paper totals.
+* `hall`: motions, shows of hands and paper totals.
+* `agenda`: an item's screen and notes.
 * `absentee`: the Ballots section, absentee votes and the guide to legal forms.
 * `minutes`: issuing, signing and reissuing minutes, and their Word files.
 * `attendance`: RSVPs, check-in and the projector.
 * `action_items`: giving action items under an agenda item.
 * `ballots`: a ballot's form and card, voting, results and verification.
 * `decisions`: the register of decisions, and dissents.
-* `discussion`: the comments under a remote ballot.
 * `polls`: informal questions to a body.
 * `bodies`: bodies, their rules and their election.
 * `operations`: the changes to meetings, attendance, ballots and votes that the others share.
 * `counting`: pure rules for majorities, the Schulze method, own votes and the ballot file.
 
-The modules beside this one serve them all: `models`, `callbacks`, `policies` and `views`.
+The modules beside this one serve them all: `models`, `callbacks`, `policies` and `views`. A record
+or button that only one subpackage uses is in that subpackage's own `models` or `callbacks`.
 Questions and options are shown through `ballot_words`, which translates the ready-made ones.
 `handlers` merges what the subpackages register, and `overview` sums them up for the start page.
 `newcomers` tells an accepted applicant of the next meeting and the open ballots.

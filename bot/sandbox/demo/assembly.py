@@ -14,8 +14,8 @@ from itertools import cycle, islice
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.absentee.rules import CLOSING_TIME
-from bot.features.assembly.agenda.rules import attendance_checksum
 from bot.features.assembly.counting.choices import choice_from_keys
+from bot.features.assembly.hall.rules import attendance_checksum
 from bot.features.assembly.models import ABSTAIN, AGAINST, ASSEMBLY_ID, FOR, AgendaItem, Ballot
 from bot.framework.callbacks import Callback
 from bot.framework.records.callbacks import EditRecord

@@ -6,8 +6,6 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.agenda import cards, forms, rules, services
-from bot.features.assembly.agenda.hall_page import hall_page
-from bot.features.assembly.agenda.hall_state import load_hall
 from bot.features.assembly.agenda.item_state import is_on_web
 from bot.features.assembly.agenda.parser import MAX_AGENDA_ITEMS
 from bot.features.assembly.models import AgendaItem, Meeting, Stage
@@ -72,7 +70,8 @@ def show_item(request: Request, agenda_item: AgendaItem) -> Screen:
     if is_on_web(request) and runs_meeting(request, meeting):
         for ballot in reversed(services.list_ballots(request, agenda_item)):
             if ballot.is_open:
-                return hall_page(request, load_hall(request, meeting, ballot))
+                hands = callbacks.ShowHands(ballot.id)
+                return request.app.routes[type(hands)].handler(request, hands)
     return cards.item_screen(request, agenda_item)
 
 

@@ -7,7 +7,15 @@ from dataclasses import replace
 import pytest
 
 from bot.features.assembly.agenda import rules
-from bot.features.assembly.agenda.rules import check_totals, format_totals, parse_totals
+from bot.features.assembly.hall.rules import (
+    apply_mark,
+    attendance_checksum,
+    check_totals,
+    format_totals,
+    has_room,
+    list_marks,
+    parse_totals,
+)
 from bot.features.assembly.models import (
     AgendaItem,
     Ballot,
@@ -90,8 +98,8 @@ def test_a_note_is_undone_only_while_it_is_the_last() -> None:
 
 
 def test_the_marks_are_the_choices_and_absence() -> None:
-    assert rules.list_marks(MOTION) == ("against", "abstain", "for", "absent")
-    assert rules.list_marks(CHOICE) == ("A", "B", "C", "against_all", "abstain", "absent")
+    assert list_marks(MOTION) == ("against", "abstain", "for", "absent")
+    assert list_marks(CHOICE) == ("A", "B", "C", "against_all", "abstain", "absent")
 
 
 @pytest.mark.parametrize(
@@ -110,20 +118,20 @@ def test_the_marks_are_the_choices_and_absence() -> None:
     ],
 )
 def test_a_mark_changes_a_vote(ballot, before, mark, is_ticked, after) -> None:
-    assert rules.apply_mark(ballot, before, mark, is_ticked=is_ticked) == after
+    assert apply_mark(ballot, before, mark, is_ticked=is_ticked) == after
 
 
 def test_only_an_unfilled_selection_has_room_for_another_option() -> None:
     choices = [None, "A", "B", "AC", "abstain"]
-    assert [c for c in choices if rules.has_room(ELECTION, c, "B")] == [None, "A"]
-    assert [c for c in choices if rules.has_room(ELECTION, c, "abstain")] == [None]
+    assert [c for c in choices if has_room(ELECTION, c, "B")] == [None, "A"]
+    assert [c for c in choices if has_room(ELECTION, c, "abstain")] == [None]
 
 
 def test_the_attendance_checksum_ignores_the_order_and_the_absent() -> None:
     first, second, absent = (RollEntry(id_, "", False, id_ < 3, ()) for id_ in (1, 2, 3))
-    checksum = rules.attendance_checksum([first, second])
-    assert checksum == rules.attendance_checksum([absent, second, first])
-    assert checksum != rules.attendance_checksum([first])
+    checksum = attendance_checksum([first, second])
+    assert checksum == attendance_checksum([absent, second, first])
+    assert checksum != attendance_checksum([first])
 
 
 def test_marks_are_read_per_option() -> None:

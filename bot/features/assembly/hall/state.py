@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from bot.features.assembly.agenda import rules
 from bot.features.assembly.counting.majorities import quorum_needed
+from bot.features.assembly.hall import rules
 from bot.features.assembly.models import FOR, Ballot, BallotBox, Meeting, RollEntry, Stage
 from bot.features.assembly.operations.ballots import get_body_terms
 from bot.features.assembly.operations.roll import build_roll

@@ -5,14 +5,16 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.agenda import cards, hall_views, rules
-from bot.features.assembly.agenda.hall_state import Hall
+from bot.features.assembly.agenda import cards
 from bot.features.assembly.agenda.item_state import load_item_state
-from bot.features.assembly.agenda.rules import ABSENT
+from bot.features.assembly.agenda.rules import has_notes
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.ballots.links import reading_buttons
 from bot.features.assembly.ballots.verdict_and_bars import worded_result
 from bot.features.assembly.counting.rules import count_box
+from bot.features.assembly.hall import rules, views
+from bot.features.assembly.hall.rules import ABSENT
+from bot.features.assembly.hall.state import Hall
 from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, RollEntry, Stage, Threshold
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.framework.request import Request
@@ -63,12 +65,12 @@ def hall_page(request: Request, hall: Hall, mark: str = "") -> Screen:
     if hall.is_marking(mark):
         mark = rules.mark_or_first(ballot, mark)
         if not ballot.is_for_or_against:
-            blocks.append(hall_views.mark_options(ballot, hall_views.name_marks(ballot), mark))
+            blocks.append(views.mark_options(ballot, views.name_marks(ballot), mark))
         blocks.append(_hands_table(hall, mark, is_filtered=is_filtered))
         if ballot.opened_at and not is_filtered:
             blocks.append(_absent_table(hall))
     notes = []
-    if rules.has_notes(state.item):
+    if has_notes(state.item):
         notes = cards.notes_blocks(request, state)
     ballots = [*state.ballots, *state.ballots_left_open]
     ballot_list = Table(ballots, cards.ballot_row, caption=Text("item-ballots"))
@@ -106,14 +108,14 @@ def _list_ballot_blocks(request: Request, hall: Hall, mark: str) -> list[Block]:
     """Return the motion with the figures so far or, once it is counted, the verdict."""
     ballot = hall.ballot
     buttons = _list_next_steps(request, hall, mark)
-    hints = hall_views.list_hints(hall)
+    hints = views.list_hints(hall)
     if hall.has_table:
         hints.append(_hint_on_hands(hall, mark))
     if ballot.verdict:
         verdict, numbers = worded_result(ballot, count_box(ballot, hall.box))
         return [replace(verdict, text=lines(verdict.text, *hints), buttons=buttons), *numbers]
 
-    notes = hall_views.list_question_notes(
+    notes = views.list_question_notes(
         request, ballot, has_terms=not _shows_needed(hall), has_options=not hall.is_marking(mark)
     )
     tone: StatusTone = "active" if ballot.is_open else "neutral"
@@ -143,10 +145,10 @@ def _list_next_steps(request: Request, hall: Hall, mark: str) -> list[Button]:
     """Return the buttons under the motion, the primary one first."""
     if hall.is_marking(mark):
         mark = rules.mark_or_first(hall.ballot, mark)
-        label = hall_views.name_marks(hall.ballot)[mark]
-        return hall_views.list_marking_steps(request, hall, mark, label)
-    actions = [*hall_views.list_actions(request, hall), *hall_views.list_amend_buttons(hall)]
-    return hall_views.with_primary_first([*actions, hall_views.closing_button(hall)])
+        label = views.name_marks(hall.ballot)[mark]
+        return views.list_marking_steps(request, hall, mark, label)
+    actions = [*views.list_actions(request, hall), *views.list_amend_buttons(hall)]
+    return views.with_primary_first([*actions, views.closing_button(hall)])
 
 
 def _shows_needed(hall: Hall) -> bool:
@@ -218,7 +220,7 @@ def _absent_table(hall: Hall) -> Table[RollEntry]:
     """Return the other voters, each with a menu: a latecomer's hand can still be entered."""
 
     def to_row(entry: RollEntry) -> Row:
-        menu = hall_views.list_hand_buttons(hall, entry, hall_views.name_marks(hall.ballot))
+        menu = views.list_hand_buttons(hall, entry, views.name_marks(hall.ballot))
         avatar = Avatar(entry.name, is_organisation=True)
         return Row(entry.name, lead=avatar, status=Choice(Text("hall-enter-late"), menu))
 
@@ -229,20 +231,20 @@ def _absent_table(hall: Hall) -> Table[RollEntry]:
 def _row(hall: Hall, entry: RollEntry, asked_mark: str) -> Row:
     ballot = hall.ballot
     avatar = Avatar(entry.name, is_organisation=True)
-    vote = hall_views.describe_vote(hall, entry)
+    vote = views.describe_vote(hall, entry)
     if hall.has_pressed(entry):
         return Row(entry.name, [vote], lead=avatar)
     if not ballot.is_for_or_against:
-        menu = hall_views.list_hand_buttons(hall, entry, hall_views.name_marks(ballot))
+        menu = views.list_hand_buttons(hall, entry, views.name_marks(ballot))
         tick = []
         if not rules.has_mark(hall.get_choice(entry), asked_mark):
-            tick = hall_views.list_hand_buttons(hall, entry, {asked_mark: Text("hall-tick")})
+            tick = views.list_hand_buttons(hall, entry, {asked_mark: Text("hall-tick")})
         return Row(entry.name, [Choice(vote, menu)], buttons=tick, lead=avatar)
 
     choice = hall.get_choice(entry)
     segments = []
     for mark, label in _SEGMENT_LABELS.items():
-        for button in hall_views.list_hand_buttons(hall, entry, {mark: label}):
+        for button in views.list_hand_buttons(hall, entry, {mark: label}):
             segments.append(replace(button, label=label, is_chosen=mark == choice))
     state = Status(vote, _TONES.get(choice, "neutral"))
     return Row(entry.name, [Choice(state, segments)], lead=avatar)

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.agenda import rules, services
-from bot.features.assembly.agenda.hall import show_hands, show_result
+from bot.features.assembly.agenda import services
 from bot.features.assembly.ballot_words import (
     show_wording,
 )
 from bot.features.assembly.ballots.status_and_terms import choice_text, key_text
+from bot.features.assembly.hall import rules
+from bot.features.assembly.hall.handlers import show_hands, show_result
 from bot.features.assembly.models import Ballot, PaperCount
 from bot.features.assembly.operations import ballots, votes
 from bot.framework.forms.engine import (

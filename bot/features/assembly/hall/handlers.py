@@ -5,10 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.agenda import cards, rules, services
-from bot.features.assembly.agenda.hall_chat import chat_screen
-from bot.features.assembly.agenda.hall_page import hall_page
-from bot.features.assembly.agenda.hall_state import Hall, load_hall
+from bot.features.assembly.agenda import cards, services
 from bot.features.assembly.agenda.handlers import show_item, take_note
 from bot.features.assembly.agenda.item_buttons import has_legal_form_ballot
 from bot.features.assembly.agenda.item_state import is_on_web
@@ -27,6 +24,10 @@ from bot.features.assembly.ballots.sending_to_phones import send_ballot
 from bot.features.assembly.callbacks import HandMark
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.decisions.wording import starts_with_verb
+from bot.features.assembly.hall import rules
+from bot.features.assembly.hall.hands_in_chat import chat_screen
+from bot.features.assembly.hall.hands_page import hall_page
+from bot.features.assembly.hall.state import Hall, load_hall
 from bot.features.assembly.models import ABSTAIN, FOR, AgendaItem, Ballot, Meeting, Procedure, Stage
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.operations.agenda import make_current

@@ -1,18 +1,18 @@
-"""The texts and buttons of a ballot in the hall that `hall_chat` and `hall_page` share."""
+"""The texts and buttons that `hands_in_chat` and `hands_page` share."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.agenda import rules
-from bot.features.assembly.agenda.hall_state import Hall
-from bot.features.assembly.agenda.rules import ABSENT
 from bot.features.assembly.attendance.cards import who_came_button
 from bot.features.assembly.ballots import status_and_terms
 from bot.features.assembly.ballots.links import card_button, next_round_button
 from bot.features.assembly.counting.choices import selected_keys
 from bot.features.assembly.counting.rules import count_box, may_have_next_round
+from bot.features.assembly.hall import rules
+from bot.features.assembly.hall.rules import ABSENT
+from bot.features.assembly.hall.state import Hall
 from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, Ballot, Procedure, RollEntry, Stage
 from bot.features.assembly.operations.ballots import must_be_edited
 from bot.framework.records.callbacks import EditRecord

@@ -6,15 +6,15 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.agenda import hall_views, rules
-from bot.features.assembly.agenda.hall_state import Hall
-from bot.features.assembly.agenda.rules import ABSENT
 from bot.features.assembly.ballot_words import show_question, show_title
 from bot.features.assembly.ballots import status_and_terms
 from bot.features.assembly.ballots.links import card_button, reading_buttons
 from bot.features.assembly.ballots.sending_to_phones import was_sent
 from bot.features.assembly.ballots.verdict_and_bars import result_blocks
 from bot.features.assembly.counting.rules import count_box
+from bot.features.assembly.hall import rules, views
+from bot.features.assembly.hall.rules import ABSENT
+from bot.features.assembly.hall.state import Hall
 from bot.features.assembly.models import (
     ABSTAIN,
     AGAINST,
@@ -85,16 +85,16 @@ def _is_on_phones(request: Request, hall: Hall) -> bool:
 def _steps_screen(request: Request, hall: Hall, *, is_on_phones: bool) -> Screen:
     """Ask how a prepared ballot is held, or follow one that is on phones or on paper."""
     ballot = hall.ballot
-    notes = hall_views.list_question_notes(request, ballot, has_terms=True, has_options=False)
+    notes = views.list_question_notes(request, ballot, has_terms=True, has_options=False)
     notes += [Text.of("hall-option", option=show_title(option)) for option in ballot.options]
     blocks: list[Block] = [
         Heading(show_question(ballot.question), summary=_describe_turnout(hall)),
         Unfolded(lines(*notes)),
-        Closing(lines(*hall_views.list_hints(hall))),
+        Closing(lines(*views.list_hints(hall))),
     ]
     if ballot.verdict:
         blocks += result_blocks(ballot, count_box(ballot, hall.box))
-    actions = hall_views.list_actions(request, hall)
+    actions = views.list_actions(request, hall)
     if hall.has_table and actions:
         blocks.append(Closing(Text("hall-how")))
     if is_on_phones:
@@ -115,11 +115,11 @@ def _steps_screen(request: Request, hall: Hall, *, is_on_phones: bool) -> Screen
 def _list_hands_after_phones(hall: Hall) -> list[Button]:
     if not hall.has_table:
         return []
-    mark_hands = hall_views.mark_hands_button(hall.ballot)
+    mark_hands = views.mark_hands_button(hall.ballot)
     if not (hall.may_be_unanimous and hall.box.votes):
         return [mark_hands]
     # The card's button lifts "The others are for" above the item's button that leads here.
-    others_for = hall_views.list_others_for_buttons(hall)[:1]
+    others_for = views.list_others_for_buttons(hall)[:1]
     return [*others_for, mark_hands, card_button(hall.ballot)]
 
 
@@ -137,7 +137,7 @@ def _arrange_steps(hall: Hall, actions: Sequence[Button]) -> list[Button]:
     for row, action in enumerate(actions, 1):
         can_open = isinstance(action.callback, callbacks.EnterOtherHands | callbacks.PutToVote)
         buttons.append(action.in_row(opening_row if can_open and not ballot.opened_at else row))
-    for button in [*hall_views.list_amend_buttons(hall), hall_views.closing_button(hall)]:
+    for button in [*views.list_amend_buttons(hall), views.closing_button(hall)]:
         buttons.append(button.in_row(opening_row + 1))
     return buttons
 
@@ -165,11 +165,11 @@ def _describe_turnout(hall: Hall) -> Text | None:
 def _marking_screen(request: Request, hall: Hall, mark: str, found: Sequence[int]) -> Screen:
     ballot = hall.ballot
     labels, legend = _fit_labels(request, ballot)
-    notes = hall_views.list_question_notes(request, ballot, has_terms=False, has_options=False)
+    notes = views.list_question_notes(request, ballot, has_terms=False, has_options=False)
     heading = Heading(show_question(ballot.question), summary=_describe_turnout(hall))
     if ballot.verdict:
         heading = replace(heading, status=status_and_terms.status(ballot))
-    blocks: list[Block] = [heading, Unfolded(lines(*notes, *hall_views.list_hints(hall)))]
+    blocks: list[Block] = [heading, Unfolded(lines(*notes, *views.list_hints(hall)))]
     if not ballot.is_for_or_against:
         blocks += [Unfolded(lines(*legend)), Folded(status_and_terms.terms_note(request, ballot))]
 
@@ -177,10 +177,10 @@ def _marking_screen(request: Request, hall: Hall, mark: str, found: Sequence[int
     entries = _list_entries(request, hall, found)
     if len(found) == 1:
         [entry] = entries
-        blocks.append(Closing(joined(entry.name, hall_views.describe_vote(hall, entry))))
-        buttons += map(Button.as_option, hall_views.list_hand_buttons(hall, entry, labels))
+        blocks.append(Closing(joined(entry.name, views.describe_vote(hall, entry))))
+        buttons += map(Button.as_option, views.list_hand_buttons(hall, entry, labels))
     else:
-        options = hall_views.mark_options(ballot, labels, mark)
+        options = views.mark_options(ballot, labels, mark)
         if ballot.is_for_or_against and not ballot.verdict and mark in {AGAINST, ABSTAIN}:
             against, abstain, *seldom_used = options.buttons
             options = replace(options, buttons=[against, abstain])
@@ -197,12 +197,12 @@ def _marking_screen(request: Request, hall: Hall, mark: str, found: Sequence[int
 
 def _list_marking_buttons(request: Request, hall: Hall, mark: str, label: Text) -> list[Button]:
     ballot = hall.ballot
-    buttons = hall_views.list_marking_steps(request, hall, mark, label)
+    buttons = views.list_marking_steps(request, hall, mark, label)
     if rules.adds_up(ballot, mark) and not ballot.verdict:
         # Always two rows, or the count would take the place of "The others" once that is pressed.
         others = (each for each in buttons if isinstance(each.callback, callbacks.EnterOtherHands))
         refresh = Button(Text("hall-refresh"), callbacks.AskForHands(ballot.id, mark))
-        return [hall_views.closing_button(hall).in_row(1), next(others, refresh).in_row(2)]
+        return [views.closing_button(hall).in_row(1), next(others, refresh).in_row(2)]
     if ballot.is_open and hall.awaits_hands_for:  # the first of them counts it
         buttons[1:] = map(Button.as_rare, buttons[1:])
     return buttons
@@ -213,7 +213,7 @@ def _fit_labels(request: Request, ballot: Ballot) -> tuple[dict[str, Text], list
 
     Bare numbers would be taken for those of the organisations.
     """
-    labels = hall_views.name_marks(ballot)
+    labels = views.name_marks(ballot)
     option_marks = [mark for mark in labels if mark not in {*BUILT_IN_CHOICES, ABSENT}]
     widths = [label_width(in_user_language(request, labels[mark])) for mark in option_marks]
     legend = []

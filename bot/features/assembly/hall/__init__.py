@@ -1,0 +1,12 @@
+"""Holding a ballot in the hall, from the motion to the count.
+
+* `handlers`: the motion, amendments, the show of hands, the count and the next round.
+* `hands_in_chat`: the secretary's screens in a chat, which ask for one mark at a time.
+* `hands_page`: her page, with all the marks in each row and the agenda item beside them.
+* `views` has what the two share, and `state` who is there and what can still be entered.
+* `paper_count`: entering the totals of a ballot that was held on paper.
+
+A *mark* is what the secretary ticks for an organisation in a show of hands: a choice such as
+"against", the letter of an option, or "absent". The secretary usually ticks the exceptions, and
+then enters all the others with one press. A hand never replaces a vote that somebody pressed.
+"""
