@@ -6,7 +6,9 @@ import json
 from collections.abc import Collection
 from datetime import datetime
 
-from bot.features.assembly.models import AbsenteeVote, Ballot, ClosedBallot, Meeting, RollListing
+from bot.features.assembly.absentee.models import ClosedBallot
+from bot.features.assembly.ballots.models import RollListing
+from bot.features.assembly.models import AbsenteeVote, Ballot, Meeting
 from bot.framework.records.models import Subject
 from storage.assembly.ballots import ballot_from_row
 from storage.assembly.meetings import meeting_from_row

@@ -10,6 +10,7 @@ from dataclasses import asdict, astuple, replace
 from datetime import datetime
 from typing import Any
 
+from bot.features.assembly.counting.models import RollCounts, VoteTotals
 from bot.features.assembly.models import (
     UNDISCLOSED,
     Ballot,
@@ -18,10 +19,8 @@ from bot.features.assembly.models import (
     Bilingual,
     Option,
     PaperCount,
-    RollCounts,
     RollEntry,
     Vote,
-    VoteTotals,
     VotingTerms,
 )
 from bot.lib.refusal import Refusal

@@ -8,7 +8,7 @@ import time
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from bot.features.assembly.callbacks import RecordRsvp
+from bot.features.assembly.attendance.callbacks import RecordRsvp
 from bot.features.assembly.models import ASSEMBLY_ID, Meeting, Rsvp
 from bot.features.groups import services as groups
 from bot.framework.callbacks import CallbackCodec

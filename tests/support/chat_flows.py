@@ -7,6 +7,7 @@ from datetime import timedelta
 from unittest.mock import patch
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.meetings.callbacks import ShowNextMeeting
 from bot.features.assembly.models import BallotKind, Procedure
 from bot.framework.callbacks import Callback, LongJob, StartLongJob
 from bot.plugins.spreadsheet_import.callbacks import ImportList
@@ -200,14 +201,14 @@ class ChatFlows:
         await self._open("date-poll-card", STAFF, callbacks.ShowPoll(1))
         await self._world.presses_keys(STAFF, "poll-close")
         self._keep_notice("poll-result", MEMBER, "poll-best-date", day=...)
-        await self._open("meeting", MEMBER, callbacks.ShowNextMeeting())
+        await self._open("meeting", MEMBER, ShowNextMeeting())
         await self._world.presses_keys(MEMBER, "rsvp-coming")
         await self._wait(days=8, hours=6)
         self._keep_notice("meeting-reminder", MEMBER, "meeting-see-you", on=...)
         self._keep_notice("ballot-result", MEMBER, "result-news", verdict="adopted", label="")
 
     async def _change_plans(self) -> None:
-        await self._open("meeting-eve", STAFF, callbacks.ShowNextMeeting())
+        await self._open("meeting-eve", STAFF, ShowNextMeeting())
         await self._press("meeting-edit", STAFF, "record-edit")
         await self._world.presses_keys(STAFF, "label-meeting_start")
         day = self._world.clock.now() + timedelta(days=7)

@@ -551,39 +551,6 @@ class Ballot:
 
 
 @dataclass(frozen=True)
-class ClosedBallot:
-    """As much of a counted or cancelled ballot as a list shows."""
-
-    id: int
-    question: str
-    correction: str | None
-    verdict: str | None
-    final_at: datetime | None
-    cancel_reason: str | None
-    at: datetime
-    """When it was counted or, if it never was, opened."""
-    is_remote: bool
-    body: str | None
-    """The name of the body; None for the general assembly."""
-    winners: str | None
-    """As in `Decision.winners`; None if it has no decision."""
-
-    def to_ballot(self) -> Ballot:
-        """Return a ballot with these words and this state, and without options or rules."""
-        verdict = None
-        if self.verdict:
-            verdict = Verdict(self.verdict)
-        return Ballot(
-            id=self.id,
-            question=self.question,
-            correction=self.correction,
-            verdict=verdict,
-            final_at=self.final_at,
-            cancel_reason=self.cancel_reason,
-        )
-
-
-@dataclass(frozen=True)
 class RollEntry:
     """A voter of the body when a ballot opened."""
 
@@ -594,26 +561,6 @@ class RollEntry:
     """Whether it was in the hall during the ballot."""
     representative_ids: tuple[int, ...]
     """The people who could vote for it at the opening."""
-
-
-@dataclass(frozen=True)
-class RollListing:
-    """A present or ended listing for an organisation on a ballot's roll.
-
-    Records that an emailed code has joined are one person, and have the id that remained.
-    """
-
-    organisation_id: int
-    record_id: int
-    """The id under which the person was listed, which is the one in `representative_ids`."""
-    person_id: int
-    name: str | None
-    """None if it is unknown or erased."""
-    is_organiser: bool
-    """Whether the person has been an organiser while they were listed."""
-    listed_by: int | None
-    is_listed_by_staff: bool
-    listed_at: datetime
 
 
 class VoteSource(StrEnum):
@@ -671,32 +618,6 @@ class BallotBox:
     def voters(self) -> tuple[RollEntry, ...]:
         """The roll without the organisations that were left out."""
         return tuple(entry for entry in self.roll if not entry.is_left_out)
-
-
-@dataclass(frozen=True)
-class RollCounts:
-    """How far the voting in a ballot has got, in numbers of organisations and without choices."""
-
-    eligible: int
-    """Those on the roll that were not left out."""
-    present: int
-    """Those of them that were in the hall."""
-    voted: int
-    pressed: int
-    """Those whose vote was pressed; see `VoteSource.is_pressed`."""
-    own: int
-    """Those whose vote is their own."""
-
-
-@dataclass(frozen=True)
-class VoteTotals:
-    """The sums of a ballot box, which are enough to count it."""
-
-    choices: Mapping[str, int]
-    """How many votes each choice has."""
-    eligible: int
-    took_part: int
-    """How many of the eligible voted or were in the hall."""
 
 
 @dataclass(frozen=True)

@@ -7,10 +7,11 @@ from dataclasses import replace
 from typing import Any
 
 from bot.features.announcements.callbacks import Acknowledge
+from bot.features.assembly.attendance.callbacks import RecordRsvp
 from bot.features.assembly.attendance.labels import RSVP_LABELS
-from bot.features.assembly.callbacks import AnswerPoll, RecordRsvp
 from bot.features.assembly.models import ASSEMBLY_ID
 from bot.features.assembly.polls import services as poll_services
+from bot.features.assembly.polls.callbacks import AnswerPoll
 from bot.features.assembly.polls.rules import takes_several
 from bot.features.assembly.polls.wording import marks_text
 from bot.features.groups import posts, services

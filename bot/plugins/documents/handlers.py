@@ -8,7 +8,8 @@ from dataclasses import replace
 from functools import partial
 
 from bot.features.assembly.absentee.proposals import propose
-from bot.features.assembly.callbacks import ShowBallot, ShowBallotSubject
+from bot.features.assembly.ballots.callbacks import ShowBallotSubject
+from bot.features.assembly.callbacks import ShowBallot
 from bot.features.assembly.models import Ballot, BallotSubjectKind
 from bot.features.home.views import menu_button
 from bot.features.people.reachability import count_reached

@@ -12,10 +12,11 @@ from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
 
+from bot.features.assembly.counting.models import VoteTotals
 from bot.features.assembly.counting.rules import count_totals
 from bot.features.assembly.minutes.files import IssuedMinutes
 from bot.features.assembly.minutes.models import FORMAT
-from bot.features.assembly.models import Decision, Outcome, VoteTotals
+from bot.features.assembly.models import Decision, Outcome
 from bot.framework.request import Context
 from bot.plugins.dossier.models import Period
 

@@ -6,8 +6,10 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from bot.features.assembly import callbacks as assembly
+from bot.features.assembly.meetings.callbacks import ShowNextMeeting
 from bot.features.assembly.meetings.services import list_upcoming
 from bot.features.assembly.policies import may_see
+from bot.features.assembly.polls.callbacks import ShowPolls
 from bot.features.home.callbacks import ShowMenu
 from bot.features.people import callbacks as people
 from bot.framework.callbacks import Callback
@@ -24,8 +26,8 @@ from bot.plugins.search import rules
 _NEXT_MEETING_KEY = "meeting-next"
 _AGENDA_KEY = "label-meeting_agenda"
 _PAGES_OUTSIDE_MENU: dict[str, Callback] = {
-    _NEXT_MEETING_KEY: assembly.ShowNextMeeting(),
-    "polls": assembly.ShowPolls(),
+    _NEXT_MEETING_KEY: ShowNextMeeting(),
+    "polls": ShowPolls(),
     "projects": cooperation.ShowProjects(),
     "needs": cooperation.ShowNeeds(),
     "connectedness-title": cooperation.ShowConnectedness(),
@@ -108,7 +110,7 @@ def _list_coming_meetings(request: Request) -> Iterator[Section]:
     agenda_names = list_names(request, _AGENDA_KEY)
     visible = (meeting for meeting in list_upcoming(request) if may_see(request, meeting))
     for position, meeting in enumerate(visible):
-        card = assembly.ShowNextMeeting() if position == 0 else assembly.ShowMeeting(meeting.id)
+        card = ShowNextMeeting() if position == 0 else assembly.ShowMeeting(meeting.id)
         yield Section("", card, names, meeting.title)
         yield Section("", assembly.ShowAgenda(meeting.id), agenda_names, f"{names} {meeting.title}")
 

@@ -13,8 +13,12 @@ from datetime import date, datetime, time, timedelta
 from itertools import cycle, islice
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.absentee.callbacks import NewLegalFormBallot
 from bot.features.assembly.absentee.rules import CLOSING_TIME
+from bot.features.assembly.attendance.callbacks import TickAttendance
+from bot.features.assembly.bodies.callbacks import NewBody
 from bot.features.assembly.counting.choices import choice_from_keys
+from bot.features.assembly.hall.callbacks import CloseInHall, EnterHand, EnterOtherHands
 from bot.features.assembly.hall.rules import attendance_checksum
 from bot.features.assembly.models import ABSTAIN, AGAINST, ASSEMBLY_ID, FOR, AgendaItem, Ballot
 from bot.framework.callbacks import Callback
@@ -135,7 +139,7 @@ class AssemblyScript:
 
     async def open_legal_form_ballot(self) -> None:
         """Send the ballot that a visitor can vote in; ten participants already have."""
-        await self._open(callbacks.NewLegalFormBallot())
+        await self._open(NewLegalFormBallot())
         await self._press(*LEGAL_FORM_VOTES, "form-complete")
         await self._set_deadline(self.dates.ballot_end)
         await self._press("label-absentee_covering_text")
@@ -167,7 +171,7 @@ class AssemblyScript:
     # Bodies and their meetings
 
     async def _add_body(self, name: str, member_ids: Sequence[str]) -> None:
-        await self._open(callbacks.NewBody())
+        await self._open(NewBody())
         await self._say(name, *self._names(member_ids))
         if member_ids:
             await self._press("form-complete")
@@ -201,7 +205,7 @@ class AssemblyScript:
         self, meeting_id: int, meeting: DemoMeeting, present: Sequence[str]
     ) -> None:
         """Go through the agenda and issue the minutes. The first of those present signs them."""
-        await self._open(callbacks.TickAttendance(meeting_id))
+        await self._open(TickAttendance(meeting_id))
         await self._say("\n".join(self._names(present)))
         await self._press("form-complete")
         items = await self._list_items(meeting_id)
@@ -244,9 +248,9 @@ class AssemblyScript:
         ballot = (await self._list_ballots(item.meeting_id))[-1]
         for mark, ids in ((AGAINST, script.against), (ABSTAIN, script.abstaining)):
             for voter in await self._find_organisation_ids(ids):
-                await self._open(callbacks.EnterHand(ballot.id, voter, is_ticked=1, mark=mark))
+                await self._open(EnterHand(ballot.id, voter, is_ticked=1, mark=mark))
         box = await self.driver.app.database.read(lambda store: store.votes.load_box(ballot))
-        await self._open(callbacks.EnterOtherHands(ballot.id, attendance_checksum(box.voters), FOR))
+        await self._open(EnterOtherHands(ballot.id, attendance_checksum(box.voters), FOR))
         if script.dissent:
             user_id = self._user_ids(script.against)[0]
             await self.driver.says(user_id, "/menu")
@@ -270,7 +274,7 @@ class AssemblyScript:
             option_keys = [str(candidate_ids[position]) for position in positions]
             choices.append(choice_from_keys(ballot, option_keys))
         await self._cast_votes(ballot, islice(cycle(choices), len(VOTERS)))
-        await self._open(callbacks.CloseInHall(ballot.id))
+        await self._open(CloseInHall(ballot.id))
 
     # Absentee votes
 

@@ -23,6 +23,8 @@ from bot.app.admin.restore import restore_backup
 from bot.config.settings import Settings
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting.ballot_file import file_sha256, recount_ballot_file
+from bot.features.assembly.hall.callbacks import CloseInHall, EnterPaperCount
+from bot.features.assembly.minutes.callbacks import SignMinutes
 from bot.features.assembly.minutes.content import collect
 from bot.features.assembly.models import FOR, Ballot
 from bot.features.assembly.operations import integrity
@@ -425,7 +427,7 @@ async def sign_waiting_minutes(world: World) -> None:
     [meeting_id] = [each.meeting_id for each in editions if each.awaits_signature]
     chair = await open_chat(world, CHAIR)
     await chair.send(callbacks.ShowMinutes(meeting_id))
-    await chair.press(callbacks.SignMinutes)
+    await chair.press(SignMinutes)
     ballots = await world.app.database.read(lambda s: s.ballots.list_for_meeting(meeting_id))
     assert all(ballot.final_at for ballot in ballots if ballot.opened_at), chair.text
 
@@ -450,12 +452,12 @@ async def finish_running_meeting(world: World, open_ballots: list[Ballot]) -> No
     secretary = await open_chat(world, SECRETARY)
     for ballot in open_ballots:
         if ballot.is_on_paper:
-            await secretary.send(callbacks.EnterPaperCount(ballot.id))
+            await secretary.send(EnterPaperCount(ballot.id))
             await world.says(SECRETARY, "6", "0", "5 1 0")
             await secretary._read_chat()
             await secretary.press(SubmitForm)
         elif ballot.meeting_id == meeting_id:
-            await secretary.send(callbacks.CloseInHall(ballot.id))
+            await secretary.send(CloseInHall(ballot.id))
             if secretary.find(Confirm):
                 await secretary.press(Confirm)
     await secretary.send(callbacks.IssueMinutes(meeting_id))

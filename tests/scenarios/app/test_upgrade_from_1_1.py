@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.minutes.callbacks import SignMinutes
 from bot.framework.forms.callbacks import SubmitForm
 from bot.plugins.discussion.callbacks import ShowDiscussion
 from bot.plugins.dossier.callbacks import NewAnnualReport
@@ -74,7 +75,7 @@ async def test_signature_registers_a_resolution_without_a_vote(upgraded: World):
 
     chair = await open_chat(upgraded, CHAIR)
     await chair.send(callbacks.ShowMinutes(meeting_id))
-    await chair.press(callbacks.SignMinutes)
+    await chair.press(SignMinutes)
 
     assert await upgraded.rows(typed) == [corrected, ("Собираться по четвергам", None)]
 

@@ -9,7 +9,8 @@ from unittest.mock import patch
 
 import pytest
 
-from bot.features.assembly.callbacks import GetMinutesScan, ShowGuide
+from bot.features.assembly.absentee.callbacks import ShowGuide
+from bot.features.assembly.minutes.callbacks import GetMinutesScan
 from bot.features.people.callbacks import ShowActivity
 from bot.framework.feature import MenuSection
 from bot.framework.menu import SECTION_LABELS

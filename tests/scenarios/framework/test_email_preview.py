@@ -11,7 +11,7 @@ import pytest
 from bot.channels.email.rendering import OutgoingEmail
 from bot.features.announcements import forms as announcement
 from bot.features.announcements.callbacks import NewAnnouncement
-from bot.features.assembly.callbacks import ClosePoll
+from bot.features.assembly.polls.callbacks import ClosePoll
 from bot.features.people import callbacks as people
 from bot.features.roadmap import forms as action_item
 from bot.features.roadmap.callbacks import NewRoadmapItem

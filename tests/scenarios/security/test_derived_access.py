@@ -5,6 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.agenda.callbacks import FinishMeeting
+from bot.features.assembly.minutes.callbacks import SignMinutes
 from bot.features.people.listings.services import end_listing
 from bot.features.people.models import OrganisationStatus
 from tests.support.labels import ru
@@ -72,8 +74,8 @@ async def test_a_chair_who_has_left_neither_reads_nor_runs_the_meeting(
     buttons = (
         callbacks.ShowMeeting(meeting.id),
         callbacks.NewMotion(1),
-        callbacks.FinishMeeting(meeting.id),
-        callbacks.SignMinutes(meeting.id, 1, 0),
+        FinishMeeting(meeting.id),
+        SignMinutes(meeting.id, 1, 0),
     )
     payloads = list(map(cluster.app.context.renderer.codec.encode, buttons))
     for alert, html in await dispatch_callbacks(cluster, ANNA, payloads):

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.ballots.callbacks import Choose, EnterVote, ShowBallotDetails
+from bot.features.assembly.bodies.callbacks import ShowBodyMeetings
 from bot.framework.callbacks import Callback
 from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.forms.subjects import pack_ids
@@ -27,7 +29,7 @@ SEND_DISSENT = SubmitForm(0, pack_ids(1, 1), "dissent")
 BALLOT_PAGES = (
     callbacks.ShowAbsenteeVote(1),
     callbacks.ShowBallot(1),
-    callbacks.ShowBallotDetails(1),
+    ShowBallotDetails(1),
 )
 
 
@@ -60,7 +62,7 @@ async def test_a_stranger_reads_neither_a_result_nor_its_dissents(world: World) 
     await world.says(VOTER_BASE + 4, opinion)
     await start_and_consent(world, users.STRANGER)
     restricted = dict.fromkeys([*BALLOT_PAGES, callbacks.ShowMinutes(1)], QUESTION) | {
-        callbacks.ShowBallotDetails(1): opinion,
+        ShowBallotDetails(1): opinion,
         callbacks.ShowDecision(1): opinion,
     }
     for callback, text in restricted.items():
@@ -78,10 +80,10 @@ async def test_a_member_does_not_see_a_vote_before_it_is_sent(world: World) -> N
         callbacks.ShowBallots(),
         callbacks.ShowMeeting(1),
         callbacks.ShowAgendaItem(1),
-        callbacks.ShowBodyMeetings(1),
+        ShowBodyMeetings(1),
         callbacks.ShowMinutes(1),
         callbacks.StartVoting(1, 1),
-        callbacks.Choose(1, 1, ""),
+        Choose(1, 1, ""),
         callbacks.AddDissent(1, 1),
         SEND_DISSENT,
     )
@@ -95,7 +97,7 @@ async def test_staff_do_not_see_who_is_against_in_an_open_ballot(world: World) -
     await world.all_press(
         {MEMBER: ru("ballot-choice-against"), VOTER_BASE + 3: ru("ballot-choice-against")}
     )
-    others = (callbacks.ShowHands(1), callbacks.EnterVote(1, 1), callbacks.ShowMinutes(1))
+    others = (callbacks.ShowHands(1), EnterVote(1, 1), callbacks.ShowMinutes(1))
 
     async def read_everything() -> list[str]:
         pages = (*BALLOT_PAGES, *others)

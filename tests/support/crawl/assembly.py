@@ -14,12 +14,17 @@ from typing import TYPE_CHECKING
 from bot.features.assembly import callbacks
 from bot.features.assembly.absentee import forms as absentee_form
 from bot.features.assembly.absentee import services as absentee
+from bot.features.assembly.absentee.callbacks import AddQuestion, CloseEarly, SendNow
 from bot.features.assembly.absentee.handlers import ABSENTEE_VOTE
+from bot.features.assembly.agenda.callbacks import FinishMeeting
+from bot.features.assembly.attendance.callbacks import CheckIn, RecordRsvp
 from bot.features.assembly.ballots import forms as ballot_form
+from bot.features.assembly.hall.callbacks import CloseInHall, EnterPaperCount, PutToVote
 from bot.features.assembly.meetings import forms as meeting_form
 from bot.features.assembly.meetings import services as meetings
 from bot.features.assembly.meetings.agenda_question import AGENDA
 from bot.features.assembly.meetings.handlers import MEETING
+from bot.features.assembly.minutes.callbacks import AddMinutesScan
 from bot.features.assembly.models import (
     AGAINST,
     ASSEMBLY_ID,
@@ -31,6 +36,7 @@ from bot.features.assembly.models import (
     Procedure,
     Rsvp,
 )
+from bot.features.assembly.polls.callbacks import AnswerPoll, ClosePoll
 from bot.framework.confirmation import Confirm
 from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.records.callbacks import RemoveRecord
@@ -108,7 +114,7 @@ async def _call_meeting(cluster: Cluster, id_: int) -> Meeting:
 
     meeting = await as_organiser(cluster, call)
     await cluster.settle()
-    await cluster.act(Role.EMAIL_MEMBER, callbacks.RecordRsvp(id_, Rsvp.COMING))
+    await cluster.act(Role.EMAIL_MEMBER, RecordRsvp(id_, Rsvp.COMING))
     return meeting
 
 
@@ -117,7 +123,7 @@ async def _begin_meeting(cluster: Cluster, id_: int, *, note: str, task: str = "
     meeting, act = await _call_meeting(cluster, id_), partial(cluster.act, Role.ORGANISER)
     cluster.clock.tick(minutes=1)
     for role in _CHOICES:
-        await cluster.act(role, callbacks.CheckIn(id_, Presence.IN_PERSON))
+        await cluster.act(role, CheckIn(id_, Presence.IN_PERSON))
     item_id = first_item(id_)
     await act(callbacks.ShowAgendaItem(item_id), note)
     if task:
@@ -139,7 +145,7 @@ async def _prepare(cluster: Cluster, meeting: Meeting, procedure: Procedure) -> 
 async def _open(cluster: Cluster, meeting: Meeting, procedure: Procedure) -> Ballot:
     """Only OWN votes."""
     ballot = await _prepare(cluster, meeting, procedure)
-    await cluster.act(Role.ORGANISER, callbacks.PutToVote(ballot.id))
+    await cluster.act(Role.ORGANISER, PutToVote(ballot.id))
     await cluster.settle()
     if not ballot.is_on_paper:
         await cluster.act(Role.MAIN, callbacks.CastVote(ballot.id, OWN, 0, FOR))
@@ -149,11 +155,11 @@ async def _open(cluster: Cluster, meeting: Meeting, procedure: Procedure) -> Bal
 async def _hold(cluster: Cluster, meeting: Meeting, procedure: Procedure) -> None:
     ballot, act = await _open(cluster, meeting, procedure), partial(cluster.act, Role.ORGANISER)
     if ballot.is_on_paper:
-        await act(callbacks.EnterPaperCount(ballot.id), "3", "0", "2 1 0", SubmitForm)
+        await act(EnterPaperCount(ballot.id), "3", "0", "2 1 0", SubmitForm)
         return
     for role in (Role.EMAIL_MEMBER, Role.THIRD_MEMBER):
         await cluster.act(role, callbacks.CastVote(ballot.id, 0, 0, _CHOICES[role]))
-    await act(callbacks.CloseInHall(ballot.id))
+    await act(CloseInHall(ballot.id))
 
 
 async def _add_past_meetings(cluster: Cluster) -> None:
@@ -169,9 +175,7 @@ async def _add_past_meetings(cluster: Cluster) -> None:
         item_dissent = callbacks.AddItemDissent(first_item(id_), OWN)
         await cluster.act(Role.MAIN, item_dissent, f"{prefix}Dissent")
         await cluster.settle()
-    await act(
-        callbacks.AddMinutesScan(SIGNED, 1), await cluster.file("ForeignScan.pdf"), SubmitForm
-    )
+    await act(AddMinutesScan(SIGNED, 1), await cluster.file("ForeignScan.pdf"), SubmitForm)
 
     meeting = await _begin_meeting(cluster, FINISHED, note="SharedNote", task="DraftTask")
     rejected = await steps.add_ballot(cluster, meeting, "SharedMotion")
@@ -180,9 +184,9 @@ async def _add_past_meetings(cluster: Cluster) -> None:
     for procedure in Procedure:
         ballot = await _open(cluster, meeting, procedure)
         if ballot.is_on_paper:
-            await act(callbacks.EnterPaperCount(ballot.id), "3", "0", "2 1 0", SubmitForm)
+            await act(EnterPaperCount(ballot.id), "3", "0", "2 1 0", SubmitForm)
         await act(RemoveRecord(ballot.id, "ballot"), "SharedReason", SubmitForm)
-    await act(callbacks.FinishMeeting(FINISHED), Confirm)
+    await act(FinishMeeting(FINISHED), Confirm)
 
 
 async def _add_present_meetings(cluster: Cluster) -> None:
@@ -224,14 +228,14 @@ async def _add_absentee_vote(cluster: Cluster, id_: int) -> None:
     client = ChatClient(cluster, Role.ORGANISER.value)
     assert await client.create(ABSENTEE_VOTE, given=given) == id_
     if is_of_council:
-        await client.send(callbacks.AddQuestion(id_))
+        await client.send(AddQuestion(id_))
         secret = Sample(Procedure.SECRET, Procedure.SECRET)
         await client.fill(
             {ballot_form.QUESTION: given[ballot_form.QUESTION], ballot_form.PROCEDURE: secret}
         )
         await client.submit()
     if id_ != UNSENT_VOTE:
-        await client.send(callbacks.SendNow(id_))
+        await client.send(SendNow(id_))
 
 
 async def _add_absentee_votes(cluster: Cluster) -> None:
@@ -240,7 +244,7 @@ async def _add_absentee_votes(cluster: Cluster) -> None:
     for ballot_id in (DECIDED_BALLOT, DECIDED_SECRET_BALLOT):
         for role, choice in _CHOICES.items():
             await cluster.act(role, callbacks.CastVote(ballot_id, 0, 0, choice))
-    await act(callbacks.CloseEarly(DECIDED_VOTE), Confirm)
+    await act(CloseEarly(DECIDED_VOTE), Confirm)
 
     await _add_absentee_vote(cluster, PHONED_VOTE)
     await cluster.act(Role.MAIN, callbacks.CastVote(PHONED_BALLOT, OWN, 0, FOR))
@@ -269,5 +273,5 @@ async def _add_polls(cluster: Cluster) -> None:
         text = "PollQuestion\n20.03.2026\n23.03.2026"
         await cluster.act(Role.ORGANISER, callbacks.NewPoll(), text, SubmitForm)
         await cluster.settle()
-        await cluster.act(Role.CONTACT, callbacks.AnswerPoll(id_, OWN, 1, 1))
-    await cluster.act(Role.ORGANISER, callbacks.ClosePoll(CLOSED_POLL))
+        await cluster.act(Role.CONTACT, AnswerPoll(id_, OWN, 1, 1))
+    await cluster.act(Role.ORGANISER, ClosePoll(CLOSED_POLL))

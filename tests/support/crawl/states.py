@@ -7,6 +7,12 @@ from dataclasses import dataclass
 
 from bot.features.announcements.callbacks import NewAnnouncement
 from bot.features.assembly import callbacks as assembly
+from bot.features.assembly.absentee.callbacks import CloseEarly
+from bot.features.assembly.agenda.callbacks import UndoNote
+from bot.features.assembly.attendance.callbacks import TickAttendance
+from bot.features.assembly.ballots.callbacks import ShowBallotSubject
+from bot.features.assembly.hall.callbacks import AskForHands, EnterOtherHands
+from bot.features.assembly.minutes.callbacks import CloseWithoutMinutes, SignMinutes
 from bot.features.home import callbacks as home
 from bot.features.home.places import option_id
 from bot.features.people import callbacks as people
@@ -114,30 +120,30 @@ STATES = (
     ),
     # Meetings, ballots and minutes
     *(
-        State([assembly.UndoNote], [assembly.ShowAgendaItem(first_item(id_)), "Запись"])
+        State([UndoNote], [assembly.ShowAgendaItem(first_item(id_)), "Запись"])
         for id_ in (RUNNING, FOREIGN)
     ),
-    State([assembly.EnterOtherHands], [assembly.ShowHands(HALL_BALLOTS[0]), assembly.AskForHands]),
+    State([EnterOtherHands], [assembly.ShowHands(HALL_BALLOTS[0]), AskForHands]),
     *(
-        State([assembly.EnterOtherHands], [assembly.ShowHands(id_)])
+        State([EnterOtherHands], [assembly.ShowHands(id_)])
         for id_ in (PREPARED_BALLOTS[0], FOREIGN_DRAFT)
     ),
     State(
-        [assembly.TickAttendance(RUNNING)],
+        [TickAttendance(RUNNING)],
         sql=f"""UPDATE seats SET is_present = 0
             WHERE meeting_id = {RUNNING} AND organisation_id = {NEIGHBOUR}""",
     ),
     *(
         State(
-            [assembly.ShowBallotSubject(PREPARED_BALLOTS[0])],
+            [ShowBallotSubject(PREPARED_BALLOTS[0])],
             sql=f"""UPDATE ballots SET subject_kind = 'document', subject_id = {version_id}
                 WHERE id = {PREPARED_BALLOTS[0]}""",
         )
         for version_id in (1, 3)  # a private draft, and a version in review
     ),
-    State([assembly.SignMinutes], [Role.CHAIR, assembly.ShowMinutes(ISSUED)]),
+    State([SignMinutes], [Role.CHAIR, assembly.ShowMinutes(ISSUED)]),
     State(
-        [assembly.SignMinutes],
+        [SignMinutes],
         [
             assembly.IssueMinutes(PHONED_VOTE),
             forms.SubmitForm,
@@ -146,11 +152,11 @@ STATES = (
         ],
     ),
     State(
-        [assembly.CloseWithoutMinutes(PHONED_VOTE)],
+        [CloseWithoutMinutes(PHONED_VOTE)],
         sql=f"UPDATE ballots SET cancel_reason = 'Ошибка' WHERE meeting_id = {PHONED_VOTE}",
     ),
-    State([assembly.CloseEarly(OPEN_VOTE)], _ALL_VOTE),
-    State([Confirm], [*_ALL_VOTE, assembly.CloseEarly(OPEN_VOTE)]),
+    State([CloseEarly(OPEN_VOTE)], _ALL_VOTE),
+    State([Confirm], [*_ALL_VOTE, CloseEarly(OPEN_VOTE)]),
     # Documents
     State([documents.AnswerComment(1, 0, Conclusion.ACCEPTED)]),
     State([documents.ExplainAnswer(1, 0, Conclusion.REJECTED)]),

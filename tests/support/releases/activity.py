@@ -13,9 +13,14 @@ from typing import TypeVar
 
 from bot.features.announcements.callbacks import NewAnnouncement
 from bot.features.assembly import callbacks
+from bot.features.assembly.absentee.callbacks import NewLegalFormBallot
+from bot.features.assembly.attendance.callbacks import RecordGuestRsvp
+from bot.features.assembly.hall.callbacks import EnterHand, PutToVote
+from bot.features.assembly.minutes.callbacks import FixMinutesTypo, SignMinutes
 from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, Ballot, Meeting, PaperCount, Rsvp
 from bot.features.assembly.operations import attendance, ballots, votes
 from bot.features.assembly.operations.roll import list_seats
+from bot.features.assembly.polls.callbacks import AnswerPoll
 from bot.features.inbox import choices as filing_choices
 from bot.features.inbox.callbacks import FileItem, WriteToOrganisers
 from bot.framework.callbacks import Callback
@@ -125,7 +130,7 @@ class Activity:
                 await self._vote(ballot, choices)
                 if question == NEEDS_RUN_OFF:
                     first_rounds.append(ballot)
-        await self._submit(callbacks.NewLegalFormBallot(), {"offered_legal_forms": "1 2 3 7"})
+        await self._submit(NewLegalFormBallot(), {"offered_legal_forms": "1 2 3 7"})
         await self._submit_open_form(
             {"absentee_body": str(self.body_id), "absentee_opens_at": NOW, **timing}
         )
@@ -241,7 +246,7 @@ class Activity:
         await self._submit(callbacks.NewMotion(first_item), {"text": "Продлить аренду"})
         by_hands = await self._find_latest_ballot()
         for organisation_id, mark in zip(self.member_ids[:6], cycle((FOR, AGAINST, FOR))):
-            await self._press(callbacks.EnterHand(by_hands.id, organisation_id, 1, mark))
+            await self._press(EnterHand(by_hands.id, organisation_id, 1, mark))
         await self._close(by_hands)
         await self._press(callbacks.AddDissent(by_hands.id, 0), DISSENTER)
         await self.world.says(DISSENTER, "Ставка аренды завышена.")
@@ -256,13 +261,13 @@ class Activity:
     async def _sign_and_reissue(self, meeting: Meeting) -> None:
         await self._sign(meeting)
         typo = {"minutes_wrong": "четвергам", "minutes_right": "пятницам"}
-        await self._submit(callbacks.FixMinutesTypo(meeting.id), typo)
+        await self._submit(FixMinutesTypo(meeting.id), typo)
         await self._sign(meeting)
 
     async def _sign(self, meeting: Meeting) -> None:
         chair = await self._open_chat(CHAIR)
         await chair.send(callbacks.ShowMinutes(meeting.id))
-        await chair.press(callbacks.SignMinutes)
+        await chair.press(SignMinutes)
 
     async def _begin_meeting(self) -> None:
         """Leave a meeting running, with an open ballot of each kind and a prepared one."""
@@ -293,7 +298,7 @@ class Activity:
         await self._submit(callbacks.CallMeeting(self.body_id), answers)
         meeting_id = await self._find_latest_id("meetings")
         [guest] = await self._read(lambda store: store.meetings.list_guests(meeting_id))
-        await self._press(callbacks.RecordGuestRsvp(meeting_id, Rsvp.COMING, guest.person_id))
+        await self._press(RecordGuestRsvp(meeting_id, Rsvp.COMING, guest.person_id))
         self.world.clock.tick(minutes=30)
         await self._settle()
 
@@ -317,7 +322,7 @@ class Activity:
         return await self._open_latest_ballot()
 
     async def _open_latest_ballot(self) -> Ballot:
-        await self._press(callbacks.PutToVote(await self._find_latest_id("ballots")))
+        await self._press(PutToVote(await self._find_latest_id("ballots")))
         ballot = await self._find_latest_ballot()
         assert ballot.is_open, self.world.screen(SECRETARY)
         return ballot
@@ -384,8 +389,8 @@ class Activity:
         answers = {"poll_question": "Где обедать?", "poll_options": PLACES}
         await self._submit(callbacks.NewPoll(), {**answers, "body": str(self.body_id)})
         poll_id = await self._find_latest_id("polls")
-        await self._press(callbacks.AnswerPoll(poll_id, 0, 1, 1), CHAIR)
-        await self._press(callbacks.AnswerPoll(poll_id, 0, 3, 1), DISSENTER)
+        await self._press(AnswerPoll(poll_id, 0, 1, 1), CHAIR)
+        await self._press(AnswerPoll(poll_id, 0, 3, 1), DISSENTER)
         await self._submit(EditRecord(poll_id, "poll"), {"poll_options": "Технопарк\nУниверситет"})
 
     async def _file_inbox_item(self) -> None:
@@ -413,7 +418,7 @@ class Activity:
         await self.world.says(ANSWERING_MEMBER, "777")
         await self._press(EditRecord(1, "announcement.announcement_text"), SECOND_SECRETARY)
         await self.world.says(SECOND_SECRETARY, "Исправленный текст объявления.")
-        await self._press(callbacks.NewLegalFormBallot(), SECOND_SECRETARY)
+        await self._press(NewLegalFormBallot(), SECOND_SECRETARY)
         await self._press(NewAnnouncement(), SECOND_SECRETARY)
         await self.world.says(SECOND_SECRETARY, "Черновик, начатый до обновления.")
         await self.world.sends_file(

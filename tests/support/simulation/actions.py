@@ -16,6 +16,19 @@ from hashlib import shake_128
 from zlib import crc32
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.absentee.callbacks import CloseEarly
+from bot.features.assembly.agenda.callbacks import FinishMeeting
+from bot.features.assembly.attendance.callbacks import Arrivals, CheckIn, CheckInAll, SetPresence
+from bot.features.assembly.ballots.callbacks import Choose, TakeBackVote
+from bot.features.assembly.bodies.callbacks import NewBody
+from bot.features.assembly.hall.callbacks import (
+    CloseInHall,
+    EnterHand,
+    EnterOtherHands,
+    EnterPaperCount,
+    PutToVote,
+)
+from bot.features.assembly.minutes.callbacks import AddMinutesScan, SignMinutes
 from bot.features.people import callbacks as people
 from bot.features.people.staff.handlers import KNOWN
 from bot.framework.feature import Command
@@ -259,7 +272,7 @@ class Actions:
             "body_threshold": rules.majority,
             "body_base": "eligible" if rules.is_of_all else "participating",
         }
-        start = EditRecord(body, "body") if body else callbacks.NewBody()
+        start = EditRecord(body, "body") if body else NewBody()
         if self._agree(self.cluster.fill_in(user, start, answers), user in self.model.staff):
             self.model.save_body(body or self.cluster.last_id("bodies"), rules, members)
 
@@ -326,7 +339,7 @@ class Actions:
         return deadline
 
     def finish_meeting(self, user: int, meeting: Meeting) -> None:
-        finish = callbacks.CloseEarly if meeting.is_remote else callbacks.FinishMeeting
+        finish = CloseEarly if meeting.is_remote else FinishMeeting
         reply = self.cluster.press(user, finish(meeting.id))
         self._agree(reply, self.model.finish_meeting(user, meeting))
 
@@ -336,17 +349,17 @@ class Actions:
         self._agree(reply, self.model.cancel_meeting(user, meeting))
 
     def check_in(self, user: int, meeting: Meeting, organisation: int) -> None:
-        check_in = callbacks.CheckIn(meeting.id, callbacks.Presence("in_person"), organisation)
+        check_in = CheckIn(meeting.id, callbacks.Presence("in_person"), organisation)
         reply = self.cluster.press(user, check_in)
         self._agree(reply, self.model.check_in(user, meeting, organisation))
 
     def check_in_everybody(self, user: int, meeting: Meeting) -> None:
-        everybody = callbacks.CheckInAll(meeting.id, callbacks.Arrivals.EVERYBODY)
+        everybody = CheckInAll(meeting.id, Arrivals.EVERYBODY)
         reply = self.cluster.press(user, everybody)
         self._agree(reply, self.model.check_in_everybody(user, meeting))
 
     def set_presence(self, user: int, meeting: Meeting, organisation: int, presence: str) -> None:
-        button = callbacks.SetPresence(meeting.id, organisation, callbacks.Presence(presence))
+        button = SetPresence(meeting.id, organisation, callbacks.Presence(presence))
         reply = self.cluster.press(user, button)
         self._agree(reply, self.model.set_presence(user, meeting, organisation, presence))
 
@@ -366,7 +379,7 @@ class Actions:
             proposal.add_to(self.model, meeting, self.cluster.last_id("ballots"), words)
 
     def put_to_vote(self, user: int, ballot: Ballot) -> None:
-        reply = self.cluster.press(user, callbacks.PutToVote(ballot.id))
+        reply = self.cluster.press(user, PutToVote(ballot.id))
         self._agree(reply, self.model.put_to_vote(user, ballot))
 
     def vote(self, user: int, ballot: Ballot, organisation: int, choice: str, version: int) -> None:
@@ -383,9 +396,7 @@ class Actions:
             len(cluster.chats.shown),
             len(cluster.log),
         )
-        self._agree(
-            cluster.press(user, callbacks.Choose(ballot.id, organisation, choice)), must_accept
-        )
+        self._agree(cluster.press(user, Choose(ballot.id, organisation, choice)), must_accept)
         reply = cluster.press(user, cast)
         self._agree(reply, must_accept)
         cluster.run_workers()
@@ -396,24 +407,24 @@ class Actions:
         self.secret_votes.append(SecretVote(user, ballot, choice, code, traces))
 
     def take_back(self, user: int, ballot: Ballot, organisation: int) -> None:
-        reply = self.cluster.press(user, callbacks.TakeBackVote(ballot.id, organisation))
+        reply = self.cluster.press(user, TakeBackVote(ballot.id, organisation))
         self._agree(reply, self.model.take_back(user, ballot, organisation))
 
     def enter_hand(
         self, user: int, ballot: Ballot, organisation: int, mark: str, is_ticked: bool
     ) -> None:
-        hand = callbacks.EnterHand(ballot.id, organisation, int(is_ticked), mark)
+        hand = EnterHand(ballot.id, organisation, int(is_ticked), mark)
         must_accept = self.model.enter_hand(user, ballot, organisation, mark, is_ticked=is_ticked)
         self._agree(self.cluster.press(user, hand), must_accept)
 
     def enter_other_hands(self, user: int, ballot: Ballot, mark: str, seen: set[int]) -> None:
         """`seen` are those who were present when the button was shown."""
-        others = callbacks.EnterOtherHands(ballot.id, crc32(str(sorted(seen)).encode()), mark)
+        others = EnterOtherHands(ballot.id, crc32(str(sorted(seen)).encode()), mark)
         reply = self.cluster.press(user, others)
         self._agree(reply, self.model.enter_other_hands(user, ballot, mark, seen))
 
     def close_ballot(self, user: int, ballot: Ballot) -> None:
-        reply = self.cluster.press(user, callbacks.CloseInHall(ballot.id))
+        reply = self.cluster.press(user, CloseInHall(ballot.id))
         self._agree(reply, self.model.close_ballot(user, ballot))
 
     def enter_papers(self, user: int, ballot: Ballot, papers: Papers) -> None:
@@ -421,7 +432,7 @@ class Actions:
         answers = _describe_papers(ballot, papers)
         if ballot.papers and answers == _describe_papers(ballot, ballot.papers):
             return
-        reply = self.cluster.fill_in(user, callbacks.EnterPaperCount(ballot.id), answers)
+        reply = self.cluster.fill_in(user, EnterPaperCount(ballot.id), answers)
         self._agree(reply, self.model.enter_papers(user, ballot, papers))
 
     def add_next_round(self, user: int, ballot: Ballot) -> None:
@@ -531,7 +542,7 @@ class Actions:
 
     def upload_scan(self, user: int, meeting: Meeting, number: int) -> None:
         scan = FileMessage(self._make_text("document:scan").replace(" ", ""), "Скан.pdf", 1000)
-        reply = self.cluster.fill_in(user, callbacks.AddMinutesScan(meeting.id, number), scan)
+        reply = self.cluster.fill_in(user, AddMinutesScan(meeting.id, number), scan)
         self._agree(reply, self.model.sign(user, meeting, number, on_paper=True))
 
     # The clock
@@ -579,10 +590,10 @@ class Actions:
         self.settle()
 
 
-def sign_button(meeting: Meeting, number: int) -> callbacks.SignMinutes:
+def sign_button(meeting: Meeting, number: int) -> SignMinutes:
     """It carries a checksum of the dissents, which nobody adds here, and of the typed notes."""
     shown = [edition.notes for edition in meeting.editions[number - 1 : number] if edition.notes]
-    return callbacks.SignMinutes(meeting.id, number, crc32(repr(shown).encode()))
+    return SignMinutes(meeting.id, number, crc32(repr(shown).encode()))
 
 
 def _describe_papers(ballot: Ballot, papers: Papers) -> Mapping[str, str]:

@@ -11,6 +11,10 @@ from enum import StrEnum
 from functools import partial
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.agenda.callbacks import FinishMeeting
+from bot.features.assembly.ballots.callbacks import ShowBallotDetails
+from bot.features.assembly.hall.callbacks import CloseInHall, EnterPaperCount
+from bot.features.assembly.minutes.callbacks import AddMinutesScan
 from bot.framework.callbacks import Callback
 from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.rendered import RenderedScreen
@@ -227,7 +231,7 @@ class Checker:
         """Look as the other organiser, who may also be the voter's colleague."""
         onlooker = max(self._model.staff - {voter})
         voted = "|".join(self._model.organisations[id_].name for id_ in ballot.votes) or "$^"
-        screens = self._cluster.read_pages(onlooker, callbacks.ShowBallotDetails(ballot.id))
+        screens = self._cluster.read_pages(onlooker, ShowBallotDetails(ballot.id))
         if not ballot.is_counted:
             screens += self._cluster.read_pages(onlooker, callbacks.ShowBallot(ballot.id))
         for screen in screens:
@@ -372,7 +376,7 @@ class Checker:
             buttons = (card, RemoveRecord(meeting.id, "meeting"))
             return [WayToFinish(user, buttons, partial(actions.wait_for_end, meeting))]
         if not meeting.is_over:
-            buttons = (card, callbacks.FinishMeeting(meeting.id))
+            buttons = (card, FinishMeeting(meeting.id))
             return [WayToFinish(user, buttons, partial(actions.finish_meeting, user, meeting))]
         return self._list_ways_to_sign(meeting, card)
 
@@ -385,7 +389,7 @@ class Checker:
         edition = meeting.editions[-1]
         if edition.is_signed or not edition.needs_signature:
             return []
-        sign, scan = sign_button(meeting, number), callbacks.AddMinutesScan(meeting.id, number)
+        sign, scan = sign_button(meeting, number), AddMinutesScan(meeting.id, number)
         return [
             *(
                 WayToFinish(
@@ -412,11 +416,11 @@ class Checker:
         path = (card, callbacks.ShowHands(ballot.id))
         if ballot.procedure == "paper":
             act = partial(actions.enter_papers, user, ballot, Papers(len(ballot.present), ()))
-            return WayToFinish(user, (*path, callbacks.EnterPaperCount(ballot.id)), act)
+            return WayToFinish(user, (*path, EnterPaperCount(ballot.id)), act)
         act = partial(actions.close_ballot, user, ballot)
         if not ballot.votes:  # there is nothing to count, so the way out is to remove it
             return WayToFinish(user, (card, RemoveRecord(ballot.id, "ballot")), act)
-        return WayToFinish(user, (*path, callbacks.CloseInHall(ballot.id)), act)
+        return WayToFinish(user, (*path, CloseInHall(ballot.id)), act)
 
     def check_all_is_finished(self) -> None:
         states = {id_: _read_state(stored.row) for id_, stored in self._stored.items()}

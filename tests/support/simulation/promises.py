@@ -9,7 +9,7 @@ import json
 from collections.abc import Iterator
 from copy import deepcopy
 
-from bot.features.assembly import callbacks
+from bot.features.assembly.ballots.callbacks import ShowBallotDetails
 from tests.support.labels import ru
 from tests.support.simulation.actions import Actions
 from tests.support.simulation.cluster import Row
@@ -114,7 +114,7 @@ class Promises:
                 if words not in notice:
                     yield f"the notice of ballot {ballot.id} lacks {words!r}: {notice}"
 
-        details = callbacks.ShowBallotDetails(ballot.id)
+        details = ShowBallotDetails(ballot.id)
         pages = self._cluster.read_pages(min(self._model.staff), details)
         shown = " ".join(word for page in pages for word in page.html.split())
         for name in expected_names:

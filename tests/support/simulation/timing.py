@@ -17,6 +17,7 @@ from random import Random
 
 from bot.features.announcements.callbacks import NewAnnouncement
 from bot.features.assembly import callbacks as assembly
+from bot.features.assembly.attendance.callbacks import RecordRsvp
 from bot.features.assembly.models import Rsvp
 from bot.features.roadmap import callbacks as roadmap
 from bot.framework.callbacks import Callback
@@ -257,7 +258,7 @@ class TimingSimulation:
 
     def promise_to_come(self) -> None:
         for meeting in self._list_coming_meetings():
-            self.cluster.press(self.members[0], assembly.RecordRsvp(meeting.id, Rsvp.COMING))
+            self.cluster.press(self.members[0], RecordRsvp(meeting.id, Rsvp.COMING))
 
     def cancel_meeting(self) -> None:
         if meetings := self._list_coming_meetings():

@@ -7,6 +7,7 @@ from datetime import timedelta
 from typing import Any
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.attendance.callbacks import ShowProjectorLink
 from bot.features.assembly.models import Meeting, Seat
 from bot.features.assembly.operations.roll import list_seats
 from bot.framework.records import copies, responses
@@ -48,7 +49,7 @@ async def scan_qr_code(world: World, meeting: Meeting, account: int) -> str:
 
 
 async def get_projector_path(world: World, meeting: Meeting) -> str:
-    text = await press(world, ORGANISER, callbacks.ShowProjectorLink(meeting.id))
+    text = await press(world, ORGANISER, ShowProjectorLink(meeting.id))
     return re.findall(r"/projector/\S+", text)[0]
 
 

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.absentee import forms, services, views
+from bot.features.assembly.absentee.callbacks import AddQuestion, CloseEarly, SendNow
 from bot.features.assembly.ballots import ballot_page, question_heading, record, status_and_terms
 from bot.features.assembly.ballots.links import start_voting_button
 from bot.features.assembly.minutes.views import card_part
@@ -89,19 +90,19 @@ def _list_staff_buttons(request: Request, vote: AbsenteeVote) -> list[Button]:
     buttons = []
     if vote.stage(request.now) is Stage.BEFORE:
         if not any(ballots.must_be_edited(request, ballot) for ballot in vote.ballots):
-            send_now = callbacks.SendNow(vote.id)
+            send_now = SendNow(vote.id)
             buttons.append(Button(Text("send-now"), send_now).as_primary())
             buttons.append(preview_button(request.app.renderer.codec, send_now).as_rare())
         if len(vote.ballots) < forms.MAX_QUESTIONS:
             buttons.append(
                 Button(
                     Text("absentee-add-question"),
-                    callbacks.AddQuestion(vote.id),
+                    AddQuestion(vote.id),
                     row=int(len(vote.ballots) == 1),
                 )
             )
     elif services.may_close_early(request, vote):
-        buttons.append(Button(Text("absentee-close"), callbacks.CloseEarly(vote.id)).as_primary())
+        buttons.append(Button(Text("absentee-close"), CloseEarly(vote.id)).as_primary())
     return buttons
 
 

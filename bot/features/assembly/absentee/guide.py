@@ -3,6 +3,12 @@
 from __future__ import annotations
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.absentee.callbacks import (
+    NewLegalFormBallot,
+    ShowComparedForm,
+    ShowGuide,
+    ShowLegalForm,
+)
 from bot.features.assembly.absentee.legal_forms import LegalForm, load_guide
 from bot.features.assembly.absentee.proposals import propose
 from bot.features.assembly.ballot_words import LEGAL_FORM_TITLES
@@ -37,7 +43,7 @@ from bot.lib.refusal import Refusal
 routes = Routes(Permission.READ, section=callbacks.ShowBallots, marker=Marker.BALLOT)
 
 
-@routes.page(callbacks.ShowGuide, path="/legal-forms")
+@routes.page(ShowGuide, path="/legal-forms")
 def show_guide(request: Request) -> Screen:
     guide = load_guide()
     language = request.language
@@ -46,12 +52,12 @@ def show_guide(request: Request) -> Screen:
         return Row(
             form.short_name[language],
             [by_channel(elsewhere=form.summary[language])],
-            link=callbacks.ShowLegalForm(guide.forms.index(form)),
+            link=ShowLegalForm(guide.forms.index(form)),
         )
 
     buttons = []
     if request.actor.is_organiser:
-        put_to_vote = Button(Text("guide-put-to-vote"), callbacks.NewLegalFormBallot())
+        put_to_vote = Button(Text("guide-put-to-vote"), NewLegalFormBallot())
         buttons.append(put_to_vote.as_primary())
     buttons.append(
         Button(
@@ -64,21 +70,21 @@ def show_guide(request: Request) -> Screen:
         Table(guide.forms, to_row),
         Aside(Text.of("as-is", text=guide.disclaimer[language])),
         buttons=buttons,
-        source=callbacks.ShowGuide(),
+        source=ShowGuide(),
     )
 
 
-@routes.page(callbacks.ShowLegalForm, path="/legal-forms/{}")
+@routes.page(ShowLegalForm, path="/legal-forms/{}")
 def show_legal_form(request: Request, index: int) -> Screen:
     return screen(
         *_describe_form(request, index),
         buttons=[
             Button(
                 by_channel(chat=Text("form-back"), elsewhere=Text("guide-back")),
-                callbacks.ShowGuide(),
+                ShowGuide(),
             ).as_back()
         ],
-        source=callbacks.ShowLegalForm(index),
+        source=ShowLegalForm(index),
     )
 
 
@@ -119,8 +125,8 @@ def compare_forms(request: Request, ballot: Ballot) -> Screen:
     offered_keys = {option.key for option in ballot.options}
     forms = [form for form in guide.forms if form.id in offered_keys]
 
-    def show_form(form: LegalForm) -> callbacks.ShowComparedForm:
-        return callbacks.ShowComparedForm(ballot.id, guide.forms.index(form))
+    def show_form(form: LegalForm) -> ShowComparedForm:
+        return ShowComparedForm(ballot.id, guide.forms.index(form))
 
     def to_page_row(form: LegalForm) -> Row:
         cells = (form.summary[language], form.profit[language], form.founders[language])
@@ -139,7 +145,7 @@ def compare_forms(request: Request, ballot: Ballot) -> Screen:
     ]
     buttons = [card_button(ballot).as_back()]
     if request.has_permission(Permission.READ):
-        buttons.append(Button(Text("guide-to-forms"), callbacks.ShowGuide()).as_back().chat_only())
+        buttons.append(Button(Text("guide-to-forms"), ShowGuide()).as_back().chat_only())
     return screen(
         Heading(Text("guide-comparison"), summary=by_channel(chat=Text("guide-is-no-advice"))),
         NotInChat(
@@ -152,7 +158,7 @@ def compare_forms(request: Request, ballot: Ballot) -> Screen:
 
 
 @routes.page(
-    callbacks.ShowComparedForm,
+    ShowComparedForm,
     permission=Permission.SEE_MEETINGS,
     path="/ballots/{}/legal-forms/{}",
     allows_email_link=True,
@@ -162,12 +168,12 @@ def show_compared_form(request: Request, ballot: Ballot, index: int) -> Screen:
     return screen(
         *_describe_form(request, index),
         buttons=[card_button(ballot), compare.as_back()],
-        source=callbacks.ShowComparedForm(ballot.id, index),
+        source=ShowComparedForm(ballot.id, index),
     )
 
 
 @routes.form(
-    callbacks.NewLegalFormBallot,
+    NewLegalFormBallot,
     legal_form.ABSENTEE_FORM,
     permission=Permission.MANAGE,
     refresh=show_guide,

@@ -8,6 +8,7 @@ from functools import partial
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.absentee import cards, forms, guide, overview, services, views
+from bot.features.assembly.absentee.callbacks import AddQuestion, CloseEarly, SendNow
 from bot.features.assembly.absentee.proposals import propose
 from bot.features.assembly.ballot_words import (
     show_question,
@@ -288,9 +289,7 @@ def _initial_question(request: Request, absentee_vote: AbsenteeVote) -> Answers:
     return ballot_forms.initial_answers(request)
 
 
-@routes.form(
-    callbacks.AddQuestion, forms.QUESTION_FORM, refresh=show_vote, initial=_initial_question
-)
+@routes.form(AddQuestion, forms.QUESTION_FORM, refresh=show_vote, initial=_initial_question)
 def submit_question(request: Request, absentee_vote: AbsenteeVote, answers: Answers) -> Screen:
     if absentee_vote.stage(request.now) is not Stage.BEFORE:
         raise Refusal("absentee-is-sent")
@@ -300,7 +299,7 @@ def submit_question(request: Request, absentee_vote: AbsenteeVote, answers: Answ
     return access.show_card(request, absentee_vote)
 
 
-@routes.button(callbacks.SendNow, refresh=show_vote, email_preview=EmailPreview())
+@routes.button(SendNow, refresh=show_vote, email_preview=EmailPreview())
 def send_now(request: Request, absentee_vote: AbsenteeVote) -> Screen:
     vote = services.open_vote(request, absentee_vote)
     copies.send_notice(request, vote)
@@ -315,7 +314,7 @@ def _confirm_closing(request: Request, absentee_vote: AbsenteeVote) -> Confirmat
     )
 
 
-@routes.button(callbacks.CloseEarly, refresh=show_vote, confirm=_confirm_closing)
+@routes.button(CloseEarly, refresh=show_vote, confirm=_confirm_closing)
 def close_early(request: Request, absentee_vote: AbsenteeVote) -> Screen:
     services.close(request, absentee_vote)
     return access.show_card(request, absentee_vote)

@@ -9,13 +9,15 @@ from functools import partial
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.absentee import rules, views
+from bot.features.assembly.absentee.callbacks import ShowClosedBallots, ShowGuide, ShowOpenBallots
+from bot.features.assembly.absentee.models import ClosedBallot
 from bot.features.assembly.ballot_words import (
     show_question,
     show_stored_title,
     show_wording,
 )
 from bot.features.assembly.ballots import status_and_terms
-from bot.features.assembly.models import Ballot, ClosedBallot, Meeting, Stage
+from bot.features.assembly.models import Ballot, Meeting, Stage
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.policies import may_see
 from bot.features.assembly.polls.models import Poll
@@ -54,7 +56,7 @@ MAX_ROW_TITLE_CHARS = 140
 
 routes = Routes(Permission.READ, section=callbacks.ShowBallots, marker=Marker.BALLOT)
 routes.tab(MenuSection.BALLOTS, callbacks.ShowBallots(), "ballots-tab-open", 1)
-routes.tab(MenuSection.BALLOTS, callbacks.ShowClosedBallots(), "ballots-tab-closed", 2)
+routes.tab(MenuSection.BALLOTS, ShowClosedBallots(), "ballots-tab-closed", 2)
 
 
 def _row_title(ballot: Ballot) -> Text:
@@ -157,7 +159,7 @@ def show_ballots(request: Request) -> Screen:
             rows.append(replace(_to_row(request, vote), group=Text("ballots-unsent")))
     rows += _list_unsigned_rows(request, all_votes)
     blocks.append(Table(rows, lambda row: row, in_chat=Table(rows, _for_chat)))
-    guide = Button(Text("guide"), callbacks.ShowGuide())
+    guide = Button(Text("guide"), ShowGuide())
     blocks.append(
         NotInChat(Aside(Heading(Text("guide-aside"), link=guide), Text("guide-aside-text")))
     )
@@ -176,7 +178,7 @@ def _empty_callout(request: Request) -> Callout:
     return Callout("neutral", Text("ballots-none"), text=text)
 
 
-@routes.page(callbacks.ShowClosedBallots, path="/closed-ballots")
+@routes.page(ShowClosedBallots, path="/closed-ballots")
 def show_closed_ballots(request: Request) -> Screen:
     """List the counted and cancelled ballots with their outcomes, and the closed polls."""
     items: list[ClosedBallot | Poll] = [*request.store.absentee_votes.list_closed_ballots()]
@@ -200,7 +202,7 @@ def show_closed_ballots(request: Request) -> Screen:
     )
     if not items:
         content = Callout("neutral", Text("ballots-no-results"), text=Text("ballots-results-come"))
-    return _list_screen(request, callbacks.ShowClosedBallots(), [content])
+    return _list_screen(request, ShowClosedBallots(), [content])
 
 
 def _closed_row(item: ClosedBallot | Poll) -> Row:
@@ -235,7 +237,7 @@ def _list_screen(request: Request, tab: Callback, blocks: Sequence[Block]) -> Sc
     return screen(Heading(Text("menu-ballots")), *blocks, buttons=buttons, source=tab)
 
 
-@routes.page(callbacks.ShowOpenBallots)
+@routes.page(ShowOpenBallots)
 def show_open_ballots(request: Request) -> Screen:
     """Answer a link from the start page of version 1.0.0."""
     return show_ballots(request)

@@ -9,6 +9,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.action_items import forms, services
+from bot.features.assembly.action_items.callbacks import NewActionItem, ShowAllActionItems
 from bot.features.assembly.models import AgendaItem
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import show_meeting
@@ -44,14 +45,14 @@ from bot.lib.refusal import Refusal
 routes = Routes(Permission.RUN_MEETING, marker=Marker.MILESTONE)
 routes.tab(
     MenuSection.DECISIONS,
-    callbacks.ShowAllActionItems(),
+    ShowAllActionItems(),
     "action-all",
     3,
     permission=Permission.READ,
 )
 
 
-@routes.page(callbacks.ShowAllActionItems, permission=Permission.READ, path="/action-items")
+@routes.page(ShowAllActionItems, permission=Permission.READ, path="/action-items")
 def show_all_action_items(request: Request) -> Screen:
     ids = request.store.action_items.list_assignment_ids()
     get_item = load_in_batches(ids, request.store.action_items.get_many)
@@ -67,7 +68,7 @@ def show_all_action_items(request: Request) -> Screen:
     listing: Block = Table(ids, to_row, search=Text("action-search"))
     if not ids:
         listing = Callout("neutral", Text("action-none"), text=Text("action-none-hint"))
-    source = callbacks.ShowAllActionItems()
+    source = ShowAllActionItems()
     return screen(
         Heading(Text("menu-decisions")),
         listing,
@@ -94,7 +95,7 @@ def show_action_items(request: Request, agenda_item: AgendaItem) -> Screen:
     buttons = []
     if may_add:
         paste = Button(Text("action-give"), callbacks.NewActionItems(agenda_item.id))
-        stepwise = Button(Text("action-give-stepwise"), callbacks.NewActionItem(agenda_item.id))
+        stepwise = Button(Text("action-give-stepwise"), NewActionItem(agenda_item.id))
         buttons += [paste.as_primary(), stepwise]
     # The items of an absentee vote have no screen of their own.
     back = show_meeting(meeting) if meeting.is_remote else callbacks.ShowAgendaItem(agenda_item.id)
@@ -156,7 +157,7 @@ def submit_action_items(request: Request, agenda_item: AgendaItem, answers: Answ
 
 
 @routes.form(
-    callbacks.NewActionItem,
+    NewActionItem,
     item_forms.MEETING_ITEM_FORM,
     refresh=show_action_items,
     initial=_check_may_add,

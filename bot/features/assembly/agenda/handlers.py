@@ -6,6 +6,13 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.agenda import cards, forms, rules, services
+from bot.features.assembly.agenda.callbacks import (
+    FinishMeeting,
+    GoToItem,
+    NewAgendaItem,
+    NoteLengths,
+    UndoNote,
+)
 from bot.features.assembly.agenda.item_state import is_on_web
 from bot.features.assembly.agenda.parser import MAX_AGENDA_ITEMS
 from bot.features.assembly.models import AgendaItem, Meeting, Stage
@@ -87,7 +94,7 @@ def check_may_add(request: Request, meeting: Meeting) -> Answers:
     return {}
 
 
-@routes.form(callbacks.NewAgendaItem, forms.ITEM_FORM, refresh=show_meeting, initial=check_may_add)
+@routes.form(NewAgendaItem, forms.ITEM_FORM, refresh=show_meeting, initial=check_may_add)
 def submit_item(request: Request, meeting: Meeting, answers: Answers) -> Screen:
     check_may_add(request, meeting)
     return created(request, AGENDA_ITEM, services.add_item(request, meeting, answers).id)
@@ -102,7 +109,7 @@ def show_current_item(request: Request, agenda_item: AgendaItem) -> Screen:
     return cards.item_screen(request, current or agenda_item)
 
 
-@routes.button(callbacks.GoToItem, refresh=show_current_item)
+@routes.button(GoToItem, refresh=show_current_item)
 def go_to_item(request: Request, agenda_item: AgendaItem, number: int) -> Screen:
     """Make an item the current one.
 
@@ -150,7 +157,7 @@ def warn_of_finishing(request: Request, meeting: Meeting) -> Confirmation:
     return Confirmation(blocks, Text("item-finish-yes"), is_destructive=False)
 
 
-@routes.button(callbacks.FinishMeeting, refresh=show_meeting, confirm=warn_of_finishing)
+@routes.button(FinishMeeting, refresh=show_meeting, confirm=warn_of_finishing)
 def finish_meeting(request: Request, meeting: Meeting) -> Screen:
     meeting = close_meeting(request, record_finish(request, meeting))
     return show_meeting(request, meeting).prepend(Text("item-finished"))
@@ -185,7 +192,7 @@ def take_note(request: Request, callback: callbacks.AddNote, message: FreeMessag
     noted = replace(rules.add_note(item, _parse_note(text)), is_reached=True)
     request.store.agenda.update(noted)
     record_business(request, item.meeting_id)
-    undo = callbacks.UndoNote(item.id, rules.notes_digest(noted), rules.notes_lengths(item))
+    undo = UndoNote(item.id, rules.notes_digest(noted), rules.notes_lengths(item))
     reply = replace(show_item(request, noted), live=None)  # a refresh would drop "Undo"
     undo_button = Button(Text("item-note-undo"), undo)
     if not is_on_web(request):  # it gets a row of its own, and pushes nothing under "More"
@@ -193,9 +200,9 @@ def take_note(request: Request, callback: callbacks.AddNote, message: FreeMessag
     return reply.prepend_buttons(undo_button).prepend(Text.of("item-noted", number=item.number))
 
 
-@routes.button(callbacks.UndoNote, refresh=show_item)
+@routes.button(UndoNote, refresh=show_item)
 def undo_note(
-    request: Request, agenda_item: AgendaItem, digest: int, lengths: callbacks.NoteLengths
+    request: Request, agenda_item: AgendaItem, digest: int, lengths: NoteLengths
 ) -> Screen:
     _get_minuted_meeting(request, agenda_item)
     item = rules.undo_note(agenda_item, digest, lengths)

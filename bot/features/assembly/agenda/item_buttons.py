@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.agenda.callbacks import FinishMeeting, GoToItem
 from bot.features.assembly.agenda.item_state import ItemState
 from bot.features.assembly.attendance import cards as attendance_cards
 from bot.features.assembly.ballots.links import next_round_button
@@ -19,7 +20,7 @@ from bot.framework.screen import Button, Text
 
 
 def finish_button(meeting: Meeting) -> Button:
-    return Button(Text("item-finish"), callbacks.FinishMeeting(meeting.id))
+    return Button(Text("item-finish"), FinishMeeting(meeting.id))
 
 
 def motion_button(request: Request, state: ItemState) -> Button:
@@ -49,9 +50,9 @@ def minuting_buttons(request: Request, state: ItemState) -> list[Button]:
     """
     item = state.item
     if not state.is_current:
-        onwards = Button(Text("item-go-here"), callbacks.GoToItem(item.id, state.current.number))
+        onwards = Button(Text("item-go-here"), GoToItem(item.id, state.current.number))
     elif state.following:
-        onwards = Button(Text("item-next"), callbacks.GoToItem(state.following.id, item.number))
+        onwards = Button(Text("item-next"), GoToItem(state.following.id, item.number))
     else:
         onwards = Button(Text("item-issue"), callbacks.IssueMinutes(state.meeting.id))
 

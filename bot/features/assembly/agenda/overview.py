@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.agenda.callbacks import NewAgendaItem
 from bot.features.assembly.ballots import status_and_terms
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage
 from bot.features.assembly.operations.agenda import find_current
@@ -45,7 +46,7 @@ def agenda_screen(request: Request, meeting: Meeting, downloads: Table[Row] | No
     items = request.store.agenda.list_for(meeting.id)
     link = None
     if runs_meeting(request, meeting) and not meeting.cancel_reason:
-        link = Button(Text("item-new"), callbacks.NewAgendaItem(meeting.id))
+        link = Button(Text("item-new"), NewAgendaItem(meeting.id))
     elif meeting.stage(request.now) is Stage.BEFORE:
         link = Button(Text("meeting-calendar-add"), GetGeneratedFile.of(meeting, CALENDAR_DOWNLOAD))
     back = Button(

@@ -7,6 +7,12 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.attendance import guests, rules, views
+from bot.features.assembly.attendance.callbacks import (
+    RecordGuestRsvp,
+    RecordRsvp,
+    ShowProjectorLink,
+    ShowSeat,
+)
 from bot.features.assembly.attendance.labels import RSVP_LABELS, RSVP_RECEIPTS, RSVP_STATUS_LABELS
 from bot.features.assembly.attendance.quorum import quorum_bar, quorum_figures
 from bot.features.assembly.attendance.seats import count_quorum, find_coming_colleague
@@ -145,11 +151,11 @@ def list_answers(context: Context, meeting: Meeting) -> list[tuple[Audience, Giv
     answers = []
     for answer, receipt in RSVP_RECEIPTS.items():
         if ids := [seat.organisation_id for seat in seats if seat.rsvp is answer]:
-            given = GivenAnswer(receipt, callbacks.RecordRsvp(meeting.id, answer))
+            given = GivenAnswer(receipt, RecordRsvp(meeting.id, answer))
             answers.append((Audience(ids), given))
     for guest in context.store.meetings.list_guests(meeting.id):
         if guest.rsvp:
-            press = callbacks.RecordGuestRsvp(meeting.id, guest.rsvp)
+            press = RecordGuestRsvp(meeting.id, guest.rsvp)
             given = GivenAnswer(RSVP_RECEIPTS[guest.rsvp], press)
             answers.append((Audience(person_ids=[guest.person_id]), given))
     return answers
@@ -187,7 +193,7 @@ def projector_button(request: Request, meeting: Meeting) -> Button | None:
     is_usable = request.app.public_url and meeting.stage(request.now) is not Stage.AFTER
     if not (is_usable and runs_meeting(request, meeting)):
         return None
-    return Button(Text("projector"), callbacks.ShowProjectorLink(meeting.id))
+    return Button(Text("projector"), ShowProjectorLink(meeting.id))
 
 
 def entry_button(meeting: Meeting, response: Response) -> Button | None:
@@ -195,4 +201,4 @@ def entry_button(meeting: Meeting, response: Response) -> Button | None:
     if meeting.closed_at:
         return None
     label = Text("rsvp-change") if response.answered_at else Text("rsvp-enter")
-    return Button(label, callbacks.ShowSeat(meeting.id, response.organisation_id))
+    return Button(label, ShowSeat(meeting.id, response.organisation_id))

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.attendance import guests, rules, views
+from bot.features.assembly.attendance.callbacks import SetPresence, ShowSeat
 from bot.features.assembly.attendance.quorum import short_quorum_sentence
 from bot.features.assembly.attendance.seats import count_quorum, name_attendees, name_expected
 from bot.features.assembly.models import Meeting, Presence, Seat
@@ -40,7 +41,7 @@ def check_in_screen(request: Request, meeting: Meeting) -> Screen:
         return Row(
             seat.name,
             [names.get(seat.organisation_id)],
-            link=callbacks.SetPresence(meeting.id, seat.organisation_id, presence),
+            link=SetPresence(meeting.id, seat.organisation_id, presence),
             status=_MARKS.get(rules.presence_of(seat)),
             is_chosen=seat.is_in_hall,
         )
@@ -60,14 +61,14 @@ def check_in_screen(request: Request, meeting: Meeting) -> Screen:
         Closing(prompt),
         buttons=[first.as_primary(), *map(Button.as_rare, others), back],
         source=callbacks.ShowAttendance(meeting.id),
-        text_input=TextInput(callbacks.ShowSeat(meeting.id)),
+        text_input=TextInput(ShowSeat(meeting.id)),
     )
 
 
 def _list_actions(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> list[Button]:
     """Return the actions, the next step first."""
     run = Button(Text("item-run"), views.show_current_item(request, meeting))
-    correct = Button(Text("attendance-correct"), callbacks.ShowSeat(meeting.id))
+    correct = Button(Text("attendance-correct"), ShowSeat(meeting.id))
     others = [correct, views.tick_off_button(meeting), views.sheet_button(meeting)]
     if rules.is_correction(meeting, seats):
         return [run, *others]

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from bot.features.assembly import callbacks
 from bot.features.assembly.attendance import rules
+from bot.features.assembly.attendance.callbacks import RecordGuestRsvp
 from bot.features.assembly.attendance.labels import GUEST_STATUS_LABELS, RSVP_LABELS, ask_for_rsvp
 from bot.features.assembly.attendance.seats import rsvp_version
 from bot.features.assembly.models import Guest, Meeting, Rsvp, Stage
@@ -64,7 +64,7 @@ def guest_options(meeting: Meeting, chosen: Rsvp | None = None) -> Options:
     """Return the answers for any guest: whoever presses one answers for themselves."""
     buttons = []
     for answer in rules.list_guest_answers(meeting):
-        callback = callbacks.RecordGuestRsvp(meeting.id, answer)
+        callback = RecordGuestRsvp(meeting.id, answer)
         buttons.append(Button(RSVP_LABELS[answer], callback, is_chosen=answer is chosen))
     return ask_for_rsvp(buttons, chosen)
 
@@ -91,7 +91,7 @@ def may_enter_rsvps(request: Request, meeting: Meeting) -> bool:
 def _entry_buttons(meeting: Meeting, guest: Guest) -> list[Button]:
     buttons = []
     for answer in rules.list_guest_answers(meeting):
-        record = callbacks.RecordGuestRsvp(meeting.id, answer, guest.person_id, rsvp_version(guest))
+        record = RecordGuestRsvp(meeting.id, answer, guest.person_id, rsvp_version(guest))
         buttons.append(Button(GUEST_STATUS_LABELS[answer], record, is_chosen=answer is guest.rsvp))
     return buttons
 

@@ -8,6 +8,18 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.attendance import forms, guests, projector, rules, services, views
+from bot.features.assembly.attendance.callbacks import (
+    Arrivals,
+    CheckIn,
+    CheckInAll,
+    NameAttendee,
+    RecordGuestRsvp,
+    RecordRsvp,
+    SetPresence,
+    ShowProjectorLink,
+    ShowSeat,
+    TickAttendance,
+)
 from bot.features.assembly.attendance.cards import for_one_of_several
 from bot.features.assembly.attendance.check_in import check_in_screen
 from bot.features.assembly.attendance.export import export_rsvps
@@ -20,7 +32,6 @@ from bot.features.assembly.attendance.seats import (
     get_seat,
     list_invited_ids,
 )
-from bot.features.assembly.callbacks import Arrivals
 from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
 from bot.features.assembly.operations import attendance
 from bot.features.assembly.operations.meetings import correct_roll, list_later_seats
@@ -89,7 +100,7 @@ def show_attendance(request: Request, meeting: Meeting) -> Screen:
 
 
 @routes.button(
-    callbacks.RecordRsvp,
+    RecordRsvp,
     permission=Permission.READ,
     refresh=show_card,
     acting=Acting(among=list_invited_ids, by_contacts=True),
@@ -124,7 +135,7 @@ def redraw_for_guest(request: Request, meeting: Meeting, guest: int) -> Screen:
 
 
 @routes.button(
-    callbacks.RecordGuestRsvp,
+    RecordGuestRsvp,
     permission=Permission.SEE_MEETINGS,
     refresh=redraw_for_guest,
     allows_email_link=True,
@@ -154,7 +165,7 @@ def list_own_invited_ids(request: Request, meeting: Meeting) -> list[int]:
 
 
 @routes.button(
-    callbacks.CheckIn,
+    CheckIn,
     permission=Permission.REPRESENT,
     refresh=show_card,
     acting=Acting(among=list_own_invited_ids),
@@ -209,7 +220,7 @@ def _show_after_check_in(request: Request, meeting: Meeting, seats: Sequence[Sea
 # Who came?
 
 
-@routes.button(callbacks.CheckInAll, refresh=show_attendance)
+@routes.button(CheckInAll, refresh=show_attendance)
 def check_in_all(request: Request, meeting: Meeting, who: Arrivals) -> Screen:
     rules.check_takes_attendance(meeting, request.now)
     seats = list_seats(request, meeting)
@@ -244,9 +255,7 @@ def default_ticks(request: Request, meeting: Meeting) -> Answers:
     }
 
 
-@routes.form(
-    callbacks.TickAttendance, forms.TICKS_FORM, refresh=show_attendance, initial=default_ticks
-)
+@routes.form(TickAttendance, forms.TICKS_FORM, refresh=show_attendance, initial=default_ticks)
 def submit_ticks(request: Request, meeting: Meeting, answers: Answers) -> Screen:
     """Save only what the user changed: people go on checking in while the form is open."""
     rules.check_takes_attendance(meeting, request.now)
@@ -291,7 +300,7 @@ def _show_after_entry(request: Request, meeting: Meeting, seats_before: Sequence
 # One row of the list
 
 
-@routes.page(callbacks.ShowSeat, path="/meetings/{}/attendance/{}")
+@routes.page(ShowSeat, path="/meetings/{}/attendance/{}")
 def show_seat(request: Request, meeting: Meeting, invitee: int) -> Screen:
     """Show one organisation's row or, if `invitee` is 0, ask which organisation is meant."""
     if not views.may_edit_rows(request, meeting):
@@ -310,7 +319,7 @@ def _list_enterable_guests(request: Request, meeting: Meeting) -> list[Guest]:
     return request.store.meetings.list_guests(meeting.id)
 
 
-def find_seat(request: Request, target: callbacks.ShowSeat, message: FreeMessage) -> Screen | None:
+def find_seat(request: Request, target: ShowSeat, message: FreeMessage) -> Screen | None:
     """Find the organisations and guests that a typed text names; None if there are none."""
     meeting = request.store.meetings.get(target.meeting_id)
     words = strip_html(message.content.html)
@@ -326,7 +335,7 @@ def find_seat(request: Request, target: callbacks.ShowSeat, message: FreeMessage
     )
 
 
-@routes.button(callbacks.SetPresence, refresh=show_attendance)
+@routes.button(SetPresence, refresh=show_attendance)
 def set_presence(request: Request, meeting: Meeting, invitee: int, presence: Presence) -> Screen:
     rules.check_takes_attendance(meeting, request.now)
     seat = get_seat(request, meeting, invitee)
@@ -348,7 +357,7 @@ def list_people(request: Request, meeting: Meeting, invitee: int) -> Answers:
     return {forms.LISTED: "\n".join(named)}
 
 
-@routes.form(callbacks.NameAttendee, forms.ATTENDEE_FORM, refresh=show_seat, initial=list_people)
+@routes.form(NameAttendee, forms.ATTENDEE_FORM, refresh=show_seat, initial=list_people)
 def submit_attendee(request: Request, meeting: Meeting, invitee: int, answers: Answers) -> Screen:
     rules.check_takes_attendance(meeting, request.now)
     seat = get_seat(request, meeting, invitee)
@@ -362,7 +371,7 @@ def submit_attendee(request: Request, meeting: Meeting, invitee: int, answers: A
 # The projector
 
 
-@routes.page(callbacks.ShowProjectorLink, path="/meetings/{}/projector")
+@routes.page(ShowProjectorLink, path="/meetings/{}/projector")
 def show_projector_link(request: Request, meeting: Meeting) -> Screen:
     if not request.app.public_url or meeting.stage(request.now) is Stage.AFTER:
         raise Refusal("projector-ended")
@@ -375,14 +384,14 @@ def show_projector_link(request: Request, meeting: Meeting) -> Screen:
             Button(Text("projector-open"), url=url).as_primary(),
             Button(Text("form-back"), callbacks.ShowMeeting(meeting.id)).as_back(),
         ],
-        source=callbacks.ShowProjectorLink(meeting.id),
+        source=ShowProjectorLink(meeting.id),
     )
 
 
 FEATURE = routes.feature(
     hooks=Feature(
         deep_links=(check_in_by_link,),
-        text_handlers={callbacks.ShowSeat: find_seat},
+        text_handlers={ShowSeat: find_seat},
         exports={"replies": export_rsvps},
     )
 )

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 
-from bot.features.assembly import callbacks
 from bot.features.assembly.attendance import guests, rules, services
+from bot.features.assembly.attendance.callbacks import RecordGuestRsvp, RecordRsvp
 from bot.features.assembly.attendance.labels import RSVP_LABELS
 from bot.features.assembly.attendance.seats import filter_own, get_seat, rsvp_version
 from bot.features.assembly.models import Meeting, Rsvp
@@ -53,11 +53,11 @@ def list_calendar_rsvps(
     presses: list[Callback] = []
     for seat in filter_own(context, person_id, list_seats(context, meeting)):
         answer = rules.answer_from_calendar(meeting, seat, is_accepted=is_accepted)
-        presses.append(callbacks.RecordRsvp(meeting.id, answer, seat.organisation_id))
+        presses.append(RecordRsvp(meeting.id, answer, seat.organisation_id))
     guest = guests.find_guest(context, meeting, person_id)
     if guest and not presses:
         answer = rules.answer_from_calendar(meeting, guest, is_accepted=is_accepted)
-        presses.append(callbacks.RecordGuestRsvp(meeting.id, answer))
+        presses.append(RecordGuestRsvp(meeting.id, answer))
     return presses
 
 

@@ -8,6 +8,16 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.attendance import guests, rules
+from bot.features.assembly.attendance.callbacks import (
+    Arrivals,
+    CheckIn,
+    CheckInAll,
+    NameAttendee,
+    RecordRsvp,
+    SetPresence,
+    ShowSeat,
+    TickAttendance,
+)
 from bot.features.assembly.attendance.labels import (
     PRESENCE_LABELS,
     RSVP_LABELS,
@@ -67,8 +77,8 @@ _SET_PRESENCE_LABELS = {
     Presence.ABSENT: Text("attendance-set-absent"),
 }
 _CHECK_IN_ALL_TEXT_KEYS = {
-    callbacks.Arrivals.PROMISED: "attendance-all-promised",
-    callbacks.Arrivals.EVERYBODY: "attendance-all-everybody",
+    Arrivals.PROMISED: "attendance-all-promised",
+    Arrivals.EVERYBODY: "attendance-all-everybody",
 }
 _EMPTY_LIST_TITLES = {
     Stage.BEFORE: Text("attendance-nobody-promised"),
@@ -98,7 +108,7 @@ def rsvp_options(meeting: Meeting, chosen: Rsvp | None = None, organisation_id: 
     """Return the answers. By default they suit anybody: the organisation is found at the press."""
     buttons = []
     for answer in rules.list_answers(meeting):
-        callback = callbacks.RecordRsvp(meeting.id, answer, organisation_id)
+        callback = RecordRsvp(meeting.id, answer, organisation_id)
         buttons.append(Button(RSVP_LABELS[answer], callback, is_chosen=answer is chosen))
     return ask_for_rsvp(buttons, chosen)
 
@@ -106,7 +116,7 @@ def rsvp_options(meeting: Meeting, chosen: Rsvp | None = None, organisation_id: 
 def check_in_options(meeting: Meeting) -> Options:
     buttons = []
     for mode in rules.list_modes(meeting):
-        buttons.append(Button(_CHECK_IN_LABELS[mode], callbacks.CheckIn(meeting.id, mode)))
+        buttons.append(Button(_CHECK_IN_LABELS[mode], CheckIn(meeting.id, mode)))
     return Options(Text("attendance-here-question"), buttons, Text("attendance-here-note"))
 
 
@@ -131,7 +141,7 @@ def _entry_buttons(request: Request, meeting: Meeting, seat: Seat) -> list[Butto
     if not rules.takes_attendance(meeting, request.now):
         version = rsvp_version(seat)
         for answer in rules.list_answers(meeting):
-            record = callbacks.RecordRsvp(meeting.id, answer, seat.organisation_id, version)
+            record = RecordRsvp(meeting.id, answer, seat.organisation_id, version)
             label = RSVP_STATUS_LABELS[answer]
             buttons.append(Button(label, record, is_chosen=answer is seat.rsvp))
         return buttons
@@ -140,7 +150,7 @@ def _entry_buttons(request: Request, meeting: Meeting, seat: Seat) -> list[Butto
     if seat.is_present:
         offered += [Presence.LEFT, Presence.ABSENT]
     for presence in offered:
-        callback = callbacks.SetPresence(meeting.id, seat.organisation_id, presence)
+        callback = SetPresence(meeting.id, seat.organisation_id, presence)
         is_chosen = presence is rules.presence_of(seat)
         buttons.append(Button(_SET_PRESENCE_LABELS[presence], callback, is_chosen=is_chosen))
     return buttons
@@ -149,7 +159,7 @@ def _entry_buttons(request: Request, meeting: Meeting, seat: Seat) -> list[Butto
 def _attendee_buttons(request: Request, meeting: Meeting, seat: Seat) -> list[Button]:
     if not rules.takes_attendance(meeting, request.now):
         return []
-    name_attendee = callbacks.NameAttendee(meeting.id, seat.organisation_id)
+    name_attendee = NameAttendee(meeting.id, seat.organisation_id)
     return [Button(Text("attendance-set-person"), name_attendee)]
 
 
@@ -194,7 +204,7 @@ def list_screen(request: Request, meeting: Meeting) -> Screen:
 
     name_search = None
     if may_edit_rows(request, meeting):
-        name_search = TextInput(callbacks.ShowSeat(meeting.id))
+        name_search = TextInput(ShowSeat(meeting.id))
     source = callbacks.ShowAttendance(meeting.id)
     return screen(*blocks, buttons=buttons, source=source, text_input=name_search)
 
@@ -218,7 +228,7 @@ def _seat_table(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> Ta
         state: Value = _status(invitee, stage)
         show_seat = None
         if is_editable:
-            show_seat = callbacks.ShowSeat(meeting.id, invitee.organisation_id)
+            show_seat = ShowSeat(meeting.id, invitee.organisation_id)
             options = _entry_buttons(request, meeting, invitee)
             state = Choice(state, options + _attendee_buttons(request, meeting, invitee))
         elif not is_runner and _is_as_usual(invitee, stage):
@@ -262,7 +272,7 @@ def _runner_buttons(request: Request, meeting: Meeting, seats: Sequence[Seat]) -
     if rules.takes_attendance(meeting, request.now):
         return _attendance_buttons(request, meeting, seats)
     if may_edit_rows(request, meeting):
-        return [Button(Text("rsvp-enter"), callbacks.ShowSeat(meeting.id))]
+        return [Button(Text("rsvp-enter"), ShowSeat(meeting.id))]
     return []
 
 
@@ -279,7 +289,7 @@ def _attendance_buttons(request: Request, meeting: Meeting, seats: Sequence[Seat
     if seats and not _has_check_in_callout(meeting, seats):
         buttons.append(tick_off_button(meeting))
     if seats:
-        buttons.append(Button(Text("attendance-correct"), callbacks.ShowSeat(meeting.id)))
+        buttons.append(Button(Text("attendance-correct"), ShowSeat(meeting.id)))
     if not is_first_entry and not rules.is_correction(meeting, seats):
         buttons += check_in_all_buttons(meeting, seats)
     return buttons
@@ -290,7 +300,7 @@ def sheet_button(meeting: Meeting) -> Button:
 
 
 def tick_off_button(meeting: Meeting) -> Button:
-    return Button(Text("attendance-tick"), callbacks.TickAttendance(meeting.id))
+    return Button(Text("attendance-tick"), TickAttendance(meeting.id))
 
 
 def _has_check_in_callout(meeting: Meeting, seats: Sequence[Seat]) -> bool:
@@ -311,15 +321,15 @@ def _check_in_all_callout(meeting: Meeting, seats: Sequence[Seat]) -> Callout | 
 def check_in_all_buttons(meeting: Meeting, seats: Sequence[Seat]) -> list[Button]:
     """Return the buttons that would check somebody in, each with how many it would add."""
     groups = {
-        callbacks.Arrivals.PROMISED: rules.filter_promised(seats),
-        callbacks.Arrivals.EVERYBODY: seats,
+        Arrivals.PROMISED: rules.filter_promised(seats),
+        Arrivals.EVERYBODY: seats,
     }
     buttons = []
     for who, arrivals in groups.items():
         added_count = sum(not seat.is_present for seat in arrivals)
         if added_count:
             label = Text.of(_CHECK_IN_ALL_TEXT_KEYS[who], count=added_count)
-            buttons.append(Button(label, callbacks.CheckInAll(meeting.id, who)))
+            buttons.append(Button(label, CheckInAll(meeting.id, who)))
     return buttons
 
 
@@ -353,10 +363,10 @@ def seat_picker_screen(
     """
 
     def to_row(seat: Seat) -> Row:
-        show_seat = callbacks.ShowSeat(meeting.id, seat.organisation_id)
+        show_seat = ShowSeat(meeting.id, seat.organisation_id)
         return Row(seat.name, link=show_seat, lead=Avatar(seat.name, is_organisation=True))
 
-    show_picker = callbacks.ShowSeat(meeting.id)
+    show_picker = ShowSeat(meeting.id)
     source = None if is_filtered else show_picker
     return screen(
         Heading(Text("attendance-which"), summary=Text("attendance-which-hint")),
@@ -394,5 +404,5 @@ def seat_screen(request: Request, meeting: Meeting, seat: Seat) -> Screen:
         heading,
         options,
         buttons=[*_attendee_buttons(request, meeting, seat), _back_to_list(meeting)],
-        source=callbacks.ShowSeat(meeting.id, invitee),
+        source=ShowSeat(meeting.id, invitee),
     )

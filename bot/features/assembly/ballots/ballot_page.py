@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballots import question_heading, status_and_terms
+from bot.features.assembly.ballots.callbacks import EnterVote
 from bot.features.assembly.ballots.links import (
     compare_button,
     details_button,
@@ -252,7 +253,7 @@ def _fix_rows(
         last_rows = result_rows(ballot, has_minutes=has_minutes, dissent=dissent_buttons[:1])
     placed = []
     for button in buttons:
-        if isinstance(button.callback, callbacks.EnterVote):
+        if isinstance(button.callback, EnterVote):
             placed.append(replace(button, kind=ButtonKind.SECONDARY, row=1))
         elif isinstance(button.callback, EditRecord) and not ballot.verdict:
             placed.append(button.in_row(1))
@@ -297,7 +298,7 @@ def _list_staff_buttons(
         else:
             buttons.append(Button(Text("ballot-hold"), show_hands).as_primary())
     elif is_staff and may_enter_any(request, ballot, box):
-        enter_vote = callbacks.EnterVote(ballot.id, 0)
+        enter_vote = EnterVote(ballot.id, 0)
         if ballot.verdict:
             buttons.append(Button(Text("ballot-correct-entry"), enter_vote))
         else:

@@ -15,6 +15,7 @@ from bot.features.assembly.ballots import (
     status_and_terms,
     verdict_and_bars,
 )
+from bot.features.assembly.ballots.callbacks import ShowBallotDetails
 from bot.features.assembly.ballots.links import resolutions_button
 from bot.features.assembly.ballots.options_panel import takes_several
 from bot.features.assembly.ballots.result_section import altered_callout
@@ -123,7 +124,7 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
         summary=lines(question_heading.title(ballot), question_heading.summary(ballot)),
     )
     back = Button(Text("form-back"), callbacks.ShowBallot(ballot.id)).as_back()
-    source = callbacks.ShowBallotDetails(ballot.id)
+    source = ShowBallotDetails(ballot.id)
     if integrity.find_mismatches(store, ballot.id):
         return screen(heading, altered_callout(), buttons=[back], source=source)
 

@@ -12,6 +12,12 @@ from bot.features.assembly.ballots import (
     verification,
     voting,
 )
+from bot.features.assembly.ballots.callbacks import (
+    ShowBallotDetails,
+    ShowBallotSubject,
+    ShowBallotVotes,
+    ShowResolutions,
+)
 from bot.features.assembly.models import Ballot
 from bot.features.assembly.operations.ballots import find_subject
 from bot.framework.feature import Feature, merge_features
@@ -29,22 +35,22 @@ def show_ballot(request: Request, ballot: Ballot) -> Screen:
     return ballot_page.show_card(request, ballot)
 
 
-@routes.page(callbacks.ShowBallotDetails, path="/ballots/{}/details", allows_email_link=True)
+@routes.page(ShowBallotDetails, path="/ballots/{}/details", allows_email_link=True)
 def show_ballot_details(request: Request, ballot: Ballot) -> Screen:
     return details_page.show_details(request, ballot)
 
 
-@routes.page(callbacks.ShowResolutions, path="/ballots/{}/resolutions", allows_email_link=True)
+@routes.page(ShowResolutions, path="/ballots/{}/resolutions", allows_email_link=True)
 def show_resolutions(_request: Request, ballot: Ballot) -> Screen:
     return question_heading.resolutions_screen(ballot)
 
 
-@routes.page(callbacks.ShowBallotVotes, path="/ballots/{}/votes", allows_email_link=True)
+@routes.page(ShowBallotVotes, path="/ballots/{}/votes", allows_email_link=True)
 def show_ballot_votes(request: Request, ballot: Ballot) -> Screen:
     return result_section.votes_screen(request, ballot)
 
 
-@routes.page(callbacks.ShowBallotSubject, permission=Permission.READ)
+@routes.page(ShowBallotSubject, permission=Permission.READ)
 def show_ballot_subject(request: Request, ballot: Ballot) -> Screen:
     subject = find_subject(request, ballot)
     if subject is None:
@@ -54,7 +60,7 @@ def show_ballot_subject(request: Request, ballot: Ballot) -> Screen:
 
 _HOOKS = Feature(
     confidential_message_handlers=(code_lookup.look_up_tracking_code,),
-    text_handlers={callbacks.ShowBallotDetails: code_lookup.refuse_other_than_code},
+    text_handlers={ShowBallotDetails: code_lookup.refuse_other_than_code},
     exports={"votes": details_page.export_votes},
     problems=(verification.find_altered_results,),
     integrity_checks=(verification.find_altered_ballots, verification.find_altered_typed_decisions),

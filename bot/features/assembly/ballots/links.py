@@ -5,6 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.ballots.callbacks import (
+    ShowBallotDetails,
+    ShowBallotSubject,
+    ShowBallotVotes,
+    ShowResolutions,
+)
 from bot.features.assembly.models import (
     AbsenteeVote,
     Ballot,
@@ -62,26 +68,24 @@ def result_rows(ballot: Ballot, *, has_minutes: bool, dissent: Sequence[Button])
         minutes = callbacks.ShowMinutes(ballot.meeting_id)
         buttons.append(Button(Text("ballot-minutes"), minutes, row=3))
     if not ballot.is_secret:
-        buttons.append(
-            Button(Text("ballot-all-votes"), callbacks.ShowBallotVotes(ballot.id), row=3)
-        )
+        buttons.append(Button(Text("ballot-all-votes"), ShowBallotVotes(ballot.id), row=3))
     buttons += [button.in_row(4) for button in (*dissent, details_button(ballot))]
     return [button.chat_only() for button in buttons]
 
 
 def resolutions_button(ballot: Ballot) -> Button:
-    return Button(Text("ballot-resolutions"), callbacks.ShowResolutions(ballot.id))
+    return Button(Text("ballot-resolutions"), ShowResolutions(ballot.id))
 
 
 def subject_button(ballot: Ballot) -> Button | None:
     """Return the button to the body or document that the ballot decides on, if there is one."""
     if ballot.subject_kind is None:
         return None
-    return Button(_SUBJECT_LABELS[ballot.subject_kind], callbacks.ShowBallotSubject(ballot.id))
+    return Button(_SUBJECT_LABELS[ballot.subject_kind], ShowBallotSubject(ballot.id))
 
 
 def details_button(ballot: Ballot) -> Button:
-    return Button(Text("ballot-details"), callbacks.ShowBallotDetails(ballot.id))
+    return Button(Text("ballot-details"), ShowBallotDetails(ballot.id))
 
 
 def next_round_button(ballot: Ballot) -> Button:

@@ -6,6 +6,7 @@ from dataclasses import replace
 from string import ascii_uppercase
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.ballots.callbacks import Choose
 from bot.features.assembly.ballots.status_and_terms import (
     describe_option,
     get_option,
@@ -125,7 +126,7 @@ def choice_buttons(ballot: Ballot, organisation_id: int, chosen: str = "") -> li
 
         callback: Callback
         if is_toggle or ballot.is_secret:  # the vote is confirmed by another press
-            callback = callbacks.Choose(ballot.id, organisation_id, choice or NO_MARKS)
+            callback = Choose(ballot.id, organisation_id, choice or NO_MARKS)
         else:
             version = ballot.wording_version
             callback = callbacks.CastVote(ballot.id, organisation_id, version, choice)

@@ -6,9 +6,9 @@ from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
 
-from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question, show_title, show_titles
 from bot.features.assembly.ballots import status_and_terms
+from bot.features.assembly.ballots.callbacks import ShowResolutions
 from bot.features.assembly.ballots.links import (
     card_button,
     compare_button,
@@ -277,5 +277,5 @@ def resolutions_screen(ballot: Ballot) -> Screen:
         Heading(Text("ballot-resolutions-heading"), summary=Text("ballot-resolutions-intro")),
         Table(ballot.options, to_row),
         buttons=[card_button(ballot).as_back()],
-        source=callbacks.ShowResolutions(ballot.id),
+        source=ShowResolutions(ballot.id),
     )

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballots import question_heading, status_and_terms, verdict_and_bars
+from bot.features.assembly.ballots.callbacks import ShowBallotVotes
 from bot.features.assembly.ballots.links import card_button, details_button
 from bot.features.assembly.counting.ballot_file import check_code, file_sha256, write_ballot_file
 from bot.features.assembly.counting.choices import selected_keys
@@ -87,7 +88,7 @@ def result_part(request: Request, meeting: Meeting, ballot: Ballot) -> Screen:
             NotInChat(Heading(Text("result-bars")), *verdict_and_bars.bar_blocks(ballot, outcome))
         )
     if box.votes and not ballot.is_secret:
-        blocks.append(Section(Text("ballot-votes"), callbacks.ShowBallotVotes(ballot.id)))
+        blocks.append(Section(Text("ballot-votes"), ShowBallotVotes(ballot.id)))
     blocks.append(
         NotInChat(Aside(_turnout(ballot, outcome), *_describe_count(ballot, box, decision)))
     )
@@ -189,7 +190,7 @@ def votes_screen(request: Request, ballot: Ballot) -> Screen:
         NotInChat(Facts([(label, ", ".join(names)) for label, names in groups])),
         ChatOnly(Table(rows, lambda row: row)),
         buttons=[card_button(ballot).as_back()],
-        source=callbacks.ShowBallotVotes(ballot.id),
+        source=ShowBallotVotes(ballot.id),
     )
 
 

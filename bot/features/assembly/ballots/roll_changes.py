@@ -11,7 +11,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-from bot.features.assembly.models import Ballot, RollEntry, RollListing
+from bot.features.assembly.ballots.models import RollListing
+from bot.features.assembly.models import Ballot, RollEntry
 from bot.framework import dates
 from bot.framework.request import Context
 from bot.framework.screen import Row, ShortDate, Table, Text

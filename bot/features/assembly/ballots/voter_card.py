@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballots import question_heading, status_and_terms, voting_section
+from bot.features.assembly.ballots.callbacks import Choose, TakeBackVote
 from bot.features.assembly.ballots.links import compare_button, details_button, reading_row
 from bot.features.assembly.ballots.options_panel import (
     NO_MARKS,
@@ -117,7 +118,7 @@ def _choices_part(
 
     blocks.append(question_heading.resolutions_part(ballot))
     if voter.is_entered and voter.has_voted:
-        take_back = callbacks.TakeBackVote(ballot.id, voter.organisation_id)
+        take_back = TakeBackVote(ballot.id, voter.organisation_id)
         buttons.append(Button(Text("ballot-take-back"), take_back, row=4).as_destructive())
     if ballot.is_on_legal_form:
         buttons.append(compare_button(ballot).not_in_chat())
@@ -148,7 +149,7 @@ def list_next_steps(
     """Return the ways on to other votes. They are the same before and after this one."""
     buttons = []
     if next_ballot := find_unanswered(request, meeting, voter.organisation_id, after_id=ballot.id):
-        choose_next = callbacks.Choose(next_ballot.id, voter.organisation_id, "")
+        choose_next = Choose(next_ballot.id, voter.organisation_id, "")
         buttons.append(Button(Text("ballot-next-question"), choose_next, row=1))
     if voter.is_entered and meeting.is_remote and ballot.is_open:
         buttons.append(Button(Text("call-list-button"), ShowCallList.of(meeting), row=2))
@@ -156,7 +157,7 @@ def list_next_steps(
         others = [each for each in list_own_voters(request, ballot, box) if each != voter]
         for other in sorted(others, key=lambda each: each.has_voted):
             if other.may_vote and not other.is_entered:
-                choose = callbacks.Choose(ballot.id, other.organisation_id, "")
+                choose = Choose(ballot.id, other.organisation_id, "")
                 return [*buttons, Button(Text("ballot-next-organisation"), choose, row=2)]
     return buttons
 

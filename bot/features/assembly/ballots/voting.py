@@ -15,6 +15,7 @@ from bot.features.assembly.ballots import (
     vote_emails,
     voting_section,
 )
+from bot.features.assembly.ballots.callbacks import Choose, EnterVote, TakeBackVote
 from bot.features.assembly.ballots.links import card_button
 from bot.features.assembly.ballots.options_panel import NO_MARKS
 from bot.features.assembly.ballots.voter_card import (
@@ -114,7 +115,7 @@ def _check_is_not_over(ballot: Ballot, acting_for: ActingFor) -> None:
     ballots.check_is_unfinished(ballot)
 
 
-@routes.button(callbacks.Choose, refresh=redraw, acting=replace(_VOTERS, secret_fields=("choice",)))
+@routes.button(Choose, refresh=redraw, acting=replace(_VOTERS, secret_fields=("choice",)))
 def choose(
     request: Request, ballot: Ballot, acting_for: ActingFor, choice: callbacks.Choice
 ) -> Screen:
@@ -387,7 +388,7 @@ def _list_enterable_ids(request: Request, ballot: Ballot) -> set[int]:
 
 
 @routes.button(
-    callbacks.EnterVote,
+    EnterVote,
     permission=Permission.MANAGE,
     refresh=ballot_page.show_card,
     acting=Acting(among=_list_enterable_ids, with_former=True),
@@ -397,7 +398,7 @@ def enter_vote(request: Request, ballot: Ballot, acting_for: ActingFor) -> Scree
 
 
 @routes.button(
-    callbacks.TakeBackVote,
+    TakeBackVote,
     permission=Permission.MANAGE,
     refresh=ballot_page.show_card,
     acting=_VOTERS,
@@ -446,7 +447,7 @@ def start_voting(request: Request, absentee_vote: AbsenteeVote, acting_for: Acti
         if all(entry.organisation_id != organisation_id for entry in box.voters):
             return Row(status_and_terms.short_question(ballot), [Text("ballot-not-on-roll")])
         voter = get_voter(request, ballot, box, organisation_id)
-        link = callbacks.Choose(ballot.id, organisation_id, "") if voter.may_vote else None
+        link = Choose(ballot.id, organisation_id, "") if voter.may_vote else None
         return Row(
             status_and_terms.short_question(ballot),
             [voting_section.voter_line(request, ballot, voter)],

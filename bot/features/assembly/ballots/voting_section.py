@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballots import question_heading, status_and_terms
+from bot.features.assembly.ballots.callbacks import Choose
 from bot.features.assembly.ballots.links import details_button
 from bot.features.assembly.ballots.options_panel import (
     change_note,
@@ -73,7 +74,7 @@ def voting_part(request: Request, meeting: Meeting, ballot: Ballot, box: BallotB
         panel = answered_panel(request, meeting, ballot, voters[0])
         blocks.append(NotInChat(panel, lines(*missing_notes)))
         blocks.append(ChatOnly(question_heading.option_list(ballot), Unfolded(lines(*notes))))
-        go_vote = callbacks.Choose(ballot.id, voters[0].organisation_id, "")
+        go_vote = Choose(ballot.id, voters[0].organisation_id, "")
         buttons.append(Button(Text("ballot-go-vote"), go_vote).as_option().chat_only())
     elif able_voters:
         names = [vote_for_button(ballot, voter) for voter in able_voters]
@@ -97,7 +98,7 @@ def _blocks_for_link(meeting: Meeting, ballot: Ballot) -> list[Block | None]:
     """
     if takes_one_press(ballot):
         return [choice_panel(meeting, ballot)]
-    go_vote = Button(Text("ballot-go-vote"), callbacks.Choose(ballot.id, 0, "")).as_primary()
+    go_vote = Button(Text("ballot-go-vote"), Choose(ballot.id, 0, "")).as_primary()
     invitation = Callout(
         "active",
         Text("ballot-your-vote"),
@@ -222,7 +223,7 @@ def turnout_figure(request: Request, meeting: Meeting, ballot: Ballot) -> Figure
 
 def vote_for_button(ballot: Ballot, voter: Voter) -> Button:
     label = Text.of("ballot-vote-for", name=voter.name)
-    return Button(label, callbacks.Choose(ballot.id, voter.organisation_id, ""))
+    return Button(label, Choose(ballot.id, voter.organisation_id, ""))
 
 
 def voter_line(request: Request, ballot: Ballot, voter: Voter) -> Text:

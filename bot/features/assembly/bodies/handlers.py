@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.bodies import elections, forms, services, views, winners
+from bot.features.assembly.bodies.callbacks import NewBody, ShowBody, ShowBodyMeetings
 from bot.features.assembly.models import (
     ASSEMBLY_ID,
     Ballot,
@@ -65,7 +66,7 @@ BODY = RecordType[Body](
     load=lambda context, body_id: context.store.bodies.find(body_id),
     policy=BODY_POLICY,
     title=body_name,
-    show=callbacks.ShowBody,
+    show=ShowBody,
     show_list=callbacks.ShowBodies(),
     editing=Editing(
         permission=Permission.MANAGE,
@@ -100,13 +101,13 @@ def show_bodies(request: Request) -> Screen:
         blocks.append(Callout("neutral", Text("bodies-only-assembly"), text=Text("bodies-hint")))
     buttons = []
     if request.actor.is_organiser:
-        buttons.append(Button(Text("body-new"), callbacks.NewBody()).as_primary())
+        buttons.append(Button(Text("body-new"), NewBody()).as_primary())
     buttons += list_tabs(request, callbacks.ShowBodies())
     buttons.append(menu_button())
     return screen(*blocks, buttons=buttons, source=callbacks.ShowBodies())
 
 
-@routes.page(callbacks.ShowBody, path="/bodies/{}")
+@routes.page(ShowBody, path="/bodies/{}")
 def show_body(request: Request, body: Body) -> Screen:
     members = request.store.bodies.list_members(body.id)
     meetings = _list_meetings(request, body)
@@ -135,7 +136,7 @@ def show_body(request: Request, body: Body) -> Screen:
     blocks.append(Aside(Heading(Text("body-rules"), link=edit), *rules))
 
     if meetings:
-        show_meetings = callbacks.ShowBodyMeetings(body.id)
+        show_meetings = ShowBodyMeetings(body.id)
         section = Section(Text("body-meetings"), show_meetings, max_rows=MAX_MEETINGS_ON_CARD)
         blocks.append(section)
         buttons.append(section.button)
@@ -169,7 +170,7 @@ def _list_meetings(request: Request, body: Body) -> list[Meeting]:
     return sorted(visible, key=lambda meeting: meeting.starts_at, reverse=True)
 
 
-@routes.page(callbacks.ShowBodyMeetings, path="/bodies/{}/meetings")
+@routes.page(ShowBodyMeetings, path="/bodies/{}/meetings")
 def show_body_meetings(request: Request, body: Body) -> Screen:
     editions = request.store.minutes.list_latest()
     minutes_numbers = {edition.meeting_id: edition.number for edition in editions}
@@ -202,12 +203,12 @@ def show_body_meetings(request: Request, body: Body) -> Screen:
     return screen(
         Heading(Text("body-meetings"), summary=body_name(body)),
         content,
-        buttons=[Button(Text("form-back"), callbacks.ShowBody(body.id)).as_back()],
-        source=callbacks.ShowBodyMeetings(body.id),
+        buttons=[Button(Text("form-back"), ShowBody(body.id)).as_back()],
+        source=ShowBodyMeetings(body.id),
     )
 
 
-@routes.form(callbacks.NewBody, forms.BODY_FORM, permission=Permission.MANAGE, refresh=show_bodies)
+@routes.form(NewBody, forms.BODY_FORM, permission=Permission.MANAGE, refresh=show_bodies)
 def submit_body(request: Request, answers: Answers) -> Screen:
     body = forms.apply_answers(Body(name=None), answers)
     return created(request, BODY, services.add(request, body))

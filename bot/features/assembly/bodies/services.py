@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Collection
 from dataclasses import replace
 
-from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import in_both_languages
+from bot.features.assembly.bodies.callbacks import ShowBody
 from bot.features.assembly.models import Body
 from bot.features.assembly.operations.meetings import keep_quorum_of_begun_meetings
 from bot.features.people import activity
@@ -127,7 +127,7 @@ def change_members(context: Context, body: Body, ids: Collection[int], joining: 
     joined_ids = set(ids) - set(body.member_ids)
     left_ids = set(body.member_ids) - set(ids)
     label = by_channel(chat=Text("ballot-subject-body"), elsewhere=Text("record-open"))
-    show = Button(label, callbacks.ShowBody(body.id))
+    show = Button(label, ShowBody(body.id))
     is_elected = joining is Act.BODY_ELECTED
 
     def announce(organisation_ids: set[int], act: Act, key: str) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import cache
 
-from bot.features.assembly import callbacks
+from bot.features.assembly.bodies.callbacks import ShowBody
 from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.models import Body, Member
 from bot.features.assembly.operations.ballots import decision_date
@@ -47,7 +47,7 @@ def list_row(body: Body, participant_count: int) -> Row:
     return Row(
         body_name(body),
         [Capitalised(joined(size, origin))],
-        link=callbacks.ShowBody(body.id),
+        link=ShowBody(body.id),
         lead=Icon.BODY,
         status=_status(body),
     )

@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from bot.features.assembly.counting.choices import selected_keys
 from bot.features.assembly.counting.majorities import quorum_needed, votes_needed
+from bot.features.assembly.counting.models import RollCounts, VoteTotals
 from bot.features.assembly.counting.schulze import count_preferences, schulze_order
 from bot.features.assembly.models import (
     AGAINST,
@@ -21,14 +22,12 @@ from bot.features.assembly.models import (
     LegalForce,
     Outcome,
     Ranking,
-    RollCounts,
     RollEntry,
     Threshold,
     ThresholdBase,
     Verdict,
     Vote,
     VoteSource,
-    VoteTotals,
 )
 from bot.features.people.models import Listing
 

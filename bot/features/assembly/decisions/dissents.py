@@ -9,6 +9,7 @@ from bot.features.assembly.ballot_words import (
     show_question,
     show_wording,
 )
+from bot.features.assembly.decisions.callbacks import WithdrawDissent
 from bot.features.assembly.decisions.views import dissent_text, list_dissents, list_item_roll_ids
 from bot.features.assembly.models import AgendaItem, Ballot, Dissent, Meeting, VoteSource
 from bot.features.assembly.operations.votes import find_source, is_staff_in
@@ -216,7 +217,7 @@ def save_dissent(
     return show_ballot(request, ballot).prepend(Text("dissent-saved"))
 
 
-@routes.button(callbacks.WithdrawDissent, refresh=show_ballot, acting=_ON_ROLL)
+@routes.button(WithdrawDissent, refresh=show_ballot, acting=_ON_ROLL)
 def withdraw_dissent(request: Request, ballot: Ballot, acting_for: ActingFor) -> Screen:
     if dissent := _find_changeable(request, ballot, acting_for.organisation_id):
         request.store.dissents.delete(dissent)

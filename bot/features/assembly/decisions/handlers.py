@@ -6,6 +6,7 @@ from functools import partial
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.decisions import dissents, page, register
+from bot.features.assembly.decisions.callbacks import RepealDecision, UndoRepeal
 from bot.features.assembly.decisions.wording import (
     citation,
     decision_source,
@@ -75,9 +76,9 @@ def _repeal_button(request: Request, decision: Decision) -> Button | None:
     if not request.actor.is_organiser:
         return None
     if decision.repealed_by_id:
-        return Button(Text("decision-undo-repeal"), callbacks.UndoRepeal(decision.id))
+        return Button(Text("decision-undo-repeal"), UndoRepeal(decision.id))
     if _list_repealing(request, decision):
-        return Button(Text("decision-repeal"), callbacks.RepealDecision(decision.id))
+        return Button(Text("decision-repeal"), RepealDecision(decision.id))
     return None
 
 
@@ -118,7 +119,7 @@ def describe_repeal(request: Request, answers: Answers) -> Text:
 
 
 @routes.form(
-    callbacks.RepealDecision,
+    RepealDecision,
     REPEAL_FORM,
     permission=Permission.MANAGE,
     refresh=show_decision,
@@ -129,7 +130,7 @@ def repeal_decision(request: Request, decision: Decision, answers: Answers) -> S
     return _save_repeal(request, decision, repealed_by_id)
 
 
-@routes.button(callbacks.UndoRepeal, permission=Permission.MANAGE, refresh=show_decision)
+@routes.button(UndoRepeal, permission=Permission.MANAGE, refresh=show_decision)
 def undo_repeal(request: Request, decision: Decision) -> Screen:
     return _save_repeal(request, decision, None)
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.decisions.callbacks import WithdrawDissent
 from bot.features.assembly.models import AgendaItem, Ballot, BallotBox, Dissent
 from bot.framework.callbacks import Callback
 from bot.framework.request import Context, Request
@@ -39,7 +40,7 @@ def dissent_buttons(request: Request, ballot: Ballot, box: BallotBox) -> list[Bu
     roll_ids = {entry.organisation_id for entry in box.roll}
     add = callbacks.AddDissent(ballot.id, 0)
     return _list_buttons(
-        request, ballot, roll_ids, add, callbacks.WithdrawDissent, has_roll=bool(ballot.opened_at)
+        request, ballot, roll_ids, add, WithdrawDissent, has_roll=bool(ballot.opened_at)
     )
 
 

@@ -21,10 +21,18 @@ from bot.features.assembly.ballots.forms import (
 from bot.features.assembly.ballots.new_body import add_new_body
 from bot.features.assembly.ballots.record import BALLOT
 from bot.features.assembly.ballots.sending_to_phones import send_ballot
-from bot.features.assembly.callbacks import HandMark
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.decisions.wording import starts_with_verb
 from bot.features.assembly.hall import rules
+from bot.features.assembly.hall.callbacks import (
+    AskForHands,
+    CloseInHall,
+    EnterHand,
+    EnterOtherHands,
+    HandMark,
+    NewAmendment,
+    PutToVote,
+)
 from bot.features.assembly.hall.hands_in_chat import chat_screen
 from bot.features.assembly.hall.hands_page import hall_page
 from bot.features.assembly.hall.state import Hall, load_hall
@@ -74,7 +82,7 @@ def show_hands(request: Request, ballot: Ballot) -> Screen:
     return ask_for_hands(request, ballot, "")
 
 
-@routes.page(callbacks.AskForHands)
+@routes.page(AskForHands)
 def ask_for_hands(request: Request, ballot: Ballot, mark: HandMark) -> Screen:
     """Show the hall's screen with buttons for this mark, or the card if nothing can be entered."""
     meeting = request.store.meetings.get(ballot.meeting_id)
@@ -90,9 +98,7 @@ def _takes_entries(meeting: Meeting, ballot: Ballot) -> bool:
     return services.is_changeable(meeting) and not ballot.final_at and not ballot.cancel_reason
 
 
-def find_voter(
-    request: Request, callback: callbacks.AskForHands, message: FreeMessage
-) -> Screen | None:
+def find_voter(request: Request, callback: AskForHands, message: FreeMessage) -> Screen | None:
     """List the organisations that a typed text names, or else take the text as a note.
 
     It never enters a vote. It returns None for a text that other handlers should have.
@@ -183,7 +189,7 @@ def check_may_amend(request: Request, ballot: Ballot) -> Answers:
     return {}
 
 
-@routes.form(callbacks.NewAmendment, AMENDMENT_FORM, refresh=show_hands, initial=check_may_amend)
+@routes.form(NewAmendment, AMENDMENT_FORM, refresh=show_hands, initial=check_may_amend)
 def submit_amendment(request: Request, ballot: Ballot, answers: Answers) -> Screen:
     """Prepare an amendment as a ballot of its own.
 
@@ -199,7 +205,7 @@ def submit_amendment(request: Request, ballot: Ballot, answers: Answers) -> Scre
     return _show_new(request, request.store.ballots.add(amendment))
 
 
-@routes.button(callbacks.PutToVote, refresh=show_hands)
+@routes.button(PutToVote, refresh=show_hands)
 def put_to_vote(request: Request, ballot: Ballot) -> Screen:
     hall = _open(request, _load(request, ballot))
     send_ballot(request, hall.meeting, hall.ballot)
@@ -224,7 +230,7 @@ def _open(request: Request, hall: Hall) -> Hall:
 # Hands. The first that is entered opens a prepared ballot, without sending it to anybody.
 
 
-@routes.button(callbacks.EnterHand, refresh=ask_for_hands)
+@routes.button(EnterHand, refresh=ask_for_hands)
 def enter_hand(
     request: Request, ballot: Ballot, voter: int, is_ticked: int, mark: HandMark
 ) -> Screen:
@@ -256,7 +262,7 @@ def _show_after_hand(request: Request, ballot: Ballot, mark: str) -> Screen:
     return ask_for_hands(request, ballot, mark)
 
 
-@routes.button(callbacks.EnterOtherHands, refresh=show_hands)
+@routes.button(EnterOtherHands, refresh=show_hands)
 def enter_other_hands(
     request: Request, ballot: Ballot, attendance_checksum: int, mark: HandMark
 ) -> Screen:
@@ -316,7 +322,7 @@ def warn_of_closing(request: Request, ballot: Ballot) -> Confirmation | None:
     )
 
 
-@routes.button(callbacks.CloseInHall, refresh=show_hands, confirm=warn_of_closing)
+@routes.button(CloseInHall, refresh=show_hands, confirm=warn_of_closing)
 def close_in_hall(request: Request, ballot: Ballot) -> Screen:
     return show_result(request, ballots.close_ballot(request, ballot))
 
@@ -329,4 +335,4 @@ def show_result(request: Request, ballot: Ballot) -> Screen:
     return cards.result_screen(request, item, ballot)
 
 
-FEATURE = routes.feature(hooks=Feature(text_handlers={callbacks.AskForHands: find_voter}))
+FEATURE = routes.feature(hooks=Feature(text_handlers={AskForHands: find_voter}))

@@ -13,6 +13,7 @@ from bot.features.assembly.ballots.sending_to_phones import was_sent
 from bot.features.assembly.ballots.verdict_and_bars import result_blocks
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.hall import rules, views
+from bot.features.assembly.hall.callbacks import AskForHands, EnterHand, EnterOtherHands, PutToVote
 from bot.features.assembly.hall.rules import ABSENT
 from bot.features.assembly.hall.state import Hall
 from bot.features.assembly.models import (
@@ -73,7 +74,7 @@ def chat_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[in
         shown = _steps_screen(request, hall, is_on_phones=is_on_phones)
     if ballot.is_open and not found:  # a refresh would replace what was found with the whole list
         shown = replace(shown, live=shown.source)
-    search = callbacks.AskForHands(ballot.id, rules.mark_or_first(ballot, mark))
+    search = AskForHands(ballot.id, rules.mark_or_first(ballot, mark))
     return replace(shown, text_input=TextInput(search))
 
 
@@ -135,7 +136,7 @@ def _arrange_steps(hall: Hall, actions: Sequence[Button]) -> list[Button]:
     opening_row = len(actions) + 1
     buttons = []
     for row, action in enumerate(actions, 1):
-        can_open = isinstance(action.callback, callbacks.EnterOtherHands | callbacks.PutToVote)
+        can_open = isinstance(action.callback, EnterOtherHands | PutToVote)
         buttons.append(action.in_row(opening_row if can_open and not ballot.opened_at else row))
     for button in [*views.list_amend_buttons(hall), views.closing_button(hall)]:
         buttons.append(button.in_row(opening_row + 1))
@@ -191,7 +192,7 @@ def _marking_screen(request: Request, hall: Hall, mark: str, found: Sequence[int
     parent: Callback = callbacks.ShowHands(ballot.id)
     if ballot.opened_at:
         parent = callbacks.ShowAgendaItem(ballot.agenda_item_id)
-    source = callbacks.AskForHands(ballot.id, mark)
+    source = AskForHands(ballot.id, mark)
     return screen(*blocks, buttons=[*buttons, _back_button(parent)], source=source)
 
 
@@ -200,8 +201,8 @@ def _list_marking_buttons(request: Request, hall: Hall, mark: str, label: Text) 
     buttons = views.list_marking_steps(request, hall, mark, label)
     if rules.adds_up(ballot, mark) and not ballot.verdict:
         # Always two rows, or the count would take the place of "The others" once that is pressed.
-        others = (each for each in buttons if isinstance(each.callback, callbacks.EnterOtherHands))
-        refresh = Button(Text("hall-refresh"), callbacks.AskForHands(ballot.id, mark))
+        others = (each for each in buttons if isinstance(each.callback, EnterOtherHands))
+        refresh = Button(Text("hall-refresh"), AskForHands(ballot.id, mark))
         return [views.closing_button(hall).in_row(1), next(others, refresh).in_row(2)]
     if ballot.is_open and hall.awaits_hands_for:  # the first of them counts it
         buttons[1:] = map(Button.as_rare, buttons[1:])
@@ -248,7 +249,7 @@ def _row(hall: Hall, entry: RollEntry, mark: str, labels: Mapping[str, Text]) ->
         status = Text("hall-mark-absent")
     return Row(
         entry.name,
-        link=callbacks.EnterHand(hall.ballot.id, entry.organisation_id, int(not is_ticked), mark),
+        link=EnterHand(hall.ballot.id, entry.organisation_id, int(not is_ticked), mark),
         status=status,
         is_chosen=is_ticked or choice in {AGAINST, ABSTAIN},
     )

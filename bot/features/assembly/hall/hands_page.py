@@ -13,6 +13,7 @@ from bot.features.assembly.ballots.links import reading_buttons
 from bot.features.assembly.ballots.verdict_and_bars import worded_result
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.hall import rules, views
+from bot.features.assembly.hall.callbacks import AskForHands
 from bot.features.assembly.hall.rules import ABSENT
 from bot.features.assembly.hall.state import Hall
 from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, RollEntry, Stage, Threshold
@@ -57,9 +58,9 @@ def hall_page(request: Request, hall: Hall, mark: str = "") -> Screen:
     is_filtered = mark == UNMARKED and ballot.is_open
     state = load_item_state(request, request.store.agenda.get(ballot.agenda_item_id))
 
-    source: callbacks.ShowHands | callbacks.AskForHands = callbacks.ShowHands(ballot.id)
+    source: callbacks.ShowHands | AskForHands = callbacks.ShowHands(ballot.id)
     if mark:
-        source = callbacks.AskForHands(ballot.id, mark)
+        source = AskForHands(ballot.id, mark)
 
     blocks = _list_ballot_blocks(request, hall, mark)
     if hall.is_marking(mark):
@@ -197,7 +198,7 @@ def _hands_table(hall: Hall, mark: str, *, is_filtered: bool) -> Table[RollEntry
     if ballot.is_open:
         unmarked = _list_unmarked(hall)
         show_all = callbacks.ShowHands(ballot.id)
-        show_unmarked = callbacks.AskForHands(ballot.id, UNMARKED)
+        show_unmarked = AskForHands(ballot.id, UNMARKED)
         filters = [
             Button(Text("hall-all"), show_all, is_chosen=not is_filtered, count=len(entries)),
             Button(Text("hall-no-vote"), show_unmarked, is_chosen=is_filtered, count=len(unmarked)),

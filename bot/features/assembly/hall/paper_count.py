@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from bot.features.assembly import callbacks
 from bot.features.assembly.agenda import services
 from bot.features.assembly.ballot_words import (
     show_wording,
 )
 from bot.features.assembly.ballots.status_and_terms import choice_text, key_text
 from bot.features.assembly.hall import rules
+from bot.features.assembly.hall.callbacks import EnterPaperCount
 from bot.features.assembly.hall.handlers import show_hands, show_result
 from bot.features.assembly.models import Ballot, PaperCount
 from bot.features.assembly.operations import ballots, votes
@@ -131,7 +131,7 @@ def describe_count(_request: Request, ballot: Ballot, answers: Answers) -> Text:
 
 
 @routes.form(
-    callbacks.EnterPaperCount,
+    EnterPaperCount,
     PAPER_COUNT_FORM,
     refresh=show_hands,
     initial=start_count,

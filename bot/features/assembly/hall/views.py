@@ -11,6 +11,15 @@ from bot.features.assembly.ballots.links import card_button, next_round_button
 from bot.features.assembly.counting.choices import selected_keys
 from bot.features.assembly.counting.rules import count_box, may_have_next_round
 from bot.features.assembly.hall import rules
+from bot.features.assembly.hall.callbacks import (
+    AskForHands,
+    CloseInHall,
+    EnterHand,
+    EnterOtherHands,
+    EnterPaperCount,
+    NewAmendment,
+    PutToVote,
+)
 from bot.features.assembly.hall.rules import ABSENT
 from bot.features.assembly.hall.state import Hall
 from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, Ballot, Procedure, RollEntry, Stage
@@ -86,7 +95,7 @@ def mark_options(ballot: Ballot, labels: Mapping[str, Text], chosen_mark: str) -
     """Ask whose hands are raised, above the choice of the mark that the rows enter."""
     buttons = []
     for mark, label in labels.items():
-        ask = callbacks.AskForHands(ballot.id, mark)
+        ask = AskForHands(ballot.id, mark)
         buttons.append(Button(label, ask, is_chosen=mark == chosen_mark))
     for_option = Text.of("hall-who-option", option=name_marks(ballot)[chosen_mark])
     return Options(_PROMPTS.get(chosen_mark, for_option), buttons)
@@ -103,7 +112,7 @@ def closing_button(hall: Hall) -> Button:
     if ballot.is_open and not ballot.is_on_paper:
         if not hall.box.votes:
             return card_button(ballot)
-        close = Button(Text("hall-close"), callbacks.CloseInHall(ballot.id))
+        close = Button(Text("hall-close"), CloseInHall(ballot.id))
         if hall.awaits_hands_for:
             return close
         return close.as_primary()
@@ -121,7 +130,7 @@ def list_actions(request: Request, hall: Hall) -> list[Button]:
     actions = []
     if ballot.is_on_paper:
         label = Text("paper-correct") if ballot.verdict else Text("paper-enter")
-        actions.append(Button(label, callbacks.EnterPaperCount(ballot.id)))
+        actions.append(Button(label, EnterPaperCount(ballot.id)))
     is_undecided = may_have_next_round(ballot, count_box(ballot, hall.box))
     if is_undecided and not request.store.ballots.find_next_round(ballot.id):
         actions.append(next_round_button(ballot))
@@ -141,21 +150,21 @@ def _prepared_actions(hall: Hall) -> list[Button]:
     if not hall.has_quorum:
         actions.append(who_came_button(hall.meeting))
     if hall.stage is Stage.RUNNING and not ballot.is_on_paper:
-        actions.append(Button(Text("hall-vote"), callbacks.PutToVote(ballot.id)))
+        actions.append(Button(Text("hall-vote"), PutToVote(ballot.id)))
     elif not hall.has_table and ballot.procedure is not Procedure.SECRET:
-        actions.append(Button(Text("hall-open"), callbacks.PutToVote(ballot.id)))
+        actions.append(Button(Text("hall-open"), PutToVote(ballot.id)))
     return actions
 
 
 def mark_hands_button(ballot: Ballot) -> Button:
     first_mark = rules.list_marks(ballot)[0]
-    return Button(Text("hall-mark-hands"), callbacks.AskForHands(ballot.id, first_mark))
+    return Button(Text("hall-mark-hands"), AskForHands(ballot.id, first_mark))
 
 
 def list_amend_buttons(hall: Hall) -> list[Button]:
     if not hall.may_be_amended:
         return []
-    return [Button(Text("hall-amend"), callbacks.NewAmendment(hall.ballot.id))]
+    return [Button(Text("hall-amend"), NewAmendment(hall.ballot.id))]
 
 
 def list_marking_steps(request: Request, hall: Hall, mark: str, label: Text) -> list[Button]:
@@ -192,7 +201,7 @@ def list_others_for_buttons(hall: Hall) -> list[Button]:
 
 def _others_button(hall: Hall, label: Text, mark: str) -> Button:
     checksum = rules.attendance_checksum(hall.box.voters)
-    return Button(label, callbacks.EnterOtherHands(hall.ballot.id, checksum, mark))
+    return Button(label, EnterOtherHands(hall.ballot.id, checksum, mark))
 
 
 def with_primary_first(buttons: Sequence[Button]) -> list[Button]:
@@ -230,8 +239,6 @@ def list_hand_buttons(hall: Hall, entry: RollEntry, labels: Mapping[str, Text]) 
         label = name
         if is_ticked:
             label = Text.of("hall-untick", mark=label)
-        toggle = callbacks.EnterHand(
-            hall.ballot.id, entry.organisation_id, int(not is_ticked), mark
-        )
+        toggle = EnterHand(hall.ballot.id, entry.organisation_id, int(not is_ticked), mark)
         buttons.append(Button(label, toggle))
     return buttons

@@ -10,6 +10,7 @@ from bot.features.assembly.agenda.item_buttons import finish_button
 from bot.features.assembly.agenda.overview import agenda_section
 from bot.features.assembly.attendance import cards as attendance
 from bot.features.assembly.meetings import papers, views
+from bot.features.assembly.meetings.callbacks import ShowNextMeeting
 from bot.features.assembly.minutes import views as minutes
 from bot.features.assembly.models import Meeting, Stage
 from bot.features.assembly.policies import runs_meeting
@@ -200,5 +201,5 @@ def next_meeting_screen(request: Request, meeting: Meeting) -> Screen:
         own_answer,
         attendance.turnout(request, meeting),
         buttons=[views.open_button(meeting), menu_button()],
-        source=callbacks.ShowNextMeeting(),
+        source=ShowNextMeeting(),
     )

@@ -11,6 +11,7 @@ from bot.features.assembly.attendance import replies
 from bot.features.assembly.bodies.forms import name_unless_assembly
 from bot.features.assembly.meetings import forms, lists, papers, services, views
 from bot.features.assembly.meetings.agenda_question import AGENDA, describe_lines
+from bot.features.assembly.meetings.callbacks import ShowNextMeeting, ShowPastMeetings
 from bot.features.assembly.meetings.card import meeting_card, next_meeting_screen
 from bot.features.assembly.models import Body, Meeting
 from bot.features.assembly.operations.meetings import has_final_result
@@ -117,7 +118,7 @@ MEETING = RecordType[Meeting](
 routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowMeetings, marker=Marker.MEETING)
 routes.shortcut(callbacks.NewMeeting(), "shortcut-meeting", 3)
 routes.tab(MenuSection.MEETINGS, callbacks.ShowMeetings(), "meetings-upcoming", 1)
-routes.tab(MenuSection.MEETINGS, callbacks.ShowPastMeetings(), "meetings-past", 2)
+routes.tab(MenuSection.MEETINGS, ShowPastMeetings(), "meetings-past", 2)
 routes.job(services.INVITE_JOB)(services.update_invitations)
 routes.job(services.REMIND_JOB)(services.remind_those_coming)
 routes.job(services.CLOSE_JOB)(services.close_overrun)
@@ -128,7 +129,7 @@ def show_meetings(request: Request) -> Screen:
     return lists.upcoming_screen(request)
 
 
-@routes.page(callbacks.ShowPastMeetings, path="/meetings/past")
+@routes.page(ShowPastMeetings, path="/meetings/past")
 def show_past_meetings(request: Request) -> Screen:
     return lists.past_screen(request)
 
@@ -146,7 +147,7 @@ def show_agenda(request: Request, meeting: Meeting) -> Screen:
     return papers.offer_in_chat(request, meeting, agenda_screen(request, meeting, downloads))
 
 
-@routes.page(callbacks.ShowNextMeeting, path="/meetings/next")
+@routes.page(ShowNextMeeting, path="/meetings/next")
 def show_next_meeting(request: Request) -> Screen:
     if upcoming := services.list_upcoming(request):
         return next_meeting_screen(request, upcoming[0])
@@ -154,7 +155,7 @@ def show_next_meeting(request: Request) -> Screen:
         Heading(Text("meeting-next")),
         Text("meeting-next-none"),
         buttons=[lists.new_button(request), menu_button()],
-        source=callbacks.ShowNextMeeting(),
+        source=ShowNextMeeting(),
     )
 
 

@@ -8,6 +8,7 @@ from dataclasses import replace
 from bot.features.assembly import callbacks
 from bot.features.assembly.attendance.labels import RSVP_LABELS
 from bot.features.assembly.attendance.rules import PROMISES
+from bot.features.assembly.meetings.callbacks import ShowPastMeetings
 from bot.features.assembly.minutes.models import Edition
 from bot.features.assembly.models import Body, Meeting, Rsvp, Stage
 from bot.features.assembly.views import meeting_status
@@ -47,7 +48,7 @@ def new_button(request: Request) -> Button | None:
 
 def show_tab_of(meeting: Meeting) -> Callback:
     if meeting.closed_at and not meeting.cancel_reason:
-        return callbacks.ShowPastMeetings()
+        return ShowPastMeetings()
     return callbacks.ShowMeetings()
 
 
@@ -80,10 +81,10 @@ def past_screen(request: Request) -> Screen:
     meetings = [meeting for meeting in _list_visible(request) if not _is_upcoming(request, meeting)]
     if not meetings:
         empty = Callout("neutral", Text("meetings-none-past"), text=Text("meetings-none-past-hint"))
-        return _tab_screen(request, callbacks.ShowPastMeetings(), empty)
+        return _tab_screen(request, ShowPastMeetings(), empty)
     editions = {edition.meeting_id: edition for edition in request.store.minutes.list_latest()}
     statuses = {meeting.id: _outcome(meeting, editions.get(meeting.id)) for meeting in meetings}
-    return _tab_screen(request, callbacks.ShowPastMeetings(), _table(request, meetings, statuses))
+    return _tab_screen(request, ShowPastMeetings(), _table(request, meetings, statuses))
 
 
 def _list_visible(request: Request) -> list[Meeting]:

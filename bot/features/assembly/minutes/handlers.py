@@ -24,6 +24,15 @@ from bot.features.assembly.minutes import (
     typos,
     views,
 )
+from bot.features.assembly.minutes.callbacks import (
+    AddMinutesScan,
+    CloseWithoutMinutes,
+    FixMinutesTypo,
+    GetMinutesScan,
+    ShowAllMinutes,
+    ShowMinutesFiles,
+    SignMinutes,
+)
 from bot.features.assembly.minutes.content import collect, minutes_date, name_person
 from bot.features.assembly.minutes.models import Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, load_state, needs_signature
@@ -64,13 +73,11 @@ from bot.lib.refusal import Refusal
 MAX_PREVIEWED_PLACES = 10
 """How many of the places with a typo the review quotes."""
 
-routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowAllMinutes, marker=Marker.DOCUMENT)
-routes.tab(
-    MenuSection.DECISIONS, callbacks.ShowAllMinutes(), "minutes-all", 2, permission=Permission.READ
-)
+routes = Routes(Permission.SEE_MEETINGS, section=ShowAllMinutes, marker=Marker.DOCUMENT)
+routes.tab(MenuSection.DECISIONS, ShowAllMinutes(), "minutes-all", 2, permission=Permission.READ)
 
 
-@routes.page(callbacks.ShowAllMinutes, permission=Permission.READ, path="/minutes")
+@routes.page(ShowAllMinutes, permission=Permission.READ, path="/minutes")
 def show_all_minutes(request: Request) -> Screen:
     return views.list_screen(request)
 
@@ -96,7 +103,7 @@ def _file_screen(file: LazyFile) -> Screen:
     return screen(Text.of("as-is", text=file.name), file)
 
 
-@routes.page(callbacks.ShowMinutesFiles, path="/minutes/{}/files", allows_email_link=True)
+@routes.page(ShowMinutesFiles, path="/minutes/{}/files", allows_email_link=True)
 def show_files(request: Request, minutes: Meeting) -> Screen:
     if editions := request.store.minutes.list_editions(minutes.id):
         return views.files_screen(request, editions)
@@ -118,7 +125,7 @@ def get_extract(request: Request, agenda_item_id: int) -> Screen:
     return _file_screen(files.extract_file(request, edition, agenda_item_id, request.language))
 
 
-@routes.page(callbacks.GetMinutesScan, allows_email_link=True)
+@routes.page(GetMinutesScan, allows_email_link=True)
 def get_scan(request: Request, minutes: Meeting, number: int) -> Screen:
     """Send the scan of the signed paper.
 
@@ -395,7 +402,7 @@ def describe_typo(request: Request, minutes: Meeting, answers: Answers) -> Text:
 
 
 @routes.form(
-    callbacks.FixMinutesTypo,
+    FixMinutesTypo,
     forms.TYPO_FORM,
     permission=Permission.RUN_MEETING,
     refresh=show_minutes,
@@ -413,7 +420,7 @@ def submit_typo(request: Request, minutes: Meeting, answers: Answers) -> Screen:
     return _issue(request, meeting, answers, counters=counters, typo=f"{wrong} → {right}")
 
 
-@routes.button(callbacks.CloseWithoutMinutes, permission=Permission.MANAGE, refresh=show_minutes)
+@routes.button(CloseWithoutMinutes, permission=Permission.MANAGE, refresh=show_minutes)
 def close_without_minutes(request: Request, minutes: Meeting) -> Screen:
     """Cancel an absentee vote that decided nothing, so that it needs no minutes."""
     if not load_state(request, minutes).has_decided_nothing:
@@ -427,7 +434,7 @@ def close_without_minutes(request: Request, minutes: Meeting) -> Screen:
 # Signing
 
 
-@routes.button(callbacks.SignMinutes, refresh=show_minutes, is_answer=True)
+@routes.button(SignMinutes, refresh=show_minutes, is_answer=True)
 def sign(request: Request, minutes: Meeting, number: int, fingerprint: int) -> Screen:
     signing.sign(request, minutes, number, seen=fingerprint)
     return show_minutes(request, minutes).with_toast(Text("minutes-toast-signed"))
@@ -443,7 +450,7 @@ def describe_scan(request: Request, answers: Answers) -> Text:
 
 
 @routes.form(
-    callbacks.AddMinutesScan,
+    AddMinutesScan,
     forms.SCAN_FORM,
     permission=Permission.RUN_MEETING,
     refresh=show_minutes,
@@ -525,7 +532,7 @@ def _find_issuer_task(request: Request, state: MinutesState) -> Task | None:
 
     is_with_signer = edition and edition.asked_id and not state.is_outdated
     if state.has_decided_nothing and request.actor.is_organiser and not is_with_signer:
-        close = callbacks.CloseWithoutMinutes(meeting.id)
+        close = CloseWithoutMinutes(meeting.id)
         return _task(request, meeting, _Duty.CLOSE_WITHOUT_MINUTES, close)
 
     if edition is None or state.is_outdated:
@@ -535,7 +542,7 @@ def _find_issuer_task(request: Request, state: MinutesState) -> Task | None:
         return _task(request, meeting, duty, callbacks.IssueMinutes(meeting.id))
 
     if edition.asked_id is None:
-        add_scan = callbacks.AddMinutesScan(meeting.id, edition.edition)
+        add_scan = AddMinutesScan(meeting.id, edition.edition)
         return _task(request, meeting, _Duty.UPLOAD_SCAN, add_scan)
 
     has_time = request.now < services.signature_due_at(request, edition)

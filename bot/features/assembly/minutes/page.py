@@ -14,6 +14,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.decisions.views import item_dissent_buttons, withdraw_label
 from bot.features.assembly.minutes import signers, views
+from bot.features.assembly.minutes.callbacks import AddMinutesScan, FixMinutesTypo, ShowMinutesFiles
 from bot.features.assembly.minutes.content import collect, list_dissents
 from bot.features.assembly.minutes.models import FORMAT, Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, load_state
@@ -139,7 +140,7 @@ def _issued_screen(
         )
         signing = replace(signing, title=by_channel(elsewhere=signing.title), text=prompt)
         blocks += [*describe_attendance(content), Closing(signing)]
-    blocks.append(Aside(Section(Text("minutes-files"), callbacks.ShowMinutesFiles(meeting.id))))
+    blocks.append(Aside(Section(Text("minutes-files"), ShowMinutesFiles(meeting.id))))
     page = screen(*blocks)
 
     download = views.file_button(meeting.id, request.language)
@@ -189,7 +190,7 @@ def _state_block(
 
 def _add_scan_buttons(request: Request, state: MinutesState, edition: Edition) -> list[Button]:
     if state.is_current and not state.has_scan and runs_meeting(request, state.meeting):
-        add_scan = callbacks.AddMinutesScan(edition.meeting_id, edition.edition)
+        add_scan = AddMinutesScan(edition.meeting_id, edition.edition)
         return [Button(Text("minutes-add-scan"), add_scan, row=0 if edition.is_signed else 3)]
     return []
 
@@ -241,7 +242,7 @@ def _list_other_buttons(
         buttons.append(
             Button(
                 Text("minutes-fix-typo"),
-                callbacks.FixMinutesTypo(meeting.id),
+                FixMinutesTypo(meeting.id),
                 long_job=LongJob.MINUTES,
                 row=3,
             )
@@ -250,7 +251,7 @@ def _list_other_buttons(
         buttons.append(views.scan_button(edition))
     buttons += _dissent_buttons(request, edition, content)
     buttons += _withdraw_buttons(request, meeting.id, content)
-    buttons.append(Section(Text("minutes-files"), callbacks.ShowMinutesFiles(meeting.id)).button)
+    buttons.append(Section(Text("minutes-files"), ShowMinutesFiles(meeting.id)).button)
     if may_issue:
         buttons.append(views.issue_button(state))
     buttons.append(Button(Text("form-back"), show_meeting(meeting)).as_back())

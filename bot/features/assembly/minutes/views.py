@@ -9,6 +9,12 @@ from datetime import date
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.minutes import signers
+from bot.features.assembly.minutes.callbacks import (
+    GetMinutesScan,
+    ShowAllMinutes,
+    ShowMinutesFiles,
+    SignMinutes,
+)
 from bot.features.assembly.minutes.content import fingerprint, minutes_date, name_person
 from bot.features.assembly.minutes.models import Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, load_state
@@ -118,12 +124,12 @@ def issue_button(state: MinutesState) -> Button:
 
 def sign_button(edition: Edition, content: Content, dissents: Sequence[Dissent]) -> Button:
     seen = fingerprint(content, dissents)
-    callback = callbacks.SignMinutes(edition.meeting_id, edition.edition, seen)
+    callback = SignMinutes(edition.meeting_id, edition.edition, seen)
     return Button(Text("minutes-sign"), callback, row=1)
 
 
 def scan_button(edition: Edition) -> Button:
-    callback = callbacks.GetMinutesScan(edition.meeting_id, edition.edition)
+    callback = GetMinutesScan(edition.meeting_id, edition.edition)
     return Button(Text("minutes-get-scan"), callback, row=3)
 
 
@@ -280,7 +286,7 @@ def list_screen(request: Request) -> Screen:
     content: Block = with_days_as_details(Table(editions, to_row, search=Text("minutes-search")))
     if not editions:
         content = Callout("neutral", Text("minutes-none"), text=Text("minutes-none-hint"))
-    source = callbacks.ShowAllMinutes()
+    source = ShowAllMinutes()
     return screen(
         Heading(Text("menu-decisions")),
         content,
@@ -323,7 +329,7 @@ def files_screen(request: Request, editions: Sequence[Edition]) -> Screen:
         Heading(Text("minutes-files"), summary=by_channel(chat=title(latest, content.day))),
         Table(rows, lambda row: row),
         buttons=buttons,
-        source=callbacks.ShowMinutesFiles(meeting_id),
+        source=ShowMinutesFiles(meeting_id),
     )
 
 
@@ -347,6 +353,6 @@ def _edition_rows(request: Request, edition: Edition, *, is_latest: bool) -> lis
         file_row,
         title=Text.of("minutes-edition-scan", edition=edition.edition),
         details=(),
-        link=callbacks.GetMinutesScan(edition.meeting_id, edition.edition),
+        link=GetMinutesScan(edition.meeting_id, edition.edition),
     )
     return [file_row, scan_row]

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.polls import results, rules, views
+from bot.features.assembly.polls.callbacks import ClosePoll, ShowPollAnswers, ShowPollFor
 from bot.features.assembly.polls.models import Poll, PollAnswer
 from bot.features.assembly.polls.tally import chat_bars, meeting_buttons, tally_dates
 from bot.features.assembly.polls.wording import marks_text, numbered_options, short_marks_text
@@ -54,7 +55,7 @@ def poll_card(request: Request, poll: Poll) -> Screen:
             buttons.append(replace(call, kind=kind).chat_only())
 
     if is_run_by_user:  # the card's progress has the turnout
-        close = Button(Text("poll-close"), callbacks.ClosePoll(poll.id), row=3)
+        close = Button(Text("poll-close"), ClosePoll(poll.id), row=3)
         next_steps = Aside(Heading(Text("poll-what-next"), link=close), Text("poll-closes-itself"))
         buttons.append(close)
         staff_card = card(
@@ -85,7 +86,7 @@ def _result_blocks(
     is_asked = is_open and bool(list_own_answers(request, answers))
     if request.is_in_chat:
         return _chat_blocks(request, poll, answers, is_asked=is_asked)
-    show_answers = callbacks.ShowPollAnswers(poll.id)
+    show_answers = ShowPollAnswers(poll.id)
     if not rules.option_dates(poll):
         link = Button(link_label, show_answers) if link_label else None
         return _option_blocks(request, poll, answers, link, is_asked=is_asked)
@@ -131,7 +132,7 @@ def _question_block(poll: Poll, own_answers: Sequence[PollAnswer]) -> Block | No
         return Row(
             answer.name,
             [marks_text(poll, answer.keys)],
-            link=callbacks.ShowPollFor(poll.id, answer.organisation_id),
+            link=ShowPollFor(poll.id, answer.organisation_id),
             lead=Avatar(answer.name, is_organisation=True),
         )
 
@@ -193,10 +194,10 @@ def options_screen(
         )
         options = replace(options, receipt=by_channel(chat=receipt, elsewhere=options.receipt))
     options = replace(options, prompt=prompt, note=options.prompt)
-    source = callbacks.ShowPollFor(poll.id, organisation_id)
+    source = ShowPollFor(poll.id, organisation_id)
     heading = views.heading(request, poll)
     if answer not in list_own_answers(request, answers):
-        back = Button(Text("form-back"), callbacks.ShowPollAnswers(poll.id)).as_back()
+        back = Button(Text("form-back"), ShowPollAnswers(poll.id)).as_back()
         return screen(
             heading, options, Unfolded(Text("acting-entered")), buttons=[back], source=source
         )
@@ -219,4 +220,4 @@ def answers_screen(request: Request, poll: Poll) -> Screen:
             blocks.append(ChatOnly(chat_bars(request, poll, answers)))
         blocks += results.answer_blocks(request, poll, answers)
     back = Button(Text("form-back"), callbacks.ShowPoll(poll.id)).as_back()
-    return screen(*blocks, buttons=[back], source=callbacks.ShowPollAnswers(poll.id))
+    return screen(*blocks, buttons=[back], source=ShowPollAnswers(poll.id))

@@ -7,6 +7,13 @@ from dataclasses import replace
 from bot.features.assembly import callbacks
 from bot.features.assembly.bodies.forms import name_unless_assembly
 from bot.features.assembly.polls import cards, forms, rules, services, views
+from bot.features.assembly.polls.callbacks import (
+    AnswerPoll,
+    ClosePoll,
+    ShowPollAnswers,
+    ShowPollFor,
+    ShowPolls,
+)
 from bot.features.assembly.polls.models import Poll
 from bot.features.assembly.polls.wording import numbered_options
 from bot.features.people.reachability import count_reached
@@ -90,7 +97,7 @@ routes = Routes(Permission.READ, section=callbacks.ShowBallots, marker=Marker.PO
 routes.shortcut(callbacks.NewPoll(), "shortcut-ask", 2)
 
 
-@routes.page(callbacks.ShowPolls, path="/polls")
+@routes.page(ShowPolls, path="/polls")
 def show_polls(request: Request) -> Screen:
     """Show the Ballots section, which lists polls too. Buttons of version 1.0.0 lead here."""
     section = callbacks.ShowBallots()
@@ -102,7 +109,7 @@ def show_poll(request: Request, poll: Poll) -> Screen:
     return cards.poll_card(request, poll)
 
 
-@routes.page(callbacks.ShowPollFor, path="/polls/{}/answers/{}", allows_email_link=True)
+@routes.page(ShowPollFor, path="/polls/{}/answers/{}", allows_email_link=True)
 def show_poll_for(request: Request, poll: Poll, organisation_id: int) -> Screen:
     """Show one organisation's options, or the card if that has them or the user may not answer."""
     answers = request.store.polls.list_answers(poll.id)
@@ -113,7 +120,7 @@ def show_poll_for(request: Request, poll: Poll, organisation_id: int) -> Screen:
     return cards.options_screen(request, poll, answers, organisation_id)
 
 
-@routes.page(callbacks.ShowPollAnswers, path="/polls/{}/answers", allows_email_link=True)
+@routes.page(ShowPollAnswers, path="/polls/{}/answers", allows_email_link=True)
 def show_answers(request: Request, poll: Poll) -> Screen:
     return cards.answers_screen(request, poll)
 
@@ -127,7 +134,7 @@ def _list_asked_ids(request: Request, poll: Poll) -> list[int]:
 
 
 @routes.button(
-    callbacks.AnswerPoll,
+    AnswerPoll,
     refresh=show_poll,
     acting=Acting(among=_list_asked_ids, by_contacts=True),
     is_answer=True,
@@ -141,7 +148,7 @@ def answer_poll(
     return show_poll_for(request, poll, acting_for.organisation_id).with_toast(toast)
 
 
-@routes.button(callbacks.ClosePoll, permission=Permission.MANAGE, refresh=show_poll)
+@routes.button(ClosePoll, permission=Permission.MANAGE, refresh=show_poll)
 def close_poll(request: Request, poll: Poll) -> Screen:
     """Close the poll now. That needs no confirmation, since a later deadline opens it again."""
     if poll.is_open(request.now):

@@ -7,8 +7,8 @@ from dataclasses import replace
 from datetime import datetime
 from functools import partial
 
-from bot.features.assembly import callbacks
 from bot.features.assembly.polls import rules, services
+from bot.features.assembly.polls.callbacks import ShowPollFor
 from bot.features.assembly.polls.models import NONE_SUITS, Poll, PollAnswer
 from bot.features.assembly.polls.tally import DateTally, meeting_buttons, tally_dates
 from bot.features.assembly.polls.wording import (
@@ -146,7 +146,7 @@ def answer_blocks(
         else:
             row = Row(name, [joined(short_marks_text(poll, answer.keys), entry_mark)])
         if request.actor.is_organiser and answer.organisation_id in answerable_ids:
-            row = replace(row, link=callbacks.ShowPollFor(poll.id, answer.organisation_id))
+            row = replace(row, link=ShowPollFor(poll.id, answer.organisation_id))
         return replace(row, lead=Avatar(answer.name, is_organisation=True))
 
     table = Table(listed, to_row)

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.polls import rules
+from bot.features.assembly.polls.callbacks import AnswerPoll, ShowPollAnswers, ShowPollFor
 from bot.features.assembly.polls.models import NONE_SUITS, Poll, PollAnswer
 from bot.features.assembly.polls.tally import chat_bars, meeting_buttons, tally_dates
 from bot.features.assembly.polls.wording import (
@@ -88,7 +89,7 @@ def options(poll: Poll, answer: PollAnswer | None = None) -> Options:
     buttons = []
     for key, label in labels.items():
         is_chosen = answer is not None and key in answer.keys
-        toggle = callbacks.AnswerPoll(poll.id, organisation_id, key, int(not is_chosen))
+        toggle = AnswerPoll(poll.id, organisation_id, key, int(not is_chosen))
         button = Button(label, toggle, is_chosen=is_chosen)
         if key in dates:
             button = _with_weekday_as_hint(button, poll, key)
@@ -150,7 +151,7 @@ def answers_title(poll: Poll) -> Text:
 
 def answers_button(poll: Poll) -> Button:
     """Return the button that ends a poll's card and its notices in a chat."""
-    return Button(answers_title(poll), callbacks.ShowPollAnswers(poll.id), row=2).chat_only()
+    return Button(answers_title(poll), ShowPollAnswers(poll.id), row=2).chat_only()
 
 
 def notice(context: Context, poll: Poll) -> Screen:
@@ -177,14 +178,14 @@ def list_given_answers(context: Context, poll: Poll) -> list[tuple[Audience, Giv
     for keys, ids in ids_by_marks.items():
         pressed = None
         if len(keys) == 1:
-            pressed = callbacks.AnswerPoll(poll.id, 0, min(keys), 1)
+            pressed = AnswerPoll(poll.id, 0, min(keys), 1)
         given.append((Audience(ids), GivenAnswer(_name_answer(poll, keys), pressed)))
     return given
 
 
 def entry_button(poll: Poll, response: Response) -> Button:
     label = Text("poll-correct-entry") if response.answered_at else Text("poll-enter")
-    return Button(label, callbacks.ShowPollFor(poll.id, response.organisation_id))
+    return Button(label, ShowPollFor(poll.id, response.organisation_id))
 
 
 def closing_notice(context: Context, poll: Poll, *, is_for_staff: bool) -> Screen:

@@ -13,7 +13,7 @@ import pytest
 
 from bot.app.admin.exports import export_dossier
 from bot.config.errors import FatalError
-from bot.features.assembly.callbacks import RepealDecision
+from bot.features.assembly.decisions.callbacks import RepealDecision
 from bot.features.assembly.models import AGAINST, FOR, Meeting
 from bot.plugins.dossier.callbacks import DownloadDossier
 from tests.plugins.cooperation.steps import state_link

@@ -11,10 +11,12 @@ from pathlib import Path
 import pytest
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.attendance.callbacks import Arrivals, CheckInAll, TickAttendance
 from bot.features.assembly.attendance.seats import count_quorum
 from bot.features.assembly.bodies import services as bodies
 from bot.features.assembly.models import Meeting, Verdict
 from bot.features.assembly.operations.roll import list_seats
+from bot.features.assembly.polls.callbacks import ShowPollAnswers
 from bot.features.people import callbacks as people_callbacks
 from bot.features.people.models import OrganisationStatus
 from bot.features.people.organisations import services as organisations
@@ -233,7 +235,7 @@ async def test_poll_neither_awaits_nor_counts_those_who_left(cluster: World):
     await send_poll(cluster, PLACES, ru("label-body"), COUNCIL)
     await cluster.presses(SECOND, "В зале")
     await set_council(cluster, 1, 3)
-    assert ru("poll-no-answers-yet") in await press(cluster, THIRD, callbacks.ShowPollAnswers(1))
+    assert ru("poll-no-answers-yet") in await press(cluster, THIRD, ShowPollAnswers(1))
     answers = await cluster.presses(THIRD, ru("poll-answers"))
     assert [name in answers for name in NAMES[:3]] == [True, False, True]
     await change_status(cluster, NAMES[0], OrganisationStatus.FORMER)
@@ -322,7 +324,7 @@ async def test_one_who_has_left_since_attends_votes_and_is_minuted(cluster: Worl
     await change_members_on_12_march(cluster)
     await call_meeting(cluster, when="5 марта 2026 10:00")
     meeting = await load_meeting(cluster)
-    await press(cluster, ORGANISER, callbacks.CheckInAll(meeting.id, callbacks.Arrivals.EVERYBODY))
+    await press(cluster, ORGANISER, CheckInAll(meeting.id, Arrivals.EVERYBODY))
     await open_item(cluster, meeting)
     await adopt_unanimously(cluster, "Утвердить план")
 
@@ -337,7 +339,7 @@ async def test_member_that_was_entered_late_is_on_the_roll_only_while_ticked(clu
     await change_members_on_12_march(cluster)
     await call_meeting(cluster, when="5 марта 2026 10:00")
     for voter_ids in ({1, 2, 3, 4}, {1, 2, 3}):
-        await press(cluster, ORGANISER, callbacks.TickAttendance(1))
+        await press(cluster, ORGANISER, TickAttendance(1))
         await cluster.presses(ORGANISER, NAMES[3])
         is_ticked = ru("form-complete") in cluster.labels(ORGANISER)
         await cluster.presses(ORGANISER, ru("form-complete" if is_ticked else "pick-none"))

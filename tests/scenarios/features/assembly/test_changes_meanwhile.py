@@ -7,6 +7,7 @@ from dataclasses import replace
 import pytest
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.hall.callbacks import PutToVote
 from bot.features.assembly.models import ASSEMBLY_ID, Threshold, Verdict, VotingTerms
 from bot.features.people.callbacks import MergeOrganisations
 from bot.features.people.models import OrganisationStatus
@@ -88,7 +89,7 @@ async def test_prepared_motion_takes_the_rules_that_hold_when_it_opens(world: Wo
     await move(world, "Утвердить план")
     await require(Threshold.MAJORITY)
 
-    await press(world, ORGANISER, callbacks.PutToVote(1))
+    await press(world, ORGANISER, PutToVote(1))
 
     assert (await assembly.load_ballot(world, 1)).terms.threshold is Threshold.MAJORITY
 
@@ -114,7 +115,7 @@ async def test_organisation_stays_left_out_after_its_merge(world: World):
     await issue_minutes(world, meeting)
     await merge(world, 1, 2)
 
-    await press(world, ORGANISER, callbacks.PutToVote(ballot.id))
+    await press(world, ORGANISER, PutToVote(ballot.id))
 
     voters = await world.rows("SELECT organisation_id FROM ballot_rolls WHERE is_left_out = 0")
     assert voters == [(3,)]

@@ -3,6 +3,9 @@
 from __future__ import annotations
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.absentee.callbacks import ShowGuide
+from bot.features.assembly.attendance.callbacks import ShowSeat
+from bot.features.assembly.meetings.callbacks import ShowPastMeetings
 from bot.framework.callbacks import Callback
 from bot.framework.chat_layout.sizes import MAX_LINES
 from bot.framework.records.callbacks import ShowCallList
@@ -46,19 +49,19 @@ async def test_main_screens_fit_a_phone_on_every_page(world: World) -> None:
     opened = await assembly.add_ballot(world, meeting)
     for_everybody = [
         callbacks.ShowMeetings(),
-        callbacks.ShowPastMeetings(),
+        ShowPastMeetings(),
         callbacks.ShowMeeting(meeting.id),
         callbacks.ShowAgenda(meeting.id),
         callbacks.ShowAgendaItem((await list_items(world, meeting))[0].id),
         callbacks.ShowAttendance(meeting.id),
         callbacks.ShowBallots(),
-        callbacks.ShowGuide(),
+        ShowGuide(),
         callbacks.ShowAbsenteeVote(vote.id),
         callbacks.ShowBallot(vote.ballots[0].id),
     ]
     for_staff = [
         ShowCallList.of(vote),
-        callbacks.ShowSeat(meeting.id),
+        ShowSeat(meeting.id),
         *(callbacks.ShowHands(ballot.id) for ballot in (prepared, counted, opened)),
     ]
 
@@ -71,6 +74,6 @@ async def test_main_screens_fit_a_phone_on_every_page(world: World) -> None:
     ]
 
     assert too_long == []
-    picker = await read_pages(world, ORGANISER, callbacks.ShowSeat(meeting.id))
+    picker = await read_pages(world, ORGANISER, ShowSeat(meeting.id))
     labels = [button.label for page in picker for row in page.buttons[:-1] for button in row]
     assert labels == [str(number) for number in range(1, 25)]

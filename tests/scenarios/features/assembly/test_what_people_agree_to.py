@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.minutes.callbacks import FixMinutesTypo
 from bot.features.assembly.models import (
     AGAINST,
     FOR,
@@ -79,7 +80,7 @@ async def test_mending_a_typo_does_not_rename_the_organisation_that_was_elected(
     await assembly.close_ballot(cluster, ballot)
     await minutes.issue_minutes(cluster, meeting)
 
-    await press(cluster, ORGANISER, callbacks.FixMinutesTypo(meeting.id))
+    await press(cluster, ORGANISER, FixMinutesTypo(meeting.id))
     await cluster.says(ORGANISER, "Альфа", "Гамма")
     await cluster.presses_keys(ORGANISER, "form-send-minutes_typo")
 

@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.absentee.callbacks import CloseEarly
 from bot.features.assembly.absentee.proposals import propose
 from bot.features.assembly.models import (
     AbsenteeVote,
@@ -19,6 +20,7 @@ from bot.features.assembly.models import (
     Verdict,
 )
 from bot.features.assembly.operations import votes
+from bot.features.assembly.polls.callbacks import ShowPolls
 from bot.features.people.listings.services import add_listing, set_role
 from bot.features.people.models import ListingDetails, ListingRole
 from bot.framework.forms.callbacks import ResumeForm
@@ -242,7 +244,7 @@ async def test_tabs_list_polls_too_and_show_outcomes(cluster: World):
     await cluster.presses(ORGANISER, ru("form-send-poll"))
     await cluster.presses(ANNA, "Рано")
 
-    shown = await press(cluster, ANNA, callbacks.ShowPolls())
+    shown = await press(cluster, ANNA, ShowPolls())
     assert f"Где провести форум?\n{ru('ballots-awaits-answer')}" in shown
     assert f"Когда обедаем?\n{ru('ballots-has-answered')}" in shown
     assert ru("ballots-no-results") in await cluster.presses(ANNA, ru("ballots-tab-closed"))
@@ -382,7 +384,7 @@ async def test_phoned_votes_neither_close_a_ballot_nor_make_it_final(cluster: Wo
         await enter_vote(cluster, vote.ballots[0], name, ru("ballot-choice-for"))
     await open_vote_card(cluster, vote)
     assert ru("absentee-close") not in await cluster.all_labels(ORGANISER)
-    await press(cluster, ORGANISER, callbacks.CloseEarly(vote.id))
+    await press(cluster, ORGANISER, CloseEarly(vote.id))
     assert (await latest_vote(cluster)).closed_at is None
 
     await reach_deadline(cluster, vote)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.action_items.callbacks import ShowAllActionItems
 from bot.features.roadmap import lifecycle, news
 from bot.features.roadmap.callbacks import Place, SetDone, ShowActionItem, ShowActionItems
 from bot.features.roadmap.models import Stage
@@ -56,7 +57,7 @@ async def test_tab_has_published_items_with_open_ones_first_and_lateness_in_priv
     cluster: World,
 ) -> None:
     await paste(cluster, "Обь-Имплант — справка — 10 марта\nОбь-Имплант — смета — 20 марта")
-    assert ru("action-none") in await press(cluster, HEAD, callbacks.ShowAllActionItems())
+    assert ru("action-none") in await press(cluster, HEAD, ShowAllActionItems())
     await publish(cluster)
     await press(cluster, ORGANISER, SetDone(1, 1, Place.CARD))
     cluster.clock.tick(days=30)
@@ -64,7 +65,7 @@ async def test_tab_has_published_items_with_open_ones_first_and_lateness_in_priv
 
     late = ru(status(Stage.OVERDUE).text.key)
     for account, sees_lateness in ((HEAD, True), (ORGANISER, True), (OTHER, False)):
-        shown = await press(cluster, account, callbacks.ShowAllActionItems())
+        shown = await press(cluster, account, ShowAllActionItems())
         assert shown.index("Смета") < shown.index(ru("action-group-done")) < shown.index("Справка")
         assert (late in shown) == sees_lateness
 

@@ -7,6 +7,8 @@ from datetime import timedelta
 import pytest
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.agenda.callbacks import GoToItem
+from bot.features.assembly.hall.callbacks import PutToVote
 from bot.features.assembly.models import Meeting
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
@@ -86,7 +88,7 @@ async def test_a_member_only_reads_and_sees_no_notes(world, meeting):
     assert await world.all_labels(MEMBER) == [ru("item-next"), ru("form-back")]
     await world.says(MEMBER, "Не слышно докладчика")
     first, second, _ = await list_items(world, meeting)
-    for forged in (callbacks.GoToItem(second.id, 1), callbacks.NewMotion(first.id)):
+    for forged in (GoToItem(second.id, 1), callbacks.NewMotion(first.id)):
         await send_callback(world, MEMBER, forged)
         assert world.alert(MEMBER)
     assert await list_spoken(world, meeting) == ["Черновая запись", "", ""]
@@ -123,7 +125,7 @@ async def test_a_screen_left_since_the_meeting_takes_no_notes_until_it_is_opened
 
 async def test_an_abandoned_motion_does_not_take_the_next_note(world, meeting):
     await world.presses(ORGANISER, ru("item-motion"))
-    await send_callback(world, ORGANISER, callbacks.GoToItem(2, 1))
+    await send_callback(world, ORGANISER, GoToItem(2, 1))
     await world.says(ORGANISER, "Петров просит перерыв")
     assert await world.rows("SELECT id FROM ballots") == []
     assert await list_spoken(world, meeting) == ["", "Петров просит перерыв", ""]
@@ -150,7 +152,7 @@ async def test_before_the_meeting_a_motion_is_only_drafted(world, meeting):
     await world.presses(ORGANISER, ru("item-draft"))
     assert "Проект сохранён" in await world.says(ORGANISER, "Утвердить смету")
     assert not {ru("hall-vote"), ru("hall-unanimously")} & set(world.labels(ORGANISER))
-    await send_callback(world, ORGANISER, callbacks.PutToVote(1))
+    await send_callback(world, ORGANISER, PutToVote(1))
     assert "ещё не началось" in world.alert(ORGANISER)
     world.clock.tick(days=3)
     await assembly.check_in(world, later)

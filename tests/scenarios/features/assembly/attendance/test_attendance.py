@@ -9,7 +9,14 @@ from io import BytesIO
 import docx
 import pytest
 
-from bot.features.assembly import callbacks
+from bot.features.assembly.attendance.callbacks import (
+    Arrivals,
+    CheckIn,
+    CheckInAll,
+    ShowSeat,
+    TickAttendance,
+)
+from bot.features.assembly.hall.callbacks import PutToVote
 from bot.features.assembly.models import Meeting, Presence, Verdict
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.people.models import ListingRole
@@ -110,7 +117,7 @@ async def test_contact_and_outsider_cannot_check_in(world: World, running: Meeti
     for account in (COLLEAGUE, STRANGER):
         refusal = await scan_qr_code(world, running, account)
         assert "Попросите секретаря" in refusal
-        await press(world, account, callbacks.CheckIn(running.id, Presence.IN_PERSON, 2))
+        await press(world, account, CheckIn(running.id, Presence.IN_PERSON, 2))
     assert running.title not in refusal
     assert await list_present(world, running) == []
 
@@ -133,7 +140,7 @@ async def test_latecomer_whom_staff_check_in_gets_the_ballot(
 ) -> None:
     await assembly.check_in(world, running, [1, 2])
     ballot = await assembly.add_ballot(world, running, is_open=False)
-    await press(world, ORGANISER, callbacks.PutToVote(ballot.id))
+    await press(world, ORGANISER, PutToVote(ballot.id))
     await open_list(world, running)
     await world.says(ORGANISER, "кардио")
     await world.presses(ORGANISER, ru("attendance-set-in_person"))
@@ -300,7 +307,7 @@ async def test_chair_enters_attendance_and_other_members_cannot(
     world: World, running: Meeting
 ) -> None:
     await world.execute(f"UPDATE meetings SET chair_id = {await person_id(world, PARK)}")
-    await press(world, IMPLANT, callbacks.CheckInAll(running.id, callbacks.Arrivals.EVERYBODY))
+    await press(world, IMPLANT, CheckInAll(running.id, Arrivals.EVERYBODY))
     assert await list_present(world, running) == []
     await open_card(world, running, PARK)
     await world.presses(
@@ -333,6 +340,6 @@ async def test_list_shows_the_name_that_a_check_in_records(world: World, running
     assert "очно\nОрлова А." in await world.presses(ORGANISER, "Кардио")
     await world.presses(ORGANISER, "Кардио")
     assert await list_present(world, running) == []
-    assert "Орлова А." in await press(world, ORGANISER, callbacks.ShowSeat(running.id, 1))
-    picker = await press(world, ORGANISER, callbacks.TickAttendance(running.id))
+    assert "Орлова А." in await press(world, ORGANISER, ShowSeat(running.id, 1))
+    picker = await press(world, ORGANISER, TickAttendance(running.id))
     assert "Орлова А." in " ".join([picker, *world.labels(ORGANISER)])

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.features.assembly import callbacks
+from bot.features.assembly.attendance.callbacks import ShowProjectorLink
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations.meetings import cancel_meeting, close_meeting
 from bot.lib.reports.qr import render_qr_svg
@@ -107,4 +107,4 @@ async def test_only_those_who_run_the_meeting_get_the_link(
 ) -> None:
     await open_card(cluster, meeting)
     assert "/projector/" in await cluster.presses(ORGANISER, ru("projector"))
-    assert "/projector/" not in await press(cluster, 501, callbacks.ShowProjectorLink(meeting.id))
+    assert "/projector/" not in await press(cluster, 501, ShowProjectorLink(meeting.id))

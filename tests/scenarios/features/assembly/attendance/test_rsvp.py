@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.features.assembly import callbacks
+from bot.features.assembly.attendance.callbacks import RecordRsvp
 from bot.features.assembly.attendance.export import export_rsvps
 from bot.features.assembly.models import Meeting, Rsvp
 from bot.features.home.callbacks import ShowTasks
@@ -118,7 +118,7 @@ async def test_only_the_invited_answer(world: World, meeting: Meeting) -> None:
     await open_card(world, council, CERAMICS)
     assert ru("rsvp-coming") not in world.labels(CERAMICS)
     for organisation_id in (0, 1, 3):
-        await press(world, CERAMICS, callbacks.RecordRsvp(council.id, Rsvp.COMING, organisation_id))
+        await press(world, CERAMICS, RecordRsvp(council.id, Rsvp.COMING, organisation_id))
     assert await world.rows("SELECT 1 FROM seats") == []
 
 

@@ -7,7 +7,8 @@ from datetime import date
 
 import pytest
 
-from bot.features.assembly.callbacks import CastVote, Choose
+from bot.features.assembly.ballots.callbacks import Choose
+from bot.features.assembly.callbacks import CastVote
 from bot.features.assembly.models import Ballot, Procedure
 from bot.features.people.callbacks import Invite
 from bot.features.people.listings import services as listings

@@ -8,6 +8,9 @@ from datetime import date
 import pytest
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.ballots.callbacks import TakeBackVote
+from bot.features.assembly.decisions.callbacks import WithdrawDissent
+from bot.features.assembly.hall.callbacks import CloseInHall
 from bot.features.assembly.models import Dissent, Procedure
 from bot.features.people.callbacks import ShowActivity
 from bot.features.people.listings import services as listings
@@ -84,7 +87,7 @@ async def test_staff_neither_take_back_nor_overwrite_a_vote_that_they_made_not_o
     await open_card(cluster, SECOND_ORGANISER, ballot)
     offered = await cluster.all_labels(SECOND_ORGANISER)
     assert not {ru("ballot-enter-vote"), ru("ballot-correct-entry")} & set(offered)
-    for button in (callbacks.TakeBackVote(1, 2), callbacks.CastVote(1, 2, 0, "for")):
+    for button in (TakeBackVote(1, 2), callbacks.CastVote(1, 2, 0, "for")):
         await press(cluster, ORGANISER, button)
         assert "»: голос подан" in cluster.alert(ORGANISER)
     with pytest.raises(Refusal):
@@ -225,7 +228,7 @@ async def test_somebody_whom_staff_listed_late_cannot_withdraw_a_dissent(cluster
     await as_organiser(cluster, lambda request: request.store.dissents.save(dissent))
     await add_representative(cluster, 3, ACCOMPLICE)
 
-    await press(cluster, ACCOMPLICE, callbacks.WithdrawDissent(ballot.id, 2))
+    await press(cluster, ACCOMPLICE, WithdrawDissent(ballot.id, 2))
 
     assert cluster.alert(ACCOMPLICE)
     assert await cluster.rows("SELECT text FROM dissents") == [("Не согласны",)]
@@ -241,7 +244,7 @@ async def test_having_sent_an_absentee_vote_gives_no_rights(cluster):
     assert not staff_labels & set(await cluster.all_labels(ORGANISER))
     await open_vote_card(cluster, sent)
     assert not staff_labels & set(await cluster.all_labels(ORGANISER))
-    buttons = [callbacks.ShowHands(ballot.id), callbacks.CloseInHall(ballot.id)]
+    buttons = [callbacks.ShowHands(ballot.id), CloseInHall(ballot.id)]
     for kind in (EditRecord, RemoveRecord, ShowHistory):
         buttons += [kind.of(ballot), kind.of(sent)]
     for button in buttons:

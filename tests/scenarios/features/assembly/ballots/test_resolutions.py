@@ -8,6 +8,8 @@ from zipfile import ZipFile
 import pytest
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.absentee.callbacks import SendNow, ShowClosedBallots
+from bot.features.assembly.ballots.callbacks import ShowBallotDetails, ShowBallotVotes
 from bot.features.assembly.minutes import typos
 from bot.features.assembly.minutes.files import minutes_file
 from bot.features.assembly.models import LEGAL_FORM_KEYS, AbsenteeVote, Ballot
@@ -144,9 +146,9 @@ async def test_ready_made_question_and_titles_are_english_from_notice_to_minutes
     for message in cluster.messages(ANNA)[seen_count:]:
         assert_is_english(f"{message['text']} {message['buttons']}")
     for callback in (
-        callbacks.ShowClosedBallots(),
-        callbacks.ShowBallotVotes(ballot.id),
-        callbacks.ShowBallotDetails(ballot.id),
+        ShowClosedBallots(),
+        ShowBallotVotes(ballot.id),
+        ShowBallotDetails(ballot.id),
         callbacks.ShowMinutes(vote.id),
     ):
         assert_is_english(await press(cluster, ANNA, callback))
@@ -250,7 +252,7 @@ async def test_second_round_says_so_and_keeps_the_words(cluster: World):
     vote = await latest_vote(cluster)
     [second] = vote.ballots
     assert list_resolutions(second) == [ru("guide-resolution-ano"), OWN_WORDS]
-    await press(cluster, ORGANISER, callbacks.SendNow(vote.id))  # the count ended the working day
+    await press(cluster, ORGANISER, SendNow(vote.id))  # the count ended the working day
     assert why in cluster.screen(ANNA)
     assert why in await open_card(cluster, ANNA, second)
 

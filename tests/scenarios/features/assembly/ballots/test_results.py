@@ -7,8 +7,8 @@ from hashlib import sha256
 
 import pytest
 
+from bot.features.assembly.ballots.callbacks import ShowBallotVotes
 from bot.features.assembly.ballots.details_page import export_votes
-from bot.features.assembly.callbacks import ShowBallotVotes
 from bot.features.assembly.models import (
     Ballot,
     BallotKind,

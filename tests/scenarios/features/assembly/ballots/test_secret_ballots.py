@@ -14,8 +14,9 @@ import pytest
 from structlog.testing import capture_logs
 
 from bot.app.admin.archives import write_archive
+from bot.features.assembly.ballots.callbacks import Choose, TakeBackVote
 from bot.features.assembly.ballots.voting import VOTE_REPLACED
-from bot.features.assembly.callbacks import CastVote, Choose, TakeBackVote
+from bot.features.assembly.callbacks import CastVote
 from bot.features.assembly.models import Ballot, BallotKind, Procedure
 from bot.framework.request import Request, Sender
 from bot.framework.screen import Screen

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.features.assembly.callbacks import CastVote, Choose, StartVoting, TakeBackVote
+from bot.features.assembly.ballots.callbacks import Choose, TakeBackVote
+from bot.features.assembly.callbacks import CastVote, StartVoting
 from bot.features.assembly.models import BallotKind
 from bot.features.assembly.operations import absentee
 from bot.features.people.models import ListingRole, OrganisationStatus

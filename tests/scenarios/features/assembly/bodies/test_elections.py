@@ -13,6 +13,7 @@ import pytest
 from bot.features.assembly import callbacks
 from bot.features.assembly.bodies import services
 from bot.features.assembly.decisions.wording import decision_text
+from bot.features.assembly.hall.callbacks import PutToVote
 from bot.features.assembly.models import Ballot, BallotKind, BallotSubjectKind, Body, Option
 from bot.features.assembly.operations import ballots, integrity
 from bot.features.people.models import OrganisationStatus
@@ -166,7 +167,7 @@ async def test_by_election_in_a_hall_is_edited_and_committed(cluster: World):
     )
     prepared = await press(cluster, PEOPLE[0], callbacks.ShowBallot(1))
     assert ru("ballot-seats-in-body", body=COUNCIL, seats=1) in prepared
-    await press(cluster, ORGANISER, callbacks.PutToVote(1))
+    await press(cluster, ORGANISER, PutToVote(1))
     card = await press(cluster, PEOPLE[0], callbacks.ShowBallot(1))
     assert ru("ballot-is-by-election") in card
     assert ru("ballot-seats", seats=1) in card

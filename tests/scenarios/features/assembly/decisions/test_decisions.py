@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.decisions.callbacks import WithdrawDissent
 from bot.features.assembly.models import AGAINST, FOR, Ballot, BallotKind, Procedure
 from tests.support import users
 from tests.support.labels import ru
@@ -149,7 +150,7 @@ async def test_neither_staff_nor_somebody_whom_they_list_can_remove_an_own_disse
     await add_representative(cluster, 3, 777)
 
     for account in (users.ORGANISER, 777):
-        await press(cluster, account, callbacks.WithdrawDissent(ballot.id, 3))
+        await press(cluster, account, WithdrawDissent(ballot.id, 3))
         await press(cluster, account, callbacks.AddDissent(ballot.id, 3))
         await cluster.says(account, "Мы согласны")
 
@@ -161,7 +162,7 @@ async def test_an_organiser_who_is_a_colleague_cannot_remove_a_dissent(cluster):
     ballot = await open_remote_ballot(cluster)
     await dissent(cluster, 503, ballot)
 
-    await press(cluster, users.ORGANISER, callbacks.WithdrawDissent(ballot.id, 3))
+    await press(cluster, users.ORGANISER, WithdrawDissent(ballot.id, 3))
 
     assert await cluster.rows("SELECT text FROM dissents") == [(REASON,)]
 

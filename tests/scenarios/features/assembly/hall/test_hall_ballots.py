@@ -8,6 +8,7 @@ import pytest
 from httpx import URL
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.hall.callbacks import CloseInHall, EnterHand, EnterPaperCount
 from bot.features.assembly.models import AGAINST, Ballot, BallotKind, Meeting, Procedure, Verdict
 from bot.features.assembly.operations.meetings import close_meeting
 from tests.support.labels import ru
@@ -121,7 +122,7 @@ async def test_an_own_vote_is_hidden_until_the_count_and_never_replaced(world, m
     await move(world, "Ввести взносы")
     await world.presses(ORGANISER, ru("hall-vote"))
     await world.presses(MEMBER, ru("ballot-choice-against"))
-    await send_callback(world, ORGANISER, callbacks.EnterHand(1, 1, 1, "for"))
+    await send_callback(world, ORGANISER, EnterHand(1, 1, 1, "for"))
     assert "проголосовала сама" in world.alert(ORGANISER)
     assert f"{NAMES[1]} · Проголосовала сама" in await world.says(ORGANISER, NAMES[1])
     await world.presses(ORGANISER, ru("hall-others-for", count=5))
@@ -197,11 +198,11 @@ async def test_a_mis_ticked_hand_is_corrected_in_three_actions(world, meeting, s
 async def test_a_correction_recounts_until_the_result_is_final(world, meeting):
     await adopt_unanimously(world, "Ввести взносы")
     for number in (1, 2, 3):
-        await send_callback(world, ORGANISER, callbacks.EnterHand(1, number, 1, AGAINST))
+        await send_callback(world, ORGANISER, EnterHand(1, number, 1, AGAINST))
     ballot = await assembly.load_ballot(world, 1)
     assert ballot.verdict is Verdict.NOT_ADOPTED
     await assembly.finalise(world, ballot)
-    await send_callback(world, ORGANISER, callbacks.EnterHand(1, 1, 1, "for"))
+    await send_callback(world, ORGANISER, EnterHand(1, 1, 1, "for"))
     assert (await read_votes(world))[1] == AGAINST
     assert not any(NAMES[1] in label for label in world.labels(ORGANISER))
 
@@ -320,7 +321,7 @@ async def test_a_secret_election_has_no_hands_and_closed_early_decides_nothing(w
         world, meeting, kind=BallotKind.CHOICE, options=names, procedure=Procedure.SECRET
     )
     await assembly.cast_vote(world, ballot, MEMBER, "A")
-    await send_callback(world, ORGANISER, callbacks.EnterHand(1, 2, 1, "A"))
+    await send_callback(world, ORGANISER, EnterHand(1, 2, 1, "A"))
     assert world.labels(ORGANISER) == [ru("hall-refresh"), ru("hall-close"), ru("form-back")]
     warning = await world.presses(ORGANISER, ru("hall-close"))
     assert warning.startswith(f"Закрыть голосование?\n{ballot.question}")
@@ -337,7 +338,7 @@ async def test_closing_a_secret_ballot_with_a_quorum_does_not_warn_of_failure(wo
     ballot = await assembly.add_ballot(world, meeting, procedure=Procedure.SECRET)
     for number in PRESENT[:4]:
         await assembly.cast_vote(world, ballot, VOTER_BASE + number, "for")
-    await send_callback(world, ORGANISER, callbacks.EnterHand(1, 2, 1, "for"))
+    await send_callback(world, ORGANISER, EnterHand(1, 2, 1, "for"))
 
     assert ru("hall-close-sure") in await world.presses(ORGANISER, ru("hall-close"))
     assert ru("result-too-few-voted", present=6) not in await world.presses(
@@ -574,7 +575,7 @@ async def test_no_double_tap_adopts_or_sends_a_prepared_ballot(world, meeting, w
     elif way == "round":
         ballot = await assembly.add_ballot(world, meeting, kind=BallotKind.CHOICE, options=names)
         await assembly.enter_hands(world, ballot, dict(zip(PRESENT, "AAABBB", strict=True)))
-        await send_callback(world, ORGANISER, callbacks.CloseInHall(ballot.id))
+        await send_callback(world, ORGANISER, CloseInHall(ballot.id))
         label = ru("hall-next-round")
     else:
         await move(world, "Ввести взносы")
@@ -679,7 +680,7 @@ async def test_paper_totals_are_corrected_until_they_are_final(world, meeting):
     await world.presses(ORGANISER, ru("form-send-paper_count"))
     ballot = await assembly.finalise(world, await assembly.load_ballot(world, 1))
     assert ballot.verdict is Verdict.ADOPTED
-    await send_callback(world, ORGANISER, callbacks.EnterPaperCount(1))
+    await send_callback(world, ORGANISER, EnterPaperCount(1))
     assert await world.rows("SELECT form FROM drafts") == []
 
 

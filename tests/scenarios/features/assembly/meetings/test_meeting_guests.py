@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.features.assembly.callbacks import Arrivals, CheckInAll
+from bot.features.assembly.attendance.callbacks import Arrivals, CheckInAll
 from tests.support.labels import ru
 from tests.support.steps import meetings
 from tests.support.steps.assembly import add_body

@@ -10,6 +10,7 @@ import pytest
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.minutes import signing
+from bot.features.assembly.minutes.callbacks import CloseWithoutMinutes, SignMinutes
 from bot.features.assembly.minutes.content import fingerprint
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations.meetings import close_meeting
@@ -66,7 +67,7 @@ async def count_decisions(world: World) -> int:
 async def force_signature(world: World, meeting: Meeting, account: int, edition: int = 1) -> str:
     """Press the button that the chair would get, and return the refusal."""
     seen = fingerprint(await load_content(world, meeting), [])
-    shown = await press(world, account, callbacks.SignMinutes(meeting.id, edition, seen))
+    shown = await press(world, account, SignMinutes(meeting.id, edition, seen))
     return f"{world.alert(account)} {shown}"
 
 
@@ -526,7 +527,7 @@ async def test_rejected_motion_is_not_closed_without_minutes(world: World):
     await steps.enter_hands(world, ballot, dict.fromkeys(range(1, 6), "against"))
     await samples.close(world, vote)
 
-    await press(world, ORGANISER, callbacks.CloseWithoutMinutes(vote.id))
+    await press(world, ORGANISER, CloseWithoutMinutes(vote.id))
     assert "оформить протокол" in await world.says(ORGANISER, "/desk")
 
 

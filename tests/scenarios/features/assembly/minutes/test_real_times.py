@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.agenda.callbacks import FinishMeeting
 from bot.features.assembly.meetings import forms as meeting_forms
 from bot.features.assembly.meetings import services as meeting_services
 from bot.features.assembly.meetings.agenda_question import AGENDA
@@ -49,7 +50,7 @@ async def vote_at(world: World, meeting: Meeting, when: datetime) -> None:
 
 async def finish_at(world: World, meeting: Meeting, when: datetime) -> None:
     world.clock.current_time = when
-    await press(world, ORGANISER, callbacks.FinishMeeting(meeting.id))
+    await press(world, ORGANISER, FinishMeeting(meeting.id))
     await world.presses(ORGANISER, ru("item-finish-yes"))
 
 

@@ -11,8 +11,10 @@ from bot.app.admin.checks import verify_journal
 from bot.channels.web.cards import ROWS_PER_PAGE
 from bot.channels.web.urls import to_path
 from bot.features.assembly import callbacks
+from bot.features.assembly.absentee.callbacks import ShowClosedBallots
 from bot.features.assembly.bodies import services as bodies
 from bot.features.assembly.decisions.wording import decision_text
+from bot.features.assembly.minutes.callbacks import FixMinutesTypo, SignMinutes
 from bot.features.assembly.minutes.content import fingerprint
 from bot.features.assembly.models import (
     ASSEMBLY_ID,
@@ -184,7 +186,7 @@ async def test_sign_follows_the_last_part_of_a_long_list(world: World, meeting: 
     browser = await telegram_user_browser(world, CHAIR)
     seen = fingerprint(await load_content(world, meeting), [])
     codec = world.app.context.renderer.codec
-    sign = codec.encode(callbacks.SignMinutes(meeting.id, 1, seen))
+    sign = codec.encode(SignMinutes(meeting.id, 1, seen))
     for path in (f"/minutes/{meeting.id}", to_path(codec, sign)):
         await browser.opens(path)
         assert browser.text.index("конец 39") < browser.text.index(ru("minutes-sign"))
@@ -210,7 +212,7 @@ async def test_optional_signature_stands_below_the_resolutions_too(world: World)
     await world.settle()
     codec = world.app.context.renderer.codec
     seen = fingerprint(await load_content(world, vote), [])
-    sign = codec.encode(callbacks.SignMinutes(vote.id, 1, seen))
+    sign = codec.encode(SignMinutes(vote.id, 1, seen))
 
     browser = await telegram_user_browser(world, MEMBER)
     for path in (f"/minutes/{vote.id}", to_path(codec, sign)):
@@ -508,7 +510,7 @@ async def test_correction_stands_beside_the_voted_words_in_lists_and_posts(world
         post = POSTS["absentee_vote"].result(request, request.store.meetings.get(vote.id))
         return request.app.in_default_language(post.blocks[1])
 
-    listed = await press(world, MEMBER, callbacks.ShowClosedBallots())
+    listed = await press(world, MEMBER, ShowClosedBallots())
     for shown in (listed, await as_organiser(world, read_post)):
         assert has_text(shown, "resolution-corrected", text=voted, correction=FEE)
 
@@ -518,7 +520,7 @@ async def test_only_staff_reissue_signed_minutes(world: World, meeting: Meeting)
     await world.execute("UPDATE meetings SET secretary_id = :id", id=secretary_id)
     await issue_and_sign(world, meeting)
 
-    for start in (callbacks.IssueMinutes, callbacks.FixMinutesTypo):
+    for start in (callbacks.IssueMinutes, FixMinutesTypo):
         shown = await press(world, MEMBER, start(meeting.id))
         assert has_text(f"{world.alert(MEMBER)} {shown}", "minutes-not-issuer")
 

@@ -7,7 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from bot.features.assembly.callbacks import ShowPoll, ShowPollAnswers
+from bot.features.assembly.callbacks import ShowPoll
+from bot.features.assembly.polls.callbacks import ShowPollAnswers
 from bot.sandbox.demo.cluster import load_participants
 from tests.support import users
 from tests.support.labels import ru

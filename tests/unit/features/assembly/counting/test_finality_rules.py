@@ -6,15 +6,9 @@ from dataclasses import replace
 
 import pytest
 
+from bot.features.assembly.counting.models import RollCounts
 from bot.features.assembly.counting.rules import has_every_own_vote, is_decided_by_own_votes
-from bot.features.assembly.models import (
-    BallotBox,
-    Procedure,
-    QuorumRule,
-    RollCounts,
-    VoteSource,
-    VotingTerms,
-)
+from bot.features.assembly.models import BallotBox, Procedure, QuorumRule, VoteSource, VotingTerms
 from tests.support.samples.ballots import MOTION, make_box, make_choice
 
 NO_QUORUM_NEEDED = VotingTerms(quorum=QuorumRule.NONE)

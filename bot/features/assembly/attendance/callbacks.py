@@ -1,0 +1,68 @@
+"""The buttons of RSVPs and check-in that no other subpackage shows."""
+
+from __future__ import annotations
+
+from enum import StrEnum
+
+from bot.features.assembly.models import Presence, Rsvp
+from bot.framework.callbacks import Callback
+
+
+class RecordRsvp(Callback, tag="rsvp"):
+    meeting_id: int
+    answer: Rsvp
+    acting_for: int = 0
+    version: int = 0
+    """The version of the answer that staff saw when they entered this one."""
+
+
+class RecordGuestRsvp(Callback, tag="grsvp"):
+    meeting_id: int
+    answer: Rsvp
+    guest: int = 0
+    """The id of the person whose answer staff enter; 0 for the user's own."""
+    version: int = 0
+    """The version of the answer that staff saw when they entered this one."""
+
+
+class CheckIn(Callback, tag="here"):
+    meeting_id: int
+    mode: Presence
+    acting_for: int = 0
+
+
+class Arrivals(StrEnum):
+    """Which organisations `CheckInAll` checks in."""
+
+    PROMISED = "promised"
+    EVERYBODY = "everybody"
+
+
+class CheckInAll(Callback, tag="attall"):
+    meeting_id: int
+    who: Arrivals
+
+
+class TickAttendance(Callback, tag="atttick"):
+    meeting_id: int
+
+
+class ShowSeat(Callback, tag="seat"):
+    meeting_id: int
+    invitee: int = 0
+    """The id of an organisation; 0 asks for one."""
+
+
+class SetPresence(Callback, tag="seatset"):
+    meeting_id: int
+    invitee: int
+    presence: Presence
+
+
+class NameAttendee(Callback, tag="seatwho"):
+    meeting_id: int
+    invitee: int
+
+
+class ShowProjectorLink(Callback, tag="projector"):
+    meeting_id: int

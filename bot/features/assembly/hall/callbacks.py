@@ -1,0 +1,56 @@
+"""The buttons of a ballot in the hall that no other subpackage shows."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from bot.framework.callbacks import Callback
+
+HandMark = Annotated[str, 11]
+"""A built-in choice, an option's letter, or "absent"."""
+
+
+class AskForHands(Callback, tag="handsof"):
+    """Show the screen of `ShowHands`, with buttons that enter this mark.
+
+    The mark "unmarked" narrows the list on a page to those who have no vote yet.
+    """
+
+    ballot_id: int
+    mark: HandMark
+
+
+class EnterHand(Callback, tag="hand"):
+    ballot_id: int
+    voter: int
+    """The id of an organisation on the ballot's roll."""
+    is_ticked: int
+    mark: HandMark
+
+
+class EnterOtherHands(Callback, tag="handrest"):
+    """Give the mark to all the others who are present, and count the ballot.
+
+    On a ballot that is only prepared, this is the button "Unanimously".
+    """
+
+    ballot_id: int
+    attendance_checksum: int
+    mark: HandMark
+
+
+class NewAmendment(Callback, tag="amend"):
+    ballot_id: int
+    """The prepared motion that is to be amended."""
+
+
+class PutToVote(Callback, tag="hallopen"):
+    ballot_id: int
+
+
+class CloseInHall(Callback, tag="hallclose"):
+    ballot_id: int
+
+
+class EnterPaperCount(Callback, tag="papers"):
+    ballot_id: int

@@ -1,0 +1,13 @@
+"""The buttons of the lists of meetings that no other subpackage shows."""
+
+from __future__ import annotations
+
+from bot.framework.callbacks import Callback
+
+
+class ShowPastMeetings(Callback, tag="mtgspast"):
+    pass
+
+
+class ShowNextMeeting(Callback, tag="mtgnext"):
+    pass

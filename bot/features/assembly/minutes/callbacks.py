@@ -1,0 +1,45 @@
+"""The buttons of minutes that no other subpackage shows."""
+
+from __future__ import annotations
+
+from bot.framework.callbacks import Callback
+
+
+class ShowAllMinutes(Callback, tag="mins"):
+    pass
+
+
+class ShowMinutesFiles(Callback, tag="minfiles"):
+    """List the extracts, the earlier editions and the file in the other language."""
+
+    minutes_id: int
+
+
+class CloseWithoutMinutes(Callback, tag="minnone"):
+    """Cancel an absentee vote that has ended without deciding anything."""
+
+    minutes_id: int
+
+
+class FixMinutesTypo(Callback, tag="mintypo"):
+    minutes_id: int
+
+
+class SignMinutes(Callback, tag="minsign"):
+    minutes_id: int
+    number: int
+    """The number of the edition that was shown."""
+    fingerprint: int
+    """A fingerprint of the dissents that were shown."""
+
+
+class AddMinutesScan(Callback, tag="minscan"):
+    minutes_id: int
+    number: int
+    """The number of the edition that was signed."""
+
+
+class GetMinutesScan(Callback, tag="mingetscan"):
+    minutes_id: int
+    number: int
+    """The number of the edition."""
