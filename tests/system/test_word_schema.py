@@ -22,11 +22,11 @@ from bot.lib.reports.docx_writer import build_docx
 from bot.plugins.documents.word.changes import render_changes
 from bot.plugins.documents.word.comparison import compare_word
 from bot.sandbox.demo.cluster import ORGANISERS
-from tests.plugins.documents.steps import last_file
 from tests.plugins.dossier.steps import open_dossier
 from tests.support.demo import open_demo
 from tests.support.labels import ru
 from tests.support.samples.word import word_file
+from tests.support.steps.files import last_file
 from tests.support.web_client import WebClient, parse_links, telegram_user_browser
 from tests.support.word_schema import find_schema_errors
 

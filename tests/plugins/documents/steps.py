@@ -2,33 +2,12 @@
 
 from __future__ import annotations
 
-import re
-from functools import cache
-from io import BytesIO
-from zipfile import ZipFile
-
-from bot.framework.callbacks import Callback
 from tests.support.labels import ru
-from tests.support.samples.word import Heading, word_file
-from tests.support.steps.callbacks import dispatch_callbacks
+from tests.support.samples.word import DOCX_MIME
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
-DOCX_MIME = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 STRATEGY_TITLE = "Стратегия кластера"
-
-
-@cache
-def strategy_file(fee: int = 100) -> bytes:
-    """Return a DOCX with three sections and a table."""
-    return word_file(
-        Heading("1. Цели"),
-        "Кластер удваивает выпуск медицинских изделий к 2030 году.",
-        Heading("2. Взносы"),
-        f"Ежегодный взнос участника составляет {fee} тыс. руб. и вносится до 1 марта.",
-        Heading("3. Показатели"),
-        [["Показатель", "2030"], ["Выручка", "12 млрд руб."]],
-    )
 
 
 async def add_document(
@@ -127,23 +106,3 @@ async def draft_adoption(world: World, title: str = STRATEGY_TITLE) -> str:
     """Open the form of the ballot on the latest version as the organiser; return its review."""
     await open_document(world, ORGANISER, title)
     return await world.presses(ORGANISER, ru("version-to-ballot"))
-
-
-async def press_old(world: World, person: int, callback: Callback) -> str:
-    """Press a button that is no longer offered, and return the reply with its alert."""
-    [reply] = await dispatch_callbacks(
-        world, person, [world.app.context.renderer.codec.encode(callback)]
-    )
-    return " ".join(reply)
-
-
-def last_file(world: World, person: int) -> bytes:
-    """Return the content of the newest file that the bot sent to a person."""
-    document = next(m["document"] for m in reversed(world.messages(person)) if m.get("document"))
-    return world.telegram.find_file(document["file_id"]).content
-
-
-def docx_text(content: bytes) -> str:
-    """Return the body of a DOCX file without markup, with plain spaces."""
-    with ZipFile(BytesIO(content)) as archive:
-        return " ".join(re.sub("<[^>]+>", "", archive.read("word/document.xml").decode()).split())

@@ -5,8 +5,8 @@ from __future__ import annotations
 from io import BytesIO
 from zipfile import ZipFile
 
-from tests.plugins.documents.steps import last_file
 from tests.support.labels import ru
+from tests.support.steps.files import last_file
 from tests.support.users import ORGANISER
 from tests.support.word_text import text_lines
 from tests.support.world import World

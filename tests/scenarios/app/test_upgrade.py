@@ -40,7 +40,6 @@ from bot.runtime.workers.monitor import find_current_problems
 from bot.sandbox.demo import cluster as demo
 from storage.sql import to_micros
 from storage.store import Store
-from tests.plugins.documents.steps import docx_text, last_file
 from tests.support.records.clients import ChatClient
 from tests.support.releases.activity import (
     CHAIR,
@@ -59,6 +58,7 @@ from tests.support.releases.saved import (
 )
 from tests.support.steps.assembly import as_person, load_ballot
 from tests.support.steps.callbacks import dispatch_callbacks
+from tests.support.steps.files import docx_text, last_file
 from tests.support.web_client import WebSite
 from tests.support.world import World
 

@@ -16,12 +16,12 @@ from bot.features.assembly.minutes.callbacks import SignMinutes
 from bot.framework.forms.callbacks import SubmitForm
 from bot.plugins.discussion.callbacks import ShowDiscussion
 from bot.plugins.dossier.callbacks import NewAnnualReport
-from tests.plugins.documents.steps import docx_text, last_file
 from tests.plugins.dossier.steps import download_dossier
 from tests.support.labels import ru
 from tests.support.records.clients import ChatClient
 from tests.support.releases.activity import ANSWERING_MEMBER, CHAIR, DISSENTER, SECRETARY
 from tests.support.releases.saved import RELEASES_DIR, install_release, start_cluster
+from tests.support.steps.files import docx_text, last_file
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 

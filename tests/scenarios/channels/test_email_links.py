@@ -17,6 +17,7 @@ from tests.plugins.documents import steps as documents
 from tests.support import users
 from tests.support.bot_process import wait_until
 from tests.support.labels import ru
+from tests.support.samples.word import strategy_file
 from tests.support.steps import absentee, meetings, polls
 from tests.support.steps.announcements import (
     compose_announcement,
@@ -141,7 +142,7 @@ async def test_link_of_a_file_opens_no_file_of_another_message(
     cluster: EmailWorld, browser: WebClient
 ) -> None:
     for title in ("Устав", "Положение"):
-        content = documents.strategy_file() + title.encode()
+        content = strategy_file() + title.encode()
         await documents.add_document(cluster, content, name=f"{title}.docx")
         await documents.open_review(cluster, title=title)
     first, second = map(email_links, cluster.mail.emails_to(ANNA_EMAIL))

@@ -17,6 +17,7 @@ from tests.plugins.cooperation.steps import start_link_survey
 from tests.plugins.documents import steps as documents
 from tests.support.imap_server import ImapInbox
 from tests.support.labels import ru
+from tests.support.samples.word import strategy_file
 from tests.support.steps import absentee, meetings
 from tests.support.steps.announcements import send_announcement
 from tests.support.steps.emails import (
@@ -55,7 +56,7 @@ def button_paths(email: EmailMessage) -> dict[str, str]:
 
 async def test_contact_is_sent_a_document_under_review(cluster: EmailWorld) -> None:
     await list_by_email(cluster, "Орлова Вера", ANNA_EMAIL, role=ListingRole.CONTACT)
-    await documents.add_document(cluster, documents.strategy_file())
+    await documents.add_document(cluster, strategy_file())
     await documents.open_review(cluster)
     assert documents.STRATEGY_TITLE in email_text(latest(cluster))
 
@@ -117,6 +118,6 @@ async def test_every_emailed_button_opens_a_page_that_offers_it(
     await check_buttons_of_latest_email(cluster)
     await start_link_survey(cluster, "19.03.2026")
     await check_buttons_of_latest_email(cluster)
-    await documents.add_document(cluster, documents.strategy_file())
+    await documents.add_document(cluster, strategy_file())
     await documents.open_review(cluster)
     await check_buttons_of_latest_email(cluster)

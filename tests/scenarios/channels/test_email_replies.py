@@ -12,7 +12,7 @@ from tests.plugins.documents import steps as documents
 from tests.support import users
 from tests.support.imap_server import ImapInbox
 from tests.support.labels import ru
-from tests.support.samples.word import with_comment
+from tests.support.samples.word import strategy_file, with_comment
 from tests.support.steps import absentee, meetings
 from tests.support.steps.emails import (
     ANNA_EMAIL,
@@ -81,7 +81,7 @@ async def test_word_file_in_a_reply_to_a_review_notice_is_filed_as_comments(
 ) -> None:
     await meetings.set_up_members(cluster)
     await link_email(cluster, MAKER)
-    await documents.add_document(cluster, documents.strategy_file())
+    await documents.add_document(cluster, strategy_file())
     await documents.open_review(cluster)
     notice = cluster.mail.emails_to(ANNA_EMAIL)[-1]
     path = email_links(notice)[f"{documents.STRATEGY_TITLE}.docx"]
@@ -104,11 +104,11 @@ async def test_word_file_in_another_email_reaches_the_organisers_during_a_review
 ) -> None:
     await meetings.set_up_members(cluster)
     await link_email(cluster, MAKER)
-    await documents.add_document(cluster, documents.strategy_file())
+    await documents.add_document(cluster, strategy_file())
     await documents.open_review(cluster)
     await meetings.call_meeting(cluster)
     reply = make_reply(cluster.mail.emails_to(ANNA_EMAIL)[-1], "Наши новые реквизиты")
-    reply.add_attachment(documents.strategy_file(), "application", "zip", filename="a.docx")
+    reply.add_attachment(strategy_file(), "application", "zip", filename="a.docx")
     await deliver(cluster, inbox, reply)
 
     assert ru("email-inbox-receipt") in email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])

@@ -18,14 +18,13 @@ from bot.sandbox.telegram.params import Params
 from tests.plugins.documents.steps import (
     add_document,
     add_version,
-    last_file,
     open_review,
     open_version,
     return_file,
-    strategy_file,
 )
 from tests.plugins.spreadsheet_import.steps import participants_xlsx, upload_spreadsheet
 from tests.support.labels import ru
+from tests.support.samples.word import strategy_file
 from tests.support.steps.announcements import (
     ANNA,
     ANNOUNCEMENT_TEXT,
@@ -34,6 +33,7 @@ from tests.support.steps.announcements import (
     SECOND_ORGANISER,
     set_up_audience,
 )
+from tests.support.steps.files import last_file
 from tests.support.steps.records import (
     announce,
     attach,

@@ -15,7 +15,6 @@ from bot.channels.email import parser
 from bot.features.inbox import services
 from bot.runtime import file_quota
 from bot.sandbox.demo.cluster import start_and_consent
-from tests.plugins.documents.steps import last_file
 from tests.support.imap_server import ImapInbox
 from tests.support.labels import ru
 from tests.support.steps import absentee
@@ -36,6 +35,7 @@ from tests.support.steps.emails import (
     make_reply,
     open_email_world,
 )
+from tests.support.steps.files import last_file
 from tests.support.steps.inbox import answer_item, let_staff_hear, open_inbox
 from tests.support.steps.incoming_email import (
     PDF,

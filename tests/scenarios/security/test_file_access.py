@@ -10,6 +10,7 @@ import pytest
 from tests.plugins.documents import steps as documents
 from tests.support import users
 from tests.support.labels import ru
+from tests.support.samples.word import DOCX_MIME, strategy_file
 from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, ORGANISER
 from tests.support.steps.callbacks import dispatch_callbacks
 from tests.support.steps.concurrent_votes import (
@@ -19,7 +20,7 @@ from tests.support.steps.concurrent_votes import (
 from tests.support.web_client import WebClient
 from tests.support.world import World
 
-SECRET = documents.strategy_file()
+SECRET = strategy_file()
 
 
 @pytest.fixture
@@ -31,7 +32,7 @@ async def world(tmp_path: Path) -> AsyncIterator[World]:
 
 async def announce_with_file(world: World) -> None:
     await world.says(ORGANISER, "/announce")
-    await world.sends_file(ORGANISER, "Смета.docx", SECRET, mime=documents.DOCX_MIME)
+    await world.sends_file(ORGANISER, "Смета.docx", SECRET, mime=DOCX_MIME)
     await world.says(ORGANISER, ANNOUNCEMENT_TEXT)
     await world.presses(ORGANISER, ru("form-send-announcement"))
     await world.app.file_fetcher.download_pending()

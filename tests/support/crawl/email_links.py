@@ -25,6 +25,7 @@ from storage.store import Store
 from tests.plugins.documents import steps as documents
 from tests.support import users
 from tests.support.labels import ru
+from tests.support.samples.word import strategy_file
 from tests.support.steps import absentee, meetings, polls
 from tests.support.steps.announcements import send_announcement
 from tests.support.steps.emails import ANNA_EMAIL, link_email
@@ -76,9 +77,9 @@ async def _populate(world: World) -> None:
     await polls.send_poll(world)
     await world.execute(f"UPDATE agenda_items SET spoke = '{DRAFT_NOTE}'")
     await send_announcement(world)
-    await documents.add_document(world, documents.strategy_file())
+    await documents.add_document(world, strategy_file())
     await documents.open_review(world)
-    await documents.add_version(world, documents.strategy_file() + b" ", note=DRAFT_NOTE)
+    await documents.add_version(world, strategy_file() + b" ", note=DRAFT_NOTE)
     await world.execute("UPDATE documents SET drafter_id = 1")
 
 

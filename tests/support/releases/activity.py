@@ -38,8 +38,8 @@ from bot.plugins.figures.requests.callbacks import GiveFigures
 from bot.plugins.spreadsheet_import.callbacks import ConfirmImport, ImportList
 from bot.sandbox.demo import cluster as demo
 from storage.store import Store
-from tests.plugins.documents.steps import DOCX_MIME, strategy_file
 from tests.support.records.clients import ChatClient
+from tests.support.samples.word import DOCX_MIME, strategy_file
 from tests.support.steps.assembly import as_person
 from tests.support.world import World
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 import random
 from copy import deepcopy
 from dataclasses import dataclass
+from functools import cache
 from io import BytesIO
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
@@ -157,3 +158,19 @@ def _revision(tag: str, *children: object):
     revision = OxmlElement(tag, {qn("w:id"): "900", qn("w:author"): "Рецензент"})
     revision.extend(children)
     return revision
+
+
+DOCX_MIME = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
+
+
+@cache
+def strategy_file(fee: int = 100) -> bytes:
+    """Return a DOCX with three sections and a table."""
+    return word_file(
+        Heading("1. Цели"),
+        "Кластер удваивает выпуск медицинских изделий к 2030 году.",
+        Heading("2. Взносы"),
+        f"Ежегодный взнос участника составляет {fee} тыс. руб. и вносится до 1 марта.",
+        Heading("3. Показатели"),
+        [["Показатель", "2030"], ["Выручка", "12 млрд руб."]],
+    )

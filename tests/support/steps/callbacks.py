@@ -48,3 +48,11 @@ async def press(world: World, account: int, callback: Callback) -> str:
     """Press a button that need not be shown, under a fresh menu; return the newest text."""
     await world.says(account, "/menu")
     return await send_callback(world, account, callback)
+
+
+async def press_old(world: World, person: int, callback: Callback) -> str:
+    """Press a button that is no longer offered, and return the reply with its alert."""
+    [reply] = await dispatch_callbacks(
+        world, person, [world.app.context.renderer.codec.encode(callback)]
+    )
+    return " ".join(reply)

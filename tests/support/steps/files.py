@@ -1,8 +1,11 @@
-"""Queues a message with stored files, without going through a form."""
+"""Queues a message with stored files, and reads the files that the bot has sent."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
+from io import BytesIO
+from zipfile import ZipFile
 
 from bot.framework.records.copies import NOTICE
 from bot.framework.request import Context
@@ -24,3 +27,15 @@ async def queue_notice(
         context.notify_all(people, notice, kind=NOTICE, key=context.app.new_ref())
 
     await world.app.database.transaction(queue)
+
+
+def last_file(world: World, person: int) -> bytes:
+    """Return the content of the newest file that the bot sent to a person."""
+    document = next(m["document"] for m in reversed(world.messages(person)) if m.get("document"))
+    return world.telegram.find_file(document["file_id"]).content
+
+
+def docx_text(content: bytes) -> str:
+    """Return the body of a DOCX file without markup, with plain spaces."""
+    with ZipFile(BytesIO(content)) as archive:
+        return " ".join(re.sub("<[^>]+>", "", archive.read("word/document.xml").decode()).split())

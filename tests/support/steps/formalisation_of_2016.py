@@ -8,7 +8,14 @@ from tests.plugins.documents import steps as documents
 from tests.plugins.dossier.steps import open_dossier
 from tests.support.labels import ru
 from tests.support.samples.assembly_of_2016 import members, novosibirsk_time
-from tests.support.samples.word import Heading, pdf_file, with_change, with_comment, word_file
+from tests.support.samples.word import (
+    Heading,
+    pdf_file,
+    strategy_file,
+    with_change,
+    with_comment,
+    word_file,
+)
 from tests.support.steps.absentee import latest_vote, reach_deadline
 from tests.support.steps.bodies import create_body
 from tests.support.steps.roadmap import HEAD, OFFICIAL, complete_milestone, open_milestone
@@ -56,7 +63,7 @@ async def collect_links_and_projects(world: World) -> None:
 async def review_and_adopt_strategy(world: World) -> None:
     await _move_to(world, "2016-09-12 11:00")
     first, second, third, *_ = _voters()
-    draft = documents.strategy_file(fee=100)
+    draft = strategy_file(fee=100)
     await documents.add_document(world, draft)
     await documents.open_review(world, "30.09.2016")
     returned = with_change(with_comment(draft, "удваивает", "От какого года?"), "100", "50")
@@ -71,7 +78,7 @@ async def review_and_adopt_strategy(world: World) -> None:
         ru("comment-conclusion-accepted"),
         ru("comment-conclusion-accepted"),
     )
-    await documents.add_version(world, documents.strategy_file(fee=50))
+    await documents.add_version(world, strategy_file(fee=50))
     await world.app.file_fetcher.download_pending()
     await _adopt(world, documents.STRATEGY_TITLE, "Проект программы")
     assert "протокол № 4 от 10.10.2016, п. 1.1" in await open_milestone(world, HEAD, 8)

@@ -6,9 +6,9 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.minutes.models import Content
 from bot.features.assembly.models import Meeting
 from bot.lib.address import telegram_address
-from tests.plugins.documents.steps import last_file
 from tests.support.labels import ru
 from tests.support.steps.callbacks import press
+from tests.support.steps.files import last_file
 from tests.support.users import ORGANISER
 from tests.support.word_text import text_lines
 from tests.support.world import World

@@ -7,7 +7,6 @@ from collections import Counter
 from pathlib import Path
 
 from bot.sandbox.demo.cluster import apply_for, start_and_consent
-from tests.plugins.documents.steps import last_file
 from tests.plugins.dossier.steps import Archive, download_dossier
 from tests.support import users
 from tests.support.labels import ru
@@ -33,6 +32,7 @@ from tests.support.samples.minutes_of_2016 import (
 )
 from tests.support.steps import formalisation_of_2016 as formalisation
 from tests.support.steps.absentee import tick_legal_forms
+from tests.support.steps.files import last_file
 from tests.support.steps.meetings import fill_meeting_form, open_meeting
 from tests.support.steps.people import register_organisers
 from tests.support.steps.roadmap import (

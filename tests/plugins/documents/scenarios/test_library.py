@@ -15,25 +15,22 @@ from bot.lib.refusal import Refusal
 from bot.plugins.documents import callbacks
 from bot.plugins.documents.review import services as reviews
 from tests.plugins.documents.steps import (
-    DOCX_MIME,
     STRATEGY_TITLE,
     add_document,
     add_version,
-    docx_text,
     draft_adoption,
-    last_file,
     open_document,
     open_review,
     open_version,
-    press_old,
     show_review,
-    strategy_file,
     write_comment,
 )
 from tests.support.labels import ru
 from tests.support.samples import word
+from tests.support.samples.word import DOCX_MIME, strategy_file
 from tests.support.steps import assembly, voting
-from tests.support.steps.callbacks import press
+from tests.support.steps.callbacks import press, press_old
+from tests.support.steps.files import docx_text, last_file
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import file_names, texts, wait
 from tests.support.steps.voters import VOTER_BASE, add_voters

@@ -19,21 +19,19 @@ from tests.plugins.documents.steps import (
     add_document,
     add_version,
     answer_comments,
-    docx_text,
-    last_file,
     open_document,
     open_review,
     open_version,
-    press_old,
     return_file,
     show_review,
-    strategy_file,
     write_comment,
 )
 from tests.support.labels import ru, ru_prefix
 from tests.support.samples import word
+from tests.support.samples.word import strategy_file
 from tests.support.snapshots import cached_step
-from tests.support.steps.callbacks import press
+from tests.support.steps.callbacks import press, press_old
+from tests.support.steps.files import docx_text, last_file
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import texts, wait
 from tests.support.steps.voters import add_representative, add_voters

@@ -19,6 +19,7 @@ from tests.support.samples.word import word_file
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.announcements import schedule_announcement, send_announcement
+from tests.support.steps.callbacks import press_old
 from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.minutes import issue_minutes, person_id
 from tests.support.steps.people import (
@@ -161,6 +162,6 @@ async def test_a_forged_button_does_not_read_what_another_person_typed(cluster: 
     await cluster.says(MEMBER, "Личное дело")
     [(item_id,)] = await cluster.rows("SELECT max(id) FROM inbox_items")
     button = SearchForItem(item_id, 0, 100)
-    assert "Личное дело" in await documents.press_old(cluster, MEMBER, button)
+    assert "Личное дело" in await press_old(cluster, MEMBER, button)
     for person in (OTHER_MEMBER, ORGANISER):
-        assert "Личное" not in await documents.press_old(cluster, person, button)
+        assert "Личное" not in await press_old(cluster, person, button)

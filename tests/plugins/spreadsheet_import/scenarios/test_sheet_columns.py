@@ -33,7 +33,6 @@ from bot.plugins.spreadsheet_import.models import Import, Layout, ParsedList
 from bot.plugins.spreadsheet_import.parser import parse_sheets
 from bot.plugins.spreadsheet_import.repository import ImportRepository
 from bot.plugins.spreadsheet_import.services import make_plan
-from tests.plugins.documents.steps import last_file
 from tests.plugins.spreadsheet_import.steps import (
     import_list,
     make_xlsx,
@@ -43,6 +42,7 @@ from tests.plugins.spreadsheet_import.steps import (
 )
 from tests.support.labels import ru
 from tests.support.steps.emails import email_text, link_email, open_email_world
+from tests.support.steps.files import last_file
 from tests.support.steps.people import as_organiser, register_organisers
 from tests.support.users import ORGANISER
 from tests.support.web_client import telegram_user_browser

@@ -13,7 +13,6 @@ from bot.features.people.listings.services import end_listing
 from bot.features.people.models import OrganisationStatus
 from bot.features.people.organisations.services import merge
 from bot.sandbox.demo.cluster import start_and_consent
-from tests.plugins.documents.steps import last_file
 from tests.plugins.spreadsheet_import.steps import (
     HEADER_ROW,
     import_list,
@@ -26,6 +25,7 @@ from tests.plugins.spreadsheet_import.steps import (
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.steps.emails import EmailWorld, open_email_world
+from tests.support.steps.files import last_file
 from tests.support.steps.people import (
     admit_organisation,
     as_organiser,

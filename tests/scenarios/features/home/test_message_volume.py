@@ -10,6 +10,7 @@ from datetime import date, datetime, time, timedelta
 from bot.features.assembly import callbacks
 from tests.plugins.documents import steps as documents
 from tests.support.labels import ru
+from tests.support.samples.word import strategy_file
 from tests.support.steps import absentee, agenda, attendance, meetings, minutes, polls, roadmap
 from tests.support.steps.announcements import send_announcement
 from tests.support.steps.callbacks import send_callback
@@ -133,7 +134,7 @@ async def live_twelve_weeks(world: World, director: Chat, secretary: Chat) -> No
 
     await live_until(world, date(2026, 4, 27))
     with secretary.acting():
-        await documents.add_document(world, documents.strategy_file())
+        await documents.add_document(world, strategy_file())
         await documents.open_review(world, "15.05.2026")
     await close_milestone(date(2026, 5, 7), 6)
     await live_until(world, date(2026, 5, 8))

@@ -6,6 +6,7 @@ import pytest
 
 from tests.plugins.documents import steps as documents
 from tests.support.labels import ru
+from tests.support.samples.word import strategy_file
 from tests.support.steps import absentee
 from tests.support.steps.announcements import ANNA, ORGANISER, set_up_audience
 from tests.support.steps.inbox import (
@@ -192,7 +193,7 @@ async def test_undoing_leaves_a_later_answer_of_their_own(cluster: World) -> Non
 
 
 async def test_filed_comment_is_never_doubled_and_goes_with_its_item(cluster: World) -> None:
-    await documents.add_document(cluster, documents.strategy_file(100))
+    await documents.add_document(cluster, strategy_file(100))
     await documents.open_review(cluster)
     await wait(cluster)
     file = pdf("Договор.pdf")

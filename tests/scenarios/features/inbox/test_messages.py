@@ -10,7 +10,6 @@ import pytest
 from bot.features.inbox import callbacks, services
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.telegram.models import Json, Upload
-from tests.plugins.documents.steps import last_file
 from tests.support.labels import ru
 from tests.support.records.clients import ChatClient
 from tests.support.steps.announcements import (
@@ -20,6 +19,7 @@ from tests.support.steps.announcements import (
     SECOND_ORGANISER,
     set_up_audience,
 )
+from tests.support.steps.files import last_file
 from tests.support.steps.inbox import (
     SEND,
     WRITE,

@@ -9,6 +9,7 @@ from bot.features.roadmap.callbacks import (
 )
 from tests.plugins.documents import steps as documents
 from tests.support.labels import ru
+from tests.support.samples.word import strategy_file
 from tests.support.steps import absentee, assembly, minutes
 from tests.support.steps.absentee import draft_legal_form_ballot
 from tests.support.steps.callbacks import press
@@ -81,7 +82,7 @@ async def test_choosing_the_legal_form_completes_its_milestone(planned: World) -
 async def test_only_adopting_a_document_completes_its_milestone(
     planned: World, votes: tuple[str, ...], done: list[tuple[str]]
 ) -> None:
-    await documents.add_document(planned, documents.strategy_file())
+    await documents.add_document(planned, strategy_file())
     assert "Мероприятие: Утверждение программы" not in await documents.draft_adoption(planned)
     await planned.presses(ORGANISER, ru("label-ballot_milestone"))
     await planned.says(ORGANISER, "Утверждение программы")

@@ -9,6 +9,7 @@ from tests.plugins.cooperation.steps import edit_fields
 from tests.plugins.documents import steps as documents
 from tests.plugins.dossier.steps import download_dossier
 from tests.support.labels import ru
+from tests.support.samples.word import strategy_file
 from tests.support.steps import absentee, assembly, meetings, minutes
 from tests.support.steps.absentee import draft_legal_form_ballot
 from tests.support.steps.callbacks import press
@@ -174,7 +175,7 @@ async def test_step_is_not_late_while_its_ballot_runs_longer_or_awaits_a_signatu
 
 
 async def test_title_of_an_adopted_document_completes_nothing(cluster: World) -> None:
-    await documents.add_document(cluster, documents.strategy_file())
+    await documents.add_document(cluster, strategy_file())
     await documents.draft_adoption(cluster)
     await send_ballot_and_vote(cluster, ru("ballot-choice-for"))
     await close_ballot(cluster)

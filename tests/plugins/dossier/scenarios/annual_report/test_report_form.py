@@ -12,10 +12,10 @@ from bot.framework.forms.engine import REVIEW_STEP, Draft
 from bot.plugins.dossier.annual_report.models import YearTexts
 from bot.plugins.dossier.annual_report.repository import AnnualReportRepository
 from bot.plugins.dossier.callbacks import NewAnnualReport
-from tests.plugins.documents.steps import last_file
 from tests.plugins.dossier.steps import download_report, open_dossier, open_report_form
 from tests.support.labels import ru
 from tests.support.steps.callbacks import press
+from tests.support.steps.files import last_file
 from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import VOTER_BASE, add_voters

@@ -22,7 +22,6 @@ from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.people.models import ListingRole
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.sandbox.demo.cluster import start_and_consent
-from tests.plugins.documents.steps import last_file
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
@@ -35,6 +34,7 @@ from tests.support.steps.attendance import (
     scan_qr_code,
 )
 from tests.support.steps.callbacks import press
+from tests.support.steps.files import last_file
 from tests.support.steps.minutes import person_id
 from tests.support.steps.people import add_colleague, as_organiser
 from tests.support.steps.voters import add_representative, add_voters

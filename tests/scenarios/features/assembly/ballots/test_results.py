@@ -19,7 +19,6 @@ from bot.features.assembly.models import (
 )
 from bot.features.assembly.operations import ballots, votes
 from bot.framework.i18n import Language
-from tests.plugins.documents.steps import last_file
 from tests.support import users
 from tests.support.independent_recount import recount
 from tests.support.labels import ru
@@ -27,6 +26,7 @@ from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.assembly import options
 from tests.support.steps.callbacks import press
+from tests.support.steps.files import last_file
 from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import add_voters
 from tests.support.steps.voting import open_card, open_details, open_remote_ballot

@@ -24,11 +24,11 @@ from bot.lib.address import telegram_address
 from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
 from storage.assembly.ballots import VoteRepository
 from storage.sqlite import SqliteDatabase
-from tests.plugins.documents.steps import last_file
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.callbacks import press
+from tests.support.steps.files import last_file
 from tests.support.steps.people import download_personal_data
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
 from tests.support.steps.voting import (

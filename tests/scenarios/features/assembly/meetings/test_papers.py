@@ -17,11 +17,12 @@ from bot.framework.i18n import Language
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.request import Request
 from tests.plugins.documents import steps as documents
-from tests.plugins.documents.steps import last_file, press_old
 from tests.support.labels import ru
+from tests.support.samples.word import strategy_file
 from tests.support.steps import assembly
-from tests.support.steps.callbacks import press
+from tests.support.steps.callbacks import press, press_old
 from tests.support.steps.emails import ANNA_EMAIL, email_links, open_email_world
+from tests.support.steps.files import last_file
 from tests.support.steps.meetings import (
     LINK,
     MANUFACTURER,
@@ -204,7 +205,7 @@ async def test_an_emailed_link_gets_no_file_of_an_item_and_no_token_is_printed(t
 
 
 async def test_a_document_on_the_agenda_is_there_for_those_who_may_read_it(cluster: World):
-    await documents.add_document(cluster, documents.strategy_file())
+    await documents.add_document(cluster, strategy_file())
     await call_meeting(cluster, agenda="О стратегии")
     await documents.draft_adoption(cluster)
     await cluster.presses(

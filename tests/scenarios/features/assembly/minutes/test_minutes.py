@@ -18,7 +18,6 @@ from bot.features.people.models import ListingRole
 from bot.features.people.privacy.services import erase_person
 from bot.framework.i18n import Language
 from bot.sandbox.telegram.faults import Fault
-from tests.plugins.documents.steps import last_file
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.samples import minutes as samples
@@ -29,6 +28,7 @@ from tests.support.steps import assembly as steps
 from tests.support.steps.callbacks import press
 from tests.support.steps.counting import CountedChat
 from tests.support.steps.emails import ANNA_EMAIL, email_links, open_email_world
+from tests.support.steps.files import last_file
 from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.minutes import (
     issue_minutes,

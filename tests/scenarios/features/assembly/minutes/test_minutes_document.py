@@ -23,12 +23,12 @@ from bot.features.assembly.operations.ballots import add_next_round, open_ballot
 from bot.features.assembly.operations.votes import enter_paper_count
 from bot.framework.i18n import Language
 from bot.framework.request import Request
-from tests.plugins.documents.steps import last_file
 from tests.support.labels import ru
 from tests.support.samples import minutes as samples
 from tests.support.samples.minutes import CHAIR, hold_meeting, name_of, vote_by_hands
 from tests.support.steps import assembly as steps
 from tests.support.steps.callbacks import press
+from tests.support.steps.files import last_file
 from tests.support.steps.minutes import (
     issue_minutes,
     open_minutes,
