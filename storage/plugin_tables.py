@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 
 from storage.migrate import list_migrations
+from storage.readonly import count_rows, list_tables
+from storage.sql import RawConnection
 
 _OWNERSHIP = re.compile(r"^-- plugin (\w+): (.+)$", re.MULTILINE)
 
@@ -17,3 +19,13 @@ def read_owners() -> dict[str, str]:
             for table in tables.split(","):
                 owners[table.strip()] = plugin
     return owners
+
+
+def list_plugins_with_data(connection: RawConnection) -> set[str]:
+    """Return the plug-ins that have a row in any table, whatever the schema version."""
+    existing_tables = list_tables(connection)
+    plugins = set()
+    for table, plugin in read_owners().items():
+        if table in existing_tables and count_rows(connection, table):
+            plugins.add(plugin)
+    return plugins

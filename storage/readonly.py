@@ -116,9 +116,12 @@ def copy_database(path: Path, destination: Path) -> None:
         target.execute("PRAGMA journal_mode = DELETE")
 
 
-def list_tables(connection: sqlite3.Connection) -> list[str]:
-    select = "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT GLOB 'sqlite_*'"
-    return sorted(row[0] for row in connection.execute(select))
+def list_tables(connection: RawConnection) -> list[str]:
+    """Return the tables' names. In PostgreSQL, `sqlite_master` is a view of the schema."""
+    select = (
+        "SELECT name FROM sqlite_master WHERE type = 'table' AND substr(name, 1, 7) <> 'sqlite_'"
+    )
+    return sorted(row[0] for row in connection.execute(select).fetchall())
 
 
 def count_rows(connection: RawConnection, table: str) -> int:

@@ -23,6 +23,7 @@ from starlette.routing import BaseRoute
 
 from bot.app.admin import startup
 from bot.app.admin.backups import BackupWorker
+from bot.app.admin.data_check import RefusedDataError
 from bot.app.composition import App, build_app, build_email_receiver, build_web_routes
 from bot.app.server.health import STARTING, health_routes, list_problems
 from bot.channels.email.parser import IncomingEmail
@@ -306,7 +307,10 @@ class Sandbox:
     ) -> App:
         request = InProcessRequest(self._telegram)
         client = create_client(self._token, api_url="http://sandbox", request=request)
-        database = await startup.open_configured_database(self._settings)
+        try:
+            database = await startup.open_configured_database(self._settings)
+        except RefusedDataError as error:
+            raise FatalError(f"{error}, or start the demo anew with `sandbox --fresh`") from None
         is_seeding = rate_limiter is not None
         metrics = None if is_seeding else self._metrics
         app = build_app(

@@ -139,7 +139,11 @@ class PostgresDatabase(Database):
 
 
 async def open_postgres(
-    location: Location, *, owner_name: str, before_create: Callable[[], None] = lambda: None
+    location: Location,
+    *,
+    owner_name: str,
+    before_create: Callable[[], None] = lambda: None,
+    before_upgrade: Callable[[Adapter], None] = lambda _connection: None,
 ) -> PostgresDatabase:
     """Become the cluster's owner, and create or migrate its schema.
 
@@ -147,6 +151,7 @@ async def open_postgres(
         location: The server and the schema.
         owner_name: What `list_owners` shows to other processes; at most 63 ASCII characters.
         before_create: Called under the lock if the schema has no tables yet; raises to refuse.
+        before_upgrade: Called instead if it has tables, of any version; raises to refuse.
 
     Raises:
         ClusterOwnedError: If another connection owns the cluster.
@@ -165,7 +170,9 @@ async def open_postgres(
     def prepare() -> None:
         writer.raw.connect()
         take_ownership(writer.raw)
-        if not schema_version(writer.raw):
+        if schema_version(writer.raw):
+            before_upgrade(writer.raw)
+        else:
             before_create()
         ensure_erasure_log(writer.raw)
         migrate(writer.raw)

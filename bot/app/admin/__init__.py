@@ -6,7 +6,7 @@ The commands of `bot.cli` call these modules, and the running bot uses some of t
 * Checking: `checks`, `integrity`, `smoke_test`, and `operator_messages` to reach the operator.
 * Backups: `backups` (when), `archives` (the file format), `restore`, `erasure_log`.
 * Exports: `exports`, `ballot_files`.
-* The database: `engine` (the interface, and SQLite), `postgres`, `database_errors`.
+* The database: `engine` (the interface, and SQLite), `postgres`, `database_errors`, `data_check`.
 
 A database has one writer. While the bot runs, console commands only read its tables: even
 `organiser`, which lets somebody become an organiser, prints a signed link and stores nothing.

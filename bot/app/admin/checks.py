@@ -143,9 +143,11 @@ def find_backup_problems(settings: Settings, now: datetime) -> list[Problem]:
 def find_damage(settings: Settings, app: AppContext, now: datetime) -> list[Problem]:
     """Verify the database file, the journal, `Feature.integrity_checks` and the stored files.
 
-    Blocks while it reads all the data. Raises the errors of `read_database`.
+    Blocks while it reads all the data. Raises the errors of `read_database` and `check_data`.
     """
     engine = select_engine(settings)
+    if engine.exists():
+        engine.check_data(settings)
     problems = _read(engine, settings, lambda store: verify_records(Context(now, store, app)))
     if count := count_missing_files(engine, settings):
         problems.append(lost_files_problem(count))

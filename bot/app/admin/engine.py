@@ -17,6 +17,7 @@ from bot.app.admin.archives import (
     DamagedDatabaseError,
     write_archive,
 )
+from bot.app.admin.data_check import check_data_file
 from bot.app.admin.database_errors import check_folder_is_unused, check_sqlite_file
 from bot.app.admin.erasure_log import append_to_log, read_log
 from bot.config import data_dir
@@ -45,6 +46,9 @@ class Engine(Protocol):
 
     def find_cluster_uid(self) -> str:
         """Return the random id that was made with the database; "" if it is missing or damaged."""
+
+    def check_data(self, settings: Settings) -> None:
+        """Run `data_check.check_data` on the database, which must exist."""
 
     def read(self, unit: Callable[[Store], T]) -> T:
         """Run `unit` on a snapshot and return its result. Safe while the bot is running."""
@@ -113,6 +117,9 @@ class SqliteEngine:
 
     def find_cluster_uid(self) -> str:
         return readonly.find_cluster_uid(self._path)
+
+    def check_data(self, settings: Settings) -> None:
+        check_data_file(self._path, settings)
 
     def read(self, unit: Callable[[Store], T]) -> T:
         return readonly.read_database(self._path, unit)

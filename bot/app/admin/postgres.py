@@ -11,6 +11,7 @@ from tempfile import TemporaryDirectory
 from typing import TypeVar
 
 from bot.app.admin.archives import DATABASE_NAME, FILES_DIR, UNSAVED_MESSAGE, Archive, write_archive
+from bot.app.admin.data_check import check_data
 from bot.app.admin.database_errors import check_folder_is_unused, unsupported_schema_message
 from bot.app.admin.erasure_log import append_to_log, read_log
 from bot.config.data_dir import ensure_private_dir
@@ -59,6 +60,7 @@ async def open_database(settings: Settings, *, worker_url: str) -> Database:
             locate(settings),
             owner_name=worker_url or _CONSOLE_NAME,
             before_create=lambda: check_folder_is_unused(settings, schema),
+            before_upgrade=lambda connection: check_data(connection, settings),
         )
     except NewerSchemaError:
         raise FatalError(f"{schema} was written by a newer version: install it") from None
@@ -88,6 +90,10 @@ class PostgresEngine:
         with self._connect() as connection, suppress(SqlError):
             return read_cluster_uid(connection)
         return ""
+
+    def check_data(self, settings: Settings) -> None:
+        with self._connect() as connection:
+            check_data(connection, settings)
 
     def read(self, unit: Callable[[Store], T]) -> T:
         with self._connect() as connection, connection.transaction(BEGIN_SNAPSHOT):

@@ -20,6 +20,7 @@ from bot.app.admin.archives import (
     unpack_backup,
 )
 from bot.app.admin.checks import count_missing_files, find_damage
+from bot.app.admin.data_check import check_data_file
 from bot.app.admin.database_errors import unsupported_schema_message
 from bot.app.admin.engine import Engine, SqliteEngine, select_unchecked_engine
 from bot.app.admin.erasure_log import LOST_LOG_MARKER, cluster_entry, read_log
@@ -85,6 +86,7 @@ def rehearse_restore(
     with TemporaryDirectory(dir=parent, prefix=".restoring-") as name:
         folder = Path(name)
         backup = _unpack_own_backup(engine, file, folder, force=force)
+        check_data_file(backup.path, settings)
         entries, removed = _list_withdrawals(engine, settings, file, folder)
         trial = settings.model_copy(update={"data_dir": folder, "database_url": SecretStr("")})
         report = asyncio.run(_prepare_database(backup, trial, entries, removed, {}, now))
@@ -103,7 +105,7 @@ def restore_backup(settings: Settings, file: Path, *, force: bool = False) -> Re
 
     Raises:
         FatalError: If the bot is running, or the backup is corrupt, of an unsupported version or
-            (unless `force`) of another cluster than the present one.
+            (unless `force`) of another cluster than the present one, or `check_data` refuses it.
     """
     engine = select_unchecked_engine(settings)
     try:
@@ -128,6 +130,7 @@ def _restore_locked(
     with TemporaryDirectory(dir=settings.database_path.parent, prefix=".restoring-") as name:
         folder = Path(name)
         backup = _unpack_own_backup(engine, file, folder, force=force)
+        check_data_file(backup.path, settings)
         entries, removed = _list_withdrawals(engine, settings, file, folder)
         engine.log_erasures(entries)
         last_ids = _list_last_ids(engine)

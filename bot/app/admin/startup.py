@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from datetime import datetime
 
+from bot.app.admin.data_check import check_data_file
 from bot.app.admin.database_errors import describe_database_error, unwritable_database_message
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
@@ -16,6 +17,7 @@ from bot.features.people.staff.services import apply_setting
 from bot.framework.app_context import AppContext
 from bot.framework.request import Context
 from bot.lib.address import Address
+from bot.lib.threads import run_in_thread
 from storage.database import Database, DatabaseUnavailableError
 from storage.migrate import SchemaError
 from storage.sqlite import open_database
@@ -27,7 +29,7 @@ async def open_configured_database(settings: Settings, *, worker_url: str = "") 
     `worker_url` is where other processes can reach the owner.
 
     Raises:
-        FatalError: If the database is unusable.
+        FatalError: If the database is unusable, or `check_data` refuses it.
         ClusterOwnedError: If another process owns the cluster in PostgreSQL.
         DatabaseUnavailableError: If the PostgreSQL server cannot be reached.
     """
@@ -39,6 +41,8 @@ async def open_configured_database(settings: Settings, *, worker_url: str = "") 
     with suppress(OSError):  # a hand-copied file may be world-readable
         path.chmod(0o600)
     try:
+        if path.exists():
+            await run_in_thread(check_data_file, path, settings)
         return await open_database(path)
     except (SchemaError, sqlite3.DatabaseError) as error:
         raise FatalError(describe_database_error(error, settings)) from None
