@@ -19,6 +19,7 @@ from bot.framework.callbacks import LongJob
 from bot.framework.feature import Feature, FreeMessage, MenuSection
 from bot.framework.forms.engine import Answers
 from bot.framework.menu import list_tabs
+from bot.framework.parts import page_parts
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
@@ -130,6 +131,7 @@ def _register_screen(request: Request, arrangement: ArrangeRegister) -> Screen:
     if is_staff:
         buttons.append(_NEW_COLUMN.as_rare())
         buttons += _staff_buttons(participants, invite, write)
+    buttons += page_parts(request, callbacks.ShowDirectory()).buttons
     buttons.append(Button(Text("activity-log"), callbacks.ShowActivity()).as_rare())
     if is_staff:
         buttons += list_register_buttons(request, has_participants=bool(participants))
