@@ -132,7 +132,7 @@ def result_screen(request: Request, item: AgendaItem, ballot: Ballot) -> Screen:
         Heading(chat_verdict(ballot, outcome)),
         Unfolded(lines(words, status_and_terms.round_note(request, ballot))),
         Unfolded(lines(verdict_callout(ballot, outcome).quote) if ballot.options else None),
-        chat_numbers(ballot, outcome),
+        Unfolded(chat_numbers(ballot, outcome)),
         Unfolded(Text.of("as-is", text=joined(_position(state), item.title))),
         Table(others, ballot_row, caption=Text("item-ballots")),
     )

@@ -615,6 +615,17 @@ async def test_one_who_did_not_vote_is_left_out_before_the_count(world, meeting)
     assert sum(entry.is_present for entry in box.voters) == len(PRESENT)
 
 
+async def test_a_second_tap_on_the_count_shows_the_result_again(world, meeting):
+    await move(world, "Ввести взносы")
+    await world.presses(ORGANISER, MARK_HANDS, ru("hall-others-except"), NAMES[LAST])
+    await world.presses_keys(ORGANISER, "hall-close")
+    result_buttons = world.keyboard(ORGANISER)
+
+    await send_callback(world, ORGANISER, CloseInHall(1))
+
+    assert world.keyboard(ORGANISER) == result_buttons
+
+
 async def test_the_page_enters_the_others_without_a_count(world, meeting):
     await move(world, "Ввести взносы")
     page = await telegram_user_browser(world, ORGANISER)
