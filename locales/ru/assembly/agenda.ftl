@@ -183,7 +183,7 @@ hall-others-for = { $count ->
         [1] Ещё одна
        *[other] Остальные { $count }
     } — за
-hall-others-except = Остальные — за, кроме…
+hall-others-except = Остальные за, но голосовали не все
 hall-close = Подсчитать
 hall-close-sure = Проголосовали ещё не все присутствующие. Тайный голос нельзя будет добавить после подсчёта.
 hall-close-question = Закрыть голосование?
