@@ -87,6 +87,8 @@ def change(request: Request, zone: ZoneInfo) -> None:
             copies.update_copies(request, move.record)
             _notify_recipients(request, move, move.old_times, old_zone, ())
         elif changes := request.store.changes.take_to_tell(Subject.of(move.record)):
+            key = Subject.of(move.record).key
+            request.store.jobs.cancel(editing.TELL_CHANGES_JOB, key, request.now)
             _notify_recipients(request, move, move.new_times, old_zone, changes)
 
 

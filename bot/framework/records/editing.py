@@ -305,7 +305,7 @@ def tell_changes(job: JobContext) -> None:
     record_type = type_of(job, subject)
     changes = job.store.changes.take_to_tell(subject)
     record = record_type.load(job, subject.id)
-    if record is None:
+    if record is None or not changes:
         return
     useful_until = record_type.messages.useful_until(record)
     if job.has_failed and useful_until and useful_until < job.now:
