@@ -141,7 +141,6 @@ class Messages(Generic[R]):
     """Adds to the "was / now" message about these changes, which are oldest first.
 
     A chat shows the whole notice under those lines, so wrap what repeats it in `NotInChat`.
-    It runs only if they have not been undone, so it may also do what the message announces.
     """
     cancellation_notice: Callable[[Context, R], Screen] | None = None
     """Builds the message that it was cancelled, in place of the general recall with the reason."""

@@ -158,7 +158,6 @@ meeting-to-time = to { $weekday ->
        *[7] Sunday
     } { $day }, { $time }
 meeting-was-at = It was: <s>{ $when }</s>
-meeting-asked-again = <b>The date has changed, so earlier RSVPs no longer count.</b>
 meeting-cancelled-title = Meeting cancelled: { $title }
 meeting-cancelled-news = The meeting of { $day } is cancelled
 meeting-was-planned = The meeting will not take place. It was planned for { $at }.

@@ -166,7 +166,6 @@ meeting-to-time = на { $weekday ->
        *[7] воскресенье
     }, { $day }, { $time }
 meeting-was-at = Было: <s>{ $when }</s>
-meeting-asked-again = <b>Дата изменилась, прежние ответы об участии больше не действуют.</b>
 meeting-cancelled-title = Собрание отменено: { $title }
 meeting-cancelled-news = Собрание { $day } отменено
 meeting-was-planned = Собрание не состоится. Оно было назначено на { $at }.

@@ -165,41 +165,12 @@ def word_correction(context: Context, meeting: Meeting, changes: Sequence[Change
 def amend_correction(
     context: Context, meeting: Meeting, changes: Sequence[Change], message: Screen
 ) -> Screen:
-    """Ask for the RSVPs anew if the day differs from the one that people were last told.
-
-    They are dropped only now, so that a date that is mistyped and mended at once loses none.
-    """
+    """Show the old start, and offer to answer anew. An RSVP stands until it is changed."""
     if told_start := _find_old_start(meeting, changes):
         message = views.with_old_start(context, meeting, message, told_start)
     if meeting.starts_at <= context.now:
         return message
-
-    def is_from_another_day(move: Change) -> bool:
-        old_start = datetime.fromisoformat(move.old_value or meeting.starts_at.isoformat())
-        return old_start.astimezone(context.app.zone).date() != _local_day(context, meeting)
-
-    moves = [change for change in changes if change.field == forms.START]
-    is_new_day = bool(moves) and is_from_another_day(moves[0])
-    if is_new_day:
-        moved_at = max(move.at for move in moves if is_from_another_day(move))
-        _drop_rsvps(context, meeting, given_until=moved_at)
-    return views.amend_correction(meeting, message, asks_again=is_new_day)
-
-
-def _drop_rsvps(context: Context, meeting: Meeting, *, given_until: datetime) -> None:
-    """Forget the RSVPs that were given up to this moment, and ask for them again."""
-    fresh_ids = set()
-    for response in responses.list_for(context, meeting):
-        if response.answered_at and response.answered_at > given_until:
-            fresh_ids.add(response.organisation_id)
-    seats = context.store.seats.list_for(meeting.id)
-    outdated = [seat for seat in seats if seat.organisation_id not in fresh_ids]
-    cleared = [replace(seat, rsvp=None, rsvp_by=None) for seat in outdated]
-    context.store.seats.save(meeting.id, cleared)
-    context.store.responses.clear(Subject.of(meeting), [seat.organisation_id for seat in cleared])
-    context.store.attendance.clear_guest_rsvps(meeting.id, given_until)
-    _ask_for_rsvps(context, meeting)
-    copies.schedule_posts(context, meeting)
+    return views.amend_correction(meeting, message)
 
 
 def _local_day(context: Context, meeting: Meeting) -> date:

@@ -293,11 +293,9 @@ def with_old_start(
     return message.amend_heading(meta=_message_heading(context, meeting, time_in_chat=was).meta)
 
 
-def amend_correction(meeting: Meeting, message: Screen, *, asks_again: bool) -> Screen:
+def amend_correction(meeting: Meeting, message: Screen) -> Screen:
     """Add the ways to answer anew and to correct one's calendar."""
     message = replace(message, buttons=_notice_buttons(meeting))
-    if asks_again:
-        return message.amend_options(note=Text("meeting-asked-again"))
     prompt = by_channel(chat=Text("rsvp-question"), elsewhere=Text("rsvp-question-again"))
     return message.amend_options(prompt=prompt, note=by_channel(chat=Text("rsvp-if-changed")))
 

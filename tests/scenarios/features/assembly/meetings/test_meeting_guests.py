@@ -192,13 +192,6 @@ async def test_guest_who_has_answered_is_reminded_only_if_coming(
     assert len(cluster.mail.emails_to(GUEST_EMAIL)) == email_count
 
 
-async def test_guest_is_asked_again_after_a_new_date(cluster: EmailWorld) -> None:
-    await answer_by_link(cluster, ru("rsvp-coming"))
-    await meetings.edit_meeting(cluster, ru("label-meeting_start"), "17 марта 10:00")
-    await wait(cluster, minutes=10)
-    assert await list_guest_rsvps(cluster) == [None, None]
-
-
 async def test_all_who_promised_include_a_guest_who_did(cluster: EmailWorld) -> None:
     await cluster.execute(
         "UPDATE meeting_guests SET rsvp = 'coming' "

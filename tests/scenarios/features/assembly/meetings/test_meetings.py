@@ -246,42 +246,17 @@ async def test_a_typo_in_the_title_is_mended_quietly_at_any_stage(cluster: World
 
 
 @pytest.mark.essential
-async def test_a_new_date_is_told_and_asks_for_rsvps_again(cluster: World) -> None:
+async def test_a_new_date_is_told_with_the_rsvp_that_stands(cluster: World) -> None:
     await call_meeting(cluster, when="16 марта с 10:00 до 16:00")
     await cluster.presses(FIRST, ru("rsvp-coming"))
     await edit_meeting(cluster, ru("label-meeting_start"), "18 марта 11:00")
     await wait(cluster, minutes=10)
-    assert "прежние ответы об участии больше не действуют" in cluster.screen(FIRST)
-    assert ru("rsvp-coming") in cluster.labels(FIRST)
+    assert ru("rsvp-receipt-coming") in cluster.screen(FIRST)
+    assert "перенесено" in cluster.screen(FIRST)
+    assert ru("rsvp-not_coming") in cluster.labels(FIRST)
     assert "DTEND:20260318T090000Z" in await calendar_lines(cluster)
-    assert TITLE in await cluster.says(FIRST, "/desk")
-    assert await cluster.rows("SELECT rsvp FROM seats") == [(None,)]
-
-
-@pytest.mark.parametrize("mended", ["16 марта 10:00", "16 марта 11:00"])
-async def test_a_mistyped_day_that_is_mended_at_once_keeps_rsvps(
-    cluster: World, mended: str
-) -> None:
-    await call_meeting(cluster, when="16 марта 10:00")
-    await cluster.presses(FIRST, ru("rsvp-coming"))
-    await edit_meeting(cluster, ru("label-meeting_start"), "16 апреля 10:00")
-    await wait(cluster, minutes=9)
-    await edit_meeting(cluster, ru("label-meeting_start"), mended)
-    await wait(cluster, minutes=11)
-    assert not texts(cluster, FIRST, "не действуют")
     assert TITLE not in await cluster.says(FIRST, "/desk")
-    assert await cluster.rows("SELECT count(rsvp) FROM seats") == [(1,)]
-
-
-async def test_an_rsvp_for_the_new_day_outlasts_the_correction(cluster: World) -> None:
-    await call_meeting(cluster, when="16 марта 10:00")
-    await cluster.presses(FIRST, ru("rsvp-coming"))
-    await edit_meeting(cluster, ru("label-meeting_start"), "18 марта 10:00")
-    await wait(cluster, minutes=1)
-    await cluster.presses(SECOND, ru("rsvp-coming"))
-    await edit_meeting(cluster, ru("label-meeting_start"), "18 марта 11:00")
-    await wait(cluster, minutes=10)
-    assert await cluster.rows("SELECT organisation_id FROM seats WHERE rsvp IS NOT NULL") == [(2,)]
+    assert await cluster.rows("SELECT rsvp FROM seats") == [("coming",)]
 
 
 async def test_a_new_place_or_hour_is_told_and_keeps_rsvps(cluster: World) -> None:
@@ -293,7 +268,6 @@ async def test_a_new_place_or_hour_is_told_and_keeps_rsvps(cluster: World) -> No
     [message] = texts(cluster, FIRST, "Исправлено")
     assert "Стало: Зал 2" in message
     assert "11:00" in message
-    assert "не действуют" not in message
     assert ru("rsvp-receipt-coming") in message
     assert TITLE not in await cluster.says(FIRST, "/desk")
 
@@ -380,7 +354,7 @@ async def test_a_new_date_is_told_although_a_new_file_resends_the_notice(cluster
     await wait(cluster, minutes=10)
     [message] = texts(cluster, FIRST, "Собрание перенесено")
     assert "Было: понедельник, 16 марта" in message
-    assert "Дата изменилась" in message
+    assert "Было:" in message
 
 
 async def test_a_form_on_the_page_leaves_the_chat_card_its_buttons(cluster: World) -> None:
