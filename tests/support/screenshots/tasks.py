@@ -14,11 +14,11 @@ from bot.sandbox.demo.assembly import RSVPS
 from bot.sandbox.demo.cluster import CONTACT_ORGANISATION, ORGANISERS, load_participants
 from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.hints import LEGAL_FORM_BALLOT_ID
+from tests.plugins.dossier.story import unpack_dossier
 from tests.support.screenshots.camera import SavingCamera
 from tests.support.screenshots.texts import FIGURES, NEW_PARTICIPANTS
 from tests.support.shipped_demo import run_demo
 from tests.support.story.cast import move_clock, new_context
-from tests.support.story.steps import unpack_dossier
 from tests.support.story.tabs import DESKTOP, Messenger, Site
 
 LONG_PAGE_PX = 1800

@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-import re
 from datetime import time
-from io import BytesIO
-from zipfile import ZipFile
 
 from playwright.async_api import expect
 
+from tests.support.plugins import collect
 from tests.support.samples.calendar import CALENDAR
 from tests.support.shipped_demo import CODE
 from tests.support.story.cast import ChatDirector, Story
@@ -51,7 +49,8 @@ async def play(story: Story) -> None:
     await story.skip_to(CALENDAR.add_working_days(story.meeting_day, 1), MORNING)
     await hear_of_the_milestone(story)
     await announce_what_comes_next(story)
-    await download_the_dossier(story)
+    for ending in collect("story", "ENDING"):
+        await ending(story)
 
 
 async def set_up_the_cluster(story: Story) -> None:
@@ -349,32 +348,3 @@ async def announce_what_comes_next(story: Story) -> None:
     await site.goes_home()
     await site.sees(texts.resolution)
     await story.camera.site("home-phone", site)
-
-
-async def download_the_dossier(story: Story) -> None:
-    secretary = story.secretary
-    await secretary.opens_section("menu-documents")
-    await secretary.presses("dossier", "gap-texts-mend")
-    await secretary.fills(
-        dossier_addressee=story.texts.addressee,
-        dossier_about=story.demo_texts.front_text,
-        dossier_signer_post=story.chair.person.position,
-        dossier_signer_name=story.chair.person.name,
-    )
-    await secretary.presses("record-save")
-    await story.camera.site("dossier-site", secretary)
-    dossier = unpack_dossier(await secretary.downloads("dossier-download"))
-    printed = "\n".join(text_lines(dossier))
-    milestone = story.label("template-legal_form")
-    # The dossier spells out legal forms, so look for the names without their abbreviations.
-    names = [re.sub(r"^[А-Я]+ | [A-Z]+$", "", name) for name in story.organisations]
-    for expected in (story.texts.cluster, *names, story.texts.resolution, milestone):
-        assert expected in printed
-    await story.camera.paper("dossier", dossier)
-
-
-def unpack_dossier(content: bytes) -> bytes:
-    """Return the dossier's Word file, the only file of its archive that is not an annex."""
-    with ZipFile(BytesIO(content)) as archive:
-        [outside_annexes] = [name for name in archive.namelist() if "/" not in name]
-        return archive.read(outside_annexes)
