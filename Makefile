@@ -8,7 +8,7 @@
 #   make test-postgres the storage and scenario tests on a throw-away PostgreSQL server
 #   make check         formatting, lint, types, import contracts, coverage of the rules, dependency audit
 #   make ci            check, docs-site, test-all, test-postgres-essential and test-system, each with its time
-#   make ci-full       the same, then test-nightly and test-postgres-rest
+#   make ci-full       the same, then test-nightly, test-postgres-rest and test-plugins
 #   make wheel         build dist/veche-*.whl
 #   make coverage      coverage of bot/ and storage/ by the unit and scenario tests
 #   make bench         benchmarks
@@ -21,7 +21,7 @@
 
 SHELL := /bin/sh
 .DEFAULT_GOAL := run
-.PHONY: run quick test test-all test-system test-nightly ci ci-full
+.PHONY: run quick test test-all test-system test-nightly test-plugins ci ci-full
 .PHONY: test-postgres test-postgres-essential test-postgres-rest
 .PHONY: wheel coverage check audit bench screenshots lock
 
@@ -74,11 +74,14 @@ test-postgres-essential: .venv/.dev
 test-postgres-rest: .venv/.dev
 	@$(PYTEST) --postgres -m 'not essential' $(POSTGRES_TESTS)
 
+test-plugins: .venv/.dev
+	@$(PYTEST) --dist=worksteal tests/plugins/test_deletion.py $(ARGS)
+
 ci:
 	$(call run_stages,$(CI_STAGES))
 
 ci-full: ci
-	$(call run_stages,test-nightly test-postgres-rest)
+	$(call run_stages,test-nightly test-postgres-rest test-plugins)
 
 # Makes the targets $(1) in turn, prints the time of each, and stops at the first that fails.
 define run_stages

@@ -16,7 +16,7 @@ jobs:
         python: ["3.11", "3.13"]
     runs-on: ubuntu-latest
     container: python:${{ matrix.python }}-bookworm # .ci/run installs Debian packages
-    timeout-minutes: 240
+    timeout-minutes: 360
     env:
       PYTHON: python${{ matrix.python }}
     steps:
