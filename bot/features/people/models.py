@@ -6,6 +6,9 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
+MIN_VALUES_IN_PRINTED_TOTAL = 3
+"""From a total of two, either organisation could work out the figure of the other."""
+
 
 @dataclass(frozen=True)
 class Person:

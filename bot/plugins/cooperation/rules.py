@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from bot.features.people.models import Organisation
+from bot.features.people.models import MIN_VALUES_IN_PRINTED_TOTAL, Organisation
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.refusal import Refusal
 from bot.plugins.cooperation.models import Link, LinkState
-from bot.plugins.figures.columns.rules import MIN_VALUES_IN_PRINTED_TOTAL
 
 INDUSTRIAL_ROLES = frozenset({"core_manufacturer", "supplier", "engineering"})
 SHARE_BENCHMARK_PERCENT = 20

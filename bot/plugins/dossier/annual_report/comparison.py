@@ -11,13 +11,9 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 
+from bot.features.people.models import MIN_VALUES_IN_PRINTED_TOTAL
 from bot.plugins.figures.columns.models import Cell, Printing, RegisterColumn
-from bot.plugins.figures.columns.rules import (
-    MIN_VALUES_IN_PRINTED_TOTAL,
-    is_zero,
-    printable_total,
-    printing_of,
-)
+from bot.plugins.figures.columns.rules import is_zero, printable_total, printing_of
 
 CellsByYear = Mapping[int, Mapping[int, Cell]]
 """The cells of one column that have a value: year -> organisation id -> cell."""

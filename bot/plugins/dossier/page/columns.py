@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from bot.features.people.models import Organisation
+from bot.features.people.models import MIN_VALUES_IN_PRINTED_TOTAL, Organisation
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Request
 from bot.framework.screen import Button, Text
@@ -83,7 +83,7 @@ def find_gaps(
 ) -> dict[GapKind, list[GapItem]]:
     """Return the columns that get no total, and those that lack some voter's value."""
     voter_ids = {participant.id for participant in participants if participant.votes}
-    are_enough_for_total = len(voter_ids) >= rules.MIN_VALUES_IN_PRINTED_TOTAL
+    are_enough_for_total = len(voter_ids) >= MIN_VALUES_IN_PRINTED_TOTAL
     running = request.store.use(FigureRequestRepository).list_running(request.now)
     without_total = _list_unprinted_totals(request, states)
     incomplete = []

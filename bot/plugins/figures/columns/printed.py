@@ -6,6 +6,7 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
+from bot.features.people.models import MIN_VALUES_IN_PRINTED_TOTAL
 from bot.framework.request import Context
 from bot.plugins.figures.columns import rules
 from bot.plugins.figures.columns.models import (
@@ -100,7 +101,7 @@ def choose_year(counts: Mapping[int, int], this_year: int) -> int:
     for index, year in enumerate(years[:-1]):
         earlier_years = years[index + 1 : index + 1 + COMPARED_YEAR_COUNT]
         usual_count = max(counts[earlier] for earlier in earlier_years)
-        needed_count = max(usual_count / 2, min(usual_count, rules.MIN_VALUES_IN_PRINTED_TOTAL))
+        needed_count = max(usual_count / 2, min(usual_count, MIN_VALUES_IN_PRINTED_TOTAL))
         if counts[year] >= needed_count:
             return year
     return years[-1]

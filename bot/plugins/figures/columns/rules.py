@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from decimal import Decimal, localcontext
 from statistics import median_low
 
+from bot.features.people.models import MIN_VALUES_IN_PRINTED_TOTAL
 from bot.lib.parsing import quantities
 from bot.lib.parsing.text import normalise_text, parse_line
 from bot.lib.parsing.text_folding import fold_case, fold_spelling
@@ -32,8 +33,6 @@ MAX_TEXT_CHARS = 500
 FIRST_YEAR = 1990
 MAX_YEARS_AHEAD = 10
 """A column may hold plans."""
-MIN_VALUES_IN_PRINTED_TOTAL = 3
-"""From a total of two, either organisation could work out the figure of the other."""
 
 _STORED_YES = "yes"
 _STORED_NO = "no"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
+from bot.features.people.models import MIN_VALUES_IN_PRINTED_TOTAL
 from bot.framework.records.models import Action, Edit, Subject, type_name
 from bot.framework.request import Context, Request
 from bot.plugins.figures.columns import rules
@@ -80,7 +81,7 @@ def is_far_off(request: Request, key: CellKey, value: CellValue | None) -> bool:
     cells = request.store.use(RegisterColumnRepository).load_cells_of_columns([key.column_id])
     known = [cell for cell in cells.values() if cell.value and cell.key != key]
     other_ids = {cell.key.organisation_id for cell in known} - {key.organisation_id}
-    if len(other_ids) < rules.MIN_VALUES_IN_PRINTED_TOTAL and not request.actor.is_organiser:
+    if len(other_ids) < MIN_VALUES_IN_PRINTED_TOTAL and not request.actor.is_organiser:
         known = [cell for cell in known if cell.key.organisation_id == key.organisation_id]
     return rules.is_far_off(value, rules.find_usual_magnitude(cell.value for cell in known))
 
