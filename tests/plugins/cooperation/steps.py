@@ -22,15 +22,6 @@ async def state_link(
     return await world.presses(person, kind, ru("link-has-contract-unstated"), ru("form-send-link"))
 
 
-async def edit_fields(world: World, person: int, answers: dict[str, str]) -> str:
-    """Change {field label: answer} of the record whose card the person saw last."""
-    await world.presses(person, ru("record-edit"))
-    for label, answer in answers.items():
-        await world.presses(person, label)
-        await world.says(person, answer)
-    return await world.presses(person, ru("record-save"))
-
-
 async def open_section(world: World, person: int, *labels: str) -> str:
     await world.says(person, "/cooperation")
     return await world.presses(person, *labels)

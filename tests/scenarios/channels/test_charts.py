@@ -12,9 +12,10 @@ import pytest
 from bot.channels.telegram import chart_photos
 from bot.lib.reports import chart_cache, render_process
 from bot.sandbox.telegram.faults import Fault
-from tests.plugins.cooperation.steps import edit_fields, show_connectedness, state_link
+from tests.plugins.cooperation.steps import show_connectedness, state_link
 from tests.support.drawings import list_texts
 from tests.support.labels import ru
+from tests.support.steps.records import edit_fields
 from tests.support.steps.roadmap import (
     ASSEMBLY_TIME,
     HEAD,

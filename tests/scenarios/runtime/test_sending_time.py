@@ -7,7 +7,6 @@ from datetime import UTC, datetime
 import pytest
 
 from bot.features.roadmap.models import Phase
-from tests.plugins.cooperation.steps import edit_fields
 from tests.support.labels import has_reminder, has_text, ru
 from tests.support.steps import groups
 from tests.support.steps.absentee import answer, compose_vote, send_vote
@@ -25,7 +24,7 @@ from tests.support.steps.meetings import (
 )
 from tests.support.steps.people import register_organisers
 from tests.support.steps.polls import edit_poll, send_poll
-from tests.support.steps.records import wait
+from tests.support.steps.records import edit_fields, wait
 from tests.support.steps.roadmap import OTHER, OTHER_NAME, OWNER, OWNER_NAME, add_item, open_item
 from tests.support.steps.voters import add_voters
 from tests.support.steps.voting import open_card

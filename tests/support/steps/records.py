@@ -162,3 +162,12 @@ def formatting(world: World, person: int) -> list[tuple[str, str]]:
         (entity["type"], text[2 * entity["offset"] :][: 2 * entity["length"]].decode("utf-16-le"))
         for entity in message["entities"]
     ]
+
+
+async def edit_fields(world: World, person: int, answers: dict[str, str]) -> str:
+    """Change {field label: answer} of the record whose card the person saw last."""
+    await world.presses(person, ru("record-edit"))
+    for label, answer in answers.items():
+        await world.presses(person, label)
+        await world.says(person, answer)
+    return await world.presses(person, ru("record-save"))

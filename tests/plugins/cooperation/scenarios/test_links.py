@@ -10,7 +10,6 @@ from bot.features.people.models import ListingRole, OrganisationStatus
 from bot.framework.records.callbacks import ShowHistory
 from bot.plugins.cooperation import callbacks, exports, services
 from tests.plugins.cooperation.steps import (
-    edit_fields,
     open_section,
     show_connectedness,
     start_link_survey,
@@ -23,6 +22,7 @@ from tests.support.snapshots import cached_step
 from tests.support.steps.callbacks import press
 from tests.support.steps.files import last_file
 from tests.support.steps.people import add_colleague, change_status, open_organisation
+from tests.support.steps.records import edit_fields
 from tests.support.steps.roadmap import list_messages_of_days, open_item, send_report
 from tests.support.steps.voters import add_voters
 from tests.support.users import COLLEAGUE, ORGANISER, participant

@@ -11,7 +11,6 @@ from bot.features.people.models import OrganisationStatus
 from tests.plugins.cooperation.steps import (
     add_milestone,
     create_project,
-    edit_fields,
     open_project,
     open_projects,
     open_section,
@@ -19,6 +18,7 @@ from tests.plugins.cooperation.steps import (
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps.people import change_status, open_organisation
+from tests.support.steps.records import edit_fields
 from tests.support.steps.roadmap import open_item
 from tests.support.steps.voters import add_voters
 from tests.support.users import ORGANISER, participant

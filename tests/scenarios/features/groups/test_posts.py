@@ -16,7 +16,6 @@ from bot.features.assembly.polls.callbacks import ClosePoll
 from bot.features.groups.posts import POSTS
 from bot.framework.screen import Marker
 from bot.runtime.delivery import outbox
-from tests.plugins.cooperation.steps import edit_fields
 from tests.support.labels import ru
 from tests.support.steps import absentee, assembly, roadmap
 from tests.support.steps.announcements import ANNA, BORIS, ORGANISER
@@ -30,6 +29,7 @@ from tests.support.steps.records import (
     BORISS_ORGANISATION,
     announce,
     edit,
+    edit_fields,
     list_person,
     wait,
 )

@@ -17,12 +17,11 @@ from bot.features.roadmap.callbacks import (
     ShowReport,
 )
 from bot.sandbox.demo.cluster import start_and_consent
-from tests.plugins.cooperation.steps import edit_fields
 from tests.support.labels import ru, ru_prefix
 from tests.support.steps.callbacks import press
 from tests.support.steps.inbox import let_staff_hear, reply_to_newest
 from tests.support.steps.people import as_organiser, change_status
-from tests.support.steps.records import file_names, texts, wait
+from tests.support.steps.records import edit_fields, file_names, texts, wait
 from tests.support.steps.roadmap import (
     EVERYBODY,
     OTHER,

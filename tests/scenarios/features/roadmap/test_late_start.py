@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 from bot.features.roadmap.callbacks import ApplyTemplate
-from tests.plugins.cooperation.steps import edit_fields
 from tests.plugins.documents import steps as documents
 from tests.plugins.dossier.steps import download_dossier
 from tests.support.labels import ru
@@ -13,7 +12,7 @@ from tests.support.samples.word import strategy_file
 from tests.support.steps import absentee, assembly, meetings, minutes
 from tests.support.steps.absentee import draft_legal_form_ballot
 from tests.support.steps.callbacks import press
-from tests.support.steps.records import wait
+from tests.support.steps.records import edit_fields, wait
 from tests.support.steps.roadmap import (
     OTHER,
     OWNER,

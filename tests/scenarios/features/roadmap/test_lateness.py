@@ -10,10 +10,11 @@ import docx
 import pytest
 
 from bot.features.people.callbacks import DownloadExport
-from tests.plugins.cooperation.steps import add_milestone, create_project, edit_fields, open_project
+from tests.plugins.cooperation.steps import add_milestone, create_project, open_project
 from tests.support.labels import ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.files import last_file
+from tests.support.steps.records import edit_fields
 from tests.support.steps.roadmap import (
     EVERYBODY,
     OTHER,

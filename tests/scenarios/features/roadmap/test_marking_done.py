@@ -5,10 +5,9 @@ from __future__ import annotations
 import pytest
 
 from bot.features.roadmap.callbacks import ShowMilestonesInProgress
-from tests.plugins.cooperation.steps import edit_fields
 from tests.support.labels import ru
 from tests.support.steps.callbacks import press
-from tests.support.steps.records import wait
+from tests.support.steps.records import edit_fields, wait
 from tests.support.steps.roadmap import (
     OTHER,
     OWNER,

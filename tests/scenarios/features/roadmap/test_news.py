@@ -11,11 +11,10 @@ from bot.features.people.models import OrganisationStatus
 from bot.features.roadmap.callbacks import ApplyTemplate
 from bot.features.roadmap.news import REMIND_JOB
 from bot.sandbox.demo.driver import button_label
-from tests.plugins.cooperation.steps import edit_fields
 from tests.support.labels import ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.people import change_status, register_organisers
-from tests.support.steps.records import texts, wait
+from tests.support.steps.records import edit_fields, texts, wait
 from tests.support.steps.roadmap import (
     ASSEMBLY_TIME,
     EVERYBODY,

@@ -27,7 +27,6 @@ from bot.plugins.dossier.models import ClusterProfile
 from bot.plugins.dossier.repository import DossierRepository
 from bot.plugins.figures.columns.models import Cell, CellKey, ColumnKind, Printing, RegisterColumn
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
-from tests.plugins.cooperation.steps import edit_fields
 from tests.plugins.dossier.steps import download_report
 from tests.support import paper_clusters
 from tests.support.demo import open_demo
@@ -38,6 +37,7 @@ from tests.support.statements import count_statements
 from tests.support.steps import assembly, minutes, roadmap
 from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser, change_status
+from tests.support.steps.records import edit_fields
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER
 from tests.support.word_text import text_lines
