@@ -223,6 +223,45 @@ class FormRoute:
         return self.form.is_irreversible or (self.warning is not None and self.is_reviewed_on_page)
 
 
+ANY_RECORD = "*"
+"""The `JobType.about` of a job for records of any type, whose key is a `Subject.key`."""
+
+
+@dataclass(frozen=True)
+class JobType:
+    """A kind of scheduled job. `Routes.job` declares one."""
+
+    handler: JobHandler
+    """Must cope with being late: staff can run a failed job again when its record is long gone."""
+    description: Text
+    """What the job does, for the staff's list of failed jobs."""
+    about: str = ""
+    """The type of the record whose id begins the job's key; "" if it is about no single record."""
+    is_closing: bool = False
+    """Whether it closes a ballot, meeting or poll, and so is retried until it succeeds."""
+    is_digest: bool = False
+    """Whether it sums up how things stand, and so runs only when its messages can go."""
+
+
+UNKNOWN_JOB = JobType(lambda _job: None, Text("failed-job-unknown"))
+"""Stands for a kind that nothing declares, such as one left by a plug-in that is switched off."""
+
+
+@dataclass(frozen=True)
+class GroupPosts:
+    """How group chats are told about records."""
+
+    build: Callable[[Context, Any, int, str], Screen | None]
+    """Returns a post as it should be now, or None if there should be no such post.
+
+    The arguments are the context, the record, the chat's id and the name of the message kind.
+    """
+    post_new_date: Callable[[Context, Any, datetime], None]
+    """Called when people are told of a record's new date, with the record and when it was set."""
+    post_news: Callable[[Context, Any], None]
+    """Called with the `roadmap.notices.News` of which all participants have just been told."""
+
+
 class MenuSection(StrEnum):
     """The sections of the menu, in their order; see `bot.framework.menu`."""
 
@@ -412,18 +451,8 @@ class Feature:
     overviews: tuple[Callable[[Request], Overview], ...] = ()
     """Give the start page its figures and coming events. They run for anybody who has consented."""
 
-    jobs: Mapping[str, JobHandler] = field(default_factory=dict)
-    """Handlers of scheduled jobs, by job kind. A handler must cope with being run late.
-
-    Staff can run a failed job again months later, when its record may be gone. Say what each kind
-    does in `bot/features/home/failed_jobs.py`.
-    """
-
-    closing_jobs: tuple[str, ...] = ()
-    """The kinds of job that close ballots and polls. They are retried until they succeed."""
-
-    digest_jobs: tuple[str, ...] = ()
-    """The kinds of job that sum up how things stand. They run only when their messages can go."""
+    jobs: Mapping[str, JobType] = field(default_factory=dict)
+    """The kinds of scheduled job, by name. The names are stored, so they never change."""
 
     tasks: tuple[TaskProvider, ...] = ()
     """List the current user's open tasks, for "My tasks" and the organisers' weekly note."""
@@ -444,20 +473,8 @@ class Feature:
     deep_links: tuple[DeepLinkHandler, ...] = ()
     """Handle the payload of a `?start=` link. The first to return a screen wins."""
 
-    group_posts: Mapping[str, Callable[[Context, Any, int, str], Screen | None]] = field(
-        default_factory=dict
-    )
-    """Build a post for a group chat as it should be now, by type of record.
-
-    The arguments are the context, the record, the chat's id and the name of the message kind. None
-    means that there should be no such post.
-    """
-
-    on_new_date: tuple[Callable[[Context, Any, datetime], None], ...] = ()
-    """Called when people are told of a record's new date, with the record and when it was set."""
-
-    on_milestone_news: tuple[Callable[[Context, Any], None], ...] = ()
-    """Called with the `roadmap.notices.News` of which all participants have just been told."""
+    group_posts: Mapping[str, GroupPosts] = field(default_factory=dict)
+    """The types of record that group chats see, by name."""
 
     on_members_changed: tuple[Callable[[Context], None], ...] = ()
     """Called by `members_have_changed`, once for each row of an import: only schedule a job."""
@@ -491,6 +508,11 @@ class Feature:
 
     integrity_checks: tuple[ProblemFinder, ...] = ()
     """Find damaged or altered records. Run by `check`, at the start and daily; may read it all."""
+
+    @property
+    def closing_jobs(self) -> tuple[str, ...]:
+        """The kinds of job that are never given up."""
+        return tuple(kind for kind, job_type in self.jobs.items() if job_type.is_closing)
 
 
 def merge_features(features: Sequence[Feature]) -> Feature:

@@ -32,6 +32,7 @@ from bot.framework.feature import (
     Feature,
     FormRoute,
     JobHandler,
+    JobType,
     MenuEntry,
     MenuSection,
     PagePart,
@@ -342,14 +343,19 @@ class Routes:
 
         return register
 
-    def job(self, kind: str) -> Callable[[JobHandler], JobHandler]:
-        """Declare the handler of a kind of scheduled job."""
-
-        def register(handler: JobHandler) -> JobHandler:
-            self._parts.append(Feature(jobs={kind: handler}))
-            return handler
-
-        return register
+    def job(
+        self,
+        kind: str,
+        handler: JobHandler,
+        description: Text,
+        *,
+        about: str = "",
+        is_closing: bool = False,
+        is_digest: bool = False,
+    ) -> None:
+        """Declare a kind of scheduled job; for the arguments, see `JobType`."""
+        job_type = JobType(handler, description, about, is_closing, is_digest)
+        self._parts.append(Feature(jobs={kind: job_type}))
 
     def feature(self, *record_types: RecordType[Any], hooks: Feature | None = None) -> Feature:
         """Return everything declared so far, with these record types and any other hooks."""

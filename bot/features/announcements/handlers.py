@@ -364,7 +364,6 @@ def offer_to_write(request: Request, organisation_id: int) -> Screen:
     return screen(buttons=[write.as_primary()])
 
 
-@routes.job(services.SEND_JOB)
 def send_scheduled(job: JobContext) -> None:
     """Send an announcement whose time has come. Its author signs it, and gets no copy."""
     announcement = services.find(job, int(job.key))
@@ -377,6 +376,11 @@ def send_scheduled(job: JobContext) -> None:
         job = job.on_behalf_of(creation.author_id)
     announcement = services.save(job, announcement)
     copies.send_notice(job, announcement, except_ids=author_ids)
+
+
+routes.job(
+    services.SEND_JOB, send_scheduled, Text("failed-job-send-announcement"), about="announcement"
+)
 
 
 # Acknowledging

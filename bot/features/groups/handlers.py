@@ -12,7 +12,7 @@ from bot.features.groups.models import GroupChat
 from bot.features.home.views import menu_button
 from bot.features.roadmap.handlers import show_roadmap
 from bot.features.roadmap.news import ROADMAP
-from bot.framework.feature import Feature
+from bot.framework.feature import ANY_RECORD, Feature, GroupPosts
 from bot.framework.permissions import Permission
 from bot.framework.policies import Policy
 from bot.framework.records import access, copies
@@ -45,7 +45,12 @@ _RECORD_CODE = re.compile(rf"({'|'.join([*posts.POSTS, ROADMAP.type])})-(\d{{1,9
 """The result of `posts.start_code`, such as "meeting-12"."""
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowGroupChats)
-routes.job(copies.UPDATE_POSTS_JOB)(services.update_posts)
+routes.job(
+    copies.UPDATE_POSTS_JOB,
+    services.update_posts,
+    Text("failed-job-update-posts"),
+    about=ANY_RECORD,
+)
 
 
 def get_chat(context: Context, chat_id: int) -> GroupChat:
@@ -154,12 +159,12 @@ def open_record(request: Request, code: str) -> Screen | None:
         raise Refusal("group-members-only") from None
 
 
+_GROUP_POSTS = GroupPosts(posts.build, services.post_new_date, services.post_milestone_news)
+
 FEATURE = routes.feature(
     hooks=Feature(
         policies={"group_chat": Policy(any_object={Permission.MANAGE}, load=get_chat)},
         deep_links=(open_record,),
-        group_posts=dict.fromkeys(posts.POSTS, posts.build),
-        on_new_date=(services.post_new_date,),
-        on_milestone_news=(services.post_milestone_news,),
+        group_posts=dict.fromkeys(posts.POSTS, _GROUP_POSTS),
     )
 )

@@ -216,8 +216,8 @@ def update_posts(job: JobContext) -> None:
 
 def post_new_date(context: Context, record: Record, changed_at: datetime) -> None:
     """Post a new date, in place of any earlier such post, where the card had the old one."""
-    declaration = posts.POSTS.get(Subject.of(record).type)
-    if declaration is None or not declaration.is_news(context, record):
+    declaration = posts.POSTS[Subject.of(record).type]
+    if not declaration.is_news(context, record):
         return
     outdated_chat_ids = set()
     for copy in copies.list_posts(context, record):

@@ -46,7 +46,6 @@ _CONSEQUENCES = (
 routes = Routes(Permission.MANAGE, marker=Marker.ERROR)
 
 
-@routes.job(RESTORE_NOTICE_JOB)
 def notify_organisers_of_restore(job: JobContext) -> None:
     """Report a restored backup to organisers and ask what to do with the held messages.
 
@@ -56,6 +55,9 @@ def notify_organisers_of_restore(job: JobContext) -> None:
     job.notify_organisers(notice, kind=RESTORE_NOTICE, key=job.key)
     if not job.store.held_messages.count_by_subject_type():
         job.store.held_messages.release_all()
+
+
+routes.job(RESTORE_NOTICE_JOB, notify_organisers_of_restore, Text("failed-job-tell-restore"))
 
 
 @routes.page(callbacks.ShowHeldMessages)

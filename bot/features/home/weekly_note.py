@@ -10,13 +10,13 @@ from __future__ import annotations
 from datetime import date, datetime, time, timedelta
 
 from bot.features.home import weekly_note_view
-from bot.framework.feature import Feature
 from bot.framework.i18n import Language
 from bot.framework.messages import MessageKind
-from bot.framework.permissions import Actor, Role
+from bot.framework.permissions import Actor, Permission, Role
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, JobContext, Request, Sender
-from bot.framework.screen import Screen
+from bot.framework.routing import Routes
+from bot.framework.screen import Screen, Text
 from bot.lib.address import Address
 
 JOB = "queue weekly notes"
@@ -96,4 +96,7 @@ def _request_of_organiser(context: Context, person_id: int) -> Request:
     return Request(context.now, context.store, context.app, actor, language, Sender(address, ""))
 
 
-FEATURE = Feature(jobs={JOB: queue_notes}, digest_jobs=(JOB,))
+routes = Routes(Permission.MANAGE)
+routes.job(JOB, queue_notes, Text("failed-job-weekly-note"), is_digest=True)
+
+FEATURE = routes.feature()

@@ -117,7 +117,12 @@ routes.tab(
     2,
     count=lambda request: request.store.inbox.count_open(),
 )
-routes.job(services.NOTIFY_JOB)(services.notify_staff)
+routes.job(
+    services.NOTIFY_JOB,
+    services.notify_staff,
+    Text("failed-job-tell-inbox-item"),
+    about="inbox_item",
+)
 
 
 # For staff

@@ -169,8 +169,14 @@ routes.shortcut(callbacks.ShowMilestonesInProgress(), "shortcut-milestone", 5)
 routes.tab(
     MenuSection.ROADMAP, callbacks.ShowRoadmap(), "menu-roadmap", 1, permission=Permission.READ
 )
-routes.job(news.JOB)(lambda job: news.tell_changes(job, job.key))
-routes.job(news.REMIND_JOB)(news.remind)
+routes.job(
+    news.JOB,
+    lambda job: news.tell_changes(job, job.key),
+    Text("failed-job-tell-action-items"),
+    is_digest=True,
+)
+routes.job(news.REMIND_JOB, news.remind, Text("failed-job-tell-action-items"), is_digest=True)
+routes.job(lifecycle.UPDATE_OWNERS_JOB, lifecycle.update_owners, Text("failed-job-update-owners"))
 
 
 # The road map
@@ -497,8 +503,6 @@ FEATURE = routes.feature(
     ACTION_ITEM,
     REPORT,
     hooks=Feature(
-        jobs={lifecycle.UPDATE_OWNERS_JOB: lifecycle.update_owners},
-        digest_jobs=(news.JOB, news.REMIND_JOB),
         on_members_changed=(lifecycle.schedule_owner_update,),
         tasks=(staff_tasks.list_tasks,),
         overviews=(build_overview,),

@@ -159,8 +159,7 @@ def _tell(
             public_news.append((event, item))
     _send(context, _collect_news(context, items, tuple(public_news), events, reminded_ids))
     if public_news:
-        for post in context.app.features.on_milestone_news:
-            post(context, tuple(public_news))
+        context.app.features.group_posts["action_item"].post_news(context, tuple(public_news))
 
 
 def _send(context: Context, news_by_person: Mapping[int, News]) -> None:

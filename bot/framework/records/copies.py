@@ -257,12 +257,13 @@ def recall_posts(
 
 def post_new_date(context: Context, record: Record, changed_at: datetime) -> None:
     """Tell the group chats of a record's new date, since nobody notices an edited card."""
-    for post in context.app.features.on_new_date:
-        post(context, record, changed_at)
+    group_posts = context.app.features.group_posts.get(Subject.of(record).type)
+    if group_posts:
+        group_posts.post_new_date(context, record, changed_at)
 
 
 def _build_post(context: Context, record: Record, copy: Copy) -> Screen | None:
-    build = context.app.features.group_posts[Subject.of(record).type]
+    build = context.app.features.group_posts[Subject.of(record).type].build
     return build(context, record, copy.person_id, copy.kind)
 
 

@@ -6,12 +6,13 @@ from collections.abc import Callable
 from typing import TypeVar
 
 from bot.framework.email_preview import EmailPreview
-from bot.framework.feature import Feature
+from bot.framework.feature import ANY_RECORD, Feature
 from bot.framework.permissions import Permission
 from bot.framework.records import access, callbacks, copies, editing, files, history, responses
 from bot.framework.records.models import Subject
 from bot.framework.request import Request
 from bot.framework.routing import Routes
+from bot.framework.screen import Text
 
 T = TypeVar("T")
 
@@ -82,9 +83,21 @@ routes.page(callbacks.GetGeneratedFile, authorise=_may_read, allows_email_link=T
 )
 
 # Jobs
-routes.job(copies.UPDATE_COPIES_JOB)(copies.update_outdated_copies)
-routes.job(editing.TELL_CHANGES_JOB)(editing.tell_changes)
-routes.job(responses.REMIND_JOB)(responses.remind)
+routes.job(
+    copies.UPDATE_COPIES_JOB,
+    copies.update_outdated_copies,
+    Text("failed-job-update-copies"),
+    about=ANY_RECORD,
+)
+routes.job(
+    editing.TELL_CHANGES_JOB,
+    editing.tell_changes,
+    Text("failed-job-tell-changes"),
+    about=ANY_RECORD,
+)
+routes.job(
+    responses.REMIND_JOB, responses.remind, Text("failed-job-remind-of-request"), about=ANY_RECORD
+)
 
 _HOOKS = Feature(
     tasks=(responses.list_tasks,),

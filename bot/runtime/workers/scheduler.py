@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 import structlog
 
 from bot.framework.app_context import AppContext
-from bot.framework.feature import JobHandler
+from bot.framework.feature import UNKNOWN_JOB, JobType
 from bot.framework.request import JobContext
 from bot.runtime.failpoints import FailPoints
 from bot.runtime.inbound.quarantine import Quarantine
@@ -43,16 +43,16 @@ class Scheduler(SleepingWorker):
         self,
         database: Database,
         app_context: AppContext,
-        handlers: Mapping[str, JobHandler],
+        job_types: Mapping[str, JobType],
         *,
         now: Callable[[], datetime],
         quarantine: Quarantine,
         failpoints: FailPoints,
     ) -> None:
-        """Set up the worker with the `handlers` of jobs, by kind."""
+        """Set up the worker with the `job_types`, by kind."""
         super().__init__(database, now=now)
         self._app = app_context
-        self._handlers = handlers
+        self._job_types = job_types
         self._quarantine = quarantine
         self._failpoints = failpoints
         self._is_starting = True
@@ -70,7 +70,7 @@ class Scheduler(SleepingWorker):
 
         A job that raises is rolled back and retried after RETRY_DELAY. After MAX_ATTEMPTS it is
         marked as failed. So is a job that keeps crashing or hanging the process. Staff can then
-        give it one more attempt at a time. One of `Feature.closing_jobs` is never given up.
+        give it one more attempt at a time. A closing job is never given up.
         """
         while await self._database.transaction(self._run_batch):
             self._failpoints.reach("due-committed")
@@ -94,15 +94,18 @@ class Scheduler(SleepingWorker):
         self._failpoints.reach("due-before-commit")
         return len(jobs)
 
+    def _type_of(self, job: Job) -> JobType:
+        return self._job_types.get(job.kind, UNKNOWN_JOB)
+
     def _resume_closing_jobs(self, store: Store, now: datetime) -> None:
         """Take up the closing jobs that version 1.0.0 gave up."""
         for job in store.jobs.list_failed():
-            if job.kind in self._app.features.closing_jobs:
+            if self._type_of(job).is_closing:
                 store.jobs.resume(job, now)
 
     def _run_job(self, store: Store, job: Job, now: datetime) -> None:
         working_time = self._app.calendar.next_working_time(now)
-        if job.is_automatic and job.kind in self._app.features.digest_jobs and working_time > now:
+        if job.is_automatic and self._type_of(job).is_digest and working_time > now:
             store.jobs.defer(job, working_time)
             return
         run_id = self._quarantine_id(job)
@@ -119,12 +122,12 @@ class Scheduler(SleepingWorker):
         try:
             with self._quarantine.guard(run_id), store.savepoint():
                 if store.jobs.claim(job, now):
-                    self._handlers[job.kind](context)
+                    self._type_of(job).handler(context)
         except DatabaseUnavailableError:
             raise
         except BaseException as error:
             log.exception("job failed", kind=job.kind, key=job.key, exc_info=error)
-            if job.kind in self._app.features.closing_jobs:
+            if self._type_of(job).is_closing:
                 store.jobs.retry_later(job, now + self._choose_closing_delay(job))
             elif job.failed_attempts + 1 >= MAX_ATTEMPTS:
                 store.jobs.mark_failed(job, now)
@@ -144,7 +147,7 @@ class Scheduler(SleepingWorker):
         MAX_ATTEMPTS. Otherwise the quarantine would refuse them without running the job.
         """
         name = f"job-{job.id}-{job.due_at:%Y%m%d%H%M%S}"
-        is_closing_retry = job.failed_attempts > 0 and job.kind in self._app.features.closing_jobs
+        is_closing_retry = job.failed_attempts > 0 and self._type_of(job).is_closing
         if is_closing_retry or job.failed_attempts >= MAX_ATTEMPTS:
             return f"{name}-{job.failed_attempts}"
         return name

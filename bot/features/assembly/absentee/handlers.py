@@ -371,16 +371,25 @@ def propose_election(request: Request, body: Body) -> Screen:
     return propose(request, Ballot(question=question), answers=answers)
 
 
-_HOOKS = Feature(
-    jobs={
-        services.OPEN_JOB: services.open_on_schedule,
-        services.WATCH_JOB: services.watch,
-        services.CATCH_UP_JOB: services.catch_up,
-        ballots.RESULT_JOB: services.tell_recount,
-    },
-    closing_jobs=(services.WATCH_JOB,),
-    on_members_changed=(services.schedule_catch_up,),
+routes.job(
+    services.OPEN_JOB,
+    services.open_on_schedule,
+    Text("failed-job-open-vote"),
+    about="absentee_vote",
 )
+routes.job(
+    services.WATCH_JOB,
+    services.watch,
+    Text("failed-job-close-vote"),
+    about="absentee_vote",
+    is_closing=True,
+)
+routes.job(services.CATCH_UP_JOB, services.catch_up, Text("failed-job-send-votes-to-newcomers"))
+routes.job(
+    ballots.RESULT_JOB, services.tell_recount, Text("failed-job-tell-result"), about="absentee_vote"
+)
+
+_HOOKS = Feature(on_members_changed=(services.schedule_catch_up,))
 
 FEATURE = merge_features(
     [routes.feature(ABSENTEE_VOTE, hooks=_HOOKS), overview.FEATURE, guide.FEATURE]

@@ -287,7 +287,6 @@ def _tell_others(
         _tell_colleague(request, ballot, previous, vote)
 
 
-@routes.job(TELL_ENTRIES_JOB)
 def tell_entries(job: JobContext) -> None:
     """Send an organisation one message with all that staff have entered in an absentee vote."""
     store = job.store
@@ -327,6 +326,11 @@ def tell_entries(job: JobContext) -> None:
         about=meeting,
         exclude_id=last_vote.person_id,
     )
+
+
+routes.job(
+    TELL_ENTRIES_JOB, tell_entries, Text("failed-job-tell-entered-votes"), about="absentee_vote"
+)
 
 
 def _list_entered_votes(

@@ -119,9 +119,22 @@ routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowMeetings, marker=
 routes.shortcut(callbacks.NewMeeting(), "shortcut-meeting", 3)
 routes.tab(MenuSection.MEETINGS, callbacks.ShowMeetings(), "meetings-upcoming", 1)
 routes.tab(MenuSection.MEETINGS, ShowPastMeetings(), "meetings-past", 2)
-routes.job(services.INVITE_JOB)(services.update_invitations)
-routes.job(services.REMIND_JOB)(services.remind_those_coming)
-routes.job(services.CLOSE_JOB)(services.close_overrun)
+routes.job(
+    services.INVITE_JOB, services.update_invitations, Text("failed-job-invite"), about="meeting"
+)
+routes.job(
+    services.REMIND_JOB,
+    services.remind_those_coming,
+    Text("failed-job-remind-of-meeting"),
+    about="meeting",
+)
+routes.job(
+    services.CLOSE_JOB,
+    services.close_overrun,
+    Text("failed-job-close-meeting"),
+    about="meeting",
+    is_closing=True,
+)
 
 
 @routes.page(callbacks.ShowMeetings, path="/meetings", command="meetings")
@@ -237,7 +250,5 @@ def start_for_body(request: Request, body: Body, start: Annotated[str, 32]) -> S
 
 FEATURE = routes.feature(
     MEETING,
-    hooks=Feature(
-        closing_jobs=(services.CLOSE_JOB,), on_members_changed=(services.schedule_invitations,)
-    ),
+    hooks=Feature(on_members_changed=(services.schedule_invitations,)),
 )

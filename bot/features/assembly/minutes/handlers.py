@@ -564,12 +564,18 @@ def _find_phone(request: Request, person_id: int) -> str | None:
     return None
 
 
+routes.job(
+    services.REMIND_JOB,
+    services.remind_signer,
+    Text("failed-job-remind-of-minutes"),
+    about="meeting",
+)
+routes.job(
+    signing.SCAN_JOB, signing.take_awaited_scan, Text("failed-job-take-scan"), about="meeting"
+)
+
 FEATURE = routes.feature(
     hooks=Feature(
-        jobs={
-            services.REMIND_JOB: services.remind_signer,
-            signing.SCAN_JOB: signing.take_awaited_scan,
-        },
         tasks=(list_tasks,),
         overviews=(coming.build_overview,),
     )

@@ -205,23 +205,29 @@ def start_from_command(request: Request, payload: str) -> Screen:
     return handle_answer(request, draft, payload)
 
 
-@routes.job(services.CLOSING_JOB)
 def close_at_deadline(job: JobContext) -> None:
     poll = job.store.polls.find(int(job.key))
     if poll and not poll.cancel_reason:
         services.close(job, poll)
 
 
-@routes.job(services.REFRESH_JOB)
 def refresh_notices(job: JobContext) -> None:
     """Run a job left by version 1.1.0, in which members' notices were live cards."""
     job.refresh_live_cards(callbacks.ShowPoll(int(job.key)))
 
 
-_HOOKS = Feature(
-    jobs={services.MEMBERS_JOB: services.update_members},
-    closing_jobs=(services.CLOSING_JOB,),
-    on_members_changed=(services.schedule_member_updates,),
+routes.job(
+    services.CLOSING_JOB,
+    close_at_deadline,
+    Text("failed-job-close-poll"),
+    about="poll",
+    is_closing=True,
 )
+routes.job(services.REFRESH_JOB, refresh_notices, Text("failed-job-update-copies"), about="poll")
+routes.job(
+    services.MEMBERS_JOB, services.update_members, Text("failed-job-send-poll"), about="poll"
+)
+
+_HOOKS = Feature(on_members_changed=(services.schedule_member_updates,))
 
 FEATURE = routes.feature(POLL, hooks=_HOOKS)

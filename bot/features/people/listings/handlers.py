@@ -360,7 +360,6 @@ def merge_people(request: Request, listing: Listing, person: Person) -> Screen:
     return show_by_id(request, listing.organisation_id).prepend(Text("merge-done"))
 
 
-@routes.job(services.POWER_WARNING_JOB)
 def warn_of_power(job: JobContext) -> None:
     """Tell the holder and the main representative, once, that a power of attorney ends soon."""
     listing = job.store.listings.find(int(job.key))
@@ -394,6 +393,11 @@ def warn_of_power(job: JobContext) -> None:
         about=listing,
         expires_at=datetime.combine(last_day, time.max, job.app.zone),
     )
+
+
+routes.job(
+    services.POWER_WARNING_JOB, warn_of_power, Text("failed-job-warn-of-power"), about="listing"
+)
 
 
 FEATURE = routes.feature(

@@ -249,7 +249,6 @@ def close_review(request: Request, review: Review) -> Screen:
     return show_review(request, services.get(request, review.id)).prepend(Text("review-closed"))
 
 
-@routes.job(services.DEADLINE_JOB)
 def notify_drafter(job: JobContext) -> None:
     """Tell the drafting organisation, at the deadline, how many comments await its answer.
 
@@ -264,6 +263,11 @@ def notify_drafter(job: JobContext) -> None:
             "review-deadline-passed", title=version_title(review), count=unanswered_count
         )
         services.notify_organisation(job, review, review.drafter_id, text, key=f"due:{review.due}")
+
+
+routes.job(
+    services.DEADLINE_JOB, notify_drafter, Text("failed-job-tell-review-deadline"), about="review"
+)
 
 
 @routes.button(

@@ -176,8 +176,14 @@ def submit_answer(
     return responses.call_list_screen(request, figure_request).prepend(receipt)
 
 
+routes.job(
+    services.MEMBERS_JOB,
+    services.update_members,
+    Text("failed-job-send-figure-request"),
+    about="figure_request",
+)
+
 _HOOKS = Feature(
-    jobs={services.MEMBERS_JOB: services.update_members},
     on_members_changed=(services.schedule_member_updates,),
     overviews=(cards.build_overview,),
 )

@@ -253,3 +253,5 @@ comment-answer-saved = The answer “{ $conclusion }” is saved. { $count ->
        *[other] { $count } comments are left.
     }
 comment-answered-meanwhile = This comment has just been answered. Check the answer and choose another if needed.
+
+failed-job-tell-review-deadline = Tell the drafter that the review has ended

@@ -263,3 +263,5 @@ comment-answer-saved = Ответ «{ $conclusion }» записан. { $count -
        *[other] Осталось { $count } замечаний.
     }
 comment-answered-meanwhile = На это замечание уже ответили. Проверьте ответ и, если нужно, выберите другой.
+
+failed-job-tell-review-deadline = Сообщить разработчику документа о конце обсуждения

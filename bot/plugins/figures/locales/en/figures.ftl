@@ -142,3 +142,5 @@ figures-none-hint = The requests in which organisations fill in columns of the r
 figures-on-card = Figures for the register
 figures-on-card-hint = In the register only the organisers and your organisation’s representatives see them. The request says whether reports print them.
 figures-change = Change the figures
+
+failed-job-send-figure-request = Send the request for figures to new members
