@@ -110,6 +110,10 @@ class OrganisationRepository(Repository):
         organisations = self._sql.list_of("list_organisations", organisation_from_row)
         return sorted(organisations, key=lambda organisation: name_sort_key(organisation.name))
 
+    def list_merged(self) -> list[Organisation]:
+        """Return the organisations that were merged into others."""
+        return self._sql.list_of("list_merged_organisations", organisation_from_row)
+
     def list_names(self) -> dict[int, str]:
         """Return {id: name} of `list_all`, which is much quicker than loading the records."""
         rows = self._sql.all("list_organisation_names")

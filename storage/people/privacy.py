@@ -11,9 +11,9 @@ from functools import cache
 from typing import Any
 
 from bot.features.people.models import KnownPerson, Person
-from bot.plugins.spreadsheet_import.repository import ImportRepository
 from storage.files import FileRepository
 from storage.migrate import create_schema, list_migrations
+from storage.people.import_erasure import ImportErasure
 from storage.sql import Repository
 
 DELETE = None
@@ -131,7 +131,7 @@ class PrivacyRepository(Repository):
         for row in self._sql.all("list_inbox_files_of_person", id=person_id):
             references += row["files"].split()
         self._sql.change("keep_outsider_file_sizes_for_person", person_id=person_id)
-        ImportRepository(self._sql).delete_of_person(person_id)
+        ImportErasure(self._sql).delete_of_person(person_id)
         self._sql.change("erase_history_of_inbox_items", id=person_id)
         self._sql.change("erase_history_of_person", id=person_id)
         self._sql.change("erase_invitation_takers", id=person_id)

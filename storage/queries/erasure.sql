@@ -22,3 +22,21 @@ SELECT EXISTS (
     UNION ALL SELECT 1 FROM action_items WHERE organisation_id = :id
     UNION ALL SELECT 1 FROM reports WHERE organisation_id = :id
 );
+
+-- name: delete_import_of_person
+-- Delete a person's import and return its file, which the caller deletes too.
+DELETE FROM imports WHERE sent_by = :person_id RETURNING sent_by, file;
+
+-- name: delete_expired_imports
+-- Delete the imports sent before :before and return their files, which the caller deletes too.
+-- Full scan: at most one row for each organiser.
+DELETE FROM imports WHERE sent_at < :before RETURNING sent_by, file;
+
+-- name: erase_import_previews!
+-- Erase the previews that were sent to a person, because they quote the rows of their list.
+UPDATE outbox SET body = '' WHERE person_id = :person_id AND subject_type = 'import' AND finished_at IS NOT NULL;
+
+-- name: delete_expired_import_tasks!
+-- Delete the tasks made before :before, because they may quote people's details.
+-- Full scan: the table has only what imports could not read.
+DELETE FROM import_tasks WHERE created_at < :before;

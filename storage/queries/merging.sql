@@ -201,3 +201,8 @@ WHERE poll_answers.marks = '' AND (excluded.marks <> '' OR poll_answers.dropped 
 -- Remove the duplicate from open polls, after copy_open_poll_answers. Closed polls keep both names.
 -- Full scan: once for a merge.
 DELETE FROM poll_answers WHERE organisation_id = :duplicate_id AND poll_id IN (SELECT id FROM polls WHERE closes_at > :now);
+
+-- name: move_import_tasks!
+-- Give the survivor of a merge the tasks that imports left for the duplicate.
+-- Full scan: once for a merge.
+UPDATE import_tasks SET organisation_id = :survivor_id WHERE organisation_id = :duplicate_id;

@@ -121,3 +121,8 @@ FROM (
         AND b.meeting_id = m.id AND b.closed_at IS NOT NULL AND b.cancel_reason IS NULL
         AND r.ballot_id = b.id AND r.organisation_id = :id AND r.is_left_out = 0
 ) counted;
+
+-- name: list_merged_organisations
+-- List the organisations that were merged into others, whose names people may still use.
+-- Full scan: a new name is compared with every organisation.
+SELECT * FROM organisations WHERE merged_into_id IS NOT NULL ORDER BY id;

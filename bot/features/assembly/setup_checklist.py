@@ -7,8 +7,8 @@ from bot.features.assembly.models import ASSEMBLY_ID
 from bot.features.home.callbacks import EditClusterSettings, ShowChecklist
 from bot.features.home.views import menu_button
 from bot.features.people.callbacks import NewOrganisation, ShowNotJoined
-from bot.framework.callbacks import LongJob
 from bot.framework.feature import URGENT
+from bot.framework.parts import page_parts
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
@@ -24,7 +24,6 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.refusal import Refusal
-from bot.plugins.spreadsheet_import.callbacks import ImportList
 
 routes = Routes(Permission.MANAGE)
 
@@ -64,7 +63,7 @@ def show_checklist(request: Request) -> Screen:
         )
         actions.append(Button(Text("checklist-describe-cluster"), EditClusterSettings()))
     if not total:
-        actions.append(Button(Text("directory-import"), ImportList(), long_job=LongJob.IMPORT))
+        actions += page_parts(request, ShowChecklist()).buttons  # quicker ways to add them
         actions.append(Button(Text("organisation-new"), NewOrganisation()))
     if joined < total:
         actions.append(Button(Text("checklist-invite"), ShowNotJoined()))

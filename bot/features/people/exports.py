@@ -1,4 +1,4 @@
-"""Spreadsheets to download. The table of participants is also the template of an import."""
+"""Spreadsheets to download."""
 
 from __future__ import annotations
 
@@ -11,8 +11,10 @@ from bot.features.home.views import menu_button
 from bot.features.people import callbacks
 from bot.features.people.labels import BACK_TO_REGISTER
 from bot.features.people.models import Listing, Organisation
+from bot.features.people.sheet_columns import CHOICES, COLUMNS, IDENTITY_COLUMNS, cell_text, heading
 from bot.framework.feature import Feature
 from bot.framework.i18n import Language
+from bot.framework.parts import page_parts
 from bot.framework.permissions import Permission
 from bot.framework.records.responses import list_organisation_tasks
 from bot.framework.request import Context, Request
@@ -35,9 +37,6 @@ from bot.lib.reports.spreadsheet_writer import render_xlsx
 from bot.plugins.figures.columns.labels import value_text
 from bot.plugins.figures.columns.models import NO_YEAR, Cell, CellKey, ColumnKind, RegisterColumn
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
-from bot.plugins.spreadsheet_import import views
-from bot.plugins.spreadsheet_import.cells import CHOICES
-from bot.plugins.spreadsheet_import.models import COLUMNS, IDENTITY_COLUMNS
 from bot.plugins.spreadsheet_import.own_columns.headings import ColumnFinder
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory, marker=Marker.ORGANISATION)
@@ -53,10 +52,12 @@ def show_exports(request: Request) -> Screen:
 
     names = sorted(request.app.features.exports, key=lambda name: name != "participants")
     directory = Button(BACK_TO_REGISTER, callbacks.ShowDirectory())
+    parts = page_parts(request, callbacks.ExportParticipants())
     return screen(
         Heading(Text("tables"), summary=Text("tables-details")),
+        *parts.blocks,
         Table(names, to_row),
-        buttons=[views.import_button(), directory.as_back()],
+        buttons=[*parts.buttons, directory.as_back()],
         source=callbacks.ExportParticipants(),
     )
 
@@ -188,7 +189,7 @@ def _list_participants(context: Context) -> list[tuple[Organisation, list[Listin
 
 
 def _to_headings(columns: Sequence[str], translate: Translate) -> tuple[str, ...]:
-    return tuple(translate(views.heading(column)) for column in columns)
+    return tuple(translate(heading(column)) for column in columns)
 
 
 def _to_cells(
@@ -198,7 +199,7 @@ def _to_cells(
     for column in columns:
         value = values.get(column)
         if value and (column in CHOICES or column == "phone"):
-            value = translate(views.cell_text(column, value))
+            value = translate(cell_text(column, value))
         cells.append(value)
     return tuple(cells)
 

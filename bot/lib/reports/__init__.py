@@ -1,4 +1,4 @@
-"""Readers and writers of files: Word documents, spreadsheets, charts, calendars and QR codes.
+"""Writers of files: Word documents, spreadsheets, charts, calendars and QR codes.
 
 A feature describes a document (`docx_model`, `layout`) or a chart (`bot.lib.charts`) as plain data.
 `render_process` hands that data to a child process, in which `render_worker` makes the file with
@@ -9,6 +9,5 @@ keeps the recent pictures.
 `paper` has the parts of what goes on the cluster's letterhead, and `page_fit` estimates how much of
 a page they fill.
 
-`spreadsheet_reader` reads uploaded files, with `spreadsheet_styles` and `spreadsheet_numbers`.
 `spreadsheet_writer`, `ical`, `html_page` and `qr` write the other formats in the calling process.
 """

@@ -1,9 +1,12 @@
-"""Importing participants from a spreadsheet or a pasted list, and exporting tables.
+"""Importing participants from a spreadsheet or a pasted list.
+
+It adds "Import a list" to the register, the first steps and the page of spreadsheets, and takes a
+spreadsheet that an organiser sends unasked. It needs `figures`, whose columns a list can fill.
 
 An import goes through these steps:
 
 1. `handlers` stores the file or the text as an `Import` (`models`). A text is parsed at once. A
-   file is parsed later, in a child process (`bot.plugins.spreadsheet_import.process`).
+   file is parsed later, in a child process (`uploads`, `process`), where `reading` opens it.
 2. `parser` turns it into entries. It uses `pasted` to split a text into cells, `headers` to find
    what each column means, and `cells` to validate the values. A bad cell only gives a note.
    `other_columns` picks out the columns that are none of the built-in ones.
@@ -17,7 +20,7 @@ An import goes through these steps:
 5. `tasks` keeps what could not be read, and unanswered likely duplicates, as tasks for staff.
 
 An import only adds and completes cards. It replaces values only in staff's own columns, and the
-preview lists those. `exports` writes the participants in the same columns, so importing an export
+preview lists those. The core exports the participants in the same columns, so importing an export
 changes nothing.
 """
 

@@ -43,7 +43,7 @@ class AnswerAboutColumn(Callback, tag="impcol"):
     import_id: int
     digest: int
     number: int
-    """The answer: a member of `spreadsheets.own_columns.models.Answer`, or a year."""
+    """The answer: a member of `own_columns.models.Answer`, or a year."""
 
 
 class AddLeftOutRow(Callback, tag="impadd"):

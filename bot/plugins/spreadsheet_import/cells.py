@@ -7,9 +7,8 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import partial
 
-from bot.features.people.labels import CLUSTER_ROLE_LABELS, LEGAL_FORM_LABELS
 from bot.features.people.models import ListingRole, OrganisationStatus
-from bot.features.people.organisations.rules import CLUSTER_ROLES, LEGAL_FORMS
+from bot.features.people.sheet_columns import CHOICES, COLUMNS
 from bot.framework.i18n import Language, Translator
 from bot.lib.parsing import spreadsheet_cells as repairs
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, find_legal_form
@@ -32,25 +31,11 @@ from bot.lib.vocabulary.spreadsheets import (
     OBSERVING_SYNONYMS,
     VOTING_SYNONYMS,
 )
-from bot.plugins.spreadsheet_import.models import COLUMNS, Entry, Note, NoteKind
+from bot.plugins.spreadsheet_import.models import Entry, Note, NoteKind
 
 Spellings = Mapping[str, Mapping[str, str]]
 """How choices are written, as {column key: {case-folded text of a cell: stored value}}."""
 
-CHOICES: Mapping[str, Mapping[str, str]] = {
-    "legal_form": {form: LEGAL_FORM_LABELS[form].key for form in LEGAL_FORMS},
-    "cluster_role": {role: CLUSTER_ROLE_LABELS[role].key for role in CLUSTER_ROLES},
-    "status": {
-        OrganisationStatus.VOTES: "sheet-status-votes",
-        OrganisationStatus.OBSERVES: "sheet-status-observes",
-    },
-    "role": {
-        ListingRole.MAIN: "sheet-role-main",
-        ListingRole.REPRESENTATIVE: "sheet-role-representative",
-        ListingRole.CONTACT: "sheet-role-contact",
-    },
-}
-"""The columns with a fixed set of values, as {column key: {stored value: key of its label}}."""
 
 _CHOICE_SYNONYMS: Mapping[str, Mapping[str, tuple[str, ...]]] = {
     "status": {

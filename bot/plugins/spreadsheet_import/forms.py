@@ -7,20 +7,14 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import replace
 
+from bot.features.people.sheet_columns import COLUMNS, HEADING_TEXT_KEYS
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, InputKind, ParseContext, Question, Widget
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text
 from bot.lib.parsing.rich_text import RichText, html_text_length
 from bot.lib.refusal import Refusal
-from bot.plugins.spreadsheet_import.models import (
-    COLUMNS,
-    HEADING_TEXT_KEYS,
-    OWN_COLUMN,
-    Import,
-    Layout,
-    ParsedList,
-)
+from bot.plugins.spreadsheet_import.models import OWN_COLUMN, Import, Layout, ParsedList
 from bot.plugins.spreadsheet_import.parser import MAX_ROWS
 from bot.plugins.spreadsheet_import.repository import ImportRepository
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 
+from bot.features.home.callbacks import ShowChecklist
 from bot.features.home.handlers import show_tasks
 from bot.features.people import callbacks
 from bot.features.people.listings.welcome import list_unwelcomed_ids
@@ -17,7 +18,7 @@ from bot.framework.permissions import Permission
 from bot.framework.policies import Condition, Policy
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Marker, Screen, Text
+from bot.framework.screen import Marker, Screen, Text, screen
 from bot.lib.parsing.rich_text import RichText, strip_html
 from bot.lib.parsing.spreadsheet_cells import looks_like_organisation
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
@@ -51,6 +52,16 @@ def _is_sender(request: Request, pending: Import) -> bool:
 
 def _show_home(request: Request) -> Screen:
     return request.app.show_home(request, None)
+
+
+@routes.part(ShowChecklist)
+def offer_in_checklist(_request: Request) -> Screen:
+    return screen(buttons=[views.import_button()])
+
+
+@routes.part(callbacks.ExportParticipants)
+def offer_beside_exports(_request: Request) -> Screen:
+    return screen(Text("import-template-hint"), buttons=[views.import_button()])
 
 
 @routes.form(ImportList, forms.IMPORT_FORM, refresh=_show_home)

@@ -14,6 +14,7 @@ from functools import partial
 from itertools import islice, zip_longest
 from typing import NamedTuple
 
+from bot.features.people.sheet_columns import CHOICES, PERSON_COLUMNS
 from bot.lib.parsing import spreadsheet_cells as repairs
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, detect_legal_form, is_abbreviation
 from bot.lib.parsing.person_names import NAME_WITH_PATRONYMIC
@@ -22,7 +23,6 @@ from bot.lib.parsing.spreadsheet_cells import normalise_heading
 from bot.lib.parsing.tax_numbers import is_valid_inn, is_valid_ogrn
 from bot.lib.parsing.text import has_letters
 from bot.lib.parsing.text_folding import fold_words
-from bot.lib.reports.spreadsheet_reader import CoveredCell, Row
 from bot.lib.vocabulary.alphabet import CYRILLIC_TOP_LEVEL_DOMAIN
 from bot.lib.vocabulary.people import HEAD_WORDS
 from bot.lib.vocabulary.spreadsheets import (
@@ -38,8 +38,9 @@ from bot.lib.vocabulary.spreadsheets import (
     WORDS_AFTER_YEAR,
     YES_OR_NO,
 )
-from bot.plugins.spreadsheet_import.cells import CHOICES, RowParser
-from bot.plugins.spreadsheet_import.models import NAME_COLUMNS, PERSON_COLUMNS
+from bot.plugins.spreadsheet_import.cells import RowParser
+from bot.plugins.spreadsheet_import.models import NAME_COLUMNS
+from bot.plugins.spreadsheet_import.reading.sheets import CoveredCell, Row
 
 MAX_COLUMNS = 200
 _SAMPLE_ROWS = 30

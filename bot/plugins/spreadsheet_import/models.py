@@ -5,58 +5,20 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field
-from datetime import datetime, timedelta
+from datetime import datetime
 from enum import StrEnum
 from typing import Any
 
+from bot.features.people.sheet_columns import (
+    COLUMNS,
+)
+
 NAME_COLUMNS = frozenset({"short_name", "full_name"})
 """The columns with an organisation's names. A list needs one of them."""
-IDENTITY_COLUMNS = ("short_name", "inn", "ogrn")
-"""The columns that the row of a further person repeats, to say whose person it is."""
 
-ORGANISATION_COLUMNS = (
-    "short_name",
-    "full_name",
-    "inn",
-    "ogrn",
-    "kpp",
-    "legal_form",
-    "cluster_role",
-    "specialisation",
-    "offers",
-    "needs",
-    "address",
-)
-PERSON_COLUMNS = ("name", "position", "phone", "email", "role")
-COLUMNS = (*ORGANISATION_COLUMNS, "status", *PERSON_COLUMNS)
-"""The keys of all supported columns, in the order of the export."""
 
 OWN_COLUMN = "own"
 """In a `Layout`, in place of a key: the column is none of COLUMNS, but one of staff's own."""
-
-HEADING_TEXT_KEYS = {
-    "short_name": "sheet-heading-short_name",
-    "full_name": "sheet-heading-full_name",
-    "inn": "sheet-heading-inn",
-    "ogrn": "sheet-heading-ogrn",
-    "kpp": "sheet-heading-kpp",
-    "legal_form": "sheet-heading-legal_form",
-    "cluster_role": "sheet-heading-cluster_role",
-    "specialisation": "sheet-heading-specialisation",
-    "offers": "sheet-heading-offers",
-    "needs": "sheet-heading-needs",
-    "address": "sheet-heading-address",
-    "status": "sheet-heading-status",
-    "name": "sheet-heading-name",
-    "position": "sheet-heading-position",
-    "phone": "sheet-heading-phone",
-    "email": "sheet-heading-email",
-    "role": "sheet-heading-role",
-}
-"""The locale key of each column's heading."""
-
-IMPORT_TTL = timedelta(days=7)
-IMPORT_TASK_TTL = timedelta(days=180)
 
 
 class Fault(StrEnum):

@@ -15,7 +15,6 @@ from bot.lib.parsing.spreadsheet_cells import (
 )
 from bot.lib.parsing.text import normalise_text
 from bot.lib.parsing.text_folding import fold_spelling
-from bot.lib.reports.spreadsheet_reader import NumberCell, NumberCellWithoutFormat, Row
 from bot.lib.vocabulary.spreadsheets import ROW_NUMBER_HEADINGS
 from bot.plugins.figures.columns.rules import MAX_TEXT_CHARS
 from bot.plugins.spreadsheet_import.headers import (
@@ -33,6 +32,7 @@ from bot.plugins.spreadsheet_import.models import (
     OtherColumn,
 )
 from bot.plugins.spreadsheet_import.own_columns.headings import ColumnFinder
+from bot.plugins.spreadsheet_import.reading.sheets import NumberCell, NumberCellWithoutFormat, Row
 
 MAX_TITLE_CHARS = 300
 _MAX_HEADER_ROW = 10

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import islice, zip_longest
 
+from bot.features.people.sheet_columns import IDENTITY_COLUMNS, PERSON_COLUMNS
 from bot.lib.parsing.spreadsheet_cells import (
     is_placeholder,
     looks_like_organisation,
@@ -14,7 +15,6 @@ from bot.lib.parsing.spreadsheet_cells import (
     split_inn_and_kpp,
 )
 from bot.lib.parsing.tax_numbers import is_valid_inn
-from bot.lib.reports.spreadsheet_reader import ExcludedCell, Row, UnreadableReason
 from bot.lib.vocabulary.spreadsheets import DITTO_MARKS, DITTO_WORDS, TOTAL_LABELS
 from bot.plugins.figures.columns.models import RegisterColumn
 from bot.plugins.spreadsheet_import import other_columns, pasted
@@ -27,9 +27,7 @@ from bot.plugins.spreadsheet_import.headers import (
     match_columns,
 )
 from bot.plugins.spreadsheet_import.models import (
-    IDENTITY_COLUMNS,
     NAME_COLUMNS,
-    PERSON_COLUMNS,
     Column,
     Entry,
     Fault,
@@ -39,6 +37,7 @@ from bot.plugins.spreadsheet_import.models import (
     ParsedList,
 )
 from bot.plugins.spreadsheet_import.own_columns.headings import ColumnFinder
+from bot.plugins.spreadsheet_import.reading.sheets import ExcludedCell, Row, UnreadableReason
 
 MAX_ROWS = 5000
 _HEADER_CHOICES = 10

@@ -9,15 +9,15 @@ import structlog
 
 from bot.framework.i18n import Translator
 from bot.lib.limited_process import LimitExceededError, ProcessFailedError, run_limited
-from bot.lib.reports.spreadsheet_reader import (
-    UnreadableReason,
-    UnreadableSpreadsheetError,
-    read_sheets,
-)
 from bot.plugins.figures.columns.models import RegisterColumn
 from bot.plugins.spreadsheet_import.cells import RowParser, Spellings, list_choice_spellings
 from bot.plugins.spreadsheet_import.models import Layout, ParsedList
 from bot.plugins.spreadsheet_import.parser import parse_sheets
+from bot.plugins.spreadsheet_import.reading.sheets import (
+    UnreadableReason,
+    UnreadableSpreadsheetError,
+    read_sheets,
+)
 
 log = structlog.get_logger("veche.spreadsheets")
 

@@ -26,20 +26,6 @@ WHERE id = :id;
 -- Store what was read from an import's file, unless another layout has been chosen meanwhile.
 UPDATE imports SET parsed = :parsed WHERE id = :id AND revision = :revision AND parsed IS NULL;
 
--- name: delete_import_of_person
--- Delete a person's import and return its file, which the caller deletes too.
-DELETE FROM imports WHERE sent_by = :person_id RETURNING sent_by, file;
-
--- name: delete_expired_imports
--- Delete the imports sent before :before and return their files, which the caller deletes too.
--- Full scan: at most one row for each organiser.
-DELETE FROM imports WHERE sent_at < :before RETURNING sent_by, file;
-
--- name: list_merged_organisations
--- List the organisations that were merged into others, since an imported list may still have their names.
--- Full scan: an import compares its rows with every organisation.
-SELECT * FROM organisations WHERE merged_into_id IS NOT NULL ORDER BY id;
-
 -- name: list_ended_listings
 -- List the ended listings, with the name and address that each person has now.
 -- Full scan: an import compares its rows with everybody.
@@ -48,10 +34,6 @@ FROM listings r
 JOIN people p ON p.id = r.person_id
 LEFT JOIN identities i ON i.person_id = p.id AND i.channel = 'email'
 WHERE r.ended_at IS NOT NULL ORDER BY r.id;
-
--- name: erase_import_previews!
--- Erase the previews that were sent to a person, because they quote the rows of their list.
-UPDATE outbox SET body = '' WHERE person_id = :person_id AND subject_type = 'import' AND finished_at IS NOT NULL;
 
 -- name: insert_import_task!
 -- Insert something that an import left for staff to do.
@@ -71,13 +53,3 @@ DELETE FROM import_tasks WHERE id = :id;
 -- Delete the tasks that are not in the JSON array :ids.
 -- Full scan: once for an import.
 DELETE FROM import_tasks WHERE id NOT IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
-
--- name: delete_expired_import_tasks!
--- Delete the tasks made before :before, because they may quote people's details.
--- Full scan: the table has only what imports could not read.
-DELETE FROM import_tasks WHERE created_at < :before;
-
--- name: move_import_tasks!
--- Give the survivor of a merge the tasks that imports left for the duplicate.
--- Full scan: once for a merge.
-UPDATE import_tasks SET organisation_id = :survivor_id WHERE organisation_id = :duplicate_id;

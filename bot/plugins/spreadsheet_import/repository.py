@@ -8,10 +8,7 @@ from dataclasses import asdict
 from datetime import datetime
 from typing import Any
 
-from bot.features.people.models import Organisation
 from bot.plugins.spreadsheet_import.models import (
-    IMPORT_TASK_TTL,
-    IMPORT_TTL,
     EndedListing,
     Import,
     ImportTask,
@@ -19,12 +16,11 @@ from bot.plugins.spreadsheet_import.models import (
     Note,
     ParsedList,
 )
-from storage.files import FileRepository
-from storage.people.organisations import organisation_from_row
-from storage.sql import Repository, from_row
+from storage.people.import_erasure import ImportErasure
+from storage.sql import from_row
 
 
-class ImportRepository(Repository):
+class ImportRepository(ImportErasure):
     """Uploaded lists of participants, at most one for each sender.
 
     A list names many people, so it is deleted with its file as soon as it is imported or discarded.
@@ -65,23 +61,6 @@ class ImportRepository(Repository):
         """Store what was read from a file; False if the import was changed or deleted meanwhile."""
         values = {"id": queued.id, "revision": queued.revision, "parsed": parsed.to_json()}
         return self._sql.change("update_parsed_import", **values) > 0
-
-    def delete_of_person(self, person_id: int) -> None:
-        self._delete_copies(self._sql.all("delete_import_of_person", person_id=person_id))
-
-    def delete_expired(self, now: datetime) -> None:
-        self._delete_copies(self._sql.all("delete_expired_imports", before=now - IMPORT_TTL))
-        self._sql.change("delete_expired_import_tasks", before=now - IMPORT_TASK_TTL)
-
-    def _delete_copies(self, deleted_rows: Sequence[Any]) -> None:
-        """Delete what else holds the content of deleted imports: sent previews and the files."""
-        for row in deleted_rows:
-            self._sql.change("erase_import_previews", person_id=row["sent_by"])
-        references = [row["file"] for row in deleted_rows if row["file"]]
-        FileRepository(self._sql).delete_unused(references)
-
-    def list_merged_organisations(self) -> list[Organisation]:
-        return self._sql.list_of("list_merged_organisations", organisation_from_row)
 
     def list_ended_listings(self) -> list[EndedListing]:
         return self._sql.list_of("list_ended_listings", EndedListing)

@@ -25,11 +25,11 @@ from bot.features.people.models import (
 )
 from bot.features.people.organisations import rules as organisation_rules
 from bot.features.people.organisations.sameness import Match, OrganisationIndex, Traces
+from bot.features.people.sheet_columns import ORGANISATION_COLUMNS
 from bot.lib.parsing.text_folding import fold_words
 from bot.plugins.spreadsheet_import.doubtful_rows import find_doubtful_names
 from bot.plugins.spreadsheet_import.models import (
     NAME_COLUMNS,
-    ORGANISATION_COLUMNS,
     UNREAD_KINDS,
     EndedListing,
     Entry,

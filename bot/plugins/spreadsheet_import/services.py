@@ -9,6 +9,7 @@ from bot.features.people.listings import services as listings
 from bot.features.people.listings.rules import is_same_name
 from bot.features.people.models import Listing
 from bot.features.people.organisations import services as organisations
+from bot.features.people.sheet_columns import PERSON_COLUMNS
 from bot.framework.messages import MessageKind
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
@@ -19,7 +20,6 @@ from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.spreadsheet_import import rules, tasks, views
 from bot.plugins.spreadsheet_import.cells import RowParser, excerpt, list_choice_spellings
 from bot.plugins.spreadsheet_import.models import (
-    PERSON_COLUMNS,
     Entry,
     Fault,
     Import,
@@ -92,7 +92,7 @@ def make_plan(context: Context, pending: Import) -> Plan:
     store = context.store
     entries = _spell_mailboxes_alike(context, pending.parsed.entries if pending.parsed else ())
     register = rules.Register(
-        [*store.organisations.list_all(), *store.use(ImportRepository).list_merged_organisations()],
+        [*store.organisations.list_all(), *store.organisations.list_merged()],
         store.listings.list_by_organisation(),
         store.use(ImportRepository).list_ended_listings(),
         _find_holders(context, entries),

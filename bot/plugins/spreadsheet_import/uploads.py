@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from bot.framework.uploads import ReadFile, UploadKind
-from bot.lib.reports.spreadsheet_reader import UnreadableReason
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.spreadsheet_import.models import Import, ParsedList
 from bot.plugins.spreadsheet_import.process import parse_in_subprocess
+from bot.plugins.spreadsheet_import.reading.sheets import UnreadableReason
 from bot.plugins.spreadsheet_import.repository import ImportRepository
 from bot.plugins.spreadsheet_import.services import save_parse_result
 from storage.database import Database

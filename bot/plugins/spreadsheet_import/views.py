@@ -11,6 +11,7 @@ from bot.features.home.callbacks import ShowTasks
 from bot.features.people import callbacks
 from bot.features.people.labels import BACK_TO_REGISTER
 from bot.features.people.organisations.views import avatar, describe_likely_match, describe_votes
+from bot.features.people.sheet_columns import cell_text, heading
 from bot.framework.callbacks import LongJob
 from bot.framework.phones import phone_text
 from bot.framework.screen import (
@@ -33,7 +34,6 @@ from bot.framework.screen import (
     lines,
     screen,
 )
-from bot.lib.reports.spreadsheet_reader import UnreadableReason
 from bot.plugins.spreadsheet_import.callbacks import (
     AnswerAboutAddress,
     AnswerAboutOrganisation,
@@ -43,18 +43,12 @@ from bot.plugins.spreadsheet_import.callbacks import (
     ImportList,
     ShowImport,
 )
-from bot.plugins.spreadsheet_import.cells import CHOICES, excerpt
-from bot.plugins.spreadsheet_import.models import (
-    HEADING_TEXT_KEYS,
-    Fault,
-    Import,
-    Note,
-    NoteKind,
-    ParsedList,
-)
+from bot.plugins.spreadsheet_import.cells import excerpt
+from bot.plugins.spreadsheet_import.models import Fault, Import, Note, NoteKind, ParsedList
 from bot.plugins.spreadsheet_import.own_columns import views as column_views
 from bot.plugins.spreadsheet_import.own_columns.models import UnreadValue
 from bot.plugins.spreadsheet_import.pasted import join_messages, split_table
+from bot.plugins.spreadsheet_import.reading.sheets import UnreadableReason
 from bot.plugins.spreadsheet_import.rules import (
     AddressQuestion,
     DoubtfulRow,
@@ -447,16 +441,3 @@ def _value_text(column: str, value: str) -> Text:
     if column not in {"email", "name"}:
         value = excerpt(value)
     return cell_text(column, value)
-
-
-def heading(column: str) -> Text:
-    return Text(HEADING_TEXT_KEYS[column])
-
-
-def cell_text(column: str, value: str) -> Text:
-    """Format a stored value as a choice's label, a telephone number or plain text."""
-    if label := CHOICES.get(column, {}).get(value):
-        return Text(label)
-    if column == "phone":
-        return phone_text(value)
-    return Text.of("as-is", text=value)

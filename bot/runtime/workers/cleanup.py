@@ -6,11 +6,11 @@ from collections.abc import Callable
 from datetime import datetime, timedelta
 
 from bot.lib.address import TELEGRAM, Address
-from bot.plugins.spreadsheet_import.repository import ImportRepository
 from bot.runtime.file_quota import purge_outsider_files
 from bot.runtime.inbound.events import IncomingUpdate
 from bot.runtime.workers.base import SleepingWorker
 from storage.database import Database
+from storage.people.import_erasure import ImportErasure
 from storage.sql import EPOCH
 from storage.store import Store
 
@@ -98,7 +98,7 @@ def delete_expired_data(store: Store, now: datetime) -> None:
     store.rate_limits.delete_expired(now)
     store.inbox.delete_expired(now)
     store.drafts.delete_expired_unchanged(now)
-    store.use(ImportRepository).delete_expired(now)
+    store.use(ImportErasure).delete_expired(now)
     store.live_cards.delete_expired(now)
     store.outbox.purge(now)
     store.applications.erase_expired_answers(now)

@@ -10,7 +10,7 @@ checklist-add = { $count ->
         [one] { $count } participant has been added
        *[other] { $count } participants have been added
     }
-checklist-add-hint = Import the list that you have, or enter them one by one.
+checklist-add-hint = Their names are enough to begin with.
 checklist-joined = { $joined ->
         [0] Invite them to join
         [one] { $joined } of { $total } has joined

@@ -11,7 +11,7 @@ checklist-add = { $count ->
         [few] Добавлены { $count } участника
        *[other] Добавлено { $count } участников
     }
-checklist-add-hint = Загрузите свой список или внесите их по одному.
+checklist-add-hint = Для начала достаточно названий.
 checklist-joined = { $joined ->
         [0] Пригласите их подключиться
         [one] Подключился { $joined } из { $total }

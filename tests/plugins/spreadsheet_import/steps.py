@@ -5,7 +5,6 @@ from __future__ import annotations
 from io import BytesIO
 from typing import Any
 
-from python_calamine import CalamineWorkbook
 from xlsxwriter import Workbook
 
 from bot.sandbox.demo.cluster import DemoParticipant
@@ -83,8 +82,3 @@ async def import_list(world: World, content: bytes | str, *, person: int = users
     else:
         await paste_list(world, content, person=person)
     return await world.presses(person, ru("import-confirm"))
-
-
-def read_xlsx(content: bytes) -> list[list[Any]]:
-    """Return the rows of the first sheet."""
-    return CalamineWorkbook.from_filelike(BytesIO(content)).get_sheet_by_index(0).to_python()

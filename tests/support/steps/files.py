@@ -5,7 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from io import BytesIO
+from typing import Any
 from zipfile import ZipFile
+
+from python_calamine import CalamineWorkbook
 
 from bot.framework.records.copies import NOTICE
 from bot.framework.request import Context
@@ -39,3 +42,8 @@ def docx_text(content: bytes) -> str:
     """Return the body of a DOCX file without markup, with plain spaces."""
     with ZipFile(BytesIO(content)) as archive:
         return " ".join(re.sub("<[^>]+>", "", archive.read("word/document.xml").decode()).split())
+
+
+def read_xlsx(content: bytes) -> list[list[Any]]:
+    """Return the rows of the first sheet."""
+    return CalamineWorkbook.from_filelike(BytesIO(content)).get_sheet_by_index(0).to_python()

@@ -24,7 +24,6 @@ from bot.framework.request import Context, Request
 from bot.framework.screen import Block, Heading, Text, screen
 from bot.lib.refusal import Refusal
 from bot.plugins.figures.columns import services as columns
-from bot.plugins.spreadsheet_import.repository import ImportRepository
 
 
 def find(context: Context, organisation_id: int) -> Organisation | None:
@@ -45,10 +44,7 @@ def load_index(context: Context) -> OrganisationIndex:
     """Return what finds "the same organisation" among present, former and merged ones."""
     organisations = context.store.organisations
     return OrganisationIndex(
-        [
-            *organisations.list_all(),
-            *context.store.use(ImportRepository).list_merged_organisations(),
-        ],
+        [*organisations.list_all(), *organisations.list_merged()],
         organisations.list_former_names(),
         context.store.listings.list_by_organisation(),
     )

@@ -30,7 +30,6 @@ from bot.plugins.figures.columns import labels, rules, services, views
 from bot.plugins.figures.columns.callbacks import ShowValueHistory
 from bot.plugins.figures.columns.models import NO_YEAR, CellKey, RegisterColumn
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
-from bot.plugins.spreadsheet_import.repository import ImportRepository
 
 routes = Routes(Permission.MANAGE, section=ShowDirectory, marker=Marker.ORGANISATION)
 
@@ -38,7 +37,7 @@ routes = Routes(Permission.MANAGE, section=ShowDirectory, marker=Marker.ORGANISA
 def describe_cells(context: Context, column: RegisterColumn) -> Callable[[Change], Text | None]:
     """Return what words the change of a cell in the History of this column."""
     organisations = context.store.organisations.list_all()
-    organisations += context.store.use(ImportRepository).list_merged_organisations()
+    organisations += context.store.organisations.list_merged()
     names = {organisation.id: organisation.name for organisation in organisations}
 
     def describe(change: Change) -> Text | None:

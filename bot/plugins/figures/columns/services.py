@@ -20,7 +20,6 @@ from bot.plugins.figures.columns.models import (
 )
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.figures.requests.repository import FigureRequestRepository
-from bot.plugins.spreadsheet_import.repository import ImportRepository
 
 
 def add_column(request: Request, column: RegisterColumn) -> int:
@@ -148,7 +147,7 @@ def merge_values(request: Request, duplicate_id: int, survivor_id: int) -> None:
 
 def list_with_duplicates(context: Context, organisation_id: int) -> list[int]:
     """Return an organisation's id, and those of all that were merged into it or into them."""
-    merged = context.store.use(ImportRepository).list_merged_organisations()
+    merged = context.store.organisations.list_merged()
     ids = [organisation_id]
     for survivor_id in ids:  # the list grows while it is read
         ids += [each.id for each in merged if each.merged_into_id == survivor_id]

@@ -15,12 +15,11 @@ from tests.plugins.cooperation.steps import (
     start_link_survey,
     state_link,
 )
-from tests.plugins.spreadsheet_import.steps import read_xlsx
 from tests.support.labels import ru
 from tests.support.records.clients import ChatClient
 from tests.support.snapshots import cached_step
 from tests.support.steps.callbacks import press
-from tests.support.steps.files import last_file
+from tests.support.steps.files import last_file, read_xlsx
 from tests.support.steps.people import add_colleague, change_status, open_organisation
 from tests.support.steps.records import edit_fields
 from tests.support.steps.roadmap import list_messages_of_days, open_item, send_report

@@ -18,7 +18,7 @@ from bot.plugins.dossier.chapters.connectedness import add_chapter
 from bot.plugins.dossier.contents import Contents, load_contents
 from bot.plugins.dossier.models import ClusterProfile, ClusterType
 from tests.plugins.dossier.steps import download_dossier
-from tests.plugins.spreadsheet_import.steps import read_xlsx
+from tests.support.steps.files import read_xlsx
 from tests.support.steps.people import as_organiser, register_organisers
 from tests.support.world import World
 

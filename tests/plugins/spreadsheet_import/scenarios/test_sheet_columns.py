@@ -15,7 +15,6 @@ from bot.features.people.models import OrganisationDetails, OrganisationStatus
 from bot.features.people.organisations.services import add_organisation
 from bot.framework.i18n import Language
 from bot.framework.request import Request
-from bot.lib.reports.spreadsheet_reader import read_sheets
 from bot.lib.reports.spreadsheet_writer import render_csv, render_xlsx
 from bot.lib.vocabulary.spreadsheets import HEADING_SYNONYMS
 from bot.plugins.figures.columns import rules, services
@@ -31,18 +30,18 @@ from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.spreadsheet_import.cells import RowParser, list_choice_spellings
 from bot.plugins.spreadsheet_import.models import Import, Layout, ParsedList
 from bot.plugins.spreadsheet_import.parser import parse_sheets
+from bot.plugins.spreadsheet_import.reading.sheets import read_sheets
 from bot.plugins.spreadsheet_import.repository import ImportRepository
 from bot.plugins.spreadsheet_import.services import make_plan
 from tests.plugins.spreadsheet_import.steps import (
     import_list,
     make_xlsx,
     paste_list,
-    read_xlsx,
     upload_spreadsheet,
 )
 from tests.support.labels import ru
 from tests.support.steps.emails import email_text, link_email, open_email_world
-from tests.support.steps.files import last_file
+from tests.support.steps.files import last_file, read_xlsx
 from tests.support.steps.people import as_organiser, register_organisers
 from tests.support.users import ORGANISER
 from tests.support.web_client import telegram_user_browser

@@ -19,13 +19,12 @@ from tests.plugins.spreadsheet_import.steps import (
     make_xlsx,
     participants_xlsx,
     paste_list,
-    read_xlsx,
     upload_spreadsheet,
 )
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.steps.emails import EmailWorld, open_email_world
-from tests.support.steps.files import last_file
+from tests.support.steps.files import last_file, read_xlsx
 from tests.support.steps.people import (
     admit_organisation,
     as_organiser,

@@ -11,7 +11,6 @@ import pytest
 from xlsxwriter import Workbook
 
 from bot.framework.i18n import Translator
-from bot.lib.reports.spreadsheet_reader import NumberCell, NumberCellWithoutFormat, read_sheets
 from bot.plugins.figures.columns.models import NO_YEAR, ColumnKind, RegisterColumn
 from bot.plugins.spreadsheet_import.cells import RowParser, list_choice_spellings
 from bot.plugins.spreadsheet_import.models import OWN_COLUMN, Layout, ParsedList
@@ -24,6 +23,11 @@ from bot.plugins.spreadsheet_import.own_columns.models import ColumnsPlan, Fit
 from bot.plugins.spreadsheet_import.own_columns.offers import list_offers
 from bot.plugins.spreadsheet_import.own_columns.planning import plan_values
 from bot.plugins.spreadsheet_import.parser import parse_pasted, parse_sheets
+from bot.plugins.spreadsheet_import.reading.sheets import (
+    NumberCell,
+    NumberCellWithoutFormat,
+    read_sheets,
+)
 from bot.plugins.spreadsheet_import.rules import Register, plan_import
 
 NUMBER = ColumnKind.NUMBER

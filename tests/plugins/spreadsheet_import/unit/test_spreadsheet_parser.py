@@ -8,12 +8,13 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.features.people.models import ListingRole, OrganisationStatus
+from bot.features.people.sheet_columns import CHOICES, COLUMNS
 from bot.framework.i18n import Language, Translator
 from bot.framework.screen import Text
 from bot.lib.parsing.person_names import NameAndPosition, split_name_and_position
 from bot.lib.vocabulary.spreadsheets import HEADING_SYNONYMS
-from bot.plugins.spreadsheet_import.cells import CHOICES, RowParser, list_choice_spellings
-from bot.plugins.spreadsheet_import.models import COLUMNS, Entry, Layout, ParsedList
+from bot.plugins.spreadsheet_import.cells import RowParser, list_choice_spellings
+from bot.plugins.spreadsheet_import.models import Entry, Layout, ParsedList
 from bot.plugins.spreadsheet_import.parser import MAX_ROWS, parse_pasted, parse_sheets
 from bot.plugins.spreadsheet_import.pasted import join_messages
 

@@ -9,11 +9,9 @@ import pytest
 from bot.app.admin.exports import export_table
 from bot.cli.main import main
 from bot.config.errors import FatalError
-from tests.plugins.spreadsheet_import.steps import (
-    read_xlsx,
-)
 from tests.support import users
 from tests.support.plugins import ALL_FEATURES
+from tests.support.steps.files import read_xlsx
 from tests.support.steps.people import admit_organisation, register_organisers
 from tests.support.world import World
 

@@ -1,31 +1,9 @@
 # Importing a list of participants.
 
-sheet-heading-short_name = Краткое название
-sheet-heading-full_name = Полное название
-sheet-heading-inn = ИНН
-sheet-heading-ogrn = ОГРН
-sheet-heading-kpp = КПП
-sheet-heading-legal_form = Правовая форма
-sheet-heading-cluster_role = Роль в кластере
-sheet-heading-specialisation = Специализация
-sheet-heading-offers = Предложения
-sheet-heading-needs = Потребности
-sheet-heading-address = Адрес
-sheet-heading-status = Участие
-sheet-heading-name = Контактное лицо
-sheet-heading-position = Должность
-sheet-heading-phone = Телефон
-sheet-heading-email = Почта
-sheet-heading-role = Роль представителя
-sheet-status-votes = с правом голоса
-sheet-status-observes = наблюдатель
-sheet-role-main = основной представитель
-sheet-role-representative = представитель
-sheet-role-contact = контактное лицо
 sheet-own-column = свой столбец
-sheet-values = Возможные значения
 
 import-start = Загрузить список
+import-template-hint = Таблица участников служит и образцом: её можно дополнить и загрузить обратно.
 form-name-import = список участников
 question-import_source = <b>Пришлите список участников: файлом (Excel, ODS, CSV) или текстом</b>
 
@@ -282,22 +260,3 @@ import-note-value = «{ $cell }» в столбце «{ $title }» { $outcome }:
     }
 import-note-other-column = Столбец «{ $cell }» { $outcome }: в нём другая единица измерения или не указан год. Пришлите список ещё раз и ответьте на вопрос об этом столбце.
 import-own-column = Свой столбец
-
-# Spreadsheet exports.
-
-tables = Таблицы Excel
-tables-details = Это рабочие таблицы, в них есть конфиденциальные сведения: для органов власти берите приложения из досье. Таблица участников служит и образцом: её можно дополнить и загрузить обратно.
-table-participants = Участники
-table-tasks = Открытые задачи
-table-ready = В таблице «{ $title }» { $rows ->
-        [0] пока только заголовки
-        [one] { $rows } строка
-        [few] { $rows } строки
-       *[many] { $rows } строк
-    }.
-table-missing = Такой таблицы нет. Выберите другую.
-
-table-task = Задача
-table-task-text = { $request }: «{ $title }»
-table-task-late = { $task } — срок прошёл
-table-until = Срок

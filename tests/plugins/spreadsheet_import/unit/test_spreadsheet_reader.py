@@ -10,7 +10,8 @@ from typing import Any
 import pytest
 from xlsxwriter import Workbook
 
-from bot.lib.reports.spreadsheet_reader import (
+from bot.lib.reports.spreadsheet_writer import Table, render_csv, render_xlsx
+from bot.plugins.spreadsheet_import.reading.sheets import (
     MAX_UNPACKED_BYTES,
     NumberCell,
     Row,
@@ -18,7 +19,6 @@ from bot.lib.reports.spreadsheet_reader import (
     UnreadableSpreadsheetError,
     read_sheets,
 )
-from bot.lib.reports.spreadsheet_writer import Table, render_csv, render_xlsx
 
 NOON = datetime(2026, 12, 17, 12, tzinfo=UTC)
 

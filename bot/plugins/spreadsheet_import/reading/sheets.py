@@ -18,9 +18,9 @@ from enum import StrEnum
 import python_calamine as calamine
 
 from bot.lib.parsing.spreadsheet_cells import unwrap_cell
-from bot.lib.reports.spreadsheet_numbers import format_number
-from bot.lib.reports.spreadsheet_styles import PLAIN, Place, SheetStyles, read_styles
 from bot.lib.vocabulary.alphabet import CYRILLIC_BASIC_LETTERS
+from bot.plugins.spreadsheet_import.reading.number_formats import format_number
+from bot.plugins.spreadsheet_import.reading.styles import PLAIN, Place, SheetStyles, read_styles
 
 MAX_UNPACKED_BYTES = 256 * 1024 * 1024
 UNCALCULATED = "#FORMULA?"

@@ -10,10 +10,10 @@ from zoneinfo import ZoneInfo
 from hypothesis import given
 from hypothesis import strategies as st
 
+from bot.features.people.sheet_columns import COLUMNS
 from bot.framework.callbacks import CallbackCodec, ShowMoreButtons, ShowPage
 from bot.framework.i18n import Language, Translator
 from bot.framework.rendering import Renderer
-from bot.lib.reports.spreadsheet_reader import UnreadableSpreadsheetError, read_sheets
 from bot.lib.vocabulary.spreadsheets import HEADING_SYNONYMS
 from bot.plugins.spreadsheet_import.callbacks import (
     AnswerAboutAddress,
@@ -25,10 +25,11 @@ from bot.plugins.spreadsheet_import.callbacks import (
     ShowImport,
 )
 from bot.plugins.spreadsheet_import.cells import RowParser, list_choice_spellings
-from bot.plugins.spreadsheet_import.models import COLUMNS, Import, Layout, ParsedList
+from bot.plugins.spreadsheet_import.models import Import, Layout, ParsedList
 from bot.plugins.spreadsheet_import.own_columns.offers import list_offers
 from bot.plugins.spreadsheet_import.own_columns.planning import plan_values
 from bot.plugins.spreadsheet_import.parser import parse_pasted, parse_sheets
+from bot.plugins.spreadsheet_import.reading.sheets import UnreadableSpreadsheetError, read_sheets
 from bot.plugins.spreadsheet_import.rules import Register, plan_import
 from bot.plugins.spreadsheet_import.views import preview_screen
 from tests.plugins.spreadsheet_import.steps import participants_xlsx

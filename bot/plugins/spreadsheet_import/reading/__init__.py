@@ -1,0 +1,1 @@
+"""Opens an uploaded file: `sheets` gives its rows, with `styles` and `number_formats`."""
