@@ -33,7 +33,7 @@ from bot.framework.screen import (
 from bot.lib.parsing.rich_text import RichText
 
 if TYPE_CHECKING:
-    from bot.features.assembly.models import Ballot, BallotSubjectKind, Bilingual, Outcome
+    from bot.features.assembly.models import Ballot, Bilingual, Outcome
     from bot.framework.acting import ActingFor
     from bot.framework.email_preview import EmailPreview
     from bot.framework.forms.reviews import Review
@@ -107,8 +107,10 @@ DeepLinkHandler = Callable[[Request, str], Screen | None]
 
 @dataclass(frozen=True)
 class BallotSubject:
-    """The hooks of a kind of object that ballots decide on, such as a document."""
+    """The hooks of a kind of object that ballots decide on, such as a body."""
 
+    label: Text
+    """That of the button which leads from a ballot to the object."""
     show: Callable[[Request, Ballot], Screen]
     """Shows voters the object, without changing anything."""
     on_final: Callable[[Context, Ballot, Outcome], None]
@@ -482,7 +484,7 @@ class Feature:
     on_merged: tuple[Callable[[Context, int], None], ...] = ()
     """Called with the id of the organisation into which another has just been merged."""
 
-    ballot_subjects: Mapping[BallotSubjectKind, BallotSubject] = field(default_factory=dict)
+    ballot_subjects: Mapping[str, BallotSubject] = field(default_factory=dict)
     """The objects of other features that ballots can decide on, by `Ballot.subject_kind`."""
 
     citations: Mapping[str, Callable[[Context, int], Row]] = field(default_factory=dict)

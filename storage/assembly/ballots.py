@@ -15,7 +15,6 @@ from bot.features.assembly.models import (
     UNDISCLOSED,
     Ballot,
     BallotBox,
-    BallotSubjectKind,
     Bilingual,
     Option,
     PaperCount,
@@ -66,7 +65,7 @@ class BallotRepository(Repository):
         """Return a meeting's ballots by agenda item, then in the order of voting."""
         return self._sql.list_of("list_ballots_of_meeting", ballot_from_row, meeting_id=meeting_id)
 
-    def list_for_subject(self, kind: BallotSubjectKind, subject_id: int) -> list[Ballot]:
+    def list_for_subject(self, kind: str, subject_id: int) -> list[Ballot]:
         """Return the ballots on a subject, such as a body, oldest first; cancelled ones too."""
         return self._sql.list_of(
             "list_ballots_on_subject", ballot_from_row, kind=kind, id=subject_id

@@ -35,7 +35,7 @@ opening. `may_cast` in `operations/votes.py` decides that for the screens and th
 votes of at least two people decide a remote ballot by themselves (never in a body that acts under
 a charter), or the minutes are signed. It enters the decision in the register and closes the
 milestone that the ballot names. It also applies the result to the ballot's subject
-(`Feature.ballot_subjects`): a body to fill or add to, or a version of a document to adopt.
+(`Feature.ballot_subjects`): a body to fill or add to, or an object of a plug-in.
 
 Issuing minutes freezes their content as an edition, in JSON, from which the Word files are built
 and stored once. Whoever issued an edition cannot sign it.

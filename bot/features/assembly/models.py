@@ -378,14 +378,12 @@ class Verdict(StrEnum):
 
 
 class BallotSubjectKind(StrEnum):
-    """What a ballot decides outside the meeting, and so what `Ballot.subject_id` refers to."""
+    """The core's values of `Ballot.subject_kind`. With both, `subject_id` is that of a body."""
 
     BODY = "body"
     """An election of the whole body, whose winners replace its members."""
     BY_ELECTION = "by_election"
     """An election whose winners are added to the members of the body."""
-    DOCUMENT = "document"
-    """The adoption of one version of a document. The id is that of the version."""
 
 
 @dataclass(frozen=True)
@@ -458,7 +456,7 @@ class Ballot:
     left_out_reason: str | None = None
     previous_id: int | None = None
     """The round before this one."""
-    subject_kind: BallotSubjectKind | None = None
+    subject_kind: str | None = None
     """What it decides outside the meeting; `Feature.ballot_subjects` applies the result."""
     subject_id: int | None = None
     milestone_id: int | None = None
@@ -510,11 +508,11 @@ class Ballot:
     @property
     def is_election(self) -> bool:
         """Whether it fills a body or adds to one. Its options are then organisations."""
-        return self.subject_kind is BallotSubjectKind.BODY or self.is_by_election
+        return self.subject_kind == BallotSubjectKind.BODY or self.is_by_election
 
     @property
     def is_by_election(self) -> bool:
-        return self.subject_kind is BallotSubjectKind.BY_ELECTION
+        return self.subject_kind == BallotSubjectKind.BY_ELECTION
 
     @property
     def is_on_legal_form(self) -> bool:

@@ -10,7 +10,7 @@ from functools import partial
 from bot.features.assembly.absentee.proposals import propose
 from bot.features.assembly.ballots.callbacks import ShowBallotSubject
 from bot.features.assembly.callbacks import ShowBallot
-from bot.features.assembly.models import Ballot, BallotSubjectKind
+from bot.features.assembly.models import Ballot
 from bot.features.home.views import menu_button
 from bot.features.people.reachability import count_reached
 from bot.framework.confirmation import Confirmation
@@ -69,6 +69,8 @@ from bot.plugins.documents.review import handlers as review_handlers
 from bot.plugins.documents.review import services as reviews
 from bot.plugins.documents.word.rules import Readability
 
+BALLOT_SUBJECT_KIND = "document"
+"""The `subject_kind` of a ballot that adopts a version. Its `subject_id` is the version's."""
 UPLOADED = MessageKind("version uploaded")
 _UNREADABLE_WARNINGS = {
     Readability.ENCRYPTED: Text("version-unreadable-encrypted"),
@@ -455,7 +457,7 @@ def put_to_ballot(request: Request, document_version: DocumentVersion) -> Screen
     """Open the form of a ballot on this exact version."""
     ballot = Ballot(
         question=services.ballot_question(request, document_version),
-        subject_kind=BallotSubjectKind.DOCUMENT,
+        subject_kind=BALLOT_SUBJECT_KIND,
         subject_id=document_version.id,
     )
     return propose(request, ballot)
@@ -527,6 +529,7 @@ def submit_review(request: Request, document_version: DocumentVersion, answers: 
 
 
 _ADOPTION = BallotSubject(
+    label=Text("ballot-subject-document"),
     show=show_ballot_version,
     on_final=services.on_final_result,
     check_may_open=services.check_ballot_may_open,
@@ -538,6 +541,6 @@ FEATURE = merge_features(
     [
         routes.feature(DOCUMENT, VERSION),
         review_handlers.FEATURE,
-        Feature(uploads=uploads.KINDS, ballot_subjects={BallotSubjectKind.DOCUMENT: _ADOPTION}),
+        Feature(uploads=uploads.KINDS, ballot_subjects={BALLOT_SUBJECT_KIND: _ADOPTION}),
     ]
 )

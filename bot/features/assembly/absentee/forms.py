@@ -15,7 +15,6 @@ from bot.features.assembly.models import (
     AbsenteeVote,
     Ballot,
     BallotKind,
-    BallotSubjectKind,
     Option,
 )
 from bot.framework.forms import questions
@@ -198,16 +197,13 @@ def _read_base(answers: Answers) -> Ballot:
     if PRESET_KEY not in answers:
         return Ballot(question="")
     preset = json.loads(answers[PRESET_KEY])
-    subject_kind = None
-    if preset["subject_kind"] is not None:
-        subject_kind = BallotSubjectKind(preset["subject_kind"])
     return Ballot(
         question=preset["question"],
         kind=BallotKind(preset["kind"]),
         seats=preset["seats"],
         max_marks=preset["max_marks"],
         previous_id=preset["previous_id"],
-        subject_kind=subject_kind,
+        subject_kind=preset["subject_kind"],
         subject_id=preset["subject_id"],
         options=tuple(Option(key, title) for key, title in preset["options"]),
     )

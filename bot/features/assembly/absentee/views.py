@@ -123,13 +123,13 @@ def find_common_terms(context: Context, vote: AbsenteeVote) -> Text | None:
     return None
 
 
-def reference_buttons(vote: AbsenteeVote) -> list[Button]:
-    """Return the ways to what is being voted on: a document, or what helps to choose."""
+def reference_buttons(context: Context, vote: AbsenteeVote) -> list[Button]:
+    """Return the ways to what is being voted on: its subject, or what helps to choose."""
     standing = list_standing(vote)
     if not standing:
         return []
     buttons = []
-    show_subject = subject_button(standing[0])
+    show_subject = subject_button(context, standing[0])
     if show_subject:
         buttons.append(show_subject)
     for ballot in standing:
@@ -176,7 +176,7 @@ def _questions_part(context: Context, vote: AbsenteeVote, first: Ballot) -> Scre
         )
 
     changes = roll_change_line(context, first)
-    links = [button.not_in_chat() for button in reference_buttons(vote)]
+    links = [button.not_in_chat() for button in reference_buttons(context, vote)]
     return screen(
         NotInChat(*_describe_questions(context, vote), Aside(changes)),
         ChatOnly(Unfolded(Table(vote.ballots, to_row), changes), Folded(covering_text(vote))),

@@ -124,7 +124,7 @@ def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: 
     buttons += [details_button(ballot), *dissent_buttons, *part.buttons]
     if request.is_in_chat:
         page = page.for_chat()
-        buttons = _fix_rows(meeting, ballot, buttons, dissent_buttons)
+        buttons = _fix_rows(request, meeting, ballot, buttons, dissent_buttons)
     else:
         buttons = [button for button in buttons if button.is_elsewhere]
     page = replace(page, buttons=_with_one_main_action(page, buttons))
@@ -199,7 +199,7 @@ def _state_callout(ballot: Ballot) -> Callout | None:
 
 def _materials(request: Request, meeting: Meeting, ballot: Ballot) -> Table[Row]:
     """List what helps to decide: the ballot's subject, the legal forms, and a vote's files."""
-    buttons = [subject_button(ballot)]
+    buttons = [subject_button(request, ballot)]
     if ballot.is_on_legal_form and not (ballot.verdict or ballot.cancel_reason):
         buttons.append(compare_button(ballot))
     rows = [Row(button.label, link=button.callback, lead=Icon.FILE) for button in buttons if button]
@@ -244,10 +244,14 @@ def _with_one_main_action(page: Screen, buttons: Sequence[Button]) -> tuple[Butt
 
 
 def _fix_rows(
-    meeting: Meeting, ballot: Ballot, buttons: Sequence[Button], dissent_buttons: Sequence[Button]
+    request: Request,
+    meeting: Meeting,
+    ballot: Ballot,
+    buttons: Sequence[Button],
+    dissent_buttons: Sequence[Button],
 ) -> list[Button]:
     """Return a chat's buttons. Those without a row, but for the main one, go under "More"."""
-    last_rows = reading_row(meeting, ballot)
+    last_rows = reading_row(request, meeting, ballot)
     if ballot.verdict:
         has_minutes = any(isinstance(each.callback, callbacks.ShowMinutes) for each in buttons)
         last_rows = result_rows(ballot, has_minutes=has_minutes, dissent=dissent_buttons[:1])
@@ -259,7 +263,7 @@ def _fix_rows(
             placed.append(button.in_row(1))
         elif button.is_in_chat:
             placed.append(button)
-    if subject := subject_button(ballot):
+    if subject := subject_button(request, ballot):
         placed.append(subject)
     return [*last_rows, *placed]
 

@@ -14,22 +14,17 @@ from bot.features.assembly.ballots.callbacks import (
 from bot.features.assembly.models import (
     AbsenteeVote,
     Ballot,
-    BallotSubjectKind,
     Meeting,
 )
+from bot.features.assembly.operations.ballots import find_subject
 from bot.framework.records.models import Response
+from bot.framework.request import Context
 from bot.framework.screen import (
     Button,
     Text,
     by_channel,
 )
 from bot.plugins.discussion.callbacks import ShowDiscussion
-
-_SUBJECT_LABELS = {
-    BallotSubjectKind.BODY: Text("ballot-subject-body"),
-    BallotSubjectKind.BY_ELECTION: Text("ballot-subject-body"),
-    BallotSubjectKind.DOCUMENT: Text("ballot-subject-document"),
-}
 
 
 def reading_buttons(ballot: Ballot) -> list[Button]:
@@ -50,9 +45,9 @@ def compare_button(ballot: Ballot) -> Button:
     return compare.as_fallback()  # a reminder's email keeps this kind
 
 
-def reading_row(meeting: Meeting, ballot: Ballot) -> list[Button]:
+def reading_row(context: Context, meeting: Meeting, ballot: Ballot) -> list[Button]:
     """Return the last buttons of an uncounted ballot in a chat, on its notice and on every card."""
-    buttons = [subject_button(ballot)]
+    buttons = [subject_button(context, ballot)]
     if ballot.is_on_legal_form:
         buttons.append(compare_button(ballot))
     if meeting.is_remote and ballot.opened_at:
@@ -77,11 +72,12 @@ def resolutions_button(ballot: Ballot) -> Button:
     return Button(Text("ballot-resolutions"), ShowResolutions(ballot.id))
 
 
-def subject_button(ballot: Ballot) -> Button | None:
-    """Return the button to the body or document that the ballot decides on, if there is one."""
-    if ballot.subject_kind is None:
+def subject_button(context: Context, ballot: Ballot) -> Button | None:
+    """Return the button to what the ballot decides on, such as a body, if there is one."""
+    subject = find_subject(context, ballot)
+    if subject is None:
         return None
-    return Button(_SUBJECT_LABELS[ballot.subject_kind], ShowBallotSubject(ballot.id))
+    return Button(subject.label, ShowBallotSubject(ballot.id))
 
 
 def details_button(ballot: Ballot) -> Button:

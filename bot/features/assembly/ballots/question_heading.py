@@ -248,7 +248,7 @@ def notice_part(context: Context, meeting: Meeting, ballot: Ballot) -> Screen:
     """
     roll = describe_roll(context, meeting, ballot)
     blocks = [*list_blocks(context, meeting, ballot, roll), resolutions_part(ballot)]
-    buttons = reading_row(meeting, ballot)
+    buttons = reading_row(context, meeting, ballot)
     panel = choice_panel(meeting, ballot)
     if not ballot.is_open or ballot.is_on_paper:
         blocks.append(option_list(ballot))
@@ -259,7 +259,7 @@ def notice_part(context: Context, meeting: Meeting, ballot: Ballot) -> Screen:
         blocks += [NotInChat(option_list(ballot)), replace(panel, buttons=choices)]
         buttons.append(confirm_button(ballot, 0, "").chat_only())
 
-    links = [subject_button(ballot)]
+    links = [subject_button(context, ballot)]
     if ballot.is_on_legal_form and ballot.is_open:
         links.append(compare_button(ballot))
     buttons += [link.not_in_chat() for link in links if link]

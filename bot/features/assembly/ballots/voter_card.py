@@ -98,7 +98,7 @@ def _choices_part(
 ) -> Screen:
     roll = question_heading.get_roll_notes(request, meeting, ballot)
     blocks = question_heading.list_blocks(request, meeting, ballot, roll)
-    buttons = reading_row(meeting, ballot)
+    buttons = reading_row(request, meeting, ballot)
     if voter.is_entered:
         blocks.append(Unfolded(Text("ballot-entering")))
     if (voter.is_entered or len(request.list_acting_ids()) > 1) and (marks or not voter.has_voted):

@@ -70,7 +70,7 @@ def seat_winners(context: Context, ballot: Ballot, outcome: Outcome) -> None:
         return
 
     order = _voting_order(context, ballot)
-    replaces_list = ballot.subject_kind is BallotSubjectKind.BODY
+    replaces_list = ballot.subject_kind == BallotSubjectKind.BODY
     for other in context.store.ballots.list_for_subject(BallotSubjectKind.BODY, body.id):
         if other.id == ballot.id or not other.final_at or not has_winners(context, other):
             continue

@@ -219,6 +219,7 @@ def _show_elected_body(request: Request, ballot: Ballot) -> Screen:
 
 
 _ELECTION = BallotSubject(
+    label=Text("ballot-subject-body"),
     show=_show_elected_body,
     on_final=elections.seat_winners,
     check_may_open=elections.check_may_elect,

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from bot.features.assembly.models import AgendaItem, Meeting
+from bot.features.assembly.operations.ballots import find_subject
 from bot.framework.records.models import StoredFile
 from bot.framework.request import Request
 from bot.lib.archives import file_name, shorten_name, split_extension
@@ -26,7 +27,7 @@ class Material:
 def list_materials(request: Request, meeting: Meeting) -> list[Material]:
     """Return the files that the user may open: the meeting's own, and then those of each item.
 
-    An item also has the documents that its ballots adopt. An emailed link opens no item.
+    An item also has the files of its ballots' subjects. An emailed link opens no item.
     """
     items = request.store.agenda.list_for(meeting.id)
     references: list[tuple[str, AgendaItem | None]] = []
@@ -39,8 +40,7 @@ def list_materials(request: Request, meeting: Meeting) -> list[Material]:
             for ballot in ballots:
                 if ballot.agenda_item_id != item.id or ballot.cancel_reason:
                     continue
-                if ballot.subject_kind:
-                    subject = request.app.features.ballot_subjects[ballot.subject_kind]
+                if subject := find_subject(request, ballot):
                     item_references += subject.list_files(request, ballot)
             references += [(reference, item) for reference in dict.fromkeys(item_references)]
 

@@ -183,8 +183,8 @@ def finalise(context: Context, ballot: Ballot) -> Ballot:
     _refresh_cards(context, ballot)
 
     _register_decision(context, ballot, box)
-    if ballot.subject_kind and not ballot.is_procedural:
-        subject = context.app.features.ballot_subjects[ballot.subject_kind]
+    subject = find_subject(context, ballot)
+    if subject and not ballot.is_procedural:
         subject.on_final(context, ballot, rules.count_box(ballot, box))
     return ballot
 

@@ -359,7 +359,7 @@ async def test_next_round_adds_its_winners_and_keeps_what_staff_changed(
     second = await as_organiser(
         cluster, lambda r: ballots.open_ballot(r, ballots.add_next_round(r, first))
     )
-    assert second.subject_kind is kind
+    assert second.subject_kind == kind
     await assembly.finalise(cluster, first)
     await edit_list(cluster, 1, 4)
     await assembly.finalise(cluster, await count_hands(cluster, second, ["B"] * 4))

@@ -220,7 +220,7 @@ async def test_after_a_pressed_vote_only_a_correction_is_added_and_none_is_remov
 
 
 def test_the_words_that_say_what_happens_to_a_subject_are_fixed():
-    adoption = Ballot(question="Принять устав", subject_kind=BallotSubjectKind.DOCUMENT)
+    adoption = Ballot(question="Принять устав", subject_kind="charter")
     assert not ballots.may_take_wording(adoption, replace(adoption, question="Отклонить устав"))
     assert not ballots.may_change_procedural(adoption)
 
