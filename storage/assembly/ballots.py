@@ -47,6 +47,10 @@ class BallotRepository(Repository):
     def save_correction(self, ballot_id: int, correction: str | None) -> None:
         self._sql.change("update_ballot_correction", id=ballot_id, correction=correction)
 
+    def is_referred_to(self, ballot_id: int) -> bool:
+        """Return whether a plug-in's records refer to a ballot, which then cannot be deleted."""
+        return bool(self._sql.value("is_ballot_referred_to", id=ballot_id))
+
     def delete(self, ballot_id: int) -> None:
         """Delete a ballot with its roll. It must have no votes, dissents or comments."""
         self._sql.change("delete_ballot_roll", ballot_id=ballot_id)
@@ -198,6 +202,10 @@ class VoteRepository(Repository):
     def save(self, ballot_id: int, votes: Iterable[Vote]) -> None:
         """Add these votes, each in place of its organisation's earlier one."""
         self._sql.change("upsert_votes", ballot_id=ballot_id, rows=to_json_rows(map(vars, votes)))
+
+    def is_referred_to(self, ballot_id: int) -> bool:
+        """Return whether a plug-in's records refer to a ballot, which then cannot be deleted."""
+        return bool(self._sql.value("is_ballot_referred_to", id=ballot_id))
 
     def delete(self, ballot_id: int, organisation_ids: Collection[int]) -> None:
         ids = json.dumps(list(organisation_ids))

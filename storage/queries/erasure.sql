@@ -1,5 +1,9 @@
 -- Deleting what other records may refer to. It reaches every table, also those of plug-ins.
 
+-- name: is_ballot_referred_to$
+-- Return whether a plug-in's records refer to a ballot.
+SELECT EXISTS (SELECT 1 FROM ballot_comments WHERE ballot_id = :id);
+
 -- name: delete_organisation!
 -- Mark an organisation as deleted and clear its details, so that its INN can be used again. Its names stay.
 UPDATE organisations

@@ -8,8 +8,10 @@ are no part of the minutes or the ballot file.
 A comment is not a `RecordType`, because only its author may edit it, and only until the close.
 Staff can remove any at any time, which erases its words and leaves a mark.
 
+It needs no other plug-in.
+
 * `access`: who may write, and who may change a comment.
 * `services`: saving, deleting and removing a comment.
-* `views`: the thread, one comment, and the parts that a ballot's page and reminder take.
+* `views`: the thread, one comment, and the parts that a ballot's page, notice and reminder take.
 * `handlers`: the routes, and the two ways to write: a page's field and a chat's form.
 """

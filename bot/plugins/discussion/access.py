@@ -2,47 +2,43 @@
 
 from __future__ import annotations
 
-from bot.features.assembly.models import Ballot
+from bot.features.assembly.models import Ballot, Meeting
 from bot.features.assembly.operations import votes
-from bot.framework.request import Context, Request
+from bot.framework.request import Request
 from bot.lib.refusal import Refusal
 from bot.plugins.discussion.models import BallotComment
 from bot.plugins.discussion.repository import BallotCommentRepository
 
 
-def is_open(context: Context, ballot: Ballot) -> bool:
-    """Return whether comments can be written and changed, which is while votes can be."""
-    meeting = context.store.meetings.get(ballot.meeting_id)
-    return meeting.is_remote and votes.is_taking_votes(context, meeting, ballot)
-
-
-def list_represented_names(request: Request, ballot: Ballot) -> list[str]:
-    """Return the organisations on the list of the ballot's body for which the user acts.
+def list_represented_names(request: Request, meeting: Meeting) -> list[str]:
+    """Return the organisations on the list of the meeting's body for which the user acts.
 
     The general assembly's list includes the observers. A contact acts for nobody.
     """
-    body_id = request.store.meetings.get(ballot.meeting_id).body_id
-    members = request.store.bodies.list_members(body_id, request.list_acting_ids())
+    members = request.store.bodies.list_members(meeting.body_id, request.list_acting_ids())
     return [member.name for member in members]
 
 
-def has_voice(request: Request, ballot: Ballot) -> bool:
-    """Return whether the user is among those who may write while the discussion is open."""
-    return request.actor.is_organiser or bool(list_represented_names(request, ballot))
+def find_obstacle(request: Request, ballot: Ballot) -> Refusal | None:
+    """Return why the user cannot write or change comments, which is possible while votes are."""
+    meeting = request.store.meetings.get(ballot.meeting_id)
+    if not (meeting.is_remote and votes.is_taking_votes(request, meeting, ballot)):
+        return Refusal("discussion-is-closed")
+    if request.actor.is_organiser or list_represented_names(request, meeting):
+        return None
+    return Refusal("discussion-is-for-members")
 
 
 def check_may_write(request: Request, ballot: Ballot) -> None:
-    if not is_open(request, ballot):
-        raise Refusal("discussion-is-closed")
-    if not has_voice(request, ballot):
-        raise Refusal("discussion-is-for-members")
+    if obstacle := find_obstacle(request, ballot):
+        raise obstacle
 
 
 def may_edit(request: Request, ballot: Ballot, comment: BallotComment) -> bool:
     """Return whether the user wrote a comment, and may still edit or delete it."""
     if comment.is_removed or comment.author_id != request.actor.id:
         return False
-    return is_open(request, ballot) and has_voice(request, ballot)
+    return find_obstacle(request, ballot) is None
 
 
 def get_editable(request: Request, ballot: Ballot, comment_id: int) -> BallotComment:

@@ -7,10 +7,10 @@ another, so that a message which was meant for the organisers is never published
 from __future__ import annotations
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import Ballot
+from bot.features.assembly.models import AbsenteeVote, Ballot
 from bot.features.assembly.policies import may_see
 from bot.framework.confirmation import Confirmation
-from bot.framework.feature import Feature, FreeMessage
+from bot.framework.feature import Feature, FreeMessage, NoticePart, PagePart
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import single_question_form
 from bot.framework.i18n import refusal_text
@@ -149,6 +149,11 @@ def remove_comment(request: Request, ballot_comment: BallotComment) -> Screen:
 _HOOKS = Feature(
     policies={"ballot_comment": _POLICY},
     text_handlers={WriteBallotComment: take_field},
+    page_parts=(PagePart(callbacks.ShowBallot, views.ballot_page_part),),
+    notice_parts=(
+        NoticePart(Ballot, views.ballot_notice_part),
+        NoticePart(AbsenteeVote, views.reminder_part),
+    ),
 )
 
 FEATURE = routes.feature(hooks=_HOOKS)

@@ -26,3 +26,12 @@ class BallotComment:
     @property
     def is_removed(self) -> bool:
         return self.text is None
+
+
+@dataclass(frozen=True)
+class ThreadSummary:
+    is_remote: bool
+    """False for a ballot in a hall, which has no discussion."""
+    entry_count: int
+    """The comments and the marks of removed ones."""
+    comment_count: int

@@ -28,3 +28,9 @@ WHERE c.ballot_id = :ballot_id ORDER BY c.id;
 -- Count the comments that have not been removed, for each of a meeting's ballots that has any comment or mark.
 SELECT c.ballot_id, COUNT(c.text) AS comment_count FROM ballots b JOIN ballot_comments c ON c.ballot_id = b.id
 WHERE b.meeting_id = :meeting_id GROUP BY c.ballot_id ORDER BY c.ballot_id;
+
+-- name: summarise_ballot_thread^
+-- Return whether a ballot is remote, and count its comments with and without the marks of removed ones.
+SELECT m.is_remote, COUNT(c.id) AS entry_count, COUNT(c.text) AS comment_count
+FROM ballots b JOIN meetings m ON m.id = b.meeting_id LEFT JOIN ballot_comments c ON c.ballot_id = b.id
+WHERE b.id = :id GROUP BY m.is_remote;

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from bot.plugins.discussion.models import BallotComment
+from bot.plugins.discussion.models import BallotComment, ThreadSummary
 from storage.sql import Repository
 
 
@@ -50,3 +50,8 @@ class BallotCommentRepository(Repository):
         """Map a meeting's discussed ballots to their number of comments; 0 if all were removed."""
         rows = self._sql.all("count_ballot_comments", meeting_id=meeting_id)
         return {row["ballot_id"]: row["comment_count"] for row in rows}
+
+    def summarise(self, ballot_id: int) -> ThreadSummary:
+        return self._sql.get(
+            "summarise_ballot_thread", ThreadSummary, "button-expired", id=ballot_id
+        )

@@ -31,7 +31,8 @@ def add(request: Request, ballot: Ballot, text: str) -> None:
     """Publish a comment, signed with every member of the body for which the user acts."""
     access.check_may_write(request, ballot)
     _count_against_limit(request, ballot)
-    names = ", ".join(access.list_represented_names(request, ballot))
+    meeting = request.store.meetings.get(ballot.meeting_id)
+    names = ", ".join(access.list_represented_names(request, meeting))
     comment_id = request.store.use(BallotCommentRepository).add(
         ballot.id, request.actor.id, names or None, text, request.now
     )

@@ -8,6 +8,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_wording
 from bot.features.assembly.models import Ballot, Meeting
 from bot.features.assembly.operations.absentee import shorten
+from bot.framework.i18n import refusal_text
 from bot.framework.records.models import Action, Change, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
@@ -38,15 +39,24 @@ from bot.plugins.discussion.models import BallotComment
 from bot.plugins.discussion.repository import BallotCommentRepository
 
 
-def discussion_section(request: Request, ballot: Ballot) -> Section | None:
-    """Return the end of a ballot's page; None if there is nothing to read and no way to write."""
-    counts = request.store.use(BallotCommentRepository).count_by_ballot(ballot.meeting_id)
-    show = ShowDiscussion(ballot.id)
-    if ballot.id in counts:
-        return Section(Text.of("discussion-button", count=counts[ballot.id]), show)
-    if access.is_open(request, ballot) and access.has_voice(request, ballot):
-        return Section(Text("discussion-start"), show)
-    return None
+def ballot_page_part(request: Request, page: callbacks.ShowBallot) -> Screen:
+    """Return the end of a ballot's page, unless there is nothing to read and no way to write.
+
+    A vote redraws that page, so the ballot is loaded only if the summary does not settle it.
+    """
+    thread = request.store.use(BallotCommentRepository).summarise(page.ballot_id)
+    if not thread.is_remote:
+        return screen()
+    show = ShowDiscussion(page.ballot_id)
+    if thread.entry_count:
+        return screen(Section(Text.of("discussion-button", count=thread.comment_count), show))
+    if access.find_obstacle(request, request.store.ballots.get(page.ballot_id)):
+        return screen()
+    return screen(Section(Text("discussion-start"), show))
+
+
+def ballot_notice_part(_context: Context, ballot: Ballot) -> Screen:
+    return screen(buttons=[Button(Text("discussion-start"), ShowDiscussion(ballot.id))])
 
 
 def reminder_part(context: Context, vote: Meeting) -> Screen:
@@ -68,8 +78,8 @@ def reminder_part(context: Context, vote: Meeting) -> Screen:
 
 def discussion_screen(request: Request, ballot: Ballot) -> Screen:
     comments = request.store.use(BallotCommentRepository).list_for(ballot.id)
-    is_open = access.is_open(request, ballot)
-    may_write = is_open and access.has_voice(request, ballot)
+    obstacle = access.find_obstacle(request, ballot)
+    may_write = obstacle is None
     has_session = request.actor.link_subject is None
 
     def to_row(comment: BallotComment) -> Row:
@@ -85,10 +95,8 @@ def discussion_screen(request: Request, ballot: Ballot) -> Screen:
         Heading(Text("discussion"), summary=_question(ballot)),
         Table(comments, to_row, look=Look.THREAD),
     ]
-    if not is_open:
-        blocks.append(Text("discussion-is-closed"))
-    elif not may_write:
-        blocks.append(Text("discussion-is-for-members"))
+    if obstacle:
+        blocks.append(refusal_text(obstacle))
     elif not comments:
         blocks.append(Text("discussion-is-empty"))
 
@@ -112,14 +120,10 @@ def _question(ballot: Ballot) -> Value:
 def _previous_round_button(request: Request, ballot: Ballot) -> Button | None:
     if ballot.previous_id is None:
         return None
-    previous = request.store.ballots.get(ballot.previous_id)
-    if (
-        not request.store.use(BallotCommentRepository)
-        .count_by_ballot(previous.meeting_id)
-        .get(previous.id)
-    ):
+    previous = request.store.use(BallotCommentRepository).summarise(ballot.previous_id)
+    if not previous.comment_count:
         return None
-    return Button(Text("discussion-of-previous-round"), ShowDiscussion(previous.id))
+    return Button(Text("discussion-of-previous-round"), ShowDiscussion(ballot.previous_id))
 
 
 def _comment_row(request: Request, comment: BallotComment) -> Row:

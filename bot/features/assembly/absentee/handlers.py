@@ -38,6 +38,7 @@ from bot.framework.feature import Feature, merge_features
 from bot.framework.forms.engine import Answers, Draft, answers_to_submit
 from bot.framework.forms.reviews import Review
 from bot.framework.i18n import refusal_text
+from bot.framework.parts import notice_parts
 from bot.framework.permissions import Permission
 from bot.framework.records import access, copies
 from bot.framework.records.declaration import (
@@ -63,7 +64,6 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.refusal import Refusal
-from bot.plugins.discussion.views import reminder_part
 
 
 def _list_editable(request: Request, vote: AbsenteeVote) -> Collection[str]:
@@ -75,7 +75,7 @@ def _list_editable(request: Request, vote: AbsenteeVote) -> Collection[str]:
 
 
 def _reminder_part(context: Context, vote: AbsenteeVote) -> Screen:
-    part = views.add_questions_to_email(vote, reminder_part(context, vote))
+    part = views.add_questions_to_email(vote, notice_parts(context, vote))
     return part.titled_for_email(None, kind=views.email_kind(context, vote))
 
 

@@ -29,6 +29,7 @@ from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import body_name, covering_text, lines
 from bot.framework import dates
 from bot.framework.callbacks import Callback
+from bot.framework.parts import page_parts
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.records.cards import card
 from bot.framework.records.files import file_table
@@ -54,7 +55,6 @@ from bot.framework.screen import (
     joined,
     screen,
 )
-from bot.plugins.discussion.views import discussion_section
 
 MAX_DISSENTS_ON_CARD = 2
 
@@ -102,7 +102,7 @@ def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: 
     dissent_buttons = []
     if not ballot.cancel_reason:
         dissent_buttons = decisions.dissent_buttons(request, ballot, box)
-    discussion = discussion_section(request, ballot)
+    source = callbacks.ShowBallot(ballot.id)
     opening = None
     if meeting.is_remote and not (ballot.opened_at or ballot.cancel_reason):
         opening = NotInChat(covering_text(meeting))
@@ -116,8 +116,8 @@ def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: 
             *record_part.blocks,
             *_dissent_blocks(request, ballot, dissent_buttons),
         ),
-        discussion,
-        source=callbacks.ShowBallot(ballot.id),
+        *page_parts(request, source).blocks,
+        source=source,
     )
 
     buttons = [*_list_staff_buttons(request, meeting, ballot, box), *record_part.buttons]

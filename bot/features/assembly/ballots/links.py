@@ -17,6 +17,7 @@ from bot.features.assembly.models import (
     Meeting,
 )
 from bot.features.assembly.operations.ballots import find_subject
+from bot.framework.parts import notice_parts
 from bot.framework.records.models import Response
 from bot.framework.request import Context
 from bot.framework.screen import (
@@ -24,7 +25,6 @@ from bot.framework.screen import (
     Text,
     by_channel,
 )
-from bot.plugins.discussion.callbacks import ShowDiscussion
 
 
 def reading_buttons(ballot: Ballot) -> list[Button]:
@@ -46,12 +46,15 @@ def compare_button(ballot: Ballot) -> Button:
 
 
 def reading_row(context: Context, meeting: Meeting, ballot: Ballot) -> list[Button]:
-    """Return the last buttons of an uncounted ballot in a chat, on its notice and on every card."""
+    """Return the last buttons of an uncounted ballot in a chat, on its notice and on every card.
+
+    Once a remote ballot has opened, they include the buttons of the `NoticePart`s for `Ballot`.
+    """
     buttons = [subject_button(context, ballot)]
     if ballot.is_on_legal_form:
         buttons.append(compare_button(ballot))
     if meeting.is_remote and ballot.opened_at:
-        buttons.append(Button(Text("discussion-start"), ShowDiscussion(ballot.id)))
+        buttons += notice_parts(context, ballot).buttons
     buttons.append(details_button(ballot))
     return [button.in_row(3).chat_only() for button in buttons if button]
 

@@ -21,7 +21,6 @@ from bot.framework.feature import BallotSubject
 from bot.framework.records import copies
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
-from bot.plugins.discussion.repository import BallotCommentRepository
 
 RESULT_JOB = "send absentee result"
 """The job that announces an absentee vote's result again after a recount or a cancellation."""
@@ -225,10 +224,10 @@ def cancel_ballot(context: Context, ballot: Ballot, reason: str) -> Ballot:
 
 
 def is_relied_on(context: Context, ballot: Ballot) -> bool:
-    """Return whether it was voted on, counted, discussed or objected to, and cannot be deleted."""
+    """Return whether it was voted on, counted, referred or objected to, and cannot be deleted."""
     if ballot.is_pressed or ballot.verdict or context.store.votes.count_roll(ballot.id).voted:
         return True
-    if ballot.id in context.store.use(BallotCommentRepository).count_by_ballot(ballot.meeting_id):
+    if context.store.ballots.is_referred_to(ballot.id):
         return True
     dissents = context.store.dissents.list_for_meeting(ballot.meeting_id)
     return any(dissent.ballot_id == ballot.id for dissent in dissents)
