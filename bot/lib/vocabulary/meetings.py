@@ -135,8 +135,6 @@ YEAR = r"г(?:ода|\.)?"
 INFINITIVE_ENDING = "(?:ть|ти|чь)(?:ся|сь)?"
 """The endings of a Russian infinitive, with the optional reflexive suffix."""
 
-"""The start of a document's title in small letters, and the milestone that asks for it."""
-
 # Joining a video call
 
 PASSCODE = "код|пароль|пин|passcode|password|code|pin"

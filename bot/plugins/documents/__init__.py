@@ -4,6 +4,8 @@ A document has a title and a drafter, which is an organisation or else the staff
 file is a numbered version. Only the drafter and staff see a version until it is sent to the
 participants, reviewed, or put to a ballot. A final decision puts it in force.
 
+It needs no other plug-in. If `search` is loaded, it finds documents by their titles and texts.
+
 * `handlers`, `services` and `views` deal with documents and versions.
 * `review/` deals with requests for comments, the comments, and the drafter's answers.
 * `reading` holds the steps that the upload worker takes for each new file.

@@ -3,15 +3,33 @@
 from __future__ import annotations
 
 from datetime import date
+from pathlib import Path
 
+from pydantic import BaseModel
+
+from bot.framework.i18n import Language
 from bot.lib.reports import render_process
 from bot.lib.reports.docx_model import Block, Column, Document, Style, paragraph, table
 from bot.lib.threads import run_in_thread
-from bot.sandbox.demo.content import DemoStrategy, load_content
 from bot.sandbox.demo.driver import ChatDriver, button_label
 from bot.sandbox.demo.scene import Moment, Scene
 
 DOCX_MIME = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
+
+
+class DemoStrategy(BaseModel):
+    title: str
+    sections: dict[str, str]
+    """Texts by heading."""
+    targets: list[list[str]]
+    """The table that ends the document, with its header."""
+    comments: dict[str, str]
+    """Texts by the heading that they are about."""
+
+
+def _load_strategy(language: Language) -> DemoStrategy:
+    path = Path(__file__).with_name(f"demo_{language}.json")
+    return DemoStrategy.model_validate_json(path.read_bytes())
 
 
 async def seed_strategy(scene: Scene) -> None:
@@ -20,7 +38,7 @@ async def seed_strategy(scene: Scene) -> None:
     organiser_id = scene.organisers[1]
     user_ids = [user_id for user_id, _name in scene.members.values()][1:]
     today = scene.dates.preparation
-    strategy = load_content(driver.language).strategy
+    strategy = _load_strategy(driver.language)
     content = await run_in_thread(render_process.render, _build_document(driver, strategy, today))
     await driver.says(organiser_id, "/documents")
     await driver.presses_keys(organiser_id, "document-new")

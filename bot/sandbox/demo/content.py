@@ -16,16 +16,6 @@ class DemoAccount(BaseModel):
     description: str
 
 
-class DemoStrategy(BaseModel):
-    title: str
-    sections: dict[str, str]
-    """Texts by heading."""
-    targets: list[list[str]]
-    """The table that ends the document, with its header."""
-    comments: dict[str, str]
-    """Texts by the heading that they are about."""
-
-
 class DemoItem(BaseModel):
     """An agenda item and how it went. Organisations are ids from participants.json."""
 
@@ -93,7 +83,6 @@ class DemoContent(BaseModel):
     meeting_covering_text: str
     agenda: list[str]
     """Lines of the form "title — speaker — minutes"."""
-    strategy: DemoStrategy
     item_materials: list[DemoMaterial]
     programme_title: str
     programme_header: tuple[str, ...]
@@ -107,7 +96,6 @@ class DemoContent(BaseModel):
     """The question and its options."""
     agenda_motion: str
     legal_form_covering_text: str
-    legal_form_comments: tuple[str, ...]
     date_poll: str
     overdue_milestone: tuple[str, str]
     announcement_subject: str

@@ -41,6 +41,7 @@ menu-meetings = Meetings
 menu-tasks = My tasks
 menu-ballots = Ballots
 menu-roadmap = Road map
+menu-documents = Documents
 
 role-stranger = consent not provided
 role-person = no organisation yet

@@ -41,6 +41,7 @@ menu-meetings = Собрания
 menu-tasks = Мои задачи
 menu-ballots = Голосования
 menu-roadmap = Дорожная карта
+menu-documents = Документы
 
 role-stranger = ещё без согласия
 role-person = пока без организации

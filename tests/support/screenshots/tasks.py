@@ -10,6 +10,7 @@ from pathlib import Path
 from playwright.async_api import Browser, BrowserContext, expect
 
 from bot.framework.i18n import Language
+from bot.plugins.discussion.demo import load_comments
 from bot.sandbox.demo.assembly import RSVPS
 from bot.sandbox.demo.cluster import CONTACT_ORGANISATION, ORGANISERS, load_participants
 from bot.sandbox.demo.content import load_content
@@ -157,7 +158,7 @@ async def minutes(tour: Tour) -> None:
 
 async def absentee_vote(tour: Tour) -> None:
     await tour.opens(f"/ballots/{LEGAL_FORM_BALLOT_ID}")
-    await tour.site.sees(*tour.texts.legal_form_comments)
+    await tour.site.sees(*load_comments(tour.language))
     await tour.camera.site("task-absentee-vote", tour.site, LONG_PAGE_PX)
 
 

@@ -1,6 +1,5 @@
 # Documents, their versions and adoption.
 
-menu-documents = Documents
 command-documents = strategy, charter and their review
 documents-none = There are no documents yet
 documents-about = The cluster’s strategy, programme, charter and agreements will be kept here with all their versions. The organisers add them.
@@ -255,3 +254,16 @@ comment-answer-saved = The answer “{ $conclusion }” is saved. { $count ->
 comment-answered-meanwhile = This comment has just been answered. Check the answer and choose another if needed.
 
 failed-job-tell-review-deadline = Tell the drafter that the review has ended
+
+email-kind-draft = New draft
+email-drafter = Drafter
+email-until-inclusive = the end of { $day }
+email-review-opening = We ask you to read the document and send your comments.
+email-document = We are sending you this document for your information.
+email-draft = The drafter has sent a new draft of the document. We ask you to read it.
+email-review-is-over = Here is the document that was under review. Comments are no longer taken.
+doc-changes-added = Words added: { $count }
+doc-changes-removed = Words removed: { $count }
+doc-changes-none = The text has not changed.
+doc-changes-omitted = The comparison is too long to show in full. Changed paragraphs left out: { $count }
+doc-changes-scope = Only changed paragraphs are shown. Formatting, pictures, headers, footers, the table of contents and automatic numbers were not compared.
