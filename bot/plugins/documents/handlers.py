@@ -177,11 +177,12 @@ def show_documents(request: Request) -> Screen:
     is_staff = request.actor.is_organiser
     acting_ids = request.list_acting_ids()
     readable_versions = defaultdict(list)
-    for version in request.store.use(DocumentRepository).list_all_versions():
+    repository = request.store.use(DocumentRepository)
+    for version in repository.list_all_versions():
         if version.is_public or is_staff or version.drafter_id in acting_ids:
             readable_versions[version.document_id].append(version)
     documents = []
-    for document in request.store.use(DocumentRepository).list_all():
+    for document in repository.list_all():
         if readable_versions[document.id] or is_staff or document.drafter_id in acting_ids:
             documents.append(document)
 
@@ -288,11 +289,10 @@ def _next_steps(request: Request, version: DocumentVersion) -> list[Button]:
 )
 def submit_document(request: Request, answers: Answers) -> Screen:
     drafter_id = forms.read_drafter_id(answers)
-    document_id = request.store.use(DocumentRepository).add(answers[forms.TITLE], drafter_id)
+    repository = request.store.use(DocumentRepository)
+    document_id = repository.add(answers[forms.TITLE], drafter_id)
     if file := answers[forms.FIRST_FILE]:
-        version_id = request.store.use(DocumentRepository).add_version(
-            document_id, file, "", request.now, is_sent=False
-        )
+        version_id = repository.add_version(document_id, file, "", request.now, is_sent=False)
         created(request, VERSION, version_id)
     return created(request, DOCUMENT, document_id)
 
@@ -393,7 +393,8 @@ def submit_version(request: Request, document: Document, answers: Answers) -> Sc
     prepare_upload(request, document)
     reviews.count_upload(request)
     is_staff = request.actor.is_organiser
-    version_id = request.store.use(DocumentRepository).add_version(
+    repository = request.store.use(DocumentRepository)
+    version_id = repository.add_version(
         document.id,
         answers[forms.FILE],
         answers[forms.NOTE],

@@ -53,10 +53,11 @@ def _may_edit_comment(request: Request, comment: Comment) -> bool:
     """Let an organisation change its comment until that is answered or the review is closed."""
     if request.actor.is_organiser:
         return True
-    review = request.store.use(ReviewRepository).find(comment.review_id)
+    repository = request.store.use(ReviewRepository)
+    review = repository.find(comment.review_id)
     if review is None or not review.is_open:
         return False
-    remarks = request.store.use(ReviewRepository).list_remarks(comment.id)
+    remarks = repository.list_remarks(comment.id)
     if comment.conclusion or any(remark.conclusion for remark in remarks):
         return False
     return request.may_act_for(comment.organisation_id)

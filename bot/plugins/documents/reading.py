@@ -83,12 +83,11 @@ def choose_earlier(
 def list_unread_versions(store: Store) -> list[UnreadVersion]:
     versions_by_document: dict[int, list[DocumentVersion]] = {}
     unread = []
-    for version in store.use(DocumentRepository).list_unread_versions():
+    repository = store.use(DocumentRepository)
+    for version in repository.list_unread_versions():
         document_id = version.document_id
         if document_id not in versions_by_document:
-            versions_by_document[document_id] = store.use(DocumentRepository).list_versions(
-                document_id
-            )
+            versions_by_document[document_id] = repository.list_versions(document_id)
         unread.append(_describe_unread(store, version, versions_by_document[document_id]))
     return unread
 
@@ -108,10 +107,11 @@ def _is_still_unread(store: Store, unread: UnreadVersion) -> bool:
 
     Everybody's presses wait for the transaction that asks, so it looks at this one document only.
     """
-    version = store.use(DocumentRepository).find_version(unread.id)
+    repository = store.use(DocumentRepository)
+    version = repository.find_version(unread.id)
     if version is None or version.readability is not None or version.cancel_reason is not None:
         return False
-    versions = store.use(DocumentRepository).list_versions(version.document_id)
+    versions = repository.list_versions(version.document_id)
     return _describe_unread(store, version, versions) == unread
 
 
@@ -126,10 +126,9 @@ async def read_version(read_file: ReadFile, version: UnreadVersion) -> VersionRe
 
 
 def save_version_reading(context: Context, version: UnreadVersion, reading: VersionReading) -> None:
+    repository = context.store.use(DocumentRepository)
     if _is_still_unread(context.store, version):
-        context.store.use(DocumentRepository).save_reading(
-            version.id, reading.content, version.earlier_id, reading.comparison
-        )
+        repository.save_reading(version.id, reading.content, version.earlier_id, reading.comparison)
 
 
 def list_unread_comments(store: Store) -> list[UnreadComment]:

@@ -54,8 +54,9 @@ def _remove_part(request: Request, part: Record, whole: Record, reason: str | No
 def save_document(request: Request, document: Document, answers: Answers) -> None:
     drafter_id = forms.read_drafter_id(answers)
     edited = replace(document, title=answers[forms.TITLE], drafter_id=drafter_id)
-    request.store.use(DocumentRepository).update(edited)
-    for version in request.store.use(DocumentRepository).list_versions(document.id):
+    repository = request.store.use(DocumentRepository)
+    repository.update(edited)
+    for version in repository.list_versions(document.id):
         copies.update_copies(request, version)
         _update_review_copies(request, version)
 
@@ -72,13 +73,14 @@ def is_document_permanent(context: Context, document: Document) -> bool:
 
 def remove_document(request: Request, document: Document, reason: str | None = None) -> None:
     """Delete a document or, given a reason, cancel it. Its versions go the same way."""
-    for version in request.store.use(DocumentRepository).list_versions(document.id):
+    repository = request.store.use(DocumentRepository)
+    for version in repository.list_versions(document.id):
         if not version.cancel_reason:
             _remove_part(request, version, document, reason)
     if reason:
-        request.store.use(DocumentRepository).update(replace(document, cancel_reason=reason))
+        repository.update(replace(document, cancel_reason=reason))
     else:
-        request.store.use(DocumentRepository).delete(document.id)
+        repository.delete(document.id)
 
 
 # Versions
@@ -99,7 +101,8 @@ def save_version(request: Request, old: DocumentVersion, answers: Answers) -> No
 
 def update_version(context: Context, old: DocumentVersion, new: DocumentVersion) -> None:
     """Store a version, and have the comparisons that the change affects made again."""
-    context.store.use(DocumentRepository).update_version(new)
+    repository = context.store.use(DocumentRepository)
+    repository.update_version(new)
     if new.file != old.file:
         first_affected_edition = old.edition
     elif new.is_sent != old.is_sent:
@@ -107,7 +110,7 @@ def update_version(context: Context, old: DocumentVersion, new: DocumentVersion)
         first_affected_edition = old.edition + 1
     else:
         return
-    context.store.use(DocumentRepository).mark_unread(old.document_id, first_affected_edition)
+    repository.mark_unread(old.document_id, first_affected_edition)
     _update_review_copies(context, old)
 
 
@@ -135,14 +138,13 @@ def remove_version(request: Request, version: DocumentVersion, reason: str | Non
     """Delete a version or, given a reason, cancel it. Its file and its review go either way."""
     if review := reviews.find_for_version(request, version):
         _remove_part(request, review, version, reason)
-    request.store.use(DocumentRepository).mark_unread(version.document_id, version.edition)
+    repository = request.store.use(DocumentRepository)
+    repository.mark_unread(version.document_id, version.edition)
     if reason:
-        request.store.use(DocumentRepository).update_version(
-            replace(version, file="", cancel_reason=reason)
-        )
+        repository.update_version(replace(version, file="", cancel_reason=reason))
     else:
-        request.store.use(DocumentRepository).delete_version(version.id)
-    for later in request.store.use(DocumentRepository).list_versions(version.document_id):
+        repository.delete_version(version.id)
+    for later in repository.list_versions(version.document_id):
         if later.edition > version.edition:
             _update_review_copies(request, later)
 
@@ -151,10 +153,11 @@ def find_changes(request: Request, version: DocumentVersion) -> VersionChanges |
     """Return what changed since the earlier version, provided that the user may read that one."""
     if version.compared_id is None:
         return None
-    earlier = request.store.use(DocumentRepository).find_version(version.compared_id)
+    repository = request.store.use(DocumentRepository)
+    earlier = repository.find_version(version.compared_id)
     if earlier is None or not may_read_version(request, earlier):
         return None
-    comparison = request.store.use(DocumentRepository).find_comparison(version.id)
+    comparison = repository.find_comparison(version.id)
     if comparison is None:
         return None
     return VersionChanges(comparison, earlier.edition)

@@ -176,9 +176,8 @@ def save_edit(request: Request, old: Review, answers: Answers) -> None:
 def _open(context: Context, review: Review) -> None:
     close_all(context, review.document_id, except_id=review.id)
     asked_ids = list_asked_ids(context, review.drafter_id)
-    context.store.use(ReviewRepository).update(
-        replace(review, asked_ids=asked_ids, is_closed=False)
-    )
+    repository = context.store.use(ReviewRepository)
+    repository.update(replace(review, asked_ids=asked_ids, is_closed=False))
     responses.ask(context, review, asked_ids, due_at(context, review))
     context.store.jobs.schedule(
         DEADLINE_JOB, str(review.id), due_at(context, review), is_automatic=True
@@ -208,10 +207,11 @@ def is_answered(context: Context, review: Review) -> bool:
 
 def remove(request: Request, review: Review, reason: str | None = None) -> None:
     """Delete a review or, given a reason, cancel it. Unless sent, its version is a draft again."""
+    repository = request.store.use(ReviewRepository)
     if reason:
-        request.store.use(ReviewRepository).update(replace(review, cancel_reason=reason))
+        repository.update(replace(review, cancel_reason=reason))
     else:
-        request.store.use(ReviewRepository).delete(review.id)
+        repository.delete(review.id)
     request.store.use(DocumentRepository).mark_unread(review.document_id, review.edition + 1)
 
 
@@ -269,7 +269,8 @@ def add_comment(
 ) -> int:
     """Store a comment as the organisation's response. A worker then reads its files."""
     organisation_id = acting_for.organisation_id
-    existing = request.store.use(ReviewRepository).list_comments(review.id)
+    repository = request.store.use(ReviewRepository)
+    existing = repository.list_comments(review.id)
     if sum(comment.organisation_id == organisation_id for comment in existing) >= MAX_COMMENTS:
         raise Refusal("comment-too-many", limit=MAX_COMMENTS)
     if files:
@@ -282,7 +283,7 @@ def add_comment(
         is_entered=acting_for.is_entered,
         is_read=not files,
     )
-    comment_id = request.store.use(ReviewRepository).add_comment(comment)
+    comment_id = repository.add_comment(comment)
     is_first = _mark_answered(request, review, acting_for, Text("record-name-comment"))
     if not is_first and acting_for.is_entered:
         text = Text.of("response-entered", name=acting_for.name, title=version_title(review))
@@ -299,13 +300,14 @@ def save_comment(request: Request, old: Comment, answers: Answers) -> None:
     new = replace(old, html=answers[forms.TEXT], files=answers[forms.FILES])
     if not (new.html or new.files or new.quotation):
         raise Refusal("comment-is-empty")
+    repository = request.store.use(ReviewRepository)
     if new.files != old.files:
         count_upload(request)
-        for remark in request.store.use(ReviewRepository).list_remarks(old.id):
+        for remark in repository.list_remarks(old.id):
             if not remark.conclusion:
                 editing.delete_record(request, remark)
         new = replace(new, is_read=not new.files, is_cut=False)
-    request.store.use(ReviewRepository).update_comment(new)
+    repository.update_comment(new)
 
 
 def delete_comment(request: Request, comment: Comment) -> None:
@@ -314,9 +316,10 @@ def delete_comment(request: Request, comment: Comment) -> None:
     If it was the organisation's last comment, its response is awaited again. The organisation is
     told if staff deleted something that it had sent.
     """
-    for remark in request.store.use(ReviewRepository).list_remarks(comment.id):
+    repository = request.store.use(ReviewRepository)
+    for remark in repository.list_remarks(comment.id):
         editing.delete_record(request, remark)
-    request.store.use(ReviewRepository).delete_comment(comment.id)
+    repository.delete_comment(comment.id)
     review = get(request, comment.review_id)
     organisation_id = comment.organisation_id
     if organisation_id not in review.commenter_ids:
