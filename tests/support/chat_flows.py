@@ -8,9 +8,9 @@ from unittest.mock import patch
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.meetings.callbacks import ShowNextMeeting
-from bot.features.assembly.models import BallotKind, Procedure
+from bot.features.assembly.models import ASSEMBLY_ID, BallotKind, Procedure
 from bot.framework.callbacks import Callback, LongJob, StartLongJob
-from bot.plugins.spreadsheet_import.callbacks import ImportList
+from bot.framework.records.callbacks import EditRecord
 from bot.runtime.inbound.router import Router
 from bot.sandbox.demo.cluster import NEWCOMER, ORGANISERS, REPRESENTATIVE_ID_BASE
 from bot.sandbox.demo.content import load_content
@@ -89,7 +89,8 @@ class ChatFlows:
         await self._press_at("organisation", MEMBER, 0, 1)
         await self._say("typed-sentence", MEMBER, "/menu", self._content.group_talk[0])
         await self._press("typed-sent", MEMBER, "inbox-send")
-        await self._open("on-the-website", STAFF, StartLongJob(LongJob.IMPORT, ImportList.TAG))
+        edit_rules = self._world.app.context.renderer.codec.encode(EditRecord(ASSEMBLY_ID, "body"))
+        await self._open("on-the-website", STAFF, StartLongJob(LongJob.RULES, edit_rules))
         with patch.object(Router, "route", side_effect=RuntimeError):
             await self._say("error", MEMBER, "/menu")
 

@@ -8,13 +8,10 @@ from bot.features.people.labels import CLUSTER_ROLE_LABELS, LEGAL_FORM_LABELS
 from bot.features.people.models import ListingRole, OrganisationStatus
 from bot.features.people.organisations.rules import CLUSTER_ROLES, LEGAL_FORMS
 from bot.framework.phones import phone_text
-from bot.framework.screen import (
-    Text,
-)
+from bot.framework.screen import Text
 
 IDENTITY_COLUMNS = ("short_name", "inn", "ogrn")
 """The columns that the row of a further person repeats, to say whose person it is."""
-
 
 ORGANISATION_COLUMNS = (
     "short_name",
@@ -30,13 +27,10 @@ ORGANISATION_COLUMNS = (
     "address",
 )
 
-
 PERSON_COLUMNS = ("name", "position", "phone", "email", "role")
-
 
 COLUMNS = (*ORGANISATION_COLUMNS, "status", *PERSON_COLUMNS)
 """The keys of all supported columns, in the order of the export."""
-
 
 HEADING_TEXT_KEYS = {
     "short_name": "sheet-heading-short_name",
@@ -58,7 +52,6 @@ HEADING_TEXT_KEYS = {
     "role": "sheet-heading-role",
 }
 """The locale key of each column's heading."""
-
 
 CHOICES: Mapping[str, Mapping[str, str]] = {
     "legal_form": {form: LEGAL_FORM_LABELS[form].key for form in LEGAL_FORMS},

@@ -22,7 +22,6 @@ from tests.plugins.documents.steps import (
     open_version,
     return_file,
 )
-from tests.plugins.spreadsheet_import.steps import participants_xlsx, upload_spreadsheet
 from tests.support.labels import ru
 from tests.support.samples.word import strategy_file
 from tests.support.steps.announcements import (
@@ -171,22 +170,6 @@ async def test_slow_download_holds_no_reply_and_no_other_download(
     assert await states(restarted) == ["stored", "stored"]
 
 
-async def test_list_is_read_by_itself_after_refusals_an_outage_and_a_restart(
-    cluster: World,
-) -> None:
-    cluster.telegram.faults.add(Fault("unreachable", "getFile", times=2))
-    refuse_downloads(cluster, times=2)
-    assert "Читаем список" in await upload_spreadsheet(cluster, participants_xlsx(3))
-    restarted = await cluster.restart()
-    for _ in range(2):
-        await wait(restarted, days=1)
-    await wait(restarted, minutes=5)
-    assert "Читаем список" in restarted.screen(ORGANISER)
-
-    await wait(restarted, minutes=5)
-    assert ru("import-confirm") in restarted.labels(ORGANISER)
-
-
 async def test_version_and_comment_are_read_once_they_have_arrived(cluster: World) -> None:
     await add_document(cluster, strategy_file())
     refuse_downloads(cluster)
@@ -221,15 +204,6 @@ async def test_version_that_never_arrives_says_so_and_spoils_no_later_one(cluste
     cluster.telegram.faults.clear()
     await add_version(cluster, strategy_file(75))
     assert "Файл не дошёл" not in await open_version(cluster, ORGANISER, 2)
-
-
-async def test_list_that_never_arrives_ends_with_one_message(cluster: World) -> None:
-    refuse_downloads(cluster)
-    await upload_spreadsheet(cluster, participants_xlsx(3))
-    count = len(cluster.messages(ORGANISER))
-    await retry_until_given_up(cluster)
-    [told] = texts(cluster, ORGANISER)[count:]
-    assert "«Список.XLSX» не удалось получить" in told
 
 
 async def test_file_that_was_given_up_is_tried_again_when_forwarded(cluster: World) -> None:

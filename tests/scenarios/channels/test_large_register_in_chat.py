@@ -1,41 +1,26 @@
-"""The chat of a cluster without mail that has imported many organisations with long names."""
+"""The chat of a cluster without mail that has many organisations with long names."""
 
 from __future__ import annotations
 
 import pytest
 
-from tests.plugins.spreadsheet_import.steps import import_list, make_xlsx, upload_spreadsheet
 from tests.support.labels import ru
 from tests.support.steps.announcements import compose_announcement, send_announcement
 from tests.support.steps.bodies import open_bodies
 from tests.support.steps.meetings import fill_meeting_form
-from tests.support.steps.people import register_organisers
+from tests.support.steps.people import add_by_name, register_organisers
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
 NAME = "Научно-производственное объединение"
-ROWS = [(f"ООО «{NAME} {number}»", "Иванова Анна") for number in range(101, 141)]
-SHEET = make_xlsx(("Наименование", "Контакт"), *ROWS)
 
 
 @pytest.fixture
 async def cluster(world: World) -> World:
     await register_organisers(world)
-    await import_list(world, SHEET)
+    names = [f"ООО «{NAME} {number}»" for number in range(101, 141)]
+    await add_by_name(world, *names, contact="Иванова Анна")
     return world
-
-
-async def test_a_double_tap_imports_once_and_adds_no_message(world: World) -> None:
-    await register_organisers(world)
-    await upload_spreadsheet(world, SHEET)
-    assert f"{NAME} 103" in world.screen(ORGANISER)
-    assert NAME not in world.unfolded(ORGANISER)
-    message_id = world.messages(ORGANISER)[-1]["message_id"]
-    for _ in range(2):
-        world.telegram.press_label(ORGANISER, message_id, ru("import-confirm"))
-    await world.settle()
-    assert ru("import-done") in world.screen(ORGANISER)
-    assert not world.alert(ORGANISER)
 
 
 async def test_a_review_counts_the_unreachable_without_naming_them(cluster: World) -> None:

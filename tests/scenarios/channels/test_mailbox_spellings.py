@@ -10,7 +10,6 @@ import pytest
 from pydantic import SecretStr
 
 from bot.sandbox.demo.cluster import start_and_consent
-from tests.plugins.spreadsheet_import.steps import import_list
 from tests.support import users
 from tests.support.imap_server import ImapInbox
 from tests.support.labels import ru
@@ -85,13 +84,3 @@ async def test_stop_that_was_hashed_as_written_still_holds(
     await cluster.execute("INSERT INTO email_stops VALUES (:hash, 1)", hash=old_hash)
     await list_by_email(cluster, NAME, listed)
     assert await cluster.rows(EMAILS_QUERY) == [(listed, 1)]
-
-
-async def test_import_loses_no_name_given_with_another_spelling(cluster: EmailWorld) -> None:
-    rows = f"Организация;ФИО;Почта\nООО «Лад»;{NAME};lad@ya.ru\nАО «Луч»;Ким Олег;lad@yandex.ru"
-    await import_list(cluster, rows)
-    names = await cluster.rows(
-        "SELECT p.name FROM listings l JOIN people p ON p.id = l.person_id WHERE l.ended_at IS NULL"
-    )
-    assert {(NAME,), ("Ким Олег",)} <= set(names)
-    assert await cluster.rows(EMAILS_QUERY) == [("lad@ya.ru", 0)]

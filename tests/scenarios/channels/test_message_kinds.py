@@ -232,24 +232,6 @@ async def test_a_pasted_list_gives_the_options_of_a_poll(cluster: World, label: 
     assert cluster.labels(ANNA)[:2] == ["В зале", "В парке"]
 
 
-@pytest.mark.parametrize(
-    ("block", "count"),
-    [
-        (numbered("ООО «Лад», lad@example.org", "АО «Заря», zarya@example.org"), 2),
-        (table(["Организация", "Почта"], ["ООО «Лад»", "lad@example.org"], ["АО «Заря»", ""]), 2),
-        (table(["1", "ООО «Лад»", "lad@example.org"], ["2", "АО «Заря»", "z@example.org"]), 2),
-        (table(*([f"ООО «Лад-{number}»", *[""] * 8] for number in range(300))), 300),
-    ],
-    ids=["list", "table", "table without headings", "large table"],
-)
-async def test_a_pasted_list_or_table_is_imported(cluster: World, block: Json, count: int) -> None:
-    await cluster.says(ORGANISER, "/participants")
-    await cluster.presses(ORGANISER, ru("directory-import"))
-    await paste(cluster, ORGANISER, block)
-    await cluster.presses(ORGANISER, ru("import-confirm"))
-    assert await cluster.rows("SELECT count(*) FROM organisations") == [(2 + count,)]
-
-
 @pytest.mark.parametrize("origin", ["user", "hidden_user", "chat", "channel"])
 @pytest.mark.parametrize("way", ["offer", "form"])
 async def test_staff_see_who_wrote_a_forward(cluster: World, origin: str, way: str) -> None:

@@ -10,11 +10,9 @@ from bot.framework.request import Sender
 from bot.lib.address import telegram_address
 from bot.runtime.inbound.events import FileMessage, IncomingUpdate, TextMessage
 from bot.sandbox.demo.cluster import start_and_consent
-from tests.plugins.spreadsheet_import.steps import make_xlsx, upload_spreadsheet
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.steps.concurrent_votes import open_two_channel_world
-from tests.support.steps.people import register_organisers
 from tests.support.web_client import WebSite
 from tests.support.world import World
 
@@ -59,14 +57,6 @@ async def test_the_dispatcher_refuses_long_text_in_any_message(world: World) -> 
         update = IncomingUpdate(world.telegram.next_id("update"), users.STRANGER, sender, message)
         reply = await world.app.update_receiver._dispatcher.handle(update)
         assert TOO_LONG in reply.rendered.html
-
-
-async def test_a_long_spreadsheet_cell_is_reported(world: World) -> None:
-    await register_organisers(world)
-    row = ("ООО «Лад»", "5499000018", "a," * 3000 + "lad@example.org")
-    preview = await upload_spreadsheet(world, make_xlsx(("Название", "ИНН", "E-mail"), row))
-    assert "Строка 2" in preview
-    assert "слишком длинно" in preview
 
 
 def test_a_long_email_subject_is_truncated() -> None:

@@ -97,6 +97,19 @@ async def as_organiser(world: World, work: Callable[[Request], T]) -> T:
     return await world.app.database.transaction(unit)
 
 
+async def add_by_name(world: World, *names: str, contact: str = "") -> None:
+    """Add voters of which only the name is known, and perhaps that of a person."""
+
+    def work(request: Request) -> None:
+        for name in names:
+            details = OrganisationDetails(short_name=name, full_name=name)
+            organisation_id = add_organisation(request, details, OrganisationStatus.VOTES)
+            if contact:
+                list_person(request, organisation_id, None, ListingDetails(contact))
+
+    await as_organiser(world, work)
+
+
 async def _list_account(
     world: World,
     participant: DemoParticipant,

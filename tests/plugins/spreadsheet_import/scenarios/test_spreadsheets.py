@@ -351,3 +351,23 @@ async def test_the_preview_opens_with_the_columns_and_explains_the_rest(cluster:
 async def test_the_reading_of_every_column_is_in_view(cluster: World) -> None:
     await upload_spreadsheet(cluster, participants_xlsx(*range(2, 10)))
     assert cluster.unfolded(ORGANISER).count(" → ") == len(HEADER_ROW)
+
+
+async def test_import_loses_no_name_given_with_another_spelling(mailing: EmailWorld) -> None:
+    name = "Орлова Вера Павловна"
+    rows = f"Организация;ФИО;Почта\nООО «Лад»;{name};lad@ya.ru\nАО «Луч»;Ким Олег;lad@yandex.ru"
+    await import_list(mailing, rows)
+    names = await mailing.rows(
+        "SELECT p.name FROM listings l JOIN people p ON p.id = l.person_id WHERE l.ended_at IS NULL"
+    )
+    assert {(name,), ("Ким Олег",)} <= set(names)
+    emails = "SELECT address, is_stopped FROM identities WHERE channel = 'email'"
+    assert await mailing.rows(emails) == [("lad@ya.ru", 0)]
+
+
+@pytest.mark.parametrize("path", ["/", "/participants", "/spreadsheets"])
+async def test_an_empty_cluster_is_offered_the_import(cluster: World, path: str) -> None:
+    browser = await telegram_user_browser(cluster, ORGANISER)
+    await browser.opens(path)
+    await browser.presses(ru("directory-import"))
+    assert browser.url.startswith("/forms/import")

@@ -88,7 +88,7 @@ async def test_an_empty_cluster_shows_the_first_steps_once(world: World) -> None
     page = await open_start_page(world, ORGANISER)
     assert ru("checklist") in page.text
     assert ru("task-next-step") not in page.text
-    assert page.button(ru("directory-import"))
+    assert page.button(ru("organisation-new"))
 
 
 async def test_the_footer_switches_the_language_and_stays_on_the_page(cluster: World) -> None:

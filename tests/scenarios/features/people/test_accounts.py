@@ -10,11 +10,12 @@ import pytest
 
 from bot.channels.email.rendering import OutgoingEmail
 from bot.channels.web.login import EmailLogin
+from bot.features.assembly.models import ASSEMBLY_ID
 from bot.features.home.callbacks import SwitchLanguage
 from bot.framework.callbacks import LongJob, StartLongJob
 from bot.framework.i18n import Language
+from bot.framework.records.callbacks import EditRecord
 from bot.lib.address import Address
-from bot.plugins.spreadsheet_import.callbacks import ImportList
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
@@ -300,14 +301,15 @@ async def test_press_that_asked_for_the_code_is_made_once_after_it(
 
 async def test_a_long_job_opens_on_the_website_or_continues_in_the_chat(world: World) -> None:
     browser = WebSite(world).new_client()
+    edit_rules = world.app.context.renderer.codec.encode(EditRecord(ASSEMBLY_ID, "body"))
     for _signed_out_then_signed_in in range(2):
         await world.says(users.ORGANISER, "/menu")
-        await world.all_trigger({users.ORGANISER: StartLongJob(LongJob.IMPORT, ImportList.TAG)})
+        await world.all_trigger({users.ORGANISER: StartLongJob(LongJob.RULES, edit_rules)})
         link = world.messages(users.ORGANISER)[-1]["buttons"][0][0]["url"]
-        altered = await WebSite(world).new_client().opens(link.replace("/import", "/newcol"))
+        altered = await WebSite(world).new_client().opens(link.replace("/edit", "/neworg"))
         assert ru("page-link-expired") in altered
         await browser.opens(link)
         await browser.presses(ru("page-login"))
-        assert browser.url.startswith("/forms/import")
+        assert browser.url.startswith("/forms/body")
     await world.presses(users.ORGANISER, ru("long-job-continue"))
     assert ru("form-cancel") in world.labels(users.ORGANISER)

@@ -1,4 +1,4 @@
-"""Likely matches of organisations, and what an import does about them."""
+"""Likely matches of organisations."""
 
 from __future__ import annotations
 
@@ -8,9 +8,6 @@ import pytest
 
 from bot.features.people.models import ListingDetails, Organisation
 from bot.features.people.organisations.sameness import Match, OrganisationIndex, Reason
-from bot.plugins.spreadsheet_import.models import Entry
-from bot.plugins.spreadsheet_import.rules import Register, plan_import
-from tests.plugins.spreadsheet_import.unit.test_import_plan import KNOWN, OFFICE, plan, row
 from tests.unit.features.people.test_organisations import INN, OTHER_INN, details, organisation
 
 
@@ -103,40 +100,3 @@ def test_a_merged_organisation_may_have_had_another_number() -> None:
         survivor, {Reason.FORMER_NAME: "Луч"}
     )
     assert find("Заря", survivor, namesake, inn=OTHER_INN) is None
-
-
-@pytest.mark.parametrize(
-    ("answer", "statuses"),
-    [(None, ["votes", "observes"]), (True, ["votes"]), (False, ["votes"] * 2)],
-)
-def test_two_rows_of_a_list_may_be_one_organisation(
-    answer: bool | None, statuses: list[str]
-) -> None:
-    rows = [
-        row("Институт травматологии"),
-        row("НИИТО", name="Ким Олег"),
-        row("НИИТО", name="Ли Ян"),
-    ]
-    entries = [Entry(number, values) for number, values in enumerate(rows, 1)]
-    [question] = plan_import(entries, Register(), {}).sameness_questions
-    answers = {} if answer is None else {str(question.digest): answer}
-    result = plan_import(entries, Register(), {}, answers)
-    assert [each.organisation.status for each in result.new] == statuses
-    assert result.new_people_count == 2
-
-
-def test_the_same_person_under_another_name_gets_no_second_vote_unasked() -> None:
-    result = plan(row("Заря", name="Орлова Анна", email=OFFICE, status="votes"), register=KNOWN)
-    assert [each.organisation.status for each in result.new] == ["observes"]
-
-
-def test_a_known_organisation_keeps_its_own_number_whatever_the_order_of_rows() -> None:
-    result = plan(row("НПО Лад", inn=OTHER_INN), row(inn=INN), register=KNOWN)
-    assert [each.organisation.details.inn for each in result.organisations] == [OTHER_INN, INN]
-    assert (len(result.new), result.sameness_questions) == (1, [])
-
-
-def test_what_many_rows_share_says_nothing() -> None:
-    rows = [row(f"Завод {n}", email=f"a{n}@park.ru", phone="+73830000001") for n in range(1000)]
-    result = plan(*rows)
-    assert (len(result.new), result.sameness_questions) == (1000, [])
