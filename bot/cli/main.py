@@ -24,7 +24,6 @@ from bot.app.admin.restore import rehearse_restore, restore_backup
 from bot.app.admin.smoke_test.findings import Finding
 from bot.app.admin.smoke_test.run import run_smoke_test
 from bot.app.admin.smoke_test.telegram_steps import LEFT_OUT
-from bot.app.registry import load_features
 from bot.app.server import serve
 from bot.cli.init import init
 from bot.config.clusters import find_cluster, read_clusters
@@ -42,7 +41,6 @@ from bot.config.settings import (
     sandbox_settings,
 )
 from bot.framework.problems import Problem
-from bot.lib.plugins import list_installed
 from bot.lib.version import VERSION
 from bot.runtime.failpoints import FAIL_POINTS
 from bot.sandbox.run import run_sandbox
@@ -269,22 +267,23 @@ def organiser(*, as_json: bool) -> int:
 
 
 @veche.command("export")
-@click.argument("table", type=click.Choice([*load_features(list_installed()).exports, "dossier"]))
+@click.argument("name")
 @click.argument("file", type=click.Path(path_type=Path, dir_okay=False))
 @json_option
-def export(*, table: str, file: Path, as_json: bool) -> int:
-    """Export a table to FILE (CSV if its name ends in .csv, else XLSX), or the dossier as ZIP."""
-    settings = _existing_cluster_settings()
-    if table == "dossier":
-        archive = exports.export_dossier(settings, file)
-        row = {"path": file, "files": archive.file_count}
-        _print_rows([row], as_json=as_json, template="{path}: {files} files")
-        for title in archive.missing:
-            click.echo(f"not included, because the data folder has no copy: {title}", err=True)
-        return 1 if archive.missing else 0
-    row = {"path": file, "rows": exports.export_table(settings, table, file)}
-    _print_rows([row], as_json=as_json, template="{path}: {rows} rows")
-    return 0
+def export(*, name: str, file: Path, as_json: bool) -> int:
+    """Export a table, such as participants, to FILE: CSV if its name ends in .csv, else XLSX.
+
+    Plug-ins add other tables and files. Give any unknown NAME to see all that the cluster has.
+    """
+    available = exports.list_exports(_existing_cluster_settings())
+    if name not in available:
+        raise click.BadParameter(f"{name} is not one of {', '.join(available)}", param_hint="NAME")
+    exported = available[name](file)
+    row = {"path": file, exported.unit: exported.count}
+    _print_rows([row], as_json=as_json, template=f"{{path}}: {exported.count} {exported.unit}")
+    for title in exported.missing:
+        click.echo(f"not included, because the data folder has no copy: {title}", err=True)
+    return 1 if exported.missing else 0
 
 
 @veche.group()

@@ -8,6 +8,7 @@ these files in a plug-in's folder:
 * `locales/ru/*.ftl` and `locales/en/*.ftl`: its texts.
 * `*.sql`, at any depth: its named queries, if it has any.
 * `demo.py`: `STEPS`, its part of the demo, if it has one. See `bot.sandbox.demo.scene`.
+* `console.py`: `EXPORTS`, if it has files other than tables to export. See `bot.app.admin.exports`.
 
 Its tables are created by the core's chain of migrations, and its tests are in `tests/plugins/NAME`.
 """

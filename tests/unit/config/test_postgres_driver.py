@@ -25,7 +25,7 @@ COMMANDS = [
     "restore backup.zip",
     "restore --dry-run backup.zip",
     "organiser",
-    "export dossier dossier.zip",
+    "export participants list.csv",
     "journal verify",
     "ballot export 1 ballot.json",
     "init --no-input --no-check",

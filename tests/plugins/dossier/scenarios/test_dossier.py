@@ -11,11 +11,11 @@ from typing import Any
 import docx
 import pytest
 
-from bot.app.admin.exports import export_dossier
 from bot.config.errors import FatalError
 from bot.features.assembly.decisions.callbacks import RepealDecision
 from bot.features.assembly.models import AGAINST, FOR, Meeting
 from bot.plugins.dossier.callbacks import DownloadDossier
+from bot.plugins.dossier.console import export_dossier
 from tests.plugins.cooperation.steps import state_link
 from tests.plugins.dossier.steps import Archive, download_dossier, open_dossier
 from tests.support.labels import ru

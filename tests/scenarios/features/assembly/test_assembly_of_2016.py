@@ -13,7 +13,7 @@ import pytest
 from python_calamine import CalamineWorkbook
 
 from bot.app.admin.checks import verify_journal
-from bot.app.admin.exports import export_dossier
+from bot.plugins.dossier.console import export_dossier
 from tests.plugins.dossier.steps import download_report
 from tests.plugins.dossier.tables import find_tables
 from tests.support import users
@@ -113,7 +113,7 @@ async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Pat
     assert "Мероприятия дорожной карты в 2016 году" in report
 
     exported = export_dossier(cluster.settings, tmp_path / "dossier.zip")
-    assert (exported.file_count, exported.missing) == (len(dossier.files), [])
+    assert (exported.count, exported.missing) == (len(dossier.files), [])
     assert verify_journal(cluster.settings) == []
 
 

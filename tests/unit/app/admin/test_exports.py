@@ -22,7 +22,7 @@ async def test_export_writes_a_new_file_and_never_overwrites_one(
     await register_organisers(world)
     await admit_organisation(world, users.participant(2), person=users.APPLICANT)
     for name in ("register.xlsx", "register.csv"):
-        assert export_table(world.settings, "participants", tmp_path / name) == 1
+        assert export_table(world.settings, "participants", tmp_path / name).count == 1
     assert users.participant(2).inn in read_xlsx((tmp_path / "register.xlsx").read_bytes())[1]
     content = (tmp_path / "register.csv").read_bytes()
     with pytest.raises(FatalError, match="already exists"):
