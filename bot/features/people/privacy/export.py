@@ -13,13 +13,12 @@ from collections.abc import Mapping
 from typing import Any
 
 from bot.features.people.labels import LISTING_ROLE_LABELS
-from bot.features.people.privacy.signer import is_dossier_signer
+from bot.features.people.privacy.signer import find_signer_name
 from bot.framework.i18n import LANGUAGE_LABELS, Translator, restore_links
 from bot.framework.request import Request
 from bot.framework.screen import Text, TextFile, Value
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.reports.html_page import PageSection, render_html_page
-from bot.plugins.dossier.repository import DossierRepository
 from storage.people.privacy import list_references
 from storage.sql import from_micros
 
@@ -83,9 +82,8 @@ def _collect_paragraphs(request: Request) -> dict[str, list[Text]]:
         for table, count in counts.items()
         if count
     ]
-    if is_dossier_signer(request, accounts):
-        signer_name = request.store.use(DossierRepository).get_profile().signer_name
-        paragraphs["others"].append(Text.of("data-dossier-signer", name=signer_name))
+    if signer_name := find_signer_name(request, accounts):
+        paragraphs["others"].append(Text.of("data-signer", name=signer_name))
     return paragraphs
 
 

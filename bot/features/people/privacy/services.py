@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from bot.features.home.weekly_note import WEEKLY_NOTE
 from bot.features.people import activity
 from bot.features.people.listings.losses import tell_of_erasure
@@ -11,10 +9,9 @@ from bot.features.people.listings.rules import is_same_name
 from bot.features.people.listings.services import end_silently, tell_organisation
 from bot.features.people.models import Act, Listing, Person
 from bot.features.people.organisations.views import people_buttons
-from bot.features.people.privacy.signer import is_dossier_signer
+from bot.features.people.privacy.signer import find_signer_name
 from bot.framework.request import Context
 from bot.framework.screen import Heading, Text, screen
-from bot.plugins.dossier.repository import DossierRepository
 
 
 def erase_person(context: Context, person: Person) -> None:
@@ -27,10 +24,8 @@ def erase_person(context: Context, person: Person) -> None:
     store = context.store
     privacy = store.privacy
     accounts = privacy.list_accounts(person.id)
-    if is_dossier_signer(context, accounts):
-        store.use(DossierRepository).save_profile(
-            replace(store.use(DossierRepository).get_profile(), signer_name=None)
-        )
+    if find_signer_name(context, accounts):
+        store.cluster_settings.erase_signer_name()
     for account in [*accounts, *_list_records_before_invitation(context, person, accounts)]:
         listings = store.listings.list_for_person(account.id)
         scans = []

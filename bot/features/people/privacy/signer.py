@@ -1,4 +1,8 @@
-"""The name under the dossier, which staff type as text and which may be a person's."""
+"""The name under the cluster's papers, which staff type as text and which may be a person's.
+
+A plug-in asks for it. It stays among the cluster's settings without that plug-in, so the core
+shows and erases it.
+"""
 
 from __future__ import annotations
 
@@ -7,19 +11,20 @@ from collections.abc import Sequence
 from bot.features.people.models import Person
 from bot.framework.request import Context
 from bot.lib.parsing.text_folding import fold_words
-from bot.plugins.dossier.repository import DossierRepository
 
 
-def is_dossier_signer(context: Context, accounts: Sequence[Person]) -> bool:
-    """Return whether the dossier's signer has a name of one of these accounts."""
-    signer_name = context.store.use(DossierRepository).get_profile().signer_name
+def find_signer_name(context: Context, accounts: Sequence[Person]) -> str | None:
+    """Return the signer's name if it is that of one of these accounts."""
+    signer_name = context.store.cluster_settings.find_signer_name()
     if not signer_name:
-        return False
+        return None
     names = []
     for account in accounts:
         names.append(account.name)
         names += [listing.name for listing in context.store.listings.list_for_person(account.id)]
-    return any(_may_stand_for(signer_name, name) for name in names if name)
+    if any(_may_stand_for(signer_name, name) for name in names if name):
+        return signer_name
+    return None
 
 
 def _may_stand_for(typed_name: str, name: str) -> bool:
