@@ -10,8 +10,3 @@ doc-column-who = Responsible
 doc-column-due = Due
 
 ## Papers on the cluster's letterhead
-
-# The CLDR pattern for a month in a table.
-paper-month-pattern = MMM y
-paper-table = Table { $number }. { $title }
-paper-figure = Figure { $number }. { $title }

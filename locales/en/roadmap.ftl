@@ -163,11 +163,11 @@ question-action_result = <b>What should it produce?</b>
 label-action_achieved_result = Achieved result
 question-action_achieved_result = <b>What came of it?</b>
 
-    Participants see a milestone’s result, and the dossier prints it.
+    Participants see a milestone’s result, and reports may quote it.
 action-ask-result = <b>What came of it?</b>
     { $title }
 
-    Type it in your own words. Participants see the result, and the dossier prints it.
+    Type it in your own words. Participants see the result, and reports may quote it.
 action-was-expected = Expected: { $result }
 action-as-expected = As expected
 label-action_phase = Phase

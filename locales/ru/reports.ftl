@@ -10,8 +10,3 @@ doc-column-who = Ответственный
 doc-column-due = Срок
 
 ## Papers on the cluster's letterhead
-
-# The CLDR pattern for a month in a table.
-paper-month-pattern = MM.y
-paper-table = Таблица { $number } — { $title }
-paper-figure = Рисунок { $number } — { $title }

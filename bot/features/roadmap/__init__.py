@@ -8,7 +8,7 @@ reported; a milestone stays open until staff or a decision close it.
 * `callbacks`, `policies`, `forms`: buttons, access and questions.
 * `lateness`: who may see that an item is late.
 * `labels`, `views`, `cards`, `overview`: texts, lists, an item's card, and the road map's page.
-* `gantt`, `progress`: the Gantt chart, on its screen and in papers, and the counts for papers.
+* `gantt`: the Gantt chart, on its screen and in papers.
 * `coming`, `staff_tasks`: the next milestones on the start page, and the items in "My tasks".
 * `news`, `notices`: the job that tells people what has changed, and its messages.
 * `lifecycle`: publishing, closing and reopening, which minutes and decisions also do.

@@ -40,7 +40,7 @@ _COLUMNS = (
 def progress_figure(milestones: Sequence[ActionItem]) -> Figure:
     """Return how many milestones are reached. None of them may be cancelled.
 
-    Like the dossier, it counts the cluster's own. Those of projects count only if there are none.
+    It counts the cluster's own. Those of projects count only if there are none.
     """
     counted = [milestone for milestone in milestones if milestone.phase] or milestones
     total = len(counted)

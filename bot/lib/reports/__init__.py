@@ -6,8 +6,8 @@ A feature describes a document (`docx_model`, `layout`) or a chart (`bot.lib.cha
 `docx_column_widths`. That work would otherwise hold the GIL and delay every reply. `chart_cache`
 keeps the recent pictures.
 
-`paper` has the parts of what goes on the cluster's letterhead, and `page_fit` estimates how much of
-a page they fill.
+`paper` has the parts of what goes on the cluster's letterhead, and `text_width` estimates how wide
+a line is.
 
 `spreadsheet_writer`, `ical`, `html_page` and `qr` write the other formats in the calling process.
 """

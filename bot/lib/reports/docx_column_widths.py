@@ -14,7 +14,7 @@ from docx.shared import Mm
 from bot.lib.charts.text import Font
 from bot.lib.reports.docx_model import Cell, GroupRow, RuledTable, Span, Strong, as_cell, text_of
 from bot.lib.reports.docx_text import normalise_text
-from bot.lib.reports.page_fit import TEXT_WIDTH_MM
+from bot.lib.reports.text_width import TEXT_WIDTH_MM
 
 MIN_FLEXIBLE_MM = 30
 MAX_WIDENING_MM = 14

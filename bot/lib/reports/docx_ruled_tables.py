@@ -31,7 +31,7 @@ from bot.lib.reports.docx_model import (
     text_of,
 )
 from bot.lib.reports.docx_text import add_run
-from bot.lib.reports.page_fit import TEXT_WIDTH_MM, text_width
+from bot.lib.reports.text_width import TEXT_WIDTH_MM, text_width
 
 TEXT_WIDTH = Mm(TEXT_WIDTH_MM)
 """The page width between the margins."""

@@ -1,4 +1,4 @@
-"""The parts of a paper on the cluster's letterhead: the dossier, a report or a letter."""
+"""The parts of a paper on the cluster's letterhead, such as an invitation."""
 
 from __future__ import annotations
 
@@ -6,17 +6,9 @@ from dataclasses import dataclass
 
 from bot.lib.reports.docx_model import (
     Block,
-    ContentsEntry,
-    Paragraph,
-    Picture,
-    RuledColumn,
-    RuledTable,
-    Span,
     Style,
     paragraph,
 )
-from bot.lib.reports.models import Translate
-from bot.lib.reports.page_fit import column_width_mm
 
 UNKNOWN = "—"
 """What stands in a cell whose value is not known. Zero is printed as 0."""
@@ -39,13 +31,6 @@ class Letterhead:
             paragraph(details, style=Style.LETTERHEAD_DETAILS),
         ]
 
-    def describe_preparer(self, name: str | None, translate: Translate) -> str:
-        """Return the line that says whom to ask about a paper; "" if there is nobody to name."""
-        contacts = ", ".join(filter(None, [name, self.email]))
-        if not contacts:
-            return ""
-        return translate("dossier-preparer", contacts=contacts)
-
 
 def typed_prose(text: str | None) -> list[Block]:
     """Return a text that somebody has typed, with a paragraph for each line that is not blank."""
@@ -54,58 +39,3 @@ def typed_prose(text: str | None) -> list[Block]:
         if line.strip():
             blocks.append(paragraph(line.strip(), style=Style.PROSE))
     return blocks
-
-
-def number_column(translate: Translate, last_number: int) -> RuledColumn:
-    """Return the column that numbers a table's rows, wide enough for the last of them."""
-    header = translate("doc-column-number")
-    return RuledColumn(header, max(column_width_mm(header), column_width_mm(str(last_number))))
-
-
-class Chapters:
-    """The body of a paper, which numbers its chapters, tables and figures as they are added.
-
-    A chapter without data is simply not started, so the numbers have no gaps.
-    """
-
-    def __init__(self, translate: Translate) -> None:
-        self.translate = translate
-        self.blocks: list[Block] = []
-        self.contents: list[ContentsEntry] = []
-        """An entry for each chapter."""
-        self._table_count = 0
-        self._figure_count = 0
-
-    def start(self, title: str) -> int:
-        """Add the heading of the next chapter, and return its number."""
-        number = len(self.contents) + 1
-        entry = ContentsEntry(f"{number}. {title}", f"chapter{number}")
-        self.contents.append(entry)
-        self.blocks.append(Paragraph((entry.text,), Style.CHAPTER, bookmark=entry.bookmark))
-        return number
-
-    def add_lead(self, *spans: Span) -> None:
-        """Add the sentences that open a chapter. They stay on one page with what follows."""
-        self.blocks.append(paragraph(*spans, style=Style.PROSE, keep_with_next=True))
-
-    def add_prose(self, *spans: Span) -> None:
-        self.blocks.append(paragraph(*spans, style=Style.PROSE))
-
-    def add_remark(self, text: str) -> None:
-        self.blocks.append(paragraph(text, style=Style.REMARK))
-
-    def add_table(self, title: str, table: RuledTable) -> int:
-        """Add a table under its caption, and return its number."""
-        self._table_count += 1
-        caption = self.translate("paper-table", number=str(self._table_count), title=title)
-        self.blocks.append(paragraph(caption, style=Style.TABLE_CAPTION))
-        self.blocks.append(table)
-        return self._table_count
-
-    def add_figure(self, title: str, picture: Picture) -> int:
-        """Add a picture above its caption, and return its number."""
-        self._figure_count += 1
-        caption = self.translate("paper-figure", number=str(self._figure_count), title=title)
-        self.blocks.append(picture)
-        self.blocks.append(paragraph(caption, style=Style.FIGURE_CAPTION))
-        return self._figure_count

@@ -1,7 +1,7 @@
 """Renders Word files and charts in a child process, so that the bot stays responsive.
 
 In a thread they would hold the GIL. The child is kept between files, because starting one takes
-0.2 s, or fifteen times as long as a short Word file, and a dossier has up to a hundred files.
+0.2 s, or fifteen times as long as a short Word file, and an archive has up to a hundred files.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ class RenderError(Exception):
 class RenderProcess:
     """Renders files in the order of their requests, in a child process started on demand.
 
-    A dossier asks for one file at a time, so another person's file waits for only one of them.
+    An archive asks for one file at a time, so another person's file waits for only one of them.
     """
 
     def __init__(self) -> None:

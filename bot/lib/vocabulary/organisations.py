@@ -391,6 +391,3 @@ STREET = (
     r"|\d{1,5} \w{1,40} (?:st|street|ave|avenue|rd|road)"
 )
 """What marks an address: street, avenue, lane, highway, boulevard, embankment, or "5 Lenin St"."""
-
-CONTRACT_WORDS = ("договор", "дог.", "контракт", "соглашени", "contract", "agreement")
-"""Parts of the words with which a typed contract says what it is: "contract", "agreement"."""

@@ -1,5 +1,7 @@
 """The dossier, a ZIP file that staff can hand to an authority, and the annual report.
 
+It needs `cooperation`, `documents` and `figures`, whose records it prints.
+
 The archive holds a Word file and its annexes: minutes, adopted documents, the register, the matrix
 of links and the passports of projects. It is not stored. It is made in two steps, because rendering
 takes seconds and must not hold a transaction:
@@ -13,6 +15,8 @@ The parts of the Word file:
 * `summary`: its first page, with the facts of `formalisation`.
 * `chapters`: a module for each numbered chapter.
 * `column_tables`: the register's own columns, in the summary and in the chapters' tables.
+* `paper` numbers the chapters, and `page_fit` estimates whether the summary fits its page.
+* `progress`: the counts of the road map.
 * `roles`: the order in which the chapters and the register list the participants.
 * `proceedings` reads the meetings and decisions of a period, and `decision_table` lays them out.
   The annual report uses both too.
@@ -22,6 +26,7 @@ Beside the paper:
 * `profile`: the form of the secretary's texts.
 * `page`: what she sees before the download, above all what is still missing.
 * `annual_report`: the report on one year, with its own form.
+* `console`: the operator's `export dossier`.
 """
 
 NEEDS = ("cooperation", "documents", "figures")

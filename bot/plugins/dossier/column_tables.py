@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.lib.reports.docx_model import Alignment, Cell, RuledColumn, Strong, Style, cell
-from bot.lib.reports.page_fit import column_width_mm
 from bot.lib.reports.paper import UNKNOWN
 from bot.plugins.dossier.contents import Contents
+from bot.plugins.dossier.page_fit import column_width_mm
 from bot.plugins.figures.columns.labels import column_label, value_text
 from bot.plugins.figures.columns.models import NO_YEAR, ColumnKind, Total
 from bot.plugins.figures.columns.printed import PrintedColumn

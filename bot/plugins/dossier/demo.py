@@ -2,18 +2,30 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
+from pydantic import BaseModel
+
 from bot.plugins.dossier.annual_report.forms import list_years
 from bot.plugins.dossier.annual_report.models import YearTexts
 from bot.plugins.dossier.annual_report.repository import AnnualReportRepository
+from bot.plugins.dossier.models import ClusterProfile
 from bot.plugins.dossier.repository import DossierRepository
-from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.scene import Moment, Scene
 from storage.store import Store
 
 
+class _DemoTexts(BaseModel):
+    profile: ClusterProfile
+    year_results: str
+    """The text with which the annual report opens."""
+    year_plans: str
+
+
 async def _write_texts(scene: Scene) -> None:
     """Write them for each year: a demo that is opened in January has two."""
-    content = load_content(scene.driver.language)
+    path = Path(__file__).with_name(f"demo.{scene.driver.language}.json")
+    content = _DemoTexts.model_validate_json(path.read_bytes())
 
     def write(store: Store) -> None:
         store.use(DossierRepository).save_profile(content.profile)

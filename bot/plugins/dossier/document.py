@@ -15,8 +15,6 @@ from bot.lib.reports.docx_model import (
     Style,
     paragraph,
 )
-from bot.lib.reports.page_fit import estimate_pages
-from bot.lib.reports.paper import Chapters
 from bot.plugins.dossier import summary
 from bot.plugins.dossier.chapters import (
     bodies,
@@ -28,6 +26,8 @@ from bot.plugins.dossier.chapters import (
 )
 from bot.plugins.dossier.contents import Annex, Contents
 from bot.plugins.dossier.formalisation import ChapterNumbers
+from bot.plugins.dossier.page_fit import estimate_pages
+from bot.plugins.dossier.paper import Chapters, describe_preparer
 
 _CHAPTERS = (
     (participants, "cover-topic-participants"),
@@ -115,7 +115,9 @@ def _signature(contents: Contents) -> Signature:
         contents.profile.signer_post,
         contents.profile.signer_name,
         date_line=contents.translate("dossier-signing-date"),
-        preparer=contents.letterhead.describe_preparer(contents.preparer, contents.translate),
+        preparer=describe_preparer(
+            contents.preparer, contents.letterhead.email, contents.translate
+        ),
     )
 
 

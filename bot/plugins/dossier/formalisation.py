@@ -10,11 +10,11 @@ from bot.features.assembly.decisions.wording import decision_source
 from bot.features.assembly.models import ASSEMBLY_ID, Decision, Verdict
 from bot.features.assembly.views import body_name
 from bot.features.roadmap.models import ActionItem
-from bot.features.roadmap.progress import count_progress
 from bot.features.roadmap.rules import LEGAL_FORM_CODE, REGISTRATION_CODE
 from bot.lib.parsing.text import shorten_line
 from bot.plugins.dossier.contents import Contents
 from bot.plugins.dossier.labels import CLUSTER_TYPE_LABELS
+from bot.plugins.dossier.progress import count_progress
 from bot.plugins.figures.columns.labels import column_label
 from bot.plugins.figures.columns.models import ColumnKind
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from bot.features.roadmap.progress import count_progress
 from bot.lib.parsing.text import shorten_line
 from bot.lib.reports.docx_model import (
     Alignment,
@@ -18,11 +17,12 @@ from bot.lib.reports.docx_model import (
     Style,
     paragraph,
 )
-from bot.lib.reports.page_fit import column_width_mm, estimate_pages
 from bot.lib.reports.paper import typed_prose
 from bot.plugins.dossier import column_tables, formalisation
 from bot.plugins.dossier.contents import Contents
 from bot.plugins.dossier.formalisation import ChapterNumbers, Fact
+from bot.plugins.dossier.page_fit import column_width_mm, estimate_pages
+from bot.plugins.dossier.progress import count_progress
 from bot.plugins.figures.columns.labels import column_label
 from bot.plugins.figures.columns.models import NO_YEAR, ColumnKind
 

@@ -8,7 +8,6 @@ from pathlib import Path
 from pydantic import BaseModel
 
 from bot.framework.i18n import Language
-from bot.plugins.dossier.models import ClusterProfile
 
 
 class DemoAccount(BaseModel):
@@ -64,11 +63,6 @@ class DemoContent(BaseModel):
     """The covering text of the request for figures."""
     front_text: str
     """What visitors to the website read about the cluster."""
-    profile: ClusterProfile
-    """The secretary's texts for the dossier."""
-    year_results: str
-    """The text with which the annual report opens."""
-    year_plans: str
     accounts: dict[int, DemoAccount]
     """People who are not in participants.json, by Telegram user id."""
     group_title: str

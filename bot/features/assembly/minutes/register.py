@@ -32,7 +32,7 @@ def register_typed(context: Context, meeting_id: int, content: Content) -> None:
 def register_corrections(context: Context, content: Content) -> None:
     """Let the voted decisions take the editorial corrections of an edition that has been signed.
 
-    Until then the register and the dossier mark a correction as not signed.
+    Until then the register marks a correction as not signed.
     """
     for result in content.results:
         decision = context.store.decisions.find_for_ballot(result.ballot.id)

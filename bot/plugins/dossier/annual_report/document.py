@@ -30,11 +30,12 @@ from bot.lib.reports.docx_model import (
     paragraph,
 )
 from bot.lib.reports.models import Translate
-from bot.lib.reports.paper import UNKNOWN, Chapters, typed_prose
+from bot.lib.reports.paper import UNKNOWN, typed_prose
 from bot.plugins.dossier import decision_table
 from bot.plugins.dossier.annual_report import figures
 from bot.plugins.dossier.annual_report.chronicle import chronicle_table
 from bot.plugins.dossier.annual_report.report import Report
+from bot.plugins.dossier.paper import Chapters, describe_preparer
 from bot.plugins.dossier.proceedings import ReportedMeeting
 
 
@@ -70,7 +71,7 @@ def render(report: Report) -> bytes:
     if annex:
         blocks.append(paragraph(translate("annual-has-annex", year=year), keep_with_next=True))
     profile = report.profile
-    preparer = report.letterhead.describe_preparer(report.preparer, translate)
+    preparer = describe_preparer(report.preparer, report.letterhead.email, translate)
     blocks.append(Signature(profile.signer_post, profile.signer_name, preparer=preparer))
     blocks += annex
 

@@ -16,10 +16,10 @@ from bot.lib.reports.docx_model import (
     cell,
 )
 from bot.lib.reports.models import Translate
-from bot.lib.reports.paper import Chapters
 from bot.plugins.dossier.annual_report.comparison import Comparison
 from bot.plugins.dossier.annual_report.membership import MoveKind
 from bot.plugins.dossier.annual_report.report import Report, Standing
+from bot.plugins.dossier.paper import Chapters
 from bot.plugins.figures.columns.labels import column_label
 
 

@@ -11,8 +11,8 @@ from bot.features.assembly.views import body_name
 from bot.features.people.models import Organisation
 from bot.framework.screen import Capitalised, Text
 from bot.lib.reports.docx_model import Cell, Row, RuledColumn, RuledTable, Strong, cell
-from bot.lib.reports.paper import Chapters
 from bot.plugins.dossier.contents import Contents
+from bot.plugins.dossier.paper import Chapters
 
 MAX_MEMBER_LINES = 15
 """The members of a larger body are run together, or a list of 100 would take three pages."""

@@ -21,14 +21,15 @@ from bot.lib.reports.docx_model import (
     cell,
 )
 from bot.lib.reports.models import Translate
-from bot.lib.reports.paper import UNKNOWN, Chapters, number_column
-from bot.lib.vocabulary.organisations import CONTRACT_WORDS
+from bot.lib.reports.paper import UNKNOWN
 from bot.plugins.cooperation.map_by_roles import map_for_staff
 from bot.plugins.cooperation.models import Link
 from bot.plugins.cooperation.rules import Connectedness, average_confidential_share
 from bot.plugins.dossier.contents import AnnexKind, Contents
 from bot.plugins.dossier.models import ClusterType
+from bot.plugins.dossier.paper import Chapters, number_column
 from bot.plugins.dossier.roles import sort_by_role
+from bot.plugins.dossier.vocabulary import CONTRACT_WORDS
 
 _FIGURE_WIDTHS_MM = {
     "dossier-links-active": 24,

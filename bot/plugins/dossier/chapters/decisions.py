@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.lib.reports.paper import Chapters
 from bot.plugins.dossier.contents import AnnexKind, Contents
 from bot.plugins.dossier.decision_table import decision_table, describe_counts, describe_omissions
+from bot.plugins.dossier.paper import Chapters
 
 
 def add_chapter(chapters: Chapters, contents: Contents) -> None:

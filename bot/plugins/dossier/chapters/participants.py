@@ -17,9 +17,10 @@ from bot.lib.reports.docx_model import (
     Strong,
     cell,
 )
-from bot.lib.reports.paper import UNKNOWN, Chapters, number_column
+from bot.lib.reports.paper import UNKNOWN
 from bot.plugins.dossier import column_tables
 from bot.plugins.dossier.contents import AnnexKind, Contents
+from bot.plugins.dossier.paper import Chapters, number_column
 from bot.plugins.dossier.roles import GROUP_TITLES, Groups, group_by_role
 from bot.plugins.figures.columns.models import ColumnKind
 from bot.plugins.figures.columns.printed import PrintedColumn

@@ -12,10 +12,11 @@ from bot.lib.reports.docx_model import (
     Strong,
     cell,
 )
-from bot.lib.reports.paper import UNKNOWN, Chapters, number_column
+from bot.lib.reports.paper import UNKNOWN
 from bot.plugins.cooperation.labels import STAGE_LABELS
 from bot.plugins.cooperation.models import Project, Stage
 from bot.plugins.dossier.contents import AnnexKind, Contents
+from bot.plugins.dossier.paper import Chapters, number_column
 
 
 def add_chapter(chapters: Chapters, contents: Contents) -> None:

@@ -7,12 +7,12 @@ from itertools import groupby
 from bot.features.assembly.decisions.wording import decision_source
 from bot.features.roadmap import gantt, rules, views
 from bot.features.roadmap.models import ActionItem
-from bot.features.roadmap.progress import count_progress
 from bot.framework.screen import Capitalised, TableDate
 from bot.lib.reports import render_process
 from bot.lib.reports.docx_model import GroupRow, Picture, Row, RuledColumn, RuledTable, cell
-from bot.lib.reports.paper import Chapters, number_column
 from bot.plugins.dossier.contents import Contents
+from bot.plugins.dossier.paper import Chapters, number_column
+from bot.plugins.dossier.progress import count_progress
 
 _OWNER_WIDTH_MM = 40
 _DUE_WIDTH_MM = 24

@@ -11,12 +11,12 @@ from bot.features.people.organisations.services import add_organisation
 from bot.framework.i18n import Language
 from bot.framework.request import Request
 from bot.lib.reports.docx_model import Cell, GroupRow, Paragraph, Picture, RuledTable
-from bot.lib.reports.paper import Chapters
 from bot.plugins.cooperation.models import Link, LinkKind, LinkState
 from bot.plugins.cooperation.repository import LinkRepository
 from bot.plugins.dossier.chapters.connectedness import add_chapter
 from bot.plugins.dossier.contents import Contents, load_contents
 from bot.plugins.dossier.models import ClusterProfile, ClusterType
+from bot.plugins.dossier.paper import Chapters
 from tests.plugins.dossier.steps import download_dossier
 from tests.support.steps.files import read_xlsx
 from tests.support.steps.people import as_organiser, register_organisers

@@ -12,12 +12,12 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.features.roadmap.models import ActionItem, Phase, State
-from bot.features.roadmap.progress import count_progress
 from bot.framework.i18n import Language, Translator
 from bot.lib.reports import render_process
 from bot.lib.reports.docx_model import Cell, GroupRow, Paragraph, RuledTable, Style
-from bot.lib.reports.paper import Chapters
 from bot.plugins.dossier.chapters.roadmap import add_chapter
+from bot.plugins.dossier.paper import Chapters
+from bot.plugins.dossier.progress import count_progress
 
 TODAY = date(2026, 12, 29)
 AHEAD = ActionItem(text="Устав", due=date(2027, 6, 7), phase=Phase.LEGAL_FORM)

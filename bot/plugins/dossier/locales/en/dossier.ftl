@@ -107,3 +107,8 @@ dossier-scan = { $count ->
 dossier-with-scan = with a copy of the signed paper
 dossier-adopted = (as adopted: { $source })
 dossier-sent-separately = { $title }: submitted separately
+
+# The CLDR pattern for a month in a table.
+paper-month-pattern = MMM y
+paper-table = Table { $number }. { $title }
+paper-figure = Figure { $number }. { $title }

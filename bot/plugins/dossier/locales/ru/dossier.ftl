@@ -112,3 +112,8 @@ dossier-scan = { $count ->
 dossier-with-scan = с копией подписанного экземпляра
 dossier-adopted = (принятая редакция: { $source })
 dossier-sent-separately = { $title } — представляется отдельно
+
+# The CLDR pattern for a month in a table.
+paper-month-pattern = MM.y
+paper-table = Таблица { $number } — { $title }
+paper-figure = Рисунок { $number } — { $title }

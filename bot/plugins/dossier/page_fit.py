@@ -19,15 +19,13 @@ from bot.lib.reports.docx_model import (
     Style,
     text_of,
 )
-from bot.lib.vocabulary.alphabet import WIDE_LOWER
+from bot.lib.reports.text_width import TEXT_WIDTH_MM, text_width
 
 POINTS_PER_MM = 72 / 25.4
 PAGE_HEIGHT = 257 * POINTS_PER_MM
-TEXT_WIDTH_MM = 165
 CELL_MARGINS_MM = 3
 LINE_SPACING = 1.15
 """The height of a single line, in font sizes."""
-BOLD_WIDENING = 1.08
 TABLE_GAP = 8
 ROW_RULE = 1
 TILE_BORDER = 5
@@ -123,18 +121,3 @@ def column_width_mm(text: str, style: Style = Style.RULED_CELL) -> int:
     """Return the width of a table's column in which a text stays on one line, even in bold."""
     points = text_width(text, _METRICS[style].font_size, is_bold=True)
     return ceil(points / POINTS_PER_MM) + CELL_MARGINS_MM
-
-
-def text_width(text: str, font_size: float, *, is_bold: bool = False) -> float:
-    """Return about how many points a line takes in Times New Roman."""
-    ems = 0.0
-    for character in text:
-        if character.isupper() or character in WIDE_LOWER or character in "—№%…":
-            ems += 0.74
-        elif character.isspace() or character in ".,:;()-fijlrt":
-            ems += 0.28
-        else:
-            ems += 0.5
-    if is_bold:
-        ems *= BOLD_WIDENING
-    return ems * font_size
