@@ -24,7 +24,7 @@ from bot.plugins.spreadsheet_import.rules import (
 )
 from tests.unit.features.people.test_organisations import INN, OTHER_INN
 
-INN, OFFICE = "5499000025", "office@example.org"
+OFFICE = "office@example.org"
 LAD = Organisation(
     1, OrganisationDetails(short_name="ООО «Лад»", full_name="ООО «Лад»"), OrganisationStatus.VOTES
 )
