@@ -7,6 +7,7 @@ these files in a plug-in's folder:
 * `handlers.py`: `FEATURE`, with its routes, record types and hooks.
 * `locales/ru/*.ftl` and `locales/en/*.ftl`: its texts.
 * `*.sql`, at any depth: its named queries, if it has any.
+* `charts.py`: `KINDS`, its own kinds of chart, if it has any. See `bot.lib.charts.stored`.
 * `demo.py`: `STEPS`, its part of the demo, if it has one. See `bot.sandbox.demo.scene`.
 * `console.py`: `EXPORTS`, if it has files other than tables to export. See `bot.app.admin.exports`.
 

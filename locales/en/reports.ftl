@@ -10,3 +10,4 @@ doc-column-who = Responsible
 doc-column-due = Due
 
 ## Papers on the cluster's letterhead
+chart-full-size = Open at full size

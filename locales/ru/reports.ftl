@@ -10,3 +10,4 @@ doc-column-who = Ответственный
 doc-column-due = Срок
 
 ## Papers on the cluster's letterhead
+chart-full-size = Открыть в полном размере

@@ -5,7 +5,6 @@
    pure, so tests check the geometry without a picture. `text` measures and wraps the labels.
 3. `png` paints the shapes with Pillow, in the child process of `bot.lib.reports.render_process`.
 
-`cluster_map` is the map of who supplies whom.
 `gantt` is the chart of the road map, and `time_axis` cuts its days into weeks, months or years.
 `stored` lists the kinds of chart, and restores one from a queued message.
 `fonts/` holds DejaVu Sans 2.37, unchanged, with its licence.

@@ -19,7 +19,7 @@ _CACHED_SIZES = 64
 
 @dataclass(frozen=True)
 class Chart(ABC, Generic[Words]):
-    """A chart as plain data. Each kind is a frozen dataclass that `stored.KINDS` lists.
+    """A chart as plain data. Each kind is a frozen dataclass that `stored.list_kinds` finds.
 
     A queued message stores its chart as JSON. So a kind has a field `kind` with its name as the
     default, and holds only strings, numbers, tuples and frozen dataclasses: no dates or sets.

@@ -25,7 +25,6 @@ PALE = "#f1f5f3"
 GREEN = "#14664f"
 WHITE = "#ffffff"
 
-_CURVE_STEPS = 32
 
 Align = Literal["left", "centre", "right"]
 
@@ -96,7 +95,7 @@ class Rectangle:
 
 @dataclass(frozen=True)
 class Line:
-    """Straight pieces from point to point. `curve` gives the points of a smooth line."""
+    """Straight pieces from point to point."""
 
     points: Sequence[Point]
     colour: str
@@ -155,19 +154,3 @@ class Drawing:
         for number, line in enumerate(lines):
             if line:
                 self.add(Label(line, x, first_y + LINE_HEIGHT * number, font, colour, align))
-
-
-def curve(start: Point, first_control: Point, second_control: Point, end: Point) -> list[Point]:
-    """Return points along a cubic Bézier curve."""
-    points = []
-    for step in range(_CURVE_STEPS + 1):
-        done = step / _CURVE_STEPS
-        left = 1 - done
-        weights = (left**3, 3 * left**2 * done, 3 * left * done**2, done**3)
-        x = 0.0
-        y = 0.0
-        for weight, point in zip(weights, (start, first_control, second_control, end), strict=True):
-            x += weight * point.x
-            y += weight * point.y
-        points.append(Point(x, y))
-    return points

@@ -8,14 +8,23 @@ from pydantic import TypeAdapter
 
 from bot.lib.charts.chart import Chart
 from bot.lib.charts.gantt import Gantt
-from bot.plugins.cooperation.cluster_map.chart import ClusterMap
+from bot.lib.plugins import import_from_each, list_installed
 
-KINDS: dict[str, type[Chart[str]]] = {"cluster_map": ClusterMap[str], "gantt": Gantt[str]}
-"""The class of each kind, by the default value of its field `kind`."""
+
+def list_kinds() -> dict[str, type[Chart[str]]]:
+    """Return the class of each kind, by the default value of its field `kind`."""
+    kinds: dict[str, type[Chart[str]]] = {"gantt": Gantt[str]}
+    for charts in import_from_each(list_installed(), "charts"):
+        kinds.update(charts.KINDS)
+    return kinds
 
 
 def load_chart(fields: dict[str, Any]) -> Chart[str] | None:
-    """Return the chart, or None for one of version 1.0, whose message then goes without it."""
-    if fields.get("kind") not in KINDS:
+    """Return the chart, or None for one of version 1.0 or of a deleted plug-in.
+
+    Its message then goes without it.
+    """
+    kinds = list_kinds()
+    if fields.get("kind") not in kinds:
         return None
-    return TypeAdapter(KINDS[fields["kind"]]).validate_python(fields)
+    return TypeAdapter(kinds[fields["kind"]]).validate_python(fields)

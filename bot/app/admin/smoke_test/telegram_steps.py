@@ -9,7 +9,7 @@ from base64 import b64decode
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from dataclasses import replace
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from functools import partial
 from time import perf_counter
 from typing import Any, TypeVar, cast
@@ -30,12 +30,10 @@ from bot.config.settings import Settings
 from bot.features.home.callbacks import ShowMenu
 from bot.framework.feature import Command
 from bot.framework.rendered import RenderedScreen
-from bot.framework.screen import Button, Deadline, Heading, Markup, Screen, Text, Value, screen
+from bot.framework.screen import Button, Deadline, Heading, Markup, Screen, Text, screen
+from bot.lib.charts.gantt import Gantt, GanttRow, Mark
 from bot.lib.reports import chart_cache
 from bot.lib.vocabulary.alphabet import SAMPLE_WORD
-from bot.plugins.cooperation.cluster_map.chart import ClusterMap
-from bot.plugins.cooperation.cluster_map.models import Member, Role, Stage, Strength, Supply
-from bot.plugins.cooperation.map_by_roles import make_wording
 from bot.runtime.delivery.channel import PERMANENT_OUTCOMES, DeliveryError, SendFailure, SendOutcome
 from bot.runtime.delivery.outbox import POST_IS_LOST
 from bot.runtime.delivery.rate_limit import RateLimiter
@@ -282,17 +280,7 @@ class TelegramTest:
         return "a message was deleted"
 
     async def _send_photo(self) -> str:
-        title = Text("smoke-test-title")
-        role: Role[Value] = Role(title, (Member(1, "Veche"), Member(2, "Telegram")))
-        sample: ClusterMap[Value] = ClusterMap(
-            title,
-            (Stage("", (role,)),),
-            (Supply(1, 2, Strength.ACTIVE),),
-            make_wording(planned_count=0, shows_contracts=False),
-        )
-        chart = sample.translate(
-            lambda label: self._app.in_default_language(Text.of("as-is", text=label))
-        )
+        chart = _sample_chart(self._app.in_default_language(Text("smoke-test-title")))
         png = await asyncio.wrap_future(chart_cache.charts.request(chart).png)
         if png is None:
             raise StepFailedError("the chart could not be drawn; check free memory and try again")
@@ -472,3 +460,29 @@ class TelegramTest:
     async def _publish_profile(self) -> str:
         await BotProfile(self._sender, self._app, partial(list_commands, self._app)).publish()
         return "commands, descriptions and the menu button were read, and set as at a start"
+
+
+def _sample_chart(title: str) -> Gantt[str]:
+    """Return a road map of one milestone."""
+    day = date(2026, 3, 2).toordinal()
+    row = GanttRow(
+        number=1,
+        title=title,
+        phase="Veche",
+        start=day - 30,
+        day=day,
+        day_text="",
+        mark=Mark.DONE,
+        state="Telegram",
+    )
+    return Gantt(
+        alt_text=title,
+        rows=(row,),
+        today=day,
+        today_text="",
+        title_header="",
+        day_header="",
+        month_names="I,II,III,IV,V,VI,VII,VIII,IX,X,XI,XII",
+        quarter_names="I,II,III,IV",
+        bar_note="",
+    )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from typing import NamedTuple
 
-from bot.lib.charts.drawing import HEAD_LENGTH, Point, curve
+from bot.lib.charts.drawing import HEAD_LENGTH, Point
 from bot.plugins.cooperation.cluster_map.placement import find_box, find_margin
 from bot.plugins.cooperation.cluster_map.plan import GAP, RIGHT, Arrow, Node, Plan
 
@@ -16,6 +16,8 @@ _NEAREST_COUNTED_LOOP = 5.6
 _MAX_LOOP_SPACING = 2.4
 _LOOP_CORNER = 7.0
 _EDGE_CLEARANCE = 1.4
+
+_CURVE_STEPS = 32
 
 
 class End(NamedTuple):
@@ -134,7 +136,7 @@ def _assign_tracks(spans: dict[Arrow, list[float]]) -> dict[Arrow, int]:
 def _sweep(first: Point, last: Point) -> list[Point]:
     """Return a curve that is level at both ends."""
     middle_x = (first.x + last.x) / 2
-    return curve(first, Point(middle_x, first.y), Point(middle_x, last.y), last)
+    return _curve(first, Point(middle_x, first.y), Point(middle_x, last.y), last)
 
 
 def _loop(first: Point, last: Point, x: float) -> list[Point]:
@@ -142,16 +144,32 @@ def _loop(first: Point, last: Point, x: float) -> list[Point]:
     corner = min(abs(last.y - first.y) / 2, _LOOP_CORNER)
     if last.y < first.y:
         corner = -corner
-    turn_out = curve(
+    turn_out = _curve(
         first,
         Point((first.x + x) / 2, first.y),
         Point(x, first.y + corner / 2),
         Point(x, first.y + corner),
     )
-    turn_back = curve(
+    turn_back = _curve(
         Point(x, last.y - corner),
         Point(x, last.y - corner / 2),
         Point((last.x + x) / 2, last.y),
         last,
     )
     return turn_out + turn_back
+
+
+def _curve(start: Point, first_control: Point, second_control: Point, end: Point) -> list[Point]:
+    """Return points along a cubic Bézier curve."""
+    points = []
+    for step in range(_CURVE_STEPS + 1):
+        done = step / _CURVE_STEPS
+        left = 1 - done
+        weights = (left**3, 3 * left**2 * done, 3 * left * done**2, done**3)
+        x = 0.0
+        y = 0.0
+        for weight, point in zip(weights, (start, first_control, second_control, end), strict=True):
+            x += weight * point.x
+            y += weight * point.y
+        points.append(Point(x, y))
+    return points

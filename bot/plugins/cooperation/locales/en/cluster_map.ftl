@@ -1,6 +1,5 @@
 ### The picture of the cluster map. A role's title has room for about 25 characters.
 
-chart-full-size = Open at full size
 map-alt = The cluster map: who supplies whom, by the participants’ roles. The text gives the same facts.
 map-stage-resources = Research and resources
 map-stage-production = Production

@@ -1,6 +1,5 @@
 ### The picture of the cluster map. A role's title has room for about 25 characters.
 
-chart-full-size = Открыть в полном размере
 map-alt = Карта кластера: кто кому поставляет, по ролям участников. Те же сведения есть в тексте.
 map-stage-resources = Разработка и ресурсы
 map-stage-production = Производство
