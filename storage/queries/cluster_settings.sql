@@ -13,8 +13,7 @@ WHERE id = 1;
 -- name: count_public_figures^
 -- Count what the front page can show, apart from the participants.
 -- Full scan: the website keeps the result for a minute.
-SELECT (SELECT count(*) FROM projects WHERE stage <> 'closed') AS projects,
-    (SELECT count(*) FROM decisions WHERE repealed_by_id IS NULL) AS decisions,
+SELECT (SELECT count(*) FROM decisions WHERE repealed_by_id IS NULL) AS decisions,
     (SELECT count(*) FROM action_items WHERE (phase IS NOT NULL OR project_id IS NOT NULL) AND state <> 'cancelled') AS milestones,
     (SELECT count(*) FROM action_items WHERE (phase IS NOT NULL OR project_id IS NOT NULL) AND state = 'done') AS reached_milestones;
 

@@ -14,8 +14,7 @@ from bot.channels.web.cards import ROWS_PER_PAGE, Card
 from bot.channels.web.redirects import local_referrer
 from bot.channels.web.rendering import PageRenderer
 from bot.channels.web.security_headers import redirect
-from bot.features.home.front_page import FRONT_PAGE_PATH, front_screen
-from bot.features.home.models import PublicFigures
+from bot.features.home.front_page import FRONT_PAGE_PATH, FrontFigures, count_figures, front_screen
 from bot.features.home.views import website_help_screen
 from bot.features.people.accounts.views import consent_text
 from bot.framework.i18n import language_from_code
@@ -36,7 +35,7 @@ class PublicPages:
     pages: PageRenderer
     database: Database
     now: Callable[[], datetime]
-    _figures: PublicFigures | None = field(default=None, init=False)
+    _figures: FrontFigures | None = field(default=None, init=False)
     _counted_at: datetime | None = field(default=None, init=False)
 
     def list_routes(self, show_own_page: Endpoint) -> list[Route]:
@@ -65,13 +64,13 @@ class PublicPages:
             figures = await self._get_figures()
         return self._render(request, front_screen(app, figures), is_cover=True)
 
-    async def _get_figures(self) -> PublicFigures | None:
+    async def _get_figures(self) -> FrontFigures | None:
         """Count them once a minute. Requests that come meanwhile get the previous ones."""
         now = self.now()
         if self._counted_at is None or abs(now - self._counted_at) >= FIGURES_TTL:
             self._counted_at = now
             self._figures = await self.database.read(
-                lambda store: store.cluster_settings.count_public_figures()
+                lambda store: count_figures(self.pages.app_context, store)
             )
         return self._figures
 

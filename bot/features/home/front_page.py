@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import dataclass, replace
 
 from bot.features.home import callbacks
 from bot.features.home.models import PublicFigures
 from bot.framework.app_context import AppContext
+from bot.framework.records.declaration import Publicity
 from bot.framework.screen import (
     Aside,
     Block,
@@ -25,6 +27,7 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.address import EMAIL
+from storage.store import Store
 
 FRONT_PAGE_PATH = "/about"
 """Where those who are signed in can see the page too."""
@@ -40,14 +43,22 @@ _ROLE_GROUPS = (
 )
 """The values of `Organisation.cluster_role` that are counted together."""
 
-_BENEFITS = (
-    Row(Text("front-partners"), [Text("front-partners-text")], lead=Icon.COOPERATION, tone="good"),
-    Row(Text("front-projects"), [Text("front-projects-text")], lead=Icon.MILESTONE, tone="good"),
-    Row(Text("front-vote"), [Text("front-vote-text")], lead=Icon.VOTE, tone="good"),
-)
+
+@dataclass(frozen=True)
+class FrontFigures:
+    """The blocks for which the database is read."""
+
+    totals: Figures | None
+    by_role: list[Block]
 
 
-def front_screen(app: AppContext, figures: PublicFigures | None) -> Screen:
+def count_figures(app: AppContext, store: Store) -> FrontFigures:
+    figures = store.cluster_settings.count_public_figures()
+    of_records = [publicity.count(store) for publicity in _list_publicity(app)]
+    return FrontFigures(_totals(figures, of_records), _role_blocks(figures.participants_by_role))
+
+
+def front_screen(app: AppContext, figures: FrontFigures | None) -> Screen:
     """Introduce the cluster, and lead to the application and to signing in.
 
     `figures` is None unless staff have switched them on.
@@ -66,15 +77,27 @@ def front_screen(app: AppContext, figures: PublicFigures | None) -> Screen:
 
     role_blocks: list[Block] = []
     if figures:
-        blocks.append(_totals(figures))
-        role_blocks = _role_blocks(figures.participants_by_role)
+        blocks.append(figures.totals)
+        role_blocks = figures.by_role
     if other_paragraphs.strip():
         blocks.append(Heading(Text("front-about")))
         blocks.append(Text.of("as-is", text=Linkified(other_paragraphs.strip())))
-    blocks.append(Table(_BENEFITS, lambda row: row, caption=Text("front-benefits")))
+    blocks.append(_benefits(app))
     blocks.append(_joining_steps(requires_identifiers=settings.requires_identifiers))
     blocks.append(Aside(_sign_in_callout(app), *role_blocks))
     return screen(*blocks, buttons=_apply_buttons(app), source=callbacks.ShowMenu())
+
+
+def _list_publicity(app: AppContext) -> list[Publicity]:
+    record_types = app.features.record_types.values()
+    return [record_type.publicity for record_type in record_types if record_type.publicity]
+
+
+def _benefits(app: AppContext) -> Table[Row]:
+    rows = [Row(Text("front-partners"), [Text("front-partners-text")], lead=Icon.COOPERATION)]
+    rows += [publicity.benefit for publicity in _list_publicity(app)]
+    rows.append(Row(Text("front-vote"), [Text("front-vote-text")], lead=Icon.VOTE))
+    return Table(rows, lambda row: replace(row, tone="good"), caption=Text("front-benefits"))
 
 
 def _apply_buttons(app: AppContext) -> list[Button]:
@@ -109,16 +132,15 @@ def _sign_in_callout(app: AppContext) -> Callout:
     return Callout("neutral", Text("front-member"), text=text, buttons=[button])
 
 
-def _totals(figures: PublicFigures) -> Figures | None:
+def _totals(figures: PublicFigures, of_records: list[Figure]) -> Figures | None:
     """Return the counts that are not zero."""
     participants = sum(figures.participants_by_role.values())
     reached = figures.reached_milestones
-    projects_unit = Text.of("front-projects-unit", count=figures.projects)
     decisions_unit = Text.of("front-decisions-unit", count=figures.decisions)
     reached_unit = Text.of("front-reached-unit", total=figures.milestones)
     all_items = [
         Figure(Text("front-size"), participants, Text.of("front-size-unit", count=participants)),
-        Figure(Text("front-in-progress"), figures.projects, projects_unit),
+        *of_records,
         Figure(Text("front-decided"), figures.decisions, decisions_unit),
         Figure(Text("front-reached"), reached, reached_unit),
     ]

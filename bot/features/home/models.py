@@ -48,8 +48,6 @@ class PublicFigures:
 
     participants_by_role: Mapping[str | None, int]
     """By `Organisation.cluster_role`."""
-    projects: int
-    """The joint projects that are not closed."""
     decisions: int
     """The decisions in force."""
     milestones: int

@@ -22,8 +22,9 @@ from bot.framework.records.models import (
     Subject,
     type_name,
 )
-from bot.framework.screen import Button, LazyFile, Marker, Screen, Text, TextFile
+from bot.framework.screen import Button, Figure, LazyFile, Marker, Row, Screen, Text, TextFile
 from bot.lib.refusal import Refusal
+from storage.store import Store
 
 if TYPE_CHECKING:
     from bot.framework.request import Context, Request
@@ -203,6 +204,16 @@ class Rescheduling(Generic[R]):
     """Whether an edit to an earlier time would be refused."""
 
 
+@dataclass(frozen=True)
+class Publicity:
+    """What the website's front page tells visitors about a kind of record. It names nobody."""
+
+    benefit: Row
+    """A reason to join the cluster."""
+    count: Callable[[Store], Figure]
+    """Shown if staff have switched the figures on, unless it is zero."""
+
+
 @dataclass(frozen=True, kw_only=True)
 class RecordType(Generic[R]):
     """What the framework must know about a kind of record. Pass it to `Routes.feature`.
@@ -232,6 +243,7 @@ class RecordType(Generic[R]):
     messages: Messages[R] = field(default_factory=Messages)
     responding: Responding[R] = field(default_factory=Responding)
     rescheduling: Rescheduling[R] = field(default_factory=Rescheduling)
+    publicity: Publicity | None = None
 
     files: Callable[[R], Sequence[str]] = lambda _record: ()
     """Returns the references of its stored files. Whoever may read the record gets them."""

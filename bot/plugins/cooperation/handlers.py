@@ -29,6 +29,7 @@ from bot.framework.records.cards import card
 from bot.framework.records.declaration import (
     Editing,
     Messages,
+    Publicity,
     RecordType,
     Removal,
     Responding,
@@ -43,6 +44,7 @@ from bot.framework.screen import (
     Button,
     Callout,
     ChatOnly,
+    Figure,
     Folded,
     Heading,
     Icon,
@@ -71,6 +73,7 @@ from bot.plugins.cooperation import (
 from bot.plugins.cooperation.models import Link, LinkState, Need, Project
 from bot.plugins.cooperation.policies import LINK_POLICY, PROJECT_POLICY, is_insider
 from bot.plugins.cooperation.repository import LinkRepository, ProjectRepository
+from storage.store import Store
 
 MAX_LIKELY_PARTNERS = 3
 MAX_SECTION_ROWS = 5
@@ -125,6 +128,15 @@ def _passport(request: Request, project: Project) -> LazyFile:
     return exports.passport_files(request, [project], request.language, visible_stages(request))[0]
 
 
+def _has_milestones(context: Context, project: Project) -> bool:
+    return context.store.use(ProjectRepository).has_milestones(project.id)
+
+
+def _count_open_projects(store: Store) -> Figure:
+    count = sum(project.is_open for project in store.use(ProjectRepository).list_all())
+    return Figure(Text("front-in-progress"), count, Text.of("front-projects-unit", count=count))
+
+
 PROJECT = RecordType[Project](
     model=Project,
     load=lambda context, project_id: context.store.use(ProjectRepository).find(project_id),
@@ -141,14 +153,16 @@ PROJECT = RecordType[Project](
     ),
     removal=Removal(
         delete=lambda request, project: request.store.use(ProjectRepository).delete(project.id),
-        is_relied_on=lambda context, project: context.store.use(ProjectRepository).has_milestones(
-            project.id
-        ),
+        is_relied_on=_has_milestones,
     ),
     messages=Messages(
         audience=lambda _context, project: Audience([project.lead_id, *project.participants]),
         notice=views.project_notice,
         amend_recall=lambda _context, _project, message: message.append(Text("project-recalled")),
+    ),
+    publicity=Publicity(
+        benefit=Row(Text("front-projects"), [Text("front-projects-text")], lead=Icon.MILESTONE),
+        count=_count_open_projects,
     ),
     downloads={"passport": _passport},
 )

@@ -43,7 +43,7 @@ question-cluster_front_text = <b>What should visitors to the website read about 
 label-cluster_figures = Show figures
 question-cluster_figures = <b>Show figures to visitors</b>
 
-    They are the numbers of participants, projects, decisions and reached milestones, without any names.
+    They are totals, such as the numbers of participants, decisions and reached milestones, without any names.
 cluster-front = The page for visitors
 cluster-front-open = View the page
 

@@ -12,11 +12,6 @@ front-size-unit = { $count ->
         [one] organisation
        *[other] organisations
     }
-front-in-progress = Under way
-front-projects-unit = { $count ->
-        [one] project
-       *[other] projects
-    }
 front-decided = Adopted
 front-decisions-unit = { $count ->
         [one] decision
@@ -33,8 +28,6 @@ front-support = Support organisations
 front-benefits = Why take part
 front-partners = Partners close by
 front-partners-text = Learn what the other participants can do, and who needs what you do.
-front-projects = Joint projects
-front-projects-text = Join one of the cluster’s projects, or propose your own.
 front-vote = An equal vote
 front-vote-text = Each organisation has one vote, at a meeting or from its own desk.
 

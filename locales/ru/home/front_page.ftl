@@ -13,12 +13,6 @@ front-size-unit = { $count ->
         [few] организации
        *[other] организаций
     }
-front-in-progress = В работе
-front-projects-unit = { $count ->
-        [one] проект
-        [few] проекта
-       *[other] проектов
-    }
 front-decided = Принято
 front-decisions-unit = { $count ->
         [one] решение
@@ -40,8 +34,6 @@ front-support = Институты развития
 front-benefits = Что даёт участие
 front-partners = Партнёры рядом
 front-partners-text = Узнаете, что умеют другие участники и кому нужно то, что делаете вы.
-front-projects = Совместные проекты
-front-projects-text = Сможете войти в проект кластера или предложить свой.
 front-vote = Равный голос
 front-vote-text = У каждой организации один голос. Голосовать можно на собрании или заочно.
 

@@ -261,3 +261,11 @@ project-download-passport = Download the passport
 project-passport = Project passport
 project-passport-title = Project passport: { $title }
 project-passport-note = As of { $day }.
+
+front-in-progress = Under way
+front-projects-unit = { $count ->
+        [one] project
+       *[other] projects
+    }
+front-projects = Joint projects
+front-projects-text = Join one of the cluster’s projects, or propose your own.

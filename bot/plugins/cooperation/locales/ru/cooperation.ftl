@@ -266,3 +266,12 @@ project-download-passport = Скачать паспорт
 project-passport = Паспорт проекта
 project-passport-title = Паспорт проекта: { $title }
 project-passport-note = Сведения приведены по состоянию на { $day }.
+
+front-in-progress = В работе
+front-projects-unit = { $count ->
+        [one] проект
+        [few] проекта
+       *[other] проектов
+    }
+front-projects = Совместные проекты
+front-projects-text = Сможете войти в проект кластера или предложить свой.
