@@ -45,10 +45,6 @@ class ActionItemRepository(Repository):
         """Return a meeting's action items in the order of the agenda, except cancelled ones."""
         return self._sql.list_of("list_action_items_for_meeting", ActionItem, meeting_id=meeting_id)
 
-    def list_for_project(self, project_id: int) -> list[ActionItem]:
-        """Return a project's milestones by due date, except cancelled ones."""
-        return self._sql.list_of("list_project_milestones", ActionItem, project_id=project_id)
-
     def list_milestones(self) -> list[ActionItem]:
         """Return the cluster's and the projects' milestones by due date, except cancelled ones."""
         return self._sql.list_of("list_milestones", ActionItem)

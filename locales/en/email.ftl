@@ -55,12 +55,10 @@ email-about = About
 email-answer-by = Please reply by
 email-application-sent = Sent
 email-application-trade = What it does
-email-customer = Customer
 email-organisation = Organisation
 email-procedure = Procedure
 email-reason = Reason
 email-signer = Signed by
-email-supplier = Supplier
 email-vote = Vote
 email-vote-code = Code of the vote
 email-was-announced = Announced on
@@ -132,7 +130,6 @@ email-title-code = Confirmation code
 email-title-body-members = Change of members: { $name }
 email-title-body-dissolved = Body dissolved: { $name }
 email-title-body-deleted = A body of the cluster was deleted
-email-title-project-left = Change of a project’s participants: { $title }
 email-title-inbox-receipt = The secretariat has received your email
 email-title-file-not-saved = File not saved: { $name }
 email-title-file-not-sent = A file could not be sent
@@ -158,13 +155,6 @@ email-group-failed = The cluster’s messages no longer reach this group.
 email-hall-ballot = Voting has opened at the meeting “{ $meeting }”. We ask your organisation to vote while it lasts.
 email-inbox-item = The organisers have received this message.
 email-inbox-receipt = Thank you for your email. It has been passed to the cluster’s organisers.
-email-link = { $state ->
-        [confirmed] A link between your organisation and another participant has been confirmed.
-        [disputed] One of the sides says that the details of this link are wrong.
-        [ended] A link between your organisation and another participant has been marked as ended.
-        [entered] The organisers have put a link between your organisation and another participant on the cluster’s map.
-       *[other] A link between your organisation and another participant has been stated for the cluster’s map. We ask you to check its details.
-    }
 email-listing-ended = The cluster’s register no longer lists you for this organisation. You will not get the emails that are meant for it.
 email-meeting-cancelled = The meeting to which we invited you will not take place.
 email-merged = Your organisation was in the cluster’s register twice, and we have merged the two records.
@@ -174,7 +164,6 @@ email-own-restored = The organisers have withdrawn the answer that they had ente
 email-poll-closed = The poll has closed. We thank everybody who answered.
 email-power-ends = The power of attorney of a representative of your organisation is about to end.
 email-problem = The cluster has a technical problem.
-email-project = Your organisation has been named as a participant of a joint project.
 email-reminder = { $type ->
         [absentee_vote] This is a reminder that your organisation has not voted yet.
         [action_item] This is a reminder that your organisation has not reported on this yet.

@@ -63,7 +63,6 @@ action-done-on = Done on { $day }
 action-done-about = Done about { $day }
 action-done-by-decision = A decision completed it ({ $citation }).
 action-open-decision = Open the decision
-action-open-project = Open the project
 action-status-planned = Planned
 action-status-active = In progress
 action-status-late = Overdue
@@ -76,12 +75,6 @@ action-stage-overdue = overdue
 action-stage-reported = reported
 action-stage-done = done
 action-stage-cancelled = cancelled
-action-on-paper = { $stage ->
-        [done] done
-        [reported] reported
-        [overdue] overdue
-       *[planned] planned
-    }
 action-everybody = All participants
 action-staff = The organisers
 action-nobody = Not named
@@ -128,8 +121,6 @@ form-name-action_item = milestone or action item
 form-send-action_item = Add
 form-name-meeting_action_item = action item
 form-send-meeting_action_item = Save the action item
-form-name-project_milestone = project milestone
-form-send-project_milestone = Add the milestone
 form-name-milestone_result = milestone reached
 form-send-milestone_result = Mark it done
 label-action_text = What to do

@@ -6,8 +6,5 @@ doc-column-number = №
 doc-column-organisation = Организация
 doc-column-person = Представитель
 
-doc-column-who = Ответственный
-doc-column-due = Срок
-
 ## Papers on the cluster's letterhead
 chart-full-size = Открыть в полном размере

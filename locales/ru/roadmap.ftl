@@ -64,7 +64,6 @@ action-done-on = Выполнено { $day }
 action-done-about = Выполнено примерно { $day }
 action-done-by-decision = Выполнение подтверждено решением ({ $citation }).
 action-open-decision = Открыть решение
-action-open-project = Открыть проект
 action-status-planned = В плане
 action-status-active = В работе
 action-status-late = Срок прошёл
@@ -77,12 +76,6 @@ action-stage-overdue = срок прошёл
 action-stage-reported = есть отчёт
 action-stage-done = выполнено
 action-stage-cancelled = отменено
-action-on-paper = { $stage ->
-        [done] выполнено
-        [reported] представлен отчёт
-        [overdue] срок прошёл
-       *[planned] запланировано
-    }
 action-everybody = Все участники
 action-staff = Организаторы
 action-nobody = Не указан
@@ -129,8 +122,6 @@ form-name-action_item = мероприятие или поручение
 form-send-action_item = Записать
 form-name-meeting_action_item = поручение
 form-send-meeting_action_item = Записать поручение
-form-name-project_milestone = мероприятие проекта
-form-send-project_milestone = Добавить мероприятие
 form-name-milestone_result = выполнение мероприятия
 form-send-milestone_result = Отметить выполнение
 label-action_text = Что сделать

@@ -24,10 +24,6 @@ SELECT * FROM action_items_with_assignees WHERE id = :id;
 -- List a meeting's action items in the order of the agenda, without cancelled ones.
 SELECT * FROM action_items_with_assignees WHERE meeting_id = :meeting_id AND state <> 'cancelled' ORDER BY item_number, id;
 
--- name: list_project_milestones
--- List a project's milestones by due date, without cancelled ones.
-SELECT * FROM action_items_with_assignees WHERE project_id = :project_id AND state <> 'cancelled' ORDER BY due, id;
-
 -- name: list_milestones
 -- List the milestones of the cluster and its projects by due date, without cancelled ones.
 -- Full scan: the road map shows every milestone.

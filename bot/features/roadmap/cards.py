@@ -11,10 +11,11 @@ from bot.features.roadmap import (
     policies,
     views,
 )
-from bot.features.roadmap.callbacks import Place
+from bot.features.roadmap.callbacks import Place, ShowActionItem
 from bot.features.roadmap.lateness import visible_stages
 from bot.features.roadmap.models import ActionItem, Report, State
 from bot.framework.dates import clock_time, local_day, short_day, until_day
+from bot.framework.parts import page_parts
 from bot.framework.permissions import Permission
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.records.cards import card
@@ -64,9 +65,9 @@ def item_card(request: Request, item: ActionItem, receipt: Text | None = None) -
         if is_staff:
             [close] = views.state_buttons(item, Place.CARD)
             buttons.append(close.in_row(edit_row) if is_owner else close.as_primary())
-    if item.project_id:
-        project = request.app.features.record_types["project"].show(item.project_id)
-        buttons.append(Button(Text("action-open-project"), project))
+    parts = page_parts(request, ShowActionItem(item.id))
+    blocks += parts.blocks
+    buttons += parts.buttons
 
     content = card(
         request,

@@ -175,7 +175,7 @@ _DETAIL_QUESTIONS = (
         default="",
     ),
 )
-_QUESTIONS = (
+BASIC_QUESTIONS = (
     _TEXT_QUESTION,
     questions.choice_question(ASSIGNEE, _OWNER_KINDS, tell=Tell.NEVER),
     *_DETAIL_QUESTIONS,
@@ -201,8 +201,7 @@ ITEM_FORM = Form(
     ),
 )
 """The form of the road map. Its last two questions are only for editing an item that is done."""
-MEETING_ITEM_FORM = Form("meeting_action_item", _QUESTIONS)
-PROJECT_MILESTONE_FORM = Form("project_milestone", _QUESTIONS)
+MEETING_ITEM_FORM = Form("meeting_action_item", BASIC_QUESTIONS)
 RESULT_FORM = Form(
     "milestone_result",
     (

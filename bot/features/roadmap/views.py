@@ -77,10 +77,6 @@ def assignee_on_paper(item: ActionItem) -> Text:
     return assignee_text(replace(item, person=None))
 
 
-def progress_on_paper(stage: Stage) -> Text:
-    return Text.of("action-on-paper", stage=str(stage))
-
-
 def item_line(item: ActionItem) -> Text:
     """Return the assignee, the task and the due date in one line."""
     return Text.of("action-with-assignee", who=assignee_text(item), text=item.text, due=item.due)

@@ -24,10 +24,10 @@ from bot.framework.records.models import (
 )
 from bot.framework.screen import Button, Figure, LazyFile, Marker, Row, Screen, Text, TextFile
 from bot.lib.refusal import Refusal
-from storage.store import Store
 
 if TYPE_CHECKING:
     from bot.framework.request import Context, Request
+    from storage.store import Store
 
 R = TypeVar("R", bound=Record)
 

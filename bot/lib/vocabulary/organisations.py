@@ -371,18 +371,6 @@ NAMED_AFTER = r"им\.?|имени"
 
 # Words that say little
 
-GENERIC_OFFER_WORDS = (
-    # Services, products, goods, equipment, production, materials, articles, works, company.
-    "услуги продукция товары оборудование производство материалы изделия работы компания"
-    # System, solutions, technologies, development, supply, sale, medical, modern, various.
-    " система решения технологии разработка поставка продажа медицинский современный различный"
-    " services products equipment production materials works systems solutions technologies"
-    " development supply medical supplier manufacturer contractor partner"
-    # Supplier, manufacturer, contractor, partner.
-    " поставщик производитель подрядчик партнер"
-)
-"""Space-separated words that are on too many cards to tell one partner from another."""
-
 DEFAULT_CLUSTER_NAME = "Кластер"
 """The name of a cluster until the operator or an organiser gives it one. It means "Cluster"."""
 

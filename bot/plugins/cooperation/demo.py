@@ -31,7 +31,7 @@ DATA_YEAR = 2016
 MILESTONE_INTERVAL = timedelta(weeks=13)
 
 Members = Mapping[str, tuple[int, str]]
-"""The (representative's Telegram id, short name) of demo_link participant, by its id."""
+"""The (representative's Telegram id, short name) of each participant, by its id."""
 
 
 class DemoContract(BaseModel):

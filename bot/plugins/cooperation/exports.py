@@ -9,11 +9,11 @@ from functools import partial
 from bot.features.people.models import Organisation
 from bot.features.roadmap.lateness import StageFinder
 from bot.features.roadmap.models import ActionItem
-from bot.features.roadmap.views import assignee_on_paper, progress_on_paper
+from bot.features.roadmap.views import assignee_on_paper
 from bot.framework.i18n import Language
 from bot.framework.letterhead import cluster_letterhead
 from bot.framework.request import Context
-from bot.framework.screen import LazyFile, TableDate
+from bot.framework.screen import LazyFile, TableDate, Text
 from bot.lib.reports import render_process
 from bot.lib.reports.docx_model import (
     Block,
@@ -218,7 +218,7 @@ def _milestone_section(
             milestone.text,
             assignee_on_paper(milestone),
             TableDate(milestone.due),
-            progress_on_paper(find_stage(milestone)),
+            Text.of("action-on-paper", stage=str(find_stage(milestone))),
         )
         rows.append(tuple(translate("as-is", text=value) for value in values))
     columns = (

@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import date
 
 from bot.features.people.organisations.rules import MAX_NEEDS_CHARS
+from bot.features.roadmap import forms as item_forms
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
     Answers,
@@ -127,6 +128,7 @@ PROJECT_FORM = Form(
         questions.optional_text(PRIORITY, _parse_priority),
     ),
 )
+MILESTONE_FORM = Form("project_milestone", item_forms.BASIC_QUESTIONS)
 
 
 def link_to_answers(link: Link) -> Answers:

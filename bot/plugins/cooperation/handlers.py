@@ -10,8 +10,8 @@ from bot.features.people import disclosure
 from bot.features.people.callbacks import ShowOrganisation
 from bot.features.people.exports import export_file_screen
 from bot.features.people.models import Organisation
-from bot.features.people.organisations.partners import find_suppliers
 from bot.features.roadmap import forms as item_forms
+from bot.features.roadmap.callbacks import ShowActionItem
 from bot.features.roadmap.lateness import visible_stages
 from bot.features.roadmap.models import ActionItem
 from bot.features.roadmap.services import EMAIL_PREVIEW
@@ -71,6 +71,7 @@ from bot.plugins.cooperation import (
     views,
 )
 from bot.plugins.cooperation.models import Link, LinkState, Need, Project
+from bot.plugins.cooperation.needs import find_suppliers
 from bot.plugins.cooperation.policies import LINK_POLICY, PROJECT_POLICY, is_insider
 from bot.plugins.cooperation.repository import LinkRepository, ProjectRepository
 from storage.store import Store
@@ -186,9 +187,8 @@ def _may_create(request: Request, *, min_participants: int) -> bool:
     command="cooperation",
 )
 def show_cooperation(request: Request) -> Screen:
-    confirmed = [
-        link for link in request.store.use(LinkRepository).list_current() if link.is_confirmed
-    ]
+    links = request.store.use(LinkRepository).list_current()
+    confirmed = [link for link in links if link.is_confirmed]
     total = Text.of("cooperation-links", count=len(confirmed))
     rows = [
         Row(Text("connectedness-title"), [total], callbacks.ShowConnectedness(), lead=Icon.PEOPLE)
@@ -465,7 +465,7 @@ def show_project(request: Request, project: Project) -> Screen:
     add = None
     if request.actor.is_organiser and project.is_open:
         add = Button(Text("project-add-milestone"), callbacks.NewProjectMilestone(project.id))
-    milestones = request.store.action_items.list_for_project(project.id)
+    milestones = request.store.use(ProjectRepository).list_milestones(project.id)
     blocks: list[Block] = [
         views.describe_project(project),
         Heading(Text("project-plan"), link=add),
@@ -504,7 +504,7 @@ def assign_to_lead(request: Request, project: Project) -> Answers:
 
 @routes.form(
     callbacks.NewProjectMilestone,
-    item_forms.PROJECT_MILESTONE_FORM,
+    forms.MILESTONE_FORM,
     permission=Permission.MANAGE,
     refresh=show_project,
     initial=assign_to_lead,
@@ -513,6 +513,14 @@ def assign_to_lead(request: Request, project: Project) -> Answers:
 def submit_milestone(request: Request, project: Project, answers: Answers) -> Screen:
     milestone = item_forms.from_answers(request, answers)
     return create_item(request, replace(milestone, project_id=project.id))
+
+
+@routes.part(ShowActionItem)
+def add_project_button(_request: Request, action_item: ActionItem) -> Screen:
+    if action_item.project_id is None:
+        return screen()
+    to_project = callbacks.ShowProject(action_item.project_id)
+    return screen(buttons=[Button(Text("action-open-project"), to_project)])
 
 
 def warn_of_leaving(_request: Request, project: Project) -> Confirmation:

@@ -83,3 +83,7 @@ SELECT :id, CAST(value AS BIGINT) FROM json_each(:ids);
 -- name: delete_project_participants!
 -- Remove all participants from a project.
 DELETE FROM project_participants WHERE project_id = :id;
+
+-- name: list_project_milestones
+-- List a project's milestones by due date, without cancelled ones.
+SELECT * FROM action_items_with_assignees WHERE project_id = :project_id AND state <> 'cancelled' ORDER BY due, id;

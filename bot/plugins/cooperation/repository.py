@@ -9,6 +9,7 @@ from dataclasses import asdict
 from typing import Any
 
 from bot.features.people.organisations.rules import name_sort_key
+from bot.features.roadmap.models import ActionItem
 from bot.plugins.cooperation.models import Link, Project
 from storage.sql import Repository, from_row
 
@@ -52,6 +53,10 @@ class ProjectRepository(Repository):
     def delete(self, project_id: int) -> None:
         self._sql.change("delete_project_participants", id=project_id)
         self._sql.change("delete_project", id=project_id)
+
+    def list_milestones(self, project_id: int) -> list[ActionItem]:
+        """Return a project's milestones by due date, except cancelled ones."""
+        return self._sql.list_of("list_project_milestones", ActionItem, project_id=project_id)
 
     def has_milestones(self, project_id: int) -> bool:
         """Return whether a project has any milestone, even a cancelled one."""

@@ -7,7 +7,6 @@ from datetime import datetime, time
 
 from bot.features.people import disclosure
 from bot.features.people.models import Organisation
-from bot.features.people.organisations.rules import split_needs
 from bot.features.roadmap import lifecycle
 from bot.features.roadmap.services import mark_reported
 from bot.framework.acting import ActingFor
@@ -20,6 +19,7 @@ from bot.framework.request import Context, Request
 from bot.lib.refusal import Refusal
 from bot.plugins.cooperation import forms, rules, views
 from bot.plugins.cooperation.models import Link, LinkState, Need, Project
+from bot.plugins.cooperation.needs import split_needs
 from bot.plugins.cooperation.repository import LinkRepository, ProjectRepository
 
 CONFIRMATION_WORKING_DAYS = 10
@@ -149,15 +149,12 @@ def end_link(request: Request, link: Link, _reason: str) -> None:
 
 def end_doubled_links(context: Context, organisation_id: int) -> None:
     """End the links that a merge has made duplicates, keeping a confirmed, active one if any."""
-    links = [
-        link
-        for link in context.store.use(LinkRepository).list_current()
-        if organisation_id in link.side_ids
-    ]
+    repository = context.store.use(LinkRepository)
+    links = [link for link in repository.list_current() if organisation_id in link.side_ids]
     links.sort(key=lambda link: (not link.is_confirmed, not link.is_active, link.is_entered))
     for index, link in enumerate(links):
         if rules.find_duplicate(link, links[:index]):
-            context.store.use(LinkRepository).update(replace(link, state=LinkState.ENDED))
+            repository.update(replace(link, state=LinkState.ENDED))
             responses.stop_asking(context, link)
 
 
@@ -184,9 +181,10 @@ def _update_project(request: Request, old: Project, new: Project) -> None:
 
     An organisation that rejoins gets its milestones back.
     """
-    request.store.use(ProjectRepository).update(new)
+    projects = request.store.use(ProjectRepository)
+    projects.update(new)
     joined_or_left_ids = old.member_ids ^ new.member_ids
-    for item in request.store.action_items.list_for_project(old.id):
+    for item in projects.list_milestones(old.id):
         if item.is_open and item.organisation_id in joined_or_left_ids:
             has_left = item.organisation_id not in new.member_ids
             lifecycle.save(request, replace(item, has_owner_left_project=has_left))

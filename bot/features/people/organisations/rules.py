@@ -239,12 +239,3 @@ def _proper_name(name: str) -> str:
         return quoted[1]
     words = [word for word in name.split() if word.casefold() not in COMMON_FORM_ABBREVIATIONS]
     return " ".join(words) or name
-
-
-def split_needs(text: str | None) -> list[str]:
-    """Return the needs in a text, one per line, without repeats."""
-    needs: dict[str, str] = {}
-    for line in (text or "").splitlines():
-        if need := line.strip():
-            needs.setdefault(need.casefold(), need)
-    return list(needs.values())

@@ -269,3 +269,28 @@ front-projects-unit = { $count ->
     }
 front-projects = Joint projects
 front-projects-text = Join one of the cluster’s projects, or propose your own.
+
+email-customer = Customer
+email-supplier = Supplier
+email-title-project-left = Change of a project’s participants: { $title }
+email-link = { $state ->
+        [confirmed] A link between your organisation and another participant has been confirmed.
+        [disputed] One of the sides says that the details of this link are wrong.
+        [ended] A link between your organisation and another participant has been marked as ended.
+        [entered] The organisers have put a link between your organisation and another participant on the cluster’s map.
+       *[other] A link between your organisation and another participant has been stated for the cluster’s map. We ask you to check its details.
+    }
+email-project = Your organisation has been named as a participant of a joint project.
+doc-column-who = Responsible
+doc-column-due = Due
+action-open-project = Open the project
+action-on-paper = { $stage ->
+        [done] done
+        [reported] reported
+        [overdue] overdue
+       *[planned] planned
+    }
+form-name-project_milestone = project milestone
+form-send-project_milestone = Add the milestone
+
+paper-annex-subtitle = { $cluster } · as of { $day }

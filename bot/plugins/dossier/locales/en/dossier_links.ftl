@@ -52,7 +52,6 @@ dossier-links-contract-stated = contract stated
 ## The annexed register
 
 dossier-register = Register of participants
-paper-annex-subtitle = { $cluster } · as of { $day }
 dossier-register-full-name = Full name
 dossier-register-short-name = Short name
 dossier-register-status = Status

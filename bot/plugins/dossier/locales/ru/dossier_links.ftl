@@ -52,7 +52,6 @@ dossier-links-contract-stated = договор указан
 ## The annexed register
 
 dossier-register = Реестр участников
-paper-annex-subtitle = { $cluster } · по состоянию на { $day }
 dossier-register-full-name = Полное наименование
 dossier-register-short-name = Краткое наименование
 dossier-register-status = Статус
