@@ -13,11 +13,9 @@ import pytest
 from bot.channels.web.email_links import MAX_OPEN_DOWNLOADS
 from bot.features.assembly.callbacks import CastVote
 from bot.features.people.privacy.services import erase_person
-from tests.plugins.documents import steps as documents
 from tests.support import users
 from tests.support.bot_process import wait_until
 from tests.support.labels import ru
-from tests.support.samples.word import strategy_file
 from tests.support.steps import absentee, meetings, polls
 from tests.support.steps.announcements import (
     compose_announcement,
@@ -136,22 +134,6 @@ async def test_materials_are_linked(cluster: EmailWorld, browser: WebClient) -> 
     assert (await browser.client.get(links(cluster)["Устав.pdf"])).content == PDF
     await browser.opens(links(cluster)[ru("rsvp-coming")])
     assert (await browser.client.get(browser.button("Устав.pdf").action)).content == PDF
-
-
-async def test_link_of_a_file_opens_no_file_of_another_message(
-    cluster: EmailWorld, browser: WebClient
-) -> None:
-    for title in ("Устав", "Положение"):
-        content = strategy_file() + title.encode()
-        await documents.add_document(cluster, content, name=f"{title}.docx")
-        await documents.open_review(cluster, title=title)
-    first, second = map(email_links, cluster.mail.emails_to(ANNA_EMAIL))
-    own, other = first["Устав.docx"], second["Положение.docx"]
-    assert (await browser.client.get(own)).content.endswith("Устав".encode())
-    prefix = own.rpartition("/")[0]
-    for file in (other.rpartition("/")[2], "file:1:2:review", "file:1:1:document_version"):
-        response = await browser.client.get(f"{prefix}/{file}")
-        assert not response.content.startswith(b"PK"), file
 
 
 async def test_link_shows_no_other_subject(cluster: EmailWorld, browser: WebClient) -> None:

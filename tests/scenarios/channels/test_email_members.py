@@ -2,24 +2,18 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import AsyncIterator
-from email.message import EmailMessage
 from pathlib import Path
 
 import pytest
 from pydantic import SecretStr
 
-from bot.channels.web.urls import to_callback_data
-from bot.features.people.models import ListingRole
-from bot.runtime.link_tokens import remove_link_tokens
 from tests.plugins.cooperation.steps import start_link_survey
-from tests.plugins.documents import steps as documents
 from tests.support.imap_server import ImapInbox
 from tests.support.labels import ru
-from tests.support.samples.word import strategy_file
 from tests.support.steps import absentee, meetings
 from tests.support.steps.announcements import send_announcement
+from tests.support.steps.email_buttons import button_paths, check_buttons_of_latest_email, latest
 from tests.support.steps.emails import (
     ANNA_EMAIL,
     EmailWorld,
@@ -30,8 +24,7 @@ from tests.support.steps.emails import (
 )
 from tests.support.steps.inbox import answer_item, let_staff_hear
 from tests.support.steps.incoming_email import deliver
-from tests.support.steps.people import list_by_email
-from tests.support.web_client import PUBLIC_URL, telegram_user_browser
+from tests.support.web_client import telegram_user_browser
 
 MAKER = meetings.REPRESENTATIVES[meetings.MANUFACTURER]
 
@@ -41,24 +34,6 @@ async def cluster(tmp_path: Path, inbox: ImapInbox) -> AsyncIterator[EmailWorld]
     async with open_email_world(tmp_path, mailbox_url=SecretStr(inbox.url)) as world:
         await meetings.set_up_members(world)
         yield world
-
-
-def latest(world: EmailWorld) -> EmailMessage:
-    return world.mail.emails_to(ANNA_EMAIL)[-1]
-
-
-def button_paths(email: EmailMessage) -> dict[str, str]:
-    """Return {label: path} for the buttons below an email's text."""
-    paths = dict(re.findall(rf"^(.+): {PUBLIC_URL}(/\S*)", email_text(email), re.MULTILINE))
-    del paths[ru("email-stop")]
-    return paths
-
-
-async def test_contact_is_sent_a_document_under_review(cluster: EmailWorld) -> None:
-    await list_by_email(cluster, "Орлова Вера", ANNA_EMAIL, role=ListingRole.CONTACT)
-    await documents.add_document(cluster, strategy_file())
-    await documents.open_review(cluster)
-    assert documents.STRATEGY_TITLE in email_text(latest(cluster))
 
 
 async def test_attendee_gets_one_reminder_whose_buttons_work(cluster: EmailWorld) -> None:
@@ -87,19 +62,6 @@ async def test_ranking_has_one_button_that_leads_to_all_options(cluster: EmailWo
     assert await cluster.rows("SELECT choice FROM votes") == [("CA",)]
 
 
-async def check_buttons_of_latest_email(world: EmailWorld) -> None:
-    """Follow each button: the page of an action must offer that action."""
-    browser = await telegram_user_browser(world, MAKER)
-    codec, paths = world.app.context.renderer.codec, button_paths(latest(world))
-    assert paths
-    for path in paths.values():
-        await browser.opens(path)
-        callback = codec.find(to_callback_data(codec, remove_link_tokens(path)))
-        if not world.app.context.routes[type(callback)].is_read_only:
-            offered = [codec.find(form.fields.get("data", "")) for form in browser.forms]
-            assert callback in offered, browser.text
-
-
 async def test_every_emailed_button_opens_a_page_that_offers_it(
     cluster: EmailWorld, inbox: ImapInbox
 ) -> None:
@@ -117,7 +79,4 @@ async def test_every_emailed_button_opens_a_page_that_offers_it(
     await deliver(cluster, inbox, make_reply(latest(cluster), ru("ballot-choice-for")))
     await check_buttons_of_latest_email(cluster)
     await start_link_survey(cluster, "19.03.2026")
-    await check_buttons_of_latest_email(cluster)
-    await documents.add_document(cluster, strategy_file())
-    await documents.open_review(cluster)
     await check_buttons_of_latest_email(cluster)

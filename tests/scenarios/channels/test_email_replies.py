@@ -8,24 +8,20 @@ from pathlib import Path
 import pytest
 from pydantic import SecretStr
 
-from tests.plugins.documents import steps as documents
 from tests.support import users
 from tests.support.imap_server import ImapInbox
 from tests.support.labels import ru
-from tests.support.samples.word import strategy_file, with_comment
 from tests.support.steps import absentee, meetings
 from tests.support.steps.emails import (
     ANNA_EMAIL,
     EmailWorld,
-    email_links,
     email_text,
     link_email,
     make_reply,
     open_email_world,
 )
-from tests.support.steps.inbox import let_staff_hear, open_inbox
+from tests.support.steps.inbox import let_staff_hear
 from tests.support.steps.incoming_email import deliver
-from tests.support.web_client import WebSite, telegram_user_browser
 
 MAKER = meetings.REPRESENTATIVES[meetings.MANUFACTURER]
 
@@ -74,43 +70,3 @@ async def test_typed_rsvp_is_filed_by_staff_and_a_typed_vote_is_answered_with_a_
     assert ru("email-inbox-receipt") in response
     assert absentee.QUESTION in await let_staff_hear(cluster)
     assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(0,)]
-
-
-async def test_word_file_in_a_reply_to_a_review_notice_is_filed_as_comments(
-    cluster: EmailWorld, inbox: ImapInbox
-) -> None:
-    await meetings.set_up_members(cluster)
-    await link_email(cluster, MAKER)
-    await documents.add_document(cluster, strategy_file())
-    await documents.open_review(cluster)
-    notice = cluster.mail.emails_to(ANNA_EMAIL)[-1]
-    path = email_links(notice)[f"{documents.STRATEGY_TITLE}.docx"]
-    sent = (await WebSite(cluster).new_client().client.get(path)).content
-    reply = make_reply(notice, "В целом поддерживаем")
-    returned = with_comment(sent, "удваивает", "Нереально")
-    reply.add_attachment(returned, "application", "octet-stream", filename="comments.docx")
-    await deliver(cluster, inbox, reply)
-
-    await let_staff_hear(cluster)
-    await cluster.presses(users.ORGANISER, ru("record-name-comment"))
-    browser = await telegram_user_browser(cluster, MAKER)
-    review = await browser.opens("/reviews/1")
-    assert "Нереально" in review
-    assert "В целом поддерживаем" in review
-
-
-async def test_word_file_in_another_email_reaches_the_organisers_during_a_review(
-    cluster: EmailWorld, inbox: ImapInbox
-) -> None:
-    await meetings.set_up_members(cluster)
-    await link_email(cluster, MAKER)
-    await documents.add_document(cluster, strategy_file())
-    await documents.open_review(cluster)
-    await meetings.call_meeting(cluster)
-    reply = make_reply(cluster.mail.emails_to(ANNA_EMAIL)[-1], "Наши новые реквизиты")
-    reply.add_attachment(strategy_file(), "application", "zip", filename="a.docx")
-    await deliver(cluster, inbox, reply)
-
-    assert ru("email-inbox-receipt") in email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
-    await let_staff_hear(cluster)
-    assert "Наши новые реквизиты" in await open_inbox(cluster)

@@ -10,20 +10,11 @@ import pytest
 from telegram import Update
 
 from bot.framework.rendered import RenderedScreen
-from bot.runtime.workers.file_download import MAX_REFUSALS
 from bot.sandbox.telegram import api_sending
 from bot.sandbox.telegram.faults import Fault, FaultKind
 from bot.sandbox.telegram.models import BotApiError, StoredFile, Upload
 from bot.sandbox.telegram.params import Params
-from tests.plugins.documents.steps import (
-    add_document,
-    add_version,
-    open_review,
-    open_version,
-    return_file,
-)
 from tests.support.labels import ru
-from tests.support.samples.word import strategy_file
 from tests.support.steps.announcements import (
     ANNA,
     ANNOUNCEMENT_TEXT,
@@ -32,7 +23,12 @@ from tests.support.steps.announcements import (
     SECOND_ORGANISER,
     set_up_audience,
 )
-from tests.support.steps.files import last_file
+from tests.support.steps.files import (
+    ALWAYS,
+    last_file,
+    refuse_downloads,
+    retry_until_given_up,
+)
 from tests.support.steps.records import (
     announce,
     attach,
@@ -46,8 +42,6 @@ from tests.support.steps.records import (
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
-UNAVAILABLE = "Bad Request: wrong file_id or the file is temporarily unavailable"
-ALWAYS = 10**6
 Sleep = Callable[[float], Awaitable[None]]
 
 
@@ -55,10 +49,6 @@ Sleep = Callable[[float], Awaitable[None]]
 async def cluster(world: World) -> World:
     await set_up_audience(world)
     return world
-
-
-def refuse_downloads(world: World, times: int = ALWAYS) -> None:
-    world.telegram.faults.add(Fault("400", "getFile", times=times, description=UNAVAILABLE))
 
 
 def move_to_new_bot(world: World) -> None:
@@ -99,13 +89,6 @@ def spoil_line(world: World, monkeypatch: pytest.MonkeyPatch, seed: int) -> None
 
 async def states(world: World) -> list[object]:
     return [state for (state,) in await world.rows("SELECT state FROM files ORDER BY id")]
-
-
-async def retry_until_given_up(world: World) -> None:
-    for _ in range(MAX_REFUSALS):
-        world.clock.tick(minutes=5)
-        await world.app.file_fetcher.download_pending()
-    await wait(world)
 
 
 # Coming in
@@ -170,42 +153,6 @@ async def test_slow_download_holds_no_reply_and_no_other_download(
     assert await states(restarted) == ["stored", "stored"]
 
 
-async def test_version_and_comment_are_read_once_they_have_arrived(cluster: World) -> None:
-    await add_document(cluster, strategy_file())
-    refuse_downloads(cluster)
-    await add_version(cluster, strategy_file(75))
-    await open_review(cluster)
-    await wait(cluster)
-    assert "Ищем в файле" in await return_file(cluster, ANNA, strategy_file(50))
-    assert "Сравниваем" in await open_version(cluster, ORGANISER, 2)
-
-    cluster.telegram.faults.clear()
-    await wait(cluster, minutes=5)
-    assert "выписано 1 замечание" in await cluster.presses(ANNA, ru("comment-refresh"))
-    await open_version(cluster, ORGANISER, 2)
-    assert ru("version-all-changes") in " ".join(await cluster.all_labels(ORGANISER))
-
-
-async def test_card_of_a_version_shows_the_changes_by_itself(cluster: World) -> None:
-    await add_document(cluster, strategy_file())
-    refuse_downloads(cluster, times=1)
-    assert "Сравниваем" in await add_version(cluster, strategy_file(75))
-    await wait(cluster, seconds=5)
-    assert "100 75" in cluster.screen(ORGANISER)
-
-
-async def test_version_that_never_arrives_says_so_and_spoils_no_later_one(cluster: World) -> None:
-    refuse_downloads(cluster)
-    await add_document(cluster, strategy_file())
-    await retry_until_given_up(cluster)
-    assert len(texts(cluster, ORGANISER, "не удалось получить из Telegram")) == 1
-    assert "Файл не дошёл" in await open_version(cluster, ORGANISER, 1)
-
-    cluster.telegram.faults.clear()
-    await add_version(cluster, strategy_file(75))
-    assert "Файл не дошёл" not in await open_version(cluster, ORGANISER, 2)
-
-
 async def test_file_that_was_given_up_is_tried_again_when_forwarded(cluster: World) -> None:
     refuse_downloads(cluster)
     sent = cluster.telegram.send_file(ANNA, "a.pdf", b"%PDF", mime="")
@@ -264,15 +211,6 @@ async def test_disguised_file_of_an_album_is_taken_out_of_the_form(cluster: Worl
     await cluster.presses(ORGANISER, ru("form-send-announcement"))
     await wait(cluster)
     assert file_names(cluster, ANNA) == ["1.pdf", "3.pdf"]
-
-
-async def test_form_asks_again_for_its_only_file(cluster: World) -> None:
-    await cluster.says(ORGANISER, "/documents")
-    await cluster.presses(ORGANISER, ru("document-new"))
-    question = await cluster.says(ORGANISER, "Устав")
-    await cluster.sends_file(ORGANISER, "Устав.docx", b"<html>", mime="")
-    await wait(cluster)
-    assert await cluster.presses(ORGANISER, ru("form-resume")) == question
 
 
 async def test_disguised_file_of_a_sent_record_is_neither_served_nor_sent_again(

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator, Awaitable, Callable
+from collections.abc import AsyncIterator
 from pathlib import Path
 
 import pytest
 
-from tests.plugins.documents import steps as documents
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.samples.word import DOCX_MIME, strategy_file
@@ -17,7 +16,7 @@ from tests.support.steps.concurrent_votes import (
     log_in_by_email,
     open_two_channel_world,
 )
-from tests.support.web_client import WebClient
+from tests.support.steps.file_access import LOSSES_OF_ACCESS, check_downloads_end
 from tests.support.world import World
 
 SECRET = strategy_file()
@@ -38,40 +37,12 @@ async def announce_with_file(world: World) -> None:
     await world.app.file_fetcher.download_pending()
 
 
-async def send_file_for_review(world: World) -> None:
-    await documents.add_document(world, SECRET, name="Смета.docx")
-    await documents.open_review(world, title="Смета")
-    await world.app.file_fetcher.download_pending()
-
-
-@pytest.mark.parametrize(
-    "loss",
-    ["UPDATE listings SET ended_at = :now", "UPDATE organisations SET status = 'former'"],
-)
-@pytest.mark.parametrize("send_file", [announce_with_file, send_file_for_review])
-async def test_downloads_end_with_the_access(
-    world: World, loss: str, send_file: Callable[[World], Awaitable[None]]
-) -> None:
+@pytest.mark.parametrize("loss", LOSSES_OF_ACCESS)
+async def test_downloads_end_with_the_access(world: World, loss: str) -> None:
     anna = await log_in_by_email(world)
-    await send_file(world)
-    await anna.opens("/announcements/1" if send_file is announce_with_file else "/documents/1")
-    if send_file is send_file_for_review:
-        await anna.presses(ru("version-number", edition=1))
-    link = anna.button("Смета.docx").action
-    assert (await anna.client.get(link)).content == SECRET
-    await anna.posts(command="mydata")
-    saved_reply = anna.url
-    assert saved_reply.startswith("/now/")
-
-    async def list_downloads(browser: WebClient) -> list[bool]:
-        paths = (link, link.replace("/file/", "/picture/"), f"/paper{saved_reply}")
-        return ["content-disposition" in (await browser.client.get(path)).headers for path in paths]
-
-    assert all(await list_downloads(anna))
-    assert not any(await list_downloads(await anna.site.new_client().logs_in("vera@x.example")))
-    await world.execute(loss, now=world.clock.now())
-    assert not any(await list_downloads(anna))
-    assert (await anna.client.get(saved_reply)).url.path == "/"
+    await announce_with_file(world)
+    await anna.opens("/announcements/1")
+    await check_downloads_end(world, anna, SECRET, loss)
 
 
 async def test_a_deleted_announcement_offers_no_file(world: World) -> None:

@@ -38,6 +38,7 @@ class Tour:
         self.camera = camera
         self.demo = site.demo
         self.texts = load_content(camera.language)
+        self.comments = load_comments(camera.language)
 
     async def opens(self, path: str) -> None:
         """Open a page as the secretary, through the sandbox's quick sign-in."""
@@ -158,7 +159,7 @@ async def minutes(tour: Tour) -> None:
 
 async def absentee_vote(tour: Tour) -> None:
     await tour.opens(f"/ballots/{LEGAL_FORM_BALLOT_ID}")
-    await tour.site.sees(*load_comments(tour.language))
+    await tour.site.sees(*tour.comments)
     await tour.camera.site("task-absentee-vote", tour.site, LONG_PAGE_PX)
 
 

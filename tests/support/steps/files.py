@@ -14,7 +14,12 @@ from bot.framework.records.copies import NOTICE
 from bot.framework.request import Context
 from bot.framework.screen import Attachments, lines, screen
 from bot.lib.address import telegram_address
+from bot.runtime.workers.file_download import MAX_REFUSALS
+from bot.sandbox.telegram.faults import Fault
 from storage.store import Store
+from tests.support.steps.records import (
+    wait,
+)
 from tests.support.world import World
 
 
@@ -47,3 +52,20 @@ def docx_text(content: bytes) -> str:
 def read_xlsx(content: bytes) -> list[list[Any]]:
     """Return the rows of the first sheet."""
     return CalamineWorkbook.from_filelike(BytesIO(content)).get_sheet_by_index(0).to_python()
+
+
+UNAVAILABLE = "Bad Request: wrong file_id or the file is temporarily unavailable"
+
+
+ALWAYS = 10**6
+
+
+def refuse_downloads(world: World, times: int = ALWAYS) -> None:
+    world.telegram.faults.add(Fault("400", "getFile", times=times, description=UNAVAILABLE))
+
+
+async def retry_until_given_up(world: World) -> None:
+    for _ in range(MAX_REFUSALS):
+        world.clock.tick(minutes=5)
+        await world.app.file_fetcher.download_pending()
+    await wait(world)

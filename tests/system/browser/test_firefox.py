@@ -10,6 +10,7 @@ from bot.sandbox.demo.hints import LEGAL_FORM_BALLOT_ID, UNDECIDED_VOTER
 from tests.support.demo import open_demo
 from tests.support.firefox import Firefox, open_firefox
 from tests.support.http_server import serve_asgi
+from tests.support.plugins import collect
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.web_client import WebSite, create_session_cookie
 from tests.support.world import World
@@ -17,7 +18,8 @@ from tests.support.world import World
 BALLOT_PATH = f"/ballots/{LEGAL_FORM_BALLOT_ID}"
 MAIN_PATHS = (
     *("/", "/meetings", "/meetings/1", "/ballots", BALLOT_PATH, "/decisions", "/roadmap"),
-    *("/participants", "/participants/1", "/documents", "/announcements"),
+    *("/participants", "/participants/1", "/announcements"),
+    *collect("pages", "MAIN_PATH"),
 )
 WIDTHS = (500, 1280)
 """A window of Firefox cannot be narrower. The first is narrow enough for the phone's layout."""

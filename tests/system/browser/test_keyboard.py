@@ -7,7 +7,7 @@ from datetime import timedelta
 from pathlib import Path
 
 import pytest_asyncio
-from playwright.async_api import BrowserContext, Locator, Page, expect
+from playwright.async_api import BrowserContext, expect
 
 from bot.sandbox.demo.cluster import ORGANISERS
 from bot.sandbox.demo.hints import UNDECIDED_VOTER
@@ -15,16 +15,19 @@ from tests.support.demo import open_demo
 from tests.support.http_server import serve_asgi
 from tests.support.labels import ru
 from tests.support.sandbox_page import USES_BROWSER_LOOP, button
-from tests.support.web_client import WebSite, create_session_cookie
+from tests.support.steps.keyboard import (
+    activate,
+    open_as,
+    open_section,
+    tab_to,
+    type_into,
+)
+from tests.support.web_client import WebSite
 from tests.support.world import World
 
 pytestmark = USES_BROWSER_LOOP
 
-MAX_TAB_PRESSES = 150
 TITLE = "Стратегическая сессия"
-HAS_VISIBLE_FOCUS_JS = """(element) =>
-  element === document.activeElement && getComputedStyle(element).outlineStyle !== "none"
-"""
 
 
 @pytest_asyncio.fixture(loop_scope="session")
@@ -34,41 +37,6 @@ async def demo_site(tmp_path: Path) -> AsyncIterator[tuple[World, str]]:
         serve_asgi(WebSite(world, "http://127.0.0.1").asgi_app) as url,
     ):
         yield world, url
-
-
-async def open_as(context: BrowserContext, site: tuple[World, str], account: int) -> Page:
-    world, url = site
-    await context.add_cookies([await create_session_cookie(world, account, url)])
-    page = await context.new_page()
-    await page.add_init_script("setInterval = () => {}")  # a refresh could move the focus
-    await page.goto(url)
-    return page
-
-
-async def tab_to(target: Locator) -> None:
-    """Press Tab until the target has the focus, and shows it."""
-    await expect(target).to_be_visible()
-    for _press in range(MAX_TAB_PRESSES):
-        if await target.evaluate(HAS_VISIBLE_FOCUS_JS):
-            return
-        await target.page.keyboard.press("Tab")
-    raise AssertionError(f"Tab does not reach {target}")
-
-
-async def activate(target: Locator, key: str = "Enter") -> None:
-    """Reach a link or button, press it, and wait for the page that it brings."""
-    await tab_to(target)
-    await target.page.keyboard.press(key)
-    await expect(target.page.locator("body[aria-busy]")).to_have_count(0)
-
-
-async def open_section(page: Page, key: str) -> None:
-    await activate(page.locator(".sections").get_by_role("link", name=ru(key)))
-
-
-async def type_into(field: Locator, text: str) -> None:
-    await tab_to(field)
-    await field.page.keyboard.type(text)
 
 
 async def test_a_meeting_is_called_and_answered(context: BrowserContext, demo_site) -> None:
@@ -94,17 +62,12 @@ async def test_a_meeting_is_called_and_answered(context: BrowserContext, demo_si
     await expect(director.locator('.option[aria-pressed="true"]')).to_have_count(1)
 
 
-async def test_a_vote_is_cast_and_changed_without_losing_a_comment(
-    context: BrowserContext, demo_site
-) -> None:
+async def test_a_vote_is_cast_and_changed(context: BrowserContext, demo_site) -> None:
     director = await open_as(context, demo_site, UNDECIDED_VOTER)
     await open_section(director, "menu-ballots")
     await activate(director.get_by_role("link", name=ru("guide-question")))
-    comment = director.get_by_label(ru("discussion-field"))
-    await type_into(comment, "Ещё думаем")
     for position in (0, 1):
         option = director.locator(".option").nth(position)
         await activate(option, "Space")
         await expect(option).to_have_attribute("aria-pressed", "true")
         await expect(option).to_be_focused()
-        await expect(comment).to_have_value("Ещё думаем")

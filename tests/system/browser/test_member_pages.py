@@ -230,14 +230,14 @@ async def test_a_slow_page_does_not_replace_one_that_was_opened_later(open_page:
     menu = page.locator(".sections")
     await menu.get_by_role("link", name=ru("menu-roadmap")).press("Enter")
     slow_request = await held_requests.get()
-    await menu.get_by_role("link", name=ru("menu-documents")).press("Enter")
-    await expect(page.locator("h1")).to_have_text(ru("menu-documents"))
+    await menu.get_by_role("link", name=ru("menu-meetings")).press("Enter")
+    await expect(page.locator("h1")).to_have_text(ru("menu-meetings"))
 
     async with page.expect_event("requestfinished"):
         await slow_request.continue_()
     # One more round trip lets the page's script deal with the late answer.
-    await page.evaluate("fetch('/documents').then(response => response.text())")
-    assert await page.locator("h1").inner_text() == ru("menu-documents")
+    await page.evaluate("fetch('/meetings').then(response => response.text())")
+    assert await page.locator("h1").inner_text() == ru("menu-meetings")
 
 
 async def test_organiser_attaches_a_file_to_an_announcement(

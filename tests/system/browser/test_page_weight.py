@@ -12,6 +12,7 @@ from bot.sandbox.demo.cluster import ORGANISERS
 from bot.sandbox.demo.hints import LEGAL_FORM_BALLOT_ID
 from tests.support.demo import open_demo
 from tests.support.http_server import serve_asgi
+from tests.support.plugins import collect
 from tests.support.proxies import PROXIES, run_proxy
 from tests.support.sandbox_page import USES_BROWSER_LOOP
 from tests.support.web_client import WebSite, create_session_cookie
@@ -22,7 +23,8 @@ MAX_FIRST_VISIT_BYTES = 250_000
 MAX_LATER_PAGE_BYTES = 30_000
 LATER_PATHS = (
     *("/meetings", "/meetings/1", "/ballots", f"/ballots/{LEGAL_FORM_BALLOT_ID}", "/decisions"),
-    *("/roadmap", "/participants", "/participants/1", "/documents", "/announcements"),
+    *("/roadmap", "/participants", "/participants/1", "/announcements"),
+    *collect("pages", "MAIN_PATH"),
 )
 TRANSFERS_JS = """async () => {
   await document.fonts.ready;

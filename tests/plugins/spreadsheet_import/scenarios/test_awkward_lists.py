@@ -10,10 +10,10 @@ from tests.plugins.spreadsheet_import.steps import (
     participants_xlsx,
     upload_spreadsheet,
 )
-from tests.scenarios.channels.test_files_on_a_bad_line import refuse_downloads, retry_until_given_up
 from tests.scenarios.channels.test_message_kinds import Json, numbered, paste, table
 from tests.support.labels import ru
 from tests.support.steps.announcements import set_up_audience
+from tests.support.steps.files import refuse_downloads, retry_until_given_up
 from tests.support.steps.people import register_organisers
 from tests.support.steps.records import texts, wait
 from tests.support.users import ORGANISER

@@ -3,19 +3,16 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
-from contextlib import contextmanager
-from datetime import date, datetime, time, timedelta
+from datetime import date, timedelta
 
 from bot.features.assembly import callbacks
-from tests.plugins.documents import steps as documents
 from tests.support.labels import ru
-from tests.support.samples.word import strategy_file
 from tests.support.steps import absentee, agenda, attendance, meetings, minutes, polls, roadmap
 from tests.support.steps.announcements import send_announcement
 from tests.support.steps.callbacks import send_callback
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import wait
+from tests.support.steps.unasked_messages import Chat, live_until
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.steps.voting import vote
 from tests.support.users import ORGANISER
@@ -28,45 +25,6 @@ LATE = "Срок прошёл"
 LAST_DEADLINE = date(2026, 9, 17)
 """Of the template's last milestone, for an assembly on 23 March."""
 FORGOTTEN = "подготовить справку о формах"
-
-
-class Chat:
-    """Tells the messages that answer a person's own actions from those that come unasked."""
-
-    def __init__(self, world: World, account: int) -> None:
-        self._world, self._account = world, account
-        self._seen = {message["message_id"] for message in world.messages(account)}
-        self._unasked: list[str] = []
-        self.note_count = 0
-        """How many weekly notes came. They are not among the texts of `take_unasked`."""
-
-    def _take_new(self) -> list[str]:
-        new = [m for m in self._world.messages(self._account) if m["message_id"] not in self._seen]
-        self._seen.update(message["message_id"] for message in new)
-        texts = [message["text"] for message in new if ru("note-why") not in message["text"]]
-        self.note_count += len(new) - len(texts)
-        return texts
-
-    @contextmanager
-    def acting(self) -> Iterator[None]:
-        self._unasked += self._take_new()
-        yield
-        self._take_new()
-
-    def take_unasked(self) -> list[str]:
-        """Return the texts that came unasked since the last call."""
-        unasked, self._unasked = self._unasked + self._take_new(), []
-        return unasked
-
-
-async def live_until(world: World, day: date, hour: int = 16) -> None:
-    """Let the bot do its work on every afternoon, up to that hour of a day."""
-    zone = world.app.context.zone
-    target = datetime.combine(day, time(hour), zone)
-    while world.clock.now() < target:
-        tomorrow = world.clock.now().astimezone(zone).date() + timedelta(days=1)
-        world.clock.current_time = min(target, datetime.combine(tomorrow, time(16), zone))
-        await wait(world)
 
 
 async def hold_assembly(world: World, director: Chat, secretary: Chat) -> None:
@@ -87,9 +45,9 @@ async def hold_assembly(world: World, director: Chat, secretary: Chat) -> None:
 
 
 async def live_twelve_weeks(world: World, director: Chat, secretary: Chat) -> None:
-    """A poll, an assembly, a ballot, a review, three announcements and the road map's template.
+    """A poll, an assembly, a ballot, three announcements and the road map's template.
 
-    The director answers the poll and the review, comes and votes, but forgets the action item.
+    The director answers the poll, comes and votes, but forgets the action item.
     """
 
     async def announce(day: date, text: str) -> None:
@@ -132,14 +90,7 @@ async def live_twelve_weeks(world: World, director: Chat, secretary: Chat) -> No
     await close_milestone(date(2026, 4, 16), 5)
     await announce(date(2026, 4, 20), "Министерство объявило конкурс субсидий.")
 
-    await live_until(world, date(2026, 4, 27))
-    with secretary.acting():
-        await documents.add_document(world, strategy_file())
-        await documents.open_review(world, "15.05.2026")
     await close_milestone(date(2026, 5, 7), 6)
-    await live_until(world, date(2026, 5, 8))
-    with director.acting():
-        await world.presses(DIRECTOR, ru("review-no-comments"))
     await announce(date(2026, 5, 18), "Опубликован каталог продукции кластера.")
     await live_until(world, date(2026, 5, 25))
 
@@ -157,7 +108,7 @@ async def test_a_director_gets_few_messages_and_the_secretary_no_echo(world: Wor
 
     await live_twelve_weeks(world, director, secretary)
     unasked = director.take_unasked()
-    assert len(unasked) <= 25, unasked
+    assert len(unasked) <= 24, unasked
     assert sum(text.startswith("Напоминаем") and FORGOTTEN in text for text in unasked) == 2
     assert sum(text.startswith("Ждём вас") and meetings.TITLE in text for text in unasked) == 1
     assert FORGOTTEN in await world.says(DIRECTOR, "/desk")

@@ -4,9 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.plugins.documents import steps as documents
 from tests.support.labels import ru
-from tests.support.samples.word import strategy_file
 from tests.support.steps import absentee
 from tests.support.steps.announcements import ANNA, ORGANISER, set_up_audience
 from tests.support.steps.inbox import (
@@ -18,7 +16,7 @@ from tests.support.steps.inbox import (
 )
 from tests.support.steps.meetings import call_meeting
 from tests.support.steps.polls import send_poll
-from tests.support.steps.records import BORISS_ORGANISATION, announce, list_person, pdf, texts, wait
+from tests.support.steps.records import BORISS_ORGANISATION, announce, list_person, texts, wait
 from tests.support.world import World
 
 UNDO = ru("inbox-unfile")
@@ -190,28 +188,6 @@ async def test_undoing_leaves_a_later_answer_of_their_own(cluster: World) -> Non
     await cluster.presses(ORGANISER, UNDO)
     assert await cluster.rows(RSVPS) == [("coming",)]
     assert await cluster.rows(RESPONSES) == [("meeting", 0)]
-
-
-async def test_filed_comment_is_never_doubled_and_goes_with_its_item(cluster: World) -> None:
-    await documents.add_document(cluster, strategy_file(100))
-    await documents.open_review(cluster)
-    await wait(cluster)
-    file = pdf("Договор.pdf")
-    notice_id = cluster.messages(ANNA)[-1]["message_id"]
-    cluster.telegram.send_file(
-        ANNA, file.name, file.content, mime=file.mime, caption="Замечания", reply_to=notice_id
-    )
-    await cluster.settle()
-    assert "Обсуждение: Стратегия" in await let_staff_hear(cluster)
-    await cluster.presses(ORGANISER, ru("review-no-comments"), UNDO)
-    assert await cluster.rows(RESPONSES) == []
-    await cluster.presses(ORGANISER, ru("record-name-comment"), UNDO, ru("record-name-comment"))
-    assert len(await cluster.rows("SELECT 1 FROM review_comments")) == 1
-    await open_inbox(cluster)
-    await cluster.presses(ORGANISER, "1", ru("record-delete"), ru("record-delete-yes"))
-    assert await cluster.rows("SELECT 1 FROM review_comments") == []
-    assert await cluster.rows(RESPONSES) == []
-    assert (file.name,) not in await cluster.rows("SELECT name FROM files")
 
 
 async def test_an_item_is_edited_without_opening_more(cluster: World) -> None:

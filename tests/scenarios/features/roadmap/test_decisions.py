@@ -7,25 +7,18 @@ import pytest
 from bot.features.roadmap.callbacks import (
     ApplyTemplate,
 )
-from tests.plugins.documents import steps as documents
 from tests.support.labels import ru
-from tests.support.samples.word import strategy_file
-from tests.support.steps import absentee, assembly, minutes
+from tests.support.steps import assembly, minutes
 from tests.support.steps.absentee import draft_legal_form_ballot
 from tests.support.steps.callbacks import press
-from tests.support.steps.records import wait
+from tests.support.steps.milestone_ballots import DONE, hold_vote
 from tests.support.steps.roadmap import (
-    OTHER,
     OWNER,
     list_messages_of_days,
     open_milestone,
 )
-from tests.support.steps.voters import VOTER_BASE
 from tests.support.users import ORGANISER
 from tests.support.world import World
-
-VOTERS = (OWNER, OTHER, VOTER_BASE + 4)
-DONE = "SELECT code FROM action_items WHERE state = 'done' AND decision_id IS NOT NULL"
 
 
 @pytest.fixture
@@ -40,15 +33,6 @@ async def planned(cluster: World) -> World:
         ru("form-send-roadmap_template"),
     )
     return cluster
-
-
-async def hold_vote(world: World, *labels: str) -> None:
-    await world.presses(ORGANISER, ru("form-send-proposal"))
-    await wait(world)
-    for person, label in zip(VOTERS, labels, strict=False):
-        await world.presses(person, label)
-    assert await world.rows(DONE) == []
-    await absentee.reach_deadline(world, await absentee.latest_vote(world))
 
 
 @pytest.mark.essential
@@ -69,25 +53,6 @@ async def test_choosing_the_legal_form_completes_its_milestone(planned: World) -
     assert "Мероприятие выполнено" in news
     assert "в форме автономной некоммерческой организации" in news
     assert "\nМатрица" in news.partition("Дальше, до ")[2]
-
-
-@pytest.mark.parametrize(
-    ("votes", "done"),
-    [
-        ((ru("ballot-choice-for"), ru("ballot-choice-for")), [("programme",)]),
-        ((ru("ballot-choice-against"), ru("ballot-choice-against")), []),
-        ((ru("ballot-choice-for"),), []),
-    ],
-)
-async def test_only_adopting_a_document_completes_its_milestone(
-    planned: World, votes: tuple[str, ...], done: list[tuple[str]]
-) -> None:
-    await documents.add_document(planned, strategy_file())
-    assert "Мероприятие: Утверждение программы" not in await documents.draft_adoption(planned)
-    await planned.presses(ORGANISER, ru("label-ballot_milestone"))
-    await planned.says(ORGANISER, "Утверждение программы")
-    await hold_vote(planned, *votes)
-    assert await planned.rows(DONE) == done
 
 
 async def test_result_of_a_show_of_hands_waits_for_the_signature(planned: World) -> None:

@@ -5,13 +5,17 @@ from __future__ import annotations
 import pytest
 
 from bot.features.roadmap.callbacks import ApplyTemplate
-from tests.plugins.documents import steps as documents
 from tests.plugins.dossier.steps import download_dossier
 from tests.support.labels import ru
-from tests.support.samples.word import strategy_file
 from tests.support.steps import absentee, assembly, meetings, minutes
 from tests.support.steps.absentee import draft_legal_form_ballot
 from tests.support.steps.callbacks import press
+from tests.support.steps.milestone_ballots import (
+    close_ballot,
+    list_done,
+    send_ballot_and_vote,
+    start_template,
+)
 from tests.support.steps.records import edit_fields, wait
 from tests.support.steps.roadmap import (
     OTHER,
@@ -25,32 +29,6 @@ from tests.support.steps.roadmap import (
 )
 from tests.support.users import ORGANISER
 from tests.support.world import World
-
-
-async def start_template(world: World, day: str, *, picks_ballot: bool = False) -> str:
-    await press(world, ORGANISER, ApplyTemplate())
-    await world.says(ORGANISER, day)
-    await world.presses(ORGANISER, *[ru("pick-none")] * 3)
-    if picks_ballot:
-        await world.presses(ORGANISER, ru("label-template_ballot"), "марта")
-    return await world.presses(ORGANISER, ru("form-send-roadmap_template"))
-
-
-async def list_done(world: World) -> dict[str, str]:
-    """Return the day of each step that is done, by its code."""
-    return dict(await world.rows("SELECT code, done_on FROM action_items WHERE state = 'done'"))
-
-
-async def send_ballot_and_vote(world: World, label: str) -> None:
-    await world.presses(ORGANISER, ru("form-send-proposal"))
-    await wait(world)
-    for person in (OWNER, OTHER):
-        await world.presses(person, label)
-
-
-async def close_ballot(world: World) -> None:
-    await absentee.reach_deadline(world, await absentee.latest_vote(world))
-    await list_messages_of_days(world, 3)
 
 
 async def test_what_has_happened_is_done_on_its_day_and_is_no_news(cluster: World) -> None:
@@ -171,18 +149,6 @@ async def test_step_is_not_late_while_its_ballot_runs_longer_or_awaits_a_signatu
     assert "legal_form" not in await list_done(cluster)
     assert not [text for text in for_staff if "Срок мероприятия прошёл" in text]
     assert not [text for text in for_member if "Мероприятие выполнено" in text]
-
-
-async def test_title_of_an_adopted_document_completes_nothing(cluster: World) -> None:
-    await documents.add_document(cluster, strategy_file())
-    await documents.draft_adoption(cluster)
-    await send_ballot_and_vote(cluster, ru("ballot-choice-for"))
-    await close_ballot(cluster)
-
-    await start_template(cluster, "20.01.2026")
-
-    done = await list_done(cluster)
-    assert set(done) == {"assembly"}
 
 
 async def test_called_meeting_gives_the_date_and_takes_it_along(cluster: World) -> None:

@@ -5,9 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 from datetime import timedelta
-from io import BytesIO
 from pathlib import Path
-from zipfile import ZipFile
 
 import pytest
 
@@ -16,13 +14,12 @@ from bot.features.assembly.meetings import papers
 from bot.framework.i18n import Language
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.request import Request
-from tests.plugins.documents import steps as documents
 from tests.support.labels import ru
-from tests.support.samples.word import strategy_file
 from tests.support.steps import assembly
 from tests.support.steps.callbacks import press, press_old
 from tests.support.steps.emails import ANNA_EMAIL, email_links, open_email_world
 from tests.support.steps.files import last_file
+from tests.support.steps.meeting_papers import GET_ARCHIVE, download_archive, unpack
 from tests.support.steps.meetings import (
     LINK,
     MANUFACTURER,
@@ -44,7 +41,6 @@ from tests.support.word_text import text_lines
 from tests.support.world import World
 
 MEMBER = REPRESENTATIVES[MANUFACTURER]
-GET_ARCHIVE = GetGeneratedFile(1, "meeting.papers")
 INVITATION = "Приглашение 16.03.2026.docx"
 PROGRAMME = "Общие материалы — Программа.pdf"
 ESTIMATE = "2. О создании кластера — Смета.pdf"
@@ -69,16 +65,6 @@ async def call_with_materials(world: World) -> None:
     await send_pdf(world, "Смета.pdf")
     await world.presses(ORGANISER, ru("record-save"))
     await world.app.file_fetcher.download_pending()
-
-
-def unpack(content: bytes) -> dict[str, bytes]:
-    with ZipFile(BytesIO(content)) as archive:
-        return {name: archive.read(name) for name in archive.namelist()}
-
-
-async def download_archive(world: World, account: int = ORGANISER) -> dict[str, bytes]:
-    await press(world, account, GET_ARCHIVE)
-    return unpack(last_file(world, account))
 
 
 async def read_invitation(world: World) -> str:
@@ -202,19 +188,6 @@ async def test_an_emailed_link_gets_no_file_of_an_item_and_no_token_is_printed(t
     files = unpack(response.content)
     assert set(files) == {INVITATION, PROGRAMME}
     assert not re.search(r"Смета|Орлова|[\w-]{30}", " ".join(text_lines(files[INVITATION])))
-
-
-async def test_a_document_on_the_agenda_is_there_for_those_who_may_read_it(cluster: World):
-    await documents.add_document(cluster, strategy_file())
-    await call_meeting(cluster, agenda="О стратегии")
-    await documents.draft_adoption(cluster)
-    await cluster.presses(
-        ORGANISER, ru("label-absentee_item"), "О стратегии", ru("form-send-proposal")
-    )
-
-    assert f"1. О стратегии — {documents.STRATEGY_TITLE}.docx" in await download_archive(cluster)
-    await press(cluster, MEMBER, GET_ARCHIVE)  # members see the draft once its ballot opens
-    assert "Приложени" not in " ".join(text_lines(last_file(cluster, MEMBER)))
 
 
 async def test_a_lost_file_is_named_on_the_card_in_the_letter_and_in_the_archive(cluster: World):
