@@ -34,6 +34,7 @@ from bot.lib.parsing.rich_text import RichText
 
 if TYPE_CHECKING:
     from bot.features.assembly.models import Ballot, Bilingual, Outcome
+    from bot.features.people.register_columns import RegisterColumns
     from bot.framework.acting import ActingFor
     from bot.framework.email_preview import EmailPreview
     from bot.framework.forms.reviews import Review
@@ -481,8 +482,11 @@ class Feature:
     on_members_changed: tuple[Callable[[Context], None], ...] = ()
     """Called by `members_have_changed`, once for each row of an import: only schedule a job."""
 
-    on_merged: tuple[Callable[[Context, int], None], ...] = ()
-    """Called with the id of the organisation into which another has just been merged."""
+    on_merged: tuple[Callable[[Request, int, int], Text | None], ...] = ()
+    """Called with the ids of a merged organisation and its survivor. May add to the receipt."""
+
+    register_columns: tuple[RegisterColumns, ...] = ()
+    """Further columns of the register's table and of the export of participants."""
 
     ballot_subjects: Mapping[str, BallotSubject] = field(default_factory=dict)
     """The objects of other features that ballots can decide on, by `Ballot.subject_kind`."""

@@ -48,3 +48,12 @@ UPDATE outbox SET body = '' WHERE person_id = :person_id AND subject_type = 'imp
 -- Delete the tasks made before :before, because they may quote people's details.
 -- Full scan: the table has only what imports could not read.
 DELETE FROM import_tasks WHERE created_at < :before;
+
+-- name: delete_cells_of_organisation!
+-- Delete all cells of an organisation.
+DELETE FROM register_cells WHERE organisation_id = :id;
+
+-- name: erase_cell_changes!
+-- Erase the old and new values of those changes.
+UPDATE changes SET old_value = NULL, new_value = NULL, is_erased = 1
+WHERE subject_type = 'register_column' AND field LIKE :pattern;

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import UTC, date, datetime
 
@@ -11,7 +12,8 @@ from bot.features.announcements.models import Announcement
 from bot.features.announcements.policies import POLICY
 from bot.features.home.views import menu_button
 from bot.features.inbox.views import write_button
-from bot.features.people.callbacks import ShowOrganisation
+from bot.features.people.callbacks import Selection, ShowOrganisation, WriteToSelection
+from bot.features.people.models import Organisation
 from bot.features.people.organisations import directory
 from bot.features.people.reachability import count_reached
 from bot.framework import dates, sending_time
@@ -65,7 +67,6 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.refusal import Refusal
-from bot.plugins.figures.columns.callbacks import WriteToFiltered
 
 ANNOUNCEMENT = RecordType[Announcement](
     model=Announcement,
@@ -342,12 +343,16 @@ def send_now(request: Request, announcement: Announcement) -> Screen:
     )
 
 
-@routes.button(WriteToFiltered, permission=Permission.MANAGE, refresh=directory.show_directory)
-def write_to_filtered(request: Request, callback: WriteToFiltered) -> Screen:
-    """Open the form with the filter's organisations chosen. It offers no group."""
-    recipient_ids = directory.list_filtered_ids(request, callback)
+@routes.button(WriteToSelection, permission=Permission.MANAGE, refresh=directory.show_directory)
+def write_to_selection(request: Request, selection: Selection) -> Screen:
+    return open_form_for(request, directory.list_selected(request, selection))
+
+
+def open_form_for(request: Request, organisations: Sequence[Organisation]) -> Screen:
+    """Open the form with a filter's organisations chosen. It offers no group."""
+    recipient_ids = [organisation.id for organisation in organisations]
     if not recipient_ids:
-        raise Refusal("column-filter-empty")
+        raise Refusal("directory-filter-empty")
     answers = {forms.ORGANISATIONS: to_picked(recipient_ids), HIDDEN_KEY: forms.GROUPS}
     # It opens as for the first of them, so that a draft for everybody is not replaced.
     return open_form_with_defaults(request, forms.ANNOUNCEMENT_FORM, recipient_ids[0], answers)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from bot.features.inbox.figures import FIGURE_REQUEST
+from bot.features.inbox import confidential
 from bot.features.inbox.models import InboxItem
 from bot.framework.acting import ActingFor
 from bot.framework.records import responses
@@ -36,9 +36,11 @@ def list_choices(context: Context, item: InboxItem) -> list[FilingChoice]:
     """Return the answers to the item's subject or, if it takes none, to the sender's requests.
 
     Those are what the sender owes, and then what they have answered and can still change.
-    A reply to a request for figures has none: filed as a comment, other members would see it.
+    A reply to a confidential request has none: filed as a comment, other members would see it.
     """
-    if item.subject_type in {*VOTING_TYPES, FIGURE_REQUEST} or not item.message_count:
+    if item.subject_type in VOTING_TYPES or not item.message_count:
+        return []
+    if confidential.find_for_subject(context, item):
         return []
     organisations = []
     for organisation in context.store.organisations.list_for_person(item.person_id):

@@ -6,7 +6,7 @@ from dataclasses import replace
 from functools import cache, partial
 
 from bot.features.home.views import menu_button
-from bot.features.inbox import callbacks, figures, filing, forms, services, views
+from bot.features.inbox import callbacks, confidential, filing, forms, services, views
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.choices import list_choices
 from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
@@ -220,7 +220,7 @@ def list_tasks(request: Request) -> list[Task]:
         title = Text.of("inbox-task-sender", name=views.sender_name(oldest))
         words = Text.of("inbox-task-words", text=views.title(oldest))
         task = replace(task, in_chat=Row(title, [words], link=callbacks.ShowInboxItem(oldest.id)))
-    return [replace(task, has_confidential_detail=figures.may_have_figures(request, oldest))]
+    return [replace(task, has_confidential_detail=confidential.is_confidential(request, oldest))]
 
 
 # For senders

@@ -1,13 +1,13 @@
 """Who may read the inbox.
 
 Staff see an item once it is sent. Until then only its author can reach it, in order to send it.
-An emailed link, which may have been forwarded, opens no item that may have figures.
+An emailed link, which may have been forwarded, opens no item that may be confidential.
 An answer is read by staff and by its recipient.
 """
 
 from __future__ import annotations
 
-from bot.features.inbox.figures import may_have_figures
+from bot.features.inbox.confidential import is_confidential
 from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.framework.permissions import Permission
 from bot.framework.policies import Condition, Policy
@@ -15,7 +15,7 @@ from bot.framework.request import Request
 
 
 def _needs_session(request: Request, item: InboxItem) -> bool:
-    return request.actor.link_subject is not None and may_have_figures(request, item)
+    return request.actor.link_subject is not None and is_confidential(request, item)
 
 
 def _is_open_to_staff(request: Request, item: InboxItem) -> bool:

@@ -10,7 +10,7 @@ from dataclasses import replace
 from datetime import timedelta
 from html import escape
 
-from bot.features.inbox import figures, filing, views
+from bot.features.inbox import confidential, filing, views
 from bot.features.inbox.choices import list_choices
 from bot.features.inbox.models import MAX_TEXT_CHARS, InboxAnswer, InboxItem, ItemState
 from bot.framework.feature import FreeMessage, Quote, SourceEmail
@@ -51,10 +51,11 @@ def _current_notice(context: Context, _person_id: int, subject: Subject) -> Scre
 
 
 def _emailed_notice(context: Context, person_id: int, subject: Subject) -> Screen | bool:
-    """Only point to an item that may have figures: no email contains those."""
+    """Only point to an item that may be confidential: no email quotes it."""
     item: InboxItem = access.load(context, subject)
-    if item.state is ItemState.OPEN and figures.may_have_figures(context, item):
-        return views.notice_without_words(context, item)
+    confidentiality = confidential.find_for_item(context, item)
+    if item.state is ItemState.OPEN and confidentiality:
+        return views.notice_without_words(context, item, confidentiality.withheld_note)
     return _current_notice(context, person_id, subject)
 
 

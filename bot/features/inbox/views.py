@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from bot.features.home.callbacks import ShowTasks
 from bot.features.home.my_tasks import count_tasks
 from bot.features.home.views import menu_button
-from bot.features.inbox import callbacks, figures
+from bot.features.inbox import callbacks, confidential
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.choices import (
     VOTING_TYPES,
@@ -231,7 +231,7 @@ def action_buttons(context: Context, item: InboxItem) -> list[Button]:
     else:
         label = Text("inbox-reopen")
     buttons = [Button(Text("inbox-answer"), callbacks.AnswerItem(item.id)).as_primary()]
-    if entry_button := figures.find_entry_button(context, item):
+    if entry_button := confidential.find_entry_button(context, item):
         buttons.append(entry_button)
     buttons.append(Button(label, callbacks.SetItemClosed(item.id, int(is_open))))
     return [button.in_row(1) for button in buttons]
@@ -318,12 +318,12 @@ def staff_notice(context: Context, item: InboxItem, choices: Sequence[FilingChoi
     return notice.marked(Marker.MESSAGE).introduced_for_email(Text("email-inbox-item"))
 
 
-def notice_without_words(context: Context, item: InboxItem) -> Screen:
-    """Return the email to staff about an item that may have figures."""
+def notice_without_words(context: Context, item: InboxItem, note: Text) -> Screen:
+    """Return the email to staff about an item that may be confidential."""
     link = find_subject_link(context, item.subject)
     show = Button(Text("record-open"), callbacks.ShowInboxItem(item.id)).as_primary()
     heading = item_heading(replace(item, email_subject=""), link)
-    return screen(heading, Text("inbox-words-withheld"), buttons=[show])
+    return screen(heading, note, buttons=[show])
 
 
 def send_button(held: InboxItem) -> Button:
@@ -351,7 +351,7 @@ def offer(request: Request, held: InboxItem) -> Screen:
 
 
 def receipt(request: Request, item: InboxItem) -> Screen:
-    """Tell the sender that the message has arrived, and that it casts no vote or gives no figures.
+    """Tell the sender that the message has arrived, and that it casts no vote or gives no answer.
 
     The receipt repeats nothing of the message, which may be a forged email.
     """
@@ -363,9 +363,11 @@ def receipt(request: Request, item: InboxItem) -> Screen:
         if link is not None:
             blocks.append(Text("inbox-not-a-vote"))
             buttons.append(Button(Text("inbox-to-ballot"), link.show).as_primary())
-    if figure_buttons := _list_figure_buttons(request, item):
-        blocks.append(Text("inbox-not-figures"))
-        buttons += figure_buttons
+    confidentiality = confidential.find_for_subject(request, item)
+    answer_buttons = _list_confidential_buttons(request, item)
+    if confidentiality and answer_buttons:
+        blocks.append(confidentiality.reply_note)
+        buttons += answer_buttons
     if item.is_unverified:
         blocks.append(Text("inbox-unverified-own"))
     heading = Heading(Text("email-title-inbox-receipt"), summary=Text("email-inbox-receipt"))
@@ -382,12 +384,12 @@ def reply_receipt(request: Request, item: InboxItem) -> Screen:
     return shown.append_buttons(menu_button())
 
 
-def _list_figure_buttons(context: Context, item: InboxItem) -> Sequence[Button]:
-    """Return "Answer" if an item replies to a request for figures that its sender can answer."""
-    figure_request = figures.find_request(context, item)
-    if figure_request is None or access.is_cancelled(context, figure_request):
+def _list_confidential_buttons(context: Context, item: InboxItem) -> Sequence[Button]:
+    """Return "Answer" if an item replies to a confidential request that its sender can answer."""
+    record = confidential.find_request(context, item)
+    if record is None or access.is_cancelled(context, record):
         return ()
-    return _list_answer_buttons(context, figure_request, item.person_id)
+    return _list_answer_buttons(context, record, item.person_id)
 
 
 def _list_answer_buttons(context: Context, record: Record, person_id: int) -> list[Button]:
@@ -406,7 +408,7 @@ def answer_notice(context: Context, item: InboxItem, answer: InboxAnswer) -> Scr
         blocks.append(Text.of("inbox-about", title=link.title))
         facts["email-about"] = link.title
     words = strip_html(item.html)
-    if words and not item.is_unverified and not figures.may_have_figures(context, item):
+    if words and not item.is_unverified and not confidential.is_confidential(context, item):
         quotation = shorten(words, MAX_QUOTE_CHARS)
         blocks.append(Text.of("inbox-you-wrote", text=quotation))
         facts["email-you-wrote"] = quotation

@@ -5,8 +5,7 @@ A row of `listings` ties them to an organisation as its main representative, a r
 contact. A row of `organisers` gives them the only staff role.
 
 * `organisations`: the register, and each organisation's card, status and merging.
-* `columns`: the columns that staff add to the register, and their values.
-* `figures`: requests to organisations to fill in some of those columns.
+* `register_columns`: how a plug-in adds columns to the register.
 * `listings`: who is listed for an organisation, their welcome email and their invitations.
 * `accounts`: consent, emailed codes, sessions, and a person's own name and addresses.
 * `applications`: requests to join the cluster, and the decisions of staff.

@@ -42,6 +42,12 @@ class FilterDirectory(Callback, tag="psonly"):
     selection: Selection
 
 
+class WriteToSelection(Callback, tag="psw"):
+    """Begin an announcement to the participants in a part of the register."""
+
+    selection: Selection
+
+
 class ShowOrganisation(Callback, tag="org"):
     organisation_id: int
 

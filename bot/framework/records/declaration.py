@@ -127,6 +127,8 @@ class Messages(Generic[R]):
     """
     notice: Callable[[Context, R], Screen] | None = None
     """Builds the message for the audience. The framework adds the files and corrects the copies."""
+    is_stated_in_full: bool = False
+    """Whether its notice says all that its page does, so that an email needs no "Open" button."""
     useful_until: Callable[[R], datetime | None] = lambda _record: None
     """Returns when it is over, so that a correction which failed to go is no longer sent."""
     correction_news: Callable[[Context, R, Sequence[Change]], Text | None] = (
@@ -157,6 +159,18 @@ class Messages(Generic[R]):
 
 
 @dataclass(frozen=True, kw_only=True)
+class Confidentiality(Generic[R]):
+    """How the inbox treats a message that may hold a confidential answer to a record."""
+
+    list_asked_of: Callable[[Context, Collection[int]], Sequence[tuple[R, datetime]]]
+    """Returns the records that take an answer from any of these organisations, with deadlines."""
+    withheld_note: Text
+    """Stands in the email to staff in place of the message."""
+    reply_note: Text
+    """Tells the sender that a reply is not yet an answer."""
+
+
+@dataclass(frozen=True, kw_only=True)
 class Responding(Generic[R]):
     """How staff see and enter what organisations answer to a record."""
 
@@ -166,6 +180,8 @@ class Responding(Generic[R]):
     """Returns the call list's button with which staff enter or correct a response."""
     filing: Filing[R] | None = None
     """Lets staff file an item of the inbox as an answer to the record."""
+    confidentiality: Confidentiality[R] | None = None
+    """Set if no email may quote an answer, and no reply may be filed where members see it."""
     list_answers: Callable[[Context, R], Sequence[tuple[Audience, GivenAnswer]]] = (
         lambda _context, _record: ()
     )

@@ -147,7 +147,7 @@ def end_link(request: Request, link: Link, _reason: str) -> None:
     request.store.use(LinkRepository).update(replace(link, state=LinkState.ENDED))
 
 
-def end_doubled_links(context: Context, organisation_id: int) -> None:
+def end_doubled_links(context: Context, _duplicate_id: int, organisation_id: int) -> None:
     """End the links that a merge has made duplicates, keeping a confirmed, active one if any."""
     repository = context.store.use(LinkRepository)
     links = [link for link in repository.list_current() if organisation_id in link.side_ids]

@@ -59,8 +59,6 @@ class DemoContent(BaseModel):
     settings: dict[str, str]
     """Values for the `Settings` fields that the operator has left at their defaults."""
     requires_identifiers: bool
-    figures_text: str
-    """The covering text of the request for figures."""
     front_text: str
     """What visitors to the website read about the cluster."""
     accounts: dict[int, DemoAccount]

@@ -113,7 +113,6 @@ label-organisation_reason = Reason
 organisation-status-votes = Voting
 organisation-status-observes = Observer
 organisation-status-former = Former
-organisation-status-option = Status: { $status }
 status-changed = { $name } { $status ->
         [votes] now has a vote
         [observes] is now an observer
@@ -231,7 +230,6 @@ directory-organisation = Organisation
 directory-joined = Joined
 directory-joined-yes = Yes
 directory-joined-no = Not yet
-directory-not-joined-note = not joined yet
 directory-none = There are no participants yet
 directory-none-body = Import a list from Excel or Word, or add organisations one by one. Adding them sends them nothing.
 directory-missing = There is no such participant. Look for it in the register.
@@ -264,3 +262,5 @@ cluster-role-authority = Public authority
 cluster-role-association = Industry association
 organisation-none = You do not represent this organisation.
 activity-by-organiser = { $at } · organiser { $name }
+
+directory-filter-empty = There are no such organisations.

@@ -113,7 +113,6 @@ label-organisation_reason = Причина
 organisation-status-votes = Голосует
 organisation-status-observes = Наблюдатель
 organisation-status-former = Выбыла
-organisation-status-option = Статус: { $status }
 status-changed = { $name } { $status ->
         [votes] получает право голоса
         [observes] теперь наблюдатель
@@ -235,7 +234,6 @@ directory-organisation = Организация
 directory-joined = Подключились
 directory-joined-yes = Да
 directory-joined-no = Ещё нет
-directory-not-joined-note = ещё не подключились
 directory-none = Участников пока нет
 directory-none-body = Загрузите готовый список из Excel или Word либо добавьте организации по одной. При этом им ничего не отправляется.
 directory-missing = Такого участника нет. Поищите его в реестре.
@@ -268,3 +266,5 @@ cluster-role-authority = Орган власти
 cluster-role-association = Отраслевое объединение
 organisation-none = Эту организацию вы не представляете.
 activity-by-organiser = { $at } · организатор { $name }
+
+directory-filter-empty = Таких организаций нет.

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 
 from bot.features.home.views import menu_button
@@ -15,7 +15,8 @@ from bot.features.people.organisations import directory_views, forms, services, 
 from bot.features.people.organisations.handlers import add_from_answers, show_organisation
 from bot.features.people.organisations.partners import find_by_words
 from bot.features.people.organisations.rules import CLUSTER_ROLES
-from bot.framework.callbacks import LongJob
+from bot.features.people.register_columns import RegisterView
+from bot.framework.callbacks import Callback, LongJob
 from bot.framework.feature import Feature, FreeMessage, MenuSection
 from bot.framework.forms.engine import Answers
 from bot.framework.menu import list_tabs
@@ -29,11 +30,11 @@ from bot.framework.screen import (
     Callout,
     ChatOnly,
     Closing,
+    Column,
     Figures,
     Heading,
     Marker,
     NotInChat,
-    Row,
     Screen,
     Table,
     Text,
@@ -43,10 +44,6 @@ from bot.framework.screen import (
 )
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.refusal import Refusal
-from bot.plugins.figures.columns import register
-from bot.plugins.figures.columns.callbacks import ArrangeRegister, NewColumn, WriteToFiltered
-from bot.plugins.figures.columns.register import OwnColumns
-from bot.plugins.figures.requests.views import list_register_buttons
 from bot.plugins.spreadsheet_import.callbacks import ImportList
 
 _FILTER_LABELS = {
@@ -58,7 +55,6 @@ _FILTER_LABELS = {
 _MAX_FIGURES = 4
 _SEARCH_PROMPT = ChatOnly(Closing(Text("directory-type-to-search")))
 _SEARCH_INPUT = TextInput(callbacks.ShowDirectory())
-_NEW_COLUMN = Button(Text("column-new"), NewColumn(), long_job=LongJob.COLUMNS)
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory, marker=Marker.ORGANISATION)
 routes.tab(
@@ -83,69 +79,85 @@ def show_directory(request: Request) -> Screen:
 @routes.page(callbacks.FilterDirectory, permission=Permission.READ)
 def filter_directory(request: Request, selection: Selection) -> Screen:
     """List a part of the register, or all of it if the user has nobody in that part."""
-    return _register_screen(request, ArrangeRegister(selection))
+    view = load_view(request, selection)
+    if request.actor.is_organiser:
+        for columns in request.app.features.register_columns:
+            view = columns.extend_view(request, view)
+    return register_screen(request, view)
 
 
-@routes.page(ArrangeRegister)
-def arrange_register(request: Request, callback: ArrangeRegister) -> Screen:
-    """Show staff the register filtered or sorted by their own columns, or for another year."""
-    return _register_screen(request, callback)
-
-
-def _register_screen(request: Request, arrangement: ArrangeRegister) -> Screen:
+def load_view(request: Request, selection: Selection) -> RegisterView:
+    """Return the register with its built-in columns. An empty selection gives all of it."""
     is_staff = request.actor.is_organiser
     people = request.store.listings.list_by_organisation()
     everybody = request.store.organisations.list_all()
     participants = [organisation for organisation in everybody if organisation.is_participant]
     selections = _select(everybody, people, is_staff=is_staff)
-    if not selections[arrangement.selection]:
-        arrangement = replace(arrangement, selection=Selection.ALL)
-    own_columns = register.load_own_columns(request, arrangement, participants)
+    if not selections[selection]:
+        selection = Selection.ALL
+    counts = {each: len(organisations) for each, organisations in selections.items()}
+    address = callbacks.FilterDirectory(selection)
 
-    blocks: list[Block] = [
-        directory_views.heading(participants, _describe_filter(arrangement.selection, selections))
-    ]
-    if participants:
-        figures = directory_views.list_public_figures(participants)
-        if is_staff:
-            figures += directory_views.list_staff_figures(participants, people)
-        figures[1:1] = own_columns.list_figures()  # after the size of the register
-        blocks.append(NotInChat(Figures(figures[:_MAX_FIGURES])))
-    invite = _find_invite_button(participants, people) if is_staff else None
+    figures = directory_views.list_public_figures(participants)
+    columns: Sequence[Column] = directory_views.MEMBER_COLUMNS
+    to_row = directory_views.member_row
+    invite = None
     write = None
-    if selections[Selection.ALL]:
-        table = _table(selections, own_columns, people, is_staff=is_staff)
-        if invite and own_columns.shown:  # "Ask for figures" takes its place beside the title
-            table = replace(table, links=[invite, *table.links])
-            invite = invite.as_rare()
-        if is_staff:
-            write = _find_write_button(own_columns.arrangement, table.items)
+    if is_staff:
+        figures += directory_views.list_staff_figures(participants, people)
+        columns = directory_views.STAFF_COLUMNS
+        to_row = directory_views.staff_row
+        invite = _find_invite_button(participants, people)
+        if selection is not Selection.ALL:
+            write = callbacks.WriteToSelection(selection)
+    table = Table(
+        selections[selection],
+        lambda organisation: to_row(organisation, people.get(organisation.id, ())),
+        columns,
+        filters=list_filters(counts, callbacks.FilterDirectory, address),
+        search=Text("directory-search"),
+    )
+    return RegisterView(
+        participants=participants,
+        people=people,
+        counts=counts,
+        selection=selection,
+        figures=figures,
+        table=table,
+        address=address,
+        invite=invite,
+        write=write,
+    )
+
+
+def register_screen(request: Request, view: RegisterView) -> Screen:
+    blocks: list[Block] = [directory_views.heading(view.participants, _describe_filter(view))]
+    if view.participants:
+        blocks.append(NotInChat(Figures(view.figures[:_MAX_FIGURES])))
+    if view.counts[Selection.ALL]:
+        table = view.table
+        if len(table.filters) == 1:
+            table = replace(table, filters=())
         names = Table(table.items, directory_views.name_row, filters=table.filters)
         blocks += [replace(table, in_chat=names), _SEARCH_PROMPT]
         if not table.items:
-            blocks.append(Text("column-filter-empty"))
+            blocks.append(Text("directory-filter-empty"))
     else:
         blocks.append(Callout("neutral", Text("directory-none"), text=Text("directory-none-body")))
 
     buttons = list_tabs(request, callbacks.ShowDirectory())
-    if is_staff:
-        buttons.append(_NEW_COLUMN.as_rare())
-        buttons += _staff_buttons(participants, invite, write)
+    if request.actor.is_organiser:
+        buttons += _staff_buttons(view.participants, view.invite, _find_write_button(view))
     buttons += page_parts(request, callbacks.ShowDirectory()).buttons
     buttons.append(Button(Text("activity-log"), callbacks.ShowActivity()).as_rare())
-    if is_staff:
-        buttons += list_register_buttons(request, has_participants=bool(participants))
-    buttons += [button.as_rare() for button in own_columns.list_links()]
     buttons.append(menu_button())
-    return screen(*blocks, buttons=buttons, source=own_columns.address(), text_input=_SEARCH_INPUT)
+    return screen(*blocks, buttons=buttons, source=view.address, text_input=_SEARCH_INPUT)
 
 
-def _describe_filter(
-    selection: Selection, selections: Mapping[Selection, Sequence[Organisation]]
-) -> Text | None:
-    if selection is Selection.ALL:
+def _describe_filter(view: RegisterView) -> Text | None:
+    if view.selection is Selection.ALL:
         return None
-    return joined(_FILTER_LABELS[selection], len(selections[selection]))
+    return joined(_FILTER_LABELS[view.selection], view.counts[view.selection])
 
 
 def search_register(
@@ -170,28 +182,19 @@ def search_register(
     ).marked(Marker.ORGANISATION)
 
 
-def _find_write_button(view: ArrangeRegister, shown: Sequence[Organisation]) -> Button | None:
+def _find_write_button(view: RegisterView) -> Button | None:
     """Return "Write to these N" if a filter is in force and shows any participant."""
-    count = sum(organisation.is_participant for organisation in shown)
-    is_filtered = view.selection is not Selection.ALL or view.filtered_by
-    if not (is_filtered and count):
+    count = sum(organisation.is_participant for organisation in view.table.items)
+    if view.write is None or not count:
         return None
-    write = WriteToFiltered(view.selection, view.filtered_by, view.cell_filter, view.year)
-    return Button(Text.of("directory-write", count=count), write)
+    return Button(Text.of("directory-write", count=count), view.write)
 
 
-def list_filtered_ids(request: Request, wanted: WriteToFiltered) -> list[int]:
-    """Return the participants whom a filter shows now; none if its column has been deleted."""
+def list_selected(request: Request, selection: Selection) -> list[Organisation]:
+    """Return the participants whom staff now see in a part of the register."""
     people = request.store.listings.list_by_organisation()
     selections = _select(request.store.organisations.list_all(), people, is_staff=True)
-    participants = [each for each in selections[wanted.selection] if each.is_participant]
-    view = ArrangeRegister(
-        wanted.selection, wanted.filtered_by, wanted.cell_filter, year=wanted.year
-    )
-    own_columns = register.load_own_columns(request, view, participants)
-    if own_columns.arrangement != view:
-        return []
-    return [organisation.id for organisation in own_columns.arrange(participants)]
+    return [each for each in selections[selection] if each.is_participant]
 
 
 def _select(
@@ -213,54 +216,19 @@ def _select(
     return selections
 
 
-def _table(
-    selections: Mapping[Selection, Sequence[Organisation]],
-    own_columns: OwnColumns,
-    people: Mapping[int, Sequence[Listing]],
-    *,
-    is_staff: bool,
-) -> Table[Organisation]:
+def list_filters(
+    counts: Mapping[Selection, int], to_address: Callable[[Selection], Callback], chosen: Callback
+) -> list[Button]:
+    """Return a button for each selection that has anybody in it."""
     filters = []
     for selection, label in _FILTER_LABELS.items():
-        if count := len(selections[selection]):
-            callback = own_columns.address_of_selection(selection)
-            is_chosen = callback == own_columns.address()
-            button = Button(label, callback, is_chosen=is_chosen, count=count)
+        if count := counts[selection]:
+            address = to_address(selection)
+            button = Button(label, address, is_chosen=address == chosen, count=count)
             if selection is Selection.NOT_JOINED:  # a chat offers "Invite the rest" first
                 button = button.as_rare()
             filters.append(button)
-    filters += own_columns.list_filters()
-    if len(filters) == 1:
-        filters = []
-
-    def to_row(organisation: Organisation) -> Row:
-        listings = people.get(organisation.id, ())
-        if own_columns.shown:
-            cells = own_columns.list_cells(organisation)
-            return directory_views.row_with_cells(organisation, listings, cells)
-        if is_staff:
-            return directory_views.staff_row(organisation, listings)
-        return directory_views.member_row(organisation, listings)
-
-    organisations = own_columns.arrange(selections[own_columns.arrangement.selection])
-    table = Table(
-        organisations,
-        to_row,
-        directory_views.MEMBER_COLUMNS,
-        filters=filters,
-        search=Text("directory-search"),
-    )
-    if not is_staff:
-        return table
-    if not own_columns.shown:
-        return replace(table, columns=directory_views.STAFF_COLUMNS, links=[_NEW_COLUMN])
-    return replace(
-        table,
-        columns=directory_views.columns_with(own_columns.list_heads()),
-        totals=directory_views.totals_row(organisations, own_columns.list_totals(organisations)),
-        links=[*own_columns.list_links(), _NEW_COLUMN],
-        note=Text("column-table-note"),
-    )
+    return filters
 
 
 def _find_invite_button(

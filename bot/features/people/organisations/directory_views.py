@@ -26,16 +26,16 @@ from bot.framework.screen import (
     lines,
 )
 
-_NAME_COLUMN = Column(Text("directory-organisation"))
-_MAIN_PERSON_COLUMN = Column(Text("listing-role-main"), is_main=False)
+NAME_COLUMN = Column(Text("directory-organisation"))
+MAIN_PERSON_COLUMN = Column(Text("listing-role-main"), is_main=False)
 MEMBER_COLUMNS = (
-    _NAME_COLUMN,
+    NAME_COLUMN,
     Column(Text("directory-specialisation"), is_main=False),
     Column(Text("listing-role-representative"), is_main=False),
 )
 STAFF_COLUMNS = (
-    _NAME_COLUMN,
-    _MAIN_PERSON_COLUMN,
+    NAME_COLUMN,
+    MAIN_PERSON_COLUMN,
     Column(Text("label-organisation_cluster_role")),
     Column(Text("label-organisation_status")),
     Column(Text("directory-joined"), is_main=False),
@@ -132,43 +132,14 @@ def staff_row(organisation: Organisation, people: Sequence[Listing]) -> Row:
     return Row(
         lines(organisation.name, views.inn_text(organisation)),
         [
-            _main_choice(organisation, people),
-            _role_choice(organisation),
-            _status_choice(organisation),
+            main_choice(organisation, people),
+            role_choice(organisation),
+            status_choice(organisation),
             _describe_joining(organisation, people),
         ],
         callbacks.ShowOrganisation(organisation.id),
         lead=views.avatar(organisation),
     )
-
-
-def columns_with(own_columns: Sequence[Column]) -> list[Column]:
-    """Return the heads for `row_with_cells`."""
-    return [_NAME_COLUMN, _MAIN_PERSON_COLUMN, *own_columns]
-
-
-def row_with_cells(
-    organisation: Organisation, people: Sequence[Listing], cells: Sequence[Value]
-) -> Row:
-    """Return a row for staff with their own columns, which move role and status below the name."""
-    notes = [views.inn_text(organisation)]
-    if organisation.is_participant and not has_anybody_joined(people):
-        notes.append(Text("directory-not-joined-note"))
-    return Row(
-        lines(organisation.name, joined(*notes)),
-        [_main_choice(organisation, people), *cells],
-        callbacks.ShowOrganisation(organisation.id),
-        lead=views.avatar(organisation),
-        status=_role_and_status_choice(organisation),
-    )
-
-
-def totals_row(organisations: Sequence[Organisation], totals: Sequence[Value]) -> Row | None:
-    """Return the totals below `row_with_cells`; None if only former participants are listed."""
-    count = sum(organisation.is_participant for organisation in organisations)
-    if not count:
-        return None
-    return Row(Text.of("column-totals-title", count=count), [None, *totals])
 
 
 def _describe_joining(organisation: Organisation, people: Sequence[Listing]) -> Value:
@@ -179,7 +150,7 @@ def _describe_joining(organisation: Organisation, people: Sequence[Listing]) -> 
     return Status(Text("directory-joined-no"), "warning")
 
 
-def _role_choice(organisation: Organisation) -> Choice:
+def role_choice(organisation: Organisation) -> Choice:
     options = []
     for role in CLUSTER_ROLES:
         if role != organisation.details.cluster_role:
@@ -189,7 +160,7 @@ def _role_choice(organisation: Organisation) -> Choice:
     return Choice(label, options, anchor=f"role{organisation.id}")
 
 
-def _status_choice(organisation: Organisation) -> Choice:
+def status_choice(organisation: Organisation) -> Choice:
     """Give a badge only to the few without a vote, so that they stand out."""
     options = []
     for status in OrganisationStatus:
@@ -202,20 +173,7 @@ def _status_choice(organisation: Organisation) -> Choice:
     return Choice(label, options, anchor=f"status{organisation.id}")
 
 
-def _role_and_status_choice(organisation: Organisation) -> Choice:
-    """Return one menu for both. It names the status only of the few without a vote."""
-    role = _role_choice(organisation)
-    options = list(role.options)
-    for option in _status_choice(organisation).options:
-        label = Text.of("organisation-status-option", status=option.label)
-        options.append(Button(label, option.callback))
-    text = role.text
-    if not organisation.votes:
-        text = joined(role.text, STATUS_LABELS[organisation.status])
-    return Choice(text, options, anchor=role.anchor)
-
-
-def _main_choice(organisation: Organisation, people: Sequence[Listing]) -> Choice:
+def main_choice(organisation: Organisation, people: Sequence[Listing]) -> Choice:
     """Name the main representative, and below them the colleagues, whom the search then finds."""
     options = []
     colleague_names = []

@@ -45,12 +45,12 @@ from bot.framework.screen import (
     TextInput,
     Unfolded,
     by_channel,
+    lines,
     screen,
 )
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
-from bot.plugins.figures.columns import card as column_parts
 
 _PARTICIPATION_PERIOD = timedelta(days=365)
 
@@ -63,6 +63,16 @@ def _list_editable(request: Request, organisation: Organisation) -> Collection[s
 
 def _is_relied_on(context: Context, organisation: Organisation) -> bool:
     return context.store.organisations.is_relied_on(organisation.id)
+
+
+def _describe_loss(context: Context, organisation: Organisation) -> Text | None:
+    losses = []
+    for columns in context.app.features.register_columns:
+        if loss := columns.describe_loss(context, organisation):
+            losses.append(loss)
+    if not losses:
+        return None
+    return lines(*losses)
 
 
 def _save(request: Request, organisation: Organisation, answers: Answers) -> None:
@@ -89,7 +99,7 @@ ORGANISATION = RecordType[Organisation](
     removal=Removal(
         permission=Permission.MANAGE,
         delete=services.delete,
-        describe_loss=column_parts.describe_loss,
+        describe_loss=_describe_loss,
         is_relied_on=_is_relied_on,
     ),
     messages=Messages(audience=lambda _context, organisation: Audience([organisation.id])),
@@ -133,9 +143,14 @@ def show_organisation(request: Request, organisation: Organisation) -> Screen:
     else:
         blocks += people_blocks
 
+    addition = page_parts(request, callbacks.ShowOrganisation(organisation.id))
     aside: list[Block] = []
-    if is_staff:
-        aside += column_parts.staff_blocks(request, organisation)
+    sections: list[Block] = []
+    for block in addition.blocks:
+        if isinstance(block, Aside):
+            aside += block.blocks
+        else:
+            sections.append(block)
     if is_insider:
         participation = request.store.organisations.count_participation(
             organisation.id, since=request.now - _PARTICIPATION_PERIOD
@@ -146,8 +161,7 @@ def show_organisation(request: Request, organisation: Organisation) -> Screen:
     blocks.append(Aside(*aside, NotInChat(*views.requisites_blocks(organisation))))
 
     if organisation.is_participant:
-        addition = page_parts(request, callbacks.ShowOrganisation(organisation.id))
-        blocks.append(Folded(*addition.blocks))
+        blocks.append(Folded(*sections))
         buttons += addition.buttons
     heading = views.card_heading(organisation, bodies, change_status, is_insider=is_insider)
     return card(request, organisation, *blocks, heading=heading, buttons=buttons)
@@ -260,19 +274,14 @@ def warn_of_merge(
         survivor=views.describe(survivor),
         status=STATUS_LABELS[survivor.status],
     )
-    conflicts = column_parts.describe_conflicts(request, organisation, survivor)
-    seen = column_parts.describe_seen_values(request, organisation, survivor)
-    return Confirmation([Heading(Text("merge-sure")), body, conflicts, seen], Text("merge-yes"))
+    addition = page_parts(request, callbacks.MergeOrganisations(organisation.id, survivor.id))
+    return Confirmation([Heading(Text("merge-sure")), body, *addition.blocks], Text("merge-yes"))
 
 
 @routes.button(callbacks.MergeOrganisations, refresh=show_organisation, confirm=warn_of_merge)
 def merge(request: Request, organisation: Organisation, survivor: Organisation) -> Screen:
-    conflicts = column_parts.describe_conflicts(request, organisation, survivor)
-    services.merge(request, organisation, survivor)
-    response = show_by_id(request, survivor.id)
-    if conflicts:
-        response = response.prepend(Text("column-merge-kept"))
-    return response.prepend(Text("merge-done"))
+    notes = services.merge(request, organisation, survivor)
+    return show_by_id(request, survivor.id).prepend(*notes).prepend(Text("merge-done"))
 
 
 def add_from_answers(request: Request, answers: Answers) -> Screen:

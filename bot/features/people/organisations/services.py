@@ -23,7 +23,6 @@ from bot.framework.records.models import Action, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Block, Heading, Text, screen
 from bot.lib.refusal import Refusal
-from bot.plugins.figures.columns import services as columns
 
 
 def find(context: Context, organisation_id: int) -> Organisation | None:
@@ -120,11 +119,21 @@ def set_status(
     listings.tell_organisation(context, organisation.id, notice)
 
 
+def list_with_duplicates(context: Context, organisation_id: int) -> list[int]:
+    """Return an organisation's id, and those of all that were merged into it or into them."""
+    merged = context.store.organisations.list_merged()
+    ids = [organisation_id]
+    for survivor_id in ids:  # the list grows while it is read
+        ids += [each.id for each in merged if each.merged_into_id == survivor_id]
+    return ids
+
+
 def delete(request: Request, organisation: Organisation) -> None:
     for listing in request.store.listings.list_for(organisation.id):
         listings.end_listing(request, listing)
         request.store.files.delete_unused(listing.scans)
-    columns.delete_values(request, organisation.id)
+    for organisation_id in list_with_duplicates(request, organisation.id):
+        request.store.organisations.erase_values(organisation_id)
     request.store.organisations.delete(organisation.id, request.now)
     activity.record(request, Act.ORGANISATION_DELETED, organisation_id=organisation.id)
     members_have_changed(request)
@@ -139,10 +148,10 @@ def check_can_merge(context: Context, duplicate: Organisation, survivor: Organis
             raise Refusal("merge-not-now", title=title)
 
 
-def merge(request: Request, duplicate: Organisation, survivor: Organisation) -> None:
-    """Move the duplicate's people, links, projects and open tasks; fill in details and values.
+def merge(request: Request, duplicate: Organisation, survivor: Organisation) -> list[Text]:
+    """Move the duplicate's people, links, projects and open tasks; fill in the details.
 
-    The survivor keeps its status and its main representative.
+    The survivor keeps its status and its main representative. Returns lines for the receipt.
     """
     store = request.store
     check_can_merge(request, duplicate, survivor)
@@ -150,10 +159,11 @@ def merge(request: Request, duplicate: Organisation, survivor: Organisation) -> 
     for listing in store.listings.list_for(duplicate.id):
         role = ListingRole.REPRESENTATIVE if listing.is_main and has_main else listing.role
         listings.move_listing(request, replace(listing, role=role), survivor.id, listing.person_id)
-    columns.merge_values(request, duplicate.id, survivor.id)
     store.organisations.merge(duplicate.id, survivor.id, request.now)
+    notes = []
     for hook in request.app.features.on_merged:
-        hook(request, survivor.id)
+        if note := hook(request, duplicate.id, survivor.id):
+            notes.append(note)
     update_details(request, survivor, rules.fill_missing(survivor.details, duplicate.details))
     promise = disclosure.after_merge(duplicate, survivor)
     store.organisations.update_share_disclosure(survivor.id, promise)
@@ -167,3 +177,4 @@ def merge(request: Request, duplicate: Organisation, survivor: Organisation) -> 
         buttons=people_buttons(survivor.id),
     ).introduced_for_email(Text("email-merged"))
     listings.tell_organisation(request, survivor.id, notice)
+    return notes

@@ -14,6 +14,8 @@ open, and not to the organisation. The journal gets no values at all.
 * `handlers`, `forms`, `callbacks`: a column as a record, and its card with all its values.
 * `cells`, `views`: changing one value; how a page and a chat offer that.
 * `register`: the columns' part of the register, with its figures, filters, sorting and totals.
+* `register_page`: the register's page with that part, and writing to those whom a filter shows.
+* `export`: their part of the spreadsheet of participants.
 * `card`: their part of an organisation's card, and of the warnings about merging and deleting it.
 * `history`: the changes of values, by column and by organisation.
 """

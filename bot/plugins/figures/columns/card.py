@@ -2,19 +2,24 @@
 
 from __future__ import annotations
 
+from bot.features.people.callbacks import MergeOrganisations, ShowOrganisation
 from bot.features.people.models import Organisation
+from bot.framework.permissions import Permission
 from bot.framework.request import Context, Request
+from bot.framework.routing import Routes
 from bot.framework.screen import (
-    Block,
+    Aside,
     Button,
     ChatOnly,
     Facts,
     Heading,
     NotInChat,
     Row,
+    Screen,
     Table,
     Text,
     Value,
+    screen,
 )
 from bot.plugins.figures.columns import labels, services, views
 from bot.plugins.figures.columns.callbacks import EditCell, Origin, ShowValueHistory
@@ -23,12 +28,17 @@ from bot.plugins.figures.requests.repository import FigureRequestRepository
 
 _MAX_NAMED_CONFLICTS = 3
 
+routes = Routes(Permission.MANAGE)
 
-def staff_blocks(request: Request, organisation: Organisation) -> list[Block]:
-    """Return an organisation's values, each for the year that the register shows at first."""
+
+@routes.part(ShowOrganisation)
+def show_values(request: Request, organisation: Organisation) -> Screen:
+    """Show staff an organisation's values, each for the year that the register shows at first."""
+    if not request.actor.is_organiser:
+        return screen()
     columns = request.store.use(RegisterColumnRepository).list_all()
     if not columns:
-        return []
+        return screen()
     pairs: list[tuple[Value, Value]] = []
     rows = []
     for shown in services.load_values(request, columns):
@@ -41,7 +51,7 @@ def staff_blocks(request: Request, organisation: Organisation) -> list[Block]:
         rows.append(Row(Text.of("data-line", label=label, value=value), link=edit))
     history = Button(Text("value-history"), ShowValueHistory(organisation.id)).as_rare()
     caption = Heading(Text("column-for-staff"), link=history)
-    return [caption, NotInChat(Facts(pairs)), ChatOnly(Table(rows, lambda row: row))]
+    return screen(Aside(caption, NotInChat(Facts(pairs)), ChatOnly(Table(rows, lambda row: row))))
 
 
 def describe_loss(context: Context, organisation: Organisation) -> Text | None:
@@ -55,7 +65,15 @@ def describe_loss(context: Context, organisation: Organisation) -> Text | None:
     return Text.of("column-loss-with-organisation", count=count)
 
 
-def describe_seen_values(
+@routes.part(MergeOrganisations)
+def warn_of_merge(request: Request, organisation: Organisation, survivor: Organisation) -> Screen:
+    return screen(
+        _describe_conflicts(request, organisation, survivor),
+        _describe_seen_values(request, organisation, survivor),
+    )
+
+
+def _describe_seen_values(
     context: Context, duplicate: Organisation, survivor: Organisation
 ) -> Text | None:
     """Name the columns whose values the people of both would see after a merge; None if none."""
@@ -75,7 +93,7 @@ def describe_seen_values(
     return Text.of("column-merge-seen", names="; ".join(names))
 
 
-def describe_conflicts(
+def _describe_conflicts(
     context: Context, duplicate: Organisation, survivor: Organisation
 ) -> Text | None:
     """Say which values a merge would not take over; None if the two agree."""
@@ -97,3 +115,6 @@ def describe_conflicts(
     if len(conflicts) > len(lines):
         lines.append(Text.of("pending-more", count=len(conflicts) - len(lines)))
     return Text.of("column-merge-conflicts", lines=tuple(lines))
+
+
+FEATURE = routes.feature()

@@ -185,7 +185,7 @@ def show_column(request: Request, register_column: RegisterColumn, callback: Sho
     unfiltered = views.select(everybody, shown, CellFilter.ANY)
     summary = labels.total_text(column, views.add_up(unfiltered, shown), len(unfiltered))
     if not selected:
-        summary = Text("column-filter-empty")
+        summary = Text("directory-filter-empty")
     heading = Heading(
         labels.column_label(column, shown.year),
         eyebrow=REGISTER_COLUMN.label,

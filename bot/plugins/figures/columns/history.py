@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping
 
 from bot.features.people.callbacks import ShowDirectory, ShowOrganisation
 from bot.features.people.models import Organisation
+from bot.features.people.organisations.services import list_with_duplicates
 from bot.framework.permissions import Permission
 from bot.framework.records.history import entry_row
 from bot.framework.records.models import Change
@@ -26,7 +27,7 @@ from bot.framework.screen import (
     joined,
     screen,
 )
-from bot.plugins.figures.columns import labels, rules, services, views
+from bot.plugins.figures.columns import labels, rules, views
 from bot.plugins.figures.columns.callbacks import ShowValueHistory
 from bot.plugins.figures.columns.models import NO_YEAR, CellKey, RegisterColumn
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
@@ -66,7 +67,7 @@ def show_value_history(request: Request, organisation: Organisation) -> Screen:
     """List an organisation's values by year, and all changes, also those of merged duplicates."""
     repository = request.store.use(RegisterColumnRepository)
     columns = {column.id: column for column in repository.list_all()}
-    ids = services.list_with_duplicates(request, organisation.id)
+    ids = list_with_duplicates(request, organisation.id)
     organisations = request.store.organisations.get_many(ids)
     entries = []
     for organisation_id in ids:

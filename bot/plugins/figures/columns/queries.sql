@@ -67,16 +67,7 @@ WHERE v.column_id = wanted.column_id AND v.year = wanted.year AND c.id = v.colum
 -- Count the values of a column, of all years.
 SELECT COUNT(*) FROM register_cells WHERE column_id = :id AND value IS NOT NULL;
 
--- name: delete_cells_of_organisation!
--- Delete all cells of an organisation.
-DELETE FROM register_cells WHERE organisation_id = :id;
-
 -- name: list_cell_changes
 -- List the changes of cells whose field in a column's history is like :pattern, newest first.
 SELECT c.*, p.name AS author_name FROM changes c LEFT JOIN people p ON p.id = c.author_id
 WHERE c.subject_type = 'register_column' AND c.field LIKE :pattern ORDER BY c.id DESC;
-
--- name: erase_cell_changes!
--- Erase the old and new values of those changes.
-UPDATE changes SET old_value = NULL, new_value = NULL, is_erased = 1
-WHERE subject_type = 'register_column' AND field LIKE :pattern;

@@ -12,7 +12,7 @@ from bot.framework.i18n import Language
 from bot.framework.request import Request
 from bot.framework.screen import Button, Column, Figure, SortOrder, Text, Value, lines
 from bot.plugins.figures.columns import labels, rules, services, views
-from bot.plugins.figures.columns.callbacks import ArrangeRegister, ShowColumn, ShowColumns
+from bot.plugins.figures.columns.callbacks import ArrangeRegister, ShowColumn
 from bot.plugins.figures.columns.models import NO_YEAR, CellFilter, ColumnKind, ColumnValues, Order
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 
@@ -39,13 +39,11 @@ _CHIP_TEXT_KEYS = {
 def load_own_columns(
     request: Request, arrangement: ArrangeRegister, participants: Sequence[Organisation]
 ) -> OwnColumns:
-    """Load the columns, of which anybody but staff gets none.
+    """Load the columns, which only staff may see.
 
     An old link may name a column that has been deleted. That part of `arrangement` is dropped.
     """
-    columns = []
-    if request.actor.is_organiser:
-        columns = request.store.use(RegisterColumnRepository).list_all()
+    columns = request.store.use(RegisterColumnRepository).list_all()
     column_ids = [column.id for column in columns]
     this_year = request.today.year
     if arrangement.filtered_by not in column_ids or arrangement.cell_filter is CellFilter.ANY:
@@ -91,15 +89,6 @@ class OwnColumns:
         featured = _choose_featured(with_totals, _MAX_FIGURES)
         figures = [views.total_figure(self.participants, shown) for shown in featured]
         return [figure for figure in figures if figure]
-
-    def list_links(self) -> list[Button]:
-        """Return the way to the columns' cards, which are tabs of one another."""
-        if not self.shown:
-            return []
-        return [
-            Button(Text("column-list"), ShowColumn(self.shown[0].column.id)).not_in_chat(),
-            Button(Text("column-list"), ShowColumns()).chat_only(),
-        ]
 
     def list_filters(self) -> list[Button]:
         """Return a few filters that show what is missing, and the one in force."""

@@ -69,10 +69,6 @@ class RegisterColumnRepository(Repository):
         rows = self._sql.all("list_cell_changes", pattern=rules.history_pattern(organisation_id))
         return [(row["subject_id"], from_row(Change, row)) for row in rows]
 
-    def erase_changes_of_organisation(self, organisation_id: int) -> None:
-        """Erase the values in those changes. Who made them, and when, remains."""
-        self._sql.change("erase_cell_changes", pattern=rules.history_pattern(organisation_id))
-
     def save_cells(self, cells: Iterable[Cell]) -> None:
         """Insert or overwrite cells, each at most once. This writes no history."""
         rows = []

@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from bot.features.people.models import MIN_VALUES_IN_PRINTED_TOTAL
 from bot.framework.records.models import Action, Edit, Subject, type_name
 from bot.framework.request import Context, Request
+from bot.framework.screen import Text
 from bot.plugins.figures.columns import rules
 from bot.plugins.figures.columns.models import (
     NO_YEAR,
@@ -131,7 +132,7 @@ def plan_merge(context: Context, duplicate_id: int, survivor_id: int) -> MergedC
     return rules.merge_cells(cells, duplicate_id, survivor_id)
 
 
-def merge_values(request: Request, duplicate_id: int, survivor_id: int) -> None:
+def merge_values(request: Request, duplicate_id: int, survivor_id: int) -> Text | None:
     """Give the survivor the values that it lacks. The duplicate's others stay in the history."""
     merged = plan_merge(request, duplicate_id, survivor_id)
     values = {cell.key: cell.value for cell in merged.survivor_cells}
@@ -143,22 +144,9 @@ def merge_values(request: Request, duplicate_id: int, survivor_id: int) -> None:
             merged.survivor_cells
         )  # with their limits
     request.store.use(RegisterColumnRepository).delete_cells_of_organisation(duplicate_id)
-
-
-def list_with_duplicates(context: Context, organisation_id: int) -> list[int]:
-    """Return an organisation's id, and those of all that were merged into it or into them."""
-    merged = context.store.organisations.list_merged()
-    ids = [organisation_id]
-    for survivor_id in ids:  # the list grows while it is read
-        ids += [each.id for each in merged if each.merged_into_id == survivor_id]
-    return ids
-
-
-def delete_values(context: Context, organisation_id: int) -> None:
-    """Delete the values of an organisation that is being deleted, and erase the earlier ones."""
-    context.store.use(RegisterColumnRepository).delete_cells_of_organisation(organisation_id)
-    for each_id in list_with_duplicates(context, organisation_id):
-        context.store.use(RegisterColumnRepository).erase_changes_of_organisation(each_id)
+    if merged.conflicts:
+        return Text("column-merge-kept")
+    return None
 
 
 def _describe_edit(old: Cell, new: Cell) -> Edit:

@@ -5,9 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import datetime
 from decimal import Decimal
+from pathlib import Path
+
+from pydantic import TypeAdapter
 
 from bot.framework.acting import ActingFor
 from bot.framework.forms.questions import END_OF_WORKING_DAY, to_picked
+from bot.framework.i18n import Language
 from bot.framework.records.editing import created
 from bot.framework.request import Request
 from bot.plugins.figures.columns.demo import load_columns
@@ -17,7 +21,6 @@ from bot.plugins.figures.requests import forms, services
 from bot.plugins.figures.requests.answer_form import find_value
 from bot.plugins.figures.requests.handlers import FIGURE_REQUEST
 from bot.plugins.figures.requests.models import FigureRequest
-from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.scene import Scene
 from storage.store import Store
 
@@ -30,12 +33,18 @@ PHONED = "org-19"
 """The participant whose answer the secretary has entered."""
 
 
+def _load_covering_texts() -> dict[Language, str]:
+    path = Path(__file__).with_name("covering_text.json")
+    return TypeAdapter(dict[Language, str]).validate_json(path.read_bytes())
+
+
 async def seed_figure_request(scene: Scene) -> None:
     """Send the request and answer it."""
     driver = scene.driver
     organiser_id = scene.organisers[0]
     members = scene.members
     due = scene.dates.second_assembly
+    texts = _load_covering_texts()
 
     def send(store: Store) -> int:
         request = driver.request_of(store, organiser_id)
@@ -49,7 +58,7 @@ async def seed_figure_request(scene: Scene) -> None:
             forms.COLUMNS: to_picked(column.id for column in columns),
             forms.AUDIENCE: forms.EVERYBODY,
             forms.DEADLINE: datetime.combine(due, END_OF_WORKING_DAY, request.app.zone).isoformat(),
-            forms.TEXT: load_content(driver.language).figures_text,
+            forms.TEXT: texts[driver.language],
         }
         figure_request = forms.from_answers(request, answers)
         request_id = services.add(request, figure_request, forms.list_voter_ids(request))

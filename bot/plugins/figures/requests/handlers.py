@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
+from datetime import datetime
+
 from bot.features.people import callbacks
 from bot.features.people.callbacks import ShowOrganisation
 from bot.framework.acting import Acting, ActingFor
@@ -12,6 +15,7 @@ from bot.framework.forms.subjects import pack_ids
 from bot.framework.permissions import Permission
 from bot.framework.records import responses
 from bot.framework.records.declaration import (
+    Confidentiality,
     Editing,
     Messages,
     RecordType,
@@ -53,6 +57,13 @@ def _list_running_ids(context: Context) -> list[int]:
     ]
 
 
+def _list_with_deadlines(
+    context: Context, organisation_ids: Collection[int]
+) -> list[tuple[FigureRequest, datetime]]:
+    asked = context.store.use(FigureRequestRepository).list_asked_of(organisation_ids)
+    return [(each, each.due_at) for each in asked]
+
+
 FIGURE_REQUEST = RecordType[FigureRequest](
     model=FigureRequest,
     load=lambda context, request_id: context.store.use(FigureRequestRepository).find(request_id),
@@ -71,10 +82,16 @@ FIGURE_REQUEST = RecordType[FigureRequest](
     messages=Messages(
         audience=services.audience,
         notice=views.notice,
+        is_stated_in_full=True,
         useful_until=lambda figure_request: figure_request.due_at,
         amend_correction=views.amend_correction,
     ),
     responding=Responding(
+        confidentiality=Confidentiality(
+            list_asked_of=_list_with_deadlines,
+            withheld_note=Text("inbox-words-withheld"),
+            reply_note=Text("inbox-not-figures"),
+        ),
         entry_button=views.entry_button,
         reminder_part=lambda _context, figure_request: screen(views.asked_table(figure_request)),
     ),

@@ -161,14 +161,13 @@ def _overlaps(
     return not set(asked_ids).isdisjoint(list_asked_ids(context, other))
 
 
-def list_register_buttons(context: Context, *, has_participants: bool) -> list[Button]:
+def list_register_buttons(context: Context, *, has_columns: bool) -> list[Button]:
     """Return the register's ways to a new request and to those that were sent.
 
     Without columns, "Ask for figures" leads to the page that offers to add one.
     """
     buttons = []
-    if has_participants:
-        has_columns = bool(context.store.use(RegisterColumnRepository).list_all())
+    if any(each.is_participant for each in context.store.organisations.list_all()):
         target = AskForFigures() if has_columns else ShowFigureRequests()
         buttons.append(Button(Text("figures-ask"), target))
     if context.store.use(FigureRequestRepository).list_all():

@@ -178,7 +178,7 @@ async def test_chat_returns_to_the_filtered_values_of_a_column(cluster: World) -
     assert ru("column-total-answers", yes=1, no=1, known=2, count=3) in shown
     await cluster.presses(ORGANISER, ru("column-filter-unknown"), "Лад")
     shown = await cluster.presses(ORGANISER, ru("cell-answer-no"))
-    assert ru("column-filter-empty") in shown
+    assert ru("directory-filter-empty") in shown
     assert await stored(cluster, AGREEMENT, LAD) == "no"
 
 
@@ -370,7 +370,7 @@ async def test_staff_write_to_those_whom_a_filter_shows(cluster: World, view) ->
 
 async def test_old_button_of_a_deleted_filter_does_not_write_to_everybody(cluster: World) -> None:
     await press(cluster, ORGANISER, WriteToFiltered(Selection.ALL, NOTE + 1, CellFilter.NO))
-    assert cluster.alert(ORGANISER) == ru("column-filter-empty")
+    assert cluster.alert(ORGANISER) == ru("directory-filter-empty")
 
 
 async def test_number_far_off_the_others_is_saved_only_by_its_button(cluster: World) -> None:

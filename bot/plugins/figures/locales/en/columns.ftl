@@ -101,7 +101,6 @@ column-covers = { $known } of { $count } known
 column-yes-count = “Yes”: { $yes }
 column-filter-unknown = Not filled in
 column-filter-known = Filled in
-column-filter-empty = There are no such organisations.
 column-chip-unknown = { $name }: not filled in
 column-chip-known = { $name }: filled in
 column-chip-yes = { $name }: yes
@@ -149,3 +148,6 @@ column-loss-with-organisation = { $count ->
         [one] { $count } value of this organisation will be deleted from your columns.
        *[other] { $count } values of this organisation will be deleted from your columns.
     }
+
+organisation-status-option = Status: { $status }
+directory-not-joined-note = not joined yet

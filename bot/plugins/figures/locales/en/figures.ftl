@@ -144,3 +144,6 @@ figures-on-card-hint = In the register only the organisers and your organisation
 figures-change = Change the figures
 
 failed-job-send-figure-request = Send the request for figures to new members
+
+inbox-not-figures = <b>Figures in a message do not reach the register by themselves.</b> To give them, press “Answer”.
+inbox-words-withheld = The message may have the organisation’s figures. They are confidential, so we do not email it: sign in to read it.

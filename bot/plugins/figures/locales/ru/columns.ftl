@@ -102,7 +102,6 @@ column-covers = данные { $known } из { $count }
 column-yes-count = «Да» — { $yes }
 column-filter-unknown = Не заполнено
 column-filter-known = Заполнено
-column-filter-empty = Таких организаций нет.
 column-chip-unknown = { $name }: не заполнено
 column-chip-known = { $name }: заполнено
 column-chip-yes = { $name }: да
@@ -151,3 +150,6 @@ column-loss-with-organisation = { $count ->
         [few] Из ваших столбцов удалятся { $count } значения этой организации.
        *[other] Из ваших столбцов удалятся { $count } значений этой организации.
     }
+
+organisation-status-option = Статус: { $status }
+directory-not-joined-note = ещё не подключились
