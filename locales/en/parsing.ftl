@@ -180,10 +180,3 @@ date-time-twice = { $offer ->
     }
 
 ## Figures
-
-quantity-invalid = Type one number in digits, such as 1250.5. If it is not known, type a dash.
-quantity-ambiguous = This number can be read in two ways. Type { $whole } or { $fraction }, whichever you meant.
-quantity-too-long = The number has too many digits: the limit is { $limit }. Check it or round it.
-quantity-without-unit = Only a number is needed here, without words. Did you mean { $number }?
-quantity-other-scale = The unit here is “{ $unit }”. Did you mean { $number } { $unit }?
-quantity-other-unit = The unit here is “{ $unit }”. Convert the figure and type only the number.

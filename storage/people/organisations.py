@@ -70,6 +70,11 @@ class OrganisationRepository(Repository):
         """
         self._sql.change("delete_organisation", id=organisation_id, at=now)
 
+    def erase_values(self, organisation_id: int) -> None:
+        """Delete its values in the columns that staff added, and erase them from the history."""
+        self._sql.change("delete_cells_of_organisation", id=organisation_id)
+        self._sql.change("erase_cell_changes", pattern=f"cell:{organisation_id}:%")
+
     def merge(self, duplicate_id: int, survivor_id: int, now: datetime) -> None:
         """Move bodies, links, projects and open tasks. The duplicate stays in closed records."""
         for query in _MERGE_QUERIES:

@@ -54,6 +54,6 @@ DELETE FROM import_tasks WHERE created_at < :before;
 DELETE FROM register_cells WHERE organisation_id = :id;
 
 -- name: erase_cell_changes!
--- Erase the old and new values of those changes.
+-- Erase the old and new values of the cells whose field in a column's history is like :pattern.
 UPDATE changes SET old_value = NULL, new_value = NULL, is_erased = 1
 WHERE subject_type = 'register_column' AND field LIKE :pattern;

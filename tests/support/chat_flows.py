@@ -21,13 +21,25 @@ from tests.support.world import World
 STAFF = ORGANISERS[0]
 MEMBER = REPRESENTATIVE_ID_BASE + 20
 CHAIR = REPRESENTATIVE_ID_BASE + 1
+_ANNOUNCEMENT_TEXTS = {
+    "ru": (
+        "Готовим годовой отчёт кластера для министерства. "
+        "Просим сообщить выручку и численность сотрудников за прошлый год."
+    ),
+    "en": (
+        "We are preparing the cluster’s annual report for the ministry. "
+        "Please give us your revenue and headcount for last year."
+    ),
+}
 
 
 class ChatFlows:
     def __init__(self, world: World) -> None:
         self._world = world
         self._content = load_content(world.language)
-        self._announcement = f"{self._content.programme_title}\n{self._content.figures_text}"
+        self._announcement = (
+            f"{self._content.programme_title}\n{_ANNOUNCEMENT_TEXTS[world.language]}"
+        )
         self._screens: dict[str, Message] = {}
 
     async def walk(self) -> dict[str, Message]:

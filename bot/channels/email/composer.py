@@ -21,8 +21,6 @@ from storage.emails import EmailRecipient
 from storage.store import Store
 
 _VOTED_TYPES = frozenset({"absentee_vote", "ballot"})
-_STATED_IN_FULL_TYPES = frozenset({"absentee_vote", "figure_request"})
-"""Their requests say all that their pages do, so the button that answers is enough."""
 
 
 @dataclass(frozen=True)
@@ -66,7 +64,7 @@ class EmailComposer:
             whole_list = RenderedButton(frame.translate(Text("page-read-more")), rendered.source)
             rendered = replace(rendered, actions=(whole_list, *rendered.actions))
         rendered = _with_vote_button(self.app, frame, rendered, about)
-        rendered = _name_open_button(frame, rendered, about)
+        rendered = _name_open_button(self.app, frame, rendered, about)
         if person_id is not None:
             rendered = _with_voting_organisations(store, frame, rendered, about, person_id)
         if self.accepts_replies and any(map(_is_answer, rendered.actions)):
@@ -158,11 +156,15 @@ def _without_option_links(rendered: RenderedScreen) -> RenderedScreen:
     return replace(rendered, blocks=blocks, actions=tuple(actions))
 
 
-def _name_open_button(frame: Frame, rendered: RenderedScreen, about: Subject) -> RenderedScreen:
+def _name_open_button(
+    app: AppContext, frame: Frame, rendered: RenderedScreen, about: Subject
+) -> RenderedScreen:
     """Make the chat's bare "Open" say what it opens, or leave it out where it adds nothing."""
     bare_label = frame.translate(Text("record-open"))
     label = frame.translate(Text.of("email-open", type=about.type))
-    is_needless = about.type in _STATED_IN_FULL_TYPES and any(map(_is_answer, rendered.actions))
+    record_type = app.features.record_types.get(about.type)
+    is_stated_in_full = record_type is not None and record_type.messages.is_stated_in_full
+    is_needless = is_stated_in_full and any(map(_is_answer, rendered.actions))
     actions = []
     for action in rendered.actions:
         if action.label != bare_label:

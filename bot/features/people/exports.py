@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Callable, Mapping, Sequence
-from decimal import Decimal
+from collections.abc import Callable, Sequence
 from functools import partial
 
 from bot.features.home.views import menu_button
 from bot.features.people import callbacks
 from bot.features.people.labels import BACK_TO_REGISTER
 from bot.features.people.models import Listing, Organisation
+from bot.features.people.register_columns import ExportColumn
 from bot.features.people.sheet_columns import CHOICES, COLUMNS, IDENTITY_COLUMNS, cell_text, heading
 from bot.framework.feature import Feature
 from bot.framework.i18n import Language
@@ -34,10 +33,6 @@ from bot.framework.screen import (
 from bot.lib.refusal import Refusal
 from bot.lib.reports.spreadsheet_writer import Table as Sheet
 from bot.lib.reports.spreadsheet_writer import render_xlsx
-from bot.plugins.figures.columns.labels import value_text
-from bot.plugins.figures.columns.models import NO_YEAR, Cell, CellKey, ColumnKind, RegisterColumn
-from bot.plugins.figures.columns.repository import RegisterColumnRepository
-from bot.plugins.spreadsheet_import.own_columns.headings import ColumnFinder
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory, marker=Marker.ORGANISATION)
 
@@ -84,20 +79,15 @@ def participants_table(context: Context, language: Language) -> Sheet:
     come last, so only staff may get this table.
     """
     translate = _translator(context, language)
-    columns = context.store.use(RegisterColumnRepository).list_all()
-    cells = context.store.use(RegisterColumnRepository).load_cells_of_columns(
-        [each.id for each in columns]
-    )
-    own_columns = _list_columns_with_years(columns, cells, context.local_now.year)
+    own_columns: list[ExportColumn] = []
+    for columns in context.app.features.register_columns:
+        own_columns += columns.list_for_export(context, language)
     rows = []
     for organisation, people in _list_participants(context):
         values = {**vars(organisation.details), "status": organisation.status}
         if people:
             values.update(vars(people[0]))
-        own_cells = []
-        for column, year in own_columns:
-            cell = cells.get(CellKey(column.id, organisation.id, year))
-            own_cells.append(_to_own_cell(cell, translate))
+        own_cells = [column.values.get(organisation.id) for column in own_columns]
         rows.append((*_to_cells(COLUMNS, values, translate), *own_cells))
         identity = {key: values[key] for key in IDENTITY_COLUMNS}
         for listing in people[1:]:
@@ -110,13 +100,11 @@ def participants_table(context: Context, language: Language) -> Sheet:
     title = translate(Text("table-participants"))
     choices_title = translate(Text("sheet-values"))
     header = _to_headings(COLUMNS, translate)
-    finder = ColumnFinder(columns)
-    mark = translate(Text("sheet-own-column"))
     number_columns = set()
-    for column, year in own_columns:
-        if column.kind is ColumnKind.NUMBER:
+    for column in own_columns:
+        if column.is_numeric:
             number_columns.add(len(header))
-        header += (finder.to_heading(column, year, mark),)
+        header += (column.heading,)
     return Sheet(
         title,
         header,
@@ -126,31 +114,6 @@ def participants_table(context: Context, language: Language) -> Sheet:
         choices_title,
         number_columns=frozenset(number_columns),
     )
-
-
-def _list_columns_with_years(
-    columns: Sequence[RegisterColumn], cells: Mapping[CellKey, Cell], this_year: int
-) -> list[tuple[RegisterColumn, int]]:
-    """Return each column with every year that has a value. An empty one has this year."""
-    years = defaultdict(set)
-    for key, cell in cells.items():
-        if cell.value is not None:
-            years[key.column_id].add(key.year)
-    listed = []
-    for column in columns:
-        if column.is_yearly:
-            listed += [(column, year) for year in sorted(years[column.id] or {this_year})]
-        else:
-            listed.append((column, NO_YEAR))
-    return listed
-
-
-def _to_own_cell(cell: Cell | None, translate: Translate) -> str | Decimal | None:
-    if cell is None:
-        return None
-    if isinstance(cell.value, bool):
-        return translate(value_text(cell.value))
-    return cell.value
 
 
 def organisation_tasks_table(context: Context, language: Language) -> Sheet:

@@ -9,12 +9,12 @@ from bot.lib.parsing.legal_forms import detect_legal_form, is_abbreviation
 from bot.lib.parsing.person_names import JOB_TITLE, split_leading_title
 from bot.lib.parsing.tax_numbers import INN_LENGTHS, has_inn_checksum
 from bot.lib.parsing.text import normalise_text
-from bot.lib.parsing.text_folding import fold_words
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.alphabet import CYRILLIC_UPPER
 from bot.lib.vocabulary.organisations import FOREIGN_LEGAL_FORMS, FORMS_AFTER_COMMA
 from bot.lib.vocabulary.people import AND, NAME_PARTICLES
 from bot.lib.vocabulary.spreadsheets import FORMULA_ERRORS, PLACEHOLDERS, PLACES
+from bot.plugins.figures.columns.headings import normalise_heading
 
 _SCIENTIFIC_NOTATION = re.compile(r"[0-9][.,][0-9]+E\+?[0-9]+", re.IGNORECASE)
 _FORMULA_ERROR = re.compile(FORMULA_ERRORS)
@@ -35,7 +35,6 @@ _INN_AND_KPP = re.compile(r"\s*([0-9]{9,10})\s*[/\\,;]\s*([0-9A-Z]{8,9})\s*")
 
 _PLACEHOLDER = re.compile(PLACEHOLDERS)
 _PLACE = re.compile(PLACES, re.IGNORECASE)
-_CAMEL_CASE_JOINT = re.compile("(?<=[a-z]{2})(?=[A-Z])")
 _NAME_WORD = re.compile(r"[^\s.,]+")
 _MAX_NAME_WORDS = 4
 _FOREIGN_LEGAL_FORM = re.compile(rf"\b(?:{FOREIGN_LEGAL_FORMS})\b", re.IGNORECASE)
@@ -99,14 +98,6 @@ def list_contacts(cell: str) -> list[str]:
 
 def has_job_title(text: str) -> bool:
     return JOB_TITLE.search(text) is not None
-
-
-def normalise_heading(cell: str) -> str:
-    """Reduce a column heading to lower-case words: «E-mail (рабочий)*» gives "e mail рабочий".
-
-    "shortName" and "short_name" both give "short name".
-    """
-    return " ".join(fold_words(_CAMEL_CASE_JOINT.sub(" ", normalise_text(cell))))
 
 
 def is_scientific_notation(cell: str) -> bool:

@@ -14,7 +14,7 @@ from typing import Any
 
 from xlsxwriter import Workbook
 
-from bot.lib.parsing.quantities import to_typed
+from bot.lib.parsing.decimals import to_typed
 from bot.lib.reports.paper import UNKNOWN
 
 Cell = str | Decimal | date | datetime | None

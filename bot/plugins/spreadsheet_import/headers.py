@@ -19,14 +19,12 @@ from bot.lib.parsing import spreadsheet_cells as repairs
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, detect_legal_form, is_abbreviation
 from bot.lib.parsing.person_names import NAME_WITH_PATRONYMIC
 from bot.lib.parsing.phone_and_email import looks_like_phone
-from bot.lib.parsing.spreadsheet_cells import normalise_heading
 from bot.lib.parsing.tax_numbers import is_valid_inn, is_valid_ogrn
 from bot.lib.parsing.text import has_letters
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.vocabulary.alphabet import CYRILLIC_TOP_LEVEL_DOMAIN
 from bot.lib.vocabulary.people import HEAD_WORDS
 from bot.lib.vocabulary.spreadsheets import (
-    HEADING_SYNONYMS,
     JOB_TITLE_HEADINGS,
     NAME_HEADING_WORDS,
     NAME_PART_HEADINGS,
@@ -38,6 +36,8 @@ from bot.lib.vocabulary.spreadsheets import (
     WORDS_AFTER_YEAR,
     YES_OR_NO,
 )
+from bot.plugins.figures.columns.headings import normalise_heading
+from bot.plugins.figures.vocabulary.headings import HEADING_SYNONYMS
 from bot.plugins.spreadsheet_import.cells import RowParser
 from bot.plugins.spreadsheet_import.models import NAME_COLUMNS
 from bot.plugins.spreadsheet_import.reading.sheets import CoveredCell, Row

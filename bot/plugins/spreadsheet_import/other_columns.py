@@ -8,14 +8,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
-from bot.lib.parsing.spreadsheet_cells import (
-    is_placeholder,
-    looks_like_organisation,
-    normalise_heading,
-)
+from bot.lib.parsing.spreadsheet_cells import is_placeholder, looks_like_organisation
 from bot.lib.parsing.text import normalise_text
 from bot.lib.parsing.text_folding import fold_spelling
 from bot.lib.vocabulary.spreadsheets import ROW_NUMBER_HEADINGS
+from bot.plugins.figures.columns.headings import normalise_heading
 from bot.plugins.figures.columns.rules import MAX_TEXT_CHARS
 from bot.plugins.spreadsheet_import.headers import (
     MAX_COLUMNS,

@@ -11,11 +11,11 @@ from bot.features.people.sheet_columns import IDENTITY_COLUMNS, PERSON_COLUMNS
 from bot.lib.parsing.spreadsheet_cells import (
     is_placeholder,
     looks_like_organisation,
-    normalise_heading,
     split_inn_and_kpp,
 )
 from bot.lib.parsing.tax_numbers import is_valid_inn
 from bot.lib.vocabulary.spreadsheets import DITTO_MARKS, DITTO_WORDS, TOTAL_LABELS
+from bot.plugins.figures.columns.headings import normalise_heading
 from bot.plugins.figures.columns.models import RegisterColumn
 from bot.plugins.spreadsheet_import import other_columns, pasted
 from bot.plugins.spreadsheet_import.cells import MAX_UNREAD_CHARS, RowParser, excerpt

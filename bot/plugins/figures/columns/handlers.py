@@ -31,7 +31,6 @@ from bot.framework.screen import (
     lines,
     screen,
 )
-from bot.lib.parsing.quantities import changes_meaning, is_same_unit
 from bot.lib.refusal import Refusal
 from bot.plugins.figures.columns import forms, history, labels, rules, services, views
 from bot.plugins.figures.columns.callbacks import (
@@ -51,6 +50,7 @@ from bot.plugins.figures.columns.models import (
     Printing,
     RegisterColumn,
 )
+from bot.plugins.figures.columns.quantities import changes_meaning, is_same_unit
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.figures.requests.repository import FigureRequestRepository
 from bot.plugins.figures.requests.services import follow_column

@@ -8,11 +8,11 @@ from decimal import Decimal, localcontext
 from statistics import median_low
 
 from bot.features.people.models import MIN_VALUES_IN_PRINTED_TOTAL
-from bot.lib.parsing import quantities
+from bot.lib.parsing.decimals import to_plain_digits
 from bot.lib.parsing.text import normalise_text, parse_line
 from bot.lib.parsing.text_folding import fold_case, fold_spelling
 from bot.lib.refusal import Refusal
-from bot.lib.vocabulary.quantities import NO_WORDS, UNKNOWN_WORDS, YES_WORDS
+from bot.plugins.figures.columns import quantities
 from bot.plugins.figures.columns.models import (
     NO_YEAR,
     Cell,
@@ -26,6 +26,7 @@ from bot.plugins.figures.columns.models import (
     RegisterColumn,
     Total,
 )
+from bot.plugins.figures.vocabulary.quantities import NO_WORDS, UNKNOWN_WORDS, YES_WORDS
 
 MAX_NAME_CHARS = 80
 MAX_UNIT_CHARS = 30
@@ -123,7 +124,7 @@ def to_stored(value: CellValue | None) -> str | None:
     if value is False:
         return _STORED_NO
     if isinstance(value, Decimal):
-        return quantities.to_plain_digits(value)
+        return to_plain_digits(value)
     return value
 
 

@@ -24,10 +24,9 @@ from bot.framework.records import access
 from bot.framework.records.models import Response, Subject, type_name
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text, lines
-from bot.lib.parsing import quantities
+from bot.lib.parsing.decimals import to_typed
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
-from bot.lib.vocabulary.quantities import NO_WORDS
 from bot.plugins.figures.columns import rules, services
 from bot.plugins.figures.columns.labels import value_text
 from bot.plugins.figures.columns.models import Cell, CellKey, CellValue, ColumnKind
@@ -39,6 +38,7 @@ from bot.plugins.figures.requests.wording import (
     question_label,
     value_label,
 )
+from bot.plugins.figures.vocabulary.quantities import NO_WORDS
 
 _DECIMAL_MARKS = {Language.RU: ",", Language.EN: "."}
 _TWO_NUMBERS = re.compile(r"\d\D*\s\D*\d")
@@ -56,7 +56,7 @@ def question_key(asked: AskedColumn) -> str:
 def _to_answer(value: CellValue | None, language: Language) -> str:
     """Return a value as it stands in its field; "" if it is unknown."""
     if isinstance(value, Decimal):
-        return quantities.to_typed(value, _DECIMAL_MARKS[language])
+        return to_typed(value, _DECIMAL_MARKS[language])
     return rules.to_stored(value) or ""
 
 

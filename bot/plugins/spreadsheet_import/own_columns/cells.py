@@ -6,20 +6,16 @@ import re
 from collections.abc import Sequence
 from decimal import Decimal
 
-from bot.lib.parsing import quantities
-from bot.lib.parsing.spreadsheet_cells import (
-    is_formula_error,
-    is_placeholder,
-    normalise_heading,
-    unwrap_cell,
-)
+from bot.lib.parsing.decimals import to_typed
+from bot.lib.parsing.spreadsheet_cells import is_formula_error, is_placeholder, unwrap_cell
 from bot.lib.parsing.text import normalise_text
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
-from bot.lib.vocabulary.quantities import NO_WORDS, UNKNOWN_WORDS, YES_WORDS
 from bot.lib.vocabulary.spreadsheets import AMOUNT_WORDS, IDENTIFIER_WORDS, YEAR_HEADING_WORDS
-from bot.plugins.figures.columns import rules
+from bot.plugins.figures.columns import quantities, rules
+from bot.plugins.figures.columns.headings import normalise_heading
 from bot.plugins.figures.columns.models import CellValue, ColumnKind, RegisterColumn
+from bot.plugins.figures.vocabulary.quantities import NO_WORDS, UNKNOWN_WORDS, YES_WORDS
 from bot.plugins.spreadsheet_import.models import CellType, OtherCell
 from bot.plugins.spreadsheet_import.own_columns.headings import ColumnHeading, starts_with_unit
 
@@ -189,7 +185,7 @@ def _read_text(text: str, column: RegisterColumn) -> CellValue | None:
 
 def convert(number: Decimal, factor: Decimal) -> Decimal:
     """Multiply a number; raise UnreadableCellError if a column cannot hold the result."""
-    return _read_converted(quantities.to_typed(number * factor, "."))
+    return _read_converted(to_typed(number * factor, "."))
 
 
 def _read_converted(text: str) -> Decimal:

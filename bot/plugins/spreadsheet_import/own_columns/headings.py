@@ -1,4 +1,4 @@
-"""Reads headings such as "Revenue for 2024 (thousand roubles)", and writes those of the export."""
+"""Reads headings such as "Revenue for 2024 (thousand roubles)"."""
 
 from __future__ import annotations
 
@@ -6,14 +6,15 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from bot.lib.parsing.quantities import is_same_unit
 from bot.lib.parsing.spreadsheet_cells import unwrap_cell
 from bot.lib.parsing.text import normalise_text
 from bot.lib.parsing.text_folding import fold_spelling
 from bot.lib.vocabulary import spreadsheets as words
-from bot.lib.vocabulary.quantities import MULTIPLIER_PATTERNS, UNIT_PATTERNS
+from bot.plugins.figures.columns.headings import join_label
 from bot.plugins.figures.columns.models import NO_YEAR, RegisterColumn
+from bot.plugins.figures.columns.quantities import is_same_unit
 from bot.plugins.figures.columns.rules import MAX_NAME_CHARS, MAX_UNIT_CHARS
+from bot.plugins.figures.vocabulary.quantities import MULTIPLIER_PATTERNS, UNIT_PATTERNS
 from bot.plugins.spreadsheet_import.headers import is_built_in_heading
 from bot.plugins.spreadsheet_import.own_columns.models import Fit
 
@@ -121,15 +122,6 @@ def _tidy(text: str) -> str:
     return " ".join(text.split()).strip(_LOOSE_PUNCTUATION)
 
 
-def _join_label(column: RegisterColumn, year: int) -> str:
-    parts = [column.name]
-    if column.unit:
-        parts.append(column.unit)
-    if year != NO_YEAR:
-        parts.append(str(year))
-    return ", ".join(parts)
-
-
 class ColumnFinder:
     """Finds the register's column that a heading stands for."""
 
@@ -141,7 +133,7 @@ class ColumnFinder:
         """How each column's label without a year may be spelled once it has been read, by id."""
         for column in columns:
             self._parsed_names[column.id] = parse_heading(column.name, self._units)
-            label = _join_label(column, NO_YEAR)
+            label = join_label(column, NO_YEAR)
             self._labels[column.id] = {fold_spelling(label), fold_spelling(unwrap_cell(label))}
 
     def match(self, title: str) -> Match:
@@ -174,19 +166,6 @@ class ColumnFinder:
         if not self.columns or is_built_in_heading(title):
             return False
         return self.match(title).column is not None
-
-    def to_heading(self, column: RegisterColumn, year: int, mark: str) -> str:
-        """Return the shortest heading that an import takes for this column and year.
-
-        Args:
-            mark: The words "own column" in the reader's language, for a heading that needs them.
-        """
-        label = _join_label(column, year)
-        for title in (label, f"{label} ({mark})"):
-            match = self.match(unwrap_cell(title))
-            if self.is_own(title) and match.column == column and match.heading.year == year:
-                return title
-        return f"{label} ({mark} {column.id})"
 
     def _match_label(self, title: str, columns: Sequence[RegisterColumn]) -> Match | None:
         """Find the column whose exported heading this is."""

@@ -6,10 +6,10 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from bot.lib.parsing.quantities import find_conversion_factor, is_same_unit
 from bot.lib.parsing.text_folding import fold_spelling
 from bot.plugins.figures.columns import rules
 from bot.plugins.figures.columns.models import NO_YEAR, ColumnKind, RegisterColumn
+from bot.plugins.figures.columns.quantities import find_conversion_factor, is_same_unit
 from bot.plugins.spreadsheet_import.models import OtherCell, OtherColumn, ParsedList
 from bot.plugins.spreadsheet_import.own_columns import cells
 from bot.plugins.spreadsheet_import.own_columns.headings import (

@@ -8,8 +8,8 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from bot.features.people.models import Organisation
-from bot.lib.parsing.quantities import find_conversion_factor
 from bot.plugins.figures.columns.models import Cell, CellKey, CellValue, RegisterColumn
+from bot.plugins.figures.columns.quantities import find_conversion_factor
 from bot.plugins.figures.columns.rules import find_usual_magnitude, is_far_off
 from bot.plugins.spreadsheet_import.cells import MAX_UNREAD_CHARS, excerpt
 from bot.plugins.spreadsheet_import.models import Note, NoteKind, OtherCell

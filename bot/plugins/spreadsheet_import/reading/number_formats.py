@@ -5,7 +5,8 @@ from __future__ import annotations
 import re
 from decimal import ROUND_HALF_UP, Decimal, localcontext
 
-from bot.lib.parsing.quantities import MAX_DIGITS, to_plain_digits
+from bot.lib.parsing.decimals import to_plain_digits
+from bot.plugins.figures.columns.quantities import MAX_DIGITS
 
 _MAX_FORMAT_CHARS = 255
 """Excel's limit."""

@@ -16,7 +16,6 @@ from bot.features.people.organisations.services import add_organisation
 from bot.framework.i18n import Language
 from bot.framework.request import Request
 from bot.lib.reports.spreadsheet_writer import render_csv, render_xlsx
-from bot.lib.vocabulary.spreadsheets import HEADING_SYNONYMS
 from bot.plugins.figures.columns import rules, services
 from bot.plugins.figures.columns.models import (
     NO_YEAR,
@@ -27,6 +26,7 @@ from bot.plugins.figures.columns.models import (
     RegisterColumn,
 )
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
+from bot.plugins.figures.vocabulary.headings import HEADING_SYNONYMS
 from bot.plugins.spreadsheet_import.cells import RowParser, list_choice_spellings
 from bot.plugins.spreadsheet_import.models import Import, Layout, ParsedList
 from bot.plugins.spreadsheet_import.parser import parse_sheets

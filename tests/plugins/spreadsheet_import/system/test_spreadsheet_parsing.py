@@ -14,7 +14,7 @@ from bot.features.people.sheet_columns import COLUMNS
 from bot.framework.callbacks import CallbackCodec, ShowMoreButtons, ShowPage
 from bot.framework.i18n import Language, Translator
 from bot.framework.rendering import Renderer
-from bot.lib.vocabulary.spreadsheets import HEADING_SYNONYMS
+from bot.plugins.figures.vocabulary.headings import HEADING_SYNONYMS
 from bot.plugins.spreadsheet_import.callbacks import (
     AnswerAboutAddress,
     AnswerAboutColumn,

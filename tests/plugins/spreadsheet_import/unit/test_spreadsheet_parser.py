@@ -12,7 +12,7 @@ from bot.features.people.sheet_columns import CHOICES, COLUMNS
 from bot.framework.i18n import Language, Translator
 from bot.framework.screen import Text
 from bot.lib.parsing.person_names import NameAndPosition, split_name_and_position
-from bot.lib.vocabulary.spreadsheets import HEADING_SYNONYMS
+from bot.plugins.figures.vocabulary.headings import HEADING_SYNONYMS
 from bot.plugins.spreadsheet_import.cells import RowParser, list_choice_spellings
 from bot.plugins.spreadsheet_import.models import Entry, Layout, ParsedList
 from bot.plugins.spreadsheet_import.parser import MAX_ROWS, parse_pasted, parse_sheets

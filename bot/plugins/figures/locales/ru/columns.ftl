@@ -153,3 +153,11 @@ column-loss-with-organisation = { $count ->
 
 organisation-status-option = Статус: { $status }
 directory-not-joined-note = ещё не подключились
+
+sheet-own-column = свой столбец
+quantity-invalid = Напишите одно число цифрами, например 1 250,5. Если оно неизвестно, поставьте прочерк.
+quantity-ambiguous = Это число можно прочитать двояко. Напишите { $whole } или { $fraction } — что вы имели в виду.
+quantity-too-long = В числе слишком много цифр, их может быть не больше { $limit }. Проверьте его или округлите.
+quantity-without-unit = Здесь нужно только число, без слов. Вы имели в виду { $number }?
+quantity-other-scale = Единица измерения здесь — «{ $unit }». Вы имели в виду { $number } { $unit }?
+quantity-other-unit = Единица измерения здесь — «{ $unit }». Пересчитайте значение и напишите только число.

@@ -1,7 +1,5 @@
 # Importing a list of participants.
 
-sheet-own-column = own column
-
 import-start = Import a list
 import-template-hint = The table of participants is also the template: you can add to it and import it again.
 form-name-import = participant list

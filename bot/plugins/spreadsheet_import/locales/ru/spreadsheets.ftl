@@ -1,7 +1,5 @@
 # Importing a list of participants.
 
-sheet-own-column = свой столбец
-
 import-start = Загрузить список
 import-template-hint = Таблица участников служит и образцом: её можно дополнить и загрузить обратно.
 form-name-import = список участников

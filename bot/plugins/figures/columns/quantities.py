@@ -11,10 +11,11 @@ from dataclasses import dataclass
 from decimal import Decimal
 from functools import lru_cache
 
+from bot.lib.parsing.decimals import AMBIGUOUS_NUMBER, to_typed
 from bot.lib.parsing.text import normalise_text
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
-from bot.lib.vocabulary.quantities import MULTIPLIER_PATTERNS, UNIT_PATTERNS
+from bot.plugins.figures.vocabulary.quantities import MULTIPLIER_PATTERNS, UNIT_PATTERNS
 
 MAX_DIGITS = 15
 """As many as a spreadsheet keeps, so that an exported figure comes back unchanged."""
@@ -29,8 +30,6 @@ _SPELLINGS = (
     re.compile(r"(?P<whole>[1-9]\d{0,2}(?:,\d{3})+)(?:\.(?P<fraction>\d+))?"),  # 1,250.5
     re.compile(r"(?P<whole>[1-9]\d{0,2}(?:\.\d{3})+)(?:,(?P<fraction>\d+))?"),  # 1.250,5
 )
-_AMBIGUOUS = re.compile(r"-?[1-9]\d{0,2}(?P<mark>[.,])\d{3}")
-"""Such as "1,250", where the mark may stand after the thousands or before a fraction."""
 _LOSS = re.compile(r"^\( ?([$€£₽]? ?[0-9][^()]*)\)(\D*)$")
 _UNIT_WORD = re.compile(r"[$€£₽%]|[^\s.$€£₽%]+")
 
@@ -74,7 +73,7 @@ def brackets_to_minus(text: str) -> str:
 
 
 def _parse_digits(sign: str, digits: str) -> Decimal:
-    if ambiguous := _AMBIGUOUS.fullmatch(digits):
+    if ambiguous := AMBIGUOUS_NUMBER.fullmatch(digits):
         raise Refusal(
             "quantity-ambiguous",
             whole=sign + digits.replace(ambiguous["mark"], ""),
@@ -159,22 +158,3 @@ def changes_meaning(old_unit: str | None, new_unit: str | None) -> bool:
     old_common = UNIT_PATTERNS.keys() & old.words
     new_common = UNIT_PATTERNS.keys() & new.words
     return bool(old_common and new_common) and old_common != new_common
-
-
-def to_plain_digits(number: Decimal) -> str:
-    """Return a number without an exponent or needless zeros: "1250.5", "100"."""
-    digits = f"{number:f}"
-    if "." in digits:
-        return digits.rstrip("0").rstrip(".")
-    return digits
-
-
-def to_typed(number: Decimal, decimal_mark: str) -> str:
-    """Return a number so that `parse_quantity` reads it back, as for a field that is filled in.
-
-    1.125 would be ambiguous, and so becomes "1,1250".
-    """
-    digits = to_plain_digits(number).replace(".", decimal_mark)
-    if _AMBIGUOUS.fullmatch(digits):
-        return f"{digits}0"
-    return digits

@@ -8,8 +8,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.lib.parsing.quantities import changes_meaning, is_same_unit, parse_quantity, to_typed
+from bot.lib.parsing.decimals import to_typed
 from bot.lib.refusal import Refusal
+from bot.plugins.figures.columns.quantities import changes_meaning, is_same_unit, parse_quantity
 
 
 def refusal_of(text: str, unit: str | None) -> Refusal:

@@ -1,0 +1,57 @@
+"""A column's heading in a spreadsheet, which must not pass for that of another column."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from bot.lib.parsing.text import normalise_text
+from bot.lib.parsing.text_folding import fold_spelling, fold_words
+from bot.plugins.figures.columns.models import NO_YEAR, RegisterColumn
+from bot.plugins.figures.vocabulary.headings import HEADING_SYNONYMS
+
+_CAMEL_CASE_JOINT = re.compile("(?<=[a-z]{2})(?=[A-Z])")
+
+
+def normalise_heading(cell: str) -> str:
+    """Reduce a column heading to lower-case words: «E-mail (рабочий)*» gives "e mail рабочий".
+
+    "shortName" and "short_name" both give "short name".
+    """
+    return " ".join(fold_words(_CAMEL_CASE_JOINT.sub(" ", normalise_text(cell))))
+
+
+def join_label(column: RegisterColumn, year: int) -> str:
+    parts = [column.name]
+    if column.unit:
+        parts.append(column.unit)
+    if year != NO_YEAR:
+        parts.append(str(year))
+    return ", ".join(parts)
+
+
+def to_heading(
+    column: RegisterColumn, year: int, columns: Sequence[RegisterColumn], mark: str
+) -> str:
+    """Return the shortest heading that can mean only this one of the columns, for this year.
+
+    Args:
+        mark: The words "own column" in the reader's language, for a heading that needs them.
+    """
+    label = join_label(column, year)
+    heading = label
+    words = normalise_heading(label)
+    if any(words in synonyms for synonyms in HEADING_SYNONYMS.values()):
+        heading = f"{label} ({mark})"
+
+    spellings = {_fold(label), _fold(heading)}
+    for other in columns:
+        other_year = year if other.is_yearly else NO_YEAR
+        if other.id != column.id and _fold(join_label(other, other_year)) in spellings:
+            return f"{label} ({mark} {column.id})"
+    return heading
+
+
+def _fold(heading: str) -> str:
+    """Ignore a leading apostrophe too, with which a CSV file escapes a formula."""
+    return fold_spelling(heading.lstrip("'"))

@@ -1,0 +1,1 @@
+"""The Russian and English words that this plug-in reads."""
