@@ -178,5 +178,3 @@ date-time-twice = { $offer ->
         [none] { $time } occurs twice on that day: the clocks go back ({ $date }). Enter another time.
        *[other] { $time } occurs twice on that day: the clocks go back ({ $date }). If you meant the first one, { $offer }, confirm; if not, enter another time.
     }
-
-## Figures

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from bot.features.people.accounts.handlers import MAX_DAILY_NAME_CHANGES
+from bot.features.people.callbacks import EditOwnName
 from tests.support.labels import ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.voters import VOTER_BASE, add_voters

@@ -11,7 +11,7 @@ from babel.numbers import get_decimal_symbol
 from bot.features.people.models import Organisation
 from bot.framework.i18n import Language
 from bot.framework.screen import Button, Choice, ChoiceField, Figure, Status, Text, Value
-from bot.lib.parsing.decimals import to_typed
+from bot.lib.parsing import decimals
 from bot.plugins.figures.columns import labels, rules
 from bot.plugins.figures.columns.callbacks import EditCell, Origin
 from bot.plugins.figures.columns.models import (
@@ -159,5 +159,5 @@ def cell_choice(
 
 def to_typed(value: CellValue | None, language: Language) -> str:
     if isinstance(value, Decimal):
-        return to_typed(value, get_decimal_symbol(language))
+        return decimals.to_typed(value, get_decimal_symbol(language))
     return rules.to_stored(value) or ""
