@@ -56,9 +56,8 @@ def show_values(request: Request, organisation: Organisation) -> Screen:
 
 def describe_loss(context: Context, organisation: Organisation) -> Text | None:
     """Say how many values would be deleted with an organisation; None if it has none."""
-    cells = context.store.use(RegisterColumnRepository).load_cells_of_organisations(
-        [organisation.id]
-    )
+    repository = context.store.use(RegisterColumnRepository)
+    cells = repository.load_cells_of_organisations([organisation.id])
     count = sum(cell.value is not None for cell in cells.values())
     if not count:
         return None
@@ -80,15 +79,14 @@ def _describe_seen_values(
     ids = {duplicate.id, survivor.id}
     asked_by_place = context.store.use(FigureRequestRepository).load_asked_ids()
     column_ids = set()
-    for key, cell in (
-        context.store.use(RegisterColumnRepository).load_cells_of_organisations(ids).items()
-    ):
+    repository = context.store.use(RegisterColumnRepository)
+    for key, cell in repository.load_cells_of_organisations(ids).items():
         asked_ids = asked_by_place.get((key.column_id, key.year), set())
         if cell.value is not None and ids & asked_ids:
             column_ids.add(key.column_id)
     if not column_ids:
         return None
-    columns = context.store.use(RegisterColumnRepository).list_all()
+    columns = repository.list_all()
     names = [column.name for column in columns if column.id in column_ids]
     return Text.of("column-merge-seen", names="; ".join(names))
 
@@ -100,9 +98,8 @@ def _describe_conflicts(
     conflicts = services.plan_merge(context, duplicate.id, survivor.id).conflicts
     if not conflicts:
         return None
-    columns = {
-        column.id: column for column in context.store.use(RegisterColumnRepository).list_all()
-    }
+    repository = context.store.use(RegisterColumnRepository)
+    columns = {column.id: column for column in repository.list_all()}
     lines = []
     for kept, dropped in conflicts[:_MAX_NAMED_CONFLICTS]:
         line = Text.of(

@@ -75,10 +75,9 @@ def _answers_while_empty(context: Context, column: RegisterColumn) -> Answers:
 
 def _check_name(context: Context, column: RegisterColumn) -> None:
     """Ask for the name again if another column has it."""
+    repository = context.store.use(RegisterColumnRepository)
     try:
-        rules.check_name_is_free(
-            context.store.use(RegisterColumnRepository).list_all(), column.name, column.id
-        )
+        rules.check_name_is_free(repository.list_all(), column.name, column.id)
     except Refusal as refusal:
         raise QuestionNeededError(refusal, {forms.NAME: None}) from refusal
 
@@ -95,9 +94,8 @@ def _check_unit(context: Context, old: RegisterColumn, new: RegisterColumn) -> N
     """Refuse a unit that would change what organisations have answered."""
     if not changes_meaning(old.unit, new.unit):
         return
-    for cell in (
-        context.store.use(RegisterColumnRepository).load_cells_of_columns([old.id]).values()
-    ):
+    repository = context.store.use(RegisterColumnRepository)
+    for cell in repository.load_cells_of_columns([old.id]).values():
         if cell.printing_limit is not None and cell.value is not None:
             raise Refusal("column-unit-is-answered")
 
@@ -114,9 +112,8 @@ def _describe_effect(context: Context, old: RegisterColumn, new: RegisterColumn)
 
 
 def _describe_loss(context: Context, column: RegisterColumn) -> Text:
-    loss = Text.of(
-        "column-loss", count=context.store.use(RegisterColumnRepository).count_values(column.id)
-    )
+    repository = context.store.use(RegisterColumnRepository)
+    loss = Text.of("column-loss", count=repository.count_values(column.id))
     for figure_request in context.store.use(FigureRequestRepository).list_running(context.now):
         if column.id in figure_request.column_ids:
             return lines(loss, Text("column-loss-is-asked"))

@@ -100,9 +100,8 @@ def _list_years(
     context: Context, organisation: Organisation, columns: Mapping[int, RegisterColumn]
 ) -> list[Block]:
     """Return a line for each column by year, with the organisation's values of all years."""
-    cells = context.store.use(RegisterColumnRepository).load_cells_of_organisations(
-        [organisation.id]
-    )
+    repository = context.store.use(RegisterColumnRepository)
+    cells = repository.load_cells_of_organisations([organisation.id])
     values_by_column: dict[int, list[Text]] = {}
     for key, cell in cells.items():
         if key.year != NO_YEAR and cell.value is not None:

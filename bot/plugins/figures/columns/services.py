@@ -102,9 +102,8 @@ def set_values(
             Otherwise None, and each cell keeps the limit that it has.
     """
     organisation_ids = {key.organisation_id for key in values}
-    old_cells = request.store.use(RegisterColumnRepository).load_cells_of_organisations(
-        organisation_ids
-    )
+    repository = request.store.use(RegisterColumnRepository)
+    old_cells = repository.load_cells_of_organisations(organisation_ids)
 
     new_cells = []
     edits = []
@@ -117,7 +116,7 @@ def set_values(
             edits.append(_describe_edit(old, new))
 
     if new_cells:
-        request.store.use(RegisterColumnRepository).save_cells(new_cells)
+        repository.save_cells(new_cells)
     if edits:
         request.store.changes.add_edits(edits, request.actor.id, request.now)
         column_ids = sorted({edit.subject.id for edit in edits})
@@ -126,9 +125,8 @@ def set_values(
 
 
 def plan_merge(context: Context, duplicate_id: int, survivor_id: int) -> MergedCells:
-    cells = context.store.use(RegisterColumnRepository).load_cells_of_organisations(
-        [duplicate_id, survivor_id]
-    )
+    repository = context.store.use(RegisterColumnRepository)
+    cells = repository.load_cells_of_organisations([duplicate_id, survivor_id])
     return rules.merge_cells(cells, duplicate_id, survivor_id)
 
 
@@ -138,12 +136,11 @@ def merge_values(request: Request, duplicate_id: int, survivor_id: int) -> Text 
     values = {cell.key: cell.value for cell in merged.survivor_cells}
     for _own, dropped in merged.conflicts:
         values[dropped.key] = None
+    repository = request.store.use(RegisterColumnRepository)
     if values:
         set_values(request, values)
-        request.store.use(RegisterColumnRepository).save_cells(
-            merged.survivor_cells
-        )  # with their limits
-    request.store.use(RegisterColumnRepository).delete_cells_of_organisation(duplicate_id)
+        repository.save_cells(merged.survivor_cells)  # with their limits
+    repository.delete_cells_of_organisation(duplicate_id)
     if merged.conflicts:
         return Text("column-merge-kept")
     return None

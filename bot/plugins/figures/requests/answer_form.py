@@ -136,9 +136,8 @@ def _describe_staff_values(
     context: Context, figure_request: FigureRequest, organisation_id: int
 ) -> Text | None:
     """Say that the promises do not cover what staff have filled in; None if there is nothing."""
-    cells = context.store.use(RegisterColumnRepository).load_cells_of_organisations(
-        [organisation_id]
-    )
+    repository = context.store.use(RegisterColumnRepository)
+    cells = repository.load_cells_of_organisations([organisation_id])
     for asked in figure_request.asked_columns:
         key = asked.cell_of(organisation_id)
         if find_value(cells, key) is not None and cells[key].printing_limit is None:
@@ -173,9 +172,8 @@ def initial_answers(
     request: Request, figure_request: FigureRequest, organisation_id: int
 ) -> Answers:
     """Return the present values. Until the organisation has answered, a missing one is asked."""
-    cells = request.store.use(RegisterColumnRepository).load_cells_of_organisations(
-        [organisation_id]
-    )
+    repository = request.store.use(RegisterColumnRepository)
+    cells = repository.load_cells_of_organisations([organisation_id])
     is_correction = has_answered(request, figure_request, organisation_id)
     answers = {}
     for asked in figure_request.asked_columns:

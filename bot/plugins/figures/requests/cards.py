@@ -130,7 +130,8 @@ def _own_blocks(
     organisations = list_represented(request, figure_request)
     if not organisations:
         return []
-    cells = request.store.use(RegisterColumnRepository).load_cells_of_organisations(
+    repository = request.store.use(RegisterColumnRepository)
+    cells = repository.load_cells_of_organisations(
         [organisation.id for organisation in organisations]
     )
     responses_by_id = {response.organisation_id: response for response in all_responses}
@@ -354,12 +355,11 @@ def build_overview(request: Request) -> Overview:
     """Show staff, on the start page, how many have answered each running request."""
     if not request.actor.is_organiser:
         return Overview()
-    running = request.store.use(FigureRequestRepository).list_running(request.now)
+    repository = request.store.use(FigureRequestRepository)
+    running = repository.list_running(request.now)
     if not running:
         return Overview()
-    turnouts = request.store.use(FigureRequestRepository).count_answers(
-        [each.id for each in running]
-    )
+    turnouts = repository.count_answers([each.id for each in running])
     figures = []
     for figure_request in running:
         turnout = turnouts.get(figure_request.id, Turnout())

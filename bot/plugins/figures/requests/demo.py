@@ -86,9 +86,8 @@ def _invent_values(
     request: Request, figure_request: FigureRequest, organisation_id: int
 ) -> dict[CellKey, CellValue | None]:
     """Return the year before's numbers, grown by a few per cent. An unknown one stays unknown."""
-    cells = request.store.use(RegisterColumnRepository).load_cells_of_organisations(
-        [organisation_id]
-    )
+    repository = request.store.use(RegisterColumnRepository)
+    cells = repository.load_cells_of_organisations([organisation_id])
     growth = 1 + Decimal(organisation_id % 7 + 2) / 100
     values: dict[CellKey, CellValue | None] = {}
     for asked in figure_request.asked_columns:

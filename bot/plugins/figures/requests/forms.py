@@ -139,10 +139,8 @@ def answers_for_column(context: Context, column_id: int) -> Answers:
     """Return the defaults with a column ticked, and for this year if that has values already."""
     answers = {**default_answers(context), COLUMNS: str(column_id)}
     this_year = context.today.year
-    if (
-        context.store.use(RegisterColumnRepository).load_latest_years().get(column_id, 0)
-        >= this_year
-    ):
+    repository = context.store.use(RegisterColumnRepository)
+    if repository.load_latest_years().get(column_id, 0) >= this_year:
         answers[YEAR] = str(this_year)
     return answers
 

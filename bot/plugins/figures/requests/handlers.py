@@ -52,9 +52,8 @@ def _is_answered(context: Context, figure_request: FigureRequest) -> bool:
 
 
 def _list_running_ids(context: Context) -> list[int]:
-    return [
-        each.id for each in context.store.use(FigureRequestRepository).list_running(context.now)
-    ]
+    repository = context.store.use(FigureRequestRepository)
+    return [each.id for each in repository.list_running(context.now)]
 
 
 def _list_with_deadlines(

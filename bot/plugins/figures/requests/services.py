@@ -44,9 +44,8 @@ def audience(context: Context, figure_request: FigureRequest) -> Audience:
 def add(request: Request, figure_request: FigureRequest, asked_ids: Collection[int]) -> int:
     if not asked_ids:
         raise Refusal("figures-nobody-to-ask")
-    figure_request = replace(
-        figure_request, id=request.store.use(FigureRequestRepository).add(figure_request)
-    )
+    repository = request.store.use(FigureRequestRepository)
+    figure_request = replace(figure_request, id=repository.add(figure_request))
     responses.ask(request, figure_request, asked_ids, figure_request.due_at)
     return figure_request.id
 
@@ -142,9 +141,8 @@ def check_not_overtaken(
     response = find_response(context, figure_request, organisation_id)
     if not (acting_for.is_entered and _is_own_answer(response)):
         return
-    cells = context.store.use(RegisterColumnRepository).load_cells_of_organisations(
-        [organisation_id]
-    )
+    repository = context.store.use(RegisterColumnRepository)
+    cells = repository.load_cells_of_organisations([organisation_id])
     if any(find_value(cells, key) != value for key, value in seen.items()):
         raise Refusal("figures-own-answer-stands")
 
@@ -168,9 +166,8 @@ def answer(
     organisation_id = acting_for.organisation_id
     response = find_response(request, figure_request, organisation_id)
     is_correction = _is_own_answer(response)
-    cells = request.store.use(RegisterColumnRepository).load_cells_of_organisations(
-        [organisation_id]
-    )
+    repository = request.store.use(RegisterColumnRepository)
+    cells = repository.load_cells_of_organisations([organisation_id])
     values_by_limit: dict[Printing, dict[CellKey, CellValue | None]] = {}
     has_values = False
     for asked in figure_request.asked_columns:

@@ -136,9 +136,8 @@ def _count_values(
     context: Context, figure_request: FigureRequest, asked_ids: Collection[int]
 ) -> int:
     """Return how many of the asked cells are filled in already."""
-    cells = context.store.use(RegisterColumnRepository).load_cells_of_columns(
-        figure_request.column_ids
-    )
+    repository = context.store.use(RegisterColumnRepository)
+    cells = repository.load_cells_of_columns(figure_request.column_ids)
     count = 0
     for asked in figure_request.asked_columns:
         for organisation_id in asked_ids:
