@@ -41,6 +41,7 @@ INHERITED_SETTINGS = (
     "operator_name",
     "operator_address",
     "messages_per_second",
+    "plugins",
 )
 """The settings that come from the process unless the cluster's file sets them."""
 

@@ -317,3 +317,10 @@ def _parse_forms_and_links(page: str) -> list[HtmlForm]:
     parser = _FormParser()
     parser.feed(page)
     return parser.forms
+
+
+async def find_saved_file(browser: WebClient, response: httpx.Response) -> str:
+    """Do what a browser does by itself, and return the header that names the file, or ""."""
+    if refresh := response.headers.get("refresh"):
+        response = await browser.client.get(refresh.removeprefix("0; url="))
+    return response.headers.get("content-disposition", "")

@@ -14,9 +14,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
 from datetime import UTC, datetime
 from functools import partial
-from io import BytesIO
 from pathlib import Path
-from zipfile import ZipFile
 
 import httpx
 import pytest
@@ -24,12 +22,12 @@ import pytest
 from bot.sandbox.demo.cluster import ORGANISERS
 from bot.sandbox.telegram.bot_api import create_bot_api_app
 from bot.sandbox.telegram.fake import FakeTelegram
-from tests.plugins.dossier.steps import Archive
 from tests.support.bot_process import free_port, wait_until
 from tests.support.fake_telegram import TOKEN
 from tests.support.http_server import serve_asgi
 from tests.support.labels import ru
 from tests.support.paths import ROOT
+from tests.support.plugins import collect
 from tests.support.programs import require_program
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
@@ -45,7 +43,7 @@ DIALOGUE = {
     "Email addresses and Telegram ids": str(OPERATOR),
 }
 
-DEMO_PATHS = ("/meetings", "/ballots", "/roadmap", "/participants", "/connectedness", "/dossier")
+DEMO_PATHS = ("/meetings", "/ballots", "/roadmap", "/participants")
 
 
 @asynccontextmanager
@@ -134,7 +132,7 @@ async def test_init_and_run_lead_to_a_signed_in_organiser_and_a_website(tmp_path
                     await visit(https_port, "stranger.invalid")
 
 
-async def test_demo_shows_its_pages_and_a_dossier_with_charts(tmp_path):
+async def test_demo_shows_its_pages_and_files(tmp_path):
     """A package that lacks a template, a text, the demo's data or a font fails here.
 
     This is the one test that fills the demo on the real date.
@@ -159,9 +157,5 @@ async def test_demo_shows_its_pages_and_a_dossier_with_charts(tmp_path):
         for path in DEMO_PATHS:
             page = await secretary.get(path)
             assert page.status_code == 200, path
-        download = await secretary.get("/paper/dossier/archive")
-
-    assert download.status_code == 200
-    with ZipFile(BytesIO(Archive(download.content).summary)) as dossier:
-        pictures = [name for name in dossier.namelist() if name.endswith(".png")]
-    assert len(pictures) >= 2, "the cluster map and the Gantt chart"
+        for check_demo in collect("installation", "check_demo"):
+            await check_demo(secretary)

@@ -38,6 +38,7 @@ from storage.store import Store
 from tests.support import fork_server
 from tests.support.bot_process import free_port
 from tests.support.demo import open_demo
+from tests.support.plugins import collect
 from tests.support.postgres_server import SERVER_ACCOUNT, PostgresServer, run_postgres
 from tests.support.programs import require_program
 from tests.support.stopped_cluster import add_numbered_organiser, appoint, list_organisers
@@ -228,7 +229,7 @@ def test_reading_commands_print_the_same_as_on_sqlite_while_a_worker_owns_the_cl
             "journal verify",
             f"ballot export {number} ballot.json",
             "export participants list.csv",
-            "export dossier dossier.zip",
+            *collect("installation", "READING_COMMAND"),
         ):
             assert demo.run(*command.split()) == reference.run(*command.split())
         [problem] = json.loads(demo.run("check", "--json", exit_code=1))

@@ -5,29 +5,21 @@ Word refuses files that LibreOffice opens, for example if two properties are in 
 
 from __future__ import annotations
 
-import re
 from datetime import date
 from io import BytesIO
 from itertools import product
 from pathlib import Path
 from typing import get_args
-from urllib.parse import unquote
-from zipfile import ZipFile
 
 import docx
 from PIL import Image
 
 from bot.lib.reports import docx_model as model
 from bot.lib.reports.docx_writer import build_docx
-from bot.plugins.documents.word.changes import render_changes
-from bot.plugins.documents.word.comparison import compare_word
 from bot.sandbox.demo.cluster import ORGANISERS
-from tests.plugins.dossier.steps import open_dossier
 from tests.support.demo import open_demo
-from tests.support.labels import ru
-from tests.support.samples.word import word_file
-from tests.support.steps.files import last_file
-from tests.support.web_client import WebClient, parse_links, telegram_user_browser
+from tests.support.web_client import telegram_user_browser
+from tests.support.word_downloads import download_one_of_each_kind
 from tests.support.word_schema import find_schema_errors
 
 TEXT = " <Завод> & \x00\tсыновья\nвторая строка "
@@ -35,26 +27,9 @@ SPANS = (TEXT, model.Strong(TEXT), model.Quiet(TEXT), model.Added(TEXT), model.R
 YES_AND_NO = (True, False)
 DAY = date(2026, 12, 17)
 
-SECTIONS = (
-    "/meetings",
-    "/minutes",
-    "/decisions",
-    "/documents",
-    "/reviews",
-    "/projects",
-    "/dossier",
-)
+SECTIONS = ("/meetings", "/minutes", "/decisions")
 """The parts of the site that offer Word files."""
-DOWNLOADS = ("/files/", "/paper/", "/p/extract:", "/p/minfile:")
-EXPECTED_NAMES = (
-    "Досье",
-    "Протокол",
-    "Выписка",
-    "Лист регистрации",
-    "Сводка замечаний",
-    "Паспорт",
-    "Приглашение",
-)
+EXPECTED_NAMES = ("Протокол", "Выписка", "Лист регистрации", "Приглашение")
 
 
 def build(*blocks: model.Block) -> bytes:
@@ -109,44 +84,10 @@ def test_the_check_finds_properties_in_the_wrong_order():
     assert "pStyle" in error
 
 
-def test_the_comparison_of_two_versions_is_valid():
-    comparison = compare_word(word_file("Взнос 100 рублей"), word_file("Взнос 50 рублей"))
-    content = render_changes(TEXT, comparison, lambda key, **_: key, author=TEXT, created_on=DAY)
-    assert find_schema_errors(content) == []
-
-
-async def download_one_of_each_kind(browser: WebClient) -> dict[str, bytes]:
-    """Follow links, and return the Word files by name, also those in archives."""
-    files = {}
-    seen_patterns = set()
-    paths = list(SECTIONS)
-    for path in paths:  # grows as links are found
-        pattern = re.sub(r"\d+", "N", unquote(path))
-        if pattern in seen_patterns or not path.startswith(SECTIONS + DOWNLOADS):
-            continue
-        seen_patterns.add(pattern)
-        response = await browser.client.get(path)
-        name = unquote(response.headers.get("content-disposition", "")).rpartition("'")[2]
-        if name.endswith(".docx"):
-            files[name] = response.content
-        elif name.endswith(".zip"):
-            files |= unpack_word_files(response.content)
-        elif response.headers["content-type"].startswith("text/html"):
-            paths += [link.action for link in parse_links(response.text)]
-    return files
-
-
-def unpack_word_files(content: bytes) -> dict[str, bytes]:
-    with ZipFile(BytesIO(content)) as archive:
-        return {name: archive.read(name) for name in archive.namelist() if name.endswith(".docx")}
-
-
 async def test_the_word_files_of_the_demo_are_valid(tmp_path: Path):
     async with open_demo(tmp_path) as world:
-        files = await download_one_of_each_kind(await telegram_user_browser(world, ORGANISERS[0]))
-        await open_dossier(world, ORGANISERS[0])
-        await world.presses(ORGANISERS[0], ru("dossier-report-new"), ru("form-send-report_period"))
-        files["the annual report"] = last_file(world, ORGANISERS[0])
+        browser = await telegram_user_browser(world, ORGANISERS[0])
+        files = await download_one_of_each_kind(browser, SECTIONS)
     for expected in EXPECTED_NAMES:
         assert expected in " ".join(files)
     for name, content in files.items():

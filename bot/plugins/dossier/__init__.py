@@ -1,6 +1,7 @@
 """The dossier, a ZIP file that staff can hand to an authority, and the annual report.
 
-It needs `cooperation`, `documents` and `figures`, whose records it prints.
+It needs `cooperation`, `documents` and `figures`, whose records it prints. It can use
+`spreadsheet_import`, whose button it offers while the register is empty.
 
 The archive holds a Word file and its annexes: minutes, adopted documents, the register, the matrix
 of links and the passports of projects. It is not stored. It is made in two steps, because rendering

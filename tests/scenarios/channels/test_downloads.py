@@ -13,10 +13,9 @@ from bot.framework.callbacks import Callback
 from bot.framework.i18n import Language
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.request import Request
-from bot.plugins.dossier import callbacks as dossier
 from tests.support.demo import open_demo
 from tests.support.labels import ru
-from tests.support.web_client import WebClient, telegram_user_browser
+from tests.support.web_client import WebClient, find_saved_file, telegram_user_browser
 
 SECRETARY = 1001
 
@@ -28,7 +27,6 @@ def list_file_buttons(request: Request) -> Iterator[Callback]:
     assert edition
     yield assembly.GetMinutesFile(edition.meeting_id, edition.number, Language.RU)
     yield GetGeneratedFile.of(request.store.meetings.get(1), "calendar")
-    yield dossier.DownloadDossier()
     yield people.InviteEverybody()
 
 
@@ -39,13 +37,6 @@ async def press(browser: WebClient, request: Request, callback: Callback) -> htt
         return await browser.client.get(urls.to_path(codec, data))
     form = next(form for form in browser.forms if form.action == "/press")
     return await browser.client.post("/press", data={**form.fields, "data": data})
-
-
-async def find_saved_file(browser: WebClient, response: httpx.Response) -> str:
-    """Do what a browser does by itself, and return the header that names the file, or ""."""
-    if refresh := response.headers.get("refresh"):
-        response = await browser.client.get(refresh.removeprefix("0; url="))
-    return response.headers.get("content-disposition", "")
 
 
 async def test_every_file_is_saved_with_one_press(tmp_path) -> None:

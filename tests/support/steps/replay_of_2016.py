@@ -1,4 +1,4 @@
-"""Plays 2016 in the chat, from the notice of the July assembly to the dossier in December."""
+"""Plays 2016 in the chat, from the notice of the July assembly to the road map in September."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from collections import Counter
 from pathlib import Path
 
 from bot.sandbox.demo.cluster import apply_for, start_and_consent
-from tests.plugins.dossier.steps import Archive, download_dossier
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.samples.assembly_of_2016 import (
@@ -30,7 +29,6 @@ from tests.support.samples.minutes_of_2016 import (
     assert_docx_matches_reference,
     enter_reference_notes,
 )
-from tests.support.steps import formalisation_of_2016 as formalisation
 from tests.support.steps.absentee import tick_legal_forms
 from tests.support.steps.files import last_file
 from tests.support.steps.meetings import fill_meeting_form, open_meeting
@@ -73,8 +71,8 @@ async def create_cluster(folder: Path) -> World:
     return world
 
 
-async def play_2016(cluster: World) -> Archive:
-    """Play the year and return the dossier."""
+async def play_until_august(cluster: World) -> list[str]:
+    """Play the assembly and the vote on the legal form; return the lines of the first minutes."""
     query = "SELECT status, COUNT(*) FROM organisations GROUP BY status ORDER BY status"
     assert await cluster.rows(query) == [("observes", 3), ("votes", 20)]
     await send_notice(cluster)
@@ -88,14 +86,7 @@ async def play_2016(cluster: World) -> Archive:
     await hold_first_round(cluster)
     await check_first_round_result(cluster)
     await hold_run_off(cluster)
-    await formalisation.collect_links_and_projects(cluster)
-    await check_september_roadmap(cluster)
-    await formalisation.review_and_adopt_strategy(cluster)
-    await formalisation.adopt_founding_documents(cluster)
-    await formalisation.elect_council_and_fill_in_profile(cluster)
-    assert text_lines(await download_minutes(cluster)) == minutes
-    cluster.clock.current_time = novosibirsk_time("2016-12-20 11:00")
-    return await download_dossier(cluster)
+    return minutes
 
 
 async def send_notice(world: World) -> None:

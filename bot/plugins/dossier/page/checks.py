@@ -6,15 +6,16 @@ from collections.abc import Sequence
 
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.callbacks import ShowMinutes
-from bot.features.home.callbacks import EditClusterSettings
+from bot.features.home.callbacks import EditClusterSettings, ShowChecklist
 from bot.features.people.callbacks import NewOrganisation
 from bot.features.people.models import Organisation
 from bot.features.people.organisations import forms as organisation_forms
 from bot.features.roadmap.callbacks import ApplyTemplate, ShowActionItem
 from bot.features.roadmap.lateness import stage_on_paper
 from bot.features.roadmap.models import Stage
-from bot.framework.callbacks import Callback, LongJob
+from bot.framework.callbacks import Callback
 from bot.framework.dates import local_day, short_day
+from bot.framework.parts import page_parts
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Request
 from bot.framework.screen import Button, Text, Value, joined
@@ -32,7 +33,6 @@ from bot.plugins.dossier.page import columns
 from bot.plugins.dossier.page.columns import ColumnState
 from bot.plugins.dossier.page.gaps import Gap, GapItem
 from bot.plugins.dossier.repository import DossierRepository
-from bot.plugins.spreadsheet_import.callbacks import ImportList
 
 _TEXT_LABELS = {
     profile.ADDRESSEE: Text("label-dossier_addressee"),
@@ -52,7 +52,7 @@ def list_gaps(
     """Return the gaps, the most important first."""
     answers = profile.load_answers(request)
     items = {
-        GapKind.PARTICIPANTS: _find_empty_register(participants),
+        GapKind.PARTICIPANTS: _find_empty_register(request, participants),
         GapKind.MINUTES: _list_unfinished_minutes(request),
         GapKind.FILES: _list_lost_files(request),
         GapKind.LETTERHEAD: _find_bare_letterhead(request),
@@ -71,11 +71,12 @@ def _item(name: Value, label: Text, target: Callback, note: Value = None) -> Gap
     return GapItem(name, [Button(label, target)], note)
 
 
-def _find_empty_register(participants: Sequence[Organisation]) -> list[GapItem]:
+def _find_empty_register(request: Request, participants: Sequence[Organisation]) -> list[GapItem]:
+    """Offer the same ways to fill the register as the checklist of a new cluster does."""
     if participants:
         return []
     buttons = [
-        Button(Text("directory-import"), ImportList(), long_job=LongJob.IMPORT),
+        *page_parts(request, ShowChecklist()).buttons,
         Button(Text("organisation-new"), NewOrganisation()),
     ]
     return [GapItem(None, buttons)]

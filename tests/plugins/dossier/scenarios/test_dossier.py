@@ -11,6 +11,7 @@ from typing import Any
 import docx
 import pytest
 
+from bot.channels.web.urls import to_path
 from bot.config.errors import FatalError
 from bot.features.assembly.decisions.callbacks import RepealDecision
 from bot.features.assembly.models import AGAINST, FOR, Meeting
@@ -23,9 +24,10 @@ from tests.support.statements import count_statements
 from tests.support.steps import absentee, assembly, minutes, roadmap, voting
 from tests.support.steps.callbacks import press
 from tests.support.steps.people import register_organisers
+from tests.support.steps.roadmap import OWNER_NAME, add_item
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER, participant
-from tests.support.web_client import telegram_user_browser
+from tests.support.web_client import find_saved_file, telegram_user_browser
 from tests.support.word_text import text_lines
 from tests.support.world import World
 
@@ -182,7 +184,8 @@ async def test_a_scan_accompanies_its_minutes_and_a_lost_one_is_named(
         contents.write(digest, b"damaged")
     exported = export_dossier(cluster.settings, tmp_path / "dossier.zip")
     assert exported.missing == [title]
-    assert "экземпляра — представляется отдельно." in Archive(exported.content).text
+    archive = Archive((tmp_path / "dossier.zip").read_bytes())
+    assert "экземпляра — представляется отдельно." in archive.text
     with pytest.raises(FatalError, match=r"dossier\.zip"):
         export_dossier(cluster.settings, tmp_path / "dossier.xlsx")
 
@@ -240,3 +243,24 @@ async def test_statements_do_not_grow_with_the_meetings(cluster: World):
         cluster.clock.current_time += timedelta(days=days)
         await decide(cluster, "Утвердить план")
     assert await count() == before
+
+
+async def test_dossier_does_not_call_an_observer_late(cluster: World) -> None:
+    await add_item(cluster, "Каталог", OWNER_NAME, "05.02.2026", ru("phase-initiation"))
+    assert ru("action-stage-overdue") in (await download_dossier(cluster)).text
+
+    await cluster.execute(
+        "UPDATE organisations SET status = 'observes'"
+        " WHERE id IN (SELECT organisation_id FROM action_items)"
+    )
+
+    assert ru("action-stage-overdue") not in (await download_dossier(cluster)).text
+
+
+async def test_one_press_saves_the_archive_on_the_website(cluster: World) -> None:
+    browser = await telegram_user_browser(cluster, ORGANISER)
+    codec = cluster.app.context.renderer.codec
+
+    response = await browser.client.get(to_path(codec, codec.encode(DownloadDossier())))
+
+    assert "attachment" in await find_saved_file(browser, response)

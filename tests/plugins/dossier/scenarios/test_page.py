@@ -25,10 +25,11 @@ from bot.plugins.dossier.repository import DossierRepository
 from bot.plugins.figures.columns.models import Cell, CellKey, ColumnKind, Printing, RegisterColumn
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.figures.requests.callbacks import GiveFigures
+from tests.plugins.dossier import paper_clusters
 from tests.plugins.dossier.steps import download_dossier, open_dossier
 from tests.plugins.figures import steps as figures
-from tests.support import paper_clusters
 from tests.support.labels import ru
+from tests.support.plugins import needs_plugins
 from tests.support.statements import count_statements
 from tests.support.steps import assembly, minutes
 from tests.support.steps.callbacks import press, send_callback
@@ -403,3 +404,11 @@ async def test_a_total_that_was_asked_for_but_is_not_printed_is_a_gap(
     await press(world, ORGANISER, ShowDossierGap(GapKind.TOTALS))
 
     assert (ru("gap-totals-not-printed") in world.screen(ORGANISER)) is allows_total
+
+
+@needs_plugins("spreadsheet_import")
+async def test_an_empty_register_can_be_imported_from_the_page(world: World):
+    await paper_clusters.fill_first_day(world)
+    browser = await telegram_user_browser(world, ORGANISER)
+
+    assert "Загрузить список" in await browser.opens("/dossier")

@@ -10,11 +10,11 @@ from bot.plugins.cooperation.models import Project
 from bot.plugins.cooperation.repository import ProjectRepository
 from bot.plugins.figures.columns.models import Cell, CellKey, CellValue, ColumnKind, Printing
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
+from tests.plugins.dossier.paper_clusters import fill_tiny
 from tests.plugins.dossier.steps import download_dossier
 from tests.plugins.dossier.tables import find_tables, read_tiles
 from tests.plugins.figures.steps import add_column
 from tests.support.labels import ru
-from tests.support.paper_clusters import fill_tiny
 from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import add_voters
 from tests.support.world import World

@@ -21,12 +21,12 @@ from bot.plugins.dossier.models import ClusterProfile
 from bot.plugins.dossier.repository import DossierRepository
 from bot.plugins.figures.columns.models import Cell, CellKey, ColumnKind, Printing
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
+from tests.plugins.dossier.paper_clusters import fill_first_day, fill_huge, fill_tiny
 from tests.plugins.dossier.steps import download_dossier
 from tests.plugins.dossier.tables import read_pairs, read_tiles
 from tests.plugins.figures.steps import add_column
 from tests.support.demo import open_demo
 from tests.support.labels import ru
-from tests.support.paper_clusters import fill_first_day, fill_huge, fill_tiny
 from tests.support.steps import assembly
 from tests.support.steps.people import as_organiser, register_organisers, submit_applications
 from tests.support.steps.voters import add_voters

@@ -18,11 +18,11 @@ from bot.plugins.cooperation.models import Project, Stage
 from bot.plugins.cooperation.repository import ProjectRepository
 from bot.plugins.dossier.archive import pack
 from bot.plugins.dossier.contents import load_contents
+from tests.plugins.dossier.paper_clusters import fill_first_day, fill_tiny
 from tests.plugins.dossier.steps import Archive, download_dossier, download_report
 from tests.plugins.dossier.tables import read_tiles
 from tests.support.demo import open_demo
 from tests.support.labels import ru
-from tests.support.paper_clusters import fill_first_day, fill_tiny
 from tests.support.steps.assembly import as_person
 from tests.support.steps.people import as_organiser
 from tests.support.word_text import text_lines

@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 from bot.features.roadmap.callbacks import ApplyTemplate
-from tests.plugins.dossier.steps import download_dossier
 from tests.support.labels import ru
 from tests.support.steps import absentee, assembly, meetings, minutes
 from tests.support.steps.absentee import draft_legal_form_ballot
@@ -172,15 +171,3 @@ async def test_held_meeting_completes_only_its_own_step(cluster: World) -> None:
 
     assert set(await list_done(cluster)) == {"assembly"}
     assert "Собрание состоялось. В нём участвовали 3 организации." in news
-
-
-async def test_dossier_does_not_call_an_observer_late(cluster: World) -> None:
-    await add_item(cluster, "Каталог", OWNER_NAME, "05.02.2026", ru("phase-initiation"))
-    assert ru("action-stage-overdue") in (await download_dossier(cluster)).text
-
-    await cluster.execute(
-        "UPDATE organisations SET status = 'observes'"
-        " WHERE id IN (SELECT organisation_id FROM action_items)"
-    )
-
-    assert ru("action-stage-overdue") not in (await download_dossier(cluster)).text

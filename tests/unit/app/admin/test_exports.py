@@ -7,10 +7,12 @@ from pathlib import Path
 import pytest
 
 from bot.app.admin.exports import export_table
+from bot.app.registry import load_features
 from bot.cli.main import main
 from bot.config.errors import FatalError
+from bot.lib.plugins import import_from_each
 from tests.support import users
-from tests.support.plugins import ALL_FEATURES
+from tests.support.plugins import INSTALLED
 from tests.support.steps.files import read_xlsx
 from tests.support.steps.people import admit_organisation, register_organisers
 from tests.support.world import World
@@ -30,10 +32,18 @@ async def test_export_writes_a_new_file_and_never_overwrites_one(
     assert (tmp_path / "register.csv").read_bytes() == content
 
 
-def test_unknown_table_is_a_usage_error() -> None:
+@pytest.mark.parametrize(("setting", "plugins"), [("all", INSTALLED), ("none", ())])
+def test_unknown_name_is_a_usage_error_that_lists_the_exports_of_loaded_plugins(
+    setting: str,
+    plugins: tuple[str, ...],
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    monkeypatch.setenv("BOT_TOKEN", "1:a")
+    monkeypatch.setenv("PLUGINS", setting)
+    names = list(load_features(plugins).exports)
+    for console in import_from_each(plugins, "console"):
+        names += console.EXPORTS
+
     assert main(["export", "everything", "out.csv"]) == 2
-
-
-def test_command_line_offers_every_export(capsys: pytest.CaptureFixture[str]) -> None:
-    assert main(["export", "--help"]) == 0
-    assert "|".join(ALL_FEATURES.exports) in "".join(capsys.readouterr().out.split())
+    assert capsys.readouterr().err.endswith(f"is not one of {', '.join(names)}\n")

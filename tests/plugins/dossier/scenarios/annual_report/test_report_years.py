@@ -27,8 +27,8 @@ from bot.plugins.dossier.models import ClusterProfile
 from bot.plugins.dossier.repository import DossierRepository
 from bot.plugins.figures.columns.models import Cell, CellKey, ColumnKind, Printing, RegisterColumn
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
+from tests.plugins.dossier import paper_clusters
 from tests.plugins.dossier.steps import download_report
-from tests.support import paper_clusters
 from tests.support.demo import open_demo
 from tests.support.labels import ru
 from tests.support.releases.activity import SECRETARY

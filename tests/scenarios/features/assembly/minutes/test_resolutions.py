@@ -33,7 +33,6 @@ from bot.features.groups.posts import POSTS
 from bot.framework.i18n import Language
 from bot.framework.records.callbacks import EditRecord
 from bot.lib.refusal import Refusal
-from tests.plugins.dossier.steps import download_dossier
 from tests.support import engines
 from tests.support.labels import has_text, ru
 from tests.support.samples import minutes as samples
@@ -114,10 +113,6 @@ async def test_typed_resolution_is_shown_to_all_and_final_once_signed(
     assert f"{FEE}. {LISTED_FEE}" in await read_register(world)
     assert "Утвердить план. Протокол № 1 от 02.03.2026, п. 1.1" in await read_register(world)
     assert f"{MARKED_FEE}\n{CITED_FEE}" in await search_in_chat(world, MEMBER, "взносы")
-    dossier = await download_dossier(world)
-    assert "протокол № 1 от 02.03.2026" in dossier.text
-    number, words, votes = dossier.lines[dossier.lines.index("2.1") :][:3]
-    assert (number, words.splitlines()[0], votes) == ("2.1", f"{FEE}.", "без голосования")
 
 
 async def test_typed_resolution_is_listed_once_from_the_issue_on(world: World, meeting: Meeting):
@@ -310,7 +305,6 @@ async def test_correction_of_a_decision_is_marked_until_signed(world: World, mee
     await correct_ballot(world, "Утвердить план и смету")
     marked = "Утвердить план. (Редакционная поправка, не подписана: Утвердить план и смету)"
     assert marked in await press(world, MEMBER, callbacks.ShowDecision(1))
-    assert marked in (await download_dossier(world)).text
     await issue_minutes(world, meeting)
     assert "смету" in world.screen(MEMBER)
     assert marked in await press(world, MEMBER, callbacks.ShowDecisions())
@@ -363,7 +357,7 @@ async def test_typed_decision_repeals_only_a_typed_one(world: World, meeting: Me
     assert "позднее решение (протокол № 2 от 02.03.2026, п. 1.1)" in shown
 
 
-async def test_register_and_dossier_follow_the_clauses(world: World, meeting: Meeting):
+async def test_register_follows_the_clauses(world: World, meeting: Meeting):
     await take_notes(world, meeting, 1, decided="Открыть счёт")
     last = await steps.add_ballot(world, meeting, "Нанять юриста", item=2)
     await steps.enter_hands(world, last, dict.fromkeys(range(1, 8), "for"))
@@ -372,8 +366,6 @@ async def test_register_and_dossier_follow_the_clauses(world: World, meeting: Me
 
     clauses = ["1.1", "1.2", "2.1", "2.2"]
     assert re.findall(r"п\. (\d\.\d)", await read_register(world)) == clauses
-    dossier = await download_dossier(world)
-    assert re.findall(r"^\d\.\d$", dossier.text, re.MULTILINE) == clauses
 
 
 async def test_citation_names_a_body_other_than_the_assembly(world: World):

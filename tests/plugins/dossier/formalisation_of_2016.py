@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.plugins.cooperation.demo import seed_links, seed_projects
 from tests.plugins.cooperation.steps import show_connectedness, start_link_survey, state_link
 from tests.plugins.documents import steps as documents
-from tests.plugins.dossier.steps import open_dossier
+from tests.plugins.dossier.steps import Archive, download_dossier, open_dossier
 from tests.support.labels import ru
 from tests.support.samples.assembly_of_2016 import members, novosibirsk_time
 from tests.support.samples.word import (
@@ -18,13 +18,32 @@ from tests.support.samples.word import (
 )
 from tests.support.steps.absentee import latest_vote, reach_deadline
 from tests.support.steps.bodies import create_body
+from tests.support.steps.replay_of_2016 import (
+    check_september_roadmap,
+    download_minutes,
+    play_until_august,
+)
 from tests.support.steps.roadmap import HEAD, OFFICIAL, complete_milestone, open_milestone
 from tests.support.steps.voting import CONFIRM
 from tests.support.users import ORGANISER
+from tests.support.word_text import text_lines
 from tests.support.world import World
 
 COUNCIL = ("АО «Обской медтехнопарк»", "ООО «Обь-Имплант»", "ООО «СтериУпак»")
 ASSOCIATION = "Ассоциация «Медико-технологический кластер»"
+
+
+async def play_2016(cluster: World) -> Archive:
+    """Play the year and return the dossier."""
+    minutes = await play_until_august(cluster)
+    await collect_links_and_projects(cluster)
+    await check_september_roadmap(cluster)
+    await review_and_adopt_strategy(cluster)
+    await adopt_founding_documents(cluster)
+    await elect_council_and_fill_in_profile(cluster)
+    assert text_lines(await download_minutes(cluster)) == minutes
+    cluster.clock.current_time = novosibirsk_time("2016-12-20 11:00")
+    return await download_dossier(cluster)
 
 
 def _voters() -> list[int]:

@@ -11,10 +11,11 @@ import pytest
 from bot.framework.i18n import Language
 from bot.plugins.dossier.contents import load_contents
 from bot.plugins.dossier.document import render_document
-from tests.support.paper_clusters import fill_huge
+from tests.plugins.dossier.formalisation_of_2016 import play_2016
+from tests.plugins.dossier.paper_clusters import fill_huge
 from tests.support.programs import require_program
 from tests.support.steps.people import as_organiser
-from tests.support.steps.replay_of_2016 import create_cluster, play_2016
+from tests.support.steps.replay_of_2016 import create_cluster
 from tests.support.world import World
 
 
