@@ -18,7 +18,6 @@ from tests.support.email_frames import FRAME
 from tests.support.labels import ru
 from tests.support.steps.absentee import compose_vote, open_vote_card, send_vote
 from tests.support.steps.callbacks import press
-from tests.support.steps.counting import CountedChat
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER
 from tests.support.world import World
@@ -117,19 +116,6 @@ async def test_form_counts_its_steps_until_the_review(world: World) -> None:
     assert (await world.says(ORGANISER, "Где встречаемся?")).startswith("Опрос · шаг 2 из 2\n")
     assert "Шаг" not in await world.says(ORGANISER, "В Томске\nВ Омске")
     assert "Шаг" not in await world.presses(ORGANISER, ru("label-poll_question"))
-
-
-async def test_last_of_many_choices_is_in_view(world: World) -> None:
-    await add_voters(world, 1, 2)
-    await world.says(MEMBER, "/cooperation")
-    await world.presses(MEMBER, ru("link-new"))
-    await world.presses(MEMBER, world.labels(MEMBER)[0])
-    await world.presses(MEMBER, world.labels(MEMBER)[1])
-    await world.says(MEMBER, "Корпуса")
-
-    assert ru("more-button") not in world.labels(MEMBER)
-    review = await CountedChat(world, MEMBER).presses("Финансирование", ru("link-has-contract-no"))
-    assert "Финансирование" in review
 
 
 async def test_primary_and_destructive_buttons_are_coloured(world: World) -> None:

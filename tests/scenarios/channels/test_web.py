@@ -10,15 +10,14 @@ from unittest.mock import patch
 import pytest
 
 from bot.features.assembly.absentee.callbacks import ShowGuide
+from bot.features.assembly.meetings.papers import INVITATION
 from bot.features.assembly.minutes.callbacks import GetMinutesScan
 from bot.features.people.callbacks import ShowActivity
 from bot.framework.feature import MenuSection
 from bot.framework.menu import SECTION_LABELS
 from bot.framework.screen import Text
 from bot.lib.reports import render_process
-from bot.plugins.cooperation.callbacks import ShowNeeds
 from storage.database import DatabaseUnavailableError
-from tests.plugins.cooperation.steps import create_project
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.steps import announcements, assembly, meetings, minutes
@@ -68,7 +67,6 @@ async def test_menu_highlights_the_section_of_the_page(world: World) -> None:
     pages = [(entry.callback, entry.section) for entry in context.features.menu if entry.section]
     assert {section for _callback, section in pages} == set(MenuSection)
     pages.append((ShowGuide(), MenuSection.BALLOTS))  # by the section of its route
-    pages.append((ShowNeeds(), MenuSection.PARTICIPANTS))
     pages.append((ShowActivity(), MenuSection.PARTICIPANTS))  # by its Back button
     for callback, section in pages:
         await vera.opens(f"/p/{context.renderer.codec.encode(callback)}")
@@ -176,10 +174,10 @@ async def test_page_says_so_if_a_file_cannot_be_made(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     vera = await organiser_browser(world)
-    await admit_organisation(world, users.participant(2))
-    await create_project(world, users.APPLICANT, "Стенд")
-    await vera.opens("/projects/1")
-    report_url = next(link.action for link in vera.links if link.action.startswith("/files/"))
+    await meetings.set_up_members(world)
+    await meetings.call_meeting(world)
+    await vera.opens("/meetings/1")
+    report_url = next(link.action for link in vera.links if link.action.endswith(INVITATION))
     assert (await vera.client.get(report_url)).content.startswith(b"PK")
     monkeypatch.setattr(render_process, "MAX_ATTEMPTS", 0)
     page_text = await vera.opens(report_url)

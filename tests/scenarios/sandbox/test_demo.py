@@ -51,17 +51,11 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
         )
         verdicts = await world.rows("SELECT verdict FROM ballots")
         drafts = await world.rows("SELECT COUNT(*) FROM drafts")
-        assert await world.rows("SELECT COUNT(*) FROM project_participants") == [(30,)]
-        assert await world.rows("SELECT COUNT(budget) FROM projects") == [(8,)]
         [(ballot_due,)] = await world.rows("SELECT due FROM action_items WHERE code = 'legal_form'")
         [(ballot_ends,)] = await world.rows(
             "SELECT ends_at FROM meetings WHERE is_remote = 1 AND closed_at IS NULL"
         )
         [(assembly,)] = await world.rows("SELECT max(starts_at) FROM meetings")
-        links = await world.rows(
-            "SELECT COUNT(*), SUM(is_active) FROM links WHERE state = 'confirmed'"
-        )
-        shares = await world.rows("SELECT COUNT(cluster_share) FROM organisations")
         milestones = await world.app.database.read(lambda s: s.action_items.list_milestones())
 
     status_by_inn = {p.inn: p.status for p in demo.load_participants()}
@@ -78,7 +72,6 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
     assert ballot_ends < assembly, "the ballot closes before the assembly"
     assert ("no_quorum",) not in verdicts
     assert drafts == [(1,)]
-    assert (links, shares) == ([(24, 22)], [(12,)])
     unread = {
         person: world.telegram.dialogs(person)[0]["unread"] for person in world.telegram.data.people
     }

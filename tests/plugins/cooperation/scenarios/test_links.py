@@ -19,11 +19,12 @@ from tests.support.labels import ru
 from tests.support.records.clients import ChatClient
 from tests.support.snapshots import cached_step
 from tests.support.steps.callbacks import press
+from tests.support.steps.counting import CountedChat
 from tests.support.steps.files import last_file, read_xlsx
 from tests.support.steps.people import add_colleague, change_status, open_organisation
 from tests.support.steps.records import edit_fields
 from tests.support.steps.roadmap import list_messages_of_days, open_item, send_report
-from tests.support.steps.voters import add_voters
+from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import COLLEAGUE, ORGANISER, participant
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
@@ -335,3 +336,17 @@ async def test_history_is_closed_to_an_author_who_no_longer_acts_for_a_side(
     await cluster.execute(f"UPDATE listings SET {change} WHERE organisation_id = 3")
 
     assert SUBJECT not in await author.send(ShowHistory(1, "link"))
+
+
+async def test_last_of_many_choices_is_in_view(world: World) -> None:
+    await add_voters(world, 1, 2)
+    member = VOTER_BASE + 1
+    await world.says(member, "/cooperation")
+    await world.presses(member, ru("link-new"))
+    await world.presses(member, world.labels(member)[0])
+    await world.presses(member, world.labels(member)[1])
+    await world.says(member, "Корпуса")
+
+    assert ru("more-button") not in world.labels(member)
+    review = await CountedChat(world, member).presses("Финансирование", ru("link-has-contract-no"))
+    assert "Финансирование" in review

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from io import BytesIO
 
 import docx
@@ -14,14 +15,16 @@ from tests.plugins.cooperation.steps import (
     open_project,
     open_projects,
     open_section,
+    state_link,
 )
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
-from tests.support.steps.people import change_status, open_organisation
+from tests.support.steps.people import change_status, list_by_email, open_organisation
 from tests.support.steps.records import edit_fields
 from tests.support.steps.roadmap import open_item
 from tests.support.steps.voters import add_voters
 from tests.support.users import ORGANISER, participant
+from tests.support.web_client import WebSite, telegram_user_browser
 from tests.support.world import World
 
 LEAD, CERAMICS, PACKAGING = 502, 503, 507
@@ -164,3 +167,51 @@ async def test_a_projects_need_is_listed_until_it_is_closed(cluster: World) -> N
     assert f"проекта «{TITLE}»" in await open_section(cluster, PACKAGING, ru("needs"))
     await edit_fields(cluster, LEAD, {ru("label-project_stage"): ru("project-stage-closed")})
     assert NEED not in await open_section(cluster, PACKAGING, ru("needs"))
+
+
+async def test_a_merge_moves_links_and_projects(cluster: World) -> None:
+    survivor = "Обь Имплант (Новосибирск)"
+    await list_by_email(cluster, "Ким Олег", "kim@example.org", organisation=survivor)
+    await state_link(cluster, LEAD, LEAD_NAME, CERAMICS_NAME, "Винты")
+    await state_link(cluster, LEAD, LEAD_NAME, survivor, "Винты")
+
+    await open_organisation(cluster, LEAD_NAME, ru("merge-button"), survivor, ru("merge-yes"))
+
+    links = await cluster.rows("SELECT supplier_id, customer_id FROM links WHERE state <> 'ended'")
+    assert links == [(4, 2)]
+    assert survivor in await open_project(cluster, LEAD, TITLE)
+
+
+async def test_card_of_a_milestone_leads_to_its_project(cluster: World) -> None:
+    await add_milestone(cluster, TITLE, "Опытная партия", "12.03.2026")
+    assert CERAMICS_NAME in await cluster.presses(ORGANISER, ru("action-open-project"))
+
+
+async def test_page_gives_the_passport(cluster: World) -> None:
+    page = await telegram_user_browser(cluster, ORGANISER)
+    await page.opens("/projects/1")
+    url = next(link.action for link in page.links if link.action.startswith("/files/"))
+    assert (await page.client.get(url)).content.startswith(b"PK")
+
+
+async def test_needs_are_in_the_section_of_the_participants(cluster: World) -> None:
+    page = await telegram_user_browser(cluster, ORGANISER)
+    await page.opens("/needs")
+    highlighted = re.findall(r'aria-current="page"><svg.*?</svg>([^<]+?) ?<', page.html)
+    assert set(highlighted) == {ru("menu-participants")}
+
+
+async def test_front_page_counts_open_projects_if_staff_allow_it(cluster: World) -> None:
+    shown = await WebSite(cluster).new_client().opens("/")
+    assert ru("front-projects-text") in shown
+    assert ru("front-in-progress") not in shown
+
+    staff = await telegram_user_browser(cluster, ORGANISER)
+    await staff.opens("/settings/cluster")
+    await staff.presses(ru("record-edit"))
+    await staff.fills(cluster_figures="yes")
+    assert f"{ru('front-in-progress')} 1 проект" in await staff.opens("/about")
+
+    await cluster.execute("UPDATE projects SET stage = 'closed'")
+    cluster.clock.tick(minutes=1)
+    assert ru("front-in-progress") not in await staff.opens("/about")

@@ -43,7 +43,7 @@ async def test_staff_choose_the_text_and_switch_the_figures_on(cluster: World) -
     page = await visitor.opens("/")
     assert "В кластере 3 организации" in page
     assert "О кластере С 2020 года." in page
-    assert ru("front-in-progress") not in page, "there is no project"
+    assert ru("front-decided") not in page, "there is no decision"
     names = await cluster.rows("SELECT name FROM people UNION SELECT short_name FROM organisations")
     assert not [name for (name,) in names if name and name in page]
 

@@ -9,7 +9,6 @@ import pytest
 from bot.features.people import callbacks
 from bot.features.people.models import ListingRole, OrganisationStatus
 from bot.framework.records.callbacks import RemoveRecord
-from tests.plugins.cooperation.steps import create_project, open_projects, state_link
 from tests.support.labels import ru
 from tests.support.records.clients import ChatClient
 from tests.support.steps import assembly
@@ -300,18 +299,10 @@ async def test_a_duplicate_is_merged_in_four_actions(cluster: World) -> None:
     assert f"Запись {DUPLICATE} объединена с ООО «Обь-Имплант»" in await read_activity(cluster)
 
 
-async def test_a_merge_moves_details_links_and_projects(cluster: World) -> None:
+async def test_a_merge_moves_details(cluster: World) -> None:
     await add_duplicate(cluster)
-    await state_link(cluster, ANNA, IMPLANT.short_name, OTHER.short_name, "Винты")
-    await state_link(cluster, ANNA, IMPLANT.short_name, DUPLICATE, "Винты")
-    await create_project(cluster, ANNA, "Новый эндопротез")
     await open_organisation(cluster, IMPLANT.short_name, ru("merge-button"), DUPLICATE)
-    card = await cluster.presses(ORGANISER, ru("merge-yes"))
-    assert f"ИНН {IMPLANT.inn}" in card
-    links = await cluster.rows("SELECT supplier_id, customer_id FROM links WHERE state <> 'ended'")
-    assert links == [(3, 2)]
-    await open_projects(cluster, ANNA)
-    assert DUPLICATE in await cluster.presses(ANNA, "Новый эндопротез")
+    assert f"ИНН {IMPLANT.inn}" in await cluster.presses(ORGANISER, ru("merge-yes"))
 
 
 async def test_a_merge_waits_for_an_open_ballot_and_the_result_keeps_both_names(

@@ -4,28 +4,37 @@ from __future__ import annotations
 
 import asyncio
 from dataclasses import replace
+from datetime import date
 from threading import Event
 from unittest.mock import Mock
 
+from bot.lib.charts.gantt import Gantt, GanttRow, Mark
 from bot.lib.reports import chart_cache, render_process
 from bot.lib.reports.chart_cache import ChartCache
-from bot.plugins.cooperation.cluster_map.chart import ClusterMap
-from bot.plugins.cooperation.cluster_map.models import (
-    Member,
-    Role,
-    Stage,
-    Strength,
-    Supply,
-    Wording,
-)
 from bot.sandbox.telegram.api_objects import image_size
 
 AWKWARD_NAME = "От $5 \\frac{ до $7 🚀\x07\n汉 " + "очень длинное название " * 10
-CHART = ClusterMap(
-    "Карта",
-    (Stage("", (Role("Поставщики", (Member(1, AWKWARD_NAME), Member(2, "Луч"))),)),),
-    (Supply(1, 2, Strength.PLANNED),),
-    Wording(*["планируется"] * 8),
+DAY = date(2026, 3, 2).toordinal()
+ROW = GanttRow(
+    number=1,
+    title=AWKWARD_NAME,
+    phase="Стратегия",
+    start=DAY - 30,
+    day=DAY,
+    day_text="02.03.2026",
+    mark=Mark.DONE,
+    state="выполнено",
+)
+CHART = Gantt(
+    alt_text="График",
+    rows=(ROW,),
+    today=DAY,
+    today_text="сегодня",
+    title_header="Мероприятие",
+    day_header="Срок",
+    month_names="янв,фев,мар,апр,май,июн,июл,авг,сен,окт,ноя,дек",
+    quarter_names="I,II,III,IV",
+    bar_note="",
 )
 
 
@@ -35,7 +44,7 @@ def test_chart_is_drawn_in_the_child_process():
 
 def test_size_of_an_equal_chart_is_not_worked_out_again(monkeypatch):
     size = CHART.size()
-    monkeypatch.setattr(ClusterMap, "lay_out", Mock(side_effect=AssertionError))
+    monkeypatch.setattr(Gantt, "lay_out", Mock(side_effect=AssertionError))
     assert replace(CHART).size() == size
 
 
