@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import asdict
 
 from bot.features.announcements.models import Announcement, Headline
-from storage.sql import Repository, from_row
+from bot.features.announcements.rules import find_subject
+from bot.framework.records.models import SearchEntry, Void
+from bot.lib.parsing.rich_text import strip_html
+from storage.sql import Repository, from_micros, from_row
 
 
 class AnnouncementRepository(Repository):
@@ -57,3 +60,21 @@ class AnnouncementRepository(Repository):
         """Return what these organisations may read, except what was cancelled, newest first."""
         ids = json.dumps(organisation_ids)
         return self._sql.list_of("list_announcements_sent_to", Headline, ids=ids)
+
+    def list_search_entries(
+        self, own_ids: Collection[int], *, is_staff: bool
+    ) -> Iterator[SearchEntry]:
+        """Yield the announcements that a user may read. `own_ids` are their organisations."""
+        rows = self._sql.all(
+            "list_searched_announcements", ids=json.dumps(list(own_ids)), is_staff=int(is_staff)
+        )
+        for announcement_id, at, typed_subject, html, void in rows:
+            subject = find_subject(typed_subject, html).subject
+            yield SearchEntry(
+                announcement_id,
+                subject,
+                [strip_html(html)],
+                from_micros(at),
+                number=announcement_id,
+                void=Void.from_column(void),
+            )

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import asdict
 from datetime import date
 
 from bot.features.roadmap.models import ActionItem, Report
+from bot.framework.records.models import SearchEntry, Void
 from storage.sql import Repository
 
 
@@ -90,3 +91,8 @@ class ActionItemRepository(Repository):
     def list_reports(self, item_id: int) -> list[Report]:
         """Return the reports on an item, newest first."""
         return self._sql.list_of("list_reports", Report, id=item_id)
+
+    def list_search_entries(self) -> Iterator[SearchEntry]:
+        for item_id, due, title, result, owner, void in self._sql.all("list_searched_action_items"):
+            day = date.fromisoformat(due)
+            yield SearchEntry(item_id, title, [result, owner], day, void=Void.from_column(void))

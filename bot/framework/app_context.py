@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property
+from operator import attrgetter
 from zoneinfo import ZoneInfo
 
 from bot.framework.callbacks import Callback
@@ -118,6 +119,11 @@ class AppContext:
     def routes(self) -> Mapping[str | type[Callback], Route]:
         """All routes, by command name or button type."""
         return {route.trigger: route for route in self.features.routes}
+
+    @cached_property
+    def query_route(self) -> Route | None:
+        """The page that answers the box in the website's header. Without one there is no box."""
+        return next(filter(attrgetter("takes_query"), self.features.routes), None)
 
     @cached_property
     def forms(self) -> Mapping[str, FormRoute]:

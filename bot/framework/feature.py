@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from datetime import date, datetime, timedelta
 from enum import StrEnum
@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 from bot.framework.callbacks import Callback
 from bot.framework.forms.engine import Answers, Draft, Form
 from bot.framework.i18n import Language
-from bot.framework.permissions import Permission, is_allowed
+from bot.framework.permissions import Permission, Role, is_allowed
 from bot.framework.policies import ObjectIds, Policy
 from bot.framework.problems import Problem
 from bot.framework.records.models import Subject
@@ -129,6 +129,16 @@ class BallotSubject:
 
 
 @dataclass(frozen=True)
+class CommandPlace:
+    """Where a command stands in Telegram's menu and the help, and for whom."""
+
+    position: int = 50
+    """Lower values come first. The default is after the members' sections, and before staff's."""
+    roles: Collection[Role] = frozenset(Role)
+    """Who has a use for it. They must also have the route's permission."""
+
+
+@dataclass(frozen=True)
 class Route:
     """Binds a command or a button type to its handler and the required permission.
 
@@ -176,6 +186,15 @@ class Route:
     """Opens the chat message of a page."""
     is_answer: bool = False
     """Whether a press redraws its message, even a notice, and even if it is refused."""
+    found_as: tuple[str, int] | None = None
+    """The locale key and the position of a name by which a search finds a page outside the menu.
+
+    As for a menu entry, the message `search-words-<key>` adds synonyms.
+    """
+    takes_query: bool = False
+    """Whether the page answers `Request.query`. The website's header then has a box for it."""
+    command_place: CommandPlace | None = None
+    """Set for a command."""
 
     @property
     def read_only_handler(self) -> Handler:

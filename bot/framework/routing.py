@@ -28,6 +28,7 @@ from bot.framework.confirmation import Confirmation, run_if_agreed
 from bot.framework.email_preview import EmailPreview
 from bot.framework.feature import (
     AnswerCheck,
+    CommandPlace,
     DashboardSection,
     Feature,
     FormRoute,
@@ -54,6 +55,8 @@ from bot.lib.refusal import Refusal
 
 H = TypeVar("H", bound=Callable[..., Screen])
 T = TypeVar("T")
+
+_USUAL_PLACE = CommandPlace()
 
 
 class Routes:
@@ -85,9 +88,12 @@ class Routes:
         permission: Permission | None = None,
         path: str = "",
         command: str = "",
+        command_place: CommandPlace = _USUAL_PLACE,
         menu: tuple[str, int] | None = None,
         setting: tuple[str, int] | None = None,
         dashboard: tuple[str, int] | None = None,
+        found_as: tuple[str, int] | None = None,
+        takes_query: bool = False,
         required_channel: str = "",
         allows_email_link: bool = False,
         authorise: Callable[..., object] | None = None,
@@ -96,10 +102,12 @@ class Routes:
 
         Args:
             path: Its address on the web, with "{}" for each field of the callback.
-            command: A chat command that shows it too.
+            command: A chat command that shows it too; see `Routes.command`.
             menu: The locale key and the position of an entry that follows the menu's sections.
             setting: The same for an entry under "Settings".
             dashboard: The same for a section of the start page; see `DashboardSection`.
+            found_as: See `Route.found_as`.
+            takes_query: See `Route.takes_query`.
             required_channel: Its buttons are hidden unless this channel is configured.
             allows_email_link: See `Route.allows_email_link`.
             authorise: See `Route.authorise`.
@@ -118,13 +126,15 @@ class Routes:
 
         def register(handler: H) -> H:
             if command:
-                self.command(command, permission=permission)(handler)
+                self.command(command, place=command_place, permission=permission)(handler)
             route = Route(
                 callback_type,
                 _bind(handler),
                 permission,
                 required_channel=required_channel,
                 path=path,
+                found_as=found_as,
+                takes_query=takes_query,
                 section=self._section,
                 marker=self._marker,
                 functions=(handler,),
@@ -140,19 +150,24 @@ class Routes:
         self,
         name: str,
         *,
+        place: CommandPlace = _USUAL_PLACE,
         permission: Permission | None = None,
         refresh: Callable[..., Screen] | None = None,
     ) -> Callable[[H], H]:
         """Declare the handler of a chat command. It may take `payload`, the text after the name.
 
         Args:
-            name: Without the slash.
+            name: Without the slash. Telegram's menu and the help show `command-<name>` beside it.
             refresh: As for a button; required if the handler changes something.
         """
 
         def register(handler: H) -> H:
             route = Route(
-                name, _bind(handler), permission or self._permission, _bind_optional(refresh)
+                name,
+                _bind(handler),
+                permission or self._permission,
+                _bind_optional(refresh),
+                command_place=place,
             )
             self._parts.append(Feature(routes=(route,)))
             return handler
@@ -261,6 +276,7 @@ class Routes:
         refresh: Callable[..., Screen],
         permission: Permission | None = None,
         command: str = "",
+        command_place: CommandPlace = _USUAL_PLACE,
         initial: Callable[..., Answers] | None = None,
         preview: Callable[..., Review | Text] | None = None,
         is_reviewed_on_page: bool = True,
@@ -305,7 +321,9 @@ class Routes:
                 )
                 self._parts.append(Feature(routes=(_ask_for_whom(opener, acting),)))
             if command:
-                declare_command = self.command(command, permission=permission, refresh=refresh)
+                declare_command = self.command(
+                    command, place=command_place, permission=permission, refresh=refresh
+                )
                 declare_command(lambda request: open_form_with_defaults(request, form))
             form_route = FormRoute(
                 form,

@@ -1,6 +1,7 @@
 # Announcements: the form, the notice, the list and the card.
 
 record-name-announcement = Announcement
+search-kind-announcement = Announcements
 form-name-announcement = new announcement
 form-send-announcement = Send
 label-announcement_text = Text

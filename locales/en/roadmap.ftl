@@ -51,6 +51,7 @@ gantt-quarters = Q1,Q2,Q3,Q4
 ## One item
 
 record-name-action_item = Milestone or action item
+search-kind-action_item = Milestones and action items
 action-what = What to do
 action-state = Status
 action-who = Responsible

@@ -1,6 +1,7 @@
 # Announcements: the form, the notice, the list and the card.
 
 record-name-announcement = Объявление
+search-kind-announcement = Объявления
 form-name-announcement = новое объявление
 form-send-announcement = Отправить
 label-announcement_text = Текст

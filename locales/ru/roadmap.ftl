@@ -52,6 +52,7 @@ gantt-quarters = I кв.,II кв.,III кв.,IV кв.
 ## One item
 
 record-name-action_item = Мероприятие или поручение
+search-kind-action_item = Мероприятия и поручения
 action-what = Что сделать
 action-state = Состояние
 action-who = Ответственный

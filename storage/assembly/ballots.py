@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections import Counter
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import asdict, astuple, replace
 from datetime import datetime
 from typing import Any
@@ -22,8 +22,9 @@ from bot.features.assembly.models import (
     Vote,
     VotingTerms,
 )
+from bot.framework.records.models import SearchEntry, Void
 from bot.lib.refusal import Refusal
-from storage.sql import Repository, from_row, to_json_rows
+from storage.sql import Repository, from_micros, from_row, to_json_rows
 
 _CHARS_PER_SECRET_VOTE = 44
 """The length to which the row of a secret ballot is padded, for each vote in it.
@@ -81,6 +82,21 @@ class BallotRepository(Repository):
 
     def list_opened_ids(self) -> list[int]:
         return [row[0] for row in self._sql.all("list_opened_ballot_ids")]
+
+    def list_search_entries(self, guest_id: int, *, is_staff: bool) -> Iterator[SearchEntry]:
+        """Yield the ballots that are not decisions: of one guest's meetings or, for 0, of all."""
+        rows = self._sql.all("list_searched_ballots", is_staff=int(is_staff), guest_id=guest_id)
+        for ballot_id, at, question, correction, options, vote_title, void in rows:
+            titles = [title for _key, title, *_others in json.loads(options)]
+            lines = [correction, *titles, vote_title]
+            yield SearchEntry(
+                ballot_id,
+                question,
+                lines,
+                from_micros(at),
+                number=ballot_id,
+                void=Void.from_column(void),
+            )
 
 
 def _columns(ballot: Ballot) -> dict[str, object]:

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import asdict, replace
 from datetime import datetime
+from itertools import groupby
+from operator import itemgetter
 from typing import Any, TypeVar
 
 from bot.features.assembly.models import (
@@ -16,7 +18,8 @@ from bot.features.assembly.models import (
     PossibleOfficer,
     Seat,
 )
-from storage.sql import Repository, from_row, to_json_rows
+from bot.framework.records.models import SearchEntry, Void
+from storage.sql import Repository, from_micros, from_row, to_json_rows
 
 M = TypeVar("M", bound=Meeting)
 
@@ -99,6 +102,19 @@ class MeetingRepository(Repository):
 
     def list_ids_of_guest(self, person_id: int) -> list[int]:
         return [row[0] for row in self._sql.all("list_meeting_ids_of_guest", person_id=person_id)]
+
+    def list_search_entries(self, guest_id: int) -> Iterator[SearchEntry]:
+        """Yield the meetings in a hall with their agendas: one guest's or, for 0, all."""
+        rows = self._sql.all("list_searched_meetings", guest_id=guest_id)
+        meetings = groupby(rows, itemgetter("id", "at", "title", "place", "void"))
+        for (meeting_id, at, title, place, void), agenda_rows in meetings:
+            lines = []
+            for row in agenda_rows:
+                lines += [row["item"], row["speaker"]]
+            lines.append(place)
+            yield SearchEntry(
+                meeting_id, title, lines, from_micros(at), void=Void.from_column(void)
+            )
 
 
 def meeting_from_row(row: Any) -> Meeting:  # noqa: ANN401 - untyped database row

@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import asdict, astuple
 from datetime import datetime
 from typing import Any
 
 from bot.features.assembly.polls.models import DroppedAnswer, Poll, PollAnswer, PollOption
 from bot.features.people.organisations.rules import name_sort_key
-from storage.sql import Repository, from_row
+from bot.framework.records.models import SearchEntry, Void
+from storage.sql import Repository, from_micros, from_row
 
 
 class PollRepository(Repository):
@@ -60,6 +61,13 @@ class PollRepository(Repository):
                 dropped = json.dumps(asdict(answer.dropped), default=str)
             rows.append({"id": answer.organisation_id, "marks": marks, "dropped": dropped})
         self._sql.change("upsert_poll_answers", poll_id=poll_id, rows=json.dumps(rows))
+
+    def list_search_entries(self) -> Iterator[SearchEntry]:
+        for poll_id, at, question, options, void in self._sql.all("list_searched_polls"):
+            titles = [title for _key, title, *_others in json.loads(options)]
+            yield SearchEntry(
+                poll_id, question, titles, from_micros(at), void=Void.from_column(void)
+            )
 
 
 def _columns(poll: Poll) -> dict[str, object]:

@@ -60,3 +60,13 @@ SELECT :id, CAST(value AS BIGINT) FROM json_each(:ids);
 -- name: delete_announcement_groups!
 -- Remove all group chats from an announcement's audience.
 DELETE FROM announcement_groups WHERE announcement_id = :id;
+
+-- name: list_searched_announcements
+-- For a member, those sent to everybody or to an organisation in the JSON array :ids, and not cancelled.
+-- Full scan: a search reads everything.
+SELECT id, send_at AS at, subject, html, CASE WHEN cancel_reason IS NOT NULL THEN 'withdrawn' END AS void FROM announcements a
+WHERE :is_staff = 1 OR (is_sent = 1 AND cancel_reason IS NULL AND (body_id = 1 OR EXISTS (
+    SELECT 1 FROM announcement_organisations o
+    WHERE o.announcement_id = a.id AND o.organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+)))
+ORDER BY id DESC;

@@ -178,3 +178,16 @@ SELECT EXISTS (
     SELECT 1 FROM organisers g CROSS JOIN people p
     WHERE p.id = g.person_id AND :person_id IN (p.id, p.merged_into_id) AND (g.ended_at IS NULL OR g.ended_at >= :at)
 );
+
+-- name: list_searched_ballots
+-- One that has become a decision is found as that. An absentee vote is for staff only until it is sent.
+-- :guest_id is the person whose meetings alone are searched, or 0 for all meetings.
+-- Full scan: a search reads everything.
+SELECT b.id, COALESCE(b.opened_at, m.starts_at) AS at, b.question, b.correction, b.options,
+    CASE m.is_remote WHEN 1 THEN m.title END AS title,
+    CASE WHEN b.cancel_reason IS NOT NULL OR m.cancel_reason IS NOT NULL THEN 'cancelled' END AS void
+FROM ballots b JOIN meetings m ON m.id = b.meeting_id
+WHERE (:is_staff = 1 OR m.is_remote = 0 OR m.called_at IS NOT NULL)
+    AND NOT EXISTS (SELECT 1 FROM decisions d WHERE d.ballot_id = b.id)
+    AND (:guest_id = 0 OR m.id IN (SELECT meeting_id FROM meeting_guests WHERE person_id = :guest_id))
+ORDER BY b.id DESC;

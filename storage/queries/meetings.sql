@@ -173,3 +173,12 @@ SELECT p.id, p.name,
     EXISTS (SELECT 1 FROM meeting_guests g WHERE g.person_id = p.id) AS is_guest
 FROM people p WHERE p.name IS NOT NULL AND NOT EXISTS (SELECT 1 FROM group_chats c WHERE c.id = p.id)
 ORDER BY p.name, p.id;
+
+-- name: list_searched_meetings
+-- Those in a hall, with a row for each item of the agenda. Keep it in step with `may_see`.
+-- :guest_id is the person whose meetings alone are searched, or 0 for all meetings.
+SELECT m.id, m.starts_at AS at, m.title, m.place, i.title AS item, i.speaker,
+    CASE WHEN m.cancel_reason IS NOT NULL THEN 'cancelled' END AS void
+FROM meetings m LEFT JOIN agenda_items i ON i.meeting_id = m.id
+WHERE m.is_remote = 0 AND (:guest_id = 0 OR m.id IN (SELECT meeting_id FROM meeting_guests WHERE person_id = :guest_id))
+ORDER BY m.starts_at DESC, m.id DESC, i.number;

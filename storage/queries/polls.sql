@@ -50,3 +50,9 @@ ON CONFLICT (poll_id, organisation_id) DO UPDATE SET marks = excluded.marks, dro
 -- name: delete_poll_answers!
 -- Delete all answers to a poll.
 DELETE FROM poll_answers WHERE poll_id = :poll_id;
+
+-- name: list_searched_polls
+-- Every member reads all.
+-- Full scan: a search reads everything.
+SELECT id, closes_at AS at, question, options, CASE WHEN cancel_reason IS NOT NULL THEN 'withdrawn' END AS void
+FROM polls ORDER BY id DESC;

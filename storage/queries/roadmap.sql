@@ -82,3 +82,10 @@ SELECT r.*, o.short_name AS organisation FROM reports r JOIN organisations o ON 
 -- List the reports on an action item, newest first.
 SELECT r.*, o.short_name AS organisation FROM reports r JOIN organisations o ON o.id = r.organisation_id
 WHERE r.action_item_id = :id ORDER BY r.id DESC;
+
+-- name: list_searched_action_items
+-- Milestones too. One that was given at a meeting is published with the minutes.
+-- Full scan: a search reads everything.
+SELECT a.id, a.due, a.text, a.result, o.short_name, CASE a.state WHEN 'cancelled' THEN 'cancelled' END AS void
+FROM action_items a LEFT JOIN organisations o ON o.id = a.organisation_id
+WHERE a.published_on IS NOT NULL ORDER BY a.id DESC;

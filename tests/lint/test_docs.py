@@ -40,7 +40,9 @@ def test_every_chat_command_is_documented_and_in_the_menu():
     documented = read(DOCS / "commands.md")
     triggers = [route.trigger for route in ALL_FEATURES.routes]
     routed = {trigger for trigger in triggers if isinstance(trigger, str)}
-    in_menu = {name for role in Role for name in list_commands_for_roles(frozenset({role}))}
+    in_menu = {
+        name for role in Role for name in list_commands_for_roles(ALL_FEATURES, frozenset({role}))
+    }
     assert routed == {"start"} | in_menu
     assert {name for name in routed if f"`/{name}`" not in documented} == set()
     assert {name for name in in_menu if f"\ncommand-{name} = " not in locale_source("ru")} == set()

@@ -75,7 +75,7 @@ class PublicPages:
         return self._figures
 
     async def _show_help(self, request: Request) -> Response:
-        return self._render(request, website_help_screen())
+        return self._render(request, website_help_screen(self.pages.app_context))
 
     async def _show_privacy_terms(self, request: Request) -> Response:
         app = self.pages.app_context

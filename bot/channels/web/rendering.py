@@ -65,7 +65,6 @@ def template_environment() -> Environment:
         is_inline_image=is_inline_image,
         plain_text=html_to_plain_text,
         recording_type=recording_type,
-        search_path=urls.SEARCH_PATH,
         split_prompt=split_prompt,
         static_url=static_url,
     )

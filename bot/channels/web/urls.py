@@ -14,7 +14,6 @@ COMMAND_PATH = "/c/"
 CALLBACK_PATH = "/p/"
 """Followed by a button's data, it shows the page of a route that has no path of its own."""
 FILES_PATH = "/files/"
-SEARCH_PATH = "/search"
 GENERATED_FILE_PATH = "/paper"
 """Followed by the path of a page, it is the file that the page has generated."""
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import UTC, date, datetime
 
@@ -19,7 +19,7 @@ from bot.features.people.reachability import count_reached
 from bot.framework import dates, sending_time
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.email_preview import EmailPreview
-from bot.framework.feature import MenuSection
+from bot.framework.feature import CommandPlace, MenuSection
 from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.forms.engine import HIDDEN_KEY, Answers
 from bot.framework.forms.handlers import submit_form
@@ -39,10 +39,11 @@ from bot.framework.records.declaration import (
     Removal,
     Rescheduling,
     Responding,
+    Searching,
 )
 from bot.framework.records.editing import created, edit_record
 from bot.framework.records.filing import Filing
-from bot.framework.records.models import Action, Subject
+from bot.framework.records.models import Action, SearchEntry, Subject
 from bot.framework.request import JobContext, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
@@ -67,6 +68,13 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.refusal import Refusal
+
+
+def _list_search_entries(request: Request) -> Iterator[SearchEntry]:
+    own_ids = [organisation.id for organisation in request.list_own_organisations()]
+    is_staff = request.actor.is_organiser
+    return request.store.announcements.list_search_entries(own_ids, is_staff=is_staff)
+
 
 ANNOUNCEMENT = RecordType[Announcement](
     model=Announcement,
@@ -101,6 +109,12 @@ ANNOUNCEMENT = RecordType[Announcement](
     ),
     rescheduling=Rescheduling(list_scheduled_ids=services.list_unsent_ids),
     files=lambda announcement: announcement.files.split(),
+    searching=Searching(
+        list_entries=_list_search_entries,
+        label="search-kind-announcement",
+        position=110,
+        icon=Icon.MAIL,
+    ),
 )
 
 _ASKED_ORGANISATION = Acting(among=services.list_asked_ids, by_contacts=True)
@@ -302,6 +316,7 @@ def _submit_label(request: Request, answers: Answers) -> Text:
     forms.ANNOUNCEMENT_FORM,
     permission=Permission.MANAGE,
     command="announce",
+    command_place=CommandPlace(60),
     refresh=show_announcements,
     initial=forms.initial_answers,
     preview=describe_sending,

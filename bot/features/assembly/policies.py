@@ -30,6 +30,13 @@ def may_see(request: Request, meeting: Meeting) -> bool:
     return is_guest and meeting.id in request.store.meetings.list_ids_of_guest(request.actor.id)
 
 
+def limiting_guest_id(request: Request) -> int:
+    """Return the user's id if they see only the meetings whose guest they are, and otherwise 0."""
+    if request.has_permission(Permission.READ):
+        return 0
+    return request.actor.id
+
+
 def runs_meeting(request: Request, meeting: Meeting) -> bool:
     """Return whether the user may run a meeting.
 

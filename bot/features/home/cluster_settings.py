@@ -10,7 +10,7 @@ from bot.features.home import callbacks, places, time_zone, views
 from bot.features.home.front_page import FRONT_PAGE_PATH
 from bot.features.home.models import ClusterSettings
 from bot.framework.confirmation import Confirmation
-from bot.framework.feature import Feature
+from bot.framework.feature import CommandPlace, Feature
 from bot.framework.forms import pickers, questions
 from bot.framework.forms.engine import PRESET_KEY, Answers, Draft, Form, Widget
 from bot.framework.forms.questions import NO, YES
@@ -84,6 +84,7 @@ def _to_answers(settings: ClusterSettings) -> dict[str, str]:
     callbacks.ShowClusterSettings,
     path="/settings/cluster",
     command="settings",
+    command_place=CommandPlace(64),
     setting=("cluster-settings", 20),
 )
 def show_cluster_settings(request: Request) -> Screen:

@@ -4,26 +4,11 @@ from __future__ import annotations
 
 from bot.features.home.callbacks import ShowMenu
 from bot.framework.callbacks import Callback
-from bot.framework.feature import MenuSection
+from bot.framework.feature import Feature, MenuSection
 from bot.framework.menu import group_tabs, list_entries
-from bot.framework.permissions import Role
+from bot.framework.permissions import ROLES_BY_PERMISSION, Role
 from bot.framework.request import Request
 from bot.framework.screen import Text
-
-STRANGER_COMMANDS = ("help",)
-COMMON_COMMANDS = ("menu", "help", "language", "cancel", "mydata", "forget")
-TASK_COMMANDS = ("desk",)
-APPLICANT_COMMANDS = ("applications",)
-MEMBER_COMMANDS = (
-    "participants",
-    "meetings",
-    "ballots",
-    "roadmap",
-    "cooperation",
-    "documents",
-)
-GUEST_COMMANDS = ("meetings",)
-ORGANISER_COMMANDS = ("announce", "poll", "applications", "organisers", "settings")
 
 _TRIED_COMMANDS = {
     MenuSection.HOME: ("task", "mytask", "todo"),
@@ -41,7 +26,7 @@ _TRIED_COMMANDS = {
 def find_nearest_page(request: Request, command: str) -> Callback | None:
     """Return the section for a command that the user does not have; None if it suggests none.
 
-    If the section is closed to them, return the menu, from which they can join.
+    If the section is closed to them or has no tabs, return the menu, from which they can join.
     """
     tabs_by_section = group_tabs(list_entries(request))
     for section, beginnings in _TRIED_COMMANDS.items():
@@ -58,23 +43,11 @@ def describe_command(name: str) -> Text:
     return Text(f"command-{name}")
 
 
-def list_commands_for_roles(roles: frozenset[Role]) -> tuple[str, ...]:
+def list_commands_for_roles(features: Feature, roles: frozenset[Role]) -> tuple[str, ...]:
     """Return the command names, without "/", for these roles in Telegram's menu order."""
-    if Role.STRANGER in roles:
-        return STRANGER_COMMANDS
-    is_member = bool(roles & {Role.REPRESENTATIVE, Role.OBSERVER})
-    is_staff = Role.ORGANISER in roles
-    commands: list[str] = []
-    if is_member or is_staff:
-        commands += TASK_COMMANDS
-    if is_member:
-        commands.append("organisation")
-    if Role.APPLICANT in roles and not is_staff:
-        commands += APPLICANT_COMMANDS
-    if is_member or is_staff:
-        commands += MEMBER_COMMANDS
-    elif Role.GUEST in roles:
-        commands += GUEST_COMMANDS
-    if is_staff:
-        commands += ORGANISER_COMMANDS
-    return (*commands, *COMMON_COMMANDS)
+    positions = {}
+    for route in features.routes:
+        place = route.command_place
+        if place and roles.intersection(place.roles, ROLES_BY_PERMISSION[route.permission]):
+            positions[str(route.trigger)] = place.position
+    return tuple(sorted(positions, key=lambda name: positions[name]))

@@ -18,12 +18,14 @@ from bot.features.home import (
 )
 from bot.features.home.commands import list_commands_for_roles
 from bot.framework.feature import (
+    CommandPlace,
     Feature,
     MenuSection,
     merge_features,
 )
 from bot.framework.i18n import Language
 from bot.framework.menu import list_entries
+from bot.framework.parts import page_parts
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
@@ -57,34 +59,50 @@ def show_dashboard(request: Request) -> Screen:
     return start_page.start_screen(request)
 
 
-@routes.page(callbacks.ShowMenu, permission=Permission.PUBLIC, path="/")
+@routes.page(
+    callbacks.ShowMenu, permission=Permission.PUBLIC, path="/", found_as=("menu-button", 80)
+)
 def show_home(request: Request) -> Screen:
     """Answer the Menu button: with `show_menu`, or the greeting if the user has not registered."""
     return request.app.show_home(request, None)
 
 
-@routes.command("menu")
+@routes.command("menu", place=CommandPlace(90))
 def show_menu(request: Request) -> Screen:
     return chat_menu.menu_screen(request)
 
 
-@routes.command("cancel")
+@routes.command("cancel", place=CommandPlace(93))
 def cancel(request: Request) -> Screen:
     """Confirm leaving the form and show the menu. The draft stays, as with any command."""
     return show_menu(request).prepend(Text("menu-cancelled"))
 
 
-@routes.page(callbacks.ShowTasks, permission=Permission.READ, path="/tasks", command="desk")
+@routes.page(
+    callbacks.ShowTasks,
+    permission=Permission.READ,
+    path="/tasks",
+    command="desk",
+    command_place=CommandPlace(10),
+)
 def show_tasks(request: Request) -> Screen:
     return my_tasks.tasks_screen(request)
 
 
-@routes.page(callbacks.ShowHelp, permission=Permission.PUBLIC, path="/help", command="help")
+@routes.page(
+    callbacks.ShowHelp,
+    permission=Permission.PUBLIC,
+    path="/help",
+    command="help",
+    command_place=CommandPlace(91),
+)
 def show_help(request: Request) -> Screen:
     write_button = _find_write_button(request)
     if request.sender.session:
-        return views.website_help_screen(write_button)
-    return views.chat_help_screen(list_commands_for_roles(request.actor.roles), write_button)
+        return views.website_help_screen(request.app, write_button)
+    commands = list_commands_for_roles(request.app.features, request.actor.roles)
+    parts = page_parts(request, callbacks.ShowHelp())
+    return views.chat_help_screen(commands, parts, write_button)
 
 
 routes.menu_entry(callbacks.ShowHelp(), "menu-help", 90)
@@ -96,7 +114,11 @@ def show_settings_menu(request: Request) -> Screen:
 
 
 @routes.page(
-    callbacks.ShowLanguages, path="/language", command="language", setting=("menu-language", 91)
+    callbacks.ShowLanguages,
+    path="/language",
+    command="language",
+    command_place=CommandPlace(92),
+    setting=("menu-language", 91),
 )
 def show_languages(request: Request) -> Screen:
     return views.languages_screen(request.language)

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from bot.features.home import callbacks
 from bot.features.home.commands import describe_command
+from bot.framework.app_context import AppContext
 from bot.framework.feature import MenuEntry
 from bot.framework.forms.engine import Draft
 from bot.framework.forms.views import delete_draft_button, resume_draft_button
@@ -45,7 +46,7 @@ def draft_callout(request: Request, draft: Draft) -> Callout:
     return Callout("neutral", Text("task-draft"), text=form_title, buttons=buttons)
 
 
-def chat_help_screen(commands: Sequence[str], write_button: Button | None) -> Screen:
+def chat_help_screen(commands: Sequence[str], parts: Screen, write_button: Button | None) -> Screen:
     """Return the chat's help, with a description of each of the given commands."""
 
     def to_row(name: str) -> Row:
@@ -53,24 +54,26 @@ def chat_help_screen(commands: Sequence[str], write_button: Button | None) -> Sc
 
     return screen(
         Heading(Text("help-title")),
+        *parts.blocks,
         Text("help"),
         Text("help-not-advice"),
         Folded(Table(commands, to_row, caption=Text("help-commands"))),
-        buttons=[write_button, menu_button()],
+        buttons=[*parts.buttons, write_button, menu_button()],
         source=callbacks.ShowHelp(),
     )
 
 
-def website_help_screen(write_button: Button | None = None) -> Screen:
+def website_help_screen(app: AppContext, write_button: Button | None = None) -> Screen:
     """Return the website's help, which visitors can read too."""
     topics = [
         Row(Text("help-sign-in"), [Text("help-sign-in-text")], lead=Icon.LOCK),
         Row(Text("help-tasks"), [Text("help-tasks-text")], lead=Icon.HOME),
         Row(Text("help-meetings"), [Text("help-meetings-text")], lead=Icon.CALENDAR),
         Row(Text("help-voting"), [Text("help-voting-text")], lead=Icon.VOTE),
-        Row(Text("help-search"), [Text("help-search-text")], lead=Icon.EYE),
-        Row(Text("help-drafts"), [Text("help-drafts-text")], lead=Icon.FILE),
     ]
+    if app.query_route:
+        topics.append(Row(Text("help-search"), [Text("help-search-text")], lead=Icon.EYE))
+    topics.append(Row(Text("help-drafts"), [Text("help-drafts-text")], lead=Icon.FILE))
     buttons = []
     if write_button:
         buttons.append(write_button)

@@ -20,6 +20,7 @@ from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.framework.callbacks import Callback
 from bot.framework.chat_layout.keyboard import fill_rows
 from bot.framework.dates import local_day
+from bot.framework.parts import page_parts
 from bot.framework.permissions import Permission
 from bot.framework.records import access, copies
 from bot.framework.records.declaration import type_of
@@ -331,12 +332,13 @@ def send_button(held: InboxItem) -> Button:
 
 
 def offer(request: Request, held: InboxItem) -> Screen:
-    """Ask whether to send a held item. What its words mean makes no difference."""
+    """Ask whether to send a held item. What its words mean makes no difference.
+
+    The offer has no page of its own, so its `PagePart`s are declared for `SendToOrganisers`.
+    """
     blocks = [Text("inbox-offer")]
     buttons = [send_button(held).as_primary()]
-    if held.html:
-        search = callbacks.SearchForItem(held.id, index=0, count=len(held.html))
-        buttons.append(Button(Text("inbox-search"), search).as_fallback())
+    buttons += page_parts(request, callbacks.SendToOrganisers(held.id)).buttons
 
     task_count = count_tasks(request) if request.has_permission(Permission.READ) else 0
     if task_count:

@@ -40,7 +40,7 @@ Translate = Callable[[Text], str]
 _CONTACT_COLUMNS = ("name", "position", "phone", "email")
 
 
-@routes.page(callbacks.ExportParticipants, path="/spreadsheets")
+@routes.page(callbacks.ExportParticipants, path="/spreadsheets", found_as=("tables", 70))
 def show_exports(request: Request) -> Screen:
     def to_row(name: str) -> Row:
         return Row(Text(f"table-{name}"), link=callbacks.DownloadExport(name), lead=Icon.FILE)

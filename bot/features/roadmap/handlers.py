@@ -31,7 +31,7 @@ from bot.features.roadmap.labels import STAGE_LABELS
 from bot.features.roadmap.models import ActionItem, Report, Stage, State
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.dates import local_day, short_day
-from bot.framework.feature import Feature, MenuSection
+from bot.framework.feature import CommandPlace, Feature, MenuSection
 from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, ParseContext
 from bot.framework.forms.fields import as_typed
 from bot.framework.forms.questions import list_participants
@@ -45,6 +45,7 @@ from bot.framework.records.declaration import (
     RecordType,
     Removal,
     Responding,
+    Searching,
 )
 from bot.framework.records.filing import Filing, Reply
 from bot.framework.records.models import Audience, Change
@@ -136,6 +137,13 @@ ACTION_ITEM = RecordType[ActionItem](
         filing=Filing(services.list_filing_options, services.file_reply),
         has_turnout=False,
     ),
+    searching=Searching(
+        list_entries=lambda request: request.store.action_items.list_search_entries(),
+        label="search-kind-action_item",
+        position=60,
+        icon=Icon.MILESTONE,
+        capitalises_titles=True,
+    ),
 )
 REPORT = RecordType[Report](
     model=Report,
@@ -187,6 +195,7 @@ routes.job(lifecycle.UPDATE_OWNERS_JOB, lifecycle.update_owners, Text("failed-jo
     permission=Permission.READ,
     path="/roadmap",
     command="roadmap",
+    command_place=CommandPlace(23),
 )
 def show_roadmap(request: Request) -> Screen:
     is_staff = request.actor.is_organiser

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
@@ -19,10 +19,11 @@ from bot.framework.records.models import (
     Change,
     Record,
     Response,
+    SearchEntry,
     Subject,
     type_name,
 )
-from bot.framework.screen import Button, Figure, LazyFile, Marker, Row, Screen, Text, TextFile
+from bot.framework.screen import Button, Figure, Icon, LazyFile, Marker, Row, Screen, Text, TextFile
 from bot.lib.refusal import Refusal
 
 if TYPE_CHECKING:
@@ -231,6 +232,26 @@ class Publicity:
 
 
 @dataclass(frozen=True, kw_only=True)
+class Searching:
+    """What a search finds of a kind of record, and how it groups the results."""
+
+    list_entries: Callable[[Request], Iterable[SearchEntry]]
+    """Returns the records that the user may open, the latest first.
+
+    Applying the policy to thousands of records would be too slow, so the query must repeat it.
+    """
+    permission: Permission = Permission.READ
+    """Without it, a user finds none."""
+    label: str
+    """The locale key of the group's name, in the plural. `search-words-<label>` adds synonyms."""
+    position: int
+    """The group's place, from 10 for participants to 110 for announcements."""
+    icon: Icon | None
+    """None shows the initials of the title instead."""
+    capitalises_titles: bool = False
+
+
+@dataclass(frozen=True, kw_only=True)
 class RecordType(Generic[R]):
     """What the framework must know about a kind of record. Pass it to `Routes.feature`.
 
@@ -259,6 +280,7 @@ class RecordType(Generic[R]):
     messages: Messages[R] = field(default_factory=Messages)
     responding: Responding[R] = field(default_factory=Responding)
     rescheduling: Rescheduling[R] = field(default_factory=Rescheduling)
+    searching: Searching | None = None
     publicity: Publicity | None = None
 
     files: Callable[[R], Sequence[str]] = lambda _record: ()

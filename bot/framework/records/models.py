@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from enum import StrEnum
 from typing import NamedTuple, Protocol
 
@@ -274,3 +274,34 @@ class Contact:
     name: str | None
     phone: str | None
     email: str | None
+
+
+class Void(StrEnum):
+    """Why a record no longer holds. It is still found, but marked so, after those that do hold."""
+
+    CANCELLED = "cancelled"
+    REPEALED = "repealed"
+    WITHDRAWN = "withdrawn"
+    SUPERSEDED = "superseded"
+    CLOSED = "closed"
+    LEFT = "left"
+
+    @classmethod
+    def from_column(cls, value: str | None) -> Void | None:
+        return cls(value) if value else None
+
+
+class SearchEntry(NamedTuple):
+    """The words by which a record is found. Not a dataclass, since a search builds thousands."""
+
+    id: int
+    title: str
+    lines: Sequence[str | None] = ()
+    """The rest of its words, as plain text. Empty lines are skipped."""
+    when: date | datetime | None = None
+    """The latest is listed first, and a result shows the local date."""
+    number: int | None = None
+    """The number by which people cite it, as in "ballot no. 8"."""
+    void: Void | None = None
+    names: str = ""
+    """Its names, any part of which finds it: "ray" finds "MedRay"."""

@@ -9,14 +9,11 @@ morphological dictionary would add little, and pymorphy3 takes 30 MB of memory.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from functools import lru_cache
-from itertools import islice
 
 from Stemmer import Stemmer
 
-from bot.lib.parsing.text_folding import fold_spelling, fold_words, simplify_characters
+from bot.lib.parsing.text_folding import fold_spelling, fold_words
 from bot.lib.vocabulary.people import (
     EMAIL_LABEL,
     EXTENSION_LABEL,
@@ -34,10 +31,8 @@ from bot.lib.vocabulary.word_forms import (
 )
 
 MAX_TERMS = 12
-MAX_PASSAGE_CHARS = 140
-_CHARS_BEFORE_MATCH = 50
 _MAX_WORD_CHARS = 40
-_MIN_PREFIX_CHARS = 5
+MIN_PREFIX_CHARS = 5
 """The shortest stem that finds longer words too.
 
 A shorter one starts too many unrelated words: «уста» of «устав» (charter) starts «установка»
@@ -45,19 +40,16 @@ A shorter one starts too many unrelated words: «уста» of «устав» (c
 """
 _MIN_PART_CHARS = 4
 """The shortest word that is looked for inside the words of a text. In a name three will do."""
-_MIN_ROOT_CHARS = 3
+MIN_ROOT_CHARS = 3
 """The shortest first part of a compound, such as "bio"."""
 _MIN_LITERAL_CHARS = 3
 _MIN_LOCAL_PHONE_DIGITS = 7
 _MIN_FULL_PHONE_DIGITS = 10
-_MAX_COMPARED_MATCHES = 20
 _GROUPED_NUMBER = re.compile(r"\b\d{1,3}(?:\s\d{3})+\b")
-_PART = re.compile(r"(?s:.{1,4000}).*\n?")
-"""Whole lines of a few thousand characters together."""
 
-_LETTER = r"[^\W\d_]"
-_LAST_LETTERS = re.compile(rf"{_LETTER}*\Z")
-_LETTERS_OR_DIGITS = re.compile(rf"{_LETTER}+|\d+")
+LETTER = r"[^\W\d_]"
+_LAST_LETTERS = re.compile(rf"{LETTER}*\Z")
+LETTERS_OR_DIGITS = re.compile(rf"{LETTER}+|\d+")
 _EMAIL = re.compile(r"(?<![\w.+-])[\w.+-]+@[\w.-]*\w|@[\w-]+\.[\w.-]*\w")
 """An address, or its domain with the "@"."""
 _PHONE = re.compile(
@@ -73,7 +65,7 @@ _DIALLING_PREFIX = re.compile(r"^(?:[178](?=\d{10}$))?0{0,2}")
 
 _FILLER_WORD = re.compile(FILLER_WORDS)
 _NOUN_ENDING = re.compile(rf"(?<=\w{{3}})(?:{NOUN_ENDINGS})$")
-_SUFFIX = re.compile(SUFFIXES)
+SUFFIX = re.compile(SUFFIXES)
 _IRREGULAR_FORMS = {form: line.split() for line in IRREGULAR_FORMS for form in line.split()}
 
 
@@ -132,9 +124,9 @@ class Term:
         """Prepare the search. A longer word matches if it has `prefix_chars` of the stem."""
         self.word = word
         self._forms = list_forms(word)
-        self._is_part = len(word) >= _MIN_PART_CHARS and not _SUFFIX.fullmatch(word)
+        self._is_part = len(word) >= _MIN_PART_CHARS and not SUFFIX.fullmatch(word)
         self._prefix = stem(word)[:prefix_chars]
-        self._has_long_stem = len(self._prefix) >= _MIN_PREFIX_CHARS
+        self._has_long_stem = len(self._prefix) >= MIN_PREFIX_CHARS
         if not self._has_long_stem:
             self._prefix = word  # Snowball cuts «кардио» (cardio) down to «кард»
         self._patterns = self._compile_patterns()
@@ -147,23 +139,17 @@ class Term:
         if not word.isalnum():
             return {word: re.compile(re.escape(word))}
         if not word.isalpha():  # "iso9001" may be "ISO 9001"
-            first, *others = _LETTERS_OR_DIGITS.findall(word)
+            first, *others = LETTERS_OR_DIGITS.findall(word)
             rest = "".join(f"[ -]?{other}" for other in others)
-            return {first: re.compile(rf"{_at_word_start(first)}{rest}(?!\d)")}
+            return {first: re.compile(rf"{at_word_start(first)}{rest}(?!\d)")}
         # Stemming is slow, so the patterns first pick the words that begin as some form does.
         patterns = {}
         for start in _list_starts(word):
-            place = rf"(?<!{_LETTER}{start})"
+            place = rf"(?<!{LETTER}{start})"
             if self._is_part:
-                place = rf"(?:{place}|(?<={_LETTER}{{{_MIN_ROOT_CHARS}}}{start}))"
-            patterns[start] = re.compile(rf"{start}{place}{_LETTER}*")
+                place = rf"(?:{place}|(?<={LETTER}{{{MIN_ROOT_CHARS}}}{start}))"
+            patterns[start] = re.compile(rf"{start}{place}{LETTER}*")
         return patterns
-
-    def find_all(self, text: str) -> Iterator[re.Match[str]]:
-        for start, pattern in self._patterns.items():
-            position = text.find(start)  # three times as fast as the pattern
-            if position >= 0:
-                yield from filter(self._accepts, pattern.finditer(text, position))
 
     def occurs_in(self, text: str) -> bool:
         for start, pattern in self._patterns.items():
@@ -172,60 +158,25 @@ class Term:
                 return True
         return False
 
-    def is_part_of_name(self, names: str) -> bool:
-        """Return whether it occurs anywhere in these folded names, as "ray" does in "MedRay".
-
-        Names are short and made up of pieces, so less is asked of a part than in a text.
-        """
-        word = self.word
-        if self._is_part:
-            return word in names or word in names.replace("-", "")
-        if len(word) < _MIN_ROOT_CHARS or not word.isalpha() or _SUFFIX.fullmatch(word):
-            return False
-        for name in _LETTERS_OR_DIGITS.findall(names):
-            if name.startswith(word) or name.endswith(word):
-                return True
-        return False
-
     def _accepts(self, match: re.Match[str]) -> bool:
         if not self.word.isalpha():
             return True
         found = match[0][:_MAX_WORD_CHARS]
-        is_longer = len(self._prefix) >= _MIN_PREFIX_CHARS and found.startswith(self._prefix)
+        is_longer = len(self._prefix) >= MIN_PREFIX_CHARS and found.startswith(self._prefix)
         shared_forms = self._forms & list_forms(found)
-        first_part = _read_first_part(match)
+        first_part = read_first_part(match)
         if not first_part:
             return is_longer or bool(shared_forms)
         if first_part.endswith(PREFIXES):
             return False
         if not (self._has_long_stem or first_part.endswith(FIRST_PART_ENDINGS)):
             return False  # «тема» (topic) is no part of «система» (system)
-        if is_longer and len(self._prefix) > _MIN_PREFIX_CHARS:
+        if is_longer and len(self._prefix) > MIN_PREFIX_CHARS:
             return True
         return any(len(form) >= _MIN_PART_CHARS for form in shared_forms)
 
 
-class Fragment(Term):
-    """A few letters that begin a word or a part of a compound, such as "ster" or "nano".
-
-    Hyphens in the text do not count. It finds more unrelated words than a `Term`, so it is for a
-    keyword that is not found otherwise.
-    """
-
-    def _compile_patterns(self) -> dict[str, re.Pattern[str]]:
-        if not (self._is_part and self.word.isalpha()):
-            return {}
-        return {self._prefix[0]: re.compile(rf"{'-?'.join(self._prefix)}{_LETTER}*")}
-
-    def _accepts(self, match: re.Match[str]) -> bool:
-        first_part = _read_first_part(match)
-        if not first_part:
-            return True
-        is_root = len(first_part) >= _MIN_ROOT_CHARS and not first_part.endswith(PREFIXES)
-        return is_root and first_part.endswith(FIRST_PART_ENDINGS)
-
-
-def _read_first_part(match: re.Match[str]) -> str:
+def read_first_part(match: re.Match[str]) -> str:
     """Return the letters of a word that stand before the match; "" if it begins the word."""
     start = match.start()
     if not match.string[start - 1 : start].isalpha():
@@ -236,7 +187,7 @@ def _read_first_part(match: re.Match[str]) -> str:
 
 def _compile_number(digits: str) -> dict[str, re.Pattern[str]]:
     """Return what `Term._compile_patterns` does, for a number. A long one may be cut short."""
-    end = r"\d*" if len(digits) >= _MIN_PREFIX_CHARS else r"(?!\d)"
+    end = r"\d*" if len(digits) >= MIN_PREFIX_CHARS else r"(?!\d)"
     if len(digits) < _MIN_LOCAL_PHONE_DIGITS:  # "120000" may be "120 000"
         start = digits[: len(digits) % 3 or 3]
         groups = re.findall("...", digits[len(start) :])
@@ -250,18 +201,13 @@ def _compile_number(digits: str) -> dict[str, re.Pattern[str]]:
     return {digits[0]: re.compile(rf"{digits[0]}{place}{rest}{end}")}
 
 
-def _at_word_start(letters: str) -> str:
+def at_word_start(letters: str) -> str:
     """Return a pattern for these letters at the start of a word.
 
     It looks behind instead of beginning with a word boundary, because `re` finds a pattern that
     begins with a literal many times faster.
     """
     return rf"{re.escape(letters)}(?<![^\W_].{{{len(letters)}}})"
-
-
-def list_words(text: str) -> list[str]:
-    """Return the runs of letters and digits in a text, folded by `fold_spelling`."""
-    return fold_words(fold_spelling(text))
 
 
 def list_keywords(text: str) -> list[str]:
@@ -290,82 +236,3 @@ def _join_digits(match: re.Match[str]) -> str:
         return match[0]
     digits = re.sub(r"\D", "", match["number"])
     return f" {digits} "
-
-
-def correct_typo(word: str, texts: Iterable[str]) -> str | None:
-    """Return a word of the texts whose stem is one letter or swap away, if the stem is long.
-
-    The first and the last letter of the stem are taken to be right.
-    """
-    letters = stem(word)
-    if len(letters) < _MIN_PREFIX_CHARS or not letters.isalpha():
-        return None
-    variants = []
-    for index in range(1, len(letters) - 1):
-        before = letters[1:index]
-        letter = letters[index]
-        after = letters[index + 1 :]
-        variants.append(rf"{before}\w?{after}")  # this letter is wrong, or one too many
-        variants.append(rf"{before}\w{letter}{after}")  # a letter is missing before it
-        variants.append(f"{before}{after[0]}{letter}{after[1:]}")  # it is swapped with the next
-    pattern = re.compile(rf"{_at_word_start(letters[0])}(?:{'|'.join(variants)})\w{{0,4}}\b")
-    for text in texts:
-        if match := pattern.search(text):
-            return match[0]
-    return None
-
-
-@dataclass(frozen=True)
-class Passage:
-    """A word in its line. An end that was cut off is marked with "…"."""
-
-    before: str
-    word: str
-    after: str
-
-
-def find_passage(text: str, terms: Sequence[Term]) -> Passage | None:
-    """Return an excerpt of an unfolded text around the first term, or None if it does not occur.
-
-    Among its early occurrences, the one with most of the other terms nearby is chosen.
-    """
-    for part in _PART.finditer(text):  # a long document need not be folded to its end
-        if passage := _find_passage_in_part(part[0], terms):
-            return passage
-    return None
-
-
-def _find_passage_in_part(text: str, terms: Sequence[Term]) -> Passage | None:
-    folded = fold_spelling(text)
-    if len(folded) != len(text):  # as a soft hyphen is dropped
-        text = simplify_characters(text)
-    if len(folded) != len(text):  # as "ß" becomes "ss"
-        text = folded
-
-    def find_bounds(match: re.Match[str]) -> tuple[int, int]:
-        start = max(folded.rfind("\n", 0, match.start()) + 1, match.start() - _CHARS_BEFORE_MATCH)
-        limit = start + MAX_PASSAGE_CHARS
-        line_end = folded.find("\n", match.end(), limit)
-        if line_end < 0:
-            return start, limit
-        return start, line_end
-
-    def rank(match: re.Match[str]) -> tuple[int, int]:
-        """Return a sort key that prefers more terms nearby, and then an earlier place."""
-        start, end = find_bounds(match)
-        nearby_terms = sum(term.occurs_in(folded[start:end]) for term in terms)
-        return nearby_terms, -match.start()
-
-    limit = _MAX_COMPARED_MATCHES if len(terms) > 1 else 1
-    matches = list(islice(terms[0].find_all(folded), limit))
-    if not matches:
-        return None
-    best = max(matches, key=rank)
-    start, end = find_bounds(best)
-    before = text[start : best.start()]
-    after = text[best.end() : end]
-    if start and text[start - 1] != "\n":
-        before = f"…{before.partition(' ')[2]}"
-    if end < len(text) and text[end] != "\n":
-        after = f"{after.rpartition(' ')[0]}…"
-    return Passage(before, text[best.start() : min(best.end(), end)], after)

@@ -33,6 +33,7 @@ from bot.framework.records.declaration import (
     RecordType,
     Removal,
     Responding,
+    Searching,
 )
 from bot.framework.records.editing import created
 from bot.framework.records.models import Audience, Response
@@ -166,6 +167,12 @@ PROJECT = RecordType[Project](
         count=_count_open_projects,
     ),
     downloads={"passport": _passport},
+    searching=Searching(
+        list_entries=lambda request: request.store.use(ProjectRepository).list_search_entries(),
+        label="search-kind-project",
+        position=50,
+        icon=Icon.COOPERATION,
+    ),
 )
 
 routes = Routes(Permission.READ, section=callbacks.ShowCooperation, marker=Marker.ORGANISATION)
@@ -226,7 +233,9 @@ def show_cooperation(request: Request) -> Screen:
 # Connectedness
 
 
-@routes.page(callbacks.ShowConnectedness, path="/connectedness")
+@routes.page(
+    callbacks.ShowConnectedness, path="/connectedness", found_as=("connectedness-title", 50)
+)
 def show_connectedness(request: Request) -> Screen:
     """Show the cluster's figures and its map, and then the same as lists of participants."""
     is_staff = request.actor.is_organiser
@@ -390,7 +399,7 @@ def dispute_link(request: Request, link: Link, acting_for: ActingFor) -> Screen:
 # Needs
 
 
-@routes.page(callbacks.ShowNeeds, path="/needs")
+@routes.page(callbacks.ShowNeeds, path="/needs", found_as=("needs", 40))
 def show_needs(request: Request) -> Screen:
     """List all needs: the user's own first, then those that their organisation may meet."""
     participants = services.list_participants(request)
@@ -443,7 +452,7 @@ def show_needs(request: Request) -> Screen:
 # Projects
 
 
-@routes.page(callbacks.ShowProjects, path="/projects")
+@routes.page(callbacks.ShowProjects, path="/projects", found_as=("projects", 30))
 def show_projects(request: Request) -> Screen:
     projects = request.store.use(ProjectRepository).list_all()
     listing: Block = Callout("neutral", Text("projects-none"), text=Text("projects-how"))

@@ -87,3 +87,9 @@ DELETE FROM project_participants WHERE project_id = :id;
 -- name: list_project_milestones
 -- List a project's milestones by due date, without cancelled ones.
 SELECT * FROM action_items_with_assignees WHERE project_id = :project_id AND state <> 'cancelled' ORDER BY due, id;
+
+-- name: list_searched_projects
+-- Every member reads all.
+-- Full scan: a search reads everything.
+SELECT id, title, goal, result, needs, roles, CASE stage WHEN 'closed' THEN 'closed' END AS void
+FROM projects ORDER BY id DESC;

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import json
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import asdict
 from typing import Any
 
 from bot.features.people.organisations.rules import name_sort_key
 from bot.features.roadmap.models import ActionItem
+from bot.framework.records.models import SearchEntry, Void
 from bot.plugins.cooperation.models import Link, Project
 from storage.sql import Repository, from_row
 
@@ -79,6 +80,10 @@ class ProjectRepository(Repository):
             names = names_by_project[participant["project_id"]]
             names[participant["id"]] = participant["short_name"]
         return [from_row(Project, row, ticked=names_by_project[row["id"]]) for row in rows]
+
+    def list_search_entries(self) -> Iterator[SearchEntry]:
+        for project_id, title, *lines, void in self._sql.all("list_searched_projects"):
+            yield SearchEntry(project_id, title, lines, void=Void.from_column(void), names=title)
 
 
 def _columns(project: Project) -> dict[str, object]:

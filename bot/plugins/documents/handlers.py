@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 from functools import partial
 
@@ -31,10 +31,11 @@ from bot.framework.records.declaration import (
     RecordType,
     Removal,
     Responding,
+    Searching,
 )
 from bot.framework.records.editing import created
 from bot.framework.records.files import file_table
-from bot.framework.records.models import Audience
+from bot.framework.records.models import Audience, SearchEntry
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
@@ -114,6 +115,13 @@ def _find_review_of_version(context: Context, version: DocumentVersion) -> Revie
     return review or reviews.find_latest(context, version.document_id)
 
 
+def _list_search_entries(request: Request) -> Iterator[SearchEntry]:
+    documents = request.store.use(DocumentRepository)
+    return documents.list_search_entries(
+        request.list_acting_ids(), is_staff=request.actor.is_organiser
+    )
+
+
 DOCUMENT = RecordType[Document](
     model=Document,
     load=lambda context, document_id: context.store.use(DocumentRepository).find(document_id),
@@ -138,6 +146,12 @@ DOCUMENT = RecordType[Document](
         notice=views.drafter_notice,
     ),
     responding=Responding(filing=reviews.filing(_find_review_of_document)),
+    searching=Searching(
+        list_entries=_list_search_entries,
+        label="search-kind-document",
+        position=40,
+        icon=Icon.FILE,
+    ),
 )
 
 VERSION = RecordType[DocumentVersion](

@@ -147,3 +147,33 @@ SELECT * FROM named_review_comments WHERE source_id = :id ORDER BY id;
 -- List the comments whose files wait to be read, oldest first.
 -- Full scan: reads a partial index, which is nearly always empty.
 SELECT * FROM named_review_comments WHERE is_read = 0 ORDER BY id;
+
+-- name: list_searched_documents
+-- A row for the latest version that the user may open, and one for the version in force.
+-- Drafts, and documents without a version, are for staff and for the drafters in the JSON array :ids.
+-- A document is void if its card says so: see `document_status`.
+-- Full scan: a search reads everything.
+WITH drafted AS (
+    SELECT id FROM documents
+    WHERE :is_staff = 1 OR drafter_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+), readable AS (
+    SELECT id, document_id, adopted_by_id, is_outdated, is_public, is_on_ballot, is_in_review
+    FROM titled_document_versions
+    WHERE cancel_reason IS NULL AND (is_public = 1 OR document_id IN (SELECT id FROM drafted))
+), searched AS (
+    SELECT max(id) AS id FROM readable GROUP BY document_id
+    UNION SELECT id FROM readable WHERE adopted_by_id IS NOT NULL AND is_outdated = 0
+), superseded AS (
+    SELECT document_id FROM readable WHERE is_public = 1 AND is_outdated = 1
+    EXCEPT SELECT document_id FROM readable
+    WHERE is_outdated = 0 AND (adopted_by_id IS NOT NULL OR is_on_ballot = 1 OR is_in_review = 1)
+)
+SELECT d.id, d.title, v.note, v.text, CASE
+    WHEN d.cancel_reason IS NOT NULL THEN 'withdrawn'
+    WHEN v.id IS NULL AND EXISTS (SELECT 1 FROM document_versions c WHERE c.document_id = d.id) THEN 'withdrawn'
+    WHEN d.id IN (SELECT document_id FROM superseded) THEN 'superseded'
+END AS void
+FROM documents d LEFT JOIN document_versions v
+    ON v.document_id = d.id AND v.id IN (SELECT id FROM searched)
+WHERE v.id IS NOT NULL OR d.id IN (SELECT id FROM drafted)
+ORDER BY d.id DESC;

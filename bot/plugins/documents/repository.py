@@ -3,9 +3,13 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Collection, Iterator
 from dataclasses import asdict
 from datetime import date, datetime
+from itertools import groupby
+from operator import itemgetter
 
+from bot.framework.records.models import SearchEntry, Void
 from bot.plugins.documents.models import (
     AdoptedDocument,
     Comment,
@@ -101,6 +105,23 @@ class DocumentRepository(Repository):
     def find_comparison(self, version_id: int) -> Comparison | None:
         stored = self._sql.value("find_document_version_comparison", id=version_id)
         return Comparison.from_json(stored) if stored else None
+
+    def list_search_entries(
+        self, acting_ids: Collection[int], *, is_staff: bool
+    ) -> Iterator[SearchEntry]:
+        """Yield each document with the texts of its latest version and of the one in force.
+
+        `acting_ids` are the organisations whose drafts the user may read.
+        """
+        rows = self._sql.all(
+            "list_searched_documents", ids=json.dumps(list(acting_ids)), is_staff=int(is_staff)
+        )
+        documents = groupby(rows, itemgetter("id", "title", "void"))
+        for (document_id, title, void), version_rows in documents:
+            lines = []
+            for row in version_rows:
+                lines += [row["note"], row["text"]]
+            yield SearchEntry(document_id, title, lines, void=Void.from_column(void), names=title)
 
 
 class ReviewRepository(Repository):

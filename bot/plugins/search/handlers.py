@@ -4,36 +4,41 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from bot.features.home.callbacks import ShowHelp
 from bot.features.home.views import menu_button
-from bot.features.inbox.callbacks import SearchForItem
+from bot.features.inbox.callbacks import SendToOrganisers
 from bot.features.inbox.models import InboxItem, ItemState
 from bot.features.inbox.views import send_button, write_button
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Screen
+from bot.framework.screen import Button, Screen, Text, screen
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.refusal import Refusal
-from bot.plugins.search import callbacks, services, views
+from bot.plugins.search import services, views
+from bot.plugins.search.callbacks import SearchForItem, ShowSearch
+from bot.plugins.search.groups import list_groups
 from bot.plugins.search.sections import Section, find_asked, list_sections
 
 routes = Routes(Permission.SEE_MEETINGS)
 
 
-@routes.page(callbacks.ShowSearch, path="/search")
+@routes.page(ShowSearch, path="/search", takes_query=True)
 def show_search(request: Request) -> Screen:
     sections = list_sections(request)
     section = find_asked(request, request.query, sections)
     if section is not None:
         return _show_section(request, section)
     results = services.search(request, request.query, sections)
-    shown = views.results_screen(request.query, results, sections)
+    shown = views.results_screen(
+        request.query, results, sections, list_groups(request.app.features)
+    )
     has_full_match = any(hit.word_count == len(results.terms) for hit in results.hits)
     if request.query and not has_full_match and not request.actor.is_organiser:
         shown = shown.prepend_buttons(write_button().as_primary())
     # The offer that it replaces is permanent, and such a message has no row for the way back.
     shown = shown.append_buttons(menu_button().as_fallback())
-    return replace(shown.append_buttons(menu_button()), source=callbacks.ShowSearch())
+    return replace(shown.append_buttons(menu_button()), source=ShowSearch())
 
 
 def _show_section(request: Request, section: Section) -> Screen:
@@ -50,12 +55,27 @@ def show_results(request: Request, inbox_item: InboxItem, callback: SearchForIte
     section = find_asked(request, text, sections)
     if section is not None:
         return _show_section(request, section)
-    shown = views.results_screen(text, services.search(request, text, sections), sections)
+    results = services.search(request, text, sections)
+    shown = views.results_screen(text, results, sections, list_groups(request.app.features))
     if inbox_item.state is ItemState.HELD and inbox_item.answered_item_id is None:
         shown = shown.append_buttons(send_button(inbox_item).as_fallback())
     # The offer that it replaces is permanent, and such a message has no row for the way back.
     shown = shown.append_buttons(menu_button().as_fallback())
     return replace(shown, source=callback, edit_in_place=True)
+
+
+@routes.part(SendToOrganisers)
+def offer_search(_request: Request, inbox_item: InboxItem) -> Screen:
+    """Add "Search for it" to the offer under a typed text."""
+    if not inbox_item.html:
+        return screen()
+    search = SearchForItem(inbox_item.id, index=0, count=len(inbox_item.html))
+    return screen(buttons=[Button(Text("inbox-search"), search).as_fallback()])
+
+
+@routes.part(ShowHelp)
+def explain_search(_request: Request) -> Screen:
+    return screen(Text("search-help"))
 
 
 FEATURE = routes.feature()

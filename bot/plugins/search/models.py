@@ -8,34 +8,16 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from bot.features.assembly.models import Decision
+from bot.framework.records.models import Void
 
 
 class Kind(StrEnum):
-    """The groups of results in their order, which puts the most numerous last."""
+    """What is found although it is not a record type."""
 
     SECTION = "section"
-    PARTICIPANT = "participant"
     PERSON = "person"
     DECISION = "decision"
-    DOCUMENT = "document"
-    PROJECT = "project"
-    ACTION_ITEM = "action_item"
-    MEETING = "meeting"
     MINUTES = "minutes"
-    BALLOT = "ballot"
-    POLL = "poll"
-    ANNOUNCEMENT = "announcement"
-
-
-class Void(StrEnum):
-    """Why a record no longer holds. It is still found, but marked so, after those that do hold."""
-
-    CANCELLED = "cancelled"
-    REPEALED = "repealed"
-    WITHDRAWN = "withdrawn"
-    SUPERSEDED = "superseded"
-    CLOSED = "closed"
-    LEFT = "left"
 
 
 @dataclass(frozen=True)
@@ -60,7 +42,8 @@ class Contact:
 class Entry(NamedTuple):
     """Something that the user may open. Not a dataclass, since each search builds thousands."""
 
-    kind: Kind
+    kind: str
+    """A `Kind`, or the name of a record type."""
     id: int
     title: str
     text: str = ""

@@ -7,16 +7,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 
-from bot.lib.parsing.matching import (
-    Fragment,
-    Term,
-    correct_typo,
-    list_forms,
-    list_keywords,
-    list_words,
-)
+from bot.lib.parsing.matching import list_forms, list_keywords
 from bot.lib.parsing.text_folding import fold_spelling, respell_in_lookalikes, spell_roughly
-from bot.plugins.search.models import Entry, Hit, Kind
+from bot.plugins.search.matching import Fragment, Keyword, correct_typo, list_words
+from bot.plugins.search.models import Entry, Hit
 
 _MAX_FOLDED_ENTRIES = 10_000
 """About as many as a busy cluster has after 25 years."""
@@ -30,7 +24,7 @@ In a longer text, a word that is found nowhere is more likely to be beside the p
 
 @dataclass(frozen=True)
 class Results:
-    terms: Sequence[Term]
+    terms: Sequence[Keyword]
     """The words that were looked for, with typos corrected, the rarest first."""
     hits: Sequence[Hit]
     """What was found: the entries with the most words first.
@@ -41,7 +35,7 @@ class Results:
     """The words that were taken in place of typed ones that are nowhere."""
 
 
-def search(text: str, entries: Sequence[Entry], kind_names: Mapping[Kind, str]) -> Results:
+def search(text: str, entries: Sequence[Entry], kind_names: Mapping[str, str]) -> Results:
     """Find the entries that have any keyword of a text, or only those that it cites by number.
 
     The name of an entry's kind, its number and its year count as words, but find it by themselves
@@ -62,7 +56,7 @@ def search(text: str, entries: Sequence[Entry], kind_names: Mapping[Kind, str]) 
     corrections = []
     positions: dict[str, set[int]] = {}
     for word in keywords:
-        term = Term(word)
+        term = Keyword(word)
         in_names = {position for position, name in names.items() if term.is_part_of_name(name)}
         in_texts = _find_positions(term, texts)
         is_known = in_texts or _list_named_kinds(word, kind_names)
@@ -72,7 +66,7 @@ def search(text: str, entries: Sequence[Entry], kind_names: Mapping[Kind, str]) 
             in_names = in_names or _find_in_other_alphabet(word, names)
             if not (in_texts or in_names) and (correction := _correct(word, correctable_texts)):
                 corrections.append(correction)
-                term = Term(correction)
+                term = Keyword(correction)
                 in_texts = _find_positions(term, texts)
         if term.word not in positions:
             terms.append(term)
@@ -90,7 +84,7 @@ def _fold_entry(title: str, text: str) -> str:
     return fold_spelling(f"{title}\n{text}")
 
 
-def _rank(hit: Hit, terms: Sequence[Term]) -> tuple[int, bool, str, int]:
+def _rank(hit: Hit, terms: Sequence[Keyword]) -> tuple[int, bool, str, int]:
     """Order by the number of words, the void last, and then by date or else by the title.
 
     A word of the title counts for more than a part of one.
@@ -107,7 +101,7 @@ def _rank(hit: Hit, terms: Sequence[Term]) -> tuple[int, bool, str, int]:
 def _correct(word: str, texts: Sequence[str]) -> str | None:
     """Return what may be meant by a word that is nowhere: its look-alike, or it without a typo."""
     lookalike = respell_in_lookalikes(word)
-    if lookalike and _find_positions(Term(lookalike), texts):
+    if lookalike and _find_positions(Keyword(lookalike), texts):
         return lookalike
     return correct_typo(word, texts)
 
@@ -120,12 +114,12 @@ def _find_in_other_alphabet(word: str, names: Mapping[int, str]) -> set[int]:
     return {position for position, name in names.items() if sound in spell_roughly(name)}
 
 
-def _find_positions(term: Term, texts: Sequence[str]) -> set[int]:
+def _find_positions(term: Keyword, texts: Sequence[str]) -> set[int]:
     return {position for position, text in enumerate(texts) if term.occurs_in(text)}
 
 
 def _list_hits(
-    entries: Sequence[Entry], positions: Mapping[str, set[int]], kind_names: Mapping[Kind, str]
+    entries: Sequence[Entry], positions: Mapping[str, set[int]], kind_names: Mapping[str, str]
 ) -> list[Hit]:
     """Return the entries that the words cite, as "minutes 8" does, or else all that they match.
 
@@ -133,7 +127,7 @@ def _list_hits(
         positions: For each typed word, the positions of the entries that have it in their texts.
     """
     words_by_position: dict[int, set[str]] = defaultdict(set)
-    words_by_kind: dict[Kind, set[str]] = defaultdict(set)
+    words_by_kind: dict[str, set[str]] = defaultdict(set)
     for word, found_at in positions.items():
         for position in found_at:
             words_by_position[position].add(word)
@@ -162,9 +156,9 @@ def _list_hits(
     return cited or hits
 
 
-def _list_named_kinds(word: str, kind_names: Mapping[Kind, str]) -> set[Kind]:
+def _list_named_kinds(word: str, kind_names: Mapping[str, str]) -> set[str]:
     """Return the kinds that a word names, as "minutes" names `Kind.MINUTES`."""
-    term = Term(word)
+    term = Keyword(word)
     return {kind for kind, names in kind_names.items() if term.occurs_in(fold_spelling(names))}
 
 

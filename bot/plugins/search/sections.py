@@ -9,9 +9,6 @@ from bot.features.assembly import callbacks as assembly
 from bot.features.assembly.meetings.callbacks import ShowNextMeeting
 from bot.features.assembly.meetings.services import list_upcoming
 from bot.features.assembly.policies import may_see
-from bot.features.assembly.polls.callbacks import ShowPolls
-from bot.features.home.callbacks import ShowMenu
-from bot.features.people import callbacks as people
 from bot.framework.callbacks import Callback
 from bot.framework.feature import MenuSection
 from bot.framework.i18n import Language
@@ -19,23 +16,11 @@ from bot.framework.menu import SECTION_ICONS, SECTION_LABELS, group_tabs, list_e
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.screen import Icon, Text
-from bot.lib.parsing.matching import list_words
-from bot.plugins.cooperation import callbacks as cooperation
 from bot.plugins.search import rules
+from bot.plugins.search.matching import list_words
 
 _NEXT_MEETING_KEY = "meeting-next"
 _AGENDA_KEY = "label-meeting_agenda"
-_PAGES_OUTSIDE_MENU: dict[str, Callback] = {
-    _NEXT_MEETING_KEY: ShowNextMeeting(),
-    "polls": ShowPolls(),
-    "projects": cooperation.ShowProjects(),
-    "needs": cooperation.ShowNeeds(),
-    "connectedness-title": cooperation.ShowConnectedness(),
-    "menu-participants": people.ShowDirectory(),
-    "tables": people.ExportParticipants(),
-    "menu-button": ShowMenu(),
-}
-"""The pages that a text can open although the menu lacks them, by the keys of their labels."""
 
 
 @dataclass(frozen=True)
@@ -65,6 +50,16 @@ def list_names(request: Request, key: str) -> str:
     return " ".join(names)
 
 
+def list_named_pages(request: Request) -> dict[str, Callback]:
+    """Return the pages that have a `Route.found_as`, in order, by the keys of their labels."""
+    pages = []
+    for route in request.app.features.routes:
+        if route.found_as and not isinstance(route.trigger, str):
+            label, position = route.found_as
+            pages.append((position, label, route.trigger))
+    return {label: page() for _position, label, page in sorted(pages)}
+
+
 def list_sections(request: Request) -> list[Section]:
     """Return the user's sections, tabs and other menu entries, and the lists a step further.
 
@@ -85,7 +80,7 @@ def list_sections(request: Request) -> list[Section]:
     entries = list_entries(request)
     tabs_by_section = group_tabs(entries)
     tabs_by_section.pop(MenuSection.HOME, None)  # its only tab has a name of its own
-    for key, callback in _PAGES_OUTSIDE_MENU.items():
+    for key, callback in list_named_pages(request).items():
         add(key, callback)
     for menu_section, tabs in tabs_by_section.items():
         add(SECTION_LABELS[menu_section].key, tabs[0].callback)

@@ -2,22 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from datetime import datetime
 from functools import partial
+from zoneinfo import ZoneInfo
 
 from bot.features.assembly.decisions.wording import decision_text
-from bot.features.people.labels import CLUSTER_ROLE_LABELS
+from bot.features.assembly.policies import limiting_guest_id
 from bot.framework.forms.questions import in_user_language
 from bot.framework.permissions import Permission
+from bot.framework.records.models import SearchEntry, Void
 from bot.framework.request import Request
 from bot.lib.batches import load_in_batches
 from bot.lib.parsing.phone_and_email import format_phone
 from bot.plugins.search import rules
-from bot.plugins.search.models import Entry, Hit, Kind, Void
+from bot.plugins.search.groups import list_groups
+from bot.plugins.search.models import Entry, Hit, Kind
 from bot.plugins.search.repository import SearchRepository
 from bot.plugins.search.sections import Section, list_names
-from bot.plugins.search.views import KIND_TEXT_KEYS
 
 
 def search(request: Request, text: str, sections: Sequence[Section]) -> rules.Results:
@@ -27,7 +30,8 @@ def search(request: Request, text: str, sections: Sequence[Section]) -> rules.Re
         entries.append(Entry(Kind.SECTION, index, section.label, section.names))
     if text:
         entries += _list_records(request)
-    kind_names = {kind: list_names(request, KIND_TEXT_KEYS[kind]) for kind in Kind}
+    groups = list_groups(request.app.features)
+    kind_names = {kind: list_names(request, group.label) for kind, group in groups.items()}
     results = rules.search(text, entries, kind_names)
     return replace(results, hits=_with_decision_loaders(request, results.hits))
 
@@ -37,23 +41,36 @@ def _list_records(request: Request) -> Iterator[Entry]:
 
     A guest gets only what belongs to their own meetings, and any other outsider gets nothing.
     """
-    repository = request.store.use(SearchRepository)
     zone = request.app.zone
-    is_staff = request.actor.is_organiser
-    is_insider = request.has_permission(Permission.READ)
-    assembly_name = request.app.renderer.translator.for_language(request.language)("body-assembly")
-    body_names = {body.id: body.name or assembly_name for body in request.store.bodies.list_all()}
     if request.has_permission(Permission.SEE_MEETINGS):
-        guest_id = None if is_insider else request.actor.id
-        yield from repository.list_of_meetings(zone, body_names, guest_id, is_staff=is_staff)
-    if is_insider:
-        own_ids = [organisation.id for organisation in request.list_own_organisations()]
-        yield from _list_participants(request)
-        yield from repository.list_shared(zone)
-        yield from repository.list_announcements(zone, own_ids, is_staff=is_staff)
-        yield from repository.list_documents(request.list_acting_ids(), is_staff=is_staff)
-    if is_staff:
+        repository = request.store.use(SearchRepository)
+        guest_id = limiting_guest_id(request)
+        yield from _to_entries(Kind.DECISION, repository.list_decisions(guest_id), zone)
+        minutes = repository.list_minutes(_list_body_names(request), guest_id)
+        yield from _to_entries(Kind.MINUTES, minutes, zone)
+    for name, record_type in request.app.features.record_types.items():
+        searching = record_type.searching
+        if searching and request.has_permission(searching.permission):
+            yield from _to_entries(name, searching.list_entries(request), zone)
+    if request.actor.is_organiser:
         yield from _list_people(request)
+
+
+def _to_entries(kind: str, records: Iterable[SearchEntry], zone: ZoneInfo) -> Iterator[Entry]:
+    for record in records:
+        when = record.when
+        if isinstance(when, datetime):
+            when = when.astimezone(zone).date()
+        day = when.isoformat() if when else ""
+        text = "\n".join(filter(None, record.lines))
+        yield Entry(
+            kind, record.id, record.title, text, day, record.number, record.void, record.names
+        )
+
+
+def _list_body_names(request: Request) -> dict[int, str]:
+    assembly_name = request.app.renderer.translator.for_language(request.language)("body-assembly")
+    return {body.id: body.name or assembly_name for body in request.store.bodies.list_all()}
 
 
 def _with_decision_loaders(request: Request, hits: Sequence[Hit]) -> list[Hit]:
@@ -76,45 +93,6 @@ def _with_decision_loaders(request: Request, hits: Sequence[Hit]) -> list[Hit]:
             entry = entry._replace(load_shown=partial(load_shown, entry))
         completed.append(Hit(entry, hit.word_count, hit.words_in_text))
     return completed
-
-
-def _list_participants(request: Request) -> Iterator[Entry]:
-    """Yield the organisations that the user may open, with the text of their cards.
-
-    Staff find an organisation by any of its people, and members only by its main representative.
-    """
-    translate = request.app.renderer.translator.for_language(request.language)
-    role_names = {role: translate(label.key) for role, label in CLUSTER_ROLE_LABELS.items()}
-    needs_label = translate("search-needs")
-    former_name_label = translate("search-former-name")
-    is_staff = request.actor.is_organiser
-    listings_by_organisation = request.store.listings.list_by_organisation()
-    former_names = request.store.organisations.list_former_names()
-    for organisation in request.store.organisations.list_all():
-        if not (is_staff or organisation.is_participant):
-            continue
-        details = organisation.details
-        lines = [details.offers, details.specialisation]
-        for need in (details.needs or "").splitlines():
-            lines.append(f"{needs_label} {need}")
-        for listing in listings_by_organisation.get(organisation.id, ()):
-            if is_staff or listing.is_main:
-                lines.append(listing.name)
-        if details.cluster_role:
-            lines.append(role_names.get(details.cluster_role))
-        lines += [
-            details.full_name,
-            details.address,
-            details.partner_contact,
-            details.inn,
-            details.ogrn,
-        ]
-        for former_name in former_names.get(organisation.id, ()):
-            lines.append(f"{former_name_label} {former_name}")
-        text = "\n".join(line for line in lines if line)
-        name = organisation.name
-        void = None if organisation.is_participant else Void.LEFT
-        yield Entry(Kind.PARTICIPANT, organisation.id, name, text, void=void, names=name)
 
 
 def _list_people(request: Request) -> Iterator[Entry]:

@@ -1,6 +1,7 @@
 # The questions that describe a ballot, and the changes of its roll.
 
 record-name-ballot = Ballot
+search-kind-ballot = Ballots
 form-name-ballot = a ballot
 form-send-ballot = Done
 question-ballot_question = <b>What is put to the vote?</b>

@@ -1,8 +1,10 @@
 # Meetings: the list, the card, the form and the notices.
 
 record-name-meeting = Meeting
+search-kind-meeting = Meetings
 meetings-upcoming = Upcoming
 meetings-past = Past
+search-words-meetings-past = previous
 meetings-search = Title of the meeting
 meetings-none = No meeting is scheduled
 meetings-none-hint = When one is called, those invited get a message, and its agenda appears here.
@@ -38,6 +40,9 @@ meeting-status-over = Finished
 meeting-status-cancelled = Cancelled
 meeting-cancelled-heading = The meeting is cancelled
 meeting-next = Next meeting
+search-words-meeting-next =
+    when where is it time date place venue address upcoming assembly one start begin held go come get link
+    zoom connect join attend online remotely else quorum check here
 meeting-next-none = No meeting is scheduled.
 
 form-name-meeting = new meeting

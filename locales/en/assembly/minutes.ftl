@@ -1,6 +1,7 @@
 # Issuing, signing and reading minutes. They serve absentee votes too, so they avoid "meeting".
 
 minutes-all = Minutes
+search-words-minutes-all = last latest
 minutes-none = There are no minutes yet
 minutes-none-hint = They appear here after the first meeting or absentee vote.
 minutes-search = Title or number

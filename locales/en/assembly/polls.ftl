@@ -4,6 +4,7 @@ polls = Polls
 poll-new = Run a poll
 
 record-name-poll = Poll
+search-kind-poll = Polls
 form-name-poll = a new poll
 form-send-poll = Send poll
 label-poll_question = Question

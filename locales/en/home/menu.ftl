@@ -15,32 +15,40 @@ menu-email-not-listed = { $email } is not on the list of participants
 menu-email-not-listed-hint = If your organisation already takes part, sign in with the address that gets our emails, or ask the organisers for an invitation.
 menu-cancelled = Cancelled. Any answers are saved as a draft.
 menu-button = Menu
+search-words-menu-button = start main
 menu-organisation = My organisation
+search-words-menu-organisation = organization card details add invite colleague representative change update phone
 menu-announcements = Announcements
+search-words-menu-announcements = news new latest
 menu-organisers = Organisers
 menu-help = Help
+search-words-menu-help = use bot what can you do
 menu-language = Language / Язык
+search-words-menu-language = change switch english russian
 
 start-choose = Choose your language. Выберите язык.
 language-ru = Русский
 language-en = English
 language-switched = The website and your messages are now in English.
 
-help = To find something, type a few words: “when is the meeting?”, “agenda”, “who does sterilisation?”
-    The bot will offer to search for them.
-
-    Press the buttons under the messages. Questions come one at a time: answer with a message or a button. If you break off, your answers are saved as a draft.
+help = Press the buttons under the messages. Questions come one at a time: answer with a message or a button. If you break off, your answers are saved as a draft.
 
     Ask the organisers about applications and decisions. If you are shown an error code, pass it on to them.
 help-line = /{ $command } — { $does }
 help-commands = Commands
 menu-participants = Participants
+search-words-menu-participants = list members cluster organisations directory add import
 menu-decisions = Decisions
+search-words-menu-decisions = decided resolutions adopted register
 menu-messages = Messages
 menu-meetings = Meetings
+search-words-menu-meetings = list
 menu-tasks = My tasks
+search-words-menu-tasks = todo action items what i we need have should to do
 menu-ballots = Ballots
+search-words-menu-ballots = vote change absentee results election won second round run off end close deadline
 menu-roadmap = Road map
+search-words-menu-roadmap = road map plan milestones deadlines cluster Gantt chart
 menu-documents = Documents
 
 role-stranger = consent not provided

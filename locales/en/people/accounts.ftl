@@ -82,6 +82,7 @@ code-email-warning = The code is valid for { $minutes } min. <b>Tell it to nobod
 
 # The chat's link to the website.
 menu-website = Open the website
+search-words-menu-website = site sign log in login
 website-link = The button signs you in: once, within { $minutes ->
         [one] { $minutes } minute
        *[other] { $minutes } minutes

@@ -1,6 +1,7 @@
 # Spreadsheets to download.
 
 tables = Spreadsheets
+search-words-tables = export download excel xlsx table
 tables-details = These are working tables with confidential values: give the authorities the dossier’s annexes instead.
 table-participants = Participants
 table-tasks = Open tasks

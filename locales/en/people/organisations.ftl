@@ -1,6 +1,9 @@
 # The list of participants, their cards and the activity log.
 
 record-name-organisation = Organisation
+search-kind-participant = Participants
+search-former-name = Formerly:
+search-needs = Needs:
 form-name-organisation = new organisation
 form-send-organisation = Add
 organisation-new = Add an organisation

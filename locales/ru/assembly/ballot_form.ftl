@@ -1,6 +1,7 @@
 # The questions that describe a ballot, and the changes of its roll.
 
 record-name-ballot = Голосование
+search-kind-ballot = Голосования
 form-name-ballot = голосование
 form-send-ballot = Готово
 question-ballot_question = <b>Что ставится на голосование?</b>

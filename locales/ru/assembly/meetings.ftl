@@ -1,8 +1,10 @@
 # Meetings: the list, the card, the form and the notices.
 
 record-name-meeting = Собрание
+search-kind-meeting = Собрания
 meetings-upcoming = Предстоящие
 meetings-past = Прошедшие
+search-words-meetings-past = прошлые
 meetings-search = Название собрания
 meetings-none = Следующее собрание пока не назначено
 meetings-none-hint = Когда его созовут, приглашённые получат сообщение, а здесь появится повестка.
@@ -38,6 +40,10 @@ meeting-status-over = Завершено
 meeting-status-cancelled = Отменено
 meeting-cancelled-heading = Собрание отменено
 meeting-next = Ближайшее собрание
+search-words-meeting-next =
+    когда где будет куда во сколько время дата место адрес следующее очередное заседание совещание встреча собираемся
+    состоится пройдёт проходит начало начинаем идти приходить подойти ехать приехать добраться доехать ссылка зум zoom
+    подключиться онлайн удалённо дистанционно придёт кворум отметиться отметьте приехал пришёл пришла здесь тут
 meeting-next-none = Следующее собрание пока не назначено.
 
 form-name-meeting = созыв собрания

@@ -1,6 +1,7 @@
 # Issuing, signing and reading minutes. They serve absentee votes too, so they avoid «собрание».
 
 minutes-all = Протоколы
+search-words-minutes-all = последний прошлый
 minutes-none = Протоколов пока нет
 minutes-none-hint = Они появятся здесь после первого собрания или заочного голосования.
 minutes-search = Название или номер

@@ -4,6 +4,7 @@ polls = Опросы
 poll-new = Провести опрос
 
 record-name-poll = Опрос
+search-kind-poll = Опросы
 form-name-poll = новый опрос
 form-send-poll = Отправить опрос
 label-poll_question = Вопрос

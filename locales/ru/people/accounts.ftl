@@ -83,6 +83,7 @@ code-email-warning = Код действует { $minutes } мин. <b>Нико�
 
 # The chat's link to the website.
 menu-website = Открыть сайт
+search-words-menu-website = войти зайти вход
 website-link = Кнопка откроет сайт от вашего имени: один раз, в течение { $minutes ->
         [one] { $minutes } минуты
         [few] { $minutes } минут

@@ -1,6 +1,7 @@
 # Spreadsheets to download.
 
 tables = Таблицы Excel
+search-words-tables = выгрузить выгрузка экспорт скачать эксель xlsx
 tables-details = Это рабочие таблицы, в них есть конфиденциальные сведения: для органов власти берите приложения из досье.
 table-participants = Участники
 table-tasks = Открытые задачи

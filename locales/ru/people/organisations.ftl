@@ -1,6 +1,9 @@
 # The list of participants, their cards and the activity log.
 
 record-name-organisation = Организация
+search-kind-participant = Участники
+search-former-name = Ранее:
+search-needs = Ищет:
 form-name-organisation = новая организация
 form-send-organisation = Добавить
 organisation-new = Добавить организацию

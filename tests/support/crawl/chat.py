@@ -20,7 +20,7 @@ from bot.features.assembly.ballots.legal_form import OFFERED
 from bot.features.assembly.callbacks import ShowHands, ShowMeeting
 from bot.features.home import my_tasks
 from bot.features.home.my_tasks import list_tasks
-from bot.features.inbox.callbacks import SearchForItem, SetItemClosed, ShowInboxItem
+from bot.features.inbox.callbacks import SetItemClosed, ShowInboxItem
 from bot.framework.acting import PickOrganisation
 from bot.framework.callbacks import Callback, LongJob, ShowMoreButtons, ShowPage, StartLongJob
 from bot.framework.confirmation import Confirm
@@ -36,6 +36,7 @@ from bot.framework.forms.engine import (
 )
 from bot.framework.request import Request
 from bot.lib.refusal import Refusal
+from bot.plugins.search.callbacks import SearchForItem
 from bot.runtime.inbound.events import FileMessage
 from storage.database import load_queries
 from storage.sql import Sql

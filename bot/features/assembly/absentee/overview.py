@@ -25,7 +25,7 @@ from bot.features.assembly.views import join_texts
 from bot.features.home.views import menu_button
 from bot.framework import dates
 from bot.framework.callbacks import Callback
-from bot.framework.feature import PRIORITY_AT_RISK, Feature, MenuSection, Task
+from bot.framework.feature import PRIORITY_AT_RISK, CommandPlace, Feature, MenuSection, Task
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
 from bot.framework.records import responses
@@ -138,7 +138,9 @@ def _list_unsigned_rows(request: Request, all_votes: Sequence[Meeting]) -> list[
     return rows
 
 
-@routes.page(callbacks.ShowBallots, path="/ballots", command="ballots")
+@routes.page(
+    callbacks.ShowBallots, path="/ballots", command="ballots", command_place=CommandPlace(22)
+)
 def show_ballots(request: Request) -> Screen:
     """List what takes answers, then the unsent votes, and every result that awaits a signature."""
     store = request.store

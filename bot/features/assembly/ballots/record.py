@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import (
@@ -13,7 +13,7 @@ from bot.features.assembly.ballots.new_body import add_new_body
 from bot.features.assembly.ballots.sending_to_phones import correct_sent_ballot
 from bot.features.assembly.models import Ballot, Meeting
 from bot.features.assembly.operations import absentee, ballots
-from bot.features.assembly.policies import PART_POLICY
+from bot.features.assembly.policies import PART_POLICY, limiting_guest_id
 from bot.framework.forms.engine import Answers
 from bot.framework.permissions import Permission
 from bot.framework.records import copies, editing
@@ -22,10 +22,12 @@ from bot.framework.records.declaration import (
     Messages,
     RecordType,
     Removal,
+    Searching,
 )
+from bot.framework.records.models import SearchEntry
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Text
+from bot.framework.screen import Button, Icon, Text
 
 
 def list_editable(request: Request, ballot: Ballot) -> Collection[str]:
@@ -111,6 +113,11 @@ def corrected_button(ballot: Ballot) -> Button:
     return Button(Text("ballot-send-corrected"), callbacks.SendCorrected(ballot.id))
 
 
+def _list_search_entries(request: Request) -> Iterator[SearchEntry]:
+    guest_id = limiting_guest_id(request)
+    return request.store.ballots.list_search_entries(guest_id, is_staff=request.actor.is_organiser)
+
+
 BALLOT = RecordType[Ballot](
     model=Ballot,
     load=lambda context, ballot_id: context.store.ballots.find(ballot_id),
@@ -136,6 +143,13 @@ BALLOT = RecordType[Ballot](
     ),
     messages=Messages(concerned_ids=_list_remote_voter_ids),
     downloads=downloads.DOWNLOADS,
+    searching=Searching(
+        list_entries=_list_search_entries,
+        label="search-kind-ballot",
+        position=90,
+        icon=Icon.VOTE,
+        permission=Permission.SEE_MEETINGS,
+    ),
 )
 
 FEATURE = Routes(BALLOT.editing.permission).feature(BALLOT)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import Annotated
 
 from bot.features.assembly import callbacks
@@ -15,13 +16,13 @@ from bot.features.assembly.meetings.callbacks import ShowNextMeeting, ShowPastMe
 from bot.features.assembly.meetings.card import meeting_card, next_meeting_screen
 from bot.features.assembly.models import Body, Meeting
 from bot.features.assembly.operations.meetings import has_final_result
-from bot.features.assembly.policies import MEETING_POLICY
+from bot.features.assembly.policies import MEETING_POLICY, limiting_guest_id
 from bot.features.home.views import menu_button
 from bot.features.people.reachability import count_reached
 from bot.framework import sending_time
 from bot.framework.dates import local_day
 from bot.framework.email_preview import EmailPreview
-from bot.framework.feature import Feature, MenuSection
+from bot.framework.feature import CommandPlace, Feature, MenuSection
 from bot.framework.forms.engine import Answers, Draft, ParseContext
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults
@@ -33,13 +34,16 @@ from bot.framework.records.declaration import (
     Removal,
     Rescheduling,
     Responding,
+    Searching,
 )
 from bot.framework.records.editing import created
+from bot.framework.records.models import SearchEntry
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
     Capitalised,
     Heading,
+    Icon,
     Linkified,
     Marker,
     Screen,
@@ -69,6 +73,10 @@ def _describe_move(context: Context, old: Meeting, new: Meeting) -> Text | None:
     ):
         return _warn_of_short_notice(context, new)
     return None
+
+
+def _list_search_entries(request: Request) -> Iterator[SearchEntry]:
+    return request.store.meetings.list_search_entries(limiting_guest_id(request))
 
 
 MEETING = RecordType[Meeting](
@@ -113,6 +121,13 @@ MEETING = RecordType[Meeting](
     rescheduling=Rescheduling(list_scheduled_ids=services.list_future_ids),
     files=lambda meeting: meeting.files.split(),
     downloads={CALENDAR_DOWNLOAD: views.calendar_file, **papers.DOWNLOADS, **attendance.DOWNLOADS},
+    searching=Searching(
+        list_entries=_list_search_entries,
+        label="search-kind-meeting",
+        position=70,
+        icon=Icon.CALENDAR,
+        permission=Permission.SEE_MEETINGS,
+    ),
 )
 
 routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowMeetings, marker=Marker.MEETING)
@@ -137,7 +152,9 @@ routes.job(
 )
 
 
-@routes.page(callbacks.ShowMeetings, path="/meetings", command="meetings")
+@routes.page(
+    callbacks.ShowMeetings, path="/meetings", command="meetings", command_place=CommandPlace(21)
+)
 def show_meetings(request: Request) -> Screen:
     return lists.upcoming_screen(request)
 
@@ -160,7 +177,7 @@ def show_agenda(request: Request, meeting: Meeting) -> Screen:
     return papers.offer_in_chat(request, meeting, agenda_screen(request, meeting, downloads))
 
 
-@routes.page(ShowNextMeeting, path="/meetings/next")
+@routes.page(ShowNextMeeting, path="/meetings/next", found_as=("meeting-next", 10))
 def show_next_meeting(request: Request) -> Screen:
     if upcoming := services.list_upcoming(request):
         return next_meeting_screen(request, upcoming[0])

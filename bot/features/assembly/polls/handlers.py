@@ -20,7 +20,7 @@ from bot.features.people.reachability import count_reached
 from bot.framework import sending_time
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.email_preview import EmailPreview
-from bot.framework.feature import Feature
+from bot.framework.feature import CommandPlace, Feature
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import find_open_draft, handle_answer, open_form_with_defaults
@@ -33,12 +33,13 @@ from bot.framework.records.declaration import (
     Removal,
     Rescheduling,
     Responding,
+    Searching,
 )
 from bot.framework.records.editing import created
 from bot.framework.records.filing import Filing
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Heading, Marker, Screen, Text, Unfolded, joined
+from bot.framework.screen import Heading, Icon, Marker, Screen, Text, Unfolded, joined
 from bot.lib.refusal import Refusal
 
 
@@ -91,13 +92,19 @@ POLL = RecordType[Poll](
         ),
     ),
     rescheduling=Rescheduling(list_scheduled_ids=_list_scheduled_ids),
+    searching=Searching(
+        list_entries=lambda request: request.store.polls.list_search_entries(),
+        label="search-kind-poll",
+        position=100,
+        icon=Icon.VOTE,
+    ),
 )
 
 routes = Routes(Permission.READ, section=callbacks.ShowBallots, marker=Marker.POLL)
 routes.shortcut(callbacks.NewPoll(), "shortcut-ask", 2)
 
 
-@routes.page(ShowPolls, path="/polls")
+@routes.page(ShowPolls, path="/polls", found_as=("polls", 20))
 def show_polls(request: Request) -> Screen:
     """Show the Ballots section, which lists polls too. Buttons of version 1.0.0 lead here."""
     section = callbacks.ShowBallots()
@@ -193,7 +200,7 @@ def submit_poll(request: Request, answers: Answers) -> Screen:
     return created(request, POLL, services.add(request, _read_answers(request, answers)))
 
 
-@routes.command("poll", permission=Permission.MANAGE, refresh=show_polls)
+@routes.command("poll", place=CommandPlace(61), permission=Permission.MANAGE, refresh=show_polls)
 def start_from_command(request: Request, payload: str) -> Screen:
     """Open the form. A text that follows the command is its first answer."""
     if not payload:

@@ -12,6 +12,7 @@ from bot.features.people.accounts import rules, services, views
 from bot.features.people.listings.invitations import open_invitation
 from bot.features.people.members import members_have_changed
 from bot.features.people.staff import links
+from bot.framework.feature import CommandPlace
 from bot.framework.i18n import Language, refusal_text
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
@@ -32,7 +33,7 @@ def show_start(request: Request, payload: str = "") -> Screen:
     return show_consent(request, request.language, _start_code(payload))
 
 
-@routes.command("start", refresh=show_start)
+@routes.command("start", place=CommandPlace(roles=()), refresh=show_start)
 def handle_start(request: Request, payload: str) -> Screen:
     """Ask a newcomer for consent; take anybody else where their link leads."""
     if request.actor.person_id is None:

@@ -17,7 +17,14 @@ from bot.features.people.callbacks import Admission
 from bot.features.people.models import OrganisationStatus
 from bot.features.people.organisations.services import add_organisation
 from bot.framework.dates import local_day, short_day
-from bot.framework.feature import PRIORITY_APPLICANT_WAITS, Feature, FreeMessage, MenuSection, Task
+from bot.framework.feature import (
+    PRIORITY_APPLICANT_WAITS,
+    CommandPlace,
+    Feature,
+    FreeMessage,
+    MenuSection,
+    Task,
+)
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import YES, list_participants
 from bot.framework.forms.services import find_open_draft, handle_answer, open_form_with_defaults
@@ -55,6 +62,7 @@ routes = Routes(Permission.MANAGE, section=callbacks.ShowApplications, marker=Ma
     permission=Permission.USE_OWN_DATA,
     path="/applications",
     command="applications",
+    command_place=CommandPlace(62, {Role.APPLICANT, Role.ORGANISER}),
 )
 def show_applications(request: Request) -> Screen:
     if not request.actor.is_organiser:

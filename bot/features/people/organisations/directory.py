@@ -17,11 +17,11 @@ from bot.features.people.organisations.partners import find_by_words
 from bot.features.people.organisations.rules import CLUSTER_ROLES
 from bot.features.people.register_columns import RegisterView
 from bot.framework.callbacks import Callback, LongJob
-from bot.framework.feature import Feature, FreeMessage, MenuSection
+from bot.framework.feature import CommandPlace, Feature, FreeMessage, MenuSection
 from bot.framework.forms.engine import Answers
 from bot.framework.menu import list_tabs
 from bot.framework.parts import page_parts
-from bot.framework.permissions import Permission
+from bot.framework.permissions import MEMBER_ROLES, Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
@@ -70,7 +70,9 @@ routes.tab(
     callbacks.ShowDirectory,
     permission=Permission.READ,
     path="/participants",
+    found_as=("menu-participants", 60),
     command="participants",
+    command_place=CommandPlace(20),
 )
 def show_directory(request: Request) -> Screen:
     return replace(filter_directory(request, Selection.ALL), source=callbacks.ShowDirectory())
@@ -263,6 +265,7 @@ def _staff_buttons(
     permission=Permission.READ,
     path="/my-organisation",
     command="organisation",
+    command_place=CommandPlace(11, MEMBER_ROLES),
 )
 def show_my_organisation(request: Request) -> Screen:
     organisations = request.list_own_organisations()

@@ -12,6 +12,7 @@ from bot.features.people.listings import views as listing_views
 from bot.features.people.listings.rules import find_listing
 from bot.features.people.models import Listing, Organisation, OrganisationStatus
 from bot.features.people.organisations import forms, rules, services, views
+from bot.features.people.organisations.search_entries import list_search_entries
 from bot.features.people.policies import ORGANISATION_POLICY
 from bot.framework.callbacks import LongJob
 from bot.framework.confirmation import Confirmation
@@ -25,6 +26,7 @@ from bot.framework.records.declaration import (
     Messages,
     RecordType,
     Removal,
+    Searching,
 )
 from bot.framework.records.models import Audience
 from bot.framework.request import Context, Request
@@ -103,6 +105,12 @@ ORGANISATION = RecordType[Organisation](
         is_relied_on=_is_relied_on,
     ),
     messages=Messages(audience=lambda _context, organisation: Audience([organisation.id])),
+    searching=Searching(
+        list_entries=list_search_entries,
+        label="search-kind-participant",
+        position=10,
+        icon=None,
+    ),
 )
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory, marker=Marker.ORGANISATION)

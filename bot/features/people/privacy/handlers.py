@@ -8,6 +8,7 @@ from bot.features.people.models import KnownPerson, Person
 from bot.features.people.privacy.export import build_export
 from bot.features.people.privacy.services import erase_person
 from bot.framework.confirmation import Confirmation
+from bot.framework.feature import CommandPlace
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
@@ -36,7 +37,9 @@ def _is_last_organiser(request: Request) -> bool:
     return request.store.organisers.list_ids() == [request.actor.id]
 
 
-@routes.page(callbacks.ShowMyData, path="/my-data", command="mydata")
+@routes.page(
+    callbacks.ShowMyData, path="/my-data", command="mydata", command_place=CommandPlace(94)
+)
 def export_my_data(request: Request) -> Screen:
     buttons = []
     if not _is_last_organiser(request):
@@ -46,7 +49,7 @@ def export_my_data(request: Request) -> Screen:
     return screen(heading, build_export(request), buttons=buttons)
 
 
-@routes.page(callbacks.AskToEraseMyData, command="forget")
+@routes.page(callbacks.AskToEraseMyData, command="forget", command_place=CommandPlace(95))
 def ask_to_erase_my_data(request: Request) -> Screen:
     if _is_last_organiser(request):
         return screen(Text("erase-last-organiser"), buttons=[menu_button()])

@@ -12,7 +12,7 @@ from bot.features.people.listings.services import find_or_add_person, find_other
 from bot.features.people.models import Organiser, Person
 from bot.features.people.staff import links, services
 from bot.framework.confirmation import Confirmation
-from bot.framework.feature import Feature
+from bot.framework.feature import CommandPlace, Feature
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, ParseContext, Question, QuestionNeededError
 from bot.framework.permissions import Permission, Role
@@ -83,6 +83,7 @@ def _describe(organiser: Organiser) -> Text:
     permission=Permission.READ,
     path="/organisers",
     command="organisers",
+    command_place=CommandPlace(63, {Role.ORGANISER}),
     setting=("menu-organisers", 20),
 )
 def show_organisers(request: Request) -> Screen:

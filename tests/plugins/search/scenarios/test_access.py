@@ -8,10 +8,10 @@ from dataclasses import replace
 import pytest
 
 from bot.features.assembly.models import FOR
-from bot.features.inbox.callbacks import SearchForItem
 from bot.features.people.models import ListingRole, OrganisationStatus
 from bot.features.roadmap.models import ActionItem
 from bot.framework.request import Request
+from bot.plugins.search.callbacks import SearchForItem
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.plugins.documents import steps as documents
 from tests.support.labels import ru

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.lib.parsing.matching import Term, find_passage
 from bot.lib.parsing.text_folding import contains_words
+from bot.plugins.search.matching import Keyword, find_passage
 from bot.plugins.search.models import Entry, Kind, Void
 from bot.plugins.search.rules import asks_for, search
 from tests.plugins.search.queries import CONTACTS, FORMS, PARTS, SPELLINGS, UNRELATED
@@ -65,7 +65,7 @@ def test_a_whole_name_comes_before_a_part_and_the_void_come_last() -> None:
     ],
 )
 def test_the_found_word_is_quoted(word: str, text: str, quoted: str) -> None:
-    assert find_passage(text, [Term(word)]).word == quoted
+    assert find_passage(text, [Keyword(word)]).word == quoted
 
 
 @pytest.mark.parametrize("typed", ["по\u00adвестка", "пoвeсткa", "пове\u0301стка"])

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.features.home import commands
+from bot.app import registry
 from bot.sandbox.demo.cluster import apply_for, start_and_consent
 from bot.sandbox.telegram.faults import Fault
 from tests.support import users
@@ -53,7 +53,7 @@ async def test_menu_follows_the_language_there_and_back(restarted: World) -> Non
 async def test_menu_is_set_again_by_a_version_with_other_commands(
     restarted: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(commands, "COMMON_COMMANDS", commands.COMMON_COMMANDS[:-1])
+    monkeypatch.setattr(registry, "list_commands_for_roles", lambda _features, _roles: ("menu",))
     assert await count_menus_set(restarted) == 1
 
 

@@ -1,6 +1,7 @@
 # Cooperation: links, connectedness, needs and joint projects.
 
 menu-cooperation = Cooperation
+search-words-menu-cooperation = links
 command-cooperation = links, needs and joint projects
 cooperation-links-caption = Who works with whom
 cooperation-links = { $count ->
@@ -112,6 +113,7 @@ links-export-share = Supplier’s output used in the cluster, %
 ## Connectedness
 
 connectedness-title = Cluster map
+search-words-connectedness-title = connectedness
 connectedness-none = No confirmed links yet
 connectedness-all-links = Links
 connectedness-largest = Largest group
@@ -187,6 +189,7 @@ project-terms = Budget and dates
 project-place = priority { $place }
 project-new = Propose a project
 record-name-project = Joint project
+search-kind-project = Projects
 form-name-project = new project
 form-send-project = Create project
 label-project_title = Title

@@ -1,6 +1,7 @@
 # Cooperation: links, connectedness, needs and joint projects.
 
 menu-cooperation = Кооперация
+search-words-menu-cooperation = связи
 command-cooperation = связи, потребности и совместные проекты
 cooperation-links-caption = Кто с кем работает
 cooperation-links = { $count ->
@@ -113,6 +114,7 @@ links-export-share = Доля всей продукции поставщика �
 ## Connectedness
 
 connectedness-title = Карта кластера
+search-words-connectedness-title = связанность схема
 connectedness-none = Подтверждённых связей пока нет
 connectedness-all-links = Всего связей
 connectedness-largest = Крупнейшая группа
@@ -192,6 +194,7 @@ project-terms = Бюджет и сроки
 project-place = приоритет { $place }
 project-new = Предложить проект
 record-name-project = Совместный проект
+search-kind-project = Проекты
 form-name-project = новый проект
 form-send-project = Создать проект
 label-project_title = Название

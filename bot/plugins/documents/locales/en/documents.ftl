@@ -1,10 +1,12 @@
 # Documents, their versions and adoption.
 
 command-documents = strategy, charter and their review
+search-words-menu-documents = library files cluster
 documents-none = There are no documents yet
 documents-about = The cluster’s strategy, programme, charter and agreements will be kept here with all their versions. The organisers add them.
 documents-search = Title of a document
 record-name-document = Document
+search-kind-document = Documents
 document-new = Add a document
 form-name-document = a new document
 form-send-document = Add

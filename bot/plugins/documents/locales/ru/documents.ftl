@@ -1,10 +1,12 @@
 # Documents, their versions and adoption.
 
 command-documents = стратегия, устав и их обсуждение
+search-words-menu-documents = библиотека файлы кластера
 documents-none = Документов пока нет
 documents-about = Здесь будут стратегия, программа, устав и соглашения кластера со всеми редакциями. Их добавляют организаторы.
 documents-search = Название документа
 record-name-document = Документ
+search-kind-document = Документы
 document-new = Добавить документ
 form-name-document = новый документ
 form-send-document = Добавить

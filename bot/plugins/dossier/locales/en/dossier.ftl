@@ -1,6 +1,7 @@
 # The dossier and the report: the page, its forms, and the summary in Word.
 
 dossier = Dossier
+search-words-dossier = annual report
 dossier-archive = The archive has the dossier in Word, and its annexes.
 
 form-name-cluster_profile = texts for the dossier

@@ -1,6 +1,7 @@
 # The dossier and the report: the page, its forms, and the summary in Word.
 
 dossier = Досье
+search-words-dossier = годовой отчёт
 dossier-archive = В архиве — досье в Word и приложения к нему.
 
 form-name-cluster_profile = тексты для досье
