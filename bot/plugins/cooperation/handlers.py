@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bot.features.home.views import menu_button
 from bot.features.people import disclosure
-from bot.features.people.callbacks import ShowOrganisation
+from bot.features.people.callbacks import MergeOrganisations, ShowOrganisation
 from bot.features.people.exports import export_file_screen
 from bot.features.people.models import Organisation
 from bot.features.roadmap import forms as item_forms
@@ -331,6 +331,11 @@ def _offer_new_link(_context: Context, item: ActionItem) -> Screen:
 @routes.part(ShowOrganisation)
 def add_links_section(_request: Request, organisation_id: int) -> Screen:
     return screen(Section(Text("menu-cooperation"), callbacks.ShowLinks(organisation_id)))
+
+
+@routes.part(MergeOrganisations)
+def add_to_merge_warning(_request: Request) -> Screen:
+    return screen(Text("merge-moves-cooperation"))
 
 
 @routes.page(callbacks.ShowLink, path="/links/{}", allows_email_link=True)

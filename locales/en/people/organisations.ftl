@@ -139,7 +139,7 @@ merge-sure = Merge the records?
 merge-body = <b>Goes:</b> { $duplicate }
     <b>Remains:</b> { $survivor }. Status: { $status }
 
-    People, links, projects and open tasks move to the record that remains. Past ballots and minutes keep both names. A merge cannot be undone.
+    People and open tasks move to the record that remains. Past ballots and minutes keep both names. A merge cannot be undone.
 merge-yes = Yes, merge
 merge-done = The records are merged.
 merge-not-now = They cannot be merged now: “{ $title }” is under way with this organisation on its roll. Try again when it is over.

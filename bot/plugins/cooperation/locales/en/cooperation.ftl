@@ -297,3 +297,4 @@ form-name-project_milestone = project milestone
 form-send-project_milestone = Add the milestone
 
 paper-annex-subtitle = { $cluster } · as of { $day }
+merge-moves-cooperation = Links and projects move too.

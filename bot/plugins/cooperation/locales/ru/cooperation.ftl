@@ -303,3 +303,4 @@ form-name-project_milestone = мероприятие проекта
 form-send-project_milestone = Добавить мероприятие
 
 paper-annex-subtitle = { $cluster } · по состоянию на { $day }
+merge-moves-cooperation = Связи и проекты тоже перейдут.
