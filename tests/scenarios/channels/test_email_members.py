@@ -8,7 +8,6 @@ from pathlib import Path
 import pytest
 from pydantic import SecretStr
 
-from tests.plugins.cooperation.steps import start_link_survey
 from tests.support.imap_server import ImapInbox
 from tests.support.labels import ru
 from tests.support.steps import absentee, meetings
@@ -24,6 +23,7 @@ from tests.support.steps.emails import (
 )
 from tests.support.steps.inbox import answer_item, let_staff_hear
 from tests.support.steps.incoming_email import deliver
+from tests.support.steps.roadmap import EVERYBODY, add_item
 from tests.support.web_client import telegram_user_browser
 
 MAKER = meetings.REPRESENTATIVES[meetings.MANUFACTURER]
@@ -78,5 +78,5 @@ async def test_every_emailed_button_opens_a_page_that_offers_it(
     await check_buttons_of_latest_email(cluster)
     await deliver(cluster, inbox, make_reply(latest(cluster), ru("ballot-choice-for")))
     await check_buttons_of_latest_email(cluster)
-    await start_link_survey(cluster, "19.03.2026")
+    await add_item(cluster, "Прислать данные", EVERYBODY, "19.03.2026")
     await check_buttons_of_latest_email(cluster)

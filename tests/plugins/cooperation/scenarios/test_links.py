@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from pathlib import Path
 from unittest.mock import patch
 
 import pytest
@@ -18,8 +19,11 @@ from tests.plugins.cooperation.steps import (
 from tests.support.labels import ru
 from tests.support.records.clients import ChatClient
 from tests.support.snapshots import cached_step
+from tests.support.steps import meetings
 from tests.support.steps.callbacks import press
 from tests.support.steps.counting import CountedChat
+from tests.support.steps.email_buttons import check_buttons_of_latest_email
+from tests.support.steps.emails import link_email, open_email_world
 from tests.support.steps.files import last_file, read_xlsx
 from tests.support.steps.people import add_colleague, change_status, open_organisation
 from tests.support.steps.records import edit_fields
@@ -350,3 +354,11 @@ async def test_last_of_many_choices_is_in_view(world: World) -> None:
     assert ru("more-button") not in world.labels(member)
     review = await CountedChat(world, member).presses("Финансирование", ru("link-has-contract-no"))
     assert "Финансирование" in review
+
+
+async def test_emailed_buttons_of_the_survey_open_pages_that_offer_them(tmp_path: Path) -> None:
+    async with open_email_world(tmp_path) as world:
+        await meetings.set_up_members(world)
+        await link_email(world, meetings.REPRESENTATIVES[meetings.MANUFACTURER])
+        await start_link_survey(world, "19.03.2026")
+        await check_buttons_of_latest_email(world)

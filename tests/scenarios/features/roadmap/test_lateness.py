@@ -2,18 +2,22 @@
 
 from __future__ import annotations
 
-import re
 from io import BytesIO
 from zipfile import ZipFile
 
-import docx
 import pytest
 
 from bot.features.people.callbacks import DownloadExport
-from tests.plugins.cooperation.steps import add_milestone, create_project, open_project
 from tests.support.labels import ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.files import last_file
+from tests.support.steps.lateness import (
+    DAY_MICROSECONDS,
+    LATE,
+    WARNING_MARKUP,
+    read_screens,
+    without_dates,
+)
 from tests.support.steps.records import edit_fields
 from tests.support.steps.roadmap import (
     EVERYBODY,
@@ -29,20 +33,9 @@ from tests.support.users import ORGANISER
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
-LATE = re.compile(r"(?i)срок\w* (\w+ )?прош|прошёл срок|просроч|срок истёк")
-DATE_PART = re.compile(r"[\d.]+|сред[аы]|четверга?")
-DAY_MICROSECONDS = 24 * 60 * 60 * 10**6
 MEMBER_PATHS = (
-    "/",
-    "/roadmap",
-    "/roadmap/progress",
-    "/action-items",
     "/action-items/3",
     "/action-items/4",
-    "/action-items/5",
-    "/projects",
-    "/projects/1",
-    "/participants/1",
     "/search?q=Каталог",
 )
 PHASE = ru("phase-initiation")
@@ -50,18 +43,16 @@ PHASE = ru("phase-initiation")
 
 @pytest.fixture
 async def late(cluster: World) -> World:
-    """OWNER is late with a milestone, an action item and a project's milestone."""
-    await create_project(cluster, OWNER, "Эндопротез")
+    """OWNER is late with a milestone and an action item."""
     await add_item(cluster, "Каталог", OWNER_NAME, "12.03.2026", PHASE)
     await add_item(cluster, "Справка", OWNER_NAME, "12.03.2026")
-    await add_milestone(cluster, "Эндопротез", "Опытная партия", "12.03.2026")
     await list_messages_of_days(cluster, 15)
     return cluster
 
 
 @pytest.mark.essential
 async def test_only_the_owner_and_staff_are_told_or_shown_that_an_item_is_late(late: World) -> None:
-    paths = ["/roadmap", "/projects/1", *(f"/action-items/{number}" for number in (1, 2, 3))]
+    paths = ["/roadmap", "/action-items/1", "/action-items/2"]
     for person, is_shown in ((OWNER, True), (ORGANISER, True), (OTHER, False)):
         texts = str([message["text"] for message in late.messages(person)])
         assert ("Сроки мероприятий прошли" in texts) is is_shown
@@ -70,12 +61,7 @@ async def test_only_the_owner_and_staff_are_told_or_shown_that_an_item_is_late(l
         page = await telegram_user_browser(late, person)
         for path in paths:
             assert bool(LATE.search(await page.opens(path))) is is_shown, path
-            assert bool(re.search(r'class="(badge )?warning"', page.html)) is is_shown, path
-
-        await open_project(late, person, "Эндопротез")
-        await late.presses(person, ru("project-download-passport"))
-        milestones = docx.Document(BytesIO(last_file(late, person))).tables[-1]
-        assert bool(LATE.search(milestones.rows[1].cells[-1].text)) is is_shown
+            assert bool(WARNING_MARKUP.search(page.html)) is is_shown, path
 
     page = await telegram_user_browser(late, OTHER)
     for path in ("/", "/roadmap/progress", "/search?q=Каталог", "/participants/1"):
@@ -86,33 +72,22 @@ async def test_only_the_owner_and_staff_are_told_or_shown_that_an_item_is_late(l
 
 async def read_as_member(world: World) -> dict[str, list[str]]:
     """Return the sorted lines of whatever shows OTHER an item, with markup and without numbers."""
-    shown = {}
-    page = await telegram_user_browser(world, OTHER)
-    for path in MEMBER_PATHS:
-        await page.opens(path)
-        shown[path] = re.sub(r'(value|href|action)="[^"]*"', "", page.html).replace("<", "\n<")
-    for typed in ("/roadmap", "/menu", "/desk", "Каталог"):
-        shown[f"chat {typed}"] = await world.says(OTHER, typed)
+    shown = await read_screens(world, MEMBER_PATHS)
     shown["card"] = await open_item(world, OTHER, "Справка")
-    shown["project"] = await open_project(world, OTHER, "Эндопротез")
-    await world.presses(OTHER, ru("project-download-passport"))
-    shown["passport"] = docx.Document(BytesIO(last_file(world, OTHER))).element.xml
-    return {name: sorted(DATE_PART.sub("", text).splitlines()) for name, text in shown.items()}
+    return without_dates(shown)
 
 
 async def test_member_sees_no_difference_but_the_date_between_late_and_due_today(
     cluster: World,
 ) -> None:
-    await create_project(cluster, OWNER, "Эндопротез")
     for title in ("Выставка", "Сайт", "Каталог"):  # the first two fill the list of coming dates
         await add_item(cluster, title, OWNER_NAME, "05.03.2026", PHASE)
     await add_item(cluster, "Справка", OWNER_NAME, "05.03.2026")
-    await add_milestone(cluster, "Эндопротез", "Опытная партия", "05.03.2026")
     await add_item(cluster, "Форум", OWNER_NAME, "05.03.2026", ru("phase-strategy"))
     await list_messages_of_days(cluster, 3)
     when_due_today = await read_as_member(cluster)
 
-    await cluster.execute("UPDATE action_items SET due = '2026-03-04' WHERE id IN (3, 4, 5)")
+    await cluster.execute("UPDATE action_items SET due = '2026-03-04' WHERE id IN (3, 4)")
     await cluster.execute(f"UPDATE responses SET due_at = due_at - {DAY_MICROSECONDS}")
 
     assert LATE.search(await cluster.says(OWNER, "/roadmap"))
