@@ -56,7 +56,7 @@ WHERE n.signed_at IS NULL AND n.needs_signature = 1 AND m.cancel_reason IS NULL 
 -- name: list_valid_minutes
 -- List each meeting's latest edition that is signed or needs no signature, with its content. The earliest meeting
 -- first.
--- Full scan: the dossier has all minutes.
+-- Full scan: all minutes are asked for.
 SELECT n.* FROM minutes n JOIN meetings m ON m.id = n.meeting_id
 WHERE n.edition = (
     SELECT MAX(valid.edition) FROM minutes valid
@@ -104,7 +104,7 @@ WHERE n.meeting_id = :meeting_id AND n.edition = :edition AND n.language = :lang
 
 -- name: list_minutes_file_digests
 -- List the hashes of the stored Word files of all editions in one language.
--- Full scan: the dossier has all minutes.
+-- Full scan: all minutes are asked for.
 SELECT n.meeting_id, n.edition, f.sha256 FROM minutes_files n JOIN files f ON f.reference = n.file
 WHERE n.language = :language;
 

@@ -250,6 +250,8 @@ def _read_setting_meanings() -> dict[str, dict[str, str]]:
 
 def _default(name: str) -> str:
     default = Settings.model_fields[name].default
+    if isinstance(default, tuple):
+        return ",".join(default)
     return "" if isinstance(default, SecretStr) else str(default or "")
 
 

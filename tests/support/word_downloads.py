@@ -15,7 +15,7 @@ DOWNLOADS = ("/files/", "/paper/", "/p/extract:", "/p/minfile:")
 async def download_one_of_each_kind(
     browser: WebClient, sections: tuple[str, ...]
 ) -> dict[str, bytes]:
-    """Follow links within these paths, and return the Word files by name, also those in archives."""
+    """Follow links within these paths; return the Word files by name, also those in archives."""
     files = {}
     seen_patterns = set()
     paths = list(sections)

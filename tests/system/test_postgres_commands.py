@@ -26,6 +26,8 @@ from pydantic import SecretStr
 
 from bot.app.admin.archives import list_backups
 from bot.app.admin.backups import BackupWorker
+from bot.app.admin.checks import check_cluster
+from bot.app.admin.data_check import RefusedDataError
 from bot.app.admin.engine import select_engine
 from bot.app.admin.startup import is_sqlite_data_left_behind, open_configured_database
 from bot.config.errors import FatalError
@@ -609,3 +611,17 @@ def test_init_generates_the_key_and_a_lost_schema_is_not_replaced(cluster: Clust
     assert re.search(r"SECRET_KEY='\w{64}'", (cluster.folder / ".env").read_text())
     cluster.sql("DROP SCHEMA veche_default CASCADE")
     assert "`veche init` to start anew" in cluster.run("run", exit_code=1)
+
+
+def test_data_of_a_deleted_plugin_are_refused(cluster: Cluster, monkeypatch: pytest.MonkeyPatch):
+    owners = {"organisers": "notes", "meetings": "unused", "table_of_a_later_migration": "later"}
+    monkeypatch.setattr("storage.plugin_tables.read_owners", lambda: owners)
+    appoint(cluster.settings, 1)
+    cluster.sql("UPDATE schema_version SET version = version - 1")
+    version = cluster.sql("SELECT version FROM schema_version")
+
+    with pytest.raises(RefusedDataError, match="put notes back"):
+        appoint(cluster.settings, 2)
+
+    assert cluster.sql("SELECT version FROM schema_version") == version
+    assert "put notes back" in check_cluster(cluster.settings)[-1].describe()
