@@ -12,7 +12,7 @@ import pytest
 
 from bot.framework.records.declaration import RecordType
 from tests.support.paths import TESTS
-from tests.support.plugins import ALL_FEATURES
+from tests.support.plugins import ALL_FEATURES, INSTALLED
 
 EVERY_TYPE_FOLDER = TESTS / "scenarios/framework/records/every_type"
 SAMPLE_TYPES = {"announcement", "agenda_item", "report"}
@@ -20,10 +20,11 @@ SAMPLE_TYPES = {"announcement", "agenda_item", "report"}
 
 
 def list_areas() -> list[str]:
-    areas = set()
+    areas = set(INSTALLED)
     for kind in ("unit", "scenarios"):
-        for path in (TESTS / kind).rglob("test_*.py"):
-            areas.update(path.parent.relative_to(TESTS / kind).parts)
+        for root in (TESTS / kind, *TESTS.glob(f"plugins/*/{kind}")):
+            for path in root.rglob("test_*.py"):
+                areas.update(path.parent.relative_to(root).parts)
     return sorted(areas)
 
 

@@ -2,6 +2,7 @@
 
 The demo has already queued the common kinds. For each of the others, a function of `STEPS` does
 what causes it, and is then undone. Add one there when you declare a `MessageKind`.
+A plug-in has its own `STEPS` in `tests/plugins/NAME/emails.py`.
 """
 
 from __future__ import annotations
@@ -10,7 +11,6 @@ from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import timedelta
-from types import SimpleNamespace
 
 from bot.channels.email.composer import EmailComposer
 from bot.channels.email.frame import Frame
@@ -21,6 +21,7 @@ from bot.features.assembly.absentee import views as absentee_views
 from bot.features.assembly.ballots import restore, voting
 from bot.features.assembly.bodies import services as bodies
 from bot.features.assembly.meetings import services as meetings
+from bot.features.assembly.meetings.handlers import MEETING
 from bot.features.assembly.minutes import messages as minutes_messages
 from bot.features.assembly.minutes import notices as minutes_notices
 from bot.features.assembly.minutes import services as minutes
@@ -53,13 +54,10 @@ from bot.framework.screen import Attachments, Heading, Screen, Text, screen
 from bot.lib.address import email_address, telegram_address
 from bot.lib.parsing.rich_text import RichText
 from bot.lib.refusal import Refusal
-from bot.plugins.cooperation import services as cooperation
-from bot.plugins.documents import handlers as documents
-from bot.plugins.spreadsheet_import import services as spreadsheets
-from bot.plugins.spreadsheet_import import views as spreadsheet_views
 from bot.runtime import file_notices
 from bot.sandbox.demo.cluster import ORGANISERS
 from storage.store import Store
+from tests.support.plugins import collect_items
 from tests.support.users import STRANGER
 from tests.support.world import World
 
@@ -102,7 +100,7 @@ async def collect_samples(world: World) -> list[Sample]:
         request = world.request_of(store, ORGANISERS[0])
         samples = _list_queued(world, request, after_id=0)
         last_id = max(_list_message_ids(store, after_id=0))
-        for step in STEPS:
+        for step in (*STEPS, *collect_items("emails", "STEPS")):
             with suppress(_UndoError), store.savepoint():
                 step(request)
                 for sample in _list_queued(world, request, after_id=last_id):
@@ -163,7 +161,9 @@ def _job(request: Request, key: object = "") -> JobContext:
     return JobContext(request.now, request.store, request.app, str(key), request.now)
 
 
-def _queue(request: Request, message: Screen, kind: MessageKind, about: Record | None) -> None:
+def queue_message(
+    request: Request, message: Screen, kind: MessageKind, about: Record | None
+) -> None:
     """Queue a message whose real cause takes too long to arrange."""
     _job(request).notify(request.store.people.get(READER_ID), message, kind=kind, about=about)
 
@@ -184,7 +184,7 @@ def _entered_for(request: Request, record: Record) -> ActingFor:
     return ActingFor(organisation.id, organisation.name, is_entered=True)
 
 
-def _latest(request: Request, record_type: str) -> Record:
+def load_latest(request: Request, record_type: str) -> Record:
     query = f"SELECT max(subject_id) FROM outbox WHERE subject_type = '{record_type}'"
     [(record_id,)] = request.store.sql._connection.execute(query)
     return access.load(request, Subject(record_type, record_id))
@@ -210,7 +210,7 @@ def _cancel_meeting(request: Request) -> None:
 
 
 def _recall_announcement(request: Request) -> None:
-    editing.delete_record(request, _latest(request, "announcement"))
+    editing.delete_record(request, load_latest(request, "announcement"))
 
 
 def _remind_of_meeting(request: Request) -> None:
@@ -218,12 +218,12 @@ def _remind_of_meeting(request: Request) -> None:
 
 
 def _remind_of_poll(request: Request) -> None:
-    missing = responses.list_for(request, _latest(request, "poll"))
+    missing = responses.list_for(request, load_latest(request, "poll"))
     responses._send_reminders(_job(request), missing, key="sample")
 
 
 def _close_poll(request: Request) -> None:
-    polls.close(request, _latest(request, "poll"))
+    polls.close(request, load_latest(request, "poll"))
 
 
 def _enter_and_undo(request: Request, *, is_awaited: bool = True) -> None:
@@ -270,7 +270,7 @@ def _close_vote(request: Request) -> None:
 def _fail_to_open_vote(request: Request) -> None:
     vote = _open_vote(request)
     notice = absentee_views.not_opened_notice(vote, Refusal("ballot-has-no-voters"))
-    _queue(request, notice, absentee.NOT_OPENED, vote)
+    queue_message(request, notice, absentee.NOT_OPENED, vote)
 
 
 def _restore_backup(request: Request) -> None:
@@ -288,23 +288,11 @@ def _send_minutes_again(request: Request) -> None:
         unsigned, content, language=request.language, is_asked=True, may_dissent=False
     )
     reminder = minutes_messages.reminder(request, unsigned, content).append_buttons(*buttons)
-    _queue(request, reminder, minutes.REMINDER, Subject("minutes", edition.meeting_id))
+    queue_message(request, reminder, minutes.REMINDER, Subject("minutes", edition.meeting_id))
 
 
 def _dissolve_body(request: Request) -> None:
-    bodies.dissolve(request, _latest(request, "body"), "Its work is done")
-
-
-def _leave_project(request: Request) -> None:
-    project = _latest(request, "project")
-    organisation_id, name = list(project.ticked.items())[-1]
-    cooperation.leave_project(request, project, ActingFor(organisation_id, name, is_entered=False))
-
-
-def _upload_draft(request: Request) -> None:
-    version_id = _latest(request, "review").version_id
-    version = documents.VERSION.get(request, version_id)
-    _queue(request, documents.upload_notice(version), documents.UPLOADED, version)
+    bodies.dissolve(request, load_latest(request, "body"), "Its work is done")
 
 
 def _lose_group(request: Request) -> None:
@@ -314,7 +302,7 @@ def _lose_group(request: Request) -> None:
 
 def _answer_message(request: Request) -> None:
     item = request.store.inbox.find_oldest_open()
-    _queue(request, inbox_views.receipt(request, item), inbox.EMAIL_RECEIPT, item)
+    queue_message(request, inbox_views.receipt(request, item), inbox.EMAIL_RECEIPT, item)
     inbox.answer(request, item, RichText("Yes, that is possible."))
 
 
@@ -345,7 +333,7 @@ def _change_listing(request: Request) -> None:
 
 
 def _delete_action_item(request: Request) -> None:
-    editing.delete_record(request, _latest(request, "action_item"))
+    editing.delete_record(request, load_latest(request, "action_item"))
 
 
 def _tell(request: Request, *events: tuple[Event, ActionItem]) -> None:
@@ -397,12 +385,6 @@ def _assign_action_item(request: Request) -> None:
     _tell(request, (Event.ASSIGNED, replace(_due_in_a_week(request), phase=None)))
 
 
-def _read_list(request: Request) -> None:
-    """Queue what replaces the stored message, which says "Reading", when it is sent."""
-    notice = spreadsheet_views.read_screen(SimpleNamespace(id=1))
-    _queue(request, notice, spreadsheets.LIST_READ, Subject("import", 1))
-
-
 def _appoint_and_dismiss(request: Request) -> None:
     person = request.store.people.get(READER_ID)
     staff.appoint(request, person)
@@ -411,27 +393,27 @@ def _appoint_and_dismiss(request: Request) -> None:
 
 def _write_weekly_note(request: Request) -> None:
     note = weekly_note_view.build_note(request)
-    _queue(request, note, weekly_note.WEEKLY_NOTE, weekly_note.SUBJECT)
+    queue_message(request, note, weekly_note.WEEKLY_NOTE, weekly_note.SUBJECT)
 
 
 def _report_problem(request: Request) -> None:
-    _queue(request, status.problem_notice("telegram", request.now), ERROR_NOTICE, None)
+    queue_message(request, status.problem_notice("telegram", request.now), ERROR_NOTICE, None)
 
 
 def _report_error(request: Request) -> None:
     notice = screen(Text.of("error-notice", code="a1b2c3", kind="KeyError"))
-    _queue(request, notice.titled_for_email(Text("email-title-problem")), ERROR_NOTICE, None)
+    queue_message(request, notice.titled_for_email(Text("email-title-problem")), ERROR_NOTICE, None)
 
 
 def _report_files(request: Request) -> None:
-    version = documents.VERSION.get(request, _latest(request, "review").version_id)
-    [reference] = documents.VERSION.files(version)
+    meeting = _coming_meeting(request)
+    reference, *_ = MEETING.files(meeting)
     file = request.store.files.find(reference, channel="")
     file_notices.report_waiting_for_space(_job(request), replace(file, sender_id=READER_ID))
     file_notices.report_not_sent(_job(request), telegram_address(STRANGER), reference)
     message = screen(Text.of("as-is", text=file.name), Attachments(reference))
     message = message.reworded_for_email(Heading(file.name), Text("email-file"))
-    _queue(request, message, files.FILE, version)
+    queue_message(request, message, files.FILE, meeting)
 
 
 STEPS: tuple[Callable[[Request], None], ...] = (
@@ -452,8 +434,6 @@ STEPS: tuple[Callable[[Request], None], ...] = (
     _restore_backup,
     _send_minutes_again,
     _dissolve_body,
-    _leave_project,
-    _upload_draft,
     _lose_group,
     _answer_message,
     _accept_application,
@@ -467,7 +447,6 @@ STEPS: tuple[Callable[[Request], None], ...] = (
     _move_milestone,
     _tell_of_several_milestones,
     _assign_action_item,
-    _read_list,
     _appoint_and_dismiss,
     _write_weekly_note,
     _report_problem,

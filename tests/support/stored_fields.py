@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import dataclasses
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from enum import Enum
 from typing import NamedTuple, get_args, get_origin, get_type_hints
 
@@ -17,32 +17,29 @@ from bot.features.inbox.filing import _Undo
 from bot.framework.rendered import RenderedScreen
 from bot.lib.charts.gantt import Gantt
 from bot.lib.parsing.rich_text import RichText
-from bot.plugins.cooperation.cluster_map.chart import ClusterMap
-from bot.plugins.documents.word.rules import Comparison
-from bot.plugins.spreadsheet_import.models import Layout, Note, ParsedList
 from bot.sandbox.telegram.models import TelegramData
+from tests.support.plugins import collect_entries
 
 STORED_CLASSES = {
     "ballots.options": Option,
     "ballots.paper_count": PaperCount,
     "code_cookie": CodeRequest,
-    "document_versions.comparison": Comparison,
     "drafts.message": RichText,
     "fake_telegram": TelegramData,
-    "import_tasks.note": Note,
-    "imports.layout": Layout,
-    "imports.parsed": ParsedList,
     "inbox_items.filings": _Undo,
     "incidents_file": Incident,
     "manifest.totals": Totals,
     "minutes.content": Content,
     "outbox.body": RenderedScreen,
-    "outbox.cluster_map": ClusterMap,
     "outbox.gantt": Gantt,
     "poll_answers.dropped": DroppedAnswer,
     "polls.options": PollOption,
+    **collect_entries("release", "STORED_CLASSES"),
 }
-"""By the place where they are stored. The classes inside them are found by their annotations."""
+"""By the place where they are stored. The classes inside them are found by their annotations.
+
+A plug-in has its own `STORED_CLASSES` in `tests/plugins/NAME/release.py`.
+"""
 STORED_AS_ARRAYS = {Option, Bilingual, CodeRequest, PollOption}
 """Dataclasses whose fields are stored by position, as those of every named tuple are."""
 
@@ -64,8 +61,8 @@ class StoredField(NamedTuple):
         return f"field {self.path}.{self.name} at {self.position}"
 
 
-def list_stored_fields() -> list[StoredField]:
-    return [field for place, cls in STORED_CLASSES.items() for field in _walk(place, cls)]
+def list_stored_fields(classes: Mapping[str, type] = STORED_CLASSES) -> list[StoredField]:
+    return [field for place, cls in classes.items() for field in _walk(place, cls)]
 
 
 def _walk(path: str, cls: type) -> Iterator[StoredField]:

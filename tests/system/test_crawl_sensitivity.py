@@ -10,11 +10,10 @@ import pytest
 from bot.features.people.callbacks import InviteEverybody
 from bot.framework.feature import Route
 from bot.framework.policies import Policy
-from bot.plugins.search.repository import SearchRepository
 from storage.people.organisations import OrganisationRepository
 from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.cluster import Cluster
-from tests.support.crawl.expectations import READERS, Checker
+from tests.support.crawl.expectations import Checker
 from tests.support.crawl.growth import GrowthCheck
 from tests.support.plugins import ALL_FEATURES
 
@@ -47,20 +46,6 @@ async def test_the_crawl_fails_if_any_one_policy_allows_everything(tmp_path: Pat
                 if not any(finding.kind != "error" for finding in findings):
                     unnoticed.append(object_type)
     assert unnoticed == []
-
-
-async def test_the_crawl_fails_if_search_takes_a_member_for_staff(tmp_path: Path) -> None:
-    list_announcements = SearchRepository.list_announcements
-
-    def list_as_staff(*args: object, **_options: object) -> object:
-        return list_announcements(*args, is_staff=True)
-
-    async with Cluster.build(tmp_path, is_imported=False) as cluster:
-        checker = Checker(cluster)
-        with patch.object(SearchRepository, "list_announcements", list_as_staff):
-            visits = list(ChatCrawler(cluster).crawl_searches(READERS))
-        findings = {finding.detail for visit in visits for finding in checker.check(visit)}
-    assert "MAIN sees ScheduledNews" in findings
 
 
 async def test_the_crawl_fails_if_a_route_loads_organisations_one_by_one(tmp_path: Path) -> None:

@@ -12,14 +12,14 @@ import pytest
 from bot.features.assembly.models import FOR
 from bot.framework.forms.callbacks import ChooseAnswer, ResumeForm, SubmitForm
 from bot.framework.forms.engine import Draft, new_draft
-from bot.framework.forms.subjects import pack_ids
-from tests.plugins.figures import steps as figures
 from tests.support import users
 from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.roles import Role
 from tests.support.crawl.web import serve_from_copy
 from tests.support.labels import ru
+from tests.support.plugins import collect, collect_entries, collect_items
+from tests.support.records.samples import DISTINCT_PICKERS
 from tests.support.steps import assembly
 from tests.support.steps.accounts import open_world_with_mail
 from tests.support.steps.people import admit_organisation, list_by_email, register_organisers
@@ -53,8 +53,9 @@ EXACT_ANSWERS = {
 }
 """For the fields that are checked against the meeting, or need several ticks."""
 EDITED_FIELDS = {
-    *("text", "meeting_place", "body_name", "project_goal"),
-    *("organisation_offers", "listing_name", "inbox_text", "comment_text"),
+    *("text", "meeting_place", "body_name"),
+    *("organisation_offers", "listing_name", "inbox_text"),
+    *collect_items("samples", "EDITED_FIELDS"),
 }
 """Filled in even if not refused, because a prefilled form is reviewed only after a change.
 
@@ -82,8 +83,9 @@ async def complete(page: WebClient) -> bool:
         keys = page.errors or (EDITED_FIELDS & inputs.keys())
         choices = dict(reversed(OPTION.findall(page.html)))
         values = {key: choices.get(key, answer) for key in keys if key in inputs}
-        if "link_customer" in values:  # the first option is already the supplier
-            values["link_customer"] = dict(OPTION.findall(page.html))["link_customer"]
+        for _first, second in DISTINCT_PICKERS:
+            if second in values:  # the first option is taken
+                values[second] = dict(OPTION.findall(page.html))[second]
         values |= {key: text for key, text in EXACT_ANSWERS.items() if key in inputs}
         if any(f"{key}-file" in inputs for key in page.errors):
             await (
@@ -146,15 +148,16 @@ async def test_every_form_has_labelled_inputs_and_a_submit_button(world: World) 
         await assembly.enter_hands(world, ballot, {1: FOR, 2: FOR})
         await assembly.finalise(world, await assembly.close_ballot(world, ballot))
     page = await telegram_user_browser(world, users.ORGANISER)
-    await figures.add_yearly_columns(world)
-    await figures.ask_for_figures(world)
+    for add_options in collect("samples", "add_options"):
+        await add_options(world)
+    subjects = {}
+    for name, add_subject in collect_entries("samples", "FORM_SUBJECTS").items():
+        subjects[name] = await add_subject(world)
     for name, route in world.app.context.forms.items():
         needs_subject = any(question.subject_options for question in route.form.questions)
         needs_subject |= name in {"ballot", "ballot_edit"}  # its body decides what it offers
-        if name == "figure_answer":  # its subject is a request and an organisation
-            draft = Draft(name, pack_ids(1, 1))
-        elif route.form.build_for:
-            draft = Draft(name, 0)
+        if name in subjects or route.form.build_for:
+            draft = Draft(name, subjects.get(name, 0))
         else:
             draft = new_draft(route.form, subject_id=int(needs_subject))
         with patch("bot.channels.web.actions.get_resumable_draft", return_value=draft):

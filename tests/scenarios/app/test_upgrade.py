@@ -40,13 +40,13 @@ from bot.runtime.workers.monitor import find_current_problems
 from bot.sandbox.demo import cluster as demo
 from storage.sql import to_micros
 from storage.store import Store
-from tests.support.records.clients import ChatClient
+from tests.support.records.clients import ChatClient, open_chat
 from tests.support.releases.activity import (
     CHAIR,
-    ONLY_DISCUSSED,
     SECOND_SECRETARY,
     SECRETARY,
     VOTERS,
+    WITHOUT_VOTES,
 )
 from tests.support.releases.new_fields import add_field_to_every_stored_class
 from tests.support.releases.saved import (
@@ -377,11 +377,6 @@ async def deliver_queue(world: World) -> None:
     raise AssertionError("the queue does not empty")
 
 
-async def open_chat(world: World, account: int) -> ChatClient:
-    await world.says(account, "/menu")
-    return ChatClient(world, account)
-
-
 async def download(world: World, button: Callback) -> bytes | None:
     """Press a button as the secretary, and return the file that arrives, if any."""
     documents_before = count_documents(world)
@@ -440,7 +435,7 @@ async def vote(world: World, ballot: Ballot) -> None:
     press = callbacks.CastVote(ballot.id, 0, ballot.wording_version, choice)
     await world.all_trigger(dict.fromkeys(VOTERS[2:], press))
     box = await world.app.database.read(lambda store: store.votes.load_box(ballot))
-    if ballot.question == ONLY_DISCUSSED:
+    if ballot.question == WITHOUT_VOTES:
         assert len(box.votes) == len(VOTERS[2:]), world.screen(VOTERS[2])
     else:
         assert len(box.votes) > len(VOTERS[2:]), world.screen(VOTERS[2])

@@ -2,43 +2,38 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import AsyncIterator
 from pathlib import Path
 
 import pytest
 
-from bot.channels.email.rendering import OutgoingEmail
 from bot.features.announcements import forms as announcement
 from bot.features.announcements.callbacks import NewAnnouncement
 from bot.features.assembly.polls.callbacks import ClosePoll
 from bot.features.people import callbacks as people
 from bot.features.roadmap import forms as action_item
 from bot.features.roadmap.callbacks import NewRoadmapItem
-from bot.framework.callbacks import Callback
-from bot.framework.confirmation import Confirm
 from bot.framework.email_preview import PreviewEmail
-from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.forms.questions import YES
 from bot.framework.records.callbacks import RemindByHand, ShowCallList
 from bot.framework.records.editing import TELL_KEY
-from bot.plugins.documents.callbacks import PublishVersion
-from tests.support import users
 from tests.support.labels import ru
-from tests.support.plugins import ALL_FEATURES
-from tests.support.records.clients import ChatClient, Client, PageClient
+from tests.support.plugins import ALL_FEATURES, collect_entries
+from tests.support.records.clients import ChatClient
+from tests.support.records.previews import (
+    READERS,
+    InChat,
+    OnPage,
+    Previewing,
+    find_frame,
+    open_cluster,
+)
 from tests.support.records.samples import Sample
-from tests.support.records.setup import MEMBERS, set_up_cluster
-from tests.support.steps.emails import link_email
-from tests.support.steps.voters import add_voters
+from tests.support.records.setup import MEMBERS, prepare_for, set_up_cluster
 from tests.support.users import ORGANISER
-from tests.support.web_client import PUBLIC_URL, FakeMailer
-from tests.support.world import World, make_settings
+from tests.support.world import World
 
 TYPES = ALL_FEATURES.record_types
-READERS = {MEMBERS[0]: "first@example.org", MEMBERS[1]: "second@example.org"}
-"""The members who get emails. The third one uses Telegram."""
-TABLES = ("journal", "outbox", "jobs", "changes", "responses", "files", "sqlite_sequence")
 IN_TWO_DAYS = "2026-03-04T12:00"
 
 
@@ -46,99 +41,21 @@ def answer(value: str) -> Sample:
     return Sample(value, value)
 
 
-FOR_EVERYBODY = {
-    "action_item": {action_item.ASSIGNEE: answer("everybody")},
-    "document_version": {"version_send": answer(YES)},
+SENT_TO_MANY = {
+    "announcement": {},
+    "meeting": {},
+    "absentee_vote": {},
+    "poll": {},
+    "action_item": {action_item.ASSIGNEE: "everybody"},
+    **collect_entries("samples", "SENT_TO_MANY"),
 }
-"""The answers without which these records would not go to many."""
-KNOWN_TO_GO_TO_MANY = {
-    "announcement",
-    "meeting",
-    "absentee_vote",
-    "poll",
-    "review",
-    "figure_request",
-    *FOR_EVERYBODY,
-}
-"""Any other type is found by the messages that it queues."""
+"""Record type -> the answers with which it goes to many. Others are found by their messages."""
 
 
 @pytest.fixture
 async def cluster(tmp_path: Path) -> AsyncIterator[World]:
-    world = await World.open(make_settings(tmp_path, public_url=PUBLIC_URL), mail=FakeMailer())
-    users.add_accounts(world.telegram)
-    await set_up_cluster(world)
-    for account, address in READERS.items():
-        await link_email(world, account, address)
-    yield world
-    await world.close()
-
-
-async def read_tables(world: World) -> dict[str, list]:
-    rows = {}
-    for table in TABLES:
-        rows[table] = await world.rows(f"SELECT * FROM {table} ORDER BY 1")
-    rows["sqlite_sequence"] = [row for row in rows["sqlite_sequence"] if row[0] != "drafts"]
-    return rows
-
-
-def list_words(text: str) -> list[str]:
-    return re.findall(r"\w+", re.sub(r"https?://\S+", "", text))
-
-
-def without_targets(html: str) -> str:
-    return re.sub(r' href="[^"]*"', "", html)
-
-
-class Previewing(Client):
-    """Remembers the last preview, and opens one before each form that offers it is submitted."""
-
-    preview_text = ""
-    preview_html = ""
-
-    async def press(self, callback_type: type[Callback], **values: object) -> str:
-        if callback_type is SubmitForm:
-            self.preview_text = ""
-            if self.find(PreviewEmail):
-                await self.preview()
-        return await super().press(callback_type, **values)
-
-    async def preview(self) -> None:
-        """Press "Preview the email", and check that this sends and stores nothing."""
-        self.world.app.mailer.emails.clear()
-        before = await read_tables(self.world)
-        self.preview_text = await self.press(PreviewEmail)
-        assert await read_tables(self.world) == before
-        assert not self.world.app.mailer.emails
-        if isinstance(self, PageClient):
-            self.preview_html = (await self.page.client.get(find_frame(self.page.html))).text
-
-    async def assert_sent_as_previewed(self, *, hours: int = 0) -> OutgoingEmail:
-        self.world.clock.tick(hours=hours)
-        await self.world.settle()
-        mailboxes = self.world.app.mailer.emails
-        [address] = [address for address in mailboxes if address in self.preview_text]
-        email = mailboxes[address][0]
-        assert " ".join(email.subject.split()) in self.preview_text
-        if isinstance(self, PageClient):
-            assert self.preview_html == without_targets(email.html)
-        else:
-            assert " ".join(list_words(email.text)) in " ".join(list_words(self.preview_text))
-            assert "://" not in self.preview_text
-        return email
-
-
-class InChat(Previewing, ChatClient):
-    pass
-
-
-class OnPage(Previewing, PageClient):
-    pass
-
-
-def find_frame(page: str) -> str:
-    [path] = re.findall(r'<iframe class="email" src="([^"]+)" sandbox=', page)
-    return path
+    async with open_cluster(tmp_path) as world:
+        yield world
 
 
 @pytest.fixture(params=[InChat, OnPage], ids=["chat", "page"])
@@ -148,10 +65,10 @@ async def secretary(request: pytest.FixtureRequest, cluster: World) -> Previewin
 
 @pytest.mark.parametrize("name", TYPES)
 async def test_every_record_that_goes_to_many_is_sent_as_it_was_previewed(cluster, name):
-    if name == "link":
-        await add_voters(cluster, 5)  # so that each of its two sides has two samples
+    await prepare_for(cluster, name)
     secretary = InChat(cluster, ORGANISER)
-    record_id = await secretary.create(TYPES[name], given=FOR_EVERYBODY.get(name))
+    given = {key: answer(value) for key, value in SENT_TO_MANY.get(name, {}).items()}
+    record_id = await secretary.create(TYPES[name], given=given)
     cluster.clock.tick(hours=24)
     await cluster.settle()
 
@@ -159,7 +76,7 @@ async def test_every_record_that_goes_to_many_is_sent_as_it_was_previewed(cluste
         f"""SELECT count(DISTINCT person_id) FROM outbox
         WHERE subject_type = '{name}' AND subject_id = {record_id}"""
     )
-    if name in KNOWN_TO_GO_TO_MANY or recipient_count >= len(MEMBERS):
+    if name in SENT_TO_MANY or recipient_count >= len(MEMBERS):
         assert secretary.preview_text, f"Declare `email_preview` on the form of a {name}."
         assert ru("email-preview-by-email", count=2) in secretary.preview_text
         assert ru("email-preview-by-chat", count=1) in secretary.preview_text
@@ -268,29 +185,6 @@ async def test_the_chat_offers_the_preview_of_the_welcome_without_more(cluster):
     await InChat(cluster, ORGANISER).send(people.ShowNotJoined())
     assert ru("welcome-ticked") in cluster.labels(ORGANISER)
     assert "new@example.org" in await cluster.presses(ORGANISER, ru("welcome-preview"))
-
-
-async def test_an_import_offers_the_preview_of_the_welcome(cluster):
-    secretary = InChat(cluster, ORGANISER)
-    await secretary.send(people.ShowDirectory())
-    await cluster.presses(ORGANISER, ru("import-start"))
-    await cluster.says(ORGANISER, "ООО «Ромашка» — Анна Орлова, orlova@example.org")
-    await cluster.presses(ORGANISER, ru("import-confirm"), ru("email-preview-button"))
-
-    assert "orlova@example.org" in cluster.screen(ORGANISER)
-    assert not cluster.app.mailer.emails
-
-
-async def test_a_confirmed_action_is_sent_from_its_preview_without_asking_again(secretary):
-    draft = {"version_send": answer("no")}
-    version_id = await secretary.create(TYPES["document_version"], given=draft)
-    assert not secretary.preview_text
-    await secretary.send(PublishVersion(version_id))
-
-    await secretary.preview()
-    await secretary.press(Confirm)
-
-    await secretary.assert_sent_as_previewed()
 
 
 async def test_a_reminder_is_previewed(secretary):

@@ -42,7 +42,6 @@ from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.records.editing import created
 from bot.framework.request import Request
-from bot.plugins.discussion.callbacks import WriteBallotComment
 from tests.support.crawl.roles import NEIGHBOUR, OWN, THIRD, UNREPRESENTED, Role
 from tests.support.records.clients import ChatClient
 from tests.support.records.samples import Sample
@@ -207,8 +206,7 @@ async def _add_present_meetings(cluster: Cluster) -> None:
     await _call_meeting(cluster, CANCELLED)
     removal = RemoveRecord(CANCELLED, MEETING.name)
     await cluster.act(Role.ORGANISER, removal, "ForeignReason", SubmitForm)
-    cluster.clock.tick(minutes=2)
-    await cluster.settle()
+    await cluster.deliver_receipts()
 
 
 async def _add_absentee_vote(cluster: Cluster, id_: int) -> None:
@@ -222,8 +220,7 @@ async def _add_absentee_vote(cluster: Cluster, id_: int) -> None:
         absentee_form.FILES: f"{prefix}Enclosure.pdf",
     }
 
-    cluster.clock.tick(minutes=2)  # or the receipts of `act` would arrive during the form
-    await cluster.settle()
+    await cluster.deliver_receipts()
     given = {key: Sample(text, text) for key, text in entered.items()}
     client = ChatClient(cluster, Role.ORGANISER.value)
     assert await client.create(ABSENTEE_VOTE, given=given) == id_
@@ -262,9 +259,6 @@ async def _add_absentee_votes(cluster: Cluster) -> None:
     for ballot_id in (REMOTE_BALLOT, REMOTE_SECRET_BALLOT):
         await cluster.act(Role.MAIN, callbacks.CastVote(ballot_id, OWN, 0, FOR))
     await act(callbacks.CastVote(REMOTE_BALLOT, NEIGHBOUR, 0, FOR))
-    for own_comment, text in enumerate(("EarlierComment", "RemoteComment")):
-        write = WriteBallotComment(REMOTE_BALLOT, own_comment)
-        await cluster.act(Role.MAIN, write, text, SubmitForm)
     await _add_absentee_vote(cluster, UNSENT_VOTE)
 
 

@@ -36,7 +36,6 @@ from bot.framework.forms.engine import (
 )
 from bot.framework.request import Request
 from bot.lib.refusal import Refusal
-from bot.plugins.search.callbacks import SearchForItem
 from bot.runtime.inbound.events import FileMessage
 from storage.database import load_queries
 from storage.sql import Sql
@@ -44,16 +43,15 @@ from storage.store import Store
 from tests.support.crawl.cluster import VOTE_TABLES, Action, Cluster, make_update
 from tests.support.crawl.growth import GrowthCheck
 from tests.support.crawl.inputs import (
-    MISSING,
     NEEDED_ANSWERS,
     CallbackGenerator,
     find_answer,
     variations,
 )
 from tests.support.crawl.layout import LayoutCheck
-from tests.support.crawl.roles import CRAWLED_ROLES, Role
-from tests.support.crawl.states import (
-    STATES,
+from tests.support.crawl.roles import CRAWLED_ROLES, MISSING, Role
+from tests.support.crawl.states import STATES
+from tests.support.crawl.steps import (
     ChooseMorning,
     EditField,
     OpenInvitationLink,
@@ -61,18 +59,19 @@ from tests.support.crawl.states import (
     Step,
 )
 from tests.support.crawl.visits import Change, ChangeLog, Visit, reply_text
-from tests.support.plugins import ALL_FEATURES
+from tests.support.plugins import ALL_FEATURES, collect_items
 from tests.support.steps.invitations import extract_invitation_code
 
 _MAX_FORM_STEPS = 20
 _MAX_SUBJECTS_PER_FORM = 3
 _WORDS_PER_SEARCH = 3
 """Typos are not corrected in a longer text."""
+_SEARCH_BUTTONS = tuple(collect_items("crawl", "SEARCH_BUTTONS"))
 _WRAPPED = (ShowMeeting, ShowHands, ShowInboxItem, SetItemClosed)
 _WRAPPERS = {
     ShowPage: partial(ShowPage, 1),
     ShowMoreButtons: partial(ShowMoreButtons, 1),
-    StartLongJob: partial(StartLongJob, LongJob.IMPORT),
+    StartLongJob: partial(StartLongJob, LongJob.MERGE),
 }
 _FORWARD_BUTTONS = (forms.SubmitForm, forms.SkipQuestion, forms.ChooseAnswer)
 _TEXT_WIDGETS = {Widget.LINE, Widget.TEXTAREA}
@@ -157,7 +156,7 @@ class ChatCrawler:
                     visits = [self._send(role, text, "search")]
                     for data in visits[0].buttons:
                         callback = self._app.renderer.codec.find(data)
-                        if isinstance(callback, SearchForItem):
+                        if isinstance(callback, _SEARCH_BUTTONS):
                             visits.append(self._send(role, callback, "search"))
                 yield from visits
 

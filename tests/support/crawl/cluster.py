@@ -11,7 +11,7 @@ from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import asynccontextmanager, closing, contextmanager
 from dataclasses import dataclass, replace
 from datetime import date
-from decimal import Decimal
+from enum import Enum, auto
 from functools import partial
 from itertools import count
 from pathlib import Path
@@ -50,15 +50,6 @@ from bot.framework.rendering import FIRST_PAGE, Renderer, Viewport
 from bot.framework.request import Request
 from bot.framework.screen import Heading, Screen, Text
 from bot.lib.address import EMAIL
-from bot.plugins.cooperation import callbacks as cooperation
-from bot.plugins.cooperation.handlers import LINK
-from bot.plugins.documents import callbacks as documents
-from bot.plugins.figures.columns import services as columns
-from bot.plugins.figures.columns.models import CellKey, ColumnKind, RegisterColumn
-from bot.plugins.figures.columns.services import set_values
-from bot.plugins.figures.requests import forms as figure_forms
-from bot.plugins.figures.requests.callbacks import GiveFigures
-from bot.plugins.figures.requests.handlers import FIGURE_REQUEST
 from bot.runtime.inbound.dispatch import Dispatcher
 from bot.runtime.inbound.events import (
     ButtonPress,
@@ -68,8 +59,6 @@ from bot.runtime.inbound.events import (
     TextMessage,
 )
 from bot.sandbox.demo.cluster import requisites_text
-from tests.plugins.figures import steps as figures
-from tests.plugins.spreadsheet_import.steps import import_list, make_xlsx, upload_spreadsheet
 from tests.support import users
 from tests.support.crawl.assembly import add_assembly
 from tests.support.crawl.roles import (
@@ -78,7 +67,6 @@ from tests.support.crawl.roles import (
     LEFT,
     LISTINGS,
     MERGED,
-    NEIGHBOUR,
     OBSERVING,
     ORGANISATIONS,
     OWN,
@@ -87,11 +75,11 @@ from tests.support.crawl.roles import (
     Role,
 )
 from tests.support.crawl.visits import list_button_data
+from tests.support.plugins import collect
 from tests.support.records.clients import ChatClient
 from tests.support.records.samples import Sample
 from tests.support.records.setup import link_groups
 from tests.support.run_cache import build_once
-from tests.support.samples import word
 from tests.support.steps.emails import link_email
 from tests.support.steps.invitations import extract_invitation_code
 from tests.support.steps.people import as_organiser, organisation_details
@@ -103,7 +91,7 @@ Action = Callback | InboundEvent | str
 SENT_NEWS, SCHEDULED_NEWS, CANCELLED_NEWS, DELETED_NEWS = range(1, 5)
 """Announcement ids."""
 
-_PARTICIPANTS = {id_: users.participant(id_ + 1) for id_ in range(OWN, DELETED + 1)}
+PARTICIPANTS = {id_: users.participant(id_ + 1) for id_ in range(OWN, DELETED + 1)}
 _OPEN_BALLOTS = "SELECT id FROM ballots WHERE closed_at IS NULL"
 _FLIPS = {
     "votes": f"""UPDATE votes SET choice = 'against'
@@ -113,6 +101,17 @@ _FLIPS = {
 }
 VOTE_TABLES = tuple(_FLIPS)
 _update_ids = count(10**6)
+
+
+class Stage(Enum):
+    """The points at which plug-ins add to the cluster, in their order."""
+
+    PEOPLE_LISTED = auto()
+    """No organisation has left, or has been merged or deleted yet."""
+    RECORDS_ADDED = auto()
+    """The core's records exist. A sample of every record type comes next."""
+    REQUESTS_PENDING = auto()
+    """Applications and an invitation await their answers."""
 
 
 def make_update(role: Role, event: InboundEvent) -> IncomingUpdate:
@@ -141,7 +140,7 @@ class Cluster(World):
     async def build(cls, folder: Path, *, is_imported: bool) -> AsyncIterator[Self]:
         """Run a new cluster in `folder`.
 
-        If `is_imported`, its organisations come from a spreadsheet of names and INNs.
+        If `is_imported`, its organisations have only names and INNs, as from a spreadsheet.
         """
         saved = await build_once(
             f"crawl-{is_imported}", partial(cls._fill, is_imported=is_imported)
@@ -216,6 +215,11 @@ class Cluster(World):
                 shown = list(map(codec.decode, list_button_data(reply.rendered)))
                 buttons = {type(callback): callback for callback in reversed(shown)}
         return reply.rendered.html if reply else ""
+
+    async def deliver_receipts(self) -> None:
+        """Send the receipts of `act`, which would otherwise arrive during a later form."""
+        self.clock.tick(minutes=2)
+        await self.settle()
 
     async def file(
         self, name: str, *, owner: Role | None = None, content: bytes = b""
@@ -301,7 +305,7 @@ async def _give_consent(cluster: Cluster, role: Role) -> None:
 
 async def _insert_organisations(cluster: Cluster) -> None:
     def insert(request: Request) -> None:
-        for participant in _PARTICIPANTS.values():
+        for participant in PARTICIPANTS.values():
             details = organisation_details(participant)
             organisations.add_organisation(request, details, OrganisationStatus.VOTES)
 
@@ -309,8 +313,17 @@ async def _insert_organisations(cluster: Cluster) -> None:
 
 
 async def _import_organisations(cluster: Cluster) -> None:
-    rows = [(each.short_name, each.inn, "с правом голоса") for each in _PARTICIPANTS.values()]
-    await import_list(cluster, make_xlsx(("Название", "ИНН", "Участие"), *rows))
+    def insert(request: Request) -> None:
+        for participant in PARTICIPANTS.values():
+            name = participant.short_name
+            details = OrganisationDetails(full_name=name, short_name=name, inn=participant.inn)
+            organisations.add_organisation(request, details, OrganisationStatus.VOTES)
+
+    importers = collect("crawl", "import_organisations")
+    if importers:
+        await importers[0](cluster)
+    else:
+        await as_organiser(cluster, insert)
 
 
 async def _list_people(cluster: Cluster) -> None:
@@ -338,37 +351,6 @@ async def _list_people(cluster: Cluster) -> None:
         await link_email(cluster, role.value, role.email, is_only_channel=False)
 
 
-async def _add_columns(cluster: Cluster) -> None:
-    """Column 3 has texts, 4 numbers by year, 5 yes or no; 6 has been deleted.
-
-    Nobody is asked for them: a sample request for figures takes the first two columns.
-    """
-    await figures.add_yearly_columns(cluster)
-
-    def add(request: Request) -> None:
-        for column in (
-            RegisterColumn(name="StaffColumn", kind=ColumnKind.TEXT),
-            RegisterColumn(name="Долг", kind=ColumnKind.NUMBER, unit="StaffUnit", is_yearly=True),
-            RegisterColumn(name="Соглашение", kind=ColumnKind.YES_NO),
-            RegisterColumn(name="DeletedColumn", kind=ColumnKind.TEXT),
-        ):
-            columns.add_column(request, column)
-        set_values(request, {CellKey(3, OWN): "EarlierCell"})
-        values = {CellKey(3, id_): "StaffCell" for id_ in (OWN, NEIGHBOUR, THIRD, OBSERVING)}
-        values |= {
-            CellKey(3, MERGED): "MergedCell",
-            CellKey(3, LEFT): "FormerCell",
-            CellKey(3, DELETED): "DeletedCell",
-            CellKey(4, OWN, 2025): Decimal(7391846),
-            CellKey(5, OWN): False,
-            CellKey(6, OWN): "DeletedCell",
-        }
-        set_values(request, values)
-
-    await as_organiser(cluster, add)
-    await cluster.act(Role.ORGANISER, RemoveRecord(6, "register_column"), Confirm)
-
-
 async def _change_participants(cluster: Cluster) -> None:
     def change(request: Request) -> None:
         get = request.store.organisations.get
@@ -386,33 +368,31 @@ async def _change_participants(cluster: Cluster) -> None:
     await cluster.settle()
     client = ChatClient(cluster, Role.MAIN.value)
     for needs in ("EarlierNeeds", "ProfileNeeds"):
-        await client.edit(ORGANISATION, OWN, _to_samples({"organisation_needs": needs}))
+        await client.edit(ORGANISATION, OWN, to_samples({"organisation_needs": needs}))
 
 
 async def _add_roadmap(cluster: Cluster) -> None:
     """OWN has reported on one of its two milestones, and on an action item for everybody."""
-    cluster.clock.tick(minutes=2)
-    await cluster.settle()
+    await cluster.deliver_receipts()
     staff, main = (ChatClient(cluster, role.value) for role in (Role.ORGANISER, Role.MAIN))
     owned = {item.ASSIGNEE: "organisation", item.ORGANISATION: str(OWN), item.PHASE: "1"}
     milestone = owned | {item.TEXT: "MilestoneTitle"}
     common = {item.TEXT: "CommonTask", item.ASSIGNEE: "everybody", item.PHASE: "0"}
     for entered, prefix in ((milestone, ""), (milestone, "Milestone"), (common, "Private")):
-        item_id = await staff.create(ACTION_ITEM, given=_to_samples(entered))
+        item_id = await staff.create(ACTION_ITEM, given=to_samples(entered))
         if prefix:
             report = {
                 item.REPORT_TEXT: f"{prefix}Report",
                 item.REPORT_FILES: f"{prefix}Enclosure.pdf",
             }
             await main.send(roadmap.NewReport(item_id, OWN))
-            await main.fill(_to_samples(report))
+            await main.fill(to_samples(report))
             await main.submit()
 
 
 async def _add_announcements(cluster: Cluster) -> None:
     """All are for OWN and ask for an acknowledgement. Staff have entered one for UNREPRESENTED."""
-    cluster.clock.tick(minutes=2)  # or the receipts of `act` would arrive during the forms
-    await cluster.settle()
+    await cluster.deliver_receipts()
     await link_groups(cluster, "GroupTitle 1", "GroupTitle 2")
     client = ChatClient(cluster, Role.ORGANISER.value)
     for name in ("Earlier", "Scheduled", "Cancelled", "Deleted"):
@@ -424,88 +404,23 @@ async def _add_announcements(cluster: Cluster) -> None:
             announcement.SEND_AT: NOW if name == "Cancelled" else "2026-03-20T12:00",
             announcement.ACKNOWLEDGE: YES,
         }
-        await client.create(ANNOUNCEMENT, given=_to_samples(entered))
+        await client.create(ANNOUNCEMENT, given=to_samples(entered))
     corrected = {
         announcement.TEXT: "SentNews",
         announcement.FILES: "SentEnclosure.pdf",
         announcement.SEND_AT: NOW,
     }
-    await client.edit(ANNOUNCEMENT, SENT_NEWS, _to_samples(corrected))
+    await client.edit(ANNOUNCEMENT, SENT_NEWS, to_samples(corrected))
     await client.delete(ANNOUNCEMENT, DELETED_NEWS)
     act, place = partial(cluster.act, Role.ORGANISER), announcements.Place.CALL_LIST
     for id_ in (SENT_NEWS, CANCELLED_NEWS):
         await act(announcements.Acknowledge(id_, UNREPRESENTED, place))
     await act(RemoveRecord(CANCELLED_NEWS, ANNOUNCEMENT.name), "RecallReason", SubmitForm)
+    await cluster.deliver_receipts()
 
 
-def _to_samples(entered: dict[str, str]) -> dict[str, Sample]:
+def to_samples(entered: dict[str, str]) -> dict[str, Sample]:
     return {key: Sample(text, text) for key, text in entered.items()}
-
-
-async def _add_cooperation(cluster: Cluster) -> None:
-    """OWN supplies NEIGHBOUR: link 1 is confirmed, link 2 awaits OWN. OWN leads project 1."""
-    act, main = cluster.act, ChatClient(cluster, Role.MAIN.value)
-    sides = {"link_supplier": str(OWN), "link_customer": str(NEIGHBOUR)}
-    agreed = sides | {"link_subject": "AgreedLink", "link_contract": "ContractNumber"}
-    await main.create(LINK, given=_to_samples(agreed))
-    project = {
-        "project_title": "ProjectTitle",
-        "project_goal": "ProjectGoal",
-        "project_participants": str(THIRD),
-        "project_needs": "ProjectNeed",
-    }
-    await main.send(cooperation.NewProject())
-    await main.fill(_to_samples(project))
-    await main.submit()
-    await main.edit(ORGANISATION, OWN, _to_samples({"organisation_cluster_share": "73"}))
-    milestone = ("ProjectMilestone", "01.06.2026", SubmitForm)
-    await act(Role.ORGANISER, cooperation.NewProjectMilestone(1), *milestone)
-    await act(Role.EMAIL_MEMBER, cooperation.ConfirmLink(1, 0))
-    names = [_PARTICIPANTS[id_].short_name for id_ in (OWN, NEIGHBOUR)]
-    await act(
-        Role.EMAIL_MEMBER, cooperation.NewLink(), *names, "ProposedLink", "rnd", "no", SubmitForm
-    )
-    cluster.clock.tick(minutes=2)
-    await cluster.settle()
-
-
-async def _add_documents(cluster: Cluster) -> None:
-    """OWN drafts a private document, and one in review whose first version stayed a draft."""
-    act = partial(cluster.act, Role.ORGANISER)
-    private = word.word_file("PrivateWording")
-    for title in ("PrivateDocument", "ReviewedDocument"):
-        file = await cluster.file("PrivateWording.docx", content=private + title.encode())
-        await act(documents.NewDocument(), title, file, SubmitForm)
-    await cluster.execute(f"UPDATE documents SET drafter_id = {OWN}")
-    sent = word.word_file(word.Heading("ReviewedSection"), "Текст")
-    for name, content in (("ReviewedFile", sent), ("NextFile", word.word_file("Текст"))):
-        file = await cluster.file(f"{name}.docx", content=content)
-        await cluster.act(Role.MAIN, documents.NewVersion(2), file, "Правки", SubmitForm)
-    await act(documents.NewReview(3), SubmitForm)
-    returned = await cluster.file("Замечания.docx", content=word.with_comment(sent, "Текст", "Нет"))
-    comment = documents.NewComment(1, 0), "ReviewComment", returned, SubmitForm
-    await cluster.act(Role.THIRD_MEMBER, *comment)
-    await cluster.settle()
-
-
-async def _add_figures(cluster: Cluster) -> None:
-    """OWN and NEIGHBOUR were asked for a text, and OWN has answered. THIRD was not asked."""
-    column_id = await figures.add_column(cluster, "Планы", kind=ColumnKind.TEXT)
-    values = {
-        CellKey(column_id, NEIGHBOUR): "NeighbourFigure",
-        CellKey(column_id, THIRD): "UnaskedFigure",
-    }
-    await as_organiser(cluster, lambda request: set_values(request, values))
-    entered = {
-        figure_forms.COLUMNS: str(column_id),
-        figure_forms.AUDIENCE: figure_forms.TICKED,
-        figure_forms.ORGANISATIONS: f"{OWN} {NEIGHBOUR}",
-        figure_forms.TEXT: "FiguresPurpose",
-    }
-    staff = ChatClient(cluster, Role.ORGANISER.value)
-    request_id = await staff.create(FIGURE_REQUEST, given=_to_samples(entered))
-    await cluster.act(Role.MAIN, GiveFigures(request_id, 0), "OwnFigure", SubmitForm)
-    await cluster.settle()
 
 
 async def _add_sample_records(cluster: Cluster) -> None:
@@ -528,17 +443,9 @@ async def _add_applications(cluster: Cluster) -> None:
     await cluster.act(Role.APPLICANT, people.StartApplication(), SubmitForm)
 
 
-async def _add_pending_requests(cluster: Cluster) -> None:
-    act = cluster.act
-    invitation = await act(Role.ORGANISER, people.Invite(ABSENT_LISTING))
+async def _add_invitation(cluster: Cluster) -> None:
+    invitation = await cluster.act(Role.ORGANISER, people.Invite(ABSENT_LISTING))
     cluster.invitation_code = extract_invitation_code(invitation)
-    for role, secret in ((Role.ORGANISER, "UploadedRow"), (Role.SECOND_ORGANISER, "ForeignRow")):
-        rows = [
-            (f"ООО «{secret}»", name, "office@example.org")
-            for name in ("Анна Орлова", "Олег Котов")
-        ]
-        sheet = make_xlsx(("Название", "ФИО", "Почта"), *rows)
-        await upload_spreadsheet(cluster, sheet, person=role.value)
 
 
 async def _add_messages(cluster: Cluster) -> None:
@@ -555,18 +462,23 @@ async def _add_messages(cluster: Cluster) -> None:
     await cluster.settle()
 
 
+async def _let_plugins_add(stage: Stage, cluster: Cluster) -> None:
+    for steps in collect("crawl", "STEPS"):
+        if stage in steps:
+            await steps[stage](cluster)
+
+
 _STEPS = (
     _list_people,
-    _add_columns,
+    partial(_let_plugins_add, Stage.PEOPLE_LISTED),
     _change_participants,
     add_assembly,
     _add_roadmap,
     _add_announcements,
-    _add_cooperation,
-    _add_documents,
-    _add_figures,
+    partial(_let_plugins_add, Stage.RECORDS_ADDED),
     _add_sample_records,
     _add_applications,
-    _add_pending_requests,
+    _add_invitation,
+    partial(_let_plugins_add, Stage.REQUESTS_PENDING),
     _add_messages,
 )

@@ -22,10 +22,10 @@ from bot.runtime.inbound.events import (
 )
 from bot.runtime.link_tokens import LINK_PATH
 from storage.store import Store
-from tests.plugins.documents import steps as documents
 from tests.support import users
+from tests.support.crawl.roles import DRAFT_NOTE
 from tests.support.labels import ru
-from tests.support.samples.word import strategy_file
+from tests.support.plugins import collect, collect_items
 from tests.support.steps import absentee, meetings, polls
 from tests.support.steps.announcements import send_announcement
 from tests.support.steps.emails import ANNA_EMAIL, link_email
@@ -34,24 +34,24 @@ from tests.support.web_client import PUBLIC_URL, FakeMailer, WebSite
 from tests.support.world import World, make_settings
 
 OPEN_TO_LINKS = {
-    *("ShowLink", "ShowProject", "ShowFigureRequest"),
     *("ShowAnnouncement", "Acknowledge", "GetStoredFile", "GetGeneratedFile"),
     *("ShowMeeting", "ShowAgenda", "RecordRsvp", "RecordGuestRsvp", "ShowActionItem"),
     *("ShowMinutes", "ShowMinutesFiles", "GetMinutesFile", "GetMinutesScan"),
     *("ShowBallot", "ShowBallotDetails", "ShowBallotVotes", "ShowAbsenteeVote"),
-    *("ShowDiscussion", "ShowResolutions", "CompareLegalForms", "ShowComparedForm"),
+    *("ShowResolutions", "CompareLegalForms", "ShowComparedForm"),
     *("ShowPoll", "ShowPollFor", "ShowPollAnswers", "AnswerPoll"),
-    *("ShowDocument", "ShowVersion", "ShowReview", "ShowInboxAnswer"),
+    "ShowInboxAnswer",
+    *collect_items("crawl", "OPEN_TO_LINKS"),
 }
-PHONE, DRAFT_NOTE = "000-77-77", "UnpublishedDraft"
-"""What the link's owner, an organiser, may see only with a session."""
+PHONE = "000-77-77"
+"""Like DRAFT_NOTE, it is shown only with a session."""
 
 _TEXT_FIELDS = {"record_type": "announcement", "builder": "meeting.calendar"}
 _update_ids = count(10**6)
 
 
 async def assert_links_reach_only_their_subject(folder: Path) -> None:
-    """The link belongs to an organiser who also represents a member and owns a document."""
+    """The link belongs to an organiser who also represents a member."""
     settings = make_settings(folder, public_url=PUBLIC_URL)
     world = await World.open(settings, flood_clock=count(step=60).__next__, mail=FakeMailer())
     try:
@@ -77,10 +77,8 @@ async def _populate(world: World) -> None:
     await polls.send_poll(world)
     await world.execute(f"UPDATE agenda_items SET spoke = '{DRAFT_NOTE}'")
     await send_announcement(world)
-    await documents.add_document(world, strategy_file())
-    await documents.open_review(world)
-    await documents.add_version(world, strategy_file() + b" ", note=DRAFT_NOTE)
-    await world.execute("UPDATE documents SET drafter_id = 1")
+    for add_records in collect("crawl", "add_linked_records"):
+        await add_records(world)
 
 
 def _sample(callback_type: type[Callback]) -> Callback:
@@ -155,7 +153,7 @@ async def _check_pages(world: World, samples: list[Callback]) -> None:
         meetings.TITLE,
         absentee.QUESTION,
         polls.PLACES.splitlines()[0],
-        documents.STRATEGY_TITLE,
+        *collect_items("crawl", "LINKED_TITLES"),
     ):
         assert any(title in page for page in pages)
     assert await _list_effects(world) == before

@@ -13,31 +13,40 @@ from functools import cache
 from itertools import product
 
 from tests.support.crawl.cluster import Cluster
+from tests.support.crawl.rights import (
+    BY_INFORMED,
+    BY_INVITEE,
+    BY_ITEM_OFFICERS,
+    BY_MAIN,
+    BY_MEMBERS,
+    BY_OFFICERS,
+    BY_SELF,
+    BY_STAFF,
+    BY_TELLERS,
+    BY_VOTERS,
+    EVERYBODY,
+    GUESTS,
+    INFORMED,
+    INSIDERS,
+    MAIN_REPRESENTATIVES,
+    MEMBERS,
+    MY_ORGANISATION,
+    OFFICERS,
+    OWN_PEOPLE,
+    STAFF,
+    VOTERS,
+    Grant,
+)
 from tests.support.crawl.roles import ABSENT_LISTING, ORGANISATIONS, OWN, UNREPRESENTED, Role
 from tests.support.crawl.visits import Change, Visit
-from tests.support.plugins import ALL_FEATURES
+from tests.support.plugins import ALL_FEATURES, collect_entries, collect_items
 from tests.support.records.samples import SAMPLE_WORD
 from tests.support.steps.voting import TRACKING_CODE
-
-EVERYBODY = set(Role)
-STAFF = {Role.ORGANISER, Role.SECOND_ORGANISER}
-COLLEAGUES = {Role.MAIN, Role.DEPUTY}
-OWN_PEOPLE = COLLEAGUES | {Role.CONTACT}
-THIRD_PEOPLE = {Role.THIRD_MEMBER, Role.SECRETARY}
-VOTERS = COLLEAGUES | THIRD_PEOPLE | {Role.EMAIL_MEMBER}
-MEMBERS = VOTERS | {Role.OBSERVER}
-"""Those who act for a participant. A contact is only informed, and may answer."""
-MAIN_REPRESENTATIVES = MEMBERS - {Role.DEPUTY, Role.SECRETARY}
-INFORMED = MEMBERS | {Role.CONTACT}
-INSIDERS = STAFF | INFORMED
-OFFICERS = {Role.CHAIR, Role.SECRETARY}
-GUESTS = {Role.CHAIR, Role.GUEST}
 
 CHOICES = {"votes": "OpenChoice", "secret_votes": "SecretChoice"}
 """By table, how OWN voted in a ballot that is still open. A screen shows it if it depends on it."""
 
 _COLLEAGUES_CONTACTS = "MainMailbox DeputyMailbox 000-77-01 000-77-02"
-_LINK_SIDES = OWN_PEOPLE | {Role.EMAIL_MEMBER}
 _SECRETS = {
     # Participants read every body's meetings and minutes, and guests only their own.
     "SharedMeeting SharedPlace SharedAgenda SharedEnclosure": INSIDERS | GUESTS,
@@ -45,8 +54,6 @@ _SECRETS = {
     "ForeignMeeting ForeignPlace ForeignAgenda ForeignEnclosure ForeignReason": INSIDERS,
     "ForeignMotion ForeignOption ForeignDissent ForeignMinute ForeignTask ForeignScan": INSIDERS,
     "BodyName DissolvingReason PollQuestion RemoteQuestion RemoteEnclosure": INSIDERS,
-    "RemoteComment": INSIDERS,
-    "EarlierComment": STAFF | {Role.MAIN},
     # Until the minutes are issued, notes and action items are for those who run the meeting.
     "SharedNote DraftTask": STAFF | OFFICERS,
     "ForeignNote ForeignDraft": STAFF,
@@ -67,11 +74,6 @@ _SECRETS = {
     # Road map: only the report on a milestone is for all members.
     "MilestoneTitle MilestoneReport MilestoneEnclosure CommonTask": INSIDERS,
     "PrivateReport PrivateEnclosure": STAFF | OWN_PEOPLE,
-    # Joint projects
-    "ProjectTitle ProjectGoal ProjectNeed ProjectMilestone": INSIDERS,
-    # Documents: a draft is for its drafter and the staff.
-    "PrivateDocument PrivateWording": STAFF | OWN_PEOPLE,
-    "ReviewedDocument ReviewedFile ReviewedSection ReviewComment": INSIDERS,
     # Applications
     "UnsentCompany": {Role.OUTSIDER},
     "ApplicantCompany 000-77-99 RefusalReason": STAFF | {Role.APPLICANT},
@@ -84,29 +86,14 @@ _SECRETS = {
     "DeputyPower": INSIDERS | GUESTS,  # it is printed in the minutes
     "ObserverMailbox 000-77-07 ObservingReason": STAFF | {Role.OBSERVER},
     "LeavingReason": STAFF | {Role.DEPARTED},
-    "UploadedRow": {Role.ORGANISER},  # a list is its sender's until it is imported
-    "ForeignRow": {Role.SECOND_ORGANISER},
-    # Figures: a value is for staff and, if it was asked for, for its own representatives.
-    "OwnFigure": STAFF | COLLEAGUES,
-    "NeighbourFigure": STAFF | {Role.EMAIL_MEMBER},
-    "UnaskedFigure": STAFF,
-    "FiguresPurpose": STAFF | _LINK_SIDES,
-    # The register's own columns, with values that were not asked of anybody
-    "StaffColumn StaffUnit StaffCell EarlierCell MergedCell FormerCell 7391846": STAFF,
-    "DeletedColumn DeletedCell": set(),
-    # Links
-    "AgreedLink": INSIDERS,
-    "DeclaredShare": STAFF | OWN_PEOPLE,
-    "ProposedLink ContractNumber": STAFF | _LINK_SIDES,
+    **collect_entries("crawl", "SECRETS"),
 }
 READERS = {secret: roles for secrets, roles in _SECRETS.items() for secret in secrets.split()}
 """A word planted in the cluster, or the end of a phone number -> who may see it."""
 POSTED = {"SharedMeeting", "SharedPlace", "SharedAgenda", "PollQuestion", SAMPLE_WORD}
 """What the cards in the assembly's group show. Otherwise a group is read by strangers."""
-_DECLARED_SHARE = re.compile(r"%(?:[:\s]|<[^>]+>)+73\b|\b73 ?% (?:продукции|of its)")
-"""The field takes only a number, so this stands for the secret "DeclaredShare"."""
-_SECRET_FIGURE = re.compile(r"7[\s,]391[\s,]846")
-"""The secret value of a column of numbers, as it is written for people."""
+_SECRET_PATTERNS = collect_entries("crawl", "SECRET_PATTERNS")
+"""A secret that is not shown as a word, such as a number -> how it is written for people."""
 
 ONLY_FOR = {
     # Staff and the secretary issue minutes. The chair or a representative signs, never the issuer.
@@ -118,24 +105,17 @@ ONLY_FOR = {
 FINALISING_ROUTES = {"SignMinutes", "form minutes_scan", "CloseEarly"}
 """A result becomes final by a signature, or when own votes decide an absentee vote."""
 
-_SENDING_A_VERSION = (
-    *("form review", "form document_version", "form document_version_edit"),
-    *("PublishVersion", "form proposal"),
-)
 _PUBLICATIONS = {
     (route, secret): roles
     for routes, secrets, roles in (
-        (["ConfirmLink"], "ProposedLink", INSIDERS),
         (["form announcement_edit"], "SentNews SentEnclosure", {Role.OBSERVER}),  # newly ticked
-        (["form figure_request_edit"], "FiguresPurpose", INSIDERS),
         (["SendAnnouncementNow"], "ScheduledNews ScheduledEnclosure", OWN_PEOPLE),
         (["SendNow"], "PendingQuestion PendingEnclosure", INSIDERS),
         (["form minutes_issue"], "SharedNote DraftTask", INSIDERS | GUESTS),
-        (_SENDING_A_VERSION, "PrivateDocument PrivateWording", INSIDERS),
         (["SendToOrganisers"], "MemberJotting StaffJotting", STAFF),
-        (["ConfirmImport"], "UploadedRow", INSIDERS),
         (["AcceptApplication"], "ApplicantCompany", INSIDERS),
         (["form application"], "UnsentCompany", STAFF),
+        *collect_items("crawl", "PUBLICATIONS"),
     )
     for route, secret in product(routes, secrets.split())
 }
@@ -147,22 +127,16 @@ _ADMISSIONS = {
 }
 """Route -> who may afterwards see what all members see."""
 
-_MY_ORGANISATION = "SELECT organisation_id FROM listings WHERE person_id = :me AND ended_at IS NULL"
 _MY_MEETINGS = "SELECT id FROM meetings WHERE :me IN (chair_id, secretary_id)"
 _ATTENDED = f"""{_MY_MEETINGS} UNION SELECT meeting_id FROM ballots WHERE id IN (
-    SELECT ballot_id FROM votes WHERE organisation_id IN ({_MY_ORGANISATION}))"""
-_MY_DOCUMENTS = f"SELECT id FROM documents WHERE drafter_id IN ({_MY_ORGANISATION})"
+    SELECT ballot_id FROM votes WHERE organisation_id IN ({MY_ORGANISATION}))"""
 _NEW_BALLOT = "SELECT max(id) + 1 FROM ballots"  # its own row is checked by its meeting
-_OWNED = {
+OWNED = {
     "person": "SELECT :me",
     "newcomer": "SELECT id + (SELECT max(id) FROM people) FROM people",
     "identity": "SELECT id FROM identities WHERE person_id = :me",
-    "organisation": _MY_ORGANISATION,
-    "listing": f"SELECT id FROM listings WHERE organisation_id IN ({_MY_ORGANISATION})",
-    "project": f"SELECT id FROM projects WHERE lead_id IN ({_MY_ORGANISATION})",
-    "document": _MY_DOCUMENTS,
-    "review": f"""SELECT review_id FROM titled_document_versions
-        WHERE document_id IN ({_MY_DOCUMENTS})""",
+    "organisation": MY_ORGANISATION,
+    "listing": f"SELECT id FROM listings WHERE organisation_id IN ({MY_ORGANISATION})",
     "inviter": f"SELECT {UNREPRESENTED}",  # the crawl gives everybody its invitation link
     "invited_listing": f"SELECT {ABSENT_LISTING} UNION SELECT max(id) + 1 FROM listings",
     "meeting": _MY_MEETINGS,
@@ -176,70 +150,39 @@ _OWNED = {
     "attended_meeting": _ATTENDED,
     "attended_item": f"SELECT id FROM agenda_items WHERE meeting_id IN ({_ATTENDED})",
     "attended_ballot": f"SELECT id FROM ballots WHERE meeting_id IN ({_ATTENDED})",
+    **collect_entries("crawl", "OWNED"),
 }
 """Object type -> the query for the ids that count as a person's own."""
 
 
-@dataclass(frozen=True)
-class Grant:
-    """The right to change rows of a table."""
-
-    roles: set[Role]
-    own: str = ""
-    """A key of `_OWNED`: only rows about the person's own object of this type. "" is any row."""
-    column: str = ""
-    """The column that names the object, if it is not `<own>_id`."""
-
-
-_STAFF, _SELF = Grant(STAFF), Grant(EVERYBODY, "person")
-_MEMBERS, _MAIN = Grant(MEMBERS, "organisation"), Grant(MAIN_REPRESENTATIVES, "organisation")
-_OFFICERS, _TELLERS = Grant(OFFICERS, "meeting"), Grant(OFFICERS, "ballot")
-_ITEM_OFFICERS = Grant(OFFICERS, "agenda_item")
-_VOTERS = Grant(VOTERS, "organisation")
-_INFORMED = Grant(INFORMED, "organisation")
-_INVITEE = Grant(EVERYBODY, "inviter", "organisation_id")
 _TABLES = {
     # Personal data
-    "people": [_STAFF, Grant(EVERYBODY, "person", "id")],
+    "people": [BY_STAFF, Grant(EVERYBODY, "person", "id")],
     "sessions": [Grant(EVERYBODY, "identity")],
-    "consents identities drafts": [_SELF],
-    "inbox_items applications": [_STAFF, _SELF],
+    "consents identities drafts": [BY_SELF],
+    "inbox_items applications": [BY_STAFF, BY_SELF],
     # Organisations
-    "organisers cluster_settings import_tasks annual_report_texts": [_STAFF],
-    "register_cells": [_STAFF],
-    "imports": [Grant(STAFF, "person", "sent_by")],
-    "organisations": [_STAFF, Grant(MEMBERS, "organisation", "id")],
-    "listings": [_STAFF, _MAIN],
-    "invitations": [_STAFF, Grant(MAIN_REPRESENTATIVES, "listing")],
-    # Links
-    "links": [
-        _STAFF,
-        *(Grant(MEMBERS, "organisation", f"{side}_id") for side in ("supplier", "customer")),
-    ],
+    "organisers cluster_settings": [BY_STAFF],
+    "organisations": [BY_STAFF, Grant(MEMBERS, "organisation", "id")],
+    "listings": [BY_STAFF, BY_MAIN],
+    "invitations": [BY_STAFF, Grant(MAIN_REPRESENTATIVES, "listing")],
     # Bodies and polls
-    "bodies body_members polls decisions": [_STAFF],
-    "poll_answers": [_STAFF, _INFORMED],
+    "bodies body_members polls decisions": [BY_STAFF],
+    "poll_answers": [BY_STAFF, BY_INFORMED],
     # Meetings, ballots and minutes
-    "meetings": [_STAFF, Grant(OFFICERS, "meeting", "id")],
-    "agenda_items ballots meeting_guests minutes": [_STAFF, _OFFICERS],
-    "seats": [_STAFF, _OFFICERS, _INFORMED],
-    "action_items": [_STAFF, _MEMBERS, Grant(OFFICERS, "agenda_item")],
-    "ballot_rolls votes": [_STAFF, _TELLERS, _VOTERS],
-    "dissents": [_STAFF, _VOTERS],
-    "ballot_comments": [_STAFF, Grant(MEMBERS, "person", "author_id")],
-    # Joint projects
-    "projects": [_STAFF, Grant(MEMBERS, "organisation", "lead_id")],
-    "project_participants": [_STAFF, _MEMBERS, Grant(MEMBERS, "project")],
-    # Documents
-    "documents document_reviews": [_STAFF],
-    "document_versions": [_STAFF, Grant(MEMBERS, "document")],
-    "review_comments": [_STAFF, _MEMBERS, Grant(MEMBERS, "review")],
+    "meetings": [BY_STAFF, Grant(OFFICERS, "meeting", "id")],
+    "agenda_items ballots meeting_guests minutes": [BY_STAFF, BY_OFFICERS],
+    "seats": [BY_STAFF, BY_OFFICERS, BY_INFORMED],
+    "action_items": [BY_STAFF, BY_MEMBERS, Grant(OFFICERS, "agenda_item")],
+    "ballot_rolls votes": [BY_STAFF, BY_TELLERS, BY_VOTERS],
+    "dissents": [BY_STAFF, BY_VOTERS],
     # Road map and messages
-    "reports": [_STAFF, _MEMBERS],
-    "group_chats inbox_answers": [_STAFF],
+    "reports": [BY_STAFF, BY_MEMBERS],
+    "group_chats inbox_answers": [BY_STAFF],
     # Records of any declared type
-    "changes": [_STAFF, Grant(INFORMED | OFFICERS, "person", "author_id")],
-    "responses": [_STAFF, _INFORMED],
+    "changes": [BY_STAFF, Grant(INFORMED | OFFICERS, "person", "author_id")],
+    "responses": [BY_STAFF, BY_INFORMED],
+    **collect_entries("crawl", "TABLES"),
 }
 WRITERS = {table: grants for tables, grants in _TABLES.items() for table in tables.split()}
 """Table -> who may change which of its rows.
@@ -251,13 +194,6 @@ with the name of a declared record type.
 _PERSONAL_TABLES = "consents identities sessions drafts"
 _LISTING_FORMS = ("form listing", "form replacement", "form listing_edit")
 _ROUTE_GRANTS = {
-    ("form project", "project_participants"): [Grant(MEMBERS)],
-    # Stating, correcting or removing a link changes what the other side is asked.
-    **{
-        (route, table): [Grant(MEMBERS)]
-        for route in ("form link", "form link_edit", "form link_cancel", "RemoveRecord")
-        for table in ("responses", "jobs")
-    },
     # Whoever runs a meeting asks for reports on its action items, and may stop asking.
     **{
         (f"form {name}", "responses"): [Grant(OFFICERS, "given_item", "subject_id")]
@@ -266,7 +202,6 @@ _ROUTE_GRANTS = {
     # Without one organisation's report, an item for everybody is open again.
     ("RemoveRecord", "action_items"): [Grant(MEMBERS, "common_item", "id")],
     ("RecordGuestRsvp", "meeting_guests"): [Grant(GUESTS, "person")],
-    ("form figure_answer", "register_cells"): [_STAFF, _MEMBERS],
     ("AnswerPoll", "jobs"): [Grant(INFORMED)],  # even the same answer refreshes the notices
     # The first pressed vote fixes a ballot's words. Whose a secret vote is shows in `votes`.
     ("CastVote", "ballots"): [Grant(VOTERS)],
@@ -275,12 +210,12 @@ _ROUTE_GRANTS = {
     ("SignMinutes", "minutes"): [Grant(VOTERS, "attended_meeting", "meeting_id")],
     ("SignMinutes", "ballots"): [Grant(VOTERS, "attended_meeting", "meeting_id")],
     ("SignMinutes", "decisions"): [
-        _TELLERS,
-        _ITEM_OFFICERS,
+        BY_TELLERS,
+        BY_ITEM_OFFICERS,
         Grant(VOTERS, "attended_ballot", "ballot_id"),
         Grant(VOTERS, "attended_item", "agenda_item_id"),
     ],
-    ("form minutes_scan", "decisions"): [_TELLERS, _ITEM_OFFICERS],
+    ("form minutes_scan", "decisions"): [BY_TELLERS, BY_ITEM_OFFICERS],
     ("GiveConsent", "sessions"): [Grant({Role.STRANGER, Role.LISTED})],
     ("form own_email", "sign_in_codes"): [Grant(EVERYBODY)],
     # Nobody changes another person's address: a new address is a new person.
@@ -289,18 +224,18 @@ _ROUTE_GRANTS = {
         for route in (*_LISTING_FORMS, "form new_organiser")
         for table, column in (("people", "id"), ("identities", "person_id"))
     },
-    ("ConfirmImport", "identities"): [Grant(STAFF, "newcomer", "person_id")],
-    ("form listing_edit", "listings"): [_SELF],
-    ("RemoveRecord", "listings"): [_SELF],
-    **{("ErasePerson", table): [_STAFF] for table in _PERSONAL_TABLES.split()},
+    ("form listing_edit", "listings"): [BY_SELF],
+    ("RemoveRecord", "listings"): [BY_SELF],
+    **{("ErasePerson", table): [BY_STAFF] for table in _PERSONAL_TABLES.split()},
     ("TakeInvitation", "invitations"): [Grant(EVERYBODY, "invited_listing", "listing_id")],
-    ("TakeInvitation", "listings"): [_INVITEE],
+    ("TakeInvitation", "listings"): [BY_INVITEE],
     ("TakeInvitation", "changes"): [Grant(EVERYBODY, "person", "author_id")],
     ("EraseMyData", "sessions"): [Grant(EVERYBODY)],  # a new one, in which to read the receipt
-    ("EraseMyData", "listings"): [_SELF],
-    ("EraseMyData", "meeting_guests"): [_SELF],
+    ("EraseMyData", "listings"): [BY_SELF],
+    ("EraseMyData", "meeting_guests"): [BY_SELF],
     ("EraseMyData", "inbox_answers"): [Grant(EVERYBODY, "inbox_answer", "id")],
     ("EraseMyData", "changes"): [Grant(EVERYBODY, "inbox_answer", "subject_id")],
+    **collect_entries("crawl", "ROUTE_GRANTS"),
 }
 """(Route, table) -> further rights that hold on this route only."""
 
@@ -361,7 +296,7 @@ class Checker:
         self._owned = {
             (role, name): {id_ for (id_,) in execute(query, {"me": person_id})}
             for role, person_id in {**cluster.person_ids, Role.STRANGER: next_person_id}.items()
-            for name, query in _OWNED.items()
+            for name, query in OWNED.items()
         }
         self._find_secrets = cache(self._find_secrets)
 
@@ -426,24 +361,24 @@ class Checker:
 
     def _find_secrets(self, text: str) -> set[str]:
         names = [name for reference, name in self._file_names.items() if reference in text]
-        text = _DECLARED_SHARE.sub("DeclaredShare", text)
-        text = _SECRET_FIGURE.sub("7391846", text)
+        for secret, pattern in _SECRET_PATTERNS.items():
+            text = pattern.sub(secret, text)
         folded = f"{text} {names}".replace("\N{WORD JOINER}", "").lower()
         return {secret for secret in READERS if secret.lower() in folded}
 
     def _is_authorised(self, change: Change, visit: Visit) -> bool:
         if visit.is_repeat:
             return change.table in {"drafts", "outbox"} and self._is_granted(
-                _SELF, change, visit.role
+                BY_SELF, change, visit.role
             )
         is_of_record = change.table.startswith(tuple(ALL_FEATURES.record_types))
         grants = [
-            *WRITERS.get(change.table, [_STAFF] if is_of_record else []),
+            *WRITERS.get(change.table, [BY_STAFF] if is_of_record else []),
             *_ROUTE_GRANTS.get((visit.confirmed_route or visit.route, change.table), ()),
         ]
         if change.table in _SIDE_EFFECTS:
             has_cause = any(other.table not in _SIDE_EFFECTS for other in visit.changes)
-            grants += [Grant(EVERYBODY)] if has_cause else [_STAFF, _SELF]
+            grants += [Grant(EVERYBODY)] if has_cause else [BY_STAFF, BY_SELF]
         return any(self._is_granted(grant, change, visit.role) for grant in grants)
 
     def _is_granted(self, grant: Grant, change: Change, role: Role) -> bool:

@@ -15,6 +15,7 @@ from sqlite3 import Connection
 from bot.framework.chat_layout.pages import MEASURED_ITEMS
 from bot.runtime.inbound.reply import Reply
 from tests.support.crawl.cluster import Cluster, ignore_journal_mismatches
+from tests.support.plugins import collect_items
 from tests.support.statements import count_statements
 
 Send = Callable[[], Reply | None]
@@ -27,6 +28,8 @@ _PERSON_COLUMNS = {
     "consents": "person_id",
 }
 """Tables whose rows are copied for representatives, with the column that names the person."""
+_ORGANISATION_COLUMNS = collect_items("crawl", "ORGANISATION_COLUMNS")
+"""Each (table, column) that names an organisation without a foreign key."""
 _JOURNAL_ENTRY = "insert_journal_entry"
 
 
@@ -85,7 +88,8 @@ def _build_copy_statements(connection: Connection) -> Iterator[str]:
         if (columns := [name for name, to in parents[table].items() if to == "organisations"])
     }
     conditions["organisations"] = "1"
-    del conditions["documents"]  # the library does not grow with the register
+    for table in collect_items("crawl", "UNCOPIED_TABLES"):
+        del conditions[table]
     for table, column in _PERSON_COLUMNS.items():
         conditions[table] = f"t.{column} IN (SELECT person_id FROM listings)"
     copied_parents = {
@@ -110,7 +114,7 @@ def _list_parents(connection: Connection, table: str) -> dict[str, str]:
     return {key["from"]: key["table"] for key in keys if key["to"] == "id"} | {
         column["name"]: "organisations"
         for column in connection.execute(f"PRAGMA table_info({table})")
-        if column["name"] == "organisation_id" or (table, column["name"]) == ("links", "asked_id")
+        if column["name"] == "organisation_id" or (table, column["name"]) in _ORGANISATION_COLUMNS
     }
 
 

@@ -32,33 +32,25 @@ from tests.support.crawl.roles import (
     LEFT,
     LISTINGS,
     MERGED,
+    MISSING,
     NEIGHBOUR,
     OBSERVING,
     ORGANISATIONS,
     OWN,
-    THIRD,
     UNREPRESENTED,
     Role,
 )
-from tests.support.plugins import ALL_FEATURES
-
-MISSING = 999
-"""An id that no object has."""
+from tests.support.plugins import ALL_FEATURES, collect_entries
 
 OBJECTS = {
     "agenda_item": f"""SELECT id FROM agenda_items WHERE number = 1 AND meeting_id <= {UNSENT_VOTE}
         OR meeting_id IN ({RUNNING}, {FOREIGN})""",
     "application": "SELECT id FROM applications",
     "ballot": f"SELECT id FROM ballots WHERE id <= {UNSENT_BALLOT}",
-    "ballot_comment": "SELECT id FROM ballot_comments",
     "body": "SELECT id FROM bodies",
-    "comment": "SELECT id FROM review_comments",
     "decision": "SELECT id FROM decisions",
-    "document": "SELECT id FROM documents",
-    "document_version": "SELECT id FROM document_versions",
     "group_chat": "SELECT max(id) FROM group_chats",
     "inbox_item": "SELECT id FROM inbox_items",
-    "import": "SELECT id FROM imports",
     "listing": f"""SELECT id FROM listings WHERE id <= {LISTINGS[Role.EMAIL_MEMBER]}
         OR id IN ({LISTINGS[Role.DEPARTED]}, {ABSENT_LISTING})""",
     "minutes": f"SELECT id FROM meetings WHERE id <= {UNSENT_VOTE}",
@@ -66,8 +58,8 @@ OBJECTS = {
     "person": """SELECT person_id FROM listings WHERE id = 1
         UNION SELECT min(person_id) FROM organisers
         UNION SELECT min(person_id) FROM meeting_guests""",
-    "review": "SELECT id FROM document_reviews",
     "survivor": f"SELECT {OBSERVING} UNION SELECT {MERGED}",
+    **collect_entries("crawl", "OBJECTS"),
 }
 """Object type -> the query for the ids to try in a field named `<type>_id`.
 
@@ -90,13 +82,13 @@ VALUES = {
     "mark": ("for", "absent", "", "A", "unknown"),
     "match_id": (0, OWN, MISSING),
     "name": (*ALL_FEATURES.exports, "unknown"),
-    "own_comment": (0, 1, MISSING),
     "page": (0, MISSING),
     "first_item": (0, MISSING),
     "recipient": (0, OWN, LEFT, MISSING),
     "start": ("", "2026-03-20T12:00+07:00", "2020-03-20T12:00+07:00", "unknown"),
     "year": (0, 2025, MISSING),
     "voter": (NEIGHBOUR, OWN, UNREPRESENTED, OBSERVING, MISSING),
+    **collect_entries("crawl", "VALUES"),
 }
 """Field name -> values, the most plausible first, where the type alone does not suggest them."""
 _VALUES_BY_TYPE = {int: (1, 0, MISSING), str: ("", "unknown")}
@@ -128,9 +120,7 @@ _ANSWERS_BY_QUESTION = {
 NEEDED_ANSWERS = {
     "listing_name": "Иван Новиков, инженер, new@example.org",
     "inbox_text": "Вопрос",
-    "comment_text": "Замечание",
-    "link_customer": users.participant(THIRD + 1).short_name,
-    "figure_answer": "7",
+    **collect_entries("crawl", "NEEDED_ANSWERS"),
 }
 """Question -> the answer, where the form would refuse "Skip" or the first option.
 
@@ -183,7 +173,7 @@ class CallbackGenerator:
     def _ids_for(self, callback_type: type[Callback], field: str) -> list[int]:
         assert field.removesuffix("_id") in self._ids, (
             f"The crawl has no values for {callback_type.__name__}.{field}. Create such an object "
-            f"in cluster.py and add it to OBJECTS in {__file__}."
+            f"in cluster.py and add it to OBJECTS in {__file__}, or in a plug-in's crawl.py."
         )
         return self._ids[field.removesuffix("_id")]
 

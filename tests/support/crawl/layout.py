@@ -17,17 +17,17 @@ from bot.framework.i18n import Language
 from bot.framework.rendered import RenderedBlock, RenderedScreen
 from bot.framework.rendering import Renderer
 from bot.framework.screen import ButtonKind, Look, Placement, Screen, Text
-from bot.plugins.spreadsheet_import.callbacks import ConfirmImport
 from tests.support.button_checks import find_misfits, measure_height
 from tests.support.crawl.visits import Visit
 from tests.support.paths import locale_files
+from tests.support.plugins import collect_items
 
 _OWN_TEXTS = "".join(path.read_text("utf-8") for path in locale_files("ru") + locale_files("en"))
 """A label of ours may end in an ellipsis, as "More…" does."""
 _WORDING_CARDS = (ShowBallot, ShowHands)
 """They show a motion in full even to somebody who has nothing to press."""
-_ANSWERS = (ConfirmImport, GiveConsent)
-"""They stand under what was understood of a table, and under the words of the consent."""
+_ANSWERS = (GiveConsent, *collect_items("crawl", "ANSWER_BUTTONS"))
+"""They stand under a text that must be read in full, such as the words of the consent."""
 _RESOLUTION = re.compile(r"<b>\d+\.\d+\.\s")
 _WARNINGS = (Text("invitation-cut"), Text("code-cancelled"))
 """Like a refusal, they may stand above any screen."""

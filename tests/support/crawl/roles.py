@@ -77,3 +77,9 @@ ORGANISATIONS = {
 LISTINGS = {role: id_ for id_, role in enumerate(ORGANISATIONS, start=1)}
 ABSENT_LISTING = len(LISTINGS) + 1
 """Of the main representative of UNREPRESENTED, who has no address."""
+
+MISSING = 999
+"""An id that no object has."""
+
+DRAFT_NOTE = "UnpublishedDraft"
+"""What an organiser may see with a session, but not with an emailed link."""

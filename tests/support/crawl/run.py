@@ -1,4 +1,20 @@
-"""Runs a whole crawl and checks its result."""
+"""Runs a whole crawl and checks its result.
+
+A plug-in's `tests/plugins/NAME/crawl.py` may define these names, by the module that reads them:
+
+* cluster.py: `STEPS`, {Stage: async function of the cluster}, and `import_organisations(cluster)`.
+* states.py: `STATES`, for buttons that are otherwise always refused.
+* inputs.py: `OBJECTS`, `VALUES` and `NEEDED_ANSWERS`, which join the tables of those names.
+* expectations.py: `SECRETS`, `SECRET_PATTERNS` and `PUBLICATIONS` say who may read what, and
+  `TABLES`, `ROUTE_GRANTS` and `OWNED` who may change what.
+* chat.py: `SEARCH_BUTTONS`, which search for the text that was just typed.
+* growth.py: `UNCOPIED_TABLES`, which do not grow with the register, and `ORGANISATION_COLUMNS`.
+* layout.py: `ANSWER_BUTTONS`, above which a text may scroll.
+* email_links.py: `OPEN_TO_LINKS`, the routes that accept an emailed link;
+  `add_linked_records(world)`, and the `LINKED_TITLES` that their pages must show.
+
+Of this package it may import `assembly`, `cluster`, `rights`, `roles` and `steps`.
+"""
 
 from __future__ import annotations
 

@@ -2,30 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import dataclass
-
 from bot.features.announcements.callbacks import NewAnnouncement
 from bot.features.assembly import callbacks as assembly
 from bot.features.assembly.absentee.callbacks import CloseEarly
 from bot.features.assembly.agenda.callbacks import UndoNote
 from bot.features.assembly.attendance.callbacks import TickAttendance
-from bot.features.assembly.ballots.callbacks import ShowBallotSubject
 from bot.features.assembly.hall.callbacks import AskForHands, EnterOtherHands
 from bot.features.assembly.minutes.callbacks import CloseWithoutMinutes, SignMinutes
 from bot.features.home import callbacks as home
 from bot.features.home.places import option_id
 from bot.features.people import callbacks as people
-from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
 from bot.framework.email_preview import PreviewEmail
 from bot.framework.forms import callbacks as forms
 from bot.framework.records.callbacks import EditRecord
-from bot.plugins.documents import callbacks as documents
-from bot.plugins.documents.models import Conclusion
-from bot.plugins.figures.columns import callbacks as columns
-from bot.plugins.figures.columns.models import CellFilter, Order
-from bot.plugins.spreadsheet_import.callbacks import AddLeftOutRow
 from tests.support.crawl.assembly import (
     FOREIGN,
     FOREIGN_DRAFT,
@@ -39,41 +29,10 @@ from tests.support.crawl.assembly import (
     RUNNING,
     first_item,
 )
-from tests.support.crawl.cluster import SENT_NEWS, Action
-from tests.support.crawl.roles import ABSENT_LISTING, DELETED, LEFT, NEIGHBOUR, OWN, Role
-
-
-class OpenInvitationLink:
-    """The step of opening the invitation link in the previous reply."""
-
-
-class ChooseMorning:
-    """The step of sending the open announcement next morning, which only quiet hours offer."""
-
-
-@dataclass(frozen=True)
-class EditField:
-    """The step of choosing a question in the open form's list of answers."""
-
-    key: str
-
-
-Step = Action | OpenInvitationLink | ChooseMorning | EditField | type[Callback]
-
-
-@dataclass(frozen=True)
-class State:
-    """How to reach a state. A callback class stands for that button of the previous reply."""
-
-    buttons: Sequence[Step]
-    """What every role presses in this state."""
-    steps: Sequence[Role | Step] = ()
-    """What ORGANISER does first; a role hands the remaining steps over to that person."""
-    sql: str = ""
-    """Runs after the steps, for what no button does at once: a count, a restore, an email."""
-    initial_sql: str = ""
-    """Runs before the steps."""
-
+from tests.support.crawl.cluster import SENT_NEWS
+from tests.support.crawl.roles import ABSENT_LISTING, DELETED, LEFT, NEIGHBOUR, Role
+from tests.support.crawl.steps import ChooseMorning, EditField, OpenInvitationLink, State
+from tests.support.plugins import collect_items
 
 _ADD_ORGANISATION = people.NewOrganisation(), "ООО «Преемник»", forms.SubmitForm
 _MERGE = people.MergeOrganisations(LEFT, DELETED + 1)
@@ -102,22 +61,7 @@ STATES = (
     ),
     State([people.StartApplication()], sql="UPDATE cluster_settings SET requires_identifiers = 0"),
     State([home.ChangeTimeZone(option_id("Europe/Moscow"))]),
-    State(
-        [AddLeftOutRow(1)],
-        sql="""INSERT INTO import_tasks (id, row_number, note, created_at)
-            VALUES (1, 2, '{"key": "doubtful", "column": "", "values": {"cell": "Роснано"}}', 0)""",
-    ),
     State([home.ShowChecklist()], sql="UPDATE listings SET ended_at = 1"),
-    State(
-        [
-            columns.ArrangeRegister(
-                people.Selection.ALL, 4, CellFilter.KNOWN, 3, Order.DESCENDING, 2025
-            ),
-            columns.EditCell(4, OWN, 2025, columns.Origin.COLUMN),
-            columns.EditCell(4, OWN, 2025, columns.Origin.ORGANISATION, value="-"),
-            columns.EditCell(5, OWN, 0, columns.Origin.PAGE, value="yes"),
-        ]
-    ),
     # Meetings, ballots and minutes
     *(
         State([UndoNote], [assembly.ShowAgendaItem(first_item(id_)), "Запись"])
@@ -132,14 +76,6 @@ STATES = (
         [TickAttendance(RUNNING)],
         sql=f"""UPDATE seats SET is_present = 0
             WHERE meeting_id = {RUNNING} AND organisation_id = {NEIGHBOUR}""",
-    ),
-    *(
-        State(
-            [ShowBallotSubject(PREPARED_BALLOTS[0])],
-            sql=f"""UPDATE ballots SET subject_kind = 'document', subject_id = {version_id}
-                WHERE id = {PREPARED_BALLOTS[0]}""",
-        )
-        for version_id in (1, 3)  # a private draft, and a version in review
     ),
     State([SignMinutes], [Role.CHAIR, assembly.ShowMinutes(ISSUED)]),
     State(
@@ -157,9 +93,6 @@ STATES = (
     ),
     State([CloseEarly(OPEN_VOTE)], _ALL_VOTE),
     State([Confirm], [*_ALL_VOTE, CloseEarly(OPEN_VOTE)]),
-    # Documents
-    State([documents.AnswerComment(1, 0, Conclusion.ACCEPTED)]),
-    State([documents.ExplainAnswer(1, 0, Conclusion.REJECTED)]),
     # Messages and forms
     State([PreviewEmail], [NewAnnouncement(), "Новости кластера"]),
     State(
@@ -181,4 +114,5 @@ STATES = (
     State([forms.RestartForm, forms.DeleteDraft], _FIND_DRAFT),
     State([Confirm], [*_FIND_DRAFT, forms.RestartForm]),
     State([Confirm], [*_FIND_DRAFT, forms.DeleteDraft]),
+    *collect_items("crawl", "STATES"),
 )

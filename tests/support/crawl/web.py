@@ -33,9 +33,9 @@ from storage.store import Store
 from tests.support.crawl.assembly import HALL_BALLOTS, OPEN_VOTE, REMOTE_BALLOT, RUNNING, first_item
 from tests.support.crawl.chat import ChatCrawler, route_name
 from tests.support.crawl.cluster import VOTE_TABLES, Action, Cluster
-from tests.support.crawl.inputs import MISSING
-from tests.support.crawl.roles import CRAWLED_ROLES, Role
-from tests.support.crawl.states import STATES, State
+from tests.support.crawl.roles import CRAWLED_ROLES, MISSING, Role
+from tests.support.crawl.states import STATES
+from tests.support.crawl.steps import State
 from tests.support.crawl.visits import ChangeLog, Visit, chart_text, extract_text, render_once
 from tests.support.page_checks import PageSamples
 from tests.support.plugins import ALL_FEATURES

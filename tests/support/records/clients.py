@@ -328,3 +328,8 @@ class PageClient(Client):
         self.page._load(await self.page.client.post(html_form.action, data=values, files=files))
         await self._read_page()
         return await super().submit()
+
+
+async def open_chat(world: World, account: int) -> ChatClient:
+    await world.says(account, "/menu")
+    return ChatClient(world, account)

@@ -17,7 +17,7 @@ from bot.framework.records import history
 from bot.framework.records.declaration import RecordType
 from bot.framework.request import Request
 from bot.framework.screen import Text
-from tests.support.plugins import ALL_FEATURES
+from tests.support.plugins import ALL_FEATURES, collect_entries
 from tests.support.records import samples
 from tests.support.records.clients import ChatClient, Client
 from tests.support.records.samples import SAMPLE_WORD, Sample
@@ -26,11 +26,10 @@ from tests.support.users import ORGANISER
 from tests.support.world import World
 
 FIXED_FIELDS = {
-    "document_file": "It becomes version 1, whose own form replaces it.",
     "action_achieved_result": "A new item is not done. The road map's scenarios enter it later.",
     "action_done_on": "A new item is not done. The road map's scenarios correct it afterwards.",
-    "figure_in_total": "An answer is never printed more openly than its request first promised.",
     "organisation_same": "It decides whether a record is added at all. A merge corrects it.",
+    **collect_entries("samples", "FIXED_FIELDS"),
 }
 """Question key -> the product's rule by which no state of the record lets it be edited."""
 REPLACING_FIELDS = {"listing_email", "listing_holder"}

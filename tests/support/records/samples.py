@@ -15,12 +15,15 @@ from bot.framework.forms.questions import to_picked
 from bot.framework.records.declaration import RecordType
 from bot.framework.request import Request
 from bot.lib.refusal import Refusal
+from tests.support.plugins import collect_items
 from tests.support.users import participant
 
 SAMPLE_WORD = "SampleWording"
 """Every sample of free text begins with it."""
 FIRST_SAMPLE_PASSED_AFTER = timedelta(days=3)
 """By then the first sample of a date has passed."""
+DISTINCT_PICKERS = collect_items("samples", "DISTINCT_PICKERS")
+"""Pairs of questions whose answers must differ, whichever samples are combined."""
 
 _ORDINALS = ("First", "Second", "Third")
 _FORMATS = (
@@ -36,7 +39,6 @@ _NUMBERS = [
     getattr(participant(number), field) for field in ("inn", "ogrn") for number in (18, 19, 20)
 ] + ["540101001", "540201001", "540301001"]
 """Registration numbers that nobody in the cluster under test has."""
-_LINK_SIDES = ("link_supplier", "link_customer")
 _FILE_HEADERS = {".pdf": b"%PDF-1.7 ", ".png": b"\x89PNG\r\n\x1a\n", ".docx": b"PK\x03\x04"}
 
 
@@ -104,8 +106,9 @@ def list_samples(request: Request, question: Question, answers: Answers) -> list
 def _list_candidates(request: Request, question: Question, answers: Answers) -> Iterator[Sample]:
     if question.options:
         ids = list(question.options(request))
-        if question.key in _LINK_SIDES:  # the two must differ, whichever samples are combined
-            ids = sorted(ids)[_LINK_SIDES.index(question.key) :: 2]
+        for pair in DISTINCT_PICKERS:
+            if question.key in pair:
+                ids = sorted(ids)[pair.index(question.key) :: 2]
         if question.key == election_form.ELECTED_BODY:  # this answer would become another id
             ids.remove(int(election_form.NEW_BODY))
         picks = [[id_] for id_ in ids]

@@ -1,6 +1,12 @@
 """Adds to the demo cluster everything that a later version must be able to take over.
 
 The work is left unfinished on purpose: ballots are open, minutes unsigned and messages unsent.
+
+A plug-in's `tests/plugins/NAME/release.py` may define async functions, which run in this order:
+
+* `hold_votes(activity, timing)`, for absentee votes that `timing` ends before the data are saved.
+* `add_records(activity)`.
+* `leave_drafts(activity)`.
 """
 
 from __future__ import annotations
@@ -24,22 +30,15 @@ from bot.features.assembly.polls.callbacks import AnswerPoll
 from bot.features.inbox import choices as filing_choices
 from bot.features.inbox.callbacks import FileItem, WriteToOrganisers
 from bot.framework.callbacks import Callback
-from bot.framework.confirmation import Confirm
 from bot.framework.forms import engine
-from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.forms.questions import NOW, YES, to_picked
 from bot.framework.forms.services import submit_draft
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.framework.request import Request
-from bot.plugins.discussion.callbacks import RemoveBallotComment, WriteBallotComment
-from bot.plugins.documents.callbacks import NewDocument, NewVersion, PutVersionToBallot
-from bot.plugins.dossier.callbacks import EditClusterProfile
-from bot.plugins.figures.requests.callbacks import GiveFigures
-from bot.plugins.spreadsheet_import.callbacks import ConfirmImport, ImportList
 from bot.sandbox.demo import cluster as demo
 from storage.store import Store
+from tests.support.plugins import collect
 from tests.support.records.clients import ChatClient
-from tests.support.samples.word import DOCX_MIME, strategy_file
 from tests.support.steps.assembly import as_person
 from tests.support.world import World
 
@@ -50,8 +49,6 @@ SECRETARY, SECOND_SECRETARY = demo.ORGANISERS
 VOTERS = tuple(demo.REPRESENTATIVE_ID_BASE + number for number in range(1, 7))
 """The Telegram accounts of the commission, which also has a member who has only an email."""
 CHAIR, DISSENTER = VOTERS[:2]
-ANSWERING_MEMBER = demo.REPRESENTATIVE_ID_BASE + 16
-"""Has typed the first of the two figures that the demo's request asks for."""
 PLACES = "Технопарк\nУниверситет\nКлиника"
 
 KINDS: dict[str, tuple[Answers, Sequence[str]]] = {
@@ -73,8 +70,8 @@ KINDS: dict[str, tuple[Answers, Sequence[str]]] = {
 }
 """Question -> (its answers in the form, the choices of `VOTERS`)."""
 NEEDS_RUN_OFF = "Где провести выставку?"
-ONLY_DISCUSSED = "Перенести форум"
-"""The question of the open ballot that has comments, but no vote yet."""
+WITHOUT_VOTES = "Перенести форум"
+"""The question of the open ballot that has no vote yet."""
 
 
 class Activity:
@@ -93,7 +90,8 @@ class Activity:
         await self._hold_meeting("Заседание с неподписанным протоколом", "secret")
         await self._add_other_records()
         await self._open_absentee_votes()
-        await self._discuss_absentee_vote()
+        for add_records in collect("release", "add_records"):
+            await add_records(self)
         await self._begin_meeting()
         await self._leave_drafts()
         await self._leave_queued_messages()
@@ -126,26 +124,25 @@ class Activity:
         for procedure in ("open", "secret"):
             for question, (_answers, choices) in KINDS.items():
                 answers = await self._ballot_answers(question, procedure)
-                ballot = await self._send_vote(callbacks.NewAbsenteeVote(), answers | timing)
-                await self._vote(ballot, choices)
+                ballot = await self.send_vote(callbacks.NewAbsenteeVote(), answers | timing)
+                await self.vote(ballot, choices)
                 if question == NEEDS_RUN_OFF:
                     first_rounds.append(ballot)
-        await self._submit(NewLegalFormBallot(), {"offered_legal_forms": "1 2 3 7"})
-        await self._submit_open_form(
+        await self.submit(NewLegalFormBallot(), {"offered_legal_forms": "1 2 3 7"})
+        await self.submit_open_form(
             {"absentee_body": str(self.body_id), "absentee_opens_at": NOW, **timing}
         )
-        await self._settle()
+        await self.settle()
         legal_form = await self._find_latest_ballot()
-        await self._vote(legal_form, "AAAAAB")
-        version_id = await self._add_document("Положение о взносах")
-        adoption = await self._send_vote(PutVersionToBallot(version_id), timing)
-        await self._vote(adoption, [FOR] * 6)
+        await self.vote(legal_form, "AAAAAB")
+        for hold_votes in collect("release", "hold_votes"):
+            await hold_votes(self, timing)
         await self._hold_irregular_votes(timing)
 
         self.world.clock.current_time = deadline + timedelta(minutes=1)
-        await self._settle()
+        await self.settle()
         for ballot in first_rounds:
-            await self._vote(await self._send_vote(callbacks.NextRound(ballot.id), {}), "AB")
+            await self.vote(await self.send_vote(callbacks.NextRound(ballot.id), {}), "AB")
 
     async def _hold_irregular_votes(self, timing: Answers) -> None:
         """Hold one with a phoned vote, one whose numbers are withheld, and a cancelled one."""
@@ -155,18 +152,18 @@ class Activity:
             "ballot_left_out": str(self.member_ids[5]),
             "ballot_left_out_reason": "Сторона сделки",
         }
-        phoned = await self._send_vote(callbacks.NewAbsenteeVote(), {**leaves_out, **timing})
-        await self._vote(phoned, [FOR])
+        phoned = await self.send_vote(callbacks.NewAbsenteeVote(), {**leaves_out, **timing})
+        await self.vote(phoned, [FOR])
         for organisation_id in self.member_ids[1:5]:
-            await self._press(callbacks.CastVote(phoned.id, organisation_id, 0, FOR))
+            await self.press(callbacks.CastVote(phoned.id, organisation_id, 0, FOR))
         secret = {"ballot_question": "Сменить название", "ballot_procedure": "secret"}
-        withheld = await self._send_vote(callbacks.NewAbsenteeVote(), {**secret, **timing})
-        await self._vote(withheld, [FOR])
+        withheld = await self.send_vote(callbacks.NewAbsenteeVote(), {**secret, **timing})
+        await self.vote(withheld, [FOR])
         mistaken = {"ballot_question": "Закрыть кластер"}
-        cancelled = await self._send_vote(callbacks.NewAbsenteeVote(), {**mistaken, **timing})
-        await self._vote(cancelled, [AGAINST])
+        cancelled = await self.send_vote(callbacks.NewAbsenteeVote(), {**mistaken, **timing})
+        await self.vote(cancelled, [AGAINST])
         remove = RemoveRecord(cancelled.meeting_id, "absentee_vote")
-        await self._submit(remove, {"record_reason": "Отправлено по ошибке"})
+        await self.submit(remove, {"record_reason": "Отправлено по ошибке"})
 
     async def _open_absentee_votes(self) -> None:
         """Open a ballot of each kind. The one on the legal form is the demo's own."""
@@ -174,52 +171,30 @@ class Activity:
             for question, (_answers, choices) in KINDS.items():
                 if question != NEEDS_RUN_OFF:
                     answers = await self._ballot_answers(question, procedure)
-                    ballot = await self._send_vote(callbacks.NewAbsenteeVote(), answers)
-                    await self._vote(ballot, choices[:2])
-        version_id = await self._add_document("Положение о площадках")
-        await self._vote(await self._send_vote(PutVersionToBallot(version_id), {}), [FOR])
+                    ballot = await self.send_vote(callbacks.NewAbsenteeVote(), answers)
+                    await self.vote(ballot, choices[:2])
         scheduled = {"ballot_question": "Утвердить отчёт", "absentee_opens_at": self._in(days=1)}
-        await self._send_vote(callbacks.NewAbsenteeVote(), scheduled)
-
-    async def _discuss_absentee_vote(self) -> None:
-        """Leave an open ballot with an edited comment, and with one that staff have removed."""
+        await self.send_vote(callbacks.NewAbsenteeVote(), scheduled)
         answers = {
-            "ballot_question": ONLY_DISCUSSED,
+            "ballot_question": WITHOUT_VOTES,
             "absentee_covering_text": "Просим высказаться о переносе форума.",
         }
-        ballot = await self._send_vote(callbacks.NewAbsenteeVote(), answers)
-        await self._write_comment(CHAIR, ballot, "Предлагаю апрель.")
-        own_comment = await self._find_latest_id("ballot_comments")
-        await self._write_comment(CHAIR, ballot, "Предлагаю май.", own_comment=own_comment)
-        await self._write_comment(DISSENTER, ballot, "Продаём станки.")
-        comment_id = await self._find_latest_id("ballot_comments")
-        secretary = await self._open_chat(SECRETARY)
-        await secretary.send(RemoveBallotComment(comment_id))
-        await secretary.press(Confirm)
+        await self.send_vote(callbacks.NewAbsenteeVote(), answers)
 
-    async def _write_comment(
-        self, account: int, ballot: Ballot, text: str, *, own_comment: int = 0
-    ) -> None:
-        author = await self._open_chat(account)
-        await author.send(WriteBallotComment(ballot.id, own_comment))
-        await self.world.says(account, text)
-        await author._read_chat()
-        await author.press(SubmitForm)
-
-    async def _send_vote(self, opener: Callback, answers: Answers) -> Ballot:
+    async def send_vote(self, opener: Callback, answers: Answers) -> Ballot:
         defaults = {"absentee_body": str(self.body_id), "absentee_opens_at": NOW}
-        await self._submit(opener, {**defaults, **answers})
+        await self.submit(opener, {**defaults, **answers})
         return await self._find_latest_ballot()
 
     async def _ballot_answers(self, question: str, procedure: str) -> dict[str, str]:
         answers = {"ballot_question": question, "ballot_procedure": procedure, **KINDS[question][0]}
         if answers.get("ballot_kind") == "election":
-            number = await self._find_latest_id("bodies")
+            number = await self.find_latest_id("bodies")
             answers["ballot_elected_body"] = str(await self._add_body(f"Комитет {number}", ()))
             answers["ballot_candidates"] = to_picked(self.member_ids[:3])
         return answers
 
-    async def _vote(self, ballot: Ballot, choices: Sequence[str]) -> None:
+    async def vote(self, ballot: Ballot, choices: Sequence[str]) -> None:
         """Cast one vote for each choice, in the order of `VOTERS`."""
         presses = [callbacks.CastVote(ballot.id, 0, 0, choice) for choice in choices]
         await self.world.all_trigger(dict(zip(VOTERS, presses, strict=False)))
@@ -233,39 +208,39 @@ class Activity:
         meeting, (first_item, second_item) = await self._open_meeting(title)
         for question, (_answers, choices) in KINDS.items():
             ballot = await self._put_to_vote(first_item, question, procedure)
-            await self._vote(ballot, choices)
+            await self.vote(ballot, choices)
             await self._close(ballot)
             if question == NEEDS_RUN_OFF:
                 run_off = await self._open_run_off(ballot)
-                await self._vote(run_off, "AAAAAB")
+                await self.vote(run_off, "AAAAAB")
                 await self._close(run_off)
 
         paper = await self._put_to_vote(first_item, "Утвердить смету", "paper")
         count = PaperCount(issued=6, invalid=1, totals={FOR: 4, AGAINST: 1})
         await as_person(self.world, SECRETARY, lambda r: votes.enter_paper_count(r, paper, count))
-        await self._submit(callbacks.NewMotion(first_item), {"text": "Продлить аренду"})
+        await self.submit(callbacks.NewMotion(first_item), {"text": "Продлить аренду"})
         by_hands = await self._find_latest_ballot()
         for organisation_id, mark in zip(self.member_ids[:6], cycle((FOR, AGAINST, FOR))):
-            await self._press(EnterHand(by_hands.id, organisation_id, 1, mark))
+            await self.press(EnterHand(by_hands.id, organisation_id, 1, mark))
         await self._close(by_hands)
-        await self._press(callbacks.AddDissent(by_hands.id, 0), DISSENTER)
+        await self.press(callbacks.AddDissent(by_hands.id, 0), DISSENTER)
         await self.world.says(DISSENTER, "Ставка аренды завышена.")
 
-        await self._press(callbacks.ShowAgendaItem(second_item))
+        await self.press(callbacks.ShowAgendaItem(second_item))
         await self.world.says(SECRETARY, "Решили: собираться по четвергам")
-        await self._submit(callbacks.IssueMinutes(meeting.id), {})
-        await self._press(callbacks.AddItemDissent(second_item, 0), DISSENTER)
+        await self.submit(callbacks.IssueMinutes(meeting.id), {})
+        await self.press(callbacks.AddItemDissent(second_item, 0), DISSENTER)
         await self.world.says(DISSENTER, "Этот день нам не подходит.")
         return meeting
 
     async def _sign_and_reissue(self, meeting: Meeting) -> None:
         await self._sign(meeting)
         typo = {"minutes_wrong": "четвергам", "minutes_right": "пятницам"}
-        await self._submit(FixMinutesTypo(meeting.id), typo)
+        await self.submit(FixMinutesTypo(meeting.id), typo)
         await self._sign(meeting)
 
     async def _sign(self, meeting: Meeting) -> None:
-        chair = await self._open_chat(CHAIR)
+        chair = await self.open_chat(CHAIR)
         await chair.send(callbacks.ShowMinutes(meeting.id))
         await chair.press(SignMinutes)
 
@@ -276,12 +251,12 @@ class Activity:
             for question, (_answers, choices) in KINDS.items():
                 ballot = await self._put_to_vote(first_item, question, procedure)
                 if question == NEEDS_RUN_OFF:
-                    await self._vote(ballot, choices)
+                    await self.vote(ballot, choices)
                     await self._close(ballot)
                     ballot = await self._open_run_off(ballot)
-                await self._vote(ballot, choices[:2])
+                await self.vote(ballot, choices[:2])
         await self._put_to_vote(first_item, "Утвердить смету", "paper")
-        await self._submit(callbacks.NewMotion(second_item), {"text": "Закрыть заседание"})
+        await self.submit(callbacks.NewMotion(second_item), {"text": "Закрыть заседание"})
 
     async def _open_meeting(self, title: str) -> tuple[Meeting, list[int]]:
         """Call a meeting, wait for it and check everybody in; return it and its items' ids."""
@@ -295,12 +270,12 @@ class Activity:
             "meeting_guests": "Вера Гостева",
             "meeting_covering_text": "Приглашаем обсудить площадки.",
         }
-        await self._submit(callbacks.CallMeeting(self.body_id), answers)
-        meeting_id = await self._find_latest_id("meetings")
+        await self.submit(callbacks.CallMeeting(self.body_id), answers)
+        meeting_id = await self.find_latest_id("meetings")
         [guest] = await self._read(lambda store: store.meetings.list_guests(meeting_id))
-        await self._press(RecordGuestRsvp(meeting_id, Rsvp.COMING, guest.person_id))
+        await self.press(RecordGuestRsvp(meeting_id, Rsvp.COMING, guest.person_id))
         self.world.clock.tick(minutes=30)
-        await self._settle()
+        await self.settle()
 
         def check_in(request: Request) -> Meeting:
             meeting = request.store.meetings.get(meeting_id)
@@ -314,15 +289,15 @@ class Activity:
 
     async def _put_to_vote(self, item_id: int, question: str, procedure: str) -> Ballot:
         answers = await self._ballot_answers(question, procedure)
-        await self._submit(callbacks.NewBallot(item_id), answers)
+        await self.submit(callbacks.NewBallot(item_id), answers)
         return await self._open_latest_ballot()
 
     async def _open_run_off(self, first_round: Ballot) -> Ballot:
-        await self._press(callbacks.NextRoundInHall(first_round.id))
+        await self.press(callbacks.NextRoundInHall(first_round.id))
         return await self._open_latest_ballot()
 
     async def _open_latest_ballot(self) -> Ballot:
-        await self._press(PutToVote(await self._find_latest_id("ballots")))
+        await self.press(PutToVote(await self.find_latest_id("ballots")))
         ballot = await self._find_latest_ballot()
         assert ballot.is_open, self.world.screen(SECRETARY)
         return ballot
@@ -335,27 +310,11 @@ class Activity:
 
     # Other records
 
-    async def _add_document(self, title: str) -> int:
-        """Add a document with two versions, and return the id of the second."""
-        await self._press(NewDocument())
-        await self.world.says(SECRETARY, title)
-        await self.world.sends_file(SECRETARY, f"{title}.docx", strategy_file(), mime=DOCX_MIME)
-        await self._submit_open_form({})
-        await self._press(NewVersion(await self._find_latest_id("documents")))
-        await self.world.sends_file(SECRETARY, f"{title}.docx", strategy_file(200), mime=DOCX_MIME)
-        await self._submit_open_form({"version_note": "Взнос увеличен", "version_send": YES})
-        await self._settle()
-        return await self._find_latest_id("document_versions")
-
     async def _add_other_records(self) -> None:
         await self._add_edited_poll()
         await self._file_inbox_item()
-        await self._submit(EditClusterProfile(), {"dossier_signer_name": "И. И. Подписантов"})
-        await self._import_with_task()
-        await self._press(ImportList())
-        await self.world.says(SECRETARY, "ООО «Новая оптика», optics@example.org\nАО «Протез»")
 
-        await self._press(NewAnnouncement())
+        await self.press(NewAnnouncement())
         await self.world.says(SECRETARY, "Программа форума во вложении.")
         await self.world.sends_file(SECRETARY, "Форум.pdf", b"%PDF-1.7", mime="application/pdf")
         later = {
@@ -363,8 +322,8 @@ class Activity:
             "announcement_send_at": self._in(days=1),
             "announcement_confirm": YES,
         }
-        await self._submit_open_form(later)
-        await self._settle()
+        await self.submit_open_form(later)
+        await self.settle()
 
         client = ChatClient(self.world, SECRETARY)
         for name, record_type in self.world.app.context.features.record_types.items():
@@ -373,78 +332,63 @@ class Activity:
                 client.writer = VOTERS[-1]
                 await client.create(record_type)
 
-    async def _import_with_task(self) -> None:
-        """Confirm a list whose last row may be a subheading, which leaves a task for staff."""
-        secretary = await self._open_chat(SECRETARY)
-        await secretary.send(ImportList())
-        await self.world.says(
-            SECRETARY, "АО «Луч» — Орлова Анна, anna@luch.example.org\nТехнополис"
-        )
-        await secretary._read_chat()
-        await secretary.press(ConfirmImport)
-        assert await self._find_latest_id("import_tasks"), secretary.text
-
     async def _add_edited_poll(self) -> None:
         """Take away an option that was chosen, so that the poll keeps a dropped answer."""
         answers = {"poll_question": "Где обедать?", "poll_options": PLACES}
-        await self._submit(callbacks.NewPoll(), {**answers, "body": str(self.body_id)})
-        poll_id = await self._find_latest_id("polls")
-        await self._press(AnswerPoll(poll_id, 0, 1, 1), CHAIR)
-        await self._press(AnswerPoll(poll_id, 0, 3, 1), DISSENTER)
-        await self._submit(EditRecord(poll_id, "poll"), {"poll_options": "Технопарк\nУниверситет"})
+        await self.submit(callbacks.NewPoll(), {**answers, "body": str(self.body_id)})
+        poll_id = await self.find_latest_id("polls")
+        await self.press(AnswerPoll(poll_id, 0, 1, 1), CHAIR)
+        await self.press(AnswerPoll(poll_id, 0, 3, 1), DISSENTER)
+        await self.submit(EditRecord(poll_id, "poll"), {"poll_options": "Технопарк\nУниверситет"})
 
     async def _file_inbox_item(self) -> None:
-        await self._press(WriteToOrganisers(), VOTERS[2])
+        await self.press(WriteToOrganisers(), VOTERS[2])
         await self.world.says(VOTERS[2], "Мы придём.")
         self.world.clock.tick(minutes=3)
-        await self._settle()
-        item_id = await self._find_latest_id("inbox_items")
+        await self.settle()
+        item_id = await self.find_latest_id("inbox_items")
 
         def find_choice(request: Request) -> str:
             item = request.app.features.record_types["inbox_item"].get(request, item_id)
             return filing_choices.list_choices(request, item)[0].key
 
-        await self._press(FileItem(item_id, await as_person(self.world, SECRETARY, find_choice)))
+        await self.press(FileItem(item_id, await as_person(self.world, SECRETARY, find_choice)))
 
     # Unfinished work
 
     async def _leave_drafts(self) -> None:
-        """Leave an edit, a proposal and, as the open form, a new announcement with a file.
-
-        A member leaves half an answer to the request for figures.
-        """
-        request_id = await self._find_latest_id("figure_requests")
-        await self._press(GiveFigures(request_id, 0), ANSWERING_MEMBER)
-        await self.world.says(ANSWERING_MEMBER, "777")
-        await self._press(EditRecord(1, "announcement.announcement_text"), SECOND_SECRETARY)
+        """Leave an edit, a proposal and, as the open form, a new announcement with a file."""
+        for leave_drafts in collect("release", "leave_drafts"):
+            await leave_drafts(self)
+        await self.press(EditRecord(1, "announcement.announcement_text"), SECOND_SECRETARY)
         await self.world.says(SECOND_SECRETARY, "Исправленный текст объявления.")
-        await self._press(NewLegalFormBallot(), SECOND_SECRETARY)
-        await self._press(NewAnnouncement(), SECOND_SECRETARY)
+        await self.press(NewLegalFormBallot(), SECOND_SECRETARY)
+        await self.press(NewAnnouncement(), SECOND_SECRETARY)
         await self.world.says(SECOND_SECRETARY, "Черновик, начатый до обновления.")
         await self.world.sends_file(
             SECOND_SECRETARY, "Черновик.pdf", b"%PDF-1.7 draft", mime="application/pdf"
         )
 
     async def _leave_queued_messages(self) -> None:
-        await self._press(NewAnnouncement())
+        await self.press(NewAnnouncement())
         await self.world.says(SECRETARY, "Объявление, которое ждёт в очереди.")
-        await self._submit_open_form({"announcement_send_at": NOW})
+        await self.submit_open_form({"announcement_send_at": NOW})
 
     # The secretary's chat
 
-    async def _open_chat(self, account: int) -> ChatClient:
+    async def open_chat(self, account: int) -> ChatClient:
         await self.world.says(account, "/menu")
         return ChatClient(self.world, account)
 
-    async def _press(self, callback: Callback, account: int = SECRETARY) -> None:
+    async def press(self, callback: Callback, account: int = SECRETARY) -> None:
         await self.world.all_trigger({account: callback})
 
-    async def _submit(self, opener: Callback, answers: Answers) -> None:
-        await self._press(opener)
-        await self._submit_open_form(answers)
-        await self._settle()
+    async def submit(self, opener: Callback, answers: Answers) -> None:
+        await self.press(opener)
+        await self.submit_open_form(answers)
+        await self.settle()
 
-    async def _submit_open_form(self, answers: Answers) -> None:
+    async def submit_open_form(self, answers: Answers) -> None:
         """Submit the secretary's form with these stored values. Nothing is delivered yet."""
 
         def submit(request: Request) -> None:
@@ -458,7 +402,7 @@ class Activity:
 
         await as_person(self.world, SECRETARY, submit)
 
-    async def _settle(self) -> None:
+    async def settle(self) -> None:
         """Deliver everything, although several messages to one chat are seconds apart."""
         for _ in range(4):
             await self.world.settle()
@@ -472,10 +416,10 @@ class Activity:
     async def _read(self, unit: Callable[[Store], T]) -> T:
         return await self.world.app.database.read(unit)
 
-    async def _find_latest_id(self, table: str) -> int:
+    async def find_latest_id(self, table: str) -> int:
         [(latest_id,)] = await self.world.rows(f"SELECT max(id) FROM {table}")
         return latest_id
 
     async def _find_latest_ballot(self) -> Ballot:
-        ballot_id = await self._find_latest_id("ballots")
+        ballot_id = await self.find_latest_id("ballots")
         return await self._read(lambda store: store.ballots.get(ballot_id))

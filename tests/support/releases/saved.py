@@ -7,7 +7,7 @@ import tarfile
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from itertools import count
 from pathlib import Path
 
@@ -24,8 +24,10 @@ from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.driver import InstantClock
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.persistence import TelegramPersistence
+from storage.plugin_tables import read_owners
 from tests.support import engines
 from tests.support.paths import FIXTURES
+from tests.support.plugins import needs_plugins
 from tests.support.web_client import PUBLIC_URL, FakeMailer
 from tests.support.world import TOKEN, Clock, World, make_settings
 
@@ -33,7 +35,11 @@ RELEASES_DIR = FIXTURES / "releases"
 RELEASES = sorted(RELEASES_DIR.iterdir())
 """The folder of each released version."""
 
-every_release = pytest.mark.parametrize("release", RELEASES, ids=[each.name for each in RELEASES])
+needs_saved_plugins = needs_plugins(*sorted(set(read_owners().values())))
+"""The saved data have rows of the plug-ins, and are refused without them."""
+every_release = pytest.mark.parametrize(
+    "release", [pytest.param(each, id=each.name, marks=needs_saved_plugins) for each in RELEASES]
+)
 
 
 @dataclass(frozen=True)
@@ -100,3 +106,14 @@ async def start_cluster(settings: Settings, now: datetime) -> AsyncIterator[Worl
         yield world
     finally:
         await world.close()
+
+
+@asynccontextmanager
+async def start_release(version: str, folder: Path) -> AsyncIterator[World]:
+    """Start on a release's data a minute after they were saved, and send what was queued."""
+    settings, facts = install_release(RELEASES_DIR / version, folder)
+    async with start_cluster(settings, facts.saved_at + timedelta(minutes=1)) as world:
+        for _ in range(4):  # queued messages to one chat are sent seconds apart
+            await world.settle()
+            world.clock.tick(seconds=3)
+        yield world

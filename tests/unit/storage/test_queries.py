@@ -13,7 +13,8 @@ from functools import cache
 import aiosql
 import pytest
 
-from storage.database import QUERIES_DIR, load_queries
+from bot.lib.plugins import PLUGINS_DIR
+from storage.database import QUERIES_DIR, list_query_files, load_queries
 from storage.migrate import migrate
 
 pytestmark = pytest.mark.sqlite_only
@@ -39,15 +40,19 @@ SCANNED_ONLY_BY_OLDER_SQLITE = {"find_running_title", "mark_absentee_responses"}
 
 @cache
 def sql_by_name() -> dict[str, str]:
-    queries = aiosql.from_path(QUERIES_DIR, "aiosqlite", mandatory_parameters=False)
-    names = [name for name in queries.available_queries if not name.endswith("_cursor")]
-    return {name: getattr(queries, name).sql for name in names}
+    found = {}
+    for path in list_query_files():
+        queries = aiosql.from_path(path, "aiosqlite", mandatory_parameters=False)
+        for name in queries.available_queries:
+            if not name.endswith("_cursor"):
+                found[name] = getattr(queries, name).sql
+    return found
 
 
 def defined_query_names() -> list[str]:
     return [
         name
-        for path in sorted(QUERIES_DIR.glob("*.sql"))
+        for path in list_query_files()
         for name in QUERY_NAME.findall(path.read_text(encoding="utf-8"))
     ]
 
@@ -56,14 +61,14 @@ def defined_query_names() -> list[str]:
 def comments_by_name() -> dict[str, str]:
     return {
         name: comment
-        for path in sorted(QUERIES_DIR.glob("*.sql"))
+        for path in list_query_files()
         for name, comment in QUERY_COMMENT.findall(path.read_text(encoding="utf-8"))
     }
 
 
 def used_query_names() -> Iterator[str]:
     """Yield the query names that repositories pass as string literals."""
-    for path in sorted(QUERIES_DIR.parent.rglob("*.py")):
+    for path in (*QUERIES_DIR.parent.rglob("*.py"), *PLUGINS_DIR.rglob("*.py")):
         for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
             match node:
                 case ast.Call(
@@ -144,10 +149,11 @@ def test_queries_use_no_sqlite_specific_syntax():
 
 
 def test_query_files_are_named_after_storage_modules_or_packages():
+    """Merging and erasure have files of their own, the only ones that name plug-ins' tables."""
     modules = {
         name for path in QUERIES_DIR.parent.rglob("*.py") for name in (path.stem, path.parent.name)
     }
-    assert {path.stem for path in QUERIES_DIR.glob("*.sql")} <= modules
+    assert {path.stem for path in QUERIES_DIR.glob("*.sql")} <= modules | {"merging", "erasure"}
 
 
 @pytest.mark.parametrize(

@@ -21,9 +21,8 @@ from tests.support.plugins import ALL_FEATURES
 from tests.support.records.clients import ChatClient, Client, PageClient
 from tests.support.records.every_type import every_type
 from tests.support.records.samples import Sample
-from tests.support.records.setup import set_up_cluster
+from tests.support.records.setup import prepare_for, set_up_cluster
 from tests.support.steps.people import as_organiser
-from tests.support.steps.voters import add_voters
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
@@ -168,8 +167,7 @@ async def test_edit_that_knew_no_question_gets_the_records_values(
     """Not the defaults: saving those would undo what the record has."""
     await set_up_cluster(world)
     chat = ChatClient(world, ORGANISER)
-    if record_type.name == "link":
-        await add_voters(world, 5)  # so that each of its two sides has two samples
+    await prepare_for(world, record_type.name)
     record_id = await chat.create(record_type)
     await chat.start_editing(record_type, record_id)
     opened = await chat.find_draft()

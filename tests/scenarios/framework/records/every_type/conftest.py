@@ -14,8 +14,7 @@ from tests.support.records.every_type import (
     Create,
     create_with,
 )
-from tests.support.records.setup import set_up_cluster
-from tests.support.steps.voters import add_voters
+from tests.support.records.setup import prepare_for, set_up_cluster
 from tests.support.world import World
 
 
@@ -28,8 +27,7 @@ def channel(request: pytest.FixtureRequest) -> type[Client]:
 async def connect(world: World, channel: type[Client], record_type: RecordType) -> Connect:
     """Gives the channel's client for a Telegram account."""
     await set_up_cluster(world)
-    if record_type.name == "link":
-        await add_voters(world, 5)  # so that each of its two sides has two samples
+    await prepare_for(world, record_type.name)
     return partial(channel.connect, world)
 
 

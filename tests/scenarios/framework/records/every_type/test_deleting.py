@@ -21,6 +21,7 @@ from bot.framework.records.models import Audience, Subject
 from bot.framework.screen import Marker
 from bot.sandbox.telegram.models import Message
 from tests.support.labels import ru
+from tests.support.plugins import collect_entries
 from tests.support.records import samples
 from tests.support.records.clients import ChatClient, Client, PageClient
 from tests.support.records.every_type import (
@@ -34,7 +35,7 @@ from tests.support.records.setup import MEMBERS
 from tests.support.users import ORGANISER, SECOND_ORGANISER
 from tests.support.world import World
 
-FILES_OF_PARENT = {"review": 1}
+FILES_OF_PARENT = collect_entries("samples", "FILES_OF_PARENT")
 """Type -> how many files it lists that belong to the record which it is about."""
 
 MEMBER = MEMBERS[0]
