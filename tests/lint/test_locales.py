@@ -37,7 +37,8 @@ DERIVED_PREFIXES = {
     "record-replaced-": "bot/framework/",
     "zone-": "bot/framework/",
     "command-": "bot/features/home/",
-    "search-words-": "bot/plugins/search/",
+    "command-page-": "bot/channels/web/",
+    "search-words-": "bot/plugins/",
     "data-table-": "bot/features/people/privacy/",
     "data-column-": "bot/features/people/privacy/",
     "table-": "bot/features/people/",
@@ -175,6 +176,9 @@ def list_optional_keys() -> set[str]:
             keys.add(text_keys.field_key(route.form, question, answers={}))
     for record_type in ALL_FEATURES.record_types.values():
         keys.add(record_type.replaced_text.key)
+    for command in ALL_FEATURES.routes:
+        if command.command_place:
+            keys.add(f"command-page-{command.trigger}")
     keys.update(zone_text_key(zone) for zone in available_timezones())
     return keys | list_synonym_keys() | list_data_export_keys()
 
@@ -183,8 +187,9 @@ def list_synonym_keys() -> set[str]:
     """Return the keys of synonyms for the menu's entries and the messages that the search names."""
     searched_keys = {entry.label for entry in ALL_FEATURES.menu}
     searched_keys |= {label.key for label in SECTION_LABELS.values()}
+    searched_keys |= {route.found_as[0] for route in ALL_FEATURES.routes if route.found_as}
     for path, node in product_nodes():
-        if path.startswith("bot/plugins/search/") and isinstance(node, ast.Constant):
+        if path.startswith("bot/plugins/") and isinstance(node, ast.Constant):
             searched_keys.add(node.value)
     return {f"search-words-{key}" for key in searched_keys & locale_messages("ru").keys()}
 

@@ -9,6 +9,7 @@ from datetime import UTC, datetime
 
 from markupsafe import Markup, escape
 
+from bot.framework.i18n import MissingTextError
 from bot.lib.parsing.rich_text import sanitise_html
 
 _EXPANDABLE_QUOTE = re.compile(r"<blockquote expandable>(.*?)</blockquote>", re.DOTALL)
@@ -40,9 +41,7 @@ SECTION_TEXT_KEYS = {
     "/ballot": "absentee-new",
     "/ballots": "menu-ballots",
     "/cancel": "page-home",
-    "/cooperation": "menu-cooperation",
     "/desk": "menu-tasks",
-    "/documents": "menu-documents",
     "/forget": "mydata-erase",
     "/help": "menu-help",
     "/language": "menu-language",
@@ -57,8 +56,20 @@ SECTION_TEXT_KEYS = {
     "/settings": "cluster-settings",
     "/start": "page-home",
 }
-"""Every chat command, with the locale key of the name that a page shows in its place."""
+"""The core's chat commands, with the locale key of the name that a page shows in their place."""
 _HOME_COMMANDS = {"/cancel", "/menu", "/start"}
+
+
+def name_command(command: str, translate: Callable[[str], str]) -> str | None:
+    """Return what pages and emails show in place of "/name"; None if it is no known command.
+
+    A plug-in names its command in the message `command-page-<name>`.
+    """
+    key = SECTION_TEXT_KEYS.get(command, f"command-page-{command.removeprefix('/')}")
+    try:
+        return translate(key)
+    except MissingTextError:
+        return None
 
 
 def to_page_html(html: str, *, translate: Callable[[str], str]) -> Markup:
@@ -68,8 +79,12 @@ def to_page_html(html: str, *, translate: Callable[[str], str]) -> Markup:
         text = match[0]
         if match.lastgroup is None:  # a tag, or a link that is there already
             return text
-        if match.lastgroup == "command" and text not in SECTION_TEXT_KEYS:
-            return text
+        label = text
+        if match.lastgroup == "command":
+            name = name_command(text, translate)
+            if name is None:
+                return text
+            label = escape(name)
         digits = "".join(filter(str.isdecimal, text))
         targets = {
             "url": text,
@@ -77,9 +92,6 @@ def to_page_html(html: str, *, translate: Callable[[str], str]) -> Markup:
             "phone": f"tel:+{digits}",
             "command": "/" if text in _HOME_COMMANDS else f"/c{text}",
         }
-        label = text
-        if text in SECTION_TEXT_KEYS:
-            label = escape(translate(SECTION_TEXT_KEYS[text]))
         return f'<a href="{targets[match.lastgroup]}">{label}</a>'
 
     # The sanitiser drops Telegram's tag for a time, so marks keep its place.
@@ -115,10 +127,9 @@ def name_sections(text: str, *, translate: Callable[[str], str]) -> str:
     """Replace the commands of sections with their names in sanitised HTML or plain text."""
 
     def section_name(match: re.Match[str]) -> str:
-        key = SECTION_TEXT_KEYS.get(match[0])
-        if key is None:
+        if match.lastgroup != "command":
             return match[0]
-        return translate(key)
+        return name_command(match[0], translate) or match[0]
 
     return _LINKABLE.sub(section_name, text)
 

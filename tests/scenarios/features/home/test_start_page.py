@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from bot.channels.web.markup import SECTION_TEXT_KEYS
+from bot.channels.web.markup import name_command
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support.labels import en, ru
 from tests.support.plugins import ALL_FEATURES
@@ -106,4 +106,5 @@ async def test_the_website_shows_no_chat_commands(cluster: World) -> None:
     commands = {
         f"/{route.trigger}" for route in ALL_FEATURES.routes if isinstance(route.trigger, str)
     }
-    assert commands <= SECTION_TEXT_KEYS.keys()
+    assert [command for command in commands if not name_command(command, ru)] == []
+    assert name_command("/unknown", ru) is None

@@ -3,6 +3,7 @@
 menu-cooperation = Cooperation
 search-words-menu-cooperation = links
 command-cooperation = links, needs and joint projects
+command-page-cooperation = Cooperation
 cooperation-links-caption = Who works with whom
 cooperation-links = { $count ->
         [0] No confirmed links yet

@@ -3,6 +3,7 @@
 menu-cooperation = Кооперация
 search-words-menu-cooperation = связи
 command-cooperation = связи, потребности и совместные проекты
+command-page-cooperation = Кооперация
 cooperation-links-caption = Кто с кем работает
 cooperation-links = { $count ->
         [0] Подтверждённых связей пока нет

@@ -1,6 +1,7 @@
 # Documents, their versions and adoption.
 
 command-documents = strategy, charter and their review
+command-page-documents = Documents
 search-words-menu-documents = library files cluster
 documents-none = There are no documents yet
 documents-about = The cluster’s strategy, programme, charter and agreements will be kept here with all their versions. The organisers add them.

@@ -1,6 +1,7 @@
 # Documents, their versions and adoption.
 
 command-documents = стратегия, устав и их обсуждение
+command-page-documents = Документы
 search-words-menu-documents = библиотека файлы кластера
 documents-none = Документов пока нет
 documents-about = Здесь будут стратегия, программа, устав и соглашения кластера со всеми редакциями. Их добавляют организаторы.
