@@ -157,19 +157,6 @@ async def test_photos_are_shown_inline_and_files_are_linked_by_name(world: World
     assert anna.button("Смета.pdf").action.startswith("/file/")
 
 
-async def test_search_result_has_no_invisible_characters(world: World) -> None:
-    await register_organisers(world)
-    participant = users.participant(2)
-    await admit_organisation(world, participant, person=ANNA)
-    vera = await organiser_browser(world)
-    await vera.opens("/c/meetings")
-    await vera.searches(participant.inn)
-    assert "\N{WORD JOINER}" not in vera.html
-    page_text = await vera.presses(participant.short_name)
-    assert participant.specialisation in page_text
-    assert "\N{WORD JOINER}" not in vera.html
-
-
 async def test_page_says_so_if_a_file_cannot_be_made(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:

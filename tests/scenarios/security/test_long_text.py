@@ -33,7 +33,6 @@ async def test_the_page_refuses_long_text_in_any_field_and_the_form_continues(
         assert TOO_LONG in await browser.writes(LONG_TEXT)
         assert TOO_LONG in await browser.fills(applicant_address=LONG_TEXT)
         assert TOO_LONG in await browser.opens(f"/c/start/{LONG_TEXT}")
-        assert TOO_LONG in await browser.opens(f"/search?q={LONG_TEXT}")
         await browser.opens("/forms/application")
         values = {
             "applicant_address": "a" * 4094 + "\r\na",

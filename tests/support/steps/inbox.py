@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
-
 from tests.support.labels import ru
 from tests.support.steps.records import wait
 from tests.support.users import ORGANISER
@@ -41,11 +39,3 @@ async def answer_item(world: World, text: str, organiser: int = ORGANISER) -> st
 async def open_inbox(world: World, *labels: str) -> str:
     await world.says(ORGANISER, "/menu")
     return await world.presses(ORGANISER, ru("menu-messages"), ru("menu-inbox"), *labels)
-
-
-async def search_in_chat(
-    world: World, person: int, text: str, label: Callable[[str], str] = ru
-) -> str:
-    """Type a text, and press "Search for it" under it."""
-    await world.says(person, text)
-    return await world.presses(person, label("inbox-search"))

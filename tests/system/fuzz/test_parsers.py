@@ -25,7 +25,6 @@ from bot.channels.telegram.decode import decode_update, parse_update
 from bot.features.assembly.models import BallotKind
 from bot.framework.callbacks import CallbackCodec, UnknownCallbackError
 from bot.framework.forms.engine import InputKind, ParseContext, Question, parse_answers
-from bot.lib.parsing.matching import Term
 from bot.lib.parsing.rich_text import RichText
 from bot.lib.parsing.text import utf16_length
 from bot.lib.refusal import Refusal
@@ -62,7 +61,6 @@ OTHER_ARGUMENTS = {
         RegisterColumn(name="Выручка", kind=kind, unit="млн руб.") for kind in ColumnKind
     ],
     "Sequence[int]": [(1, 2)],
-    "Sequence[Term]": [[Term("отчет"), Term("1")]],
     "date": [NOW.date()],
     "datetime": [NOW],
     "ZoneInfo": [ZONE],

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
+from itertools import chain
 
 import pytest
 
@@ -13,14 +14,13 @@ from bot.features.roadmap.models import ActionItem
 from bot.framework.request import Request
 from bot.plugins.search.callbacks import SearchForItem
 from bot.sandbox.demo.cluster import start_and_consent
-from tests.plugins.documents import steps as documents
+from tests.plugins.search.steps import search_in_chat
 from tests.support.labels import ru
-from tests.support.samples.word import word_file
+from tests.support.plugins import collect
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.announcements import schedule_announcement, send_announcement
 from tests.support.steps.callbacks import press_old
-from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.minutes import issue_minutes, person_id
 from tests.support.steps.people import (
     as_organiser,
@@ -39,10 +39,13 @@ STAFF = {ORGANISER}
 MEMBERS = STAFF | {MEMBER, OTHER_MEMBER}
 READERS = {
     **dict.fromkeys(("абрикос", "базилик", "виноград"), MEMBERS | {GUEST}),
-    **dict.fromkeys(("горчица", "дуриан", "ежевика", "женьшень", "земляника", "хурма"), MEMBERS),
-    **dict.fromkeys(("изумруд", "кабачок", "лаванда"), STAFF | {MEMBER}),
-    **dict.fromkeys(("мандарин", "нектарин", "облепиха", "Петрушкина", "НИИ ВХ", "тыква"), STAFF),
+    **dict.fromkeys(("горчица", "дуриан", "ежевика", "женьшень", "хурма"), MEMBERS),
+    "изумруд": STAFF | {MEMBER},
+    **dict.fromkeys(("мандарин", "нектарин", "Петрушкина", "НИИ ВХ", "тыква"), STAFF),
     **dict.fromkeys(("шпинат", "смородина", "73", "фасоль", "укроп"), frozenset()),
+    **dict.fromkeys(chain(*collect("searched", "WORDS_FOR_MEMBERS")), MEMBERS),
+    **dict.fromkeys(chain(*collect("searched", "WORDS_FOR_OWNER")), STAFF | {MEMBER}),
+    **dict.fromkeys(chain(*collect("searched", "WORDS_FOR_STAFF")), STAFF),
 }
 """A word that `cluster` puts in one place -> who finds it."""
 
@@ -111,11 +114,8 @@ async def cluster(world: World) -> World:
     await schedule_announcement(world, "20.03.2026 10:00", "Нектарин")
 
     world.clock.tick(minutes=1)
-    await documents.add_document(world, word_file("Земляника"), drafter=OWN_NAME)
-    await world.presses(ORGANISER, ru("version-publish"), ru("version-publish-yes"))
-    await documents.add_version(world, word_file("Земляника", "Кабачок"), person=MEMBER)
-    await documents.add_document(world, word_file("Текст"), name="Лаванда.docx", drafter=OWN_NAME)
-    await documents.add_document(world, word_file("Облепиха"), name="Устав.docx")
+    for add_words in collect("searched", "add_words"):
+        await add_words(world, MEMBER, OWN_NAME)
     return world
 
 

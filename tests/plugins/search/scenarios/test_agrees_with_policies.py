@@ -1,12 +1,12 @@
 """The search finds exactly the records that the router lets a person open.
 
-`storage/queries/search.sql` repeats the policies' rules for reading, and these tests keep the two
+The `list_searched_*` queries repeat the policies' rules for reading, and these tests keep the two
 in step. They do not say who ought to read what: `test_access.py` and the route crawl do that.
 """
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import ChainMap, Counter
 from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from typing import TypeVar
@@ -16,22 +16,26 @@ import pytest
 from bot.framework.callbacks import Callback
 from bot.framework.permissions import Actor, Role, load_actor
 from bot.framework.policies import authorise_callback
+from bot.framework.records.models import Void
 from bot.framework.request import Request, Sender
 from bot.lib.address import telegram_address
 from bot.lib.refusal import Refusal
 from bot.plugins.search import services, views
-from bot.plugins.search.models import Kind, Void
-from bot.plugins.search.sections import _PAGES_OUTSIDE_MENU, list_sections
+from bot.plugins.search.groups import list_groups
+from bot.plugins.search.models import Kind
+from bot.plugins.search.sections import list_named_pages, list_sections
 from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
 from storage.store import Store
-from tests.plugins.search.cluster import GUESTS, KEYWORD, Reader, Records, build_cluster
+from tests.plugins.search.steps import search_in_chat
 from tests.support.labels import ru
-from tests.support.steps.inbox import search_in_chat
+from tests.support.plugins import ALL_FEATURES, collect
+from tests.support.searched_cluster import GUESTS, KEYWORD, Reader, Records, build_cluster
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 T = TypeVar("T")
 
+GROUPS = list_groups(ALL_FEATURES)
 STAFF = {Reader.ORGANISER, Reader.ORGANISER_AND_MEMBER}
 OWN_PEOPLE = {Reader.MAIN, Reader.REPRESENTATIVE, Reader.CONTACT}
 MEMBERS = OWN_PEOPLE | {Reader.OTHER_MEMBER, Reader.SECRETARY, Reader.OBSERVER}
@@ -42,7 +46,7 @@ INSIDERS = STAFF | MEMBERS
 class Omission:
     """Records of one kind that some people may open, but that the search leaves out on purpose."""
 
-    kind: Kind
+    kind: str
     reason: str
     readers_by_record: dict[str, Collection[Reader]]
     """By the name of a record, exactly those who may open it and do not find it."""
@@ -50,7 +54,7 @@ class Omission:
 
 OMISSIONS = (
     Omission(
-        Kind.BALLOT,
+        "ballot",
         "A ballot that has become a decision is found as that decision, and not twice.",
         {
             "adopted, with guests": INSIDERS | GUESTS,
@@ -75,12 +79,12 @@ OMISSIONS = (
         },
     ),
     Omission(
-        Kind.ANNOUNCEMENT,
+        "announcement",
         "A member's page of a cancelled announcement gives the reason, but hides the text.",
         {"cancelled, to everybody": MEMBERS, "cancelled, to own": OWN_PEOPLE},
     ),
     Omission(
-        Kind.ACTION_ITEM,
+        "action_item",
         "Until the minutes are issued it is a draft, which only those who run the meeting open.",
         {
             "unpublished, with guests": STAFF | {Reader.SECRETARY, Reader.GUEST_CHAIR},
@@ -88,18 +92,18 @@ OMISSIONS = (
         },
     ),
     Omission(
-        Kind.ACTION_ITEM,
+        "action_item",
         "A guest's search leaves out the road map. They find the item in the meeting's minutes.",
         {"published, with guests": GUESTS},
     ),
 )
 
 
-def list_omitted(reader: Reader) -> set[str]:
+def list_omitted(reader: Reader, records: Records) -> set[str]:
     omitted = set()
     for omission in OMISSIONS:
         for name, readers in omission.readers_by_record.items():
-            if reader in readers:
+            if reader in readers and name in records.values():
                 omitted.add(f"{omission.kind}: {name}")
     return omitted
 
@@ -142,7 +146,7 @@ async def list_opened(world: World, reader: Reader, records: Records) -> set[str
     sender = Sender(telegram_address(reader.value), reader.name, "en")
     opened = set()
     for (kind, record_id), name in records.items():
-        data = world.app.context.renderer.codec.encode(views.CARD_CALLBACKS[kind](record_id))
+        data = world.app.context.renderer.codec.encode(GROUPS[kind].show(record_id))
         update_id = world.telegram.next_id("update")
         dispatcher._throttle._buckets.clear()
         reply = await dispatcher.handle(
@@ -160,7 +164,7 @@ async def test_the_search_finds_what_the_router_opens(
     found = await list_found(world, reader, records)
     opened = await list_opened(world, reader, records)
     assert found - opened == set(), "The search shows what may not be opened"
-    assert opened - found == list_omitted(reader), "The search misses what may be opened"
+    assert opened - found == list_omitted(reader, records), "The search misses what may be opened"
 
 
 async def test_the_search_offers_the_sections_that_the_router_allows(
@@ -180,7 +184,7 @@ async def test_the_search_offers_the_sections_that_the_router_allows(
 
     def compare(request: Request) -> None:
         expected = set()
-        for callback in _PAGES_OUTSIDE_MENU.values():
+        for callback in list_named_pages(request).values():
             if is_allowed(request, callback):
                 expected.add(callback)
         for entry in request.app.features.menu:
@@ -195,12 +199,12 @@ async def test_the_search_offers_the_sections_that_the_router_allows(
 
 
 async def test_the_cluster_has_every_kind_and_every_role(world: World, records: Records) -> None:
-    """A new `Kind` or `Role` fails here until `tests/plugins/search/cluster.py` has it.
+    """A new kind or `Role` fails here until `tests/support/searched_cluster.py` has it.
 
     People are not records with a card of their own, and have the next test.
     """
     found = await list_found(world, Reader.ORGANISER, records)
-    assert {name.partition(":")[0] for name in found} == set(Kind) - {Kind.SECTION, Kind.PERSON}
+    assert {name.partition(":")[0] for name in found} == set(GROUPS) - {Kind.SECTION, Kind.PERSON}
 
     roles = set()
     for reader in Reader:
@@ -221,21 +225,17 @@ async def test_only_staff_find_people(world: World, records: Records) -> None:
 
 
 VOID_RECORDS = {
-    (Kind.PARTICIPANT, "left"): Void.LEFT,
-    (Kind.DECISION, "on a document"): Void.REPEALED,
-    (Kind.DOCUMENT, "adopted"): Void.SUPERSEDED,
-    (Kind.DOCUMENT, "cancelled"): Void.WITHDRAWN,
-    (Kind.DOCUMENT, "version cancelled"): Void.WITHDRAWN,
-    (Kind.PROJECT, "closed"): Void.CLOSED,
-    (Kind.ACTION_ITEM, "cancelled"): Void.CANCELLED,
-    (Kind.MEETING, "cancelled, with guests"): Void.CANCELLED,
-    (Kind.MEETING, "cancelled, without guests"): Void.CANCELLED,
-    (Kind.BALLOT, "cancelled, with guests"): Void.CANCELLED,
-    (Kind.BALLOT, "cancelled, without guests"): Void.CANCELLED,
-    (Kind.BALLOT, "absentee, sent"): Void.CANCELLED,
-    (Kind.POLL, "cancelled"): Void.WITHDRAWN,
-    (Kind.ANNOUNCEMENT, "cancelled, to everybody"): Void.WITHDRAWN,
-    (Kind.ANNOUNCEMENT, "cancelled, to own"): Void.WITHDRAWN,
+    ("organisation", "left"): Void.LEFT,
+    (Kind.DECISION, "without guests"): Void.REPEALED,
+    ("action_item", "cancelled"): Void.CANCELLED,
+    ("meeting", "cancelled, with guests"): Void.CANCELLED,
+    ("meeting", "cancelled, without guests"): Void.CANCELLED,
+    ("ballot", "cancelled, with guests"): Void.CANCELLED,
+    ("ballot", "cancelled, without guests"): Void.CANCELLED,
+    ("ballot", "absentee, sent"): Void.CANCELLED,
+    ("poll", "cancelled"): Void.WITHDRAWN,
+    ("announcement", "cancelled, to everybody"): Void.WITHDRAWN,
+    ("announcement", "cancelled, to own"): Void.WITHDRAWN,
 }
 
 
@@ -243,24 +243,27 @@ async def test_the_void_of_every_kind_are_marked_and_come_last(
     world: World, records: Records
 ) -> None:
     ids = {(kind, name): record_id for (kind, record_id), name in records.items()}
-    await world.execute(
-        "UPDATE decisions SET repealed_by_id = :later WHERE id = :id",
-        id=ids[Kind.DECISION, "on a document"],
-        later=ids[Kind.DECISION, "with guests"],
-    )
+    expected = dict(ChainMap(VOID_RECORDS, *collect("searched", "VOID_RECORDS")))
+    for record, state in expected.items():
+        if state is Void.REPEALED:
+            await world.execute(
+                "UPDATE decisions SET repealed_by_id = :later WHERE id = :id",
+                id=ids[record],
+                later=ids[Kind.DECISION, "with guests"],
+            )
     await world.execute(
         "UPDATE meetings SET cancel_reason = 'Snow' WHERE id = :id",
-        id=ids[Kind.MEETING, "absentee, sent"],
+        id=ids["meeting", "absentee, sent"],
     )
     results = await as_reader(
         world, Reader.ORGANISER, lambda request: services.search(request, KEYWORD, [])
     )
     entries = [hit.entry for hit in results.hits]
     void = {(each.kind, records[each.kind, each.id]): each.void for each in entries if each.void}
-    assert void == VOID_RECORDS
+    assert void == expected
     assert all(entry.void for entry in entries[-len(void) :])
     # Issued minutes always stand, and `test_people.py` has a person whose organisation left.
-    assert set(Kind) - {kind for kind, _ in void} == {Kind.SECTION, Kind.MINUTES, Kind.PERSON}
+    assert set(GROUPS) - {kind for kind, _ in void} == {Kind.SECTION, Kind.MINUTES, Kind.PERSON}
 
     browser = await telegram_user_browser(world, Reader.ORGANISER.value)
     await browser.opens("/")

@@ -10,10 +10,10 @@ import pytest
 from bot.framework.i18n import Language
 from bot.sandbox.demo.cluster import ORGANISERS, load_participants
 from tests.plugins.search.queries import DEMO_EN, DEMO_FRAGMENTS, DEMO_RU
+from tests.plugins.search.steps import search_in_chat
 from tests.support.demo import open_demo
 from tests.support.labels import en, ru
 from tests.support.paths import ROOT
-from tests.support.steps.inbox import search_in_chat
 from tests.support.web_client import telegram_user_browser
 
 LABELS = {Language.RU: ru, Language.EN: en}
@@ -42,7 +42,7 @@ def list_guide_examples(name: str, language: Language) -> list[str]:
 @pytest.mark.parametrize("language", Language)
 async def test_every_example_finds_something(tmp_path: Path, language: Language) -> None:
     label = LABELS[language]
-    in_product = list_quoted(label("help")) + list_quoted(label("search-hint"))
+    in_product = list_quoted(label("search-help")) + list_quoted(label("search-hint"))
     examples = {
         MEMBER: in_product + list_guide_examples("members", language),
         ORGANISERS[0]: in_product + list_guide_examples("organisers/rules", language),

@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from bot.features.people.models import ListingRole, OrganisationStatus
+from tests.plugins.search.steps import search_in_chat
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
-from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.minutes import person_id
 from tests.support.steps.people import change_status, list_by_email
 from tests.support.steps.voters import add_voters

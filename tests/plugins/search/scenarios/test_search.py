@@ -9,16 +9,16 @@ from hashlib import sha256
 import pytest
 
 from bot.features.assembly.models import FOR
-from tests.plugins.cooperation.steps import create_project
-from tests.plugins.documents import steps as documents
+from tests.plugins.search.steps import search_in_chat
 from tests.support.labels import en, ru
-from tests.support.samples.word import word_file
+from tests.support.plugins import collect, needs_plugins
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.announcements import send_announcement
-from tests.support.steps.inbox import SEND, let_staff_hear, search_in_chat
+from tests.support.steps.inbox import SEND, let_staff_hear
 from tests.support.steps.meetings import PLACE, TITLE, call_meeting
 from tests.support.steps.minutes import issue_minutes
+from tests.support.steps.people import open_organisation
 from tests.support.steps.polls import send_poll
 from tests.support.steps.voters import add_voters
 from tests.support.users import ORGANISER, participant
@@ -126,15 +126,18 @@ async def test_a_question_about_the_next_meeting_opens_it(cluster: World, text: 
     ("text", "start"),
     [
         ("Участники", "В кластере 5 организаций"),
-        ("документы", "Документы"),
+        pytest.param("документы", "Документы", marks=needs_plugins("documents")),
         ("что мне нужно сделать?", "Вас ждёт 1 задача"),
         ("повестка", "Повестка"),
         ("протоколы", "Решения · Протоколы\n\n1. Собрание"),
-        ("проекты", "Совместные проекты"),
-        ("карта кластера", "Карта кластера"),
+        pytest.param("проекты", "Совместные проекты", marks=needs_plugins("cooperation")),
+        pytest.param("карта кластера", "Карта кластера", marks=needs_plugins("cooperation")),
         ("дорожная карта", "Дорожная карта"),
         ("диаграмма Ганта", "Дорожная карта"),
         ("Собрания", "Собрания"),
+        ("опрос", "Голосования"),
+        ("где проголосовать?", "Голосования"),
+        ("какие итоги голосования?", "Голосования"),
     ],
 )
 async def test_a_section_opens_by_its_name_or_a_synonym(
@@ -143,6 +146,7 @@ async def test_a_section_opens_by_its_name_or_a_synonym(
     assert (await search_in_chat(cluster, MEMBER, text)).startswith(start)
 
 
+@needs_plugins("cooperation")
 async def test_the_word_cluster_is_searched_for_and_opens_no_section(cluster: World) -> None:
     browser = await telegram_user_browser(cluster, MEMBER)
     await browser.opens("/")
@@ -158,33 +162,19 @@ async def test_a_section_and_its_later_tab_open_by_their_names(cluster: World) -
     assert ru("meetings-upcoming") in cluster.labels(MEMBER)
 
 
-async def test_a_name_typed_into_a_picker_stays_in_the_form(cluster: World) -> None:
-    await cluster.says(MEMBER, "/cooperation")
-    await cluster.presses(MEMBER, ru("link-new"))
-    for text in ("Участники", "томограф", "когда собрание?"):
-        assert ru("inbox-offer") not in await cluster.says(MEMBER, text)
-    await cluster.says(MEMBER, "СтериУпак", "Обь-Имплант", "Пакеты")
-    assert STERILISER_NAME in await cluster.presses(
-        MEMBER, ru("link-kind-supply"), ru("link-has-contract-no"), ru("form-send-link")
-    )
-
-
 async def test_results_are_grouped_by_kind_and_quote_the_passage(cluster: World) -> None:
     await send_announcement(cluster, "Новости недели\nЗаявки на выставку принимаем до среды.")
     await send_poll(cluster, "Куда поедем?\n1. На выставку\n2. На завод")
-    await create_project(cluster, MEMBER, "Общий стенд на выставке")
-    content = word_file("Общие положения.", "Расходы на выставки делятся поровну.")
-    await documents.add_document(cluster, content, name="Положение.docx")
-    await cluster.presses(ORGANISER, ru("version-publish"), ru("version-publish-yes"))
-    await search_in_chat(cluster, MEMBER, "выставка")
-    results = await read_all_pages(cluster, MEMBER)
-    for group, passage in {
-        "Документы (1)": "Положение\nРасходы на выставки делятся поровну.",
-        "Проекты (1)": "Общий стенд на выставке",
+    passages = {
         "Собрания (1)": "Выставка в Казани",
         "Опросы (1)": "На выставку",
         "Объявления (1)": "Заявки на выставку принимаем до среды.",
-    }.items():
+    }
+    for mention_exhibition in collect("searched", "mention_exhibition"):
+        passages |= await mention_exhibition(cluster, MEMBER)
+    await search_in_chat(cluster, MEMBER, "выставка")
+    results = await read_all_pages(cluster, MEMBER)
+    for group, passage in passages.items():
         assert passage in results.rpartition(f"{group}\n")[2].partition("\n\n")[0]
     assert "Протоколы (9)" in await search_in_chat(cluster, MEMBER, "отчёты комиссий")
 
@@ -256,14 +246,6 @@ async def test_a_corrected_typo_is_named(cluster: World) -> None:
     assert "вы имели в виду" not in await search_in_chat(cluster, MEMBER, "томографы")
 
 
-async def test_a_long_document_is_quoted_at_the_rarest_word(cluster: World) -> None:
-    filler = ["Томограф стоит в общем центре."] * 400
-    await documents.add_document(cluster, word_file(*filler, "Гелий для томографа покупает центр."))
-    assert "Гелий для томографа покупает центр." in await search_in_chat(
-        cluster, ORGANISER, "томограф гелий"
-    )
-
-
 async def test_a_text_that_opened_the_meeting_can_still_be_sent(cluster: World) -> None:
     assert PLACE in await search_in_chat(cluster, MEMBER, "когда собрание?")
     await cluster.presses(MEMBER, SEND)
@@ -287,3 +269,40 @@ async def test_a_word_in_any_spelling_is_a_query(cluster: World) -> None:
     await send_announcement(cluster, "По\u00adстав\u00adка йода")
     for text in ("по\u00adставка", "поста\u0301вка", "и\u0306од", "пocтaвкa"):
         assert "Объявления (1)" in await search_in_chat(cluster, MEMBER, text), text
+
+
+@pytest.mark.parametrize("words", ["таблицы excel", "выгрузить"])
+async def test_the_exports_are_found_by_staff(cluster: World, words: str) -> None:
+    assert ru("tables-details") in await search_in_chat(cluster, ORGANISER, words)
+    assert ru("tables-details") not in await search_in_chat(cluster, MEMBER, words)
+
+
+async def test_an_organisation_is_found_by_its_former_name(cluster: World) -> None:
+    await open_organisation(cluster, STERILISER_NAME)
+    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-organisation_short_name"))
+    await cluster.says(ORGANISER, "АО «Квазар»")
+    await cluster.presses(ORGANISER, ru("record-save"))
+    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-organisation_short_name"))
+    await cluster.says(ORGANISER, "Заря")
+    await cluster.presses(ORGANISER, ru("record-save"))
+    assert "Заря\nРанее: АО «Квазар»" in await search_in_chat(cluster, ORGANISER, "квазар")
+
+
+async def test_an_announcement_is_found_by_its_subject(cluster: World) -> None:
+    await send_announcement(cluster, "Ждём всех в среду")
+    await cluster.execute("UPDATE announcements SET subject = 'Новая дата совета'")
+    assert "Новая дата совета" in await search_in_chat(cluster, MEMBER, "дата совета")
+
+
+async def test_a_result_has_no_invisible_characters(cluster: World) -> None:
+    browser = await telegram_user_browser(cluster, ORGANISER)
+    await browser.opens("/meetings")
+    await browser.searches(participant(2).inn)
+    assert "\N{WORD JOINER}" not in browser.html
+    assert participant(2).specialisation in await browser.presses(participant(2).short_name)
+    assert "\N{WORD JOINER}" not in browser.html
+
+
+async def test_too_long_a_query_is_refused(cluster: World) -> None:
+    browser = await telegram_user_browser(cluster, MEMBER)
+    assert ru("text-too-long", limit=4096) in await browser.opens(f"/search?q={'a' * 5000}")

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import pytest
+from hypothesis import given
+from hypothesis import strategies as st
 
-from bot.lib.parsing.text_folding import contains_words
+from bot.framework.records.models import Void
 from bot.plugins.search.matching import Keyword, find_passage
-from bot.plugins.search.models import Entry, Kind, Void
+from bot.plugins.search.models import Entry, Kind
 from bot.plugins.search.rules import asks_for, search
 from tests.plugins.search.queries import CONTACTS, FORMS, PARTS, SPELLINGS, UNRELATED
 
@@ -15,7 +17,7 @@ KIND_NAMES = dict.fromkeys(Kind, "")
 
 def finds(typed: str, text: str) -> bool:
     """Return whether the text is found, with all the typed words."""
-    results = search(typed, [Entry(Kind.ANNOUNCEMENT, 1, "", text)], KIND_NAMES)
+    results = search(typed, [Entry("announcement", 1, "", text)], KIND_NAMES)
     return any(hit.word_count == len(results.terms) for hit in results.hits)
 
 
@@ -33,7 +35,7 @@ def test_an_unrelated_text_is_not_found(typed: str, text: str) -> None:
     ("typed", "name"), [("Medluch", "АО «Медлуч»"), ("sibtech", "Сибтех"), ("полимед", "PolyMed")]
 )
 def test_a_name_is_found_in_the_other_alphabet(typed: str, name: str) -> None:
-    assert search(typed, [Entry(Kind.PARTICIPANT, 1, name, names=name)], KIND_NAMES).hits
+    assert search(typed, [Entry("organisation", 1, name, names=name)], KIND_NAMES).hits
 
 
 @pytest.mark.parametrize("typed", ["ИНН 5499000071", "inn: 5499000071", "ОГРН 1025400000000"])
@@ -49,9 +51,9 @@ def test_a_mistyped_kind_finds_its_records(typed: str) -> None:
 
 def test_a_whole_name_comes_before_a_part_and_the_void_come_last() -> None:
     entries = [
-        Entry(Kind.PARTICIPANT, 1, "Луч", void=Void.LEFT, names="Луч"),
-        Entry(Kind.PARTICIPANT, 2, "Медлуч", names="Медлуч"),
-        Entry(Kind.PARTICIPANT, 3, "АО Луч", names="АО Луч"),
+        Entry("organisation", 1, "Луч", void=Void.LEFT, names="Луч"),
+        Entry("organisation", 2, "Медлуч", names="Медлуч"),
+        Entry("organisation", 3, "АО Луч", names="АО Луч"),
     ]
     assert [hit.entry.id for hit in search("луч", entries, KIND_NAMES).hits] == [3, 2, 1]
 
@@ -73,15 +75,6 @@ def test_a_section_is_named_in_any_spelling(typed: str) -> None:
     assert asks_for(typed, "повестка")
 
 
-@pytest.mark.parametrize(
-    ("name", "typed", "fits"),
-    [
-        ("ООО «Обь\u2011Имплант»", 'ооо "обь-имплант"', True),
-        ("ООО «Неи\u0306роШаг»", "нейро", True),
-        ("ООО «Стери\u00adУпак»", "Cтериупак", True),
-        ("ООО «Луч»", "заря", False),
-        ("ООО «Луч»", '""', False),
-    ],
-)
-def test_a_picker_takes_any_spelling(name: str, typed: str, fits: bool) -> None:
-    assert contains_words(name, typed) is fits
+@given(st.lists(st.sampled_from(["отчёт", "1", " ", "\n", "İ", "ß", "²"]) | st.text(max_size=5)))
+def test_any_text_can_be_quoted(parts: list[str]) -> None:
+    find_passage("".join(parts), [Keyword("отчет"), Keyword("1")])

@@ -12,8 +12,8 @@ ENTRIES = (
     Entry(Kind.DECISION, 1, "Утвердить взносы", "Взнос вносится до марта", "2024-05-01", 7),
     Entry(Kind.DECISION, 2, "Отменить взнос", day="2025-02-01", number=8),
     Entry(Kind.MINUTES, 3, "Общее собрание", "Слушали об уставе", "2025-02-01", 8),
-    Entry(Kind.PARTICIPANT, 4, "Обь", "Делает импланты, 8 видов"),
-    Entry(Kind.PARTICIPANT, 5, "Имплант"),
+    Entry("organisation", 4, "Обь", "Делает импланты, 8 видов"),
+    Entry("organisation", 5, "Имплант"),
 )
 
 

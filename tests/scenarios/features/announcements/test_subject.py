@@ -24,7 +24,6 @@ from tests.support.steps.emails import (
     link_email,
     open_email_world,
 )
-from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.people import open_organisation
 from tests.support.steps.records import announce, delete, open_card, texts, wait
 
@@ -58,7 +57,7 @@ async def test_review_follows_the_text_at_once(cluster: EmailWorld) -> None:
     assert ru("send-now") in cluster.labels(ORGANISER)
 
 
-async def test_subject_heads_the_email_the_chat_the_list_and_search(cluster: EmailWorld) -> None:
+async def test_subject_heads_the_email_the_chat_and_the_list(cluster: EmailWorld) -> None:
     await send_with_subject(cluster)
     [email] = cluster.mail.emails_to(ANNA_EMAIL)
     assert email["Subject"] == SUBJECT
@@ -66,7 +65,6 @@ async def test_subject_heads_the_email_the_chat_the_list_and_search(cluster: Ema
     assert cluster.screen(BORIS) == f"{SUBJECT}\n{ANNOUNCEMENT_TEXT}"
     await cluster.says(BORIS, "/menu")
     assert SUBJECT in await cluster.presses(BORIS, ru("menu-messages"))
-    assert SUBJECT in await search_in_chat(cluster, BORIS, "дата совета")
 
 
 async def test_recall_has_the_subject_that_each_reader_has(cluster: EmailWorld) -> None:

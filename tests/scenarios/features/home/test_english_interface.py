@@ -13,7 +13,6 @@ from tests.support import users
 from tests.support.labels import en, ru
 from tests.support.steps import assembly, meetings, minutes, voting
 from tests.support.steps.callbacks import press
-from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.world import World
 
@@ -154,7 +153,7 @@ async def test_directory_tasks_and_menus(detector: RussianTextDetector) -> None:
     for command in ("/participants", "/desk", "/menu", "/help", "/ballots", "/organisation"):
         await world.says(ORGANISER, command)
         await world.says(ANNA, command)
-    await search_in_chat(world, ORGANISER, users.participant(MANUFACTURER).short_name, en)
+    await world.says(ORGANISER, "/participants", users.participant(MANUFACTURER).short_name[:-1])
     await world.presses(ORGANISER, users.participant(MANUFACTURER).short_name)
     assert "INN" in world.screen(ORGANISER)
     await assert_no_russian(detector, since)

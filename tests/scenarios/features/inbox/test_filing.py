@@ -7,13 +7,7 @@ import pytest
 from tests.support.labels import ru
 from tests.support.steps import absentee
 from tests.support.steps.announcements import ANNA, ORGANISER, set_up_audience
-from tests.support.steps.inbox import (
-    SEND,
-    let_staff_hear,
-    open_inbox,
-    reply_to_newest,
-    search_in_chat,
-)
+from tests.support.steps.inbox import SEND, let_staff_hear, open_inbox, reply_to_newest
 from tests.support.steps.meetings import call_meeting
 from tests.support.steps.polls import send_poll
 from tests.support.steps.records import BORISS_ORGANISATION, announce, list_person, texts, wait
@@ -149,7 +143,7 @@ async def test_item_answers_two_requests_and_undoing_takes_both_back(cluster: Wo
     assert (await cluster.rows(RESPONSES), await cluster.rows(RSVPS)) == ([], [])
     assert ru("response-entry-undone") in cluster.screen(ANNA)
     assert {"В парке", ru("rsvp-not_coming")} <= {*cluster.labels(ORGANISER)}
-    await search_in_chat(cluster, ANNA, "опросы")
+    await cluster.says(ANNA, "/ballots")
     await cluster.presses(ANNA, "Где встретимся")
     assert "В парке" in cluster.labels(ANNA), "it is not ticked"
 

@@ -9,7 +9,6 @@ import pytest
 from bot.framework.request import Request
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support.labels import ru
-from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.people import add_by_name, as_organiser, register_organisers
 from tests.support.users import APPLICANT, ORGANISER
 from tests.support.web_client import telegram_user_browser
@@ -36,14 +35,6 @@ async def begin_organisation(world: World, text: str) -> str:
     await world.says(ORGANISER, "/participants")
     await world.presses(ORGANISER, ru("organisation-new"))
     return await world.says(ORGANISER, text)
-
-
-async def test_the_search_finds_an_organisation_by_its_former_name(cluster: World) -> None:
-    await add_by_name(cluster, "АО «Луч»")
-    await cluster.says(ORGANISER, "/participants")
-    await cluster.presses(ORGANISER, "Луч")
-    await edit(cluster, "label-organisation_short_name", "Заря")
-    assert "Заря\nРанее: АО «Луч»" in await search_in_chat(cluster, ORGANISER, "луч")
 
 
 @pytest.mark.parametrize(

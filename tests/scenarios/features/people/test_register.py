@@ -7,7 +7,6 @@ import pytest
 from bot.features.people.callbacks import ShowPeople
 from bot.features.people.models import OrganisationStatus
 from tests.support.labels import ru
-from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.people import (
     add_colleague,
     admit_organisation,
@@ -68,12 +67,6 @@ async def test_the_search_finds_an_inn_and_only_for_staff_a_colleague(cluster: W
         assert CERAMICS.short_name not in found
     member_page = await telegram_user_browser(cluster, BORIS)
     assert IMPLANT.short_name not in await member_page.opens("/participants?find=напарник")
-
-
-@pytest.mark.parametrize("words", ["таблицы excel", "выгрузить"])
-async def test_the_exports_are_found_by_staff(cluster: World, words: str) -> None:
-    assert ru("tables-details") in await search_in_chat(cluster, ORGANISER, words)
-    assert ru("tables-details") not in await search_in_chat(cluster, BORIS, words)
 
 
 async def test_insiders_see_participation_in_counted_ballots_only(cluster: World) -> None:

@@ -9,6 +9,7 @@ import pytest
 
 from bot.features.people.callbacks import DownloadExport
 from tests.support.labels import ru
+from tests.support.plugins import ALL_FEATURES
 from tests.support.steps.callbacks import press
 from tests.support.steps.files import last_file
 from tests.support.steps.lateness import (
@@ -33,10 +34,11 @@ from tests.support.users import ORGANISER
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
+QUERY_PATHS = [f"{route.path}?q=Каталог" for route in ALL_FEATURES.routes if route.takes_query]
 MEMBER_PATHS = (
     "/action-items/3",
     "/action-items/4",
-    "/search?q=Каталог",
+    *QUERY_PATHS,
 )
 PHASE = ru("phase-initiation")
 
@@ -64,7 +66,7 @@ async def test_only_the_owner_and_staff_are_told_or_shown_that_an_item_is_late(l
             assert bool(WARNING_MARKUP.search(page.html)) is is_shown, path
 
     page = await telegram_user_browser(late, OTHER)
-    for path in ("/", "/roadmap/progress", "/search?q=Каталог", "/participants/1"):
+    for path in ("/", "/roadmap/progress", *QUERY_PATHS, "/participants/1"):
         assert not LATE.search(await page.opens(path)), path
     await late.says(OTHER, "/desk", "Каталог")
     assert not LATE.search(str([message["text"] for message in late.messages(OTHER)]))

@@ -14,9 +14,9 @@ from bot.plugins.dossier.annual_report.repository import AnnualReportRepository
 from bot.plugins.dossier.callbacks import NewAnnualReport
 from tests.plugins.dossier.steps import download_report, open_dossier, open_report_form
 from tests.support.labels import ru
+from tests.support.plugins import needs_plugins
 from tests.support.steps.callbacks import press
 from tests.support.steps.files import last_file
-from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER
@@ -57,8 +57,10 @@ async def test_the_report_takes_two_presses_and_is_on_last_year_until_the_summer
 
 
 @pytest.mark.parametrize("words", ["годовой отчёт", "Годовой отчет", "annual report"])
+@needs_plugins("search")
 async def test_its_name_opens_the_page_with_its_button(cluster: World, words: str):
-    await search_in_chat(cluster, ORGANISER, words)
+    await cluster.says(ORGANISER, words)
+    await cluster.presses(ORGANISER, "Найти это")
 
     assert ru("dossier-report-new") in cluster.labels(ORGANISER)
 

@@ -60,7 +60,8 @@ async def read_member_pages(world: World, account: int) -> str:
     page = await telegram_user_browser(world, account)
     texts = [(await page.client.get(path)).text for path in MEMBER_PAGES]
     await page.opens("/")
-    texts.append(await page.searches("Выручка"))
+    if world.app.context.query_route:
+        texts.append(await page.searches("Выручка"))
     await world.settle()
     texts.append(await download_personal_data(world, account))
     return " ".join(texts)

@@ -44,7 +44,6 @@ from tests.support.steps.absentee import (
 )
 from tests.support.steps.callbacks import press
 from tests.support.steps.counting import CountedChat
-from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import add_organisations, attach, texts, wait
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
@@ -216,8 +215,6 @@ async def test_ballots_section_leads_with_what_is_open_and_shows_unsigned_result
     assert "никому не видно" not in shown
     assert ru("absentee-new") not in cluster.labels(ANNA)
     assert "никому не видно" in await cluster.says(ORGANISER, "/ballots")
-    assert QUESTION in await search_in_chat(cluster, ANNA, "где проголосовать?")
-    assert "Купить станок" in await search_in_chat(cluster, ANNA, "какие итоги голосования?")
 
 
 @pytest.mark.parametrize("person", [ANNA, ORGANISER])

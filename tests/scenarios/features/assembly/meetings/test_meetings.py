@@ -14,7 +14,6 @@ from tests.support.labels import has_text, ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.callbacks import press
-from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.meetings import (
     LINK,
     PLACE,
@@ -497,44 +496,6 @@ async def test_card_fits_six_rows_for_every_role_at_every_stage(cluster: World) 
             if ru("more-button") in cluster.labels(person):
                 await cluster.presses(person, ru("more-button"))
                 assert len(cluster.messages(person)[-1]["buttons"]) <= 6, cluster.labels(person)
-
-
-PHRASES = {
-    PLACE: (
-        "когда собрание?|Where is the meeting?|пришлите ссылку|где будет|А куда приходить?"
-        "|where is it?|где?|а когда начало|куда ехать|как добраться"
-        "|какой адрес?|во сколько начало|когда следующее|кто придёт?|как подключиться"
-        "|кто ещё придёт|можно онлайн?|who else is coming?|can I join online?"
-        "|когда общее|будет ли кворум|when is it|where do I go?|how do I get there"
-        "|who's coming?|what time do we start?|is there a zoom link|when's the next one?"
-    ),
-    "О создании кластера": (
-        "что в повестке|покажи повестку|what's on the agenda?|где материалы|where are the slides?"
-    ),
-    "Поиск:": "Когда платить взнос?|где взять счёт|where can I park?",
-}
-
-
-@pytest.mark.parametrize("answer", PHRASES)
-async def test_everyday_phrases_are_answered(cluster: World, answer: str) -> None:
-    await call_meeting(cluster)
-    for phrase in PHRASES[answer].split("|"):
-        cluster.clock.tick(minutes=3)
-        assert answer in await search_in_chat(cluster, FIRST, phrase), phrase
-    assert not await cluster.rows("SELECT 1 FROM seats")
-
-
-async def test_next_meeting_is_ones_own_and_shows_the_reply(cluster: World) -> None:
-    assert "пока не назначено" in await search_in_chat(cluster, FIRST, "когда собрание?")
-    assert ru("meeting-new") not in cluster.labels(FIRST)
-    await call_meeting(cluster)
-    await call_meeting(cluster, title="Заседание", body=COUNCIL, when="10 марта 10:00")
-    assert "Заседание" in await search_in_chat(cluster, FIRST, "когда собрание?")
-    assert TITLE in await search_in_chat(cluster, FIRST, "когда общее собрание?")
-    assert TITLE in await search_in_chat(cluster, THIRD, "когда собрание?")
-    await cluster.presses(THIRD, ru("rsvp-coming"))
-    assert ru("rsvp-receipt-coming") in await search_in_chat(cluster, THIRD, "когда собрание?")
-    assert TITLE in await (await telegram_user_browser(cluster, THIRD)).opens("/")
 
 
 async def test_past_meeting_shows_neither_its_planned_hours_nor_its_link(cluster: World) -> None:

@@ -29,7 +29,6 @@ from tests.support.steps.callbacks import press
 from tests.support.steps.counting import CountedChat
 from tests.support.steps.emails import ANNA_EMAIL, email_links, open_email_world
 from tests.support.steps.files import last_file
-from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.minutes import (
     issue_minutes,
     load_content,
@@ -124,7 +123,8 @@ async def test_numbers_run_per_body_and_year(world: World, meeting: Meeting):
     ]
     for each, number in zip(meetings, (1, 1, 1, 2), strict=True):
         assert f"Протокол № {number}\n" in await issue_minutes(world, each)
-    assert "Протокол № 1 · Совет" in await search_in_chat(world, MEMBER, "протоколы")
+    await world.says(MEMBER, "/decisions")
+    assert "Протокол № 1 · Совет" in await world.presses(MEMBER, ru("minutes-all"))
 
 
 async def test_open_ballot_must_be_finished_first(world: World, meeting: Meeting):

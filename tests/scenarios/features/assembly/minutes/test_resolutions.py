@@ -41,7 +41,6 @@ from tests.support.snapshots import cached_step
 from tests.support.steps import assembly as steps
 from tests.support.steps.agenda import list_items, open_item
 from tests.support.steps.callbacks import press
-from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.minutes import (
     issue_minutes,
     load_content,
@@ -59,10 +58,8 @@ from tests.support.world import World
 
 MEMBER = CHAIR + 1
 FEE = "Взнос 500 000 руб. с каждого"
-MARKED_FEE = f"{FEE}. (Без голосования.)"
 TYPED = "Принято без голосования"
 FEE_CLAUSE = f"2.1. {TYPED}\n{FEE}."
-CITED_FEE = "протокол № 1 от 02.03.2026, п. 2.1"
 LISTED_FEE = "Протокол № 1 от 02.03.2026, п. 2.1 · без голосования"
 
 
@@ -112,7 +109,6 @@ async def test_typed_resolution_is_shown_to_all_and_final_once_signed(
 
     assert f"{FEE}. {LISTED_FEE}" in await read_register(world)
     assert "Утвердить план. Протокол № 1 от 02.03.2026, п. 1.1" in await read_register(world)
-    assert f"{MARKED_FEE}\n{CITED_FEE}" in await search_in_chat(world, MEMBER, "взносы")
 
 
 async def test_typed_resolution_is_listed_once_from_the_issue_on(world: World, meeting: Meeting):

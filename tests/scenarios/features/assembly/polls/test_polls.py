@@ -15,7 +15,6 @@ from tests.support.labels import ru
 from tests.support.steps.assembly import add_body
 from tests.support.steps.callbacks import dispatch_callbacks, press
 from tests.support.steps.emails import ANNA_EMAIL, email_text, link_email, open_email_world
-from tests.support.steps.inbox import search_in_chat
 from tests.support.steps.live_cards import advance_time
 from tests.support.steps.people import open_organisation
 from tests.support.steps.polls import DATES, PLACES, edit_poll, send_poll
@@ -174,7 +173,7 @@ async def test_running_poll_gets_another_date_and_keeps_its_answers(cluster: Wor
     await cluster.presses(SECOND, ru("poll-none-suits"))
     await advance_time(cluster, days=2)  # the first date has passed
 
-    await search_in_chat(cluster, ORGANISER, "опрос")
+    await cluster.says(ORGANISER, "/ballots")
     card = await edit_poll(cluster, ru("label-poll_options"), "12 марта в 16:00")
     assert "ср, 11 марта — 1" in card
     assert "чт, 12 марта, 16:00" in card.partition("Без голосов")[2]
@@ -263,7 +262,7 @@ async def test_answer_returns_with_its_option_after_a_merge(cluster: World, pers
     await cluster.presses(person, "На заводе")
     await edit_poll(cluster, ru("label-poll_options"), "В зале\nВ парке")
     await open_organisation(cluster, FIRST_NAME, ru("merge-button"), SECOND_NAME, ru("merge-yes"))
-    await search_in_chat(cluster, ORGANISER, "опрос")
+    await cluster.says(ORGANISER, "/ballots")
     await cluster.presses(ORGANISER, "Где встретимся")
     assert "На заводе — 1" in await edit_poll(
         cluster, ru("label-poll_options"), "В зале\nНа заводе"
@@ -289,7 +288,7 @@ async def test_poll_of_a_body_asks_and_counts_only_its_members(cluster: World):
     assert "Кворум соберётся 11 марта." in card
     assert "Ответили 1 из 2" in card
     assert card.count("Ответили") == 1
-    await search_in_chat(cluster, THIRD, "опрос")
+    await cluster.says(THIRD, "/ballots")
     assert "\nСовет\n" in await cluster.presses(THIRD, "Какой день")
     assert "11 марта" not in str(cluster.labels(THIRD))
     [(alert, _)] = await dispatch_callbacks(cluster, THIRD, ["pollans:1:0:1:1"])
@@ -306,7 +305,7 @@ async def test_staff_enter_an_answer_but_never_over_an_own_one(cluster: World):
     assert f"{FIRST_NAME}\nВ парке" in await read_grid(cluster, THIRD)
     [(alert, _)] = await dispatch_callbacks(cluster, ORGANISER, ["pollans:1:1:1:1"])
     assert "уже ответила сама" in alert
-    await search_in_chat(cluster, ORGANISER, "опрос")
+    await cluster.says(ORGANISER, "/ballots")
     assert "внесено" not in await cluster.presses(ORGANISER, "Где встретимся", ru("poll-answers"))
     assert FIRST_NAME not in cluster.labels(ORGANISER)
 
@@ -329,7 +328,7 @@ async def test_answer_follows_a_merge(cluster: World):
     await send_poll(cluster)
     await cluster.presses(FIRST, "В зале")
     await open_organisation(cluster, FIRST_NAME, ru("merge-button"), SECOND_NAME, ru("merge-yes"))
-    await search_in_chat(cluster, SECOND, "опрос")
+    await cluster.says(SECOND, "/ballots")
     card = await cluster.presses(SECOND, "Где встретимся")
     assert "В зале — 1" in card
     assert f"{SECOND_NAME}\nВ зале" in await read_grid(cluster, THIRD)

@@ -1,6 +1,8 @@
 """A cluster with a record of each searched kind in each state that affects who may read it.
 
 Every record has the word `KEYWORD` in its text, so one search should find all that one may open.
+A plug-in adds its own by `add_records` in `tests/plugins/NAME/searched.py`, and lists those that no
+longer hold in `VOID_RECORDS` there.
 """
 
 from __future__ import annotations
@@ -27,12 +29,8 @@ from bot.features.people.organisations import services as organisations
 from bot.features.roadmap.models import ActionItem, Phase, State
 from bot.framework.request import Request
 from bot.lib.address import telegram_address
-from bot.plugins.cooperation.models import Project, Stage
-from bot.plugins.cooperation.repository import ProjectRepository
-from bot.plugins.documents.repository import DocumentRepository, ReviewRepository
-from bot.plugins.documents.services import ballot_question, get_version
-from bot.plugins.search.models import Kind
 from tests.support import users
+from tests.support.plugins import collect
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.minutes import issue_minutes
@@ -41,7 +39,7 @@ from tests.support.world import World
 
 KEYWORD = "Zeppelin"
 
-Records = dict[tuple[Kind, int], str]
+Records = dict[tuple[str, int], str]
 """The name of each record, by its kind and id. Names are unique within a kind."""
 
 OWN, OTHER, OBSERVING, LEFT = range(1, 5)
@@ -103,12 +101,12 @@ async def build_cluster(world: World) -> Records:
     await _add_meetings(world, records, "without guests", has_guests=False)
     await _add_held_meeting(world, records, "of another body", has_guests=False, body_id=council_id)
     await _add_absentee_votes(world, records)
-    await _add_documents(world, records)
+    for add_records in collect("searched", "add_records"):
+        await add_records(world, records)
 
     def add_the_rest(request: Request) -> None:
         _add_announcements(request, records, council_id)
         _add_polls(request, records, council_id)
-        _add_projects(request, records)
         _add_action_items(request, records)
 
     await as_organiser(world, add_the_rest)
@@ -125,7 +123,7 @@ def _add_organisations(request: Request, records: Records) -> None:
         details = OrganisationDetails(full_name=title, short_name=title)
         status = OrganisationStatus.OBSERVES if name == "observing" else OrganisationStatus.VOTES
         organisation_id = organisations.add_organisation(request, details, status)
-        records[Kind.PARTICIPANT, organisation_id] = name
+        records["organisation", organisation_id] = name
         organisation = request.store.organisations.get(organisation_id)
         if name == "merged":
             organisations.merge(request, organisation, request.store.organisations.get(OTHER))
@@ -156,13 +154,13 @@ def _add_people(request: Request) -> None:
 # The assembly
 
 
-async def _add_meeting(
+async def add_meeting(
     world: World, records: Records, name: str, *, has_guests: bool, **fields: Any
 ) -> Meeting:
     """Add a meeting. Its minutes have the same id, and a page even before they are issued."""
     meeting = await assembly.add_meeting(world, KEYWORD, title=KEYWORD, **fields)
-    records[Kind.MEETING, meeting.id] = name
-    records[Kind.MINUTES, meeting.id] = name
+    records["meeting", meeting.id] = name
+    records["minutes", meeting.id] = name
 
     def invite_guests(request: Request) -> Meeting:
         guest_ids = [_person_id(request, guest) for guest in GUESTS]
@@ -183,10 +181,10 @@ async def _add_meeting(
 async def _add_meetings(world: World, records: Records, suffix: str, *, has_guests: bool) -> None:
     """Add a meeting in each state, with its ballots, decisions and action items."""
     await _add_held_meeting(world, records, suffix, has_guests=has_guests)
-    await _add_meeting(world, records, f"unsent, {suffix}", has_guests=has_guests, called_at=None)
-    cancelled = await _add_meeting(world, records, f"cancelled, {suffix}", has_guests=has_guests)
-    deleted = await _add_meeting(world, records, f"deleted, {suffix}", has_guests=has_guests)
-    running = await _add_meeting(world, records, f"running, {suffix}", has_guests=has_guests)
+    await add_meeting(world, records, f"unsent, {suffix}", has_guests=has_guests, called_at=None)
+    cancelled = await add_meeting(world, records, f"cancelled, {suffix}", has_guests=has_guests)
+    deleted = await add_meeting(world, records, f"deleted, {suffix}", has_guests=has_guests)
+    running = await add_meeting(world, records, f"running, {suffix}", has_guests=has_guests)
 
     await assembly.check_in(world, running)
     cancelled_ballot = await assembly.add_ballot(world, running, KEYWORD)
@@ -196,16 +194,16 @@ async def _add_meetings(world: World, records: Records, suffix: str, *, has_gues
     open_ballot = await assembly.add_ballot(world, running, KEYWORD)
     prepared_ballot = await assembly.add_ballot(world, running, KEYWORD, is_open=False)
     deleted_ballot = await assembly.add_ballot(world, running, KEYWORD, is_open=False)
-    records[Kind.BALLOT, cancelled_ballot.id] = f"cancelled, {suffix}"
-    records[Kind.BALLOT, open_ballot.id] = f"open, {suffix}"
-    records[Kind.BALLOT, prepared_ballot.id] = f"prepared, {suffix}"
-    records[Kind.BALLOT, deleted_ballot.id] = f"deleted, {suffix}"
+    records["ballot", cancelled_ballot.id] = f"cancelled, {suffix}"
+    records["ballot", open_ballot.id] = f"open, {suffix}"
+    records["ballot", prepared_ballot.id] = f"prepared, {suffix}"
+    records["ballot", deleted_ballot.id] = f"deleted, {suffix}"
 
     def finish(request: Request) -> None:
         meetings.cancel_meeting(request, cancelled, "Snow")
         meetings.delete_meeting(request, deleted)
         request.store.ballots.delete(deleted_ballot.id)
-        records[Kind.ACTION_ITEM, _give_action_item(request, running)] = f"unpublished, {suffix}"
+        records["action_item", _give_action_item(request, running)] = f"unpublished, {suffix}"
 
     await as_organiser(world, finish)
 
@@ -215,15 +213,15 @@ async def _add_held_meeting(
 ) -> None:
     """Add a meeting with a decision and issued minutes, which publish its action item."""
     name = f"held, {suffix}"
-    meeting = await _add_meeting(world, records, name, has_guests=has_guests, **fields)
+    meeting = await add_meeting(world, records, name, has_guests=has_guests, **fields)
     await assembly.check_in(world, meeting)
-    await _adopt(world, records, meeting, suffix)
+    await adopt(world, records, meeting, suffix)
     item_id = await as_organiser(world, lambda request: _give_action_item(request, meeting))
-    records[Kind.ACTION_ITEM, item_id] = f"published, {suffix}"
+    records["action_item", item_id] = f"published, {suffix}"
     await issue_minutes(world, meeting)
 
 
-async def _adopt(
+async def adopt(
     world: World,
     records: Records,
     meeting: Meeting,
@@ -237,8 +235,8 @@ async def _adopt(
     await assembly.enter_hands(world, ballot, dict.fromkeys(voter_ids, FOR))
     await assembly.finalise(world, await assembly.close_ballot(world, ballot))
     [(decision_id,)] = await world.rows("SELECT max(id) FROM decisions")
-    records[Kind.BALLOT, ballot.id] = f"adopted, {suffix}"
-    records[Kind.DECISION, decision_id] = suffix
+    records["ballot", ballot.id] = f"adopted, {suffix}"
+    records["decision", decision_id] = suffix
 
 
 def _give_action_item(request: Request, meeting: Meeting) -> int:
@@ -248,79 +246,14 @@ def _give_action_item(request: Request, meeting: Meeting) -> int:
 
 
 async def _add_absentee_votes(world: World, records: Records) -> None:
-    sent = await _add_meeting(world, records, "absentee, sent", has_guests=False, is_remote=True)
-    unsent = await _add_meeting(
+    sent = await add_meeting(world, records, "absentee, sent", has_guests=False, is_remote=True)
+    unsent = await add_meeting(
         world, records, "absentee, unsent", has_guests=False, is_remote=True, called_at=None
     )
     open_ballot = await assembly.add_ballot(world, sent, KEYWORD)
     prepared_ballot = await assembly.add_ballot(world, unsent, KEYWORD, is_open=False)
-    records[Kind.BALLOT, open_ballot.id] = "absentee, sent"
-    records[Kind.BALLOT, prepared_ballot.id] = "absentee, unsent"
-
-
-# Documents
-
-
-async def _add_documents(world: World, records: Records) -> None:
-    reference = await world.app.file_store.add("text.pdf", b"%PDF- %%EOF", "document")
-
-    def add(
-        request: Request, name: str, drafter_id: int | None = OWN, *, is_sent: bool = False
-    ) -> int:
-        """Add a document with one version, and return the version's id."""
-        document_id = request.store.use(DocumentRepository).add(KEYWORD, drafter_id)
-        records[Kind.DOCUMENT, document_id] = name
-        return request.store.use(DocumentRepository).add_version(
-            document_id, reference, "", request.now, is_sent=is_sent
-        )
-
-    def add_all(request: Request) -> tuple[int, int]:
-        documents = request.store.use(DocumentRepository)
-        records[Kind.DOCUMENT, documents.add(KEYWORD, OWN)] = "without a version"
-        add(request, "draft")
-        add(request, "draft of the staff", None)
-        add(request, "draft of an observer", OBSERVING)
-        add(request, "draft of a former participant", LEFT)
-        add(request, "sent", is_sent=True)
-        request.store.use(ReviewRepository).add(add(request, "in review"), "", request.today)
-
-        review_id = request.store.use(ReviewRepository).add(
-            add(request, "review cancelled"), "", request.today
-        )
-        review = request.store.use(ReviewRepository).find(review_id)
-        request.store.use(ReviewRepository).update(replace(review, cancel_reason="Mistake"))
-
-        recalled = documents.find_version(add(request, "version cancelled", is_sent=True))
-        documents.update_version(replace(recalled, file="", cancel_reason="Mistake"))
-
-        cancelled = documents.find_version(add(request, "cancelled", is_sent=True))
-        documents.update_version(replace(cancelled, file="", cancel_reason="Mistake"))
-        documents.update(replace(documents.find(cancelled.document_id), cancel_reason="Mistake"))
-
-        deleted = documents.find_version(add(request, "deleted", is_sent=True))
-        documents.delete_version(deleted.id)
-        documents.delete(deleted.document_id)
-        return add(request, "adopted"), add(request, "on a prepared ballot")
-
-    adopted_id, proposed_id = await as_organiser(world, add_all)
-    meeting = await _add_meeting(world, records, "on documents", has_guests=True)
-    await assembly.check_in(world, meeting)
-    prepared = await assembly.add_ballot(
-        world, meeting, KEYWORD, is_open=False, subject_kind="document", subject_id=proposed_id
-    )
-    records[Kind.BALLOT, prepared.id] = "prepared, on a document"
-    question = await as_organiser(
-        world, lambda request: ballot_question(request, get_version(request, adopted_id))
-    )
-    await _adopt(
-        world,
-        records,
-        meeting,
-        "on a document",
-        question,
-        subject_kind="document",
-        subject_id=adopted_id,
-    )
+    records["ballot", open_ballot.id] = "absentee, sent"
+    records["ballot", prepared_ballot.id] = "absentee, unsent"
 
 
 # The other kinds
@@ -347,7 +280,7 @@ def _add_announcements(request: Request, records: Records, council_id: int) -> N
         )
         announcement_id = request.store.announcements.add(announcement)
         request.store.announcements.update(replace(announcement, id=announcement_id, **fields))
-        records[Kind.ANNOUNCEMENT, announcement_id] = name
+        records["announcement", announcement_id] = name
         return announcement_id
 
     add("to everybody", ASSEMBLY_ID)
@@ -373,7 +306,7 @@ def _add_polls(request: Request, records: Records, council_id: int) -> None:
         poll = replace(poll, **fields)
         poll_id = request.store.polls.add(poll)
         request.store.polls.update(replace(poll, id=poll_id))
-        records[Kind.POLL, poll_id] = name
+        records["poll", poll_id] = name
         return poll_id
 
     add("open")
@@ -383,25 +316,12 @@ def _add_polls(request: Request, records: Records, council_id: int) -> None:
     request.store.polls.delete(add("deleted"))
 
 
-def _add_projects(request: Request, records: Records) -> None:
-    def add(name: str, lead_id: int = OWN, stage: Stage = Stage.IDEA) -> int:
-        project = Project(title=KEYWORD, goal="Grow", lead_id=lead_id, stage=stage)
-        project_id = request.store.use(ProjectRepository).add(project)
-        records[Kind.PROJECT, project_id] = name
-        return project_id
-
-    add("open")
-    add("closed", stage=Stage.CLOSED)
-    add("of a former participant", lead_id=LEFT)
-    request.store.use(ProjectRepository).delete(add("deleted"))
-
-
 def _add_action_items(request: Request, records: Records) -> None:
     def add(name: str, **fields: Any) -> int:
         item = ActionItem(text=KEYWORD, due=request.today, published_on=request.today)
         item_id = request.store.action_items.add(item)
         request.store.action_items.update(replace(item, id=item_id, **fields))
-        records[Kind.ACTION_ITEM, item_id] = name
+        records["action_item", item_id] = name
         return item_id
 
     add("of own", organisation_id=OWN)

@@ -1,4 +1,4 @@
-"""Any typed text gets the same three buttons, and nothing is guessed from its words."""
+"""Any typed text gets the same buttons, and nothing is guessed from its words."""
 
 from __future__ import annotations
 
@@ -8,16 +8,14 @@ from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps.absentee import send_vote
 from tests.support.steps.announcements import send_announcement
-from tests.support.steps.inbox import SEND, WRITE, let_staff_hear, reply_to_newest
-from tests.support.steps.meetings import TITLE, call_meeting
+from tests.support.steps.inbox import SEND, let_staff_hear, reply_to_newest
+from tests.support.steps.meetings import call_meeting
 from tests.support.steps.records import wait
 from tests.support.steps.voters import add_voters
 from tests.support.users import ORGANISER
-from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 MEMBER = 502
-SEARCH = ru("inbox-search")
 
 
 @pytest.fixture
@@ -36,15 +34,16 @@ async def test_every_text_gets_the_same_offer(cluster: World, procedure: str) ->
     for text in (*messages, "Ассоциация", "аренда", "привет", "когда собрание?", "Участники"):
         offer = await cluster.says(MEMBER, text)
         assert offer == f"{ru('inbox-offer')}\n\n{ru('inbox-offer-tasks')}"
-        assert cluster.labels(MEMBER) == [SEND, SEARCH, ru("inbox-tasks", count=2)]
-    assert [len(row) for row in cluster.messages(MEMBER)[-1]["buttons"]] == [1, 2]
+        first, *_of_plugins, last = cluster.labels(MEMBER)
+        assert [first, last] == [SEND, ru("inbox-tasks", count=2)]
     assert await cluster.rows("SELECT 1 FROM votes") == []
     assert await cluster.rows("SELECT DISTINCT state FROM inbox_items") == [("held",)]
 
 
 async def test_without_tasks_the_last_button_is_the_menu(cluster: World) -> None:
     assert await cluster.says(MEMBER, "Пришлите счёт") == ru("inbox-offer")
-    assert cluster.labels(MEMBER) == [SEND, SEARCH, ru("menu-button")]
+    first, *_of_plugins, last = cluster.labels(MEMBER)
+    assert [first, last] == [SEND, ru("menu-button")]
 
 
 async def test_the_receipt_replaces_the_offer_and_staff_hear_within_seconds(cluster: World) -> None:
@@ -68,14 +67,6 @@ async def test_each_offer_sends_only_its_own_text(cluster: World, seconds: int) 
     assert "банкротство" not in str(cluster.messages(ORGANISER))
 
 
-async def test_a_text_can_be_sent_after_a_look_at_the_tasks_and_a_search(cluster: World) -> None:
-    await call_meeting(cluster)
-    await cluster.says(MEMBER, "аренда")
-    assert TITLE in await cluster.presses(MEMBER, ru("inbox-tasks", count=1))
-    await cluster.presses(MEMBER, SEARCH, SEND)
-    assert "аренда" in await let_staff_hear(cluster)
-
-
 async def test_the_receipt_of_a_reply_has_the_answers_of_its_notice(cluster: World) -> None:
     await call_meeting(cluster)
     assert await reply_to_newest(cluster, MEMBER, "Приедем вдвоём") == ru("inbox-sent")
@@ -83,11 +74,3 @@ async def test_the_receipt_of_a_reply_has_the_answers_of_its_notice(cluster: Wor
     assert ru("rsvp-coming") in cluster.labels(MEMBER)
     await cluster.presses(MEMBER, ru("rsvp-coming"))
     assert await cluster.rows("SELECT rsvp FROM seats WHERE rsvp IS NOT NULL") == [("coming",)]
-
-
-async def test_the_search_box_leads_to_the_organisers_if_nothing_fits(cluster: World) -> None:
-    browser = await telegram_user_browser(cluster, MEMBER)
-    await browser.opens("/")
-    found = await browser.searches("аренда")
-    not_found = await browser.searches("мы хотим выйти из кластера")
-    assert not_found.count(WRITE) == found.count(WRITE) + 1
