@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from bot.features.people.labels import CLUSTER_ROLE_LABELS, LEGAL_FORM_LABELS
-from bot.features.people.models import ListingRole, OrganisationStatus
+from bot.features.people.models import ORGANISATION_COLUMNS, ListingRole, OrganisationStatus
 from bot.features.people.organisations.rules import CLUSTER_ROLES, LEGAL_FORMS
 from bot.framework.phones import phone_text
 from bot.framework.screen import Text
@@ -13,19 +13,6 @@ from bot.framework.screen import Text
 IDENTITY_COLUMNS = ("short_name", "inn", "ogrn")
 """The columns that the row of a further person repeats, to say whose person it is."""
 
-ORGANISATION_COLUMNS = (
-    "short_name",
-    "full_name",
-    "inn",
-    "ogrn",
-    "kpp",
-    "legal_form",
-    "cluster_role",
-    "specialisation",
-    "offers",
-    "needs",
-    "address",
-)
 
 PERSON_COLUMNS = ("name", "position", "phone", "email", "role")
 

@@ -366,8 +366,6 @@ PARTY_CLAUSE_START = r"в лице|именуем\w+|hereinafter"
 """The words after a party's name in a contract: "represented by", "referred to as"."""
 BEFORE_SHORT_NAME = r"далее(?: по тексту)?|сокр(?:ащ[её]нно|\.)|кратко|short name"
 """The words between a full and a short name: "hereinafter", "abbreviated", "in short"."""
-NAMED_AFTER = r"им\.?|имени"
-"""The word "named after": the person who follows it is part of an institution's name."""
 
 # Words that say little
 
@@ -379,3 +377,18 @@ STREET = (
     r"|\d{1,5} \w{1,40} (?:st|street|ave|avenue|rd|road)"
 )
 """What marks an address: street, avenue, lane, highway, boulevard, embankment, or "5 Lenin St"."""
+
+
+PLACES = (
+    # A name after "town", "village", "settlement", "urban district" or "republic".
+    r"(?:(?:г|гор|с|п|пос|р\.? ?п)\. ?|(?:г|пгт|город|село|пос[её]лок|рабочий пос[её]лок"
+    r"|городской округ|республика|city of) ).{2,40}"
+    # A name before "region", "territory", "district" or "village council".
+    r"|.{2,40} (?:область|обл\.?|край|район|р-н|округ|сельсовет|region|oblast|district|county)"
+    # One word with an ending that towns have, and large towns without one.
+    r"|[\w-]{2,30}(?:ск|цк|бург|град|горск|sk|burg|grad)"
+    r"|москва|казань|самара|уфа|пермь|тюмень|барнаул|кемерово|краснодар|воронеж|саратов|тула"
+    r"|ростов(?:-на-дону)?|(?:нижний |великий )?новгород|владивосток|обь|кольцово|искитим|сочи"
+    r"|тверь|рязань|пенза|калуга|ярославль|дубна|россия|moscow|london|berlin|paris|boston|russia"
+)
+"""A pattern for a cell that is plainly a place."""

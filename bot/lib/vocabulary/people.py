@@ -78,8 +78,6 @@ DEFAULT_HEAD_POSITION = "Руководитель"
 """The word "head", used when a text does not give the position of an organisation's head."""
 GENERIC_HEAD_LABELS = "руководител|ф.?и.?о|должность|head"
 """A pattern for the labels that name no position: "head", "full name", "position"."""
-HEAD_WORDS = "руководител|директор|director"
-"""A pattern for "head" and "director", in any grammatical case."""
 
 ACTING = r"(?:вр\. ?)?и\. ?(?-i:о)|(?-i:ио|и/о)|врио|врид|исполняющ\w+ обязанности|acting|interim"
 """A pattern for "acting". Its «и.о.» ends in a small letter, unlike the initials «И.О.»."""

@@ -8,7 +8,7 @@ An import goes through these steps:
 1. `handlers` stores the file or the text as an `Import` (`models`). A text is parsed at once. A
    file is parsed later, in a child process (`uploads`, `process`), where `reading` opens it.
 2. `parser` turns it into entries. It uses `pasted` to split a text into cells, `headers` to find
-   what each column means, and `cells` to validate the values. A bad cell only gives a note.
+   what each column means, and `repairs` and `cells` to read the values. A bad cell gives a note.
    `other_columns` picks out the columns that are none of the built-in ones.
 3. `rules` compares the entries with the register and makes a `Plan`, which `views` shows as a
    preview, with a question for each likely duplicate (`organisations.sameness`) and for each row

@@ -10,7 +10,7 @@ from functools import partial
 from bot.features.people.models import ListingRole, OrganisationStatus
 from bot.features.people.sheet_columns import CHOICES, COLUMNS
 from bot.framework.i18n import Language, Translator
-from bot.lib.parsing import spreadsheet_cells as repairs
+from bot.lib.parsing import shapes
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, find_legal_form
 from bot.lib.parsing.person_names import split_leading_title
 from bot.lib.parsing.phone_and_email import parse_email, parse_phone
@@ -24,14 +24,15 @@ from bot.lib.parsing.text import (
 )
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
-from bot.lib.vocabulary.spreadsheets import (
+from bot.plugins.spreadsheet_import import repairs
+from bot.plugins.spreadsheet_import.models import Entry, Note, NoteKind
+from bot.plugins.spreadsheet_import.vocabulary import (
     CONTACT_SYNONYMS,
     CORE_MANUFACTURER_SYNONYMS,
     MAIN_REPRESENTATIVE_SYNONYMS,
     OBSERVING_SYNONYMS,
     VOTING_SYNONYMS,
 )
-from bot.plugins.spreadsheet_import.models import Entry, Note, NoteKind
 
 Spellings = Mapping[str, Mapping[str, str]]
 """How choices are written, as {column key: {case-folded text of a cell: stored value}}."""
@@ -118,7 +119,7 @@ class RowParser:
     def parse(self, row: int, typed: Mapping[str, str]) -> Entry:
         """Parse the non-empty cells of a row, given by column key. Never raises."""
         notes = []
-        people = repairs.list_people(typed.get("name", "")[:MAX_MESSAGE_UTF16_UNITS])
+        people = shapes.list_people(typed.get("name", "")[:MAX_MESSAGE_UTF16_UNITS])
         if len(people) > 1:
             unread = [typed[key] for key in _OWN_COLUMNS if key in typed]
             quote = excerpt("; ".join(unread), 2 * MAX_UNREAD_CHARS)
@@ -167,7 +168,7 @@ class RowParser:
         contacts = [cells[key] for key in ("phone", "email", "name") if key in cells]
         text = "; ".join(contacts)[:MAX_MESSAGE_UTF16_UNITS]
         found = {}
-        for column, pattern in repairs.CONTACT_PATTERNS.items():
+        for column, pattern in shapes.CONTACT_PATTERNS.items():
             match = pattern.search(text)
             if match and column not in cells:
                 with suppress(Refusal):
@@ -184,7 +185,7 @@ class RowParser:
             return self._parse_choice(column, cell), False
         parse = self._parsers[column]
         if column == "name":
-            typed_name, _position = repairs.split_first_person(cell)
+            typed_name, _position = shapes.split_first_person(cell)
             name = parse(typed_name)
             if _NOT_IN_A_NAME.search(name):
                 raise Refusal("answers-name-letters")
@@ -218,7 +219,7 @@ def _with_derived_cells(typed: Mapping[str, str]) -> dict[str, str]:
     if titled.position and not titled.name and not cells["name"].islower():  # only a title
         del cells["name"]
         cells.setdefault("position", titled.position)
-    _name, position = repairs.split_first_person(cells.get("name", ""))
+    _name, position = shapes.split_first_person(cells.get("name", ""))
     if position:
         cells.setdefault("position", position)
     name = cells.get("short_name") or cells.get("full_name", "")

@@ -10,9 +10,9 @@ import re
 from collections.abc import Sequence
 
 from bot.lib.parsing.legal_forms import find_legal_form
-from bot.lib.parsing.spreadsheet_cells import looks_like_organisation
-from bot.lib.vocabulary.spreadsheets import COURTESIES, ORGANISATION_WORDS, SUBHEADINGS
+from bot.lib.parsing.shapes import looks_like_organisation
 from bot.plugins.spreadsheet_import.models import NAME_COLUMNS, Entry
+from bot.plugins.spreadsheet_import.vocabulary import COURTESIES, ORGANISATION_WORDS, SUBHEADINGS
 
 _MIN_ACRONYM_CAPITALS = 3
 _MAX_ACRONYM_CHARS = 6

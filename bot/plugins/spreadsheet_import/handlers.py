@@ -20,7 +20,7 @@ from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Marker, Screen, Text, screen
 from bot.lib.parsing.rich_text import RichText, strip_html
-from bot.lib.parsing.spreadsheet_cells import looks_like_organisation
+from bot.lib.parsing.shapes import looks_like_organisation
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.lib.refusal import Refusal
 from bot.plugins.spreadsheet_import import forms, services, tasks, uploads, views
@@ -54,6 +54,17 @@ def _show_home(request: Request) -> Screen:
     return request.app.show_home(request, None)
 
 
+@routes.part(callbacks.ShowDirectory)
+def offer_in_register(request: Request) -> Screen:
+    """Offer the import to staff; as the main action while there are no participants."""
+    if not request.actor.is_organiser:
+        return screen()
+    button = replace(views.import_button(), label=Text("directory-import"))
+    if any(each.is_participant for each in request.store.organisations.list_all()):
+        return screen(buttons=[button.as_rare()])
+    return screen(Text("import-register-hint"), buttons=[button.as_primary()])
+
+
 @routes.part(ShowChecklist)
 def offer_in_checklist(_request: Request) -> Screen:
     return screen(buttons=[views.import_button()])
@@ -72,9 +83,8 @@ def receive_list(request: Request, answers: Answers) -> Screen:
 def _start(request: Request, message: RichText) -> Screen:
     """Take a file or else the text, in place of any list that the user has left undecided."""
     messages = [] if message.file else [strip_html(message.html)]
-    pending = request.store.use(ImportRepository).add(
-        request.actor.id, request.now, message.file, messages
-    )
+    imports = request.store.use(ImportRepository)
+    pending = imports.add(request.actor.id, request.now, message.file, messages)
     return services.read_again(request, pending)
 
 
@@ -125,6 +135,11 @@ def change_layout(request: Request, import_id: int, answers: Answers) -> Screen:
     return services.read_again(request, replace(pending, layout=layout))
 
 
+def _save_and_show(request: Request, pending: Import) -> Screen:
+    request.store.use(ImportRepository).save(pending)
+    return replace(services.show(request, pending), edit_in_place=True)
+
+
 @routes.button(AnswerAboutAddress, refresh=show_import)
 def answer_about_address(request: Request, import_id: int, digest: int, enabled: int) -> Screen:
     pending = _load(request, import_id)
@@ -133,8 +148,7 @@ def answer_about_address(request: Request, import_id: int, digest: int, enabled:
         if question.digest == digest:
             shared_mailboxes[question.address] = bool(enabled)
     pending = replace(pending, shared_mailboxes=shared_mailboxes)
-    request.store.use(ImportRepository).save(pending)
-    return replace(services.show(request, pending), edit_in_place=True)
+    return _save_and_show(request, pending)
 
 
 @routes.button(AnswerAboutOrganisation, refresh=show_import)
@@ -149,8 +163,7 @@ def answer_about_organisation(
     if digest in digests:
         answers[str(digest)] = bool(enabled)
     pending = replace(pending, same_organisations=answers)
-    request.store.use(ImportRepository).save(pending)
-    return replace(services.show(request, pending), edit_in_place=True)
+    return _save_and_show(request, pending)
 
 
 @routes.button(AnswerAboutColumn, refresh=show_import)
@@ -163,8 +176,7 @@ def answer_about_column(request: Request, import_id: int, digest: int, number: i
     if digest in digests:
         answers[str(digest)] = number
     pending = replace(pending, layout=replace(pending.layout, column_answers=answers))
-    request.store.use(ImportRepository).save(pending)
-    return replace(services.show(request, pending), edit_in_place=True)
+    return _save_and_show(request, pending)
 
 
 @routes.button(ConfirmImport, refresh=show_import)

@@ -15,7 +15,7 @@ from itertools import islice, zip_longest
 from typing import NamedTuple
 
 from bot.features.people.sheet_columns import CHOICES, PERSON_COLUMNS
-from bot.lib.parsing import spreadsheet_cells as repairs
+from bot.lib.parsing import shapes
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, detect_legal_form, is_abbreviation
 from bot.lib.parsing.person_names import NAME_WITH_PATRONYMIC
 from bot.lib.parsing.phone_and_email import looks_like_phone
@@ -23,8 +23,14 @@ from bot.lib.parsing.tax_numbers import is_valid_inn, is_valid_ogrn
 from bot.lib.parsing.text import has_letters
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.vocabulary.alphabet import CYRILLIC_TOP_LEVEL_DOMAIN
-from bot.lib.vocabulary.people import HEAD_WORDS
-from bot.lib.vocabulary.spreadsheets import (
+from bot.plugins.figures.columns.headings import normalise_heading
+from bot.plugins.figures.vocabulary.headings import HEADING_SYNONYMS
+from bot.plugins.spreadsheet_import import repairs
+from bot.plugins.spreadsheet_import.cells import RowParser
+from bot.plugins.spreadsheet_import.models import NAME_COLUMNS
+from bot.plugins.spreadsheet_import.reading.sheets import CoveredCell, Row
+from bot.plugins.spreadsheet_import.vocabulary import (
+    HEAD_WORDS,
     JOB_TITLE_HEADINGS,
     NAME_HEADING_WORDS,
     NAME_PART_HEADINGS,
@@ -36,11 +42,6 @@ from bot.lib.vocabulary.spreadsheets import (
     WORDS_AFTER_YEAR,
     YES_OR_NO,
 )
-from bot.plugins.figures.columns.headings import normalise_heading
-from bot.plugins.figures.vocabulary.headings import HEADING_SYNONYMS
-from bot.plugins.spreadsheet_import.cells import RowParser
-from bot.plugins.spreadsheet_import.models import NAME_COLUMNS
-from bot.plugins.spreadsheet_import.reading.sheets import CoveredCell, Row
 
 MAX_COLUMNS = 200
 _SAMPLE_ROWS = 30
@@ -57,7 +58,7 @@ _OTHER_ORGANISATION = re.compile(rf"\b(?:{OTHER_ORGANISATIONS_IN_HEADINGS})")
 _PARTICIPANT_WORD = re.compile(PARTICIPANT_IN_HEADINGS)
 _ACTIVITY_CODE = re.compile(r"\d\d\.\d\d?\b")
 _HEAD_WORD = re.compile(HEAD_WORDS, re.IGNORECASE)
-_EMAIL = repairs.CONTACT_PATTERNS["email"]
+_EMAIL = shapes.CONTACT_PATTERNS["email"]
 _EMAIL_OR_LONG_NUMBER = re.compile(r"\w@\w|\d{6}")
 _LINK = re.compile(
     r"(?:https?://|www\.|@)\S+"
@@ -150,7 +151,7 @@ def is_built_in_heading(cell: str) -> bool:
 def is_column_of_people(heading: str, cells: Sequence[str]) -> bool:
     """Return whether a column's heading and its cells both say that it has people's names."""
     samples = [_sample(cell) for cell in cells]
-    return _best_key(heading) == "name" and _is_mostly(samples, repairs.names_a_person)
+    return _best_key(heading) == "name" and _is_mostly(samples, shapes.names_a_person)
 
 
 def _with_row_above(rows: Sequence[Row], header: Header) -> Header:
@@ -305,7 +306,7 @@ def _with_names_by_cells(
             rivals.append(number)
     best = max(rivals, key=lambda number: _score_cells("short_name", samples[number]), default=None)
     best_cells = samples[best] if best else ()
-    has_legal_forms = _is_mostly(best_cells, repairs.looks_like_organisation)
+    has_legal_forms = _is_mostly(best_cells, shapes.looks_like_organisation)
     is_announced = best is not None and _announces_names(headings[best])
 
     is_misled = False
@@ -321,9 +322,9 @@ def _with_names_by_cells(
             continue
         is_misled = True
         del keys[number]
-        is_people = _is_mostly(cells, repairs.names_a_person)
+        is_people = _is_mostly(cells, shapes.names_a_person)
         lacks_people = "name" not in [keys[other] for other in keys if other != best]
-        if is_people and lacks_people and not _is_mostly(cells, repairs.looks_like_place):
+        if is_people and lacks_people and not _is_mostly(cells, shapes.looks_like_place):
             keys[number] = "name"
     if best and (is_misled or has_legal_forms) and not _is_taken("short_name", keys):
         keys[best] = "short_name"
@@ -341,18 +342,18 @@ def _may_be_names(heading: str, cells: Sequence[str]) -> bool:
     if _OTHER_ORGANISATION.search(words):
         return False
     if _OTHER_THING.search(words) and not _PARTICIPANT_WORD.search(words):
-        return _is_mostly(cells, repairs.looks_like_organisation)
+        return _is_mostly(cells, shapes.looks_like_organisation)
     values = [cell for cell in cells if not re.fullmatch(r"\d{1,2}", cell)]  # not a column's number
     return _is_mostly(values, _may_be_name)
 
 
 def _may_be_name(cell: str) -> bool:
-    if repairs.looks_like_organisation(cell):
+    if shapes.looks_like_organisation(cell):
         return True
     if not has_letters(cell) or _EMAIL.search(cell) or _ACTIVITY_CODE.match(cell):
         return False
     is_text = not (_YES_OR_NO.fullmatch(cell) or cell.startswith(("http", "www.")))
-    return is_text and not (repairs.looks_like_place(cell) or NAME_WITH_PATRONYMIC.fullmatch(cell))
+    return is_text and not (shapes.looks_like_place(cell) or NAME_WITH_PATRONYMIC.fullmatch(cell))
 
 
 def _is_outdone(cells: Sequence[str], rival: Sequence[str], *, is_announced: bool) -> bool:
@@ -365,9 +366,9 @@ def _is_outdone(cells: Sequence[str], rival: Sequence[str], *, is_announced: boo
     """
     count = len(set(cells) - {""})
     rival_count = len(set(rival) - {""})
-    if any(map(repairs.looks_like_organisation, cells)) or _are_same_names(cells, rival):
+    if any(map(shapes.looks_like_organisation, cells)) or _are_same_names(cells, rival):
         return False
-    if is_announced and (count <= rival_count or _is_mostly(cells, repairs.names_a_person)):
+    if is_announced and (count <= rival_count or _is_mostly(cells, shapes.names_a_person)):
         return True
     return 0 < count <= rival_count / 2
 
@@ -396,7 +397,7 @@ def _fits(match: _Match, parser: RowParser, cell: str) -> bool:
         is_link = match.key != "email" and _LINK.fullmatch(cell)
         return not (is_link or _DATE.match(cell)) and bool(_SHAPES[match.key].search(cell))
     if match.key == "name":
-        return repairs.names_a_person(cell, min_words=1)
+        return shapes.names_a_person(cell, min_words=1)
     return has_letters(cell) and not (_LINK.fullmatch(cell) or _YES_OR_NO.fullmatch(cell))
 
 
@@ -438,7 +439,7 @@ def _score_cells(key: str, cells: Sequence[str]) -> int:
         return 1 if distinct else 0
     score = len(distinct)  # regions and banks repeat; participants do not
     if key in NAME_COLUMNS:
-        score += sum(map(repairs.looks_like_organisation, distinct))
+        score += sum(map(shapes.looks_like_organisation, distinct))
     elif key == "inn":
         score += sum(len(cell) == _ORGANISATION_INN_DIGITS for cell in distinct)  # not a person's
     return score
@@ -452,16 +453,16 @@ def _with_guesses(
 ) -> dict[int, str]:
     """Return the known keys, and those of the unknown columns whose cells say what they are."""
     signs = (
-        _Sign("short_name", repairs.looks_like_organisation),
+        _Sign("short_name", shapes.looks_like_organisation),
         _Sign("inn", is_valid_inn),
         _Sign("ogrn", is_valid_ogrn),
         _Sign("email", _is_only_email),
         _Sign("role", partial(parser.find_choice, "role")),
         _Sign("status", partial(_names_a_status, parser)),
         _Sign("short_name", _has_words_without_email, needs_empty_heading=True),
-        _Sign("name", repairs.names_a_person, needs_empty_heading=True),
+        _Sign("name", shapes.names_a_person, needs_empty_heading=True),
         _Sign("phone", _is_phone_not_date, needs_empty_heading=True),
-        _Sign("position", repairs.has_job_title, needs_empty_heading=True),
+        _Sign("position", shapes.has_job_title, needs_empty_heading=True),
     )
     keys = dict(known)
     for sign in signs:

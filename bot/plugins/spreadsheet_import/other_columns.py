@@ -8,10 +8,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
-from bot.lib.parsing.spreadsheet_cells import is_placeholder, looks_like_organisation
+from bot.lib.parsing.shapes import looks_like_organisation
 from bot.lib.parsing.text import normalise_text
 from bot.lib.parsing.text_folding import fold_spelling
-from bot.lib.vocabulary.spreadsheets import ROW_NUMBER_HEADINGS
 from bot.plugins.figures.columns.headings import normalise_heading
 from bot.plugins.figures.columns.rules import MAX_TEXT_CHARS
 from bot.plugins.spreadsheet_import.headers import (
@@ -30,6 +29,8 @@ from bot.plugins.spreadsheet_import.models import (
 )
 from bot.plugins.spreadsheet_import.own_columns.headings import ColumnFinder
 from bot.plugins.spreadsheet_import.reading.sheets import NumberCell, NumberCellWithoutFormat, Row
+from bot.plugins.spreadsheet_import.repairs import is_placeholder
+from bot.plugins.spreadsheet_import.vocabulary import ROW_NUMBER_HEADINGS
 
 MAX_TITLE_CHARS = 300
 _MAX_HEADER_ROW = 10

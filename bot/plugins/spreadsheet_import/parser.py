@@ -8,13 +8,8 @@ from dataclasses import replace
 from itertools import islice, zip_longest
 
 from bot.features.people.sheet_columns import IDENTITY_COLUMNS, PERSON_COLUMNS
-from bot.lib.parsing.spreadsheet_cells import (
-    is_placeholder,
-    looks_like_organisation,
-    split_inn_and_kpp,
-)
+from bot.lib.parsing.shapes import looks_like_organisation
 from bot.lib.parsing.tax_numbers import is_valid_inn
-from bot.lib.vocabulary.spreadsheets import DITTO_MARKS, DITTO_WORDS, TOTAL_LABELS
 from bot.plugins.figures.columns.headings import normalise_heading
 from bot.plugins.figures.columns.models import RegisterColumn
 from bot.plugins.spreadsheet_import import other_columns, pasted
@@ -38,6 +33,8 @@ from bot.plugins.spreadsheet_import.models import (
 )
 from bot.plugins.spreadsheet_import.own_columns.headings import ColumnFinder
 from bot.plugins.spreadsheet_import.reading.sheets import ExcludedCell, Row, UnreadableReason
+from bot.plugins.spreadsheet_import.repairs import is_placeholder, split_inn_and_kpp
+from bot.plugins.spreadsheet_import.vocabulary import DITTO_MARKS, DITTO_WORDS, TOTAL_LABELS
 
 MAX_ROWS = 5000
 _HEADER_CHOICES = 10

@@ -8,30 +8,31 @@ from contextlib import suppress
 from itertools import pairwise
 
 from bot.features.people.sheet_columns import IDENTITY_COLUMNS
-from bot.lib.parsing import spreadsheet_cells as shapes
+from bot.lib.parsing import shapes
 from bot.lib.parsing.legal_forms import ABBREVIATIONS_PATTERN, detect_legal_form, is_abbreviation
 from bot.lib.parsing.person_names import JOB_TITLE, NAME_WITH_PATRONYMIC
 from bot.lib.parsing.tax_numbers import is_valid_inn
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS, has_letters, utf16_length
 from bot.lib.vocabulary.alphabet import CYRILLIC_BASIC_LOWER
-from bot.lib.vocabulary.organisations import FORMS_AFTER_COMMA, NAMED_AFTER
+from bot.lib.vocabulary.organisations import FORMS_AFTER_COMMA
 from bot.lib.vocabulary.people import PHONE_LABEL, SHORT_EXTENSION_LABEL
-from bot.lib.vocabulary.spreadsheets import (
-    DEPARTMENTS,
-    DITTO_MARKS,
-    DITTO_WORDS,
-    LIST_TITLE_WORDS,
-    PASTED_EMAIL_LABEL,
-    PASTED_INN_LABEL,
-    PASTED_KPP_AFTER_INN,
-    PASTED_KPP_LABEL,
-    PASTED_OGRN_LABEL,
-)
 from bot.plugins.spreadsheet_import.headers import has_known_headings
 from bot.plugins.spreadsheet_import.reading.sheets import (
     Row,
     UnreadableSpreadsheetError,
     read_sheets,
+)
+from bot.plugins.spreadsheet_import.vocabulary import (
+    DEPARTMENTS,
+    DITTO_MARKS,
+    DITTO_WORDS,
+    LIST_TITLE_WORDS,
+    NAMED_AFTER,
+    PASTED_EMAIL_LABEL,
+    PASTED_INN_LABEL,
+    PASTED_KPP_AFTER_INN,
+    PASTED_KPP_LABEL,
+    PASTED_OGRN_LABEL,
 )
 
 _LINE_COLUMNS = ("short_name", "inn", "ogrn", "kpp", "name", "position", "phone", "email", "rest")

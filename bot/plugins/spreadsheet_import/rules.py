@@ -16,6 +16,7 @@ from textwrap import shorten
 from bot.features.people.listings import rules as listing_rules
 from bot.features.people.listings.rules import is_same_name
 from bot.features.people.models import (
+    ORGANISATION_COLUMNS,
     Listing,
     ListingDetails,
     ListingRole,
@@ -24,8 +25,8 @@ from bot.features.people.models import (
     OrganisationStatus,
 )
 from bot.features.people.organisations import rules as organisation_rules
-from bot.features.people.organisations.sameness import Match, OrganisationIndex, Traces
-from bot.features.people.sheet_columns import ORGANISATION_COLUMNS
+from bot.features.people.organisations.sameness import Match, OrganisationIndex, Reason, Traces
+from bot.lib.parsing.legal_forms import find_legal_form
 from bot.lib.parsing.text_folding import fold_words
 from bot.plugins.spreadsheet_import.doubtful_rows import find_doubtful_names
 from bot.plugins.spreadsheet_import.models import (
@@ -453,9 +454,20 @@ class _Grouping:
     def _is_listed_apart(self, match: Match, people: Sequence[ListingDetails]) -> bool:
         """Return whether the match is another row, only part-alike and with other people."""
         plan = self.plans.get(match.organisation.id)
-        if plan is None or not match.is_only_part_alike:
+        if plan is None or not _is_only_part_alike(match):
             return False
         return _are_different_people(people, [_to_person(entry) for entry in plan.rows])
+
+
+def _is_only_part_alike(match: Match) -> bool:
+    """Return whether the two share a part of the name, but no person, mailbox or telephone.
+
+    A mail domain may be shared, as the companies of one group do. An abbreviation may be too:
+    «КНИТУ» is a part of «КНИТУ-КАИ».
+    """
+    parts = {Reason.PART_OF_NAME, Reason.SHARED_WORD}
+    others = match.reasons.keys() - parts - {Reason.ABBREVIATION, Reason.DOMAIN}
+    return not others and not parts.isdisjoint(match.reasons)
 
 
 def _are_different_people(ones: Sequence[ListingDetails], others: Sequence[ListingDetails]) -> bool:
@@ -568,9 +580,19 @@ def _add_row(plan: OrganisationPlan, entry: Entry, details: OrganisationDetails)
     plan.organisation = replace(plan.organisation, details=filled)
 
 
+def _with_inferred_legal_form(details: OrganisationDetails) -> OrganisationDetails:
+    """Fill in the legal form that the INN or a name shows. Show it before saving it."""
+    form = details.legal_form
+    if not form and organisation_rules.is_entrepreneur_inn(details.inn):
+        form = organisation_rules.ENTREPRENEUR
+    if not form:
+        form = find_legal_form(details.short_name) or find_legal_form(details.full_name) or None
+    return replace(details, legal_form=form)
+
+
 def _apply_defaults(plan: OrganisationPlan) -> None:
     """Give a new organisation the legal form and status that the preview shows for it."""
-    details = organisation_rules.with_inferred_legal_form(plan.organisation.details)
+    details = _with_inferred_legal_form(plan.organisation.details)
     status = organisation_rules.default_status(details.cluster_role)
     for row in plan.rows:
         if "status" in row.values:

@@ -191,7 +191,6 @@ directory-write = { $count ->
         [1] Write to this one
        *[other] Write to these { $count }
     }
-directory-import = Import a list
 directory-export = Download for Excel
 directory-role-changed = { $name } now has the role “{ $value }”.
 choice-empty = Choose
@@ -234,7 +233,7 @@ directory-joined = Joined
 directory-joined-yes = Yes
 directory-joined-no = Not yet
 directory-none = There are no participants yet
-directory-none-body = Import a list from Excel or Word, or add organisations one by one. Adding them sends them nothing.
+directory-none-body = Add the cluster’s organisations. Adding them sends them nothing.
 directory-missing = There is no such participant. Look for it in the register.
 organisation-which = Your organisations
 legal-form-ooo = LLC (OOO)

@@ -195,7 +195,6 @@ directory-write = { $count ->
         [1] Написать этой организации
        *[other] Написать этим { $count }
     }
-directory-import = Загрузить список
 directory-export = Скачать в Excel
 directory-role-changed = Теперь у организации { $name } роль «{ $value }».
 choice-empty = Выбрать
@@ -238,7 +237,7 @@ directory-joined = Подключились
 directory-joined-yes = Да
 directory-joined-no = Ещё нет
 directory-none = Участников пока нет
-directory-none-body = Загрузите готовый список из Excel или Word либо добавьте организации по одной. При этом им ничего не отправляется.
+directory-none-body = Добавьте организации кластера. При этом им ничего не отправляется.
 directory-missing = Такого участника нет. Поищите его в реестре.
 organisation-which = Ваши организации
 legal-form-ooo = ООО

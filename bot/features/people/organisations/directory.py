@@ -16,7 +16,7 @@ from bot.features.people.organisations.handlers import add_from_answers, show_or
 from bot.features.people.organisations.partners import find_by_words
 from bot.features.people.organisations.rules import CLUSTER_ROLES
 from bot.features.people.register_columns import RegisterView
-from bot.framework.callbacks import Callback, LongJob
+from bot.framework.callbacks import Callback
 from bot.framework.feature import CommandPlace, Feature, FreeMessage, MenuSection
 from bot.framework.forms.engine import Answers
 from bot.framework.menu import list_tabs
@@ -27,6 +27,7 @@ from bot.framework.routing import Routes
 from bot.framework.screen import (
     Block,
     Button,
+    ButtonKind,
     Callout,
     ChatOnly,
     Closing,
@@ -44,7 +45,6 @@ from bot.framework.screen import (
 )
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.refusal import Refusal
-from bot.plugins.spreadsheet_import.callbacks import ImportList
 
 _FILTER_LABELS = {
     Selection.ALL: Text("directory-filter-all"),
@@ -148,9 +148,12 @@ def register_screen(request: Request, view: RegisterView) -> Screen:
         blocks.append(Callout("neutral", Text("directory-none"), text=Text("directory-none-body")))
 
     buttons = list_tabs(request, callbacks.ShowDirectory())
+    parts = page_parts(request, callbacks.ShowDirectory())
+    blocks += parts.blocks
     if request.actor.is_organiser:
-        buttons += _staff_buttons(view.participants, view.invite, _find_write_button(view))
-    buttons += page_parts(request, callbacks.ShowDirectory()).buttons
+        buttons += _staff_buttons(view, parts.buttons)
+    else:
+        buttons += parts.buttons
     buttons.append(Button(Text("activity-log"), callbacks.ShowActivity()).as_rare())
     buttons.append(menu_button())
     return screen(*blocks, buttons=buttons, source=view.address, text_input=_SEARCH_INPUT)
@@ -243,21 +246,19 @@ def _find_invite_button(
     return None
 
 
-def _staff_buttons(
-    participants: Sequence[Organisation], invite: Button | None, write: Button | None
-) -> list[Button]:
-    import_list = Button(Text("directory-import"), ImportList(), long_job=LongJob.IMPORT)
+def _staff_buttons(view: RegisterView, added: Sequence[Button]) -> list[Button]:
+    """Return staff's buttons, with those that other features add. One of those may be primary."""
     add = Button(Text("organisation-new"), callbacks.NewOrganisation())
     export = Button(Text("directory-export"), callbacks.ExportParticipants()).as_rare()
-    if not participants:
-        return [import_list.as_primary(), add, export]
+    if any(button.kind is ButtonKind.PRIMARY for button in added):
+        return [*added, add, export]
 
     buttons = [add.as_primary()]
-    if write:
+    if write := _find_write_button(view):
         buttons = [write.as_primary(), add.as_rare()]
-    if invite:
-        buttons.append(invite)
-    return [*buttons, import_list.as_rare(), export]
+    if view.invite:
+        buttons.append(view.invite)
+    return [*buttons, *added, export]
 
 
 @routes.page(

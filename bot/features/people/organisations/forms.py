@@ -13,7 +13,7 @@ from bot.framework.forms import questions
 from bot.framework.forms.engine import PRESET_KEY, Answers, Form, ParseContext, Question, Widget
 from bot.framework.screen import Text
 from bot.lib.parsing.requisites import Requisites, extract_requisites
-from bot.lib.parsing.spreadsheet_cells import list_people
+from bot.lib.parsing.shapes import list_people
 from bot.lib.parsing.tax_numbers import parse_inn, parse_kpp, parse_ogrn
 from bot.lib.parsing.text import line_parser, name_parser, paragraph_parser, reason_parser
 from bot.lib.refusal import Refusal

@@ -6,7 +6,7 @@ import re
 from collections.abc import Sequence
 from functools import lru_cache
 
-from bot.lib.parsing.spreadsheet_cells import looks_like_place
+from bot.lib.parsing.shapes import looks_like_place
 from bot.lib.vocabulary import organisations as vocabulary
 
 _MIN_RARE_WORD_CHARS = 4

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
-from dataclasses import asdict, replace
+from dataclasses import asdict
 from difflib import SequenceMatcher
 from functools import lru_cache
 
@@ -16,7 +16,7 @@ from bot.features.people.models import (
     OrganisationDetails,
     OrganisationStatus,
 )
-from bot.lib.parsing.legal_forms import ABBREVIATIONS_PATTERN, find_legal_form
+from bot.lib.parsing.legal_forms import ABBREVIATIONS_PATTERN
 from bot.lib.parsing.text_folding import fold_case, pad_numbers
 from bot.lib.vocabulary.alphabet import CYRILLIC_BASIC_LOWER, FOLDED_LATIN_TO_CYRILLIC_LOOKALIKES
 from bot.lib.vocabulary.organisations import (
@@ -81,16 +81,6 @@ def default_status(cluster_role: str | None) -> OrganisationStatus:
     if cluster_role == "authority":
         return OrganisationStatus.OBSERVES
     return OrganisationStatus.VOTES
-
-
-def with_inferred_legal_form(details: OrganisationDetails) -> OrganisationDetails:
-    """Fill in the legal form that the INN or a name shows. Show it before saving it."""
-    form = details.legal_form
-    if not form and is_entrepreneur_inn(details.inn):
-        form = ENTREPRENEUR
-    if not form:
-        form = find_legal_form(details.short_name) or find_legal_form(details.full_name) or None
-    return replace(details, legal_form=form)
 
 
 def split_words(name: str) -> list[str]:

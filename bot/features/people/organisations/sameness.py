@@ -25,7 +25,7 @@ from bot.features.people.models import Listing, ListingDetails, Organisation, Or
 from bot.features.people.organisations import name_likeness, rules
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, find_legal_form
 from bot.lib.parsing.person_names import is_full_name, surname_with_initials
-from bot.lib.parsing.spreadsheet_cells import looks_like_place
+from bot.lib.parsing.shapes import looks_like_place
 from bot.lib.parsing.text_folding import fold_case, fold_words, simplify_characters, spell_roughly
 from bot.lib.vocabulary import organisations as vocabulary
 
@@ -105,17 +105,6 @@ class Match:
         if self.is_certain or reasons & {Reason.FORMER_NAME, Reason.SIMILAR_NAME}:
             return True
         return Reason.ABBREVIATION in reasons and bool(reasons & {Reason.EMAIL, Reason.PERSON})
-
-    @property
-    def is_only_part_alike(self) -> bool:
-        """Whether they share a part of the name, but no person, mailbox or telephone.
-
-        A mail domain may be shared, as the companies of one group do. An abbreviation may be too:
-        «КНИТУ» is a part of «КНИТУ-КАИ».
-        """
-        parts = {Reason.PART_OF_NAME, Reason.SHARED_WORD}
-        others = self.reasons.keys() - parts - {Reason.ABBREVIATION, Reason.DOMAIN}
-        return not others and not parts.isdisjoint(self.reasons)
 
 
 class _Side(Enum):

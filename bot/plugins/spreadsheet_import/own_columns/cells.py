@@ -7,17 +7,21 @@ from collections.abc import Sequence
 from decimal import Decimal
 
 from bot.lib.parsing.decimals import to_typed
-from bot.lib.parsing.spreadsheet_cells import is_formula_error, is_placeholder, unwrap_cell
 from bot.lib.parsing.text import normalise_text
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
-from bot.lib.vocabulary.spreadsheets import AMOUNT_WORDS, IDENTIFIER_WORDS, YEAR_HEADING_WORDS
 from bot.plugins.figures.columns import quantities, rules
 from bot.plugins.figures.columns.headings import normalise_heading
 from bot.plugins.figures.columns.models import CellValue, ColumnKind, RegisterColumn
 from bot.plugins.figures.vocabulary.quantities import NO_WORDS, UNKNOWN_WORDS, YES_WORDS
 from bot.plugins.spreadsheet_import.models import CellType, OtherCell
 from bot.plugins.spreadsheet_import.own_columns.headings import ColumnHeading, starts_with_unit
+from bot.plugins.spreadsheet_import.repairs import is_formula_error, is_placeholder, unwrap_cell
+from bot.plugins.spreadsheet_import.vocabulary import (
+    AMOUNT_WORDS,
+    IDENTIFIER_WORDS,
+    YEAR_HEADING_WORDS,
+)
 
 _FIGURE = re.compile(r"[-−–+]? ?(?P<prefix>[$€£₽]?) ?(?P<digits>\d(?:[\d .,'’]*\d)?)(?P<rest>.*)")
 _CODE = re.compile(r"0\d+|\d{16,}")

@@ -6,17 +6,17 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from bot.lib.parsing.spreadsheet_cells import unwrap_cell
 from bot.lib.parsing.text import normalise_text
 from bot.lib.parsing.text_folding import fold_spelling
-from bot.lib.vocabulary import spreadsheets as words
 from bot.plugins.figures.columns.headings import join_label
 from bot.plugins.figures.columns.models import NO_YEAR, RegisterColumn
 from bot.plugins.figures.columns.quantities import is_same_unit
 from bot.plugins.figures.columns.rules import MAX_NAME_CHARS, MAX_UNIT_CHARS
 from bot.plugins.figures.vocabulary.quantities import MULTIPLIER_PATTERNS, UNIT_PATTERNS
+from bot.plugins.spreadsheet_import import vocabulary as words
 from bot.plugins.spreadsheet_import.headers import is_built_in_heading
 from bot.plugins.spreadsheet_import.own_columns.models import Fit
+from bot.plugins.spreadsheet_import.repairs import unwrap_cell
 
 _ANY_YEAR = re.compile(r"(?<!\d)(?:19|20)\d\d(?!\d)")
 _YEAR = re.compile(

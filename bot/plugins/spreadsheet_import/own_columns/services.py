@@ -75,9 +75,10 @@ def apply_plan(
 def _delete_answered_tasks(request: Request, plan: ColumnsPlan) -> None:
     """Delete the tasks about columns that an earlier import left out, and this one has read."""
     titles = plan.imported_titles
-    for task in request.store.use(ImportRepository).list_tasks():
+    imports = request.store.use(ImportRepository)
+    for task in imports.list_tasks():
         if task.note.key is NoteKind.OTHER_COLUMN and task.note.values["cell"] in titles:
-            request.store.use(ImportRepository).delete_task(task.id)
+            imports.delete_task(task.id)
 
 
 def drop_mended_tasks(context: Context, tasks: Sequence[ImportTask]) -> list[ImportTask]:

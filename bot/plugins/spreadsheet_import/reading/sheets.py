@@ -17,10 +17,10 @@ from enum import StrEnum
 
 import python_calamine as calamine
 
-from bot.lib.parsing.spreadsheet_cells import unwrap_cell
 from bot.lib.vocabulary.alphabet import CYRILLIC_BASIC_LETTERS
 from bot.plugins.spreadsheet_import.reading.number_formats import format_number
 from bot.plugins.spreadsheet_import.reading.styles import PLAIN, Place, SheetStyles, read_styles
+from bot.plugins.spreadsheet_import.repairs import unwrap_cell
 
 MAX_UNPACKED_BYTES = 256 * 1024 * 1024
 UNCALCULATED = "#FORMULA?"

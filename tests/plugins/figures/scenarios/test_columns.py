@@ -110,7 +110,7 @@ def totals_of(page: WebClient) -> str:
 async def test_column_with_a_unit_is_added_in_four_actions_in_the_chat(cluster: World) -> None:
     await cluster.says(ORGANISER, "/participants")
     await cluster.presses(ORGANISER, ru("more-button"))
-    assert {ru("column-new"), ru("directory-import")} <= set(cluster.labels(ORGANISER))
+    assert {ru("column-new"), ru("directory-export")} <= set(cluster.labels(ORGANISER))
     await cluster.presses(ORGANISER, ru("column-new"))
     await cluster.says(ORGANISER, "Экспорт, тыс. долл.")
     shown = await cluster.presses(ORGANISER, ru("column-content-number-by-year"))

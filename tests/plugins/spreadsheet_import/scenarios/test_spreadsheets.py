@@ -371,3 +371,15 @@ async def test_an_empty_cluster_is_offered_the_import(cluster: World, path: str)
     await browser.opens(path)
     await browser.presses(ru("directory-import"))
     assert browser.url.startswith("/forms/import")
+
+
+async def test_the_import_leads_the_register_only_while_it_is_empty(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/participants")
+    assert cluster.labels(ORGANISER)[0] == ru("directory-import")
+    assert ru("organisation-new") in cluster.labels(ORGANISER)
+
+    await import_list(cluster, LIST)
+    await cluster.says(ORGANISER, "/participants")
+    assert ru("directory-import") not in cluster.labels(ORGANISER)
+    await cluster.presses(ORGANISER, ru("more-button"))
+    assert ru("directory-import") in cluster.labels(ORGANISER)

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bot.lib.parsing.phone_and_email import parse_phone
-from bot.lib.parsing.spreadsheet_cells import parse_first_valid
 from bot.lib.refusal import Refusal
+from bot.plugins.spreadsheet_import.repairs import parse_first_valid
 
 
 @pytest.mark.parametrize("cell", [",", "/", " ; , "])

@@ -1,6 +1,8 @@
 # Importing a list of participants.
 
 import-start = Import a list
+directory-import = Import a list
+import-register-hint = You can import a list from Excel or Word.
 import-template-hint = The table of participants is also the template: you can add to it and import it again.
 form-name-import = participant list
 question-import_source = <b>Send the participant list as a file (Excel, ODS, CSV) or as text</b>

@@ -1,6 +1,8 @@
 # Importing a list of participants.
 
 import-start = Загрузить список
+directory-import = Загрузить список
+import-register-hint = Готовый список можно загрузить из Excel или Word.
 import-template-hint = Таблица участников служит и образцом: её можно дополнить и загрузить обратно.
 form-name-import = список участников
 question-import_source = <b>Пришлите список участников: файлом (Excel, ODS, CSV) или текстом</b>

@@ -1,7 +1,7 @@
 """The words in lists of participants: column headings, and what people write in cells.
 
-All are in lower case unless said otherwise. Column keys are those of the import, `COLUMNS` in
-`bot.plugins.spreadsheet_import.models`.
+All are in lower case unless said otherwise. Column keys are those of `COLUMNS` in
+`bot.features.people.sheet_columns`.
 """
 
 from __future__ import annotations
@@ -65,19 +65,6 @@ PLACEHOLDERS = (
 )
 """A pattern for the cells that stand for no value."""
 
-PLACES = (
-    # A name after "town", "village", "settlement", "urban district" or "republic".
-    r"(?:(?:г|гор|с|п|пос|р\.? ?п)\. ?|(?:г|пгт|город|село|пос[её]лок|рабочий пос[её]лок"
-    r"|городской округ|республика|city of) ).{2,40}"
-    # A name before "region", "territory", "district" or "village council".
-    r"|.{2,40} (?:область|обл\.?|край|район|р-н|округ|сельсовет|region|oblast|district|county)"
-    # One word with an ending that towns have, and large towns without one.
-    r"|[\w-]{2,30}(?:ск|цк|бург|град|горск|sk|burg|grad)"
-    r"|москва|казань|самара|уфа|пермь|тюмень|барнаул|кемерово|краснодар|воронеж|саратов|тула"
-    r"|ростов(?:-на-дону)?|(?:нижний |великий )?новгород|владивосток|обь|кольцово|искитим|сочи"
-    r"|тверь|рязань|пенза|калуга|ярославль|дубна|россия|moscow|london|berlin|paris|boston|russia"
-)
-"""A pattern for a cell that is plainly a place."""
 DEPARTMENTS = (
     # Reception, accounts, office, secretariat, registry, sales, management, general, website.
     "при[её]мная|бухгалтерия|офис|секретариат|канцелярия|продажи|дирекция|общий|общая|сайт"
@@ -183,3 +170,11 @@ PASTED_KPP_AFTER_INN = "/кпп"
 """The end of the label «ИНН/КПП», after which both numbers follow."""
 PASTED_OGRN_LABEL = "огрн(?:ип)?|ogrn(?:ip)?|psrn"
 PASTED_KPP_LABEL = "кпп|kpp"
+
+
+NAMED_AFTER = r"им\.?|имени"
+"""The word "named after": the person who follows it is part of an institution's name."""
+
+
+HEAD_WORDS = "руководител|директор|director"
+"""A pattern for "head" and "director", in any grammatical case."""
