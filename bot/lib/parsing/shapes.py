@@ -6,10 +6,11 @@ import re
 
 from bot.lib.parsing.legal_forms import detect_legal_form, is_abbreviation
 from bot.lib.parsing.person_names import JOB_TITLE, split_leading_title
+from bot.lib.parsing.text import normalise_text
+from bot.lib.parsing.text_folding import fold_words
 from bot.lib.vocabulary.alphabet import CYRILLIC_UPPER
 from bot.lib.vocabulary.organisations import FOREIGN_LEGAL_FORMS, FORMS_AFTER_COMMA, PLACES
 from bot.lib.vocabulary.people import AND, NAME_PARTICLES
-from bot.plugins.figures.columns.headings import normalise_heading
 
 VALUE_SEPARATOR = re.compile(r"[,;/\n]|\s{2,}")
 _WHOLE_NAME = re.compile(rf"\s*(?:[A-Z{CYRILLIC_UPPER}][\w.-]*+,?\s*){{1,3}}")
@@ -93,3 +94,14 @@ def _split_name_and_later_title(text: str) -> tuple[str, str]:
     if name and title and normalise_heading(text[: title.start()]) in normalise_heading(name):
         return name, title[0]
     return name or text, ""
+
+
+_CAMEL_CASE_JOINT = re.compile("(?<=[a-z]{2})(?=[A-Z])")
+
+
+def normalise_heading(cell: str) -> str:
+    """Reduce a column heading to lower-case words: «E-mail (рабочий)*» gives "e mail рабочий".
+
+    "shortName" and "short_name" both give "short name".
+    """
+    return " ".join(fold_words(_CAMEL_CASE_JOINT.sub(" ", normalise_text(cell))))

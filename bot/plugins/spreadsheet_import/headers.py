@@ -19,11 +19,11 @@ from bot.lib.parsing import shapes
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, detect_legal_form, is_abbreviation
 from bot.lib.parsing.person_names import NAME_WITH_PATRONYMIC
 from bot.lib.parsing.phone_and_email import looks_like_phone
+from bot.lib.parsing.shapes import normalise_heading
 from bot.lib.parsing.tax_numbers import is_valid_inn, is_valid_ogrn
 from bot.lib.parsing.text import has_letters
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.vocabulary.alphabet import CYRILLIC_TOP_LEVEL_DOMAIN
-from bot.plugins.figures.columns.headings import normalise_heading
 from bot.plugins.figures.vocabulary.headings import HEADING_SYNONYMS
 from bot.plugins.spreadsheet_import import repairs
 from bot.plugins.spreadsheet_import.cells import RowParser

@@ -8,10 +8,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
-from bot.lib.parsing.shapes import looks_like_organisation
+from bot.lib.parsing.shapes import looks_like_organisation, normalise_heading
 from bot.lib.parsing.text import normalise_text
 from bot.lib.parsing.text_folding import fold_spelling
-from bot.plugins.figures.columns.headings import normalise_heading
 from bot.plugins.figures.columns.rules import MAX_TEXT_CHARS
 from bot.plugins.spreadsheet_import.headers import (
     MAX_COLUMNS,

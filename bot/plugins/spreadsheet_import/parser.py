@@ -8,9 +8,8 @@ from dataclasses import replace
 from itertools import islice, zip_longest
 
 from bot.features.people.sheet_columns import IDENTITY_COLUMNS, PERSON_COLUMNS
-from bot.lib.parsing.shapes import looks_like_organisation
+from bot.lib.parsing.shapes import looks_like_organisation, normalise_heading
 from bot.lib.parsing.tax_numbers import is_valid_inn
-from bot.plugins.figures.columns.headings import normalise_heading
 from bot.plugins.figures.columns.models import RegisterColumn
 from bot.plugins.spreadsheet_import import other_columns, pasted
 from bot.plugins.spreadsheet_import.cells import MAX_UNREAD_CHARS, RowParser, excerpt

@@ -28,8 +28,7 @@ from bot.framework.forms.engine import InputKind, ParseContext, Question, parse_
 from bot.lib.parsing.rich_text import RichText
 from bot.lib.parsing.text import utf16_length
 from bot.lib.refusal import Refusal
-from bot.plugins.figures.columns.models import ColumnKind, RegisterColumn
-from tests.support.plugins import ALL_FEATURES
+from tests.support.plugins import ALL_FEATURES, collect
 from tests.support.samples.ballots import MOTION
 from tests.support.steps.assembly import options
 
@@ -57,9 +56,6 @@ OTHER_ARGUMENTS = {
             for kind in (BallotKind.CHOICE, BallotKind.RANKING)
         ),
     ],
-    "RegisterColumn": [
-        RegisterColumn(name="Выручка", kind=kind, unit="млн руб.") for kind in ColumnKind
-    ],
     "Sequence[int]": [(1, 2)],
     "date": [NOW.date()],
     "datetime": [NOW],
@@ -71,6 +67,8 @@ OTHER_ARGUMENTS = {
     "Sequence[ButtonRow]": [()],
 }
 """Values by annotation for the parameters besides the text. A missing one fails the test."""
+for arguments in collect("parser_arguments", "OTHER_ARGUMENTS"):
+    OTHER_ARGUMENTS.update(arguments)
 
 
 def call_parser(function: Callable[..., object], text: str) -> None:

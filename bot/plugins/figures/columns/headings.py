@@ -2,23 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 
-from bot.lib.parsing.text import normalise_text
-from bot.lib.parsing.text_folding import fold_spelling, fold_words
+from bot.lib.parsing.shapes import normalise_heading
+from bot.lib.parsing.text_folding import fold_spelling
 from bot.plugins.figures.columns.models import NO_YEAR, RegisterColumn
 from bot.plugins.figures.vocabulary.headings import HEADING_SYNONYMS
-
-_CAMEL_CASE_JOINT = re.compile("(?<=[a-z]{2})(?=[A-Z])")
-
-
-def normalise_heading(cell: str) -> str:
-    """Reduce a column heading to lower-case words: «E-mail (рабочий)*» gives "e mail рабочий".
-
-    "shortName" and "short_name" both give "short name".
-    """
-    return " ".join(fold_words(_CAMEL_CASE_JOINT.sub(" ", normalise_text(cell))))
 
 
 def join_label(column: RegisterColumn, year: int) -> str:

@@ -7,11 +7,11 @@ from collections.abc import Sequence
 from decimal import Decimal
 
 from bot.lib.parsing.decimals import to_typed
+from bot.lib.parsing.shapes import normalise_heading
 from bot.lib.parsing.text import normalise_text
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
 from bot.plugins.figures.columns import quantities, rules
-from bot.plugins.figures.columns.headings import normalise_heading
 from bot.plugins.figures.columns.models import CellValue, ColumnKind, RegisterColumn
 from bot.plugins.figures.vocabulary.quantities import NO_WORDS, UNKNOWN_WORDS, YES_WORDS
 from bot.plugins.spreadsheet_import.models import CellType, OtherCell
