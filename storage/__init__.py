@@ -43,8 +43,8 @@ Decisions that may surprise
 
 **Repositories are synchronous.** A transaction is one plain function, which runs from start to end
 on the connection's thread. It therefore never holds the write lock while it waits for the network
-or for a busy event loop. aiosqlite's public API cannot run a function on that thread, so one class,
-`SqliteConnection`, uses its private API, and the library's minor version is pinned.
+or for a busy event loop. aiosqlite runs statements, not functions, so `sqlite.py` passes it a
+connection class (`connect(factory=...)`) with one more statement, which calls a function.
 
 **There is one writer.** While the bot runs, console commands only read the database. Important
 invariants are nevertheless also constraints of the schema.

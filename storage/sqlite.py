@@ -6,13 +6,15 @@ import asyncio
 import sqlite3
 import time
 from collections.abc import Callable
+from concurrent.futures import Future
 from contextlib import closing, suppress
+from functools import partial
 from pathlib import Path
-from typing import TypeVar
+from typing import Any, TypeVar
 
 import aiosqlite
 
-from bot.lib.threads import run_in_thread
+from bot.lib.threads import call_for_future, run_in_thread
 from storage.connection import Connection
 from storage.database import (
     Database,
@@ -44,31 +46,60 @@ _LOCK_ALERT_SECONDS = 2.0
 """How long a wait for the write lock may last before `/readyz` reports it."""
 _LARGE_TRANSACTION_ROWS = 1000
 """How many changed rows, as in a broadcast or an import, call for a checkpoint of their own."""
+_CALL = "CALL ?"
+"""The statement that `_CallingConnection` adds to those of SQLite."""
+
+
+class _CallingConnection(sqlite3.Connection):
+    """Understands one more statement, `_CALL`, whose parameter is a function of the connection."""
+
+    def execute(self, sql: str, parameters: Any = (), /) -> sqlite3.Cursor:  # noqa: ANN401 - as in sqlite3
+        if sql != _CALL:
+            return super().execute(sql, parameters)
+        [function] = parameters
+        function(self)
+        return self.cursor()
 
 
 class SqliteConnection(Connection):
     """An open aiosqlite connection that can run any function on its thread.
 
-    A handler is a synchronous function that runs a whole transaction, and aiosqlite's public API
-    only takes one statement at a time. Passing each statement through the event loop costs about
-    0.2 ms instead of 0.002, and a busy loop would stall a transaction that holds the write lock.
-    So this class, and nothing else, uses the private `_conn`, `_running` and `_tx`. pyproject.toml
-    pins the minor version, and tests/unit/storage/test_threads.py fails if they change.
+    A handler is a synchronous function that runs a whole transaction, and aiosqlite takes one
+    statement at a time. Passing each statement through the event loop costs about 0.2 ms instead
+    of 0.002, and a busy loop would stall a transaction that holds the write lock. So the whole
+    function goes to aiosqlite as one statement of `_CallingConnection`.
     """
 
     raw: sqlite3.Connection
 
-    def __init__(self, driver: aiosqlite.Connection) -> None:
+    def __init__(self, driver: aiosqlite.Connection, raw: sqlite3.Connection) -> None:
         self._driver = driver
-        self.raw = driver._conn  # noqa: SLF001
+        self.raw = raw
 
-    def _submit(self, job: Callable[[], None]) -> None:
-        if not self._driver._running:  # noqa: SLF001
-            raise ValueError("Connection closed")
-        self._driver._tx.put_nowait((None, job))  # noqa: SLF001
+    def call(self, work: Callable[[], T]) -> asyncio.Future[T]:
+        # Tasks start in the order of their creation, and so reach the thread in that order.
+        return asyncio.create_task(_call_on_thread(self._driver, lambda _connection: work()))
 
     async def close(self) -> None:
-        await self._driver.close()
+        closing_task = asyncio.create_task(self._driver.close())  # starts after those of `call`
+        await asyncio.shield(closing_task)
+
+
+async def _call_on_thread(
+    driver: aiosqlite.Connection, function: Callable[[sqlite3.Connection], T]
+) -> T:
+    """Call a function with the driver's connection, unless cancelled before its turn."""
+    result: Future[T] = Future()
+
+    def run(connection: sqlite3.Connection) -> None:
+        if result.set_running_or_notify_cancel():
+            result.set_result(call_for_future(partial(function, connection)))
+
+    try:
+        await driver.execute_fetchall(_CALL, [run])
+    finally:
+        result.cancel()  # has no effect once the function has started
+    return result.result()
 
 
 class SqliteDatabase(Database):
@@ -199,6 +230,7 @@ async def _connect(path: Path, pragmas: tuple[str, ...]) -> SqliteConnection:
     """
     driver = await aiosqlite.connect(
         path,
+        factory=_CallingConnection,
         isolation_level=None,
         timeout=_BUSY_TIMEOUT_SECONDS,
         cached_statements=_CACHED_STATEMENTS,
@@ -207,7 +239,8 @@ async def _connect(path: Path, pragmas: tuple[str, ...]) -> SqliteConnection:
     try:
         for statement in pragmas:
             await driver.execute_fetchall(statement)
+        raw = await _call_on_thread(driver, lambda connection: connection)
     except BaseException:
         await driver.close()
         raise
-    return SqliteConnection(driver)
+    return SqliteConnection(driver, raw)

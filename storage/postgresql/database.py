@@ -9,6 +9,7 @@ from contextlib import suppress
 from functools import partial
 from typing import TypeVar
 
+from bot.lib.threads import call_for_future
 from storage.connection import Connection
 from storage.database import Database, DatabaseUnavailableError, ReadOnlyError
 from storage.postgresql.adapter import Adapter, Location
@@ -44,10 +45,10 @@ class PostgresConnection(Connection):
         self._thread = ThreadPoolExecutor(1, thread_name_prefix=adapter.location.schema)
         self._is_closed = False
 
-    def _submit(self, job: Callable[[], None]) -> None:
+    def call(self, work: Callable[[], T]) -> asyncio.Future[T]:
         if self._is_closed:
             raise DatabaseUnavailableError("the connection is closed")
-        self._thread.submit(job)
+        return asyncio.wrap_future(self._thread.submit(call_for_future, work))
 
     async def close(self) -> None:
         if not self._is_closed:

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import asyncio
 import sqlite3
 import threading
+from functools import partial
 from types import SimpleNamespace
 
 import pytest
@@ -42,7 +44,7 @@ async def test_stop_iteration_fails_a_call_in_either_thread_pool() -> None:
 
 
 @pytest.mark.sqlite_only
-async def test_aiosqlite_private_api_runs_a_function_on_the_connection_thread(
+async def test_function_runs_on_the_thread_of_aiosqlite(
     db: DatabaseHarness,
 ) -> None:
     connection = db.database._writer
@@ -50,3 +52,31 @@ async def test_aiosqlite_private_api_runs_a_function_on_the_connection_thread(
     [(sql_thread,)] = await connection._driver.execute_fetchall("SELECT thread_id()")
     assert await connection.call(threading.get_ident) == sql_thread != threading.get_ident()
     assert isinstance(connection.raw, sqlite3.Connection)
+
+
+async def test_calls_run_in_order_and_a_cancelled_one_is_skipped(db: DatabaseHarness) -> None:
+    connection = db.database._writer
+    release = threading.Event()
+    numbers: list[int] = []
+    blocker = connection.call(release.wait)
+    calls = [connection.call(partial(numbers.append, number)) for number in range(5)]
+    await asyncio.sleep(0)  # all are now in the thread's queue
+
+    calls[2].cancel()
+    await asyncio.wait([calls[2]])
+    release.set()
+
+    await asyncio.wait([blocker, *calls])
+    assert numbers == [0, 1, 3, 4]
+
+
+@pytest.mark.sqlite_only
+async def test_closing_waits_for_earlier_calls_and_refuses_later_ones(db: DatabaseHarness) -> None:
+    connection = db.database._writer
+    earlier = connection.call(lambda: connection.raw.execute("SELECT 7").fetchone()[0])
+
+    await connection.close()
+
+    assert earlier.result() == 7
+    with pytest.raises(ValueError, match="Connection closed"):
+        await connection.call(threading.get_ident)
