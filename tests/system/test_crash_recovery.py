@@ -34,8 +34,8 @@ from tests.support.bot_process import (
 )
 from tests.support.http_server import serve_asgi
 from tests.support.imap_server import serve_imap
+from tests.support.jobs import patch_job
 from tests.support.labels import ru
-from tests.support.plugins import ALL_FEATURES
 from tests.support.steps.application_form import fill_application
 from tests.support.steps.people import register_organisers
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
@@ -365,7 +365,7 @@ async def test_started_process_sends_a_heartbeat_and_never_prints_its_address(
 
 
 def run_with_crashing_job(*argv: str) -> int:
-    pytest.MonkeyPatch().setitem(ALL_FEATURES.jobs, "poison", lambda _: crash())
+    patch_job(pytest.MonkeyPatch(), "poison", lambda _: crash())
     pytest.MonkeyPatch().setattr("bot.runtime.workers.scheduler.RETRY_DELAY", timedelta())
     return fork_server.run_cli(*argv)
 

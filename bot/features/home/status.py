@@ -105,10 +105,7 @@ def run_job_again(request: Request, job: int) -> Screen:
     if not chosen:
         raise Refusal("status-job-not-failed")
     for failed in chosen:
-        if failed.kind in request.app.features.jobs:
-            jobs.resume(failed, request.now)
-        else:  # it could only fail again
-            jobs.cancel(failed.kind, failed.key, request.now)
+        jobs.resume(failed, request.now)
         request.audit("job run again", kind=failed.kind, key=failed.key)
     return show_status(request).prepend(Text("status-jobs-resumed"))
 

@@ -12,6 +12,7 @@ from bot.app.admin.backups import BackupWorker
 from storage.outbox import Priority
 from storage.store import Store
 from tests.support import users
+from tests.support.jobs import make_job_type
 from tests.support.running_workers import RunningWorkers, queue_message
 from tests.support.steps.people import register_organisers
 from tests.support.world import World
@@ -76,7 +77,8 @@ async def test_abandoned_send_is_repeated_when_its_lease_ends(world: World) -> N
 
 async def test_job_runs_when_it_becomes_due(world: World) -> None:
     runs: list[object] = []
-    world.app.scheduler._handlers = {**world.app.scheduler._handlers, "test": runs.append}
+    scheduler = world.app.scheduler
+    scheduler._job_types = {**scheduler._job_types, "test": make_job_type(runs.append)}
     async with RunningWorkers(world) as workers:
         due_at = world.clock.now() + SOON
         await world.app.database.transaction(lambda store: store.jobs.schedule("test", "", due_at))

@@ -22,6 +22,7 @@ from bot.lib.threads import run_in_thread
 from bot.sandbox.telegram.faults import Fault
 from tests.support import engines, users
 from tests.support.bot_process import wait_until
+from tests.support.jobs import patch_job
 from tests.support.problems import by_code
 from tests.support.running_workers import RunningWorkers, queue_message
 from tests.support.steps.callbacks import press
@@ -129,10 +130,11 @@ async def test_rejected_message_is_listed_for_a_day_but_a_blocked_bot_is_not(
 
 
 async def test_job_that_keeps_failing_is_listed_until_it_is_run_again(
-    cluster: World, workers: RunningWorkers
+    cluster: World, workers: RunningWorkers, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    patch_job(monkeypatch, "test", lambda _job: 1 / 0)
     now = cluster.clock.now()
-    await cluster.app.database.transaction(lambda store: store.jobs.schedule("unknown", "", now))
+    await cluster.app.database.transaction(lambda store: store.jobs.schedule("test", "", now))
     for _ in range(3):
         await workers.advance(MINUTE)
     await assert_both_list(cluster, "jobs-failed")
@@ -140,18 +142,20 @@ async def test_job_that_keeps_failing_is_listed_until_it_is_run_again(
     await workers.advance(DAY)
     await assert_both_list(cluster, "jobs-failed")
 
+    patch_job(monkeypatch, "test", lambda _job: None)
     await press(cluster, users.ORGANISER, RunJobAgain(0))
     await workers.settle()
     await assert_both_list(cluster)
 
 
 async def test_staff_see_the_same_problems_on_the_status_page(
-    cluster: World, workers: RunningWorkers
+    cluster: World, workers: RunningWorkers, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    patch_job(monkeypatch, "test", lambda _job: 1 / 0)
     Instance(cluster.app, [])  # connects the page to the list, as in production
     assert "Всё в порядке" in await press(cluster, users.ORGANISER, ShowStatus())
     now = cluster.clock.now()
-    await cluster.app.database.transaction(lambda store: store.jobs.schedule("unknown", "", now))
+    await cluster.app.database.transaction(lambda store: store.jobs.schedule("test", "", now))
     for _ in range(3):
         await workers.advance(MINUTE)
     page = await press(cluster, users.ORGANISER, ShowStatus())
@@ -162,7 +166,7 @@ async def test_staff_see_the_same_problems_on_the_status_page(
 async def test_check_sees_that_nothing_runs_the_jobs(cluster: World) -> None:
     await cluster.settle()
     now = cluster.clock.now()
-    await cluster.app.database.transaction(lambda store: store.jobs.schedule("unknown", "", now))
+    await cluster.app.database.transaction(lambda store: store.jobs.schedule("test", "", now))
     assert await checked_problems(cluster) == {}
     cluster.clock.tick(minutes=1)
     assert (await checked_problems(cluster)).keys() == {"jobs-late"}

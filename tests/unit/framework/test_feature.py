@@ -12,13 +12,14 @@ from tests.support.plugins import ALL_FEATURES
 
 def test_merging_keeps_the_order_of_features():
     a, b, c = ALL_FEATURES.tasks[:3]
-    first = Feature(tasks=(c, a), jobs={"remind": print})
-    second = Feature(tasks=(b,), jobs={"close": repr})
+    remind, close, *_others = ALL_FEATURES.jobs.values()
+    first = Feature(tasks=(c, a), jobs={"remind": remind})
+    second = Feature(tasks=(b,), jobs={"close": close})
 
     merged = merge_features([first, Feature(), second])
 
     assert merged.tasks == (c, a, b)
-    assert list(merged.jobs.items()) == [("remind", print), ("close", repr)]
+    assert list(merged.jobs.items()) == [("remind", remind), ("close", close)]
 
 
 @pytest.mark.parametrize("hook", ["routes", "forms", "record_types", "jobs"])

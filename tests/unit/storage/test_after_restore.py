@@ -15,6 +15,7 @@ from bot.runtime.failpoints import FailPoints
 from bot.runtime.inbound.quarantine import Quarantine
 from bot.runtime.workers.scheduler import Scheduler
 from tests.support.engines import open_test_database
+from tests.support.jobs import make_job_type
 from tests.support.outbox import APP_CONTEXT, OutboxHarness
 
 ANN = 101
@@ -48,7 +49,7 @@ async def run_jobs_and_deliver(outbox: OutboxHarness) -> None:
     scheduler = Scheduler(
         outbox.database,
         APP_CONTEXT,
-        {"news": enqueue_results},
+        {"news": make_job_type(enqueue_results)},
         now=outbox.clock.now,
         quarantine=Quarantine(
             outbox.path.with_name("attempts"), outbox.database, lambda _, key: pytest.fail(key)

@@ -10,7 +10,7 @@ from bot.features.assembly.absentee.services import OPEN_JOB, WATCH_JOB
 from bot.features.assembly.meetings.services import CLOSE_JOB, REMIND_JOB
 from bot.features.assembly.polls.services import CLOSING_JOB
 from bot.features.home.callbacks import RunJobAgain, ShowStatus
-from bot.features.home.failed_jobs import DESCRIPTIONS, TYPE_IN_KEY
+from bot.framework.feature import ANY_RECORD
 from bot.framework.request import JobContext
 from bot.lib.refusal import Refusal
 from bot.runtime.workers.monitor import find_current_problems
@@ -21,6 +21,7 @@ from bot.runtime.workers.scheduler import (
     RETRY_DELAY_AFTER_CRASHES,
 )
 from storage.store import Store
+from tests.support.jobs import patch_job
 from tests.support.labels import ru
 from tests.support.plugins import ALL_FEATURES
 from tests.support.snapshots import cached_step
@@ -76,9 +77,8 @@ async def count_journal_entries(world: World) -> int:
 
 
 def test_every_kind_of_job_is_described() -> None:
-    assert DESCRIPTIONS.keys() == ALL_FEATURES.jobs.keys()
-    types = {description.record_type for description in DESCRIPTIONS.values()}
-    assert types <= {"", TYPE_IN_KEY, *ALL_FEATURES.record_types}
+    types = {job_type.about for job_type in ALL_FEATURES.jobs.values()}
+    assert types <= {"", ANY_RECORD, *ALL_FEATURES.record_types}
     assert set(ALL_FEATURES.closing_jobs) == {WATCH_JOB, CLOSING_JOB, CLOSE_JOB}
 
 
@@ -89,7 +89,7 @@ async def test_one_press_by_staff_runs_a_job_again_and_a_second_does_nothing(
     await give_up(cluster, REMIND_JOB, meeting.id)
     [(job_id,)] = await cluster.rows("SELECT id FROM jobs WHERE state = 'failed'")
     runs: list[JobContext] = []
-    monkeypatch.setitem(ALL_FEATURES.jobs, REMIND_JOB, runs.append)
+    patch_job(monkeypatch, REMIND_JOB, runs.append)
 
     await press(cluster, MEMBER, RunJobAgain(job_id))
     assert runs == []
@@ -132,7 +132,7 @@ async def test_the_chat_shows_a_few_of_many_jobs_at_a_time_and_the_website_all(
 async def test_job_that_fails_again_is_back_at_once(
     cluster: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setitem(ALL_FEATURES.jobs, REMIND_JOB, fail)
+    patch_job(monkeypatch, REMIND_JOB, fail)
     await give_up(cluster, REMIND_JOB, 1)
     await press(cluster, ORGANISER, RunJobAgain(0))
     assert await list_job_problems(cluster) == {"jobs-failed"}
@@ -151,12 +151,12 @@ async def test_jobs_whose_records_are_gone_end_without_a_message(
     cluster: World, record_type: str
 ) -> None:
     await give_up(cluster, "of another version", "")
-    for kind, description in DESCRIPTIONS.items():
-        if description.record_type == TYPE_IN_KEY:
+    for kind, job_type in ALL_FEATURES.jobs.items():
+        if job_type.about == ANY_RECORD:
             await give_up(cluster, kind, f"{record_type}:999")
         elif kind == "notify of entered votes":
             await give_up(cluster, kind, "999:999")
-        elif description.record_type:
+        elif job_type.about:
             await give_up(cluster, kind, 999)
     message_count = len(cluster.messages(MEMBER))
 
@@ -181,7 +181,7 @@ async def test_closing_is_retried_until_it_works_and_late_votes_are_refused(
 ) -> None:
     vote = await send_vote(cluster)
     with monkeypatch.context() as patch:
-        patch.setitem(ALL_FEATURES.jobs, WATCH_JOB, fail)
+        patch_job(patch, WATCH_JOB, fail)
         await reach_deadline(cluster, vote)
         delays = []
         for _ in range(12):

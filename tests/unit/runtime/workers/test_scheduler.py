@@ -10,6 +10,7 @@ from bot.framework.request import JobContext
 from bot.runtime.failpoints import FailPoints
 from bot.runtime.workers.scheduler import Scheduler
 from storage.store import Store
+from tests.support.jobs import make_job_type
 from tests.support.world import World
 
 HOUR = timedelta(hours=1)
@@ -24,7 +25,7 @@ def _make_scheduler(world: World, **handlers: Callable[[JobContext], None]) -> S
     return Scheduler(
         app.database,
         app.context,
-        handlers,
+        {kind: make_job_type(handler) for kind, handler in handlers.items()},
         now=world.clock.now,
         quarantine=app.quarantine,
         failpoints=FailPoints(),
