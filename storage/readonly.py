@@ -128,6 +128,19 @@ def count_rows(connection: RawConnection, table: str) -> int:
     return int(connection.execute(f'SELECT COUNT(*) FROM "{table}"').fetchone()[0])  # noqa: S608 - schema names
 
 
+def has_unstored_minutes_of_1_0(connection: RawConnection) -> bool:
+    """Return whether an edition that version 1.0.0 issued lacks its Russian or English file."""
+    tables = list_tables(connection)
+    if "minutes_files" not in tables:
+        return "minutes" in tables and count_rows(connection, "minutes") > 0
+    # The migration that added the files set `printed_until` in the editions that it found.
+    select = """SELECT 1 FROM minutes n WHERE n.printed_until IS NOT NULL AND (
+        SELECT COUNT(*) FROM minutes_files f
+        WHERE f.meeting_id = n.meeting_id AND f.edition = n.edition
+    ) < 2"""
+    return bool(connection.execute(select).fetchall())
+
+
 def find_journal_head(connection: RawConnection) -> str:
     """Return the hash of the journal's last entry, whatever the schema version; "" if none."""
     row = connection.execute("SELECT hash FROM journal ORDER BY id DESC LIMIT 1").fetchone()

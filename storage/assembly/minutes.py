@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 from collections.abc import Collection
 from dataclasses import asdict
-from datetime import datetime
 from functools import cache
 from typing import Any
 
@@ -16,7 +15,7 @@ from bot.features.assembly.models import Meeting
 from bot.lib.parsing.person_names import is_full_name
 from storage.assembly.meetings import meeting_from_row
 from storage.people.listings import power_from_row
-from storage.sql import Repository, from_optional_micros, from_row
+from storage.sql import Repository, from_row
 
 
 class MinutesRepository(Repository):
@@ -112,16 +111,6 @@ class MinutesRepository(Repository):
             language=language,
             file=reference,
         )
-
-    def find_printed_until(self, edition: Edition) -> datetime | None:
-        """Return the time of the last signature or dissent before the upgrade from 1.0.0.
-
-        It is None for an edition that was issued after the upgrade.
-        """
-        micros = self._sql.value(
-            "find_minutes_printed_until", meeting_id=edition.meeting_id, edition=edition.edition
-        )
-        return from_optional_micros(micros)
 
     def list_unfinished_meetings(self) -> list[Meeting]:
         """Return the closed meetings whose minutes are still to be issued, reissued or signed."""

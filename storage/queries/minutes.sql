@@ -111,7 +111,3 @@ WHERE n.language = :language;
 -- name: insert_minutes_file!
 -- Record an edition's Word file. The primary key refuses a second one.
 INSERT INTO minutes_files (meeting_id, edition, language, file) VALUES (:meeting_id, :edition, :language, :file);
-
--- name: find_minutes_printed_until$
--- Return the time up to which an edition of version 1.0.0 prints its signature and later dissents.
-SELECT printed_until FROM minutes WHERE meeting_id = :meeting_id AND edition = :edition;

@@ -11,7 +11,7 @@ from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.lib.plugins import list_installed
 from storage.plugin_tables import list_plugins_with_data
-from storage.readonly import connect_read_only
+from storage.readonly import connect_read_only, has_unstored_minutes_of_1_0
 from storage.sql import RawConnection
 
 
@@ -24,6 +24,11 @@ def check_data(connection: RawConnection, settings: Settings) -> None:
 
     The database can be of either engine and of any schema version, so any table may be missing.
     """
+    if has_unstored_minutes_of_1_0(connection):
+        raise RefusedDataError(
+            "the data have minutes of version 1.0.0 whose files are not stored yet: "
+            "run version 1.1.0 (commit df3ee466) on them first"
+        )
     _check_plugins(connection, settings)
 
 

@@ -29,7 +29,6 @@ from bot.features.assembly.minutes.phrases import (
     one_line,
     upper_first,
 )
-from bot.features.assembly.minutes.release_1_0 import wording as wording_1_0
 from bot.features.assembly.minutes.voting_part import VotingPart
 from bot.features.assembly.models import LEGAL_FORM_KEYS, Dissent, LegalForce, Verdict
 from bot.framework.i18n import Language
@@ -204,7 +203,7 @@ class MinutesDocument:
             return self._translate(
                 "minutes-doc-notice-sent", at=self.phrases.day_and_time(content.notified_at)
             )
-        if content.format == 1 or content.is_remote:  # not known, or not sent yet
+        if content.is_remote:  # not sent yet
             return ""
         return self._translate("minutes-doc-recorded-afterwards")
 
@@ -345,29 +344,14 @@ class MinutesDocument:
 
     def _voted_resolution(self, section: Section, result: Result) -> list[Paragraph]:
         """Return "Resolved" with the clause that a ballot adopted; nothing if it adopted none."""
-        if self.content.format == 1:
-            return self._resolution_of_1_0(section, result)
         for resolution in section.resolutions:
             if resolution.ballot_id == result.ballot.id:
                 return [self._label("minutes-doc-decided"), *self._clause(section, resolution)]
         return []
 
-    def _resolution_of_1_0(self, section: Section, result: Result) -> list[Paragraph]:
-        """Quote in an extract the words of an edition of version 1.0.0, which had no clauses."""
-        if wording.has_next_round(result, section.results):
-            return []
-        ballot = result.ballot
-        has_earlier_winners = result.earlier_winners and not ballot.cancel_reason
-        if not (wording.is_resolution(result) or has_earlier_winners):
-            return []
-        words = self.phrases.plain(wording_1_0.resolution_text(result))
-        return self._labelled("minutes-doc-decided", words)
-
     def _typed_resolutions(self, section: Section) -> list[Paragraph]:
         """Return what was typed under "Decided". Without a quorum it is no decision."""
         decided = section.item.decided
-        if self.content.format == 1:
-            return self._labelled("minutes-doc-agreed", decided)
         if section.typed_texts:
             return self._typed_clauses(section, next_ballot_id=None)
         if not decided.strip():

@@ -8,14 +8,13 @@ froze.
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import partial
 from hashlib import sha256
 
 from bot.features.assembly.minutes.content import collect
 from bot.features.assembly.minutes.document import MinutesDocument
-from bot.features.assembly.minutes.models import Content, Edition
-from bot.features.assembly.minutes.release_1_0 import document as document_1_0
+from bot.features.assembly.minutes.models import FORMAT, Content, Edition
 from bot.features.assembly.models import Meeting
 from bot.framework.i18n import Language
 from bot.framework.request import Context
@@ -72,8 +71,6 @@ def _load_issued(
     if digest:
         read = partial(_read_stored, read_content, digest, render)
         return IssuedMinutes(edition, content, read)
-    if content.format == 1:
-        render = _document_of_1_0(context, edition, content, language).render_minutes
     return IssuedMinutes(edition, content, render)
 
 
@@ -90,23 +87,6 @@ def _read_stored(
     return None
 
 
-def _document_of_1_0(
-    context: Context, edition: Edition, content: Content, language: Language
-) -> document_1_0.MinutesDocument:
-    """Return an edition of version 1.0.0 with the signature and dissents it had at the upgrade."""
-    printed_until = context.store.minutes.find_printed_until(edition) or edition.issued_at
-    if edition.signed_at and edition.signed_at > printed_until:
-        edition = replace(edition, signed_at=None, signed_by=None)
-
-    ballot_ids = {result.ballot.id for result in content.results}
-    late_dissents = []
-    for dissent in context.store.dissents.list_for_meeting(edition.meeting_id):
-        is_late = dissent.ballot_id in ballot_ids and dissent not in content.dissents
-        if is_late and dissent.at <= printed_until:
-            late_dissents.append(dissent)
-    return document_1_0.MinutesDocument(content, edition, late_dissents, language)
-
-
 def draft_file(context: Context, meeting: Meeting, language: Language) -> LazyFile:
     content = collect(context, meeting)
     name = _translate_name(context, "minutes-file-draft", content, None, language)
@@ -114,8 +94,13 @@ def draft_file(context: Context, meeting: Meeting, language: Language) -> LazyFi
 
 
 def extract_file(context: Context, edition: Edition, item_id: int, language: Language) -> LazyFile:
-    """Return the extract of one agenda item; raise Refusal if the edition does not have it."""
+    """Return the extract of one agenda item; raise Refusal if the edition does not have it.
+
+    An edition of version 1.0.0 is returned whole: only its stored file has the words as signed.
+    """
     content = context.store.minutes.load_content(edition)
+    if content.format < FORMAT:
+        return minutes_file(context, edition, language)
     dissents = context.store.dissents.list_for_meeting(edition.meeting_id)
     for section in content.sections:
         if section.item.id == item_id:

@@ -66,10 +66,13 @@ async def world(tmp_path: Path) -> AsyncIterator[World]:
     """Upgrade a cluster in which link 1 has a contract, and its customer has begun to edit it."""
     settings, facts = install_release(RELEASES_DIR / "1.0.0", tmp_path)
     with closing(sqlite3.connect(tmp_path / "veche.db")) as database, database:
-        database.execute("UPDATE links SET contract = 'OldContract' WHERE id = 1")
         database.execute(
-            "UPDATE organisations SET cluster_share = ? WHERE id ="
-            " (SELECT supplier_id FROM links WHERE id = 1)",
+            "UPDATE links SET contract = 'OldContract', contract_disclosure = 'confidential'"
+            " WHERE id = 1"
+        )
+        database.execute(
+            "UPDATE organisations SET cluster_share = ?, share_disclosure = 'confidential'"
+            " WHERE id = (SELECT supplier_id FROM links WHERE id = 1)",
             [OLD_SHARE],
         )
         database.execute(
@@ -79,7 +82,10 @@ async def world(tmp_path: Path) -> AsyncIterator[World]:
             SELECT r.person_id, 'link_edit', l.id, 'review', ?, ?, 1, 0, r.listed_at
             FROM links l JOIN listings r ON r.organisation_id = l.customer_id
             WHERE l.id = 4 AND r.ended_at IS NULL""",
-            [json.dumps({CONTRACT: "DraftContract"}), json.dumps({CONTRACT: ""})],
+            [
+                json.dumps({"preset": "confidential", CONTRACT: "DraftContract"}),
+                json.dumps({"preset": "confidential", CONTRACT: ""}),
+            ],
         )
     async with start_cluster(settings, facts.saved_at + timedelta(minutes=1)) as upgraded:
         yield upgraded

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import json
 import re
+import sqlite3
 from collections.abc import AsyncIterator
+from contextlib import closing
 from dataclasses import replace
 from datetime import timedelta
 from hashlib import sha256
@@ -12,17 +14,27 @@ from pathlib import Path
 
 import pytest
 
+from bot.app.admin.restore import restore_backup
+from bot.app.admin.startup import open_configured_database
+from bot.config.errors import FatalError
 from bot.features.assembly import callbacks
 from bot.features.assembly.decisions.wording import decision_source
 from bot.features.assembly.minutes import files
 from bot.framework.i18n import Language
 from bot.framework.request import Context
 from bot.framework.screen import LazyFile
+from bot.lib.reports.render_process import RenderError
 from storage.store import Store
 from tests.support.labels import ru
 from tests.support.paths import FIXTURES
 from tests.support.releases.activity import CHAIR
-from tests.support.releases.saved import RELEASES_DIR, install_release, start_cluster
+from tests.support.releases.saved import (
+    RELEASES_DIR,
+    cluster_settings,
+    install_release,
+    start_cluster,
+    unpack,
+)
 from tests.support.steps.callbacks import press
 from tests.support.steps.records import texts
 from tests.support.word_text import text_lines
@@ -31,6 +43,16 @@ from tests.support.world import World
 TEXT_HASHES = json.loads((FIXTURES / "minutes_of_1_0.json").read_text(encoding="utf-8"))
 """The SHA-256 of each file's text, by "meeting edition language". Version 1.0.0 printed them."""
 UNSIGNED_MEETING_ID = 27
+REFUSAL = re.escape("run version 1.1.0 (commit df3ee466)")
+
+without_stored_files = pytest.mark.parametrize(
+    "statement",
+    [
+        "DROP TABLE minutes_files",
+        f"DELETE FROM minutes_files WHERE meeting_id = {UNSIGNED_MEETING_ID} AND language = 'en'",
+    ],
+    ids=["1.1.0 never ran", "1.1.0 was stopped early"],
+)
 
 
 @pytest.fixture
@@ -47,8 +69,6 @@ def hash_text(content: bytes) -> str:
 
 
 async def test_every_edition_is_stored_with_its_words(upgraded: World) -> None:
-    await upgraded.app.minutes_writer.store_pending()
-
     hashes = {}
     rows = await upgraded.rows("SELECT meeting_id, edition, language, file FROM minutes_files")
     for meeting_id, edition, language, reference in rows:
@@ -57,41 +77,58 @@ async def test_every_edition_is_stored_with_its_words(upgraded: World) -> None:
     assert hashes == TEXT_HASHES
 
 
-async def test_signature_and_dissent_that_come_before_the_storing_are_not_printed(
-    upgraded: World,
-) -> None:
-    now = upgraded.clock.now()
-
-    def sign_and_dissent(store: Store) -> LazyFile:
+async def test_whole_file_is_given_in_place_of_an_extract(upgraded: World) -> None:
+    def get_extract(store: Store) -> LazyFile:
+        context = Context(upgraded.clock.now(), store, upgraded.app.context)
         edition = store.minutes.find_latest(UNSIGNED_MEETING_ID)
-        signer_id = edition.asked_id
-        store.minutes.save_signature(replace(edition, signed_at=now, signed_by=signer_id))
-        [dissent, *_others] = store.minutes.load_content(edition).dissents
-        store.dissents.save(replace(dissent, text="Позднее мнение", at=now))
-        signed = store.minutes.find_latest(UNSIGNED_MEETING_ID)
-        return files.minutes_file(Context(now, store, upgraded.app.context), signed, Language.RU)
+        item = store.agenda.list_for(UNSIGNED_MEETING_ID)[0]
+        return files.extract_file(context, edition, item.id, Language.RU)
 
-    file = await upgraded.app.database.transaction(sign_and_dissent)
+    file = await upgraded.app.database.read(get_extract)
     assert hash_text(file.render()) == TEXT_HASHES[f"{UNSIGNED_MEETING_ID} 1 ru"]
 
 
-async def test_extract_quotes_the_resolutions_as_the_minutes_worded_them(upgraded: World) -> None:
-    def list_files(store: Store) -> list[LazyFile]:
-        context = Context(upgraded.clock.now(), store, upgraded.app.context)
+async def test_lost_file_is_not_printed_in_other_words(upgraded: World) -> None:
+    app = replace(upgraded.app.context, read_file_content=lambda _digest: None)
+
+    def get_file(store: Store) -> LazyFile:
         edition = store.minutes.find_latest(UNSIGNED_MEETING_ID)
-        found = [files.minutes_file(context, edition, Language.RU)]
-        for item in store.agenda.list_for(UNSIGNED_MEETING_ID):
-            found.append(files.extract_file(context, edition, item.id, Language.RU))
-        return found
+        return files.minutes_file(Context(upgraded.clock.now(), store, app), edition, Language.RU)
 
-    def list_resolutions(file: LazyFile) -> list[str]:
-        lines = text_lines(file.render())
-        return [line.partition(":")[2] for line in lines if line.startswith("РЕШИЛИ")]
+    file = await upgraded.app.database.read(get_file)
+    with pytest.raises(RenderError):
+        file.render()
 
-    minutes, *extracts = await upgraded.app.database.read(list_files)
-    quoted = [words for extract in extracts for words in list_resolutions(extract)]
-    assert quoted
-    assert quoted == list_resolutions(minutes)
+
+@without_stored_files
+async def test_start_is_refused_before_any_migration(tmp_path: Path, statement: str) -> None:
+    settings, _facts = install_release(RELEASES_DIR / "1.0.0", tmp_path)
+    if settings.uses_postgres:
+        psycopg = pytest.importorskip("psycopg")
+        connection = psycopg.connect(settings.database_url.get_secret_value(), autocommit=True)
+        connection.execute(f"SET search_path = {settings.postgres_schema}")
+        select_version = "SELECT version FROM schema_version"
+    else:
+        connection = sqlite3.connect(settings.database_path, isolation_level=None)
+        select_version = "PRAGMA user_version"
+
+    with closing(connection):
+        connection.execute(statement)
+        version = connection.execute(select_version).fetchall()
+        with pytest.raises(FatalError, match=REFUSAL):
+            await open_configured_database(settings)
+        assert connection.execute(select_version).fetchall() == version
+
+
+@without_stored_files
+def test_restore_is_refused(tmp_path: Path, statement: str) -> None:
+    unpack(RELEASES_DIR / "1.0.0" / "sqlite.tar.xz", tmp_path / "old")
+    backup = tmp_path / "old" / "veche.db"
+    with closing(sqlite3.connect(backup, isolation_level=None)) as connection:
+        connection.execute(statement)
+
+    with pytest.raises(FatalError, match=REFUSAL):
+        restore_backup(cluster_settings(tmp_path), backup, force=True)
 
 
 async def test_decisions_are_cited_by_minutes_and_agenda_item(upgraded: World) -> None:
