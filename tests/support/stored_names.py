@@ -25,6 +25,8 @@ CHART_FIELDS_OF_1_0 = tuple(
 """The only fields that are gone. test_upgrade.py checks that such a message is still sent."""
 RETIRED_BUTTONS = {"button fh", "button talkheld"}
 """A press on one of these is answered as outdated."""
+_SUBJECT_KIND = "minutes.content.sections.results.ballot.subject_kind"
+"""A stored field whose values are declared by features, not by an enum."""
 
 
 def list_current() -> set[str]:
@@ -62,6 +64,7 @@ def _describe_feature(feature: Feature) -> set[str]:
         *(f"job {name}" for name in feature.jobs),
         *(f"record {name}" for name in feature.record_types),
         *(f"form {route.form.name}" for route in feature.forms),
+        *(f"value {_SUBJECT_KIND} {kind}" for kind in feature.ballot_subjects),
         *(f"button {button.TAG}" for button in buttons),
     }
 
