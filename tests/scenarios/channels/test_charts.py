@@ -25,7 +25,7 @@ from tests.support.web_client import WebClient, WebSite, create_session_cookie
 from tests.support.world import World
 
 READERS = (HEAD, METHODIST, OFFICIAL)
-SUMMARY = ru("gantt-summary")
+TITLE = ru("gantt-title")
 
 
 @pytest.fixture(autouse=True)
@@ -52,7 +52,7 @@ async def read_chart(world: World) -> None:
     """Have every reader ask for the chart, and check that each gets its message."""
     for reader in READERS:
         await world.says(reader, "/roadmap")
-        assert SUMMARY in await world.presses(reader, ru("gantt-open"))
+        assert TITLE in await world.presses(reader, ru("gantt-open"))
 
 
 async def test_chart_is_drawn_and_uploaded_once_for_all_readers(world: World, roadmap, draw: Mock):
@@ -93,7 +93,7 @@ async def test_hanging_upload_is_not_tried_for_each_reader(world: World, roadmap
 
 
 async def test_retried_message_does_not_repeat_its_photo(world: World, roadmap):
-    world.telegram.faults.add(fault := Fault("500", "sendMessage", HEAD, SUMMARY))
+    world.telegram.faults.add(fault := Fault("500", "sendMessage", HEAD, TITLE))
     await read_chart(world)
     assert (fault.times, len(photo_ids(world, HEAD))) == (0, 1)
 

@@ -45,9 +45,10 @@ PHASE = ru("phase-initiation")
 
 @pytest.fixture
 async def late(cluster: World) -> World:
-    """OWNER is late with a milestone and an action item."""
+    """OWNER is late with two milestones and an action item."""
     await add_item(cluster, "Каталог", OWNER_NAME, "12.03.2026", PHASE)
     await add_item(cluster, "Справка", OWNER_NAME, "12.03.2026")
+    await add_item(cluster, "Опытная партия", OWNER_NAME, "12.03.2026", PHASE)
     await list_messages_of_days(cluster, 15)
     return cluster
 
