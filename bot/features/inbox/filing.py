@@ -120,6 +120,8 @@ def _is_restorable(request: Request, record: Record, undo: _Undo) -> bool:
 
 
 def _find(context: Context, subject: Subject) -> Record | None:
+    if subject.type not in context.app.features.record_types:  # its plug-in is switched off
+        return None
     return type_of(context, subject).load(context, subject.id)
 
 

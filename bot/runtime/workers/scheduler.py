@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 import structlog
 
 from bot.framework.app_context import AppContext
-from bot.framework.feature import UNKNOWN_JOB, JobType
+from bot.framework.feature import ANY_RECORD, UNKNOWN_JOB, JobType
 from bot.framework.request import JobContext
 from bot.runtime.failpoints import FailPoints
 from bot.runtime.inbound.quarantine import Quarantine
@@ -95,7 +95,12 @@ class Scheduler(SleepingWorker):
         return len(jobs)
 
     def _type_of(self, job: Job) -> JobType:
-        return self._job_types.get(job.kind, UNKNOWN_JOB)
+        """Return UNKNOWN_JOB if the job or its record belongs to a plug-in that is not loaded."""
+        job_type = self._job_types.get(job.kind, UNKNOWN_JOB)
+        record_type, _, _record_id = job.key.partition(":")
+        if job_type.about == ANY_RECORD and record_type not in self._app.features.record_types:
+            return UNKNOWN_JOB
+        return job_type
 
     def _resume_closing_jobs(self, store: Store, now: datetime) -> None:
         """Take up the closing jobs that version 1.0.0 gave up."""
