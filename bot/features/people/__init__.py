@@ -10,7 +10,7 @@ contact. A row of `organisers` gives them the only staff role.
 * `accounts`: consent, emailed codes, sessions, and a person's own name and addresses.
 * `applications`: requests to join the cluster, and the decisions of staff.
 * `staff`: appointing and removing organisers.
-* `exports`: spreadsheets to download, with the columns of `sheet_columns`.
+* `exports`: spreadsheets to download, with `sheet_columns` and `sheet_labels`.
 * `privacy`: a copy of a person's data, and its erasure.
 * `activity`: the log of these changes, which all members can read.
 * `disclosure`: whether the dossier may print a contract or a share of output.

@@ -10,7 +10,8 @@ from bot.features.people import callbacks
 from bot.features.people.labels import BACK_TO_REGISTER
 from bot.features.people.models import Listing, Organisation
 from bot.features.people.register_columns import ExportColumn
-from bot.features.people.sheet_columns import CHOICES, COLUMNS, IDENTITY_COLUMNS, cell_text, heading
+from bot.features.people.sheet_columns import COLUMNS, IDENTITY_COLUMNS
+from bot.features.people.sheet_labels import CHOICES, cell_text, heading
 from bot.framework.feature import Feature
 from bot.framework.i18n import Language
 from bot.framework.parts import page_parts

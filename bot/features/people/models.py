@@ -309,19 +309,3 @@ class MembershipChange:
     """The organisation that remained after a merge."""
     value: str | None
     """The status with which the organisation was added, or its new one."""
-
-
-ORGANISATION_COLUMNS = (
-    "short_name",
-    "full_name",
-    "inn",
-    "ogrn",
-    "kpp",
-    "legal_form",
-    "cluster_role",
-    "specialisation",
-    "offers",
-    "needs",
-    "address",
-)
-"""The fields of `OrganisationDetails` that the table of participants has, in its order."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.home.views import menu_button
+from bot.features.people.callbacks import ExportParticipants
 from bot.framework.callbacks import LongJob
 from bot.framework.feature import MenuSection
 from bot.framework.forms.engine import Answers
@@ -38,6 +39,11 @@ from bot.plugins.dossier.repository import DossierRepository
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowDossier, marker=Marker.DOCUMENT)
 routes.tab(MenuSection.DOCUMENTS, callbacks.ShowDossier(), "dossier", 2)
+
+
+@routes.part(ExportParticipants)
+def recommend_annexes(_request: Request) -> Screen:
+    return screen(Text("dossier-instead-of-tables"))
 
 
 @routes.page(callbacks.ShowDossier, path="/dossier")

@@ -8,7 +8,8 @@ from contextlib import suppress
 from functools import partial
 
 from bot.features.people.models import ListingRole, OrganisationStatus
-from bot.features.people.sheet_columns import CHOICES, COLUMNS
+from bot.features.people.sheet_columns import COLUMNS
+from bot.features.people.sheet_labels import CHOICES
 from bot.framework.i18n import Language, Translator
 from bot.lib.parsing import shapes
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, find_legal_form

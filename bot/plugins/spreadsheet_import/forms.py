@@ -7,7 +7,8 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import replace
 
-from bot.features.people.sheet_columns import COLUMNS, HEADING_TEXT_KEYS
+from bot.features.people.sheet_columns import COLUMNS
+from bot.features.people.sheet_labels import HEADING_TEXT_KEYS
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, InputKind, ParseContext, Question, Widget
 from bot.framework.request import Context, Request

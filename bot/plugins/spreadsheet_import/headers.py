@@ -14,7 +14,8 @@ from functools import partial
 from itertools import islice, zip_longest
 from typing import NamedTuple
 
-from bot.features.people.sheet_columns import CHOICES, PERSON_COLUMNS
+from bot.features.people.sheet_columns import PERSON_COLUMNS
+from bot.features.people.sheet_labels import CHOICES
 from bot.lib.parsing import shapes
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, detect_legal_form, is_abbreviation
 from bot.lib.parsing.person_names import NAME_WITH_PATRONYMIC

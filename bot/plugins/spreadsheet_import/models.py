@@ -9,9 +9,7 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Any
 
-from bot.features.people.sheet_columns import (
-    COLUMNS,
-)
+from bot.features.people.sheet_columns import COLUMNS
 
 NAME_COLUMNS = frozenset({"short_name", "full_name"})
 """The columns with an organisation's names. A list needs one of them."""

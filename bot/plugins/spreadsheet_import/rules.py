@@ -16,7 +16,6 @@ from textwrap import shorten
 from bot.features.people.listings import rules as listing_rules
 from bot.features.people.listings.rules import is_same_name
 from bot.features.people.models import (
-    ORGANISATION_COLUMNS,
     Listing,
     ListingDetails,
     ListingRole,
@@ -26,6 +25,7 @@ from bot.features.people.models import (
 )
 from bot.features.people.organisations import rules as organisation_rules
 from bot.features.people.organisations.sameness import Match, OrganisationIndex, Reason, Traces
+from bot.features.people.sheet_columns import ORGANISATION_COLUMNS
 from bot.lib.parsing.legal_forms import find_legal_form
 from bot.lib.parsing.text_folding import fold_words
 from bot.plugins.spreadsheet_import.doubtful_rows import find_doubtful_names

@@ -11,7 +11,7 @@ from bot.features.home.callbacks import ShowTasks
 from bot.features.people import callbacks
 from bot.features.people.labels import BACK_TO_REGISTER
 from bot.features.people.organisations.views import avatar, describe_likely_match, describe_votes
-from bot.features.people.sheet_columns import cell_text, heading
+from bot.features.people.sheet_labels import cell_text, heading
 from bot.framework.callbacks import LongJob
 from bot.framework.phones import phone_text
 from bot.framework.screen import (

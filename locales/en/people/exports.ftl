@@ -2,7 +2,7 @@
 
 tables = Spreadsheets
 search-words-tables = export download excel xlsx table
-tables-details = These are working tables with confidential values: give the authorities the dossier’s annexes instead.
+tables-details = These are working tables with confidential values.
 table-participants = Participants
 table-tasks = Open tasks
 table-ready = The table “{ $title }” has { $rows ->

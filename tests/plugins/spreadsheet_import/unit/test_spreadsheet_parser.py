@@ -8,7 +8,8 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.features.people.models import ListingRole, OrganisationStatus
-from bot.features.people.sheet_columns import CHOICES, COLUMNS
+from bot.features.people.sheet_columns import COLUMNS
+from bot.features.people.sheet_labels import CHOICES
 from bot.framework.i18n import Language, Translator
 from bot.framework.screen import Text
 from bot.lib.parsing.person_names import NameAndPosition, split_name_and_position

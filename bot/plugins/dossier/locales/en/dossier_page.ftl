@@ -134,3 +134,5 @@ gap-contracts = { $count } { $count ->
     } not say whether the contract is signed
 gap-contracts-effect = Until somebody answers, the dossier says “no contract stated”, whatever was typed under “Contract”.
 gap-contracts-mend = Say if it is signed
+
+dossier-instead-of-tables = Give the authorities the dossier’s annexes instead.
