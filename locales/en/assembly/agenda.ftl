@@ -182,7 +182,7 @@ hall-others-for = { $count ->
         [1] The last one is
        *[other] The other { $count } are
     } for
-hall-others-except = Others for, but some did not vote
+hall-others-except = Some did not vote; others for
 hall-close = Close and count
 hall-close-sure = Not everybody present has voted. A secret vote cannot be added after the count.
 hall-close-question = Close the ballot?
