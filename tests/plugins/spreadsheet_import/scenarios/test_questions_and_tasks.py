@@ -10,7 +10,7 @@ from tests.plugins.spreadsheet_import.steps import (
     paste_list,
     upload_spreadsheet,
 )
-from tests.scenarios.features.people.test_nothing_lost_or_invented import BAD_INN, STATUSES, edit
+from tests.scenarios.features.people.test_nothing_lost_or_invented import BAD_INN, STATUSES
 from tests.support.labels import ru
 from tests.support.steps.people import register_organisers
 from tests.support.users import ORGANISER
@@ -24,6 +24,13 @@ OLD_LIST = "АО «Луч» — Орлова Анна, anna@luch.ru"
 async def cluster(world: World) -> World:
     await register_organisers(world)
     return world
+
+
+async def edit(world: World, label: str, text: str) -> str:
+    """From a card, answer one field again and save."""
+    await world.presses(ORGANISER, ru("record-edit"), ru(label))
+    await world.says(ORGANISER, text)
+    return await world.presses(ORGANISER, ru("record-save"))
 
 
 @pytest.mark.parametrize("old_list", [OLD_LIST, "Луч", "Акционерное общество «Луч»"])

@@ -24,13 +24,6 @@ async def cluster(world: World) -> World:
     return world
 
 
-async def edit(world: World, label: str, text: str) -> str:
-    """From a card, answer one field again and save."""
-    await world.presses(ORGANISER, ru("record-edit"), ru(label))
-    await world.says(ORGANISER, text)
-    return await world.presses(ORGANISER, ru("record-save"))
-
-
 async def begin_organisation(world: World, text: str) -> str:
     await world.says(ORGANISER, "/participants")
     await world.presses(ORGANISER, ru("organisation-new"))
