@@ -13,6 +13,7 @@ from bot.features.assembly.operations.ballots import cancel_ballot, open_ballot
 from bot.framework.records.callbacks import EditRecord, GetGeneratedFile, RemoveRecord
 from bot.lib.refusal import Refusal
 from bot.plugins.documents import callbacks
+from bot.plugins.documents.repository import DocumentRepository
 from bot.plugins.documents.review import services as reviews
 from tests.plugins.documents.steps import (
     STRATEGY_TITLE,
@@ -50,7 +51,9 @@ async def cluster(world: World) -> World:
 
 async def statuses(world: World) -> list[str]:
     """Return those of all versions, oldest first."""
-    versions = await world.app.database.read(lambda s: s.documents.list_all_versions())
+    versions = await world.app.database.read(
+        lambda store: store.use(DocumentRepository).list_all_versions()
+    )
     return [version.status.value for version in reversed(versions)]
 
 
@@ -258,7 +261,9 @@ async def test_the_ballot_adopts_its_own_version_whatever_came_later(cluster: Wo
     await wait_for_result(cluster)
 
     await cluster.app.file_fetcher.download_pending()
-    [adopted] = await cluster.app.database.read(lambda s: s.documents.list_adopted())
+    [adopted] = await cluster.app.database.read(
+        lambda store: store.use(DocumentRepository).list_adopted()
+    )
     assert (adopted.title, adopted.is_in_force) == (STRATEGY_TITLE, True)
     stored = await cluster.app.database.read(lambda s: s.files.find(adopted.file, channel=""))
     assert stored.sha256 == sha256(strategy_file()).hexdigest()

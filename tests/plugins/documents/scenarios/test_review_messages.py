@@ -16,7 +16,7 @@ from tests.support.world import World
 DIRECTOR = VOTER_BASE + 2
 
 
-async def test_a_review_costs_a_director_one_message_and_the_secretary_none(world: World) -> None:
+async def test_a_review_costs_a_director_one_notice_and_the_secretary_none(world: World) -> None:
     await add_voters(world, 2, 3)
     await wait(world, hours=1)
     director = Chat(world, DIRECTOR)
@@ -30,5 +30,5 @@ async def test_a_review_costs_a_director_one_message_and_the_secretary_none(worl
         await world.presses(DIRECTOR, ru("review-no-comments"))
     await live_until(world, date(2026, 4, 30))
 
-    assert len(director.take_unasked()) == 1
+    assert len(director.take_unasked()) == 2  # the file, and the text under it
     assert secretary.take_unasked() == []

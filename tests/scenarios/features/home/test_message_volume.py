@@ -108,7 +108,7 @@ async def test_a_director_gets_few_messages_and_the_secretary_no_echo(world: Wor
 
     await live_twelve_weeks(world, director, secretary)
     unasked = director.take_unasked()
-    assert len(unasked) <= 24, unasked
+    assert len(unasked) <= 23, unasked
     assert sum(text.startswith("Напоминаем") and FORGOTTEN in text for text in unasked) == 2
     assert sum(text.startswith("Ждём вас") and meetings.TITLE in text for text in unasked) == 1
     assert FORGOTTEN in await world.says(DIRECTOR, "/desk")
