@@ -374,9 +374,20 @@ def _default_locales_dir() -> Path:
 
 
 def _format_message(bundle: FluentBundle, key: str, values: dict[str, object]) -> str:
+    """Format a message, or a record type's own wording of it.
+
+    A message that is given a `$type` can be reworded by an attribute of that type's name. So a
+    plug-in needs no case in the core's messages:
+
+        record-name-visit = Visit
+            .email-open = Open the visit
+    """
     if not bundle.has_message(key):
         raise MissingTextError(key)
     pattern = bundle.get_message(key).value
+    type_key = f"record-name-{values.get('type')}"
+    if bundle.has_message(type_key):
+        pattern = bundle.get_message(type_key).attributes.get(key, pattern)
     if pattern is None:
         raise MissingTextError(key)
     formatted, errors = bundle.format_pattern(pattern, values)

@@ -19,8 +19,6 @@ email-kind = { $type ->
         [application] Joining the cluster
         [ballot] Ballot
         [body] Bodies of the cluster
-        [document] Documents
-        [document_version] Documents
         [group_chat] Telegram group
         [import] Register of participants
         [inbox_answer] Correspondence
@@ -33,7 +31,6 @@ email-kind = { $type ->
         [person] Register of participants
         [poll] Poll
         [project] Joint project
-        [review] Review of a document
         [roadmap] Road map
        *[other] Service message
     }
@@ -95,8 +92,6 @@ email-open = { $type ->
         [announcement] Open the announcement
         [ballot] Open the ballot
         [body] See the members
-        [document] Open the document
-        [document_version] Open the document
         [figure_request] Open the request
         [inbox_item] Open the message
         [link] See the link
@@ -107,7 +102,6 @@ email-open = { $type ->
         [person] Open the card
         [poll] Open the poll
         [project] Open the project
-        [review] Open the review
        *[other] Open on the website
     }
 email-if-links-fail = If the links do not open, write to us in a reply to this email.
@@ -171,7 +165,6 @@ email-reminder = { $type ->
         [figure_request] This is a reminder that we await your organisation’s figures for the cluster’s register.
         [link] This is a reminder that the details of this link await your confirmation.
         [meeting] This is a reminder of our invitation. We ask you to tell us whether your organisation will take part.
-        [review] This is a reminder that we await your organisation’s comments on the document. If there are none, please tell us so.
        *[other] This is a reminder that we await your organisation’s answer.
     }
 email-response-entered = The organisers have entered an answer for your organisation. If it is wrong, please send your own answer or tell us.

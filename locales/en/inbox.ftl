@@ -72,10 +72,8 @@ inbox-only-files = { $kind ->
        *[many] Files
     }
 inbox-staff-wrote = Message from the organisers
-inbox-subject = { $type ->
-        [review] { $title }
-       *[other] { $kind } “{ $title }”
-    }
+# It is also given $type, so a type of record can reword it.
+inbox-subject = { $kind } “{ $title }”
 inbox-subject-application = Application to join
 inbox-about = <i>{ $title }</i>
 inbox-email-subject = Email “{ $text }”

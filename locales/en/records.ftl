@@ -56,16 +56,13 @@ record-changed-opening = Please note these changes.
 record-notice-changed-opening = Please note these changes to our message of { $day }.
 
 record-delete = Delete
-record-delete-sure = Delete the { $kind ->
+record-delete-sure = Delete the { $type ->
         [absentee_vote] ballot
         [action_item] action item
         [agenda_item] agenda item
         [announcement] announcement
         [ballot] ballot
         [body] body
-        [comment] comment
-        [document] document
-        [document_version] version
         [figure_request] request for figures
         [inbox_answer] answer
         [inbox_item] message
@@ -78,7 +75,6 @@ record-delete-sure = Delete the { $kind ->
         [project] project
         [register_column] column
         [report] report
-        [review] review
        *[other] record
     }?
 record-delete-yes = Delete
@@ -152,14 +148,12 @@ response-task-due = { $type ->
         [announcement] Read
         [figure_request] Fill in
         [meeting] Reply
-        [review] Comment
        *[other] Answer
     } { $deadline }
 response-task-button = { $type ->
         [absentee_vote] Vote
         [action_item] Report
         [announcement] Read
-        [review] Read
        *[other] Answer
     }
 response-entered = The organisers entered your answer

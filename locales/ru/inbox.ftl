@@ -73,10 +73,8 @@ inbox-only-files = { $kind ->
        *[many] Файлы
     }
 inbox-staff-wrote = Сообщение от организаторов
-inbox-subject = { $type ->
-        [review] { $title }
-       *[other] { $kind } «{ $title }»
-    }
+# It is also given $type, so a type of record can reword it.
+inbox-subject = { $kind } «{ $title }»
 inbox-subject-application = Заявка на вступление
 inbox-about = <i>{ $title }</i>
 inbox-email-subject = Письмо «{ $text }»

@@ -56,16 +56,13 @@ record-changed-opening = Просим учесть изменения.
 record-notice-changed-opening = Просим учесть изменения в нашем сообщении от { $day }
 
 record-delete = Удалить
-record-delete-sure = Удалить { $kind ->
+record-delete-sure = Удалить { $type ->
         [absentee_vote] голосование
         [action_item] поручение
         [agenda_item] вопрос повестки
         [announcement] объявление
         [ballot] голосование
         [body] орган
-        [comment] замечание
-        [document] документ
-        [document_version] редакцию
         [figure_request] запрос сведений
         [inbox_answer] ответ
         [inbox_item] сообщение
@@ -78,7 +75,6 @@ record-delete-sure = Удалить { $kind ->
         [project] проект
         [register_column] столбец
         [report] отчёт
-        [review] обсуждение
        *[other] запись
     }?
 record-delete-yes = Удалить
@@ -151,14 +147,12 @@ response-task-due = { $type ->
         [action_item] Выполнить и сообщить
         [announcement] Прочитать
         [figure_request] Заполнить
-        [review] Дать замечания
        *[other] Ответить
     } { $deadline }
 response-task-button = { $type ->
         [absentee_vote] Проголосовать
         [action_item] Отчитаться
         [announcement] Прочитать
-        [review] Прочитать
        *[other] Ответить
     }
 response-entered = Организаторы внесли ваш ответ

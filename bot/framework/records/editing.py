@@ -418,7 +418,7 @@ def warn_of_deletion(request: Request, callback: callbacks.RemoveRecord) -> Conf
     if record_type.removal.is_relied_on(request, record):
         return None
     kind = record_type.removal.kind(record) or record_type.name
-    heading = Heading(Text.of("record-delete-sure", kind=kind), summary=record_type.title(record))
+    heading = Heading(Text.of("record-delete-sure", type=kind), summary=record_type.title(record))
     own_loss = record_type.removal.describe_loss(request, record)
     lines = (*_describe_loss(request, record), *responses.whom_to_call(request, record))
     return Confirmation(

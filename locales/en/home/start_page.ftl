@@ -15,4 +15,4 @@ home-milestone = Due on the road map
 home-newcomer = Your organisation is not in the cluster yet
 home-newcomer-hint = Applying takes a few minutes. Once you are accepted, the meetings, ballots and other participants will appear here.
 home-applicant = The organisers have your application
-home-former-hint = Meetings, ballots and documents are open only to participants. To come back, apply again.
+home-former-hint = Meetings, ballots and decisions are open only to participants. To come back, apply again.

@@ -7,6 +7,9 @@ documents-none = There are no documents yet
 documents-about = The cluster’s strategy, programme, charter and agreements will be kept here with all their versions. The organisers add them.
 documents-search = Title of a document
 record-name-document = Document
+    .email-kind = Documents
+    .email-open = Open the document
+    .record-delete-sure = Delete the document?
 search-kind-document = Documents
 document-new = Add a document
 form-name-document = a new document
@@ -35,6 +38,9 @@ document-missing = There is no such document, or you cannot see it.
 document-not-yours = Only the document’s drafter and the organisers can do this.
 
 record-name-document_version = Version
+    .email-kind = Documents
+    .email-open = Open the document
+    .record-delete-sure = Delete the version?
 version-number = Version { $edition }
 version-dated = Version { $edition } of { $day }
 version-title = { $title }, version { $edition }
@@ -118,6 +124,13 @@ version-will-replace = Its adoption supersedes version { $edition }, which is no
 # Reviews, comments and the table of comments.
 
 record-name-review = Review of a document
+    .email-kind = Review of a document
+    .email-open = Open the review
+    .email-reminder = This is a reminder that we await your organisation’s comments on the document. If there are none, please tell us so.
+    .inbox-subject = { $title }
+    .record-delete-sure = Delete the review?
+    .response-task-due = Comment { $deadline }
+    .response-task-button = Read
 review-title = Review: { $title }
 review-status-open = In review
 review-status-closed = The review is closed
@@ -196,6 +209,7 @@ review-table-no-comments = No comments ({ $count }):
 review-table-silent = Did not answer ({ $count }):
 
 record-name-comment = Comment
+    .record-delete-sure = Delete the comment?
 comment-title = Comment from { $name }
 comment-new = Comment
 form-name-comment = a comment on a document

@@ -7,6 +7,9 @@ documents-none = Документов пока нет
 documents-about = Здесь будут стратегия, программа, устав и соглашения кластера со всеми редакциями. Их добавляют организаторы.
 documents-search = Название документа
 record-name-document = Документ
+    .email-kind = Документы
+    .email-open = Открыть документ
+    .record-delete-sure = Удалить документ?
 search-kind-document = Документы
 document-new = Добавить документ
 form-name-document = новый документ
@@ -35,6 +38,9 @@ document-missing = Такого документа нет, или он вам н
 document-not-yours = Это могут сделать разработчик документа и организаторы.
 
 record-name-document_version = Редакция
+    .email-kind = Документы
+    .email-open = Открыть документ
+    .record-delete-sure = Удалить редакцию?
 version-number = Редакция { $edition }
 version-dated = Редакция { $edition } от { $day }
 version-title = { $title }, редакция { $edition }
@@ -122,6 +128,13 @@ version-will-replace = После утверждения утратит силу
 # Reviews, comments and the table of comments.
 
 record-name-review = Обсуждение документа
+    .email-kind = Обсуждение документа
+    .email-open = Открыть обсуждение
+    .email-reminder = Напоминаем, что мы ждём замечаний вашей организации к документу. Если их нет, просим сообщить и об этом.
+    .inbox-subject = { $title }
+    .record-delete-sure = Удалить обсуждение?
+    .response-task-due = Дать замечания { $deadline }
+    .response-task-button = Прочитать
 review-title = Обсуждение: { $title }
 review-status-open = Идёт обсуждение
 review-status-closed = Приём замечаний завершён
@@ -204,6 +217,7 @@ review-table-no-comments = Замечаний не имеют ({ $count }):
 review-table-silent = Не ответили ({ $count }):
 
 record-name-comment = Замечание
+    .record-delete-sure = Удалить замечание?
 comment-title = Замечание { $name }
 comment-new = Дать замечания
 form-name-comment = замечание к документу
