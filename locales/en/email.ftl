@@ -23,14 +23,12 @@ email-kind = { $type ->
         [import] Register of participants
         [inbox_answer] Correspondence
         [inbox_item] Correspondence
-        [link] Link between participants
         [listing] Register of participants
         [meeting] Meeting
         [minutes] Minutes
         [organisation] Register of participants
         [person] Register of participants
         [poll] Poll
-        [project] Joint project
         [roadmap] Road map
        *[other] Service message
     }
@@ -92,16 +90,13 @@ email-open = { $type ->
         [announcement] Open the announcement
         [ballot] Open the ballot
         [body] See the members
-        [figure_request] Open the request
         [inbox_item] Open the message
-        [link] See the link
         [listing] Open the card
         [meeting] About the meeting
         [minutes] Open the minutes
         [organisation] Open the card
         [person] Open the card
         [poll] Open the poll
-        [project] Open the project
        *[other] Open on the website
     }
 email-if-links-fail = If the links do not open, write to us in a reply to this email.
@@ -162,8 +157,6 @@ email-reminder = { $type ->
         [absentee_vote] This is a reminder that your organisation has not voted yet.
         [action_item] This is a reminder that your organisation has not reported on this yet.
         [announcement] This is a reminder of our announcement. We ask you to confirm that you have read it.
-        [figure_request] This is a reminder that we await your organisation’s figures for the cluster’s register.
-        [link] This is a reminder that the details of this link await your confirmation.
         [meeting] This is a reminder of our invitation. We ask you to tell us whether your organisation will take part.
        *[other] This is a reminder that we await your organisation’s answer.
     }

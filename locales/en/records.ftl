@@ -63,17 +63,13 @@ record-delete-sure = Delete the { $type ->
         [announcement] announcement
         [ballot] ballot
         [body] body
-        [figure_request] request for figures
         [inbox_answer] answer
         [inbox_item] message
-        [link] link
         [listing] person from the list
         [meeting] meeting
         [milestone] milestone
         [organisation] organisation
         [poll] poll
-        [project] project
-        [register_column] column
         [report] report
        *[other] record
     }?
@@ -146,7 +142,6 @@ response-task-due = { $type ->
         [absentee_vote] Vote
         [action_item] Do and report
         [announcement] Read
-        [figure_request] Fill in
         [meeting] Reply
        *[other] Answer
     } { $deadline }

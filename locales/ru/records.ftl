@@ -63,17 +63,13 @@ record-delete-sure = Удалить { $type ->
         [announcement] объявление
         [ballot] голосование
         [body] орган
-        [figure_request] запрос сведений
         [inbox_answer] ответ
         [inbox_item] сообщение
-        [link] связь
         [listing] человека из списка
         [meeting] собрание
         [milestone] мероприятие
         [organisation] организацию
         [poll] опрос
-        [project] проект
-        [register_column] столбец
         [report] отчёт
        *[other] запись
     }?
@@ -146,7 +142,6 @@ response-task-due = { $type ->
         [absentee_vote] Проголосовать
         [action_item] Выполнить и сообщить
         [announcement] Прочитать
-        [figure_request] Заполнить
        *[other] Ответить
     } { $deadline }
 response-task-button = { $type ->

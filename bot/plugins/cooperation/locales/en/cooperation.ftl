@@ -14,6 +14,10 @@ cooperation-links = { $count ->
 ## Links
 
 record-name-link = Link
+    .email-kind = Link between participants
+    .email-open = See the link
+    .email-reminder = This is a reminder that the details of this link await your confirmation.
+    .record-delete-sure = Delete the link?
 form-name-link = link with a participant
 form-send-link = State the link
 link-new = State a link
@@ -190,6 +194,9 @@ project-terms = Budget and dates
 project-place = priority { $place }
 project-new = Propose a project
 record-name-project = Joint project
+    .email-kind = Joint project
+    .email-open = Open the project
+    .record-delete-sure = Delete the project?
 search-kind-project = Projects
 form-name-project = new project
 form-send-project = Create project

@@ -15,6 +15,10 @@ cooperation-links = { $count ->
 ## Links
 
 record-name-link = Связь участников
+    .email-kind = Связь участников
+    .email-open = Посмотреть связь
+    .email-reminder = Напоминаем, что сведения об этой связи ждут вашего подтверждения.
+    .record-delete-sure = Удалить связь?
 form-name-link = связь с участником
 form-send-link = Указать связь
 link-new = Указать связь
@@ -195,6 +199,9 @@ project-terms = Бюджет и сроки
 project-place = приоритет { $place }
 project-new = Предложить проект
 record-name-project = Совместный проект
+    .email-kind = Совместный проект
+    .email-open = Открыть проект
+    .record-delete-sure = Удалить проект?
 search-kind-project = Проекты
 form-name-project = новый проект
 form-send-project = Создать проект

@@ -36,6 +36,7 @@ column-unit-invalid = Здесь нужна только единица изме
 ## Adding, editing and deleting a column
 
 record-name-register_column = Столбец реестра
+    .record-delete-sure = Удалить столбец?
 column-new = Добавить столбец
 column-added = Столбец добавлен. Внесите значения здесь, в реестре или в карточках организаций.
 form-name-register_column = новый столбец

@@ -1,6 +1,10 @@
 # Requests for figures. No text here may get a value of a cell as its variable.
 
 record-name-figure_request = Запрос сведений
+    .email-open = Открыть запрос
+    .email-reminder = Напоминаем, что мы ждём от вашей организации сведения для реестра кластера.
+    .record-delete-sure = Удалить запрос сведений?
+    .response-task-due = Заполнить { $deadline }
 figures-title = Сведения: { $names }
 figures-title-for-year = Сведения за { $year } год: { $names }
 figures-names = { $names }{ $more ->
