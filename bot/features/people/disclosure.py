@@ -1,7 +1,7 @@
-"""Whether the dossier may print a link's contract or an organisation's share of output.
+"""Whether a paper may print a link's contract or an organisation's share of output.
 
 Version 1.0.0 asked for both with the promise that only staff and those concerned would see them.
-The questions now say that the dossier prints the answer. So each value is stored with what was
+The questions now say that a paper prints the answer. So each value is stored with what was
 promised, and only the organisation itself can lift that promise, by entering a value again.
 
 The promise outlives a value that is cleared, so that staff cannot publish it by retyping it.

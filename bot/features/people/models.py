@@ -57,7 +57,7 @@ class Disclosure(StrEnum):
     CONFIDENTIAL = "confidential"
     """Only staff and those concerned see it."""
     PRINTED = "printed"
-    """The dossier prints it too."""
+    """A paper for the authorities prints it too."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -105,14 +105,14 @@ class Organisation:
 
     @property
     def printed_share(self) -> int | None:
-        """Its share of output in per cent, if the dossier may print that beside its name."""
+        """Its share of output in per cent, if a paper may print that beside its name."""
         if self.details.cluster_share and self.share_disclosure is Disclosure.PRINTED:
             return int(self.details.cluster_share)
         return None
 
     @property
     def confidential_share(self) -> int | None:
-        """Its share of output in per cent, if the dossier may only count that in an average."""
+        """Its share of output in per cent, if a paper may only count that in an average."""
         if self.details.cluster_share and self.share_disclosure is not Disclosure.PRINTED:
             return int(self.details.cluster_share)
         return None

@@ -94,7 +94,7 @@ def update_details(request: Request, old: Organisation, details: OrganisationDet
 
 
 def record_share_disclosure(request: Request, old: Organisation, answers: Answers) -> None:
-    """Record whether the dossier may print the share of output that a form has just given."""
+    """Record whether a paper may print the share of output that a form has just given."""
     is_own = request.may_act_for(old.id)
     promise = disclosure.after_entry(old.share_disclosure, answers, is_own=is_own)
     request.store.organisations.update_share_disclosure(old.id, promise)

@@ -412,3 +412,10 @@ async def test_an_empty_register_can_be_imported_from_the_page(world: World):
     browser = await telegram_user_browser(world, ORGANISER)
 
     assert "Загрузить список" in await browser.opens("/dossier")
+
+
+async def test_the_working_tables_point_to_the_annexes(world: World):
+    await paper_clusters.fill_first_day(world)
+    browser = await telegram_user_browser(world, ORGANISER)
+
+    assert ru("dossier-instead-of-tables") in await browser.opens("/spreadsheets")
