@@ -114,9 +114,4 @@ def submit_profile(request: Request, answers: Answers, initial_answers: Answers)
     return show_dossier(request).prepend(receipt)
 
 
-@routes.part(ExportParticipants)
-def recommend_annexes(_request: Request) -> Screen:
-    return screen(Text("dossier-instead-of-tables"))
-
-
 FEATURE = routes.feature()

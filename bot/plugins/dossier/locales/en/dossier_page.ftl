@@ -136,5 +136,3 @@ gap-contracts-effect = Until somebody answers, the dossier says “no contract s
 gap-contracts-mend = Say if it is signed
 
 dossier-instead-of-tables = Give the authorities the dossier’s annexes instead.
-
-dossier-instead-of-tables = Give the authorities the dossier’s annexes instead.

@@ -147,5 +147,3 @@ gap-contracts-effect = Пока ответа нет, в досье будет «
 gap-contracts-mend = Ответить о договоре
 
 dossier-instead-of-tables = Для органов власти берите приложения из досье.
-
-dossier-instead-of-tables = Для органов власти берите приложения из досье.
