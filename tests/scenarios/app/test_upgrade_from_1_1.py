@@ -15,12 +15,9 @@ from bot.features.assembly.minutes.callbacks import SignMinutes
 from tests.support.records.clients import open_chat
 from tests.support.releases.activity import CHAIR
 from tests.support.releases.saved import (
-    needs_saved_plugins,
     start_release,
 )
 from tests.support.world import World
-
-pytestmark = needs_saved_plugins
 
 
 @pytest.fixture

@@ -27,7 +27,7 @@ from bot.sandbox.telegram.persistence import TelegramPersistence
 from storage.plugin_tables import read_owners
 from tests.support import engines
 from tests.support.paths import FIXTURES
-from tests.support.plugins import needs_plugins
+from tests.support.plugins import INSTALLED, needs_plugins
 from tests.support.web_client import PUBLIC_URL, FakeMailer
 from tests.support.world import TOKEN, Clock, World, make_settings
 
@@ -35,8 +35,9 @@ RELEASES_DIR = FIXTURES / "releases"
 RELEASES = sorted(RELEASES_DIR.iterdir())
 """The folder of each released version."""
 
-needs_saved_plugins = needs_plugins(*sorted(set(read_owners().values())))
-"""The saved data have rows of the plug-ins, and are refused without them."""
+SAVED_PLUGINS = set(read_owners().values())
+"""The saved data have rows of these plug-ins, and are refused without them."""
+needs_saved_plugins = needs_plugins(*sorted(SAVED_PLUGINS))
 every_release = pytest.mark.parametrize(
     "release", [pytest.param(each, id=each.name, marks=needs_saved_plugins) for each in RELEASES]
 )
@@ -59,6 +60,9 @@ def cluster_settings(folder: Path, **overrides: object) -> Settings:
 
 
 def unpack(archive: Path, folder: Path) -> Facts:
+    """Unpack saved data, or skip the test if a plug-in that they need has been deleted."""
+    if not SAVED_PLUGINS.issubset(INSTALLED):
+        pytest.skip("the saved data need a plug-in that has been deleted")
     with tarfile.open(archive) as tar:
         for member in tar.getmembers():
             if member.isfile():

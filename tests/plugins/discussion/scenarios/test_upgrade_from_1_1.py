@@ -12,12 +12,9 @@ from tests.support.labels import ru
 from tests.support.records.clients import open_chat
 from tests.support.releases.activity import DISSENTER
 from tests.support.releases.saved import (
-    needs_saved_plugins,
     start_release,
 )
 from tests.support.world import World
-
-pytestmark = needs_saved_plugins
 
 
 @pytest.fixture

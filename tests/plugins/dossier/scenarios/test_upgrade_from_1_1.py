@@ -13,13 +13,10 @@ from tests.plugins.dossier.steps import download_dossier
 from tests.support.records.clients import open_chat
 from tests.support.releases.activity import SECRETARY
 from tests.support.releases.saved import (
-    needs_saved_plugins,
     start_release,
 )
 from tests.support.steps.files import docx_text, last_file
 from tests.support.world import World
-
-pytestmark = needs_saved_plugins
 
 
 @pytest.fixture

@@ -10,12 +10,9 @@ import pytest
 from tests.plugins.figures.release import ANSWERING_MEMBER
 from tests.support.labels import ru
 from tests.support.releases.saved import (
-    needs_saved_plugins,
     start_release,
 )
 from tests.support.world import World
-
-pytestmark = needs_saved_plugins
 
 
 @pytest.fixture

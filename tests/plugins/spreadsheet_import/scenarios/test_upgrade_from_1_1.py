@@ -9,13 +9,10 @@ import pytest
 
 from tests.support.releases.activity import SECRETARY
 from tests.support.releases.saved import (
-    needs_saved_plugins,
     start_release,
 )
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
-
-pytestmark = needs_saved_plugins
 
 
 @pytest.fixture
