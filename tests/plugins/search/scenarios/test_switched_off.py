@@ -8,6 +8,7 @@ import pytest
 
 from tests.support.labels import ru
 from tests.support.steps.voters import add_voters
+from tests.support.users import add_accounts
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World, make_settings
 
@@ -18,6 +19,7 @@ MEMBER = 502
 async def test_it_is_offered_only_while_loaded(tmp_path: Path, plugins: tuple[str, ...]) -> None:
     is_loaded = bool(plugins)
     world = await World.open(make_settings(tmp_path, plugins=plugins))
+    add_accounts(world.telegram)
     try:
         await add_voters(world, 2)
         await world.says(MEMBER, "имплант")

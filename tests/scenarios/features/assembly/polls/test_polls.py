@@ -174,6 +174,7 @@ async def test_running_poll_gets_another_date_and_keeps_its_answers(cluster: Wor
     await advance_time(cluster, days=2)  # the first date has passed
 
     await cluster.says(ORGANISER, "/ballots")
+    await cluster.presses(ORGANISER, "Когда?")
     card = await edit_poll(cluster, ru("label-poll_options"), "12 марта в 16:00")
     assert "ср, 11 марта — 1" in card
     assert "чт, 12 марта, 16:00" in card.partition("Без голосов")[2]
