@@ -122,7 +122,7 @@ def _list_deliveries(
     send()
     for job in store.jobs.list_waiting(preview.job):
         context = JobContext(job.due_at, store, request.app, job.key, job.due_at)
-        request.app.features.jobs[job.kind](context)
+        request.app.features.jobs[job.kind].handler(context)
 
     deliveries = []
     for delivery in store.emails.list_deliveries_after(last_id):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
 
 from bot.features.home import callbacks
 from bot.features.home.models import PublicFigures
@@ -27,7 +28,9 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.address import EMAIL
-from storage.store import Store
+
+if TYPE_CHECKING:
+    from storage.store import Store
 
 FRONT_PAGE_PATH = "/about"
 """Where those who are signed in can see the page too."""
