@@ -205,12 +205,6 @@ WHERE o.person_id = :person_id AND (
 )
 ORDER BY o.id;
 
--- name: list_latest_message_subjects
--- List what the last :limit messages to a person since :since were about, the latest first.
-SELECT subject_type, subject_id FROM outbox
-WHERE person_id = :person_id AND subject_id IS NOT NULL AND created_at >= :since
-ORDER BY id DESC LIMIT :limit;
-
 -- name: upsert_responses!
 -- Await a response from each organisation in the JSON array :ids. Those that were asked before get the new deadline.
 INSERT INTO responses (subject_type, subject_id, organisation_id, due_at)

@@ -116,14 +116,6 @@ class CopyRepository(Repository):
         ids = json.dumps([*organisation_ids])
         return from_row(Progress, self._sql.one("count_progress", **subject._asdict(), ids=ids))
 
-    def list_latest_subjects(self, person_id: int, since: datetime, limit: int) -> list[Subject]:
-        """Return what a person's last `limit` messages were about, each once, the latest first."""
-        rows = self._sql.all(
-            "list_latest_message_subjects", person_id=person_id, since=since, limit=limit
-        )
-        subjects = [Subject(row["subject_type"], row["subject_id"]) for row in rows]
-        return list(dict.fromkeys(subjects))
-
     def find_subject(self, person_id: int, message_id: int) -> Subject | None:
         """Return what a chat message of the outbox is about.
 
