@@ -11,6 +11,7 @@ import pytest
 import structlog
 
 from bot.app.server.health import can_serve, list_problems
+from bot.framework.feature import JobType
 from bot.framework.request import Context
 from bot.framework.screen import Text
 from tests.support import users
@@ -77,7 +78,9 @@ async def test_failure_at_any_stage_spares_the_next_update(
 async def test_failing_job_spares_its_batch(
     world: World, fail: Failure, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(world.app.scheduler, "_handlers", {"bad": fail, "good": lambda _: None})
+    for kind, handler in {"bad": fail, "good": lambda _job: None}.items():
+        job_type = JobType(handler, Text("failed-job-unknown"))
+        monkeypatch.setitem(world.app.context.features.jobs, kind, job_type)
     await world.app.database.transaction(
         lambda store: [
             store.jobs.schedule(kind, "x", world.clock.now()) for kind in ("bad", "good")
