@@ -6,7 +6,9 @@ Guides, the camera that takes their pictures, and benchmarks may.
 from __future__ import annotations
 
 import re
+import sqlite3
 from collections.abc import Collection, Iterable
+from contextlib import closing
 from functools import cache
 from importlib import import_module
 from pathlib import Path
@@ -14,6 +16,7 @@ from pathlib import Path
 import pytest
 
 from bot.lib.plugins import PLUGINS_DIR, list_installed, list_needs
+from storage.migrate import create_schema, list_migrations
 from storage.plugin_tables import read_owners
 from tests.support.paths import ROOT, TESTS, relative_path
 
@@ -96,6 +99,27 @@ def test_a_migration_says_who_owns_the_tables_that_only_it_fills(plugin: str):
     filled -= find_in((ROOT / "storage/queries").glob("*.sql"), insert)
     unowned = sorted(filled - read_owners().keys())
     assert not unowned, f"Add to its migration: -- plugin {plugin}: {', '.join(unowned)}"
+
+
+def test_a_merge_reaches_its_rows_about_organisations(plugin: str):
+    last_version, _path = list_migrations()[-1]
+    with closing(sqlite3.connect(":memory:")) as connection:
+        create_schema(connection, last_version)
+        rows = connection.execute(
+            "SELECT t.name FROM sqlite_master t, pragma_foreign_key_list(t.name) k"
+            " WHERE k.[table] = 'organisations'"
+        ).fetchall()
+    owners = read_owners()
+    tables = {table for (table,) in rows if owners.get(table) == plugin}
+    tables -= find_in([ROOT / "storage/queries/merging.sql"], _TABLE)
+    has_hook = import_module(f"bot.plugins.{plugin}.handlers").FEATURE.on_merged
+    assert has_hook or not tables, f"Move the rows of {tables} in `Feature.on_merged`."
+
+
+def test_the_pages_that_it_adds_to_take_parts(plugin: str):
+    parts = import_module(f"bot.plugins.{plugin}.handlers").FEATURE.page_parts
+    pages = find_in((ROOT / "bot").rglob("*.py"), r"page_parts\(request, (?:\w+\.)?([A-Z]\w+)")
+    assert {part.page.__name__ for part in parts} <= pages
 
 
 def test_its_docstring_says_what_it_needs(plugin: str):
