@@ -29,6 +29,7 @@ from bot.features.assembly.hall.callbacks import (
     PutToVote,
 )
 from bot.features.assembly.minutes.callbacks import AddMinutesScan, SignMinutes
+from bot.features.assembly.models import Presence
 from bot.features.people import callbacks as people
 from bot.features.people.staff.handlers import KNOWN
 from bot.framework.feature import Command
@@ -349,7 +350,7 @@ class Actions:
         self._agree(reply, self.model.cancel_meeting(user, meeting))
 
     def check_in(self, user: int, meeting: Meeting, organisation: int) -> None:
-        check_in = CheckIn(meeting.id, callbacks.Presence("in_person"), organisation)
+        check_in = CheckIn(meeting.id, Presence("in_person"), organisation)
         reply = self.cluster.press(user, check_in)
         self._agree(reply, self.model.check_in(user, meeting, organisation))
 
@@ -359,7 +360,7 @@ class Actions:
         self._agree(reply, self.model.check_in_everybody(user, meeting))
 
     def set_presence(self, user: int, meeting: Meeting, organisation: int, presence: str) -> None:
-        button = SetPresence(meeting.id, organisation, callbacks.Presence(presence))
+        button = SetPresence(meeting.id, organisation, Presence(presence))
         reply = self.cluster.press(user, button)
         self._agree(reply, self.model.set_presence(user, meeting, organisation, presence))
 

@@ -102,7 +102,6 @@ def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: 
     dissent_buttons = []
     if not ballot.cancel_reason:
         dissent_buttons = decisions.dissent_buttons(request, ballot, box)
-    source = callbacks.ShowBallot(ballot.id)
     opening = None
     if meeting.is_remote and not (ballot.opened_at or ballot.cancel_reason):
         opening = NotInChat(covering_text(meeting))
@@ -116,8 +115,8 @@ def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: 
             *record_part.blocks,
             *_dissent_blocks(request, ballot, dissent_buttons),
         ),
-        *page_parts(request, source).blocks,
-        source=source,
+        *page_parts(request, callbacks.ShowBallot(ballot.id)).blocks,
+        source=callbacks.ShowBallot(ballot.id),
     )
 
     buttons = [*_list_staff_buttons(request, meeting, ballot, box), *record_part.buttons]

@@ -211,7 +211,7 @@ async def cluster(
     world: World, translator: Translator, monkeypatch: pytest.MonkeyPatch
 ) -> AsyncIterator[World]:
     """The standard audience, in an application that has visits too."""
-    features = merge_features([registry.ALL_FEATURES, routes.feature(VISIT)])
+    features = merge_features([world.app.context.features, routes.feature(VISIT)])
     check_policy_coverage(features)
     check_parameters(features)
     paths = {r.trigger: r.path for r in features.routes if not isinstance(r.trigger, str)}
