@@ -16,6 +16,7 @@ from prometheus_client.registry import Collector
 from starlette.applications import Starlette
 
 from bot.app.admin.backups import StandbyBackupWorker
+from bot.app.registry import load_features
 from bot.app.server.alerts import report_failed_start
 from bot.app.server.cluster_set import ClusterSet
 from bot.app.server.health import can_serve, clusters_readiness_route, health_routes
@@ -56,6 +57,7 @@ def run(settings: Settings, clusters: Sequence[ClusterConfig], only_name: str | 
     _raise_open_file_limit()
     # A full garbage collection stops every thread. The code and the parsed messages never become
     # garbage, so they are left out. Clusters come later: a reload must be able to free them.
+    load_features(settings.plugins)
     load_messages()
     gc.freeze()
     try:
