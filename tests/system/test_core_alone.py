@@ -24,6 +24,8 @@ async def follow_links(world: World, person: int) -> set[str]:
         kind = re.sub(r"\d+", "N", path)
         if kind in seen or not path.startswith("/"):
             continue
+        if path.startswith("/chart/"):  # conftest.py has switched the drawing off
+            continue
         seen.add(kind)
         response = await browser.client.get(path, follow_redirects=True)
         assert response.is_success, path
@@ -36,7 +38,7 @@ async def test_the_four_jobs_in_the_chat(tmp_path: Path):
     async with open_demo(tmp_path, plugins=()) as world:
         screens = await ChatFlows(world).walk()
     assert {"application-accepted", "signed", "ballot-result", "milestone-soon"} <= screens.keys()
-    assert not handler_errors.tracebacks
+    assert len(handler_errors.tracebacks) == 1  # the walk provokes it, to see the apology
 
 
 async def test_no_link_is_dead(tmp_path: Path):

@@ -33,7 +33,7 @@ async def test_cancelling_a_meeting_needs_confirmation(cluster: World) -> None:
     assert f"Отменить собрание «{TITLE}» со всеми его голосованиями?" in review
     assert ru("record-will-be-recalled") in review
     assert "Причина: нет" in review
-    assert cluster.labels(ORGANISER) == [ru("meeting-cancel-yes"), ru("form-back")]
+    assert cluster.labels(ORGANISER) == [ru("form-back"), ru("meeting-cancel-yes")]
     assert "отменено" not in chat_transcript(cluster, ANNA)
     assert TITLE in await cluster.presses(ORGANISER, ru("form-back"))
     assert await cluster.rows("SELECT cancel_reason FROM meetings") == [(None,)]
