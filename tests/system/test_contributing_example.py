@@ -26,10 +26,10 @@ def add_example(project: Path) -> None:
 def test_the_example_is_a_working_plugin(tmp_path: Path):
     copy_project(tmp_path)
     add_example(tmp_path)
-    assert_passes(tmp_path, "ruff check bot/plugins/notes tests/plugins/notes")
+    assert_passes(tmp_path, "ruff check bot tests")
     assert_passes(tmp_path, "pytest -q tests/unit/storage/test_migrations.py -k numbered")
     assert_passes(
         tmp_path,
-        "pytest -q -k note tests/plugins/notes tests/lint/test_plugins.py"
+        "pytest -q -k note tests/plugins tests/lint/test_plugins.py"
         " tests/scenarios/framework/records tests/unit/storage/test_queries.py",
     )
