@@ -20,6 +20,7 @@ from bot.framework.forms.engine import QuestionNeededError, Widget
 from bot.framework.forms.text_keys import label_key
 from bot.framework.i18n import Language, Translator
 from bot.framework.records import copies, editing, history
+from bot.framework.records.answered import ReadersAnswers
 from bot.framework.records.corrections import build_correction
 from bot.framework.records.declaration import RecordType, type_of
 from bot.framework.records.models import Change, Record, Subject
@@ -175,12 +176,14 @@ def _notify_recipients(
         message = build_correction(request, record, other_changes, opening=opening, lines=lines)
         return copies.fit_to_readers(request, record, message)
 
+    answers = ReadersAnswers(request, record)
     message_key = request.app.new_ref()
     notifications = []
     for addressee in copies.list_addressees(request, record).values():
         if addressee.person_id == request.actor_id:
             continue
         message = build(Language(addressee.language))(addressee.person_id)
+        message = answers.show(addressee.person_id, message)
         notifications.append(
             Notification(addressee, message, copies.CHANGED, message_key, about=record)
         )

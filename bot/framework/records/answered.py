@@ -57,7 +57,10 @@ def with_answer(message: Screen, answer: GivenAnswer) -> Screen:
     for block in message.blocks:
         if isinstance(block, Options):
             options = list(_choose(block.buttons, answer.callback))
-            return message.amend_options(receipt=receipt, buttons=options)
+            note = block.note
+            if answer.note:
+                note = by_channel(chat=answer.note, elsewhere=note)
+            return message.amend_options(receipt=receipt, buttons=options, note=note)
     if primary:
         return message.append(ChatOnly(Options(None, (), receipt=receipt)))
     return message

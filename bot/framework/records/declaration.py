@@ -51,6 +51,8 @@ class GivenAnswer:
     receipt: Text
     callback: Callback | None = None
     """That of the notice's option which turns green."""
+    note: Text | None = None
+    """Replaces the line under the prompt in a chat, such as a request to answer by a date."""
 
 
 @dataclass(frozen=True, kw_only=True)

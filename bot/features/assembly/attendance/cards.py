@@ -148,15 +148,16 @@ def turnout(request: Request, meeting: Meeting) -> Unfolded:
 def list_answers(context: Context, meeting: Meeting) -> list[tuple[Audience, GivenAnswer]]:
     """Return each RSVP that was given, with the organisations or the guest who gave it."""
     seats = context.store.seats.list_for(meeting.id)
+    note = Text("rsvp-if-changed")
     answers = []
     for answer, receipt in RSVP_RECEIPTS.items():
         if ids := [seat.organisation_id for seat in seats if seat.rsvp is answer]:
-            given = GivenAnswer(receipt, RecordRsvp(meeting.id, answer))
+            given = GivenAnswer(receipt, RecordRsvp(meeting.id, answer), note)
             answers.append((Audience(ids), given))
     for guest in context.store.meetings.list_guests(meeting.id):
         if guest.rsvp:
             press = RecordGuestRsvp(meeting.id, guest.rsvp)
-            given = GivenAnswer(RSVP_RECEIPTS[guest.rsvp], press)
+            given = GivenAnswer(RSVP_RECEIPTS[guest.rsvp], press, note)
             answers.append((Audience(person_ids=[guest.person_id]), given))
     return answers
 

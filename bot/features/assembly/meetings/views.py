@@ -297,7 +297,7 @@ def amend_correction(meeting: Meeting, message: Screen) -> Screen:
     """Add the ways to answer anew and to correct one's calendar."""
     message = replace(message, buttons=_notice_buttons(meeting))
     prompt = by_channel(chat=Text("rsvp-question"), elsewhere=Text("rsvp-question-again"))
-    return message.amend_options(prompt=prompt, note=by_channel(chat=Text("rsvp-if-changed")))
+    return message.amend_options(prompt=prompt, note=None)
 
 
 def for_guest(meeting: Meeting, message: Screen) -> Screen:

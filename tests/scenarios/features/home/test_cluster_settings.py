@@ -264,6 +264,7 @@ async def test_a_new_zone_keeps_the_rsvps_for_an_evening_meeting(world: World) -
     await world.settle()
 
     assert "сменил часовой пояс" in world.screen(APPLICANT)
+    assert ru("rsvp-receipt-coming") in world.screen(APPLICANT)
     assert await world.rows("SELECT kind FROM jobs WHERE failed_attempts > 0") == []
     assert await world.rows("SELECT count(rsvp) FROM seats") == [(1,)]
 
