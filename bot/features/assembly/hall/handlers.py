@@ -322,17 +322,13 @@ def warn_of_closing(request: Request, ballot: Ballot) -> Confirmation | None:
     )
 
 
-def show_result_or_hands(request: Request, ballot: Ballot) -> Screen:
-    """Answer a repeated "Close and count" as the first was, not with buttons that change it."""
-    is_remote = request.store.meetings.get(ballot.meeting_id).is_remote
-    if ballot.awaits_signature and not is_remote:
-        return show_result(request, ballot)
-    return show_hands(request, ballot)
-
-
-@routes.button(CloseInHall, refresh=show_result_or_hands, confirm=warn_of_closing)
+@routes.button(CloseInHall, refresh=show_hands, confirm=warn_of_closing)
 def close_in_hall(request: Request, ballot: Ballot) -> Screen:
-    return show_result(request, ballots.close_ballot(request, ballot))
+    """Count the ballot. A second tap gets the result too, and not the marks that change it."""
+    meeting = request.store.meetings.get(ballot.meeting_id)
+    if meeting.is_remote or not ballot.awaits_signature:
+        ballot = ballots.close_ballot(request, ballot)
+    return show_result(request, ballot)
 
 
 def show_result(request: Request, ballot: Ballot) -> Screen:
