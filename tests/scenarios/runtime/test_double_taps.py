@@ -192,7 +192,8 @@ async def test_ballot_in_the_hall_is_opened_and_closed_once_by_two_organisers(
         await agenda.open_hands(cluster, ballot, account=organiser)
     await double_tap(cluster, ru("hall-close"), ORGANISER, SECOND_ORGANISER)
     assert await count_journal_entries(cluster, "ballot counted") == 1
-    assert "не идёт" in cluster.alert(ORGANISER) + cluster.alert(SECOND_ORGANISER)
+    for organiser in (ORGANISER, SECOND_ORGANISER):
+        assert ru("item-result-votes") in cluster.labels(organiser)
 
 
 async def test_minutes_are_issued_and_signed_once(cluster: World) -> None:
