@@ -7,7 +7,8 @@ from dataclasses import fields
 import pytest
 
 from bot.framework.feature import Feature, merge_features
-from tests.support.plugins import ALL_FEATURES
+from storage.plugin_tables import read_owners
+from tests.support.plugins import ALL_FEATURES, needs_plugins
 
 
 def test_merging_keeps_the_order_of_features():
@@ -30,5 +31,6 @@ def test_a_duplicate_key_is_an_error(hook: str):
         merge_features([feature, feature])
 
 
+@needs_plugins(*set(read_owners().values()))  # some hooks serve only plug-ins
 def test_every_hook_is_used_by_some_feature():
     assert [hook.name for hook in fields(Feature) if not getattr(ALL_FEATURES, hook.name)] == []
