@@ -30,6 +30,7 @@ from tests.support.labels import ru
 from tests.support.steps import assembly
 from tests.support.steps.people import as_organiser, register_organisers, submit_applications
 from tests.support.steps.voters import add_voters
+from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 SECRETARY_OF_DEMO = 1001
@@ -287,3 +288,12 @@ async def test_the_specialised_organisation_goes_from_ballot_to_registration(wor
     profile = ClusterProfile(specialised_organisation="Ассоциация «Медтех»")
     await save(replace(profile, registration_number="1165499000017"))
     assert await read_state() == "Ассоциация «Медтех». ОГРН 1165499000017"
+
+
+async def test_the_website_counts_the_same_milestones(tmp_path: Path) -> None:
+    """The demo also has milestones of projects, which neither counts."""
+    async with open_demo(tmp_path) as world:
+        dossier = await download_dossier(world, SECRETARY_OF_DEMO)
+        browser = await telegram_user_browser(world, SECRETARY_OF_DEMO)
+        for text in (dossier.text, await browser.opens("/"), await browser.opens("/roadmap")):
+            assert re.search(r"\bиз\s15\b", text)
