@@ -7,6 +7,7 @@ from bot.features.assembly import callbacks as assembly
 from bot.features.assembly.absentee.callbacks import CloseEarly
 from bot.features.assembly.agenda.callbacks import UndoNote
 from bot.features.assembly.attendance.callbacks import TickAttendance
+from bot.features.assembly.ballots.callbacks import ShowBallotSubject
 from bot.features.assembly.hall.callbacks import AskForHands, EnterOtherHands
 from bot.features.assembly.minutes.callbacks import CloseWithoutMinutes, SignMinutes
 from bot.features.home import callbacks as home
@@ -17,6 +18,7 @@ from bot.framework.email_preview import PreviewEmail
 from bot.framework.forms import callbacks as forms
 from bot.framework.records.callbacks import EditRecord
 from tests.support.crawl.assembly import (
+    COUNCIL,
     FOREIGN,
     FOREIGN_DRAFT,
     HALL_BALLOTS,
@@ -63,6 +65,11 @@ STATES = (
     State([home.ChangeTimeZone(option_id("Europe/Moscow"))]),
     State([home.ShowChecklist()], sql="UPDATE listings SET ended_at = 1"),
     # Meetings, ballots and minutes
+    State(
+        [ShowBallotSubject(PREPARED_BALLOTS[0])],
+        sql=f"""UPDATE ballots SET subject_kind = 'body', subject_id = {COUNCIL}
+            WHERE id = {PREPARED_BALLOTS[0]}""",
+    ),
     *(
         State([UndoNote], [assembly.ShowAgendaItem(first_item(id_)), "Запись"])
         for id_ in (RUNNING, FOREIGN)
