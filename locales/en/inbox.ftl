@@ -19,10 +19,7 @@ inbox-offer-tasks = To vote or to answer an invitation, use its buttons: they ar
 inbox-offer-staff = To write to a person, reply to their message.
 inbox-unsent = This message has not gone to anybody yet.
 inbox-send = Send to the organisers
-inbox-tasks = { $count ->
-        [0] My tasks
-       *[other] My tasks · { $count }
-    }
+inbox-tasks = My tasks · { $count }
 inbox-sent = <b>The organisers have your message</b>
     Their answer will come here.
 inbox-sent-toast = Sent

@@ -19,10 +19,7 @@ inbox-offer-tasks = Голосовать и отвечать на приглаш
 inbox-offer-staff = Чтобы написать человеку, ответьте на его сообщение.
 inbox-unsent = Это сообщение пока никому не отправлено.
 inbox-send = Отправить организаторам
-inbox-tasks = { $count ->
-        [0] Мои задачи
-       *[other] Мои задачи · { $count }
-    }
+inbox-tasks = Мои задачи · { $count }
 inbox-sent = <b>Передали организаторам</b>
     Ответ придёт сюда.
 inbox-sent-toast = Отправлено

@@ -340,9 +340,8 @@ def offer(request: Request, held: InboxItem) -> Screen:
     buttons = [send_button(held).as_primary()]
     buttons += page_parts(request, callbacks.SendToOrganisers(held.id)).buttons
 
-    task_count = 0
-    if request.has_permission(Permission.READ):
-        task_count = count_tasks(request)
+    task_count = count_tasks(request) if request.has_permission(Permission.READ) else 0
+    if task_count:
         buttons.append(Button(Text.of("inbox-tasks", count=task_count), ShowTasks()).as_fallback())
     else:
         buttons.append(menu_button())

@@ -27,7 +27,7 @@ async def cluster(world: World) -> World:
 
 async def test_its_button_stands_between_the_other_two(cluster: World) -> None:
     await cluster.says(MEMBER, "Пришлите счёт")
-    assert cluster.labels(MEMBER) == [SEND, SEARCH, ru("menu-tasks")]
+    assert cluster.labels(MEMBER) == [SEND, SEARCH, ru("menu-button")]
     await call_meeting(cluster)
     for text in ("буду", "+", "аренда", "когда собрание?", "Участники"):
         await cluster.says(MEMBER, text)

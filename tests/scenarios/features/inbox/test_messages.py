@@ -241,7 +241,7 @@ async def test_a_written_message_is_sent_at_once_and_what_follows_is_offered(
     assert await cluster.says(ANNA, QUESTION) == SENT
     file = pdf("Список.pdf")
     await cluster.sends_file(ANNA, file.name, file.content, mime=file.mime)
-    assert cluster.labels(ANNA) == [SEND, ru("inbox-tasks", count=0)]
+    assert cluster.labels(ANNA) == [SEND, ru("menu-button")]
     assert QUESTION in await let_staff_hear(cluster)
     assert file_names(cluster, ORGANISER) == []
 

@@ -40,10 +40,10 @@ async def test_every_text_gets_the_same_offer(cluster: World, procedure: str) ->
     assert await cluster.rows("SELECT DISTINCT state FROM inbox_items") == [("held",)]
 
 
-async def test_without_tasks_the_buttons_are_the_same(cluster: World) -> None:
+async def test_without_tasks_the_last_button_is_the_menu(cluster: World) -> None:
     assert await cluster.says(MEMBER, "Пришлите счёт") == ru("inbox-offer")
     first, *_of_plugins, last = cluster.labels(MEMBER)
-    assert [first, last] == [SEND, ru("menu-tasks")]
+    assert [first, last] == [SEND, ru("menu-button")]
 
 
 async def test_the_receipt_replaces_the_offer_and_staff_hear_within_seconds(cluster: World) -> None:
