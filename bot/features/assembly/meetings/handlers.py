@@ -216,7 +216,7 @@ def describe_calling(request: Request, answers: Answers) -> Review:
         by_channel(chat=audience, elsewhere=lines(when, audience)),
         quotation=[
             Unfolded(Heading(meeting.title, summary=lines(when, meeting.place, online))),
-            Unfolded(lines(*describe_lines(answers[AGENDA]))),
+            lines(*describe_lines(answers[AGENDA])),
         ],
         quoted_keys=quoted_keys,
         warnings=[*warnings, *unreached],
