@@ -15,8 +15,9 @@ from zoneinfo import ZoneInfo
 
 from babel.dates import format_date
 from babel.numbers import get_decimal_symbol, get_group_symbol
-from fluent.runtime import FluentBundle, FluentResource
+from fluent.runtime import FluentBundle
 
+from bot.framework.lazy_bundle import LazyBundle
 from bot.framework.screen import (
     ByChannel,
     Capitalised,
@@ -409,17 +410,15 @@ def list_locale_files(locales_dir: Path, language: str) -> list[Path]:
 
 
 def load_messages() -> None:
-    """Parse the locale files now, and not when the first `Translator` needs them."""
+    """Read the locale files now, and not when the first `Translator` needs them."""
     for language in Language:
         _load_bundle(_default_locales_dir(), language)
 
 
 @cache  # the clusters of a process share the messages
 def _load_bundle(locales_dir: Path, language: Language) -> FluentBundle:
-    bundle = FluentBundle([language], use_isolating=False)
-    for path in list_locale_files(locales_dir, language):
-        bundle.add_resource(FluentResource(path.read_text(encoding="utf-8")))
-    return bundle
+    files = list_locale_files(locales_dir, language)
+    return LazyBundle(language, "\n".join(path.read_text(encoding="utf-8") for path in files))
 
 
 def language_from_code(language_code: str | None, default: Language) -> Language:
