@@ -96,6 +96,7 @@ class Sandbox:
         self._telegram = FakeTelegram(now=self._clock.now, token=self._token)
         self._metrics = Metrics()
         self._app: App | None = None
+        self._shutdown = asyncio.Event()
         self._stop = asyncio.Event()
         self._bot_task: asyncio.Task[None] | None = None
         self._mailboxes = FakeMailboxes(self._local_now)
@@ -130,7 +131,7 @@ class Sandbox:
 
     async def serve(self) -> int:
         """Start the server, load or seed the demo, and run until SIGTERM or SIGINT."""
-        stop = create_stop_event()
+        self._shutdown = create_stop_event()
         streams = EventStreams(self._telegram)
         bot_api = BotApi(self._telegram)
         router = HostRouter(
@@ -145,8 +146,9 @@ class Sandbox:
         try:
             async with self._restart_lock:
                 await self._start_bot()
-            _print_banner(self._settings, self._token)
-            await stop.wait()
+            if self._demo.is_ready:
+                _print_banner(self._settings, self._token)
+            await self._shutdown.wait()
             async with self._restart_lock:
                 await self._stop_bot()
         finally:
@@ -185,6 +187,8 @@ class Sandbox:
     async def _start_bot(self) -> None:
         if not (self._has_readable_demo() and self._persistence.load()):
             await self._seed_database()
+        if self._shutdown.is_set():
+            return
         self._app = await self._build_app()
         now = self._clock.now()
         await self._app.database.transaction(lambda store: demo.add_mailbox_addresses(store, now))
@@ -271,7 +275,9 @@ class Sandbox:
         demo.create_accounts(driver)
         try:
             if not self._is_empty:
-                await demo.seed_cluster(driver, self._clock)
+                await self._seed_cluster_until_shutdown(driver)
+            if self._shutdown.is_set():
+                return  # the next start seeds it anew
             await app.database.transaction(self._save_cluster_settings)
         except Exception as error:
             log.debug("the demo could not be filled", exc_info=error)
@@ -286,6 +292,15 @@ class Sandbox:
         self._persistence.save()
         marker = b"empty" if self._is_empty else b""
         (self._data_dir / READY_FILE).write_bytes(marker)
+
+    async def _seed_cluster_until_shutdown(self, driver: ChatDriver) -> None:
+        seeding = asyncio.create_task(demo.seed_cluster(driver, self._clock))
+        shutdown = asyncio.create_task(self._shutdown.wait())
+        await asyncio.wait([seeding, shutdown], return_when=asyncio.FIRST_COMPLETED)
+        shutdown.cancel()
+        seeding.cancel()
+        with suppress(asyncio.CancelledError):
+            await seeding
 
     def _save_cluster_settings(self, store: Store) -> None:
         """Save the demo's settings, and let everybody sign in.

@@ -9,6 +9,7 @@ import asyncio
 import os
 import pty
 import re
+import signal
 import sys
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
@@ -159,3 +160,20 @@ async def test_demo_shows_its_pages_and_files(tmp_path):
             assert page.status_code == 200, path
         for check_demo in collect("installation", "check_demo"):
             await check_demo(secretary)
+
+
+@pytest.mark.parametrize("stop_signal", [signal.SIGTERM, signal.SIGINT])
+async def test_signal_during_the_first_fill_ends_quietly(tmp_path, stop_signal):
+    command = [sys.executable, "-m", "bot", "sandbox", f"--port={free_port()}"]
+    streams = {"stdout": asyncio.subprocess.PIPE, "stderr": asyncio.subprocess.STDOUT}
+    folder = tmp_path / "data" / "sandbox"
+
+    async with start(*command, cwd=tmp_path, env={"PYTHONPATH": str(ROOT)}, **streams) as sandbox:
+        await wait_until((folder / "veche.db-wal").exists)
+        sandbox.send_signal(stop_signal)
+        output, _ = await sandbox.communicate()
+
+    assert sandbox.returncode == 0
+    assert b"most recent call" not in output
+    assert b"The sandbox is open" not in output
+    assert not (folder / "ready").exists()
