@@ -33,6 +33,11 @@ def test_readme_lists_the_main_make_commands():
     assert [command for command in make_commands if command not in readme] == []
 
 
+@pytest.mark.parametrize("name", ["README.md", "README.ru.md"])
+def test_readme_is_short(name):
+    assert len(read(ROOT / name).splitlines()) <= 130
+
+
 # Commands
 
 
@@ -129,13 +134,10 @@ def test_navigation_of_the_site_lists_every_document(language):
 # Guarantees
 
 
-@pytest.mark.parametrize(
-    "names", [("README.md", "README.ru.md"), ("SECURITY.md", "docs/security.ru.md")]
-)
-def test_guarantees_name_the_same_existing_tests_in_both_languages(names):
+def test_guarantees_name_the_same_existing_tests_in_both_languages():
     english, russian = (
         re.findall(r"\[`(test_\w+)`\]\((?:\.\./)?(tests/[\w/]+\.py)\)", read(ROOT / name))
-        for name in names
+        for name in ("SECURITY.md", "docs/security.ru.md")
     )
     assert english == russian != []
     assert [name for name, path in english if f"def {name}(" not in read(ROOT / path)] == []

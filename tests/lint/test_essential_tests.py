@@ -31,9 +31,7 @@ def test_every_feature_has_an_essential_scenario(folder: Path):
 
 
 def test_scenarios_behind_the_guarantees_are_essential():
-    named = []
-    for document in ("README.md", "SECURITY.md"):
-        text = (ROOT / document).read_text(encoding="utf-8")
-        named += re.findall(r"\[`(test_\w+)`\]\((tests/scenarios/[\w/]+\.py)\)", text)
+    text = (ROOT / "SECURITY.md").read_text(encoding="utf-8")
+    named = re.findall(r"\[`(test_\w+)`\]\((tests/scenarios/[\w/]+\.py)\)", text)
     assert named
     assert [name for name, path in named if name not in list_essential_tests(ROOT / path)] == []

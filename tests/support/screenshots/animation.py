@@ -1,4 +1,4 @@
-"""The story in a few frames. Each has a caption, the secretary's screen and a director's chat."""
+"""The story in a few frames. Each has a caption, a director's chat and the secretary's screen."""
 
 from __future__ import annotations
 
@@ -9,12 +9,13 @@ from PIL import Image, ImageDraw, ImageFont, ImageOps
 from bot.framework.i18n import Language
 from tests.support.paths import ROOT
 from tests.support.screenshots.camera import ALL_PICTURES_DIR, picture_path
-from tests.support.story.tabs import DESKTOP, PHONE
+from tests.support.story.tabs import PHONE
 
 FONT = ROOT / "bot" / "lib" / "charts" / "fonts" / "DejaVuSans-Bold.ttf"
-FONT_SIZE_PX = 36
+FONT_SIZE_PX = 32
 CAPTION_HEIGHT_PX = 92
 GAP_PX = 24
+SITE_SCALE = 0.65
 BACKGROUND_COLOUR = "#dfe8e3"
 CAPTION_COLOUR = "#113d32"
 FRAME_DURATION_MS = 3500
@@ -26,9 +27,9 @@ MAX_BYTES = 2_000_000
 @dataclass(frozen=True)
 class Frame:
     site: str
-    """The name of the picture on the left."""
-    chat: str
     """The name of the picture on the right."""
+    chat: str
+    """The name of the picture on the left."""
     english: str
     """The caption in English."""
     russian: str
@@ -105,12 +106,14 @@ def save_animation(language: Language) -> None:
 
 
 def _draw_frame(frame: Frame, number: int, language: Language) -> Image.Image:
-    width = DESKTOP["width"] + PHONE["width"] + 3 * GAP_PX
+    chat = _load_screen(frame.chat, language)
+    site = ImageOps.scale(_load_screen(frame.site, language), SITE_SCALE)
+    site_left = PHONE["width"] + 2 * GAP_PX
+    width = site_left + site.width + GAP_PX
     height = CAPTION_HEIGHT_PX + PHONE["height"] + GAP_PX
     image = Image.new("RGB", (width, height), BACKGROUND_COLOUR)
-    image.paste(_load_screen(frame.site, language), (GAP_PX, CAPTION_HEIGHT_PX))
-    chat_left = DESKTOP["width"] + 2 * GAP_PX
-    image.paste(_load_screen(frame.chat, language), (chat_left, CAPTION_HEIGHT_PX))
+    image.paste(chat, (GAP_PX, CAPTION_HEIGHT_PX))
+    image.paste(site, (site_left, CAPTION_HEIGHT_PX + (chat.height - site.height) // 2))
 
     caption = frame.english
     if language is Language.RU:
