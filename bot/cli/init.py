@@ -20,40 +20,11 @@ from bot.config.draft import SettingsDraft
 from bot.config.errors import FatalError, SettingsError
 from bot.config.logs import configure_logging
 from bot.config.postgres_driver import check_postgres_driver
-from bot.config.settings import Settings, allowed_env_names, read_settings
+from bot.config.settings import Settings, read_settings
 from bot.runtime.clock import make_clock
 
 
-def _parse_assignments(
-    _context: click.Context, _option: click.Parameter, assignments: tuple[str, ...]
-) -> dict[str, str]:
-    """Turn the NAME=VALUE arguments of --set into a dictionary."""
-    values = {}
-    for assignment in assignments:
-        name, separator, value = assignment.partition("=")
-        if not separator or name not in allowed_env_names():
-            # The message does not quote the argument, which may be a secret.
-            raise click.BadParameter("allowed: NAME=VALUE, with the name of a setting")
-        values[name] = value
-    return values
-
-
-@click.command()
-@click.option(
-    "--set",
-    "overrides",
-    metavar="NAME=VALUE",
-    multiple=True,
-    callback=_parse_assignments,
-    help="Save any setting; may be repeated. Pass secrets in the environment instead.",
-)
-@click.option("--no-input", is_flag=True, help="Ask nothing, as without a terminal.")
-@click.option("--no-check", is_flag=True, help="Save the settings without trying them.")
-@click.option("--start-anew", is_flag=True, help="If the database is lost, create an empty one.")
-@click.option("--json", "as_json", is_flag=True, help="Print JSON, and ask nothing.")
-@click.pass_context
-def init(
-    context: click.Context,
+def set_up_cluster(
     *,
     overrides: dict[str, str],
     no_input: bool,
@@ -61,12 +32,8 @@ def init(
     start_anew: bool,
     as_json: bool,
 ) -> int:
-    """Set up a cluster: write .env, create the database and print the first organiser's link.
-
-    Asks for the token, the website's address, the mailbox and your own contact, and tries each
-    answer. Run it again to change them; that is safe while the bot is running. Settings in the
-    environment are saved too. Without a terminal, nothing is saved if a check fails.
-    """
+    """Run `init` with its options, and return the exit code."""
+    context = click.get_current_context()
     cluster = context.meta.get("cluster")
     can_ask = not (no_input or as_json) and _has_terminal()
     draft = SettingsDraft(cluster, overrides)

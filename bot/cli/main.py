@@ -1,8 +1,11 @@
-"""Command-line interface. Each command delegates to the module that does the work."""
+"""Command-line interface. Each command delegates to the module that does the work.
+
+Importing the product takes seconds. Each command therefore imports only what it uses, and `--help`
+and `--version` import none of it.
+"""
 
 from __future__ import annotations
 
-import asyncio
 import json
 import os
 import signal
@@ -11,39 +14,19 @@ from collections.abc import Mapping, Sequence
 from dataclasses import asdict
 from functools import partial
 from pathlib import Path
-from typing import NoReturn
+from typing import TYPE_CHECKING, NoReturn
 
 import click
 
-from bot.app.admin import checks, exports
-from bot.app.admin.backups import create_backup
-from bot.app.admin.ballot_files import RECOUNT_TEMPLATE, export_ballot_file, verify_ballot_file
-from bot.app.admin.erasure_log import LOST_LOG_MARKER
-from bot.app.admin.organiser_link import make_organiser_link
-from bot.app.admin.restore import rehearse_restore, restore_backup
-from bot.app.admin.smoke_test.findings import Finding
-from bot.app.admin.smoke_test.run import run_smoke_test
-from bot.app.admin.smoke_test.telegram_steps import LEFT_OUT
-from bot.app.server import serve
-from bot.cli.init import init
-from bot.config.clusters import find_cluster, read_clusters
-from bot.config.data_dir import exclusive_lock
 from bot.config.errors import FatalError, SettingsError
-from bot.config.logs import configure_logging
-from bot.config.postgres_driver import check_postgres_driver
-from bot.config.settings import (
-    SANDBOX_DIR,
-    Settings,
-    check_sandbox_fallback_allowed,
-    demo_settings,
-    describe_missing_channel,
-    read_settings,
-    sandbox_settings,
-)
-from bot.framework.problems import Problem
+from bot.lib.garbage import loading_code
 from bot.lib.version import VERSION
 from bot.runtime.failpoints import FAIL_POINTS
-from bot.sandbox.run import run_sandbox
+
+if TYPE_CHECKING:
+    from bot.app.admin.smoke_test.findings import Finding
+    from bot.config.settings import Settings
+    from bot.framework.problems import Problem
 
 TOTALS_TEMPLATE = (
     "Verified: {totals[rows]} rows, {totals[files]} files, journal head {totals[journal_head]:.16}"
@@ -103,12 +86,65 @@ def veche(context: click.Context) -> int:
     return int(context.invoke(run))
 
 
-veche.add_command(init)
+def _parse_assignments(
+    _context: click.Context, _option: click.Parameter, assignments: tuple[str, ...]
+) -> dict[str, str]:
+    """Turn the NAME=VALUE arguments of --set into a dictionary."""
+    from bot.config.settings import allowed_env_names
+
+    values = {}
+    for assignment in assignments:
+        name, separator, value = assignment.partition("=")
+        if not separator or name not in allowed_env_names():
+            # The message does not quote the argument, which may be a secret.
+            raise click.BadParameter("allowed: NAME=VALUE, with the name of a setting")
+        values[name] = value
+    return values
+
+
+@veche.command()
+@click.option(
+    "--set",
+    "overrides",
+    metavar="NAME=VALUE",
+    multiple=True,
+    callback=_parse_assignments,
+    help="Save any setting; may be repeated. Pass secrets in the environment instead.",
+)
+@click.option("--no-input", is_flag=True, help="Ask nothing, as without a terminal.")
+@click.option("--no-check", is_flag=True, help="Save the settings without trying them.")
+@click.option("--start-anew", is_flag=True, help="If the database is lost, create an empty one.")
+@click.option("--json", "as_json", is_flag=True, help="Print JSON, and ask nothing.")
+def init(
+    *, overrides: dict[str, str], no_input: bool, no_check: bool, start_anew: bool, as_json: bool
+) -> int:
+    """Set up a cluster: write .env, create the database and print the first organiser's link.
+
+    Asks for the token, the website's address, the mailbox and your own contact, and tries each
+    answer. Run it again to change them; that is safe while the bot is running. Settings in the
+    environment are saved too. Without a terminal, nothing is saved if a check fails.
+    """
+    from bot.cli.init import set_up_cluster
+
+    return set_up_cluster(
+        overrides=overrides,
+        no_input=no_input,
+        no_check=no_check,
+        start_anew=start_anew,
+        as_json=as_json,
+    )
 
 
 @veche.command()
 def run() -> int:
     """Start the bot, or the sandbox if none of BOT_TOKEN, MAIL_URL and CLUSTERS_DIR is set."""
+    with loading_code():
+        from bot.app.server import serve
+        from bot.config.clusters import read_clusters
+        from bot.config.data_dir import exclusive_lock
+        from bot.config.postgres_driver import check_postgres_driver
+        from bot.config.settings import check_sandbox_fallback_allowed, read_settings
+
     settings = read_settings()
     check_postgres_driver(settings)
     if not (settings.clusters_dir or settings.has_bot_token or settings.has_email):
@@ -131,6 +167,8 @@ def run() -> int:
 @click.option("--keep", is_flag=True, hidden=True, help="Keep sandbox data (the default).")
 def sandbox(*, port: int | None, empty: bool, language: str | None, fresh: bool, keep: bool) -> int:
     """Try the bot in a browser with a fake Telegram; real data is never used."""
+    from bot.config.settings import read_settings
+
     if fresh and keep:
         raise click.UsageError("--fresh and --keep contradict each other")
     settings = read_settings()
@@ -144,6 +182,10 @@ def sandbox(*, port: int | None, empty: bool, language: str | None, fresh: bool,
 @json_option
 def check(*, fail_points: bool, as_json: bool) -> int:
     """List the problems of settings, data, backups and channels; exit with 1 if there are any."""
+    from bot.app.admin import checks
+    from bot.config.clusters import read_clusters
+    from bot.config.settings import read_settings
+
     if fail_points:
         points = [{"name": name, "where": where} for name, where in FAIL_POINTS.items()]
         _print_rows(points, as_json=as_json, template="{name}: {where}")
@@ -162,6 +204,9 @@ def check(*, fail_points: bool, as_json: bool) -> int:
 
 
 def _check_cluster(settings: Settings) -> list[dict[str, str | None]]:
+    from bot.app.admin import checks
+    from bot.config.settings import describe_missing_channel
+
     for note in checks.list_advice(settings):
         click.echo(f"Note: {note}", err=True)
     problems = checks.check_cluster(settings)
@@ -184,6 +229,12 @@ def smoke_test(*, chat_id: int | None, as_json: bool) -> int:
     beside a running bot or a webhook. It changes no cluster data. The JSON has no ids, names or
     token. So far this command has run only against a fake Telegram and local mail servers.
     """
+    import asyncio
+
+    from bot.app.admin.smoke_test.run import run_smoke_test
+    from bot.app.admin.smoke_test.telegram_steps import LEFT_OUT
+    from bot.config.logs import configure_logging
+
     settings = _cluster_settings()
     if not (settings.has_bot_token or settings.has_email):
         raise SettingsError("BOT_TOKEN: it is empty, and so is MAIL_URL; allowed: either or both")
@@ -209,6 +260,8 @@ def backup(*, file: Path | None, as_json: bool) -> int:
 
     Without FILE, the archive is saved next to the daily backups.
     """
+    from bot.app.admin.backups import create_backup
+
     archive = create_backup(_existing_cluster_settings(), file)
     _print_rows([asdict(archive)], as_json=as_json, template=BACKED_UP_TEMPLATE)
     _warn_of_missing_files(archive.missing_files)
@@ -226,6 +279,11 @@ def restore(*, file: Path, dry_run: bool, force: bool, as_json: bool) -> int:
     Later erasures are repeated from the file "erased" beside the archive. Messages that were due
     are held until an organiser decides in the chat whether to send them.
     """
+    from bot.app.admin import checks
+    from bot.app.admin.erasure_log import LOST_LOG_MARKER
+    from bot.app.admin.restore import rehearse_restore, restore_backup
+    from bot.config.settings import describe_missing_channel
+
     settings = _cluster_settings()
     if dry_run:
         report, damage = rehearse_restore(settings, file, force=force)
@@ -258,6 +316,8 @@ def organiser(*, as_json: bool) -> int:
     Use it to appoint the first organiser, or when no organiser can sign in. It is valid for three
     days. Safe while the bot is running.
     """
+    from bot.app.admin.organiser_link import make_organiser_link
+
     template = (
         "To become an organiser, {instructions}\nValid once, until {valid_until:%d.%m.%Y %H:%M}."
     )
@@ -275,6 +335,8 @@ def export(*, name: str, file: Path, as_json: bool) -> int:
 
     Plug-ins add other tables and files. Give any unknown NAME to see all that the cluster has.
     """
+    from bot.app.admin import exports
+
     available = exports.list_exports(_existing_cluster_settings())
     if name not in available:
         raise click.BadParameter(f"{name} is not one of {', '.join(available)}", param_hint="NAME")
@@ -295,6 +357,8 @@ def journal() -> None:
 @json_option
 def verify(*, as_json: bool) -> int:
     """Verify the journal's hash chain, and compare ballots and decisions with it."""
+    from bot.app.admin import checks
+
     settings = _existing_cluster_settings()
     if problems := checks.verify_journal(settings):
         return _print_problems(_problem_rows(problems), as_json=as_json)
@@ -315,6 +379,8 @@ def ballot() -> None:
 @json_option
 def export_ballot(*, number: int, file: Path, as_json: bool) -> int:
     """Write the file of ballot NUMBER, which must have been counted."""
+    from bot.app.admin.ballot_files import export_ballot_file
+
     row = {"path": file, "sha256": export_ballot_file(_existing_cluster_settings(), number, file)}
     _print_rows([row], as_json=as_json, template="{path}\nSHA-256 {sha256}")
     return 0
@@ -325,6 +391,8 @@ def export_ballot(*, number: int, file: Path, as_json: bool) -> int:
 @json_option
 def verify_ballot(*, file: Path, as_json: bool) -> int:
     """Recount a ballot's file and print its SHA-256. Needs no database or settings."""
+    from bot.app.admin.ballot_files import RECOUNT_TEMPLATE, verify_ballot_file
+
     _print_rows([verify_ballot_file(file)], as_json=as_json, template=RECOUNT_TEMPLATE)
     return 0
 
@@ -353,6 +421,12 @@ _add_cluster_option(veche)
 
 
 def _start_sandbox(settings: Settings, *, empty: bool, fresh: bool, port: int | None = None) -> int:
+    with loading_code():
+        from bot.config.data_dir import exclusive_lock
+        from bot.config.logs import configure_logging
+        from bot.config.settings import sandbox_settings
+        from bot.sandbox.run import run_sandbox
+
     if _cluster_name():
         raise click.UsageError("--cluster needs CLUSTERS_DIR, and does not apply to the sandbox")
     settings = sandbox_settings(settings, port=port, empty=empty)
@@ -367,6 +441,9 @@ def _cluster_name() -> str | None:
 
 
 def _cluster_settings() -> Settings:
+    from bot.config.clusters import find_cluster
+    from bot.config.settings import read_settings
+
     return find_cluster(read_settings(), _cluster_name())
 
 
@@ -377,6 +454,8 @@ def _existing_cluster_settings() -> Settings:
         SettingsError: If there is neither a channel nor a database, as in the wrong folder. The
             sandbox's data are used only when DATA_DIR names them.
     """
+    from bot.config.settings import SANDBOX_DIR, demo_settings, describe_missing_channel
+
     settings = _cluster_settings()
     has_database = settings.uses_postgres or settings.database_path.exists()
     message = describe_missing_channel(settings)
@@ -426,6 +505,8 @@ def _print_rows(rows: Sequence[Mapping[str, object]], *, as_json: bool, template
 
 
 def _warn_of_missing_files(count: int) -> None:
+    from bot.app.admin import checks
+
     if count:
         click.echo(f"Warning: {checks.lost_files_problem(count).describe()}", err=True)
 

@@ -8,6 +8,7 @@ from pathlib import Path
 import uvicorn.lifespan.off
 import uvicorn.protocols.http.httptools_impl
 
+import bot.app.server.serve
 import bot.cli.main
 import tests.support.chaos.telegram_server
 import tests.support.fork_server

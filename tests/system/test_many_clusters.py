@@ -23,8 +23,8 @@ from starlette.applications import Starlette
 from starlette.routing import Mount
 
 from bot import __main__ as entry_point
-from bot.cli import main as cli
 from bot.config.data_dir import exclusive_lock
+from bot.config.settings import read_settings
 from bot.framework.request import Request
 from bot.runtime.inbound.router import Router
 from bot.sandbox.telegram.bot_api import BotApi
@@ -283,11 +283,11 @@ async def test_sighup_with_wrong_files_takes_no_cluster_down(centre: Centre) -> 
 
 
 def run_with_sighup_during_the_start(*arguments: str) -> int:
-    read_settings = cli.read_settings
     patch = pytest.MonkeyPatch()
     patch.setattr(sys, "argv", ["veche", *arguments])
     patch.setattr(
-        cli, "read_settings", lambda: signal.raise_signal(signal.SIGHUP) or read_settings()
+        "bot.config.settings.read_settings",
+        lambda: signal.raise_signal(signal.SIGHUP) or read_settings(),
     )
     return entry_point.main()
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import gc
 import resource
 import signal
 from collections.abc import Iterator, Sequence
@@ -30,6 +29,7 @@ from bot.config.settings import Settings
 from bot.framework.i18n import load_messages
 from bot.framework.problems import Problem
 from bot.framework.screen import Text
+from bot.lib.garbage import loading_code
 from bot.lib.threads import run_in_thread, wait_for_first
 from bot.runtime.clock import SteadyClock, make_clock
 from bot.runtime.http_server import start_http_server
@@ -55,11 +55,9 @@ def run(settings: Settings, clusters: Sequence[ClusterConfig], only_name: str | 
     """
     redactor = configure_logging(settings)
     _raise_open_file_limit()
-    # A full garbage collection stops every thread. The code and the parsed messages never become
-    # garbage, so they are left out. Clusters come later: a reload must be able to free them.
-    load_features(settings.plugins)
-    load_messages()
-    gc.freeze()
+    with loading_code():
+        load_features(settings.plugins)
+        load_messages()
     try:
         asyncio.run(_run(settings, clusters, only_name, redactor))
     except FatalError as error:
