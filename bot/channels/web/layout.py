@@ -157,3 +157,28 @@ def arrange_actions(rendered: RenderedScreen) -> Actions:
 def _has_main_action_in_block(rendered: RenderedScreen) -> bool:
     main_kinds = (ButtonKind.OPTION, ButtonKind.PRIMARY)
     return any(button.is_in_block and button.kind in main_kinds for button in rendered.actions)
+
+
+@dataclass(frozen=True)
+class TableColumn:
+    """What all the cells of a column have in common."""
+
+    position: int
+    label: str
+    """The head in one line, which a phone shows beside each cell."""
+    classes: str
+
+
+def list_columns(table: RenderedBlock) -> list[TableColumn]:
+    columns = []
+    for position, style in enumerate(table.column_styles):
+        has_class = {
+            "numeric": style.is_numeric,
+            "leading": style.is_highlighted,
+            "extra": not style.is_main,
+            "locked": style.is_locked,
+        }
+        classes = " ".join(filter(has_class.get, has_class))
+        label = table.columns[position].replace("\n", ", ")
+        columns.append(TableColumn(position, label, classes))
+    return columns

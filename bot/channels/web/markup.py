@@ -12,6 +12,8 @@ from markupsafe import Markup, escape
 from bot.framework.i18n import MissingTextError
 from bot.lib.parsing.rich_text import sanitise_html
 
+_ONLY_WORDS = re.compile(r"[\w\s.,:;!?%()«»№·–—-]*")
+"""A text with nothing to sanitise or link, as most names, dates and numbers are."""
 _EXPANDABLE_QUOTE = re.compile(r"<blockquote expandable>(.*?)</blockquote>", re.DOTALL)
 _TELEGRAM_TIME = re.compile(r'<tg-time unix="(\d{1,11})">([^<]*)</tg-time>')
 _MARKED_TIME = re.compile("\ue002([0-9]{1,11})\ue003([^<]*?)\ue004")
@@ -74,6 +76,8 @@ def name_command(command: str, translate: Callable[[str], str]) -> str | None:
 
 def to_page_html(html: str, *, translate: Callable[[str], str]) -> Markup:
     """Return safe HTML with links for URLs, emails, phones and commands, and folded quotes."""
+    if _ONLY_WORDS.fullmatch(html):
+        return Markup(html)  # noqa: S704 - it has no markup
 
     def link(match: re.Match[str]) -> str:
         text = match[0]

@@ -11,6 +11,7 @@ from typing import TypeVar
 
 import jinja2
 from jinja2 import Environment
+from markupsafe import Markup
 from starlette.requests import Request as HttpRequest
 from starlette.responses import HTMLResponse, Response
 
@@ -62,13 +63,22 @@ def template_environment() -> Environment:
         build_axis=build_axis,
         find_way_back=find_way_back,
         group_blocks=layout.group_blocks,
+        icon=_icon,
         is_inline_image=is_inline_image,
-        plain_text=html_to_plain_text,
+        list_columns=layout.list_columns,
         recording_type=recording_type,
         split_prompt=split_prompt,
         static_url=static_url,
     )
+    environment.filters["plain_text"] = html_to_plain_text
+    environment.tests["file_path"] = urls.is_file_path
     return environment
+
+
+@cache
+def _icon(name: str) -> Markup:
+    """Return a reference to one of the symbols in `icons.svg`."""
+    return Markup('<svg class="icon" aria-hidden="true"><use href="#i-{}"/></svg>').format(name)
 
 
 @dataclass(frozen=True)
@@ -167,7 +177,7 @@ class PageRenderer:
             file_token=partial(self.auth.create_file_token, visitor, viewer.access),
             request_chart=_request_chart,
             status=status,
-            to_path=partial(urls.to_path, self.app_context.renderer.codec),
+            to_path=cache(partial(urls.to_path, self.app_context.renderer.codec)),
             **variables,
         )
         if status and status.download_path:
@@ -186,8 +196,9 @@ class PageRenderer:
     def render_template(self, template: str, language: Language, **variables: object) -> Response:
         """Render a template with the translation helpers and add the security headers."""
         translator = self.app_context.renderer.translator
-        translate = translator.for_language(language)
-        page_html = partial(to_page_html, translate=translate)
+        # The rows of a list repeat their words. These two caches last for this page only.
+        translate = cache(translator.for_language(language))
+        page_html = cache(partial(to_page_html, translate=translate))
         logo_url = ""
         if logo := self.app_context.cluster.get().logo:
             logo_version = sha256(logo.encode()).hexdigest()[:8]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import cache
 from urllib.parse import quote
 
 from bot.framework.callbacks import Callback, CallbackCodec
@@ -33,6 +34,10 @@ def to_path(codec: CallbackCodec, data: str) -> str:
     return f"{CALLBACK_PATH}{quote(data, safe=':=')}"
 
 
+def is_file_path(path: str) -> bool:
+    return path.startswith(FILES_PATH)
+
+
 def form_path(form_name: str, subject: int) -> str:
     """Return the path of a form's page. A `subject` of 0, for a form about nothing, is left out."""
     return f"/forms/{form_name}/{subject}".removesuffix("/0")
@@ -44,9 +49,14 @@ def to_callback_data(codec: CallbackCodec, path: str) -> str:
         if path.startswith(prefix):
             return path.removeprefix(prefix)
     for callback_type, template in codec.paths.items():
-        if match := re.fullmatch(template.replace("{}", "([0-9]{1,18})") + "/?", path):
+        if match := _path_pattern(template).fullmatch(path):
             return codec.encode(callback_type(*map(int, match.groups())))
     return ""
+
+
+@cache
+def _path_pattern(template: str) -> re.Pattern[str]:
+    return re.compile(template.replace("{}", "([0-9]{1,18})") + "/?")
 
 
 def to_anchor(codec: CallbackCodec, data: str) -> str:
