@@ -1,10 +1,9 @@
-"""The slowest page or search with five years of data, against the slowest in the demo."""
+"""All pages and some searches with five years of data, against the same in the demo."""
 
 from __future__ import annotations
 
 import math
 import sys
-import time
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -12,7 +11,8 @@ import httpx
 
 from bot.sandbox.demo.cluster import ORGANISERS, load_participants
 from tests.bench.effort import Effort
-from tests.bench.results import Result, compare
+from tests.bench.page_timer import time_page
+from tests.bench.results import Pair, Result, compare
 from tests.support.demo import open_demo
 from tests.support.web_client import FakeMailer, WebClient, telegram_user_browser
 from tests.support.world import World
@@ -47,10 +47,16 @@ async def measure(effort: Effort) -> list[Result]:
             try:
                 await demo.restore_snapshot(await old.take_snapshot())
                 await add_years(old, range(YEARS), organiser=ORGANISERS[0], chair=member)
-                slowest = await _find_slowest(old, demo, member, effort.scale(SAMPLES))
+                times = await _time_pages(old, demo, member, effort.scale(SAMPLES))
             finally:
                 await demo.close()
-    return [compare("years.growth", [slowest], "ms", against="the demo", goal=3)]
+    with_years, without = zip(*times.values(), strict=True)
+    sums = (sum(with_years), sum(without))
+    most_grown = max(times, key=lambda name: times[name][0] / times[name][1])
+    return [
+        compare("years.growth", [sums], "ms", against="the demo", goal=3),
+        compare("years.worst_page", [times[most_grown]], "ms", against=f"the demo, {most_grown}"),
+    ]
 
 
 def _list_paths(world: World) -> list[str]:
@@ -60,8 +66,8 @@ def _list_paths(world: World) -> list[str]:
     return [*sorted(pages - {DATA_EXPORT}), *CARDS, *(f"/search?q={text}" for text in SEARCHES)]
 
 
-async def _find_slowest(old: World, demo: World, member: int, samples: int) -> tuple[float, float]:
-    """Return the times of both clusters' slowest pages, and name the slowest ones on stderr."""
+async def _time_pages(old: World, demo: World, member: int, samples: int) -> dict[str, Pair]:
+    """Return each page's times in both clusters, and name the slowest pages on stderr."""
     pages: list[tuple[str, str, list[WebClient]]] = []
     for role, account in (("member", member), ("organiser", ORGANISERS[0])):
         browsers = [await telegram_user_browser(world, account) for world in (old, demo)]
@@ -71,21 +77,12 @@ async def _find_slowest(old: World, demo: World, member: int, samples: int) -> t
                 assert role == "member" or path not in CARDS, path
             else:
                 pages.append((f"{role} {path}", path, browsers))
-    times = {name: [math.inf, math.inf] for name, _, _ in pages}
+    times = {name: (math.inf, math.inf) for name, _, _ in pages}
     for _ in range(samples):  # in rounds, so that a busy moment does not spoil all of one page
         for name, path, browsers in pages:
-            pair = [await _time_page(each, path) for each in browsers]
-            times[name] = list(map(min, times[name], pair))
+            with_years, without = [await time_page(each.client, path) for each in browsers]
+            best_with_years, best_without = times[name]
+            times[name] = (min(best_with_years, with_years), min(best_without, without))
     for name, (with_years, without) in sorted(times.items(), key=lambda item: item[1])[-10:]:
         print(f"{with_years:.0f} ms, {without:.0f} ms in the demo: {name}", file=sys.stderr)
-    with_years, without = map(max, zip(*times.values(), strict=True))
-    return with_years, without
-
-
-async def _time_page(browser: WebClient, path: str) -> float:
-    """Return the milliseconds of processor time from the request to the whole HTML."""
-    started_at = time.process_time()
-    response = await browser.client.get(path)
-    duration = time.process_time() - started_at
-    assert response.status_code == httpx.codes.OK, f"{path}: {response.status_code}"
-    return 1000 * duration
+    return times
