@@ -14,11 +14,11 @@ email-files-refused = Files over the limit or with suspicious contents: { $names
 
 # $type is the type of record that the email is about. An eyebrow takes precedence.
 email-kind = { $type ->
-        [absentee_vote] Absentee vote
+        [absentee_vote] Remote ballot
         [action_item] Road map
         [application] Joining the cluster
         [ballot] Ballot
-        [body] Bodies of the cluster
+        [body] Governing bodies
         [group_chat] Telegram group
         [import] Register of participants
         [inbox_answer] Correspondence
@@ -55,7 +55,7 @@ email-procedure = Procedure
 email-reason = Reason
 email-signer = Signed by
 email-vote = Vote
-email-vote-code = Code of the vote
+email-vote-code = Vote code
 email-was-announced = Announced on
 email-was-planned = It was planned for
 email-you-wrote = You wrote
@@ -84,7 +84,7 @@ email-vote-button = { $type ->
        *[other] Vote
     }
 email-open = { $type ->
-        [absentee_vote] Open the vote
+        [absentee_vote] Open the ballot
         [action_item] Open in the road map
         [agenda_item] Open the minutes
         [announcement] Open the announcement
@@ -117,8 +117,8 @@ email-subject-poll = Poll until { $day }: { $question }
 email-title-questions = { $count } questions are put to the vote
 email-title-code = Confirmation code
 email-title-body-members = Change of members: { $name }
-email-title-body-dissolved = Body dissolved: { $name }
-email-title-body-deleted = A body of the cluster was deleted
+email-title-body-dissolved = Dissolved: { $name }
+email-title-body-deleted = A council or working group was deleted
 email-title-inbox-receipt = The secretariat has received your email
 email-title-file-not-saved = File not saved: { $name }
 email-title-file-not-sent = A file could not be sent
@@ -133,7 +133,7 @@ email-code-opening = Here is the code to confirm that this address is yours.
 email-application = An application to join the cluster has arrived. We ask you to consider it.
 email-application-refused = Thank you for your interest in the cluster. We regret that we cannot accept your application.
 email-appointed = You have been made an organiser of the cluster.
-email-body-dissolved = This body of the cluster, of which your organisation was a member, has ended its work.
+email-body-dissolved = This council or group, of which your organisation was a member, has ended its work.
 email-colleague-listed = Your organisation has another representative in the cluster.
 email-dismissed = You are no longer an organiser of the cluster.
 email-dissent = A dissent has been recorded on this question.
@@ -162,13 +162,13 @@ email-reminder = { $type ->
     }
 email-response-entered = The organisers have entered an answer for your organisation. If it is wrong, please send your own answer or tell us.
 email-status-changed = Your organisation’s status in the cluster has changed.
-email-vote-cancelled = The absentee vote has been cancelled. There is no need to vote, and the votes already cast do not count.
-email-vote-counted = We confirm that the vote has been counted. Its code lets you find it in the results.
+email-vote-cancelled = The remote ballot has been cancelled. There is no need to vote, and the votes already cast do not count.
+email-vote-counted = We confirm that the vote has been counted. The vote code finds it in the results.
 email-vote-entered = The organisers have entered { $count ->
         [1] a vote
        *[other] votes
     } for your organisation.
-email-vote-is-over = The questions below were put to an absentee vote. Votes are no longer taken.
+email-vote-is-over = The questions below were put to a remote ballot. Votes are no longer taken.
 email-vote-replaced = Your vote on this question has been replaced by another representative, { $person }.
 email-vote-taken-back = The organisers have taken back the vote on this question that they had entered for your organisation. It no longer counts.
 email-poll-opening = We ask your organisation to answer this question.

@@ -65,7 +65,7 @@ group-voted = { $count ->
 group-vote = Vote
 group-open = Details
 group-meeting-results = Results of the meeting
-group-vote-results = Results of the absentee vote
+group-vote-results = Results of the remote ballot
 group-milestone-line = • { $text }
 group-milestone-due = Due on { $due }.
 

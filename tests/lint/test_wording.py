@@ -4,18 +4,24 @@ from __future__ import annotations
 
 import re
 from functools import cache
+from pathlib import Path
 
 import pytest
 from fluent.syntax import FluentParser, visitor
 from fluent.syntax import ast as ftl
 
-from tests.support.paths import locale_files
+from tests.support.paths import ROOT, locale_files
 
 BRACKETED_ENDING = re.compile(r"[а-яё][(/](?:а|на|ла|ая|ась|ей|ов|ы|и)\b|[a-z]\(e?s\)")
 """A gender or a plural that is left to the reader, as in «указал(а)» or "file(s)"."""
 
 OTHER_WORD_FOR_MILESTONE = re.compile(r"\bвех(?:а|и|е|у|ой|ам|ами|ах)?\b", re.IGNORECASE)
 CHAT_COMMAND = re.compile(r"(?<![\w</.])/(?:[a-z]{2,}|\{)")
+
+VOTING_JARGON = re.compile(
+    r"\b(?:own vote|absentee vote|tracking code|roll)s?\b|собственн\w+ голос", re.IGNORECASE
+)
+"""Terms of the code and of papers. The glossary has the words that screens use instead."""
 
 CHAT_ONLY_KEYS = {"help-line", "start-consent-above"}
 """Texts that neither the website nor an email can show, and that may therefore name a command."""
@@ -48,12 +54,18 @@ class MessageReader(visitor.Visitor):
 
 
 @cache
+def read_file(path: Path) -> dict[str, MessageReader]:
+    messages = {}
+    for entry in FluentParser(with_spans=False).parse(path.read_text(encoding="utf-8")).body:
+        if isinstance(entry, ftl.Message):
+            messages[entry.id.name] = MessageReader(entry)
+    return messages
+
+
 def read_messages(language: str) -> dict[str, MessageReader]:
     messages = {}
     for path in locale_files(language):
-        for entry in FluentParser(with_spans=False).parse(path.read_text(encoding="utf-8")).body:
-            if isinstance(entry, ftl.Message):
-                messages[entry.id.name] = MessageReader(entry)
+        messages.update(read_file(path))
     return messages
 
 
@@ -74,6 +86,14 @@ def test_a_milestone_has_one_russian_name_on_screens():
 @pytest.mark.parametrize("language", ["ru", "en"])
 def test_only_texts_for_the_chat_name_its_commands(language):
     assert find_keys(CHAT_COMMAND, language) == CHAT_ONLY_KEYS
+
+
+def test_the_core_keeps_the_jargon_of_voting_for_the_printed_minutes():
+    files = set()
+    for path in (ROOT / "locales").rglob("*.ftl"):
+        if any(VOTING_JARGON.search(message.words) for message in read_file(path).values()):
+            files.add(path.name)
+    assert files == {"minutes_document.ftl"}
 
 
 def test_a_russian_form_for_few_comes_with_the_form_for_twenty_one():

@@ -10,7 +10,7 @@ ballots-tab-closed = Closed
 ballots-unsent = Not sent yet
 ballots-unsigned = Awaiting signed minutes
 ballots-kind-hall = In the hall
-ballots-kind-remote = Absentee vote
+ballots-kind-remote = Remote ballot
 ballots-kind-poll = Poll
 ballots-poll-open = Open
 ballots-poll-closed = Poll closed
@@ -27,7 +27,7 @@ absentee-state-closed = Closed { $at }
 
 # The form.
 
-record-name-absentee_vote = Absentee vote
+record-name-absentee_vote = Remote ballot
 form-name-absentee_vote = a new ballot
 form-send-absentee_vote = Send
 form-name-proposal = a ballot
@@ -49,9 +49,9 @@ absentee-too-short = That is too soon. Voters get at least { $days ->
         [one] { $days } working day
        *[other] { $days } working days
     } after the notice, so the earliest deadline is { $earliest }.
-absentee-only-later = Voters were told that the deadline is { $at }. It can only move later. You can close the vote early once everybody has cast their own vote.
+absentee-only-later = Voters were told that the deadline is { $at }. It can only move later. You can close the vote early once all have voted themselves.
 question-absentee_body = <b>Which body votes?</b>
-label-absentee_body = Body
+label-absentee_body = Who decides
 question-absentee_opens_at = <b>When should it be sent?</b>
 
     Choose, or enter the day and time. Until then you can add questions of any kind.
@@ -89,8 +89,8 @@ absentee-election = Election to { $body }
 # The notice and the card.
 
 absentee-heading = { $count ->
-        [1] Absentee vote
-       *[other] Absentee vote: { $count } questions
+        [1] Remote ballot
+       *[other] Remote ballot: { $count } questions
     }
 absentee-question-withdrawn = The ballot on this question was cancelled
 absentee-numbered = <b>{ $number }.</b> { $question }
@@ -124,7 +124,7 @@ absentee-questions-left = { $count ->
 absentee-other-votes-stand = If your organisation has voted already, it need not vote again.
 absentee-withdrawal-is-told = Those who got the notice of the vote will be told.
 absentee-cancelled-title = The ballot was cancelled: “{ $title }”
-absentee-was-announced = This absentee vote was announced on { $at }. There is no need to vote any more.
+absentee-was-announced = This remote ballot was announced on { $at }. There is no need to vote any more.
 absentee-votes-stand = If your organisation has voted already, its vote stands.
 absentee-cancelled-notice = Votes already cast do not count. Reason: { $reason }
 absentee-extended-title = Voting has been extended: “{ $title }”
@@ -135,7 +135,7 @@ absentee-close-sure = <b>Close the vote early?</b>
 
     Votes can then no longer be changed, and everybody gets the result.
 absentee-close-yes = Yes, close it
-absentee-not-all-voted = A vote can be closed early only while it is open, once every organisation has cast its own vote on every question.
+absentee-not-all-voted = A vote can be closed early only while it is open, once every organisation has voted itself on every question.
 absentee-task-call = It is the last day of voting, and { $count ->
         [one] { $count } organisation has
        *[other] { $count } organisations have
@@ -143,7 +143,7 @@ absentee-task-call = It is the last day of voting, and { $count ->
 
 # The result.
 
-absentee-results-title = Results of the absentee vote
+absentee-results-title = Results of the remote ballot
 absentee-verdict = <b>{ $verdict }</b>
 absentee-awaits-signature = The result becomes final when the minutes are signed.
 absentee-next-round = { $count ->

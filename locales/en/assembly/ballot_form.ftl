@@ -129,25 +129,25 @@ absentee-and-more = (and { $count } more { $count ->
     })
 
 roll-changed = Since the last ballot, { $changes }: see “Details”.
-roll-first = The roll and the representatives are under “Details”.
-roll-first-with-organisers = The roll and the representatives are under “Details”. Organisers among the representatives: { $names }.
-roll-with-representatives = The roll and the representatives
+roll-first = The voters and their representatives are under “Details”.
+roll-first-with-organisers = The voters and their representatives are under “Details”. Organisers among the representatives: { $names }.
+roll-with-representatives = Voters and their representatives
 roll-organiser = { $name } (organiser)
 roll-no-representative = no representative
 roll-counts = { $first }, { $second }
 roll-count-added = { $count ->
-        [one] { $count } organisation was
-       *[other] { $count } organisations were
-    } added to the roll
+        [one] { $count } organisation
+       *[other] { $count } organisations
+    } joined the voter list
 roll-count-removed = { $count ->
-        [one] { $count } organisation was
-       *[other] { $count } organisations were
-    } taken off the roll
-roll-count-listed = the organisers listed { $count ->
+        [one] { $count } organisation
+       *[other] { $count } organisations
+    } left the voter list
+roll-count-listed = the organisers added { $count ->
         [one] { $count } representative
        *[other] { $count } representatives
     }
 roll-changes = Changes since the ballot of { $day }
 roll-change-added = { $organisation }: now votes — { $people }
 roll-change-removed = { $organisation }: no longer votes
-roll-change-listed = { $organisation }: the organisers listed { $name } as a representative
+roll-change-listed = { $organisation }: the organisers added { $name } as a representative

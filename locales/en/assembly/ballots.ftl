@@ -32,12 +32,12 @@ ballot-round-after-empty-seats = The previous round left seats unfilled.
 ballot-round-after-recount = It was called before the count of the previous round was corrected.
 ballot-single-option = The proposal is <b>{ $option }</b>
 ballot-corrected = <i>Editorial correction: { $text }</i>
-ballot-procedural = <i>An amendment or a point of procedure: only minuted, not a decision.</i>
+ballot-procedural = <i>An amendment or a point of procedure: for the minutes, not a decision.</i>
 ballot-seats = There { $seats ->
         [one] is { $seats } seat
        *[other] are { $seats } seats
     } to fill.
-ballot-seats-in-body = This is an election to the body “{ $body }”, for { $seats ->
+ballot-seats-in-body = This is an election to “{ $body }”, for { $seats ->
         [one] { $seats } seat
        *[other] { $seats } seats
     }.
@@ -47,7 +47,7 @@ ballot-quorum = { $needed ->
     }
 ballot-quorum-and-majority = { $quorum } A decision needs { $majority }.
 ballot-needs-majority = A decision needs { $majority }.
-ballot-most-votes-overruled = <b>“Most votes” does not apply under the body’s present rules.</b> A decision needs { $majority }.
+ballot-most-votes-overruled = <b>“Most votes” does not apply under the present rules.</b> A decision needs { $majority }.
 ballot-ranking-must-change = A ranking cannot be held: the body now needs more than a simple majority. Change its kind to “Choice” or, if it is a next round, delete it and call it again.
 ballot-marked-procedural = { $question } (amendment or procedure)
 ballot-choice-for = For
@@ -73,7 +73,7 @@ ballot-verdict-procedural-not_adopted = Rejected
 # The card.
 
 ballot-is-prepared = Voting has not begun yet
-ballot-remote = { $body }, absentee vote
+ballot-remote = { $body }, remote ballot
 ballot-in-hall = { $body }, in the hall
 ballot-notice-in-hall = A ballot in the hall
 ballot-kind-open = Voting
@@ -92,7 +92,7 @@ ballot-meta-own-vote = Your vote was “{ $choice }”
 ballot-cancelled-title = This ballot was cancelled
 ballot-reason = Reason: { $reason }
 ballot-altered-title = The result cannot be trusted
-ballot-altered = This ballot’s records differ from the journal: they are damaged, or were changed outside the bot. Please tell the organisers.
+ballot-altered = This ballot’s records are damaged, or were changed outside the bot. Please tell the organisers.
 ballot-publicity-open = Until the close a vote can be changed, and nobody sees the others’ votes. They are then published by name.
 ballot-publicity-secret = A secret ballot shows only who took part. A vote cannot be changed.
 ballot-publicity-paper = Secret ballot on paper, in the hall.
@@ -120,8 +120,8 @@ ballot-voter-chose = { $name }: <b>{ $choice }</b>{ $source ->
         [entered] { " " }(entered by an organiser)
         [hand] { " " }(by a show of hands)
        *[other] { "" }
-    }. Tracking code: <code>{ $code }</code>
-ballot-voter-not-on-roll = { $name } is not on the roll, which was fixed when the ballot opened.
+    }. Vote code: <code>{ $code }</code>
+ballot-voter-not-on-roll = { $name } is not on the voter list, which was fixed when voting began.
 ballot-voter-left-out = { $name } is left out of this ballot. Reason: { $reason }
 ballot-details = Details
 ballot-to-card = To the ballot
@@ -164,7 +164,7 @@ ballot-vote-line = Vote of { $name }{ $source ->
         [against] against
        *[other] { $choice }
     }
-ballot-code-line = Tracking code <code>{ $code }</code>
+ballot-code-line = Vote code <code>{ $code }</code>
 ballot-secret-cast = <b>✓ The vote of { $name } is recorded</b>
     Others see only that you took part.
 ballot-keep-code = Keep the code of your secret vote
@@ -182,18 +182,18 @@ ballot-panel-receipt = <b>{ $source ->
         [entered] Vote entered by an organiser
         [hand] Vote taken by a show of hands
        *[other] Vote recorded
-    }</b> on { $day } at { $time }: { $choice }. Tracking code <code>{ $code }</code>
+    }</b> on { $day } at { $time }: { $choice }. Vote code <code>{ $code }</code>
 ballot-confirm = Confirm the vote
 ballot-receipt = Vote recorded: { $name } — <b>{ $choice }</b>.
-    “{ $question }”, tracking code <code>{ $code }</code>
+    “{ $question }”, vote code <code>{ $code }</code>
 ballot-receipt-entered = Vote entered: { $name } — <b>{ $choice }</b>.
-    “{ $question }”, tracking code <code>{ $code }</code>
+    “{ $question }”, vote code <code>{ $code }</code>
 ballot-receipt-secret = Vote recorded: { $name }, “{ $question }”.
-    The tracking code <code>{ $code }</code> is shown only once: it finds your vote in the result.
-ballot-secret-counted = The ballot is secret: your vote counts, but its tracking code cannot be shown again.
-ballot-not-own-listed_late = You were listed after the ballot opened, so the vote counts as entered by an organiser.
-ballot-not-own-expired_power = Your power of attorney has expired, so the vote counts as entered by an organiser. Please give the organisers a new one.
-ballot-not-own-organiser = You are an organiser and have voted for another organisation, so this vote counts as entered.
+    The vote code <code>{ $code }</code> is shown only once: it finds your vote in the result.
+ballot-secret-counted = The ballot is secret: your vote counts, but its code cannot be shown again.
+ballot-not-own-listed_late = Your vote counts, with a note that you became a representative after voting began.
+ballot-not-own-expired_power = Your vote counts, with a note that your power of attorney has expired. Please give the organisers a new one.
+ballot-not-own-organiser = This vote counts, with a note that you are an organiser and have also voted for another organisation.
 ballot-next-question = Next question
 ballot-questions-remain = { $count ->
         [one] { $count } question remains
@@ -224,7 +224,7 @@ ballot-vote-taken-back = An organiser has removed the vote that was entered for 
 # Typed votes and codes.
 
 ballot-code-found = The vote under this code on “{ $question }”:
-ballot-code-not-published = No counted ballot has this code. Check it, or try again after the close. Replaced votes are not published. Your message was not stored.
+ballot-code-not-published = No counted ballot has this vote code. Check it, or try again after the close. Replaced votes are not published. Your message was not stored.
 
 # The result.
 
@@ -238,11 +238,11 @@ result-quorum-missed = The quorum was missed by { $count ->
         [one] { $count } organisation
        *[other] { $count } organisations
     }.
-result-unsigned = The result takes effect when the minutes are signed.
+result-unsigned = The result becomes final when the minutes are signed.
 result-correctable = The result is final once the minutes are signed.
 result-undecided = Nothing was decided.
 result-cancelled = The result was cancelled and has no effect.
-result-final-since = It took effect on { $day }.
+result-final-since = It became final on { $day }.
 result-bars = How the votes fell
 result-share = · { $percent }%
 result-place = { $place ->
@@ -259,13 +259,10 @@ result-took-part = Took part
 result-count = The count
 result-fact-recorded = Decision
 result-fact-votes = Votes
-result-fact-code = Check code
+result-fact-code = Result check code
 result-code = <code>{ $code }</code>
 result-all-own = all cast by the organisations themselves
-result-not-own = { $count ->
-        [one] { $count } of { $total } counts as entered
-       *[other] { $count } of { $total } count as entered
-    }
+result-not-own = { $count } of { $total } via organisers or with a note
 ballot-votes = Who voted how
 ballot-votes-none = Did not vote
 ballot-votes-first-places = This shows who put each option first. The whole rankings are in the details.
@@ -316,19 +313,19 @@ result-empty-seats = { $count ->
        *[other] { $count } seats are
     } not filled.
 result-withheld = Fewer than a quorum voted in secret, so the votes are not published.
-result-check-code = Check code <code>{ $code }</code>
+result-check-code = Result check code <code>{ $code }</code>
 result-dissents = { $count ->
         [one] There is one dissent
        *[other] There are { $count } dissents
     }; see the details.
-result-no-dissents = None so far. Yours would stand beside the result.
+result-no-dissents = None so far. If you disagree, say why here.
 
 # The details.
 
 ballot-details-heading = Details of ballot No. { $number }
 ballot-rules = Rules
 ballot-verify = How to check the result
-ballot-fact-body = Body
+ballot-fact-body = Who decides
 ballot-fact-quorum = Quorum
 ballot-fact-majority = A decision needs
 ballot-fact-seats = Seats
@@ -359,26 +356,26 @@ ballot-rule-schulze = a win in pairwise comparisons (the Schulze method)
 ballot-rule-order-only = there is no winner; the options are only put in order
 ballot-force-advisory = a recommendation
 ballot-force-founding_preparatory = prepares the founding, which all founders sign separately
-ballot-force-statutory = the body acts under a charter; the result is final only when the minutes are signed
-ballot-force-procedural = an amendment or a point of procedure, which is only minuted
+ballot-force-statutory = taken under a charter; the result is final only when the minutes are signed
+ballot-force-procedural = an amendment or a point of procedure, for the minutes only
 ballot-secrecy-limits = <b>The limits of secrecy.</b> A choice is stored apart from the organisation’s name, but:
     • whoever runs the server, and Telegram, can learn a vote;
     • comparing backups made before and after it can reveal it;
-    • a tracking code or a rare set of marks can prove to somebody how you voted;
+    • a vote code or a rare set of marks can prove to somebody how you voted;
     • a unanimous result reveals everybody;
     • only voters who check their codes notice a vote that was swapped before the close.
 ballot-file = Ballot file
 ballot-file-not-yet = The file appears once the votes are counted.
-ballot-file-hash = SHA-256 of the ballot file: <code>{ $sha256 }</code>
-ballot-code-hint = To find your vote, send its tracking code to the bot, or enter it on this page of the website.
-ballot-code-field = Tracking code
+ballot-file-hash = The check code changes if any vote does. It is the start of the ballot file’s fingerprint (SHA-256): <code>{ $sha256 }</code>
+ballot-code-hint = To find your vote, send your vote code to the bot, or enter it on this page of the website.
+ballot-code-field = Vote code
 ballot-previous-round = Previous round
 ballot-all-options = All options
 ballot-pairwise = Pairwise comparisons: how many organisations ranked each option above the other
 ballot-pair = { $option } — { $rival }: { $score }
 ballot-state-dissent = Add yours
 ballot-dissents = Dissents
-ballot-roll = The roll
+ballot-roll = Voter list
 ballot-left-out = Left out of this ballot. Reason: { $reason }
 ballot-column-organisation = Organisation
 ballot-column-vote = Vote
@@ -389,7 +386,7 @@ ballot-roll-absent = absent
 ballot-source-own = by its representative, { $person }
 ballot-source-entered = entered by an organiser, { $person }
 ballot-source-hand = by a show of hands
-ballot-source-listed_late = by a representative listed after the opening, { $person }
+ballot-source-listed_late = by a representative added after voting began, { $person }
 ballot-source-expired_power = under an expired power of attorney, { $person }
 ballot-source-organiser = by an organiser for a second organisation, { $person }
 

@@ -1,6 +1,6 @@
 # Bodies: the general assembly, a council, a working group.
 
-bodies = Bodies
+bodies = Governing bodies
 bodies-only-assembly = So far there is only the general assembly
 bodies-hint = A council or a working group has its own members and rules: only its members are invited, and they make its quorum.
 body-new = Create a body
@@ -56,7 +56,7 @@ question-body_notice_days = <b>How many days ahead should a meeting be called?</
 
     One can still be called later, after a warning.
 label-body_ballot_days = Days to vote
-question-body_ballot_days = <b>For at least how many working days is an absentee vote open?</b>
+question-body_ballot_days = <b>For at least how many working days is a remote ballot open?</b>
 body-name-is-taken = There is already a body called “{ $name }”. Choose another name.
 body-days-shape = Enter a number of days from { $least } to { $most }.
 label-body_legal_force = Status of decisions
@@ -69,7 +69,7 @@ body-legal-force-statutory = Under the charter
 body-charter-note = For a body under a charter we propose the quorum “More than half” (Russian Law No. 7-FZ, art. 29): check it against the charter, and change it if need be. Every result is final only when its minutes are signed.
 
 body-dissolved-because = The reason given: { $reason }
-body-cancelled-title = This body is dissolved
+body-cancelled-title = It has been dissolved
 body-list-register = Every participant of the cluster belongs to it.
 body-voters = { $count ->
         [0] Nobody has a vote yet
@@ -104,30 +104,30 @@ body-rule-notice = { $days ->
         [one] A meeting is called { $days } day ahead.
        *[other] A meeting is called { $days } days ahead.
     }
-body-rule-ballot = An absentee vote is open for at least { $days } { $days ->
+body-rule-ballot = A remote ballot is open for at least { $days } { $days ->
         [one] working day
        *[other] working days
     }.
 body-rule-force = { $force ->
        *[advisory] Decisions are advisory.
         [founding_preparatory] Decisions prepare the founding of an organisation.
-        [statutory] The body acts under a charter: every result is final only when its minutes are signed.
+        [statutory] Decisions are taken under a charter: every result is final only when its minutes are signed.
     }
 body-meetings = Meetings and minutes
-body-meetings-none = It has had no meetings or absentee votes yet
+body-meetings-none = It has had no meetings or remote ballots yet
 body-meetings-none-hint = They will be here, with their minutes.
 body-meeting = meeting
-body-absentee-vote = absentee vote
+body-absentee-vote = remote ballot
 body-meeting-cancelled = Cancelled
 body-meeting-minutes = minutes No. { $number }
 body-call-meeting = Call a meeting
 body-repeat-meeting = Like the last one
 body-elect = Hold an election
 body-election = Election result
-ballot-subject-body = About the body
-ballot-is-election = The whole body is being elected: only the winners will be its members.
-ballot-is-election-round = The whole body is being elected: only the winners of all rounds will be its members.
-ballot-is-by-election = By-election: the winners will join the body’s present members.
+ballot-subject-body = Members
+ballot-is-election = All seats are up for election: only the winners will be members.
+ballot-is-election-round = All seats are up for election: only the winners of all rounds will be members.
+ballot-is-by-election = By-election: the winners will join the present members.
 body-is-dissolved = “{ $name }” is dissolved.
 body-assembly-not-elected = The general assembly is not elected: every participant belongs to it.
 
@@ -143,12 +143,12 @@ body-cancelled-by = Dissolved { $at }, { $name }
 
 body-joined = { $organisation } is now a member of “{ $name }”. You will get its invitations and ballots.
 body-left = { $organisation } is no longer a member of “{ $name }”.
-body-deleted-notice = The organisers have deleted a body on which your organisation ({ $organisation }) was listed. It had never met.
+body-deleted-notice = The organisers have deleted a council or group that included your organisation ({ $organisation }). It had never met.
 
-activity-body_added = New body: { $value }
-activity-body_renamed = A body was renamed: { $value }
+activity-body_added = New council or group: { $value }
+activity-body_renamed = Council or group renamed: { $value }
 activity-body_rules_changed = { $value }: rules changed
-activity-body_joined = { $value }: { $organisation } was listed as a member
+activity-body_joined = { $value }: { $organisation } was added as a member
 activity-body_elected = { $value }: { $organisation } was elected
 activity-body_left = { $value }: { $organisation } is no longer a member
 activity-body_dissolved = { $value }: dissolved

@@ -3,7 +3,7 @@
 minutes-all = Minutes
 search-words-minutes-all = last latest
 minutes-none = There are no minutes yet
-minutes-none-hint = They appear here after the first meeting or absentee vote.
+minutes-none-hint = They appear here after the first meeting or remote ballot.
 minutes-search = Title or number
 minutes-title = Minutes No. { $number } of { $day }{ $edition ->
         [1] {""}
@@ -58,7 +58,7 @@ minutes-line-not-issued = The minutes are not issued yet.
 minutes-line-asked = { $name } has been asked to sign them.
 minutes-line-paper = They are to be signed on paper, and all members will get the scan.
 minutes-line-awaiting-scan = The scan is still being received. The minutes count as signed once it has arrived.
-minutes-line-automatic = The members’ own votes decided the results, which are already final.
+minutes-line-automatic = Enough members voted themselves, so the results are already final.
 minutes-line-signed = { $name } · { $at }
 minutes-signer-is-organiser = organiser
 minutes-signer-is-guest = guest of the meeting

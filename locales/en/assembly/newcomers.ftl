@@ -8,8 +8,8 @@ newcomer-ballots = { $count ->
         [1] A ballot is open
        *[other] Ballots are open
     }
-newcomer-not-on-roll = Its roll was fixed when it opened, and your organisation is not on it. You can follow it, and will see the result.
-newcomer-on-roll = Your organisation is on its roll.
+newcomer-not-on-roll = Your organisation was not on the voter list when voting began. You can follow it, and will see the result.
+newcomer-on-roll = Your organisation has a vote in it.
 newcomer-missed-ballots = { $count ->
         [1] One ballot opened before you joined: you will see its result
        *[other] Some ballots opened before you joined: you will see their results

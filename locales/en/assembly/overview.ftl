@@ -54,5 +54,5 @@ overview-all-decisions = All
 
 task-check-in = The meeting has begun. Check in if you are there
 task-check-in-button = Check in
-task-hall-vote = The ballot is open in the hall, and your vote is awaited
+task-hall-vote = Please vote: the ballot is open in the hall
 task-hall-vote-button = Vote

@@ -16,7 +16,7 @@ checklist-joined = { $joined ->
         [one] { $joined } of { $total } has joined
        *[other] { $joined } of { $total } have joined
     }
-checklist-joined-hint = Those who have joined can cast their own votes.
+checklist-joined-hint = Those who have joined can vote themselves.
 checklist-invite = Invite the participants
 checklist-meeting = Call the first meeting
 checklist-meeting-hint = We will send the invitations and reminders.

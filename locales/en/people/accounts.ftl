@@ -3,7 +3,7 @@
 start-greeting = Get invitations to meetings, vote and find partners here.
 start-before-writing = <b>You can write to the organisers as soon as you consent to the processing of your data.</b> Until then we neither keep nor pass on what you write.
 start-consent-above = Consent is given with the button in the message above. If there is none, open the link that brought you here again, or send /start.
-start-write-to-operator = Without consent you can contact the operator: { $operator }, { $address }
+start-write-to-operator = Without consent you can contact the data operator: { $operator }, { $address }
 start-code-refused = The link did not work. Check it, or ask whoever gave it to you for a new one.
 start-short-description = Meetings, voting, the road map and announcements. { $cluster }
 start-description = { $cluster }. Here the representatives of organisations hear of meetings, vote and find partners. Press “Start”.

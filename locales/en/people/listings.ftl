@@ -50,7 +50,7 @@ listing-holder-same_person = The same person
 listing-holder-shared_mailbox = A shared mailbox
 question-listing_role = <b>Role</b>
 
-    Representatives vote, and the main one also lists colleagues. A contact only gets messages and can RSVP.
+    Representatives vote, and the main one also adds colleagues. A contact only gets messages and can RSVP.
 label-listing_role = Role
 listing-role-main = Main representative
 listing-role-representative = Representative
@@ -73,7 +73,7 @@ listing-contacts = Contact details
 listing-no-contacts = No email or telephone is listed.
 listing-authority = Authority
 listing-may = { $role ->
-        [main] Votes for the organisation, and lists and removes colleagues.
+        [main] Votes for the organisation, and adds and removes colleagues.
         [representative] Votes and acts for the organisation.
        *[contact] Gets the messages and can RSVP, but does not vote.
     }
@@ -94,11 +94,11 @@ listing-ended = You are no longer listed for { $name }
 listing-ended-by = The change was made by { $name }. If it is a mistake, reply to this message.
 listing-ended-erased = The organisers have erased your personal data, so you can no longer vote or sign in.
 listing-no-longer-main = Somebody else is now the main representative of { $organisation }
-listing-no-longer-main-body = You remain a representative and can vote, but no longer list or remove colleagues.
+listing-no-longer-main-body = You remain a representative and can vote, but no longer add or remove colleagues.
 listing-now-contact = You are now a contact of { $organisation }
 listing-now-contact-body = You get the messages, but can no longer vote.
 listing-power-now-expired = Your power of attorney for { $organisation } is now recorded as expired
-listing-power-now-expired-body = Your vote still counts, but not as the organisation’s own.
+listing-power-now-expired-body = Your vote still counts, with a note that the power of attorney has expired.
 listing-ended-add-email = If you were listed again under your email, press “Enter my email” to get your access back.
 power-of-attorney = power of attorney{ $number }{ $issued }{ $until }
 power-number = {" "}No. { $value }
@@ -106,7 +106,7 @@ power-issued = {" "}of { $value }
 power-until = , valid until { $value }
 power-expired = { $power } (expired)
 power-ends = A power of attorney ends on { $day }: { $name }
-power-ends-body = Enter the new one on the card ({ $organisation }). Otherwise this representative’s votes will be marked, and counted as entered by an organiser.
+power-ends-body = Enter the new one on the card ({ $organisation }). Otherwise this representative’s votes will count with a note that it has expired.
 merge-person = { $name }, { $email }
 merge-people-body = <b>Leaves the lists:</b> { $duplicate }
     <b>Remains:</b> { $survivor }

@@ -61,7 +61,7 @@ organisation-no-profile = Nothing here yet
 organisation-no-profile-body = Add to this card what the organisation offers and looks for, so that partners can find it.
 organisation-participation = In the past year
 organisation-meetings = Meetings attended
-organisation-ballots = Absentee votes
+organisation-ballots = Remote ballots
 organisation-requisites = Company details
 organisation-background = Details and representatives
 organisation-official-name = Full name
@@ -107,7 +107,7 @@ form-name-status = the organisation’s status
 form-send-status = Save
 question-organisation_status = <b>New status</b>
 
-    It applies at once; the rolls of open ballots stay as they are.
+    It applies at once; ballots under way keep their voter lists.
 label-organisation_status = Status
 question-organisation_reason = <b>Reason</b>
 
@@ -142,7 +142,7 @@ merge-body = <b>Goes:</b> { $duplicate }
     People and open tasks move to the record that remains. Past ballots and minutes keep both names. A merge cannot be undone.
 merge-yes = Yes, merge
 merge-done = The records are merged.
-merge-not-now = They cannot be merged now: “{ $title }” is under way with this organisation on its roll. Try again when it is over.
+merge-not-now = They cannot be merged now: “{ $title }” is under way and involves this organisation. Try again when it is over.
 merge-notice = { $name } was merged into { $survivor }
 merge-notice-body = They are now one organisation with one list of people. If this is a mistake, reply to this message.
 directory-totals = { $voting } with a vote and { $observing } { $observing ->
@@ -196,7 +196,7 @@ directory-role-changed = { $name } now has the role “{ $value }”.
 choice-empty = Choose
 choice-date = New date
 activity-log = Activity log
-activity-log-body = Who changed the register, the representatives, the bodies and the rules, and when. All participants can read it.
+activity-log-body = Who changed the register, the representatives, the governing bodies and the rules, and when. All participants can read it.
 activity-none = Nothing has changed yet
 activity-organisation_added = { $organisation } { $value ->
         [votes] joined with a vote

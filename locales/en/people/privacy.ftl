@@ -7,7 +7,7 @@ mydata-erase = Erase my data
 erase-sure = Withdraw your consent and erase your data?
 erase-person-sure = Erase the data of { $name }?
 erase-is-final = This cannot be undone.
-erase-what-goes = The name, addresses, telephone, position, power of attorney, applications, drafts and correspondence with the organisers are erased at once. Listings and roles end, and colleagues in the organisation are told.
+erase-what-goes = The name, addresses, telephone, position, power of attorney, applications, drafts and correspondence with the organisers are erased at once. All roles end, and colleagues in the organisation are told.
 data-what-remains = <b>What remains after erasure.</b>
     • Issued minutes and the results of ballots keep the name.
     • Votes, answers, comments and documents given for an organisation or the cluster stay with it, without the author’s name.
@@ -20,9 +20,9 @@ erase-done-note = If you no longer need the messages you have received, delete t
 erase-last-organiser = The only organiser cannot leave. Appoint another one first.
 erase-notice = The representatives of { $organisation } have changed
 erase-notice-body = { $role ->
-        [main] The main representative’s data has been erased and their listing has ended. The organisers will name a new one.
-        [representative] A representative’s data has been erased and their listing has ended.
-       *[contact] A contact’s data has been erased and their listing has ended.
+        [main] The main representative’s data has been erased and their role has ended. The organisers will name a new one.
+        [representative] A representative’s data has been erased and their role has ended.
+       *[contact] A contact’s data has been erased and their role has ended.
     }
 
 # Erasure by staff.
@@ -48,7 +48,7 @@ data-table-people = You
 data-table-identities = Your addresses
 data-table-consents = Consent to data processing
 data-table-organisers = Organiser’s rights
-data-table-listings = Listings for organisations
+data-table-listings = Roles in organisations
 data-table-applications = Applications
 data-table-invitations = Invitations
 data-table-activity = Activity log

@@ -49,7 +49,7 @@ ballot-quorum = { $needed ->
     }
 ballot-quorum-and-majority = { $quorum } Для решения нужно { $majority }.
 ballot-needs-majority = Для решения нужно { $majority }.
-ballot-most-votes-overruled = <b>По нынешним правилам органа «Больше голосов» не действует.</b> Для решения нужно { $majority }.
+ballot-most-votes-overruled = <b>По нынешним правилам «Больше голосов» не действует.</b> Для решения нужно { $majority }.
 ballot-ranking-must-change = Голосовать по предпочтению нельзя: по нынешним правилам органа простого большинства мало. Измените вид на «Выбор варианта», а если это следующий тур — удалите его и назначьте заново.
 ballot-marked-procedural = { $question } (поправка или порядок ведения)
 ballot-choice-for = За
@@ -95,7 +95,7 @@ ballot-meta-own-vote = Ваш голос — «{ $choice }»
 ballot-cancelled-title = Голосование отменено
 ballot-reason = Причина: { $reason }
 ballot-altered-title = Итогу нельзя верить
-ballot-altered = Данные этого голосования расходятся с журналом: они повреждены или изменены в обход бота. Сообщите организаторам.
+ballot-altered = Данные этого голосования повреждены или изменены в обход бота. Сообщите организаторам.
 ballot-publicity-open = До закрытия голос можно изменить, и чужих голосов никто не видит. Затем их опубликуем поимённо.
 ballot-publicity-secret = В тайном голосовании видно только, кто участвовал. Изменить голос нельзя.
 ballot-publicity-paper = Тайное голосование бумажными бюллетенями, в зале.
@@ -198,9 +198,9 @@ ballot-receipt-entered = Голос внесён: { $name } — <b>{ $choice }</
 ballot-receipt-secret = Голос принят: { $name }, «{ $question }».
     Код голоса <code>{ $code }</code> показан один раз: по нему вы найдёте свой голос в итогах.
 ballot-secret-counted = Голосование тайное: ваш голос учтён, но код голоса повторно показать нельзя.
-ballot-not-own-listed_late = Вас внесли в список после начала голосования, поэтому голос считается внесённым организатором.
-ballot-not-own-expired_power = Срок вашей доверенности истёк, поэтому голос считается внесённым организатором. Передайте организаторам новую.
-ballot-not-own-organiser = Вы организатор и уже голосовали от имени другой организации, поэтому этот голос считается внесённым.
+ballot-not-own-listed_late = Голос учитывается с пометкой, что вы стали представителем после начала голосования.
+ballot-not-own-expired_power = Голос учитывается с пометкой, что срок вашей доверенности истёк. Передайте организаторам новую.
+ballot-not-own-organiser = Голос учитывается с пометкой, что вы организатор и уже голосовали от имени другой организации.
 ballot-next-question = Следующий вопрос
 ballot-questions-remain = { $count ->
         [one] Остался { $count } вопрос
@@ -232,7 +232,7 @@ ballot-vote-taken-back = Организатор убрал голос, внес�
 # Typed votes and codes.
 
 ballot-code-found = Голос под этим кодом по вопросу «{ $question }»:
-ballot-code-not-published = В подведённых итогах такого кода нет. Проверьте его или повторите после закрытия голосования. Заменённые голоса не публикуются. Ваше сообщение не сохранено.
+ballot-code-not-published = В подведённых итогах нет такого кода голоса. Проверьте его или повторите после закрытия голосования. Заменённые голоса не публикуются. Ваше сообщение не сохранено.
 
 # The result.
 
@@ -251,11 +251,11 @@ result-quorum-missed = Для кворума не хватило { $count ->
         [one] { $count } организации
        *[other] { $count } организаций
     }.
-result-unsigned = Итог вступит в силу, когда подпишут протокол.
+result-unsigned = Итог станет окончательным, когда подпишут протокол.
 result-correctable = Итог станет окончательным, когда подпишут протокол.
 result-undecided = Голосование не состоялось.
 result-cancelled = Итог отменён и силы не имеет.
-result-final-since = Итог вступил в силу { $day }.
+result-final-since = Итог стал окончательным { $day }.
 result-bars = Как распределились голоса
 result-share = · { $percent } %
 result-place = { $place }-е место
@@ -264,13 +264,10 @@ result-took-part = Участвовали
 result-count = Подсчёт
 result-fact-recorded = Решение
 result-fact-votes = Голоса
-result-fact-code = Контрольный код
+result-fact-code = Контрольный код итога
 result-code = <code>{ $code }</code>
 result-all-own = все поданы лично
-result-not-own = { $count ->
-        [one] { $count } из { $total } считается внесённым
-       *[other] { $count } из { $total } считаются внесёнными
-    }
+result-not-own = { $count } из { $total } — через организаторов или с пометкой
 ballot-votes = Кто как голосовал
 ballot-votes-none = Не голосовали
 ballot-votes-first-places = Здесь указано, кто какой вариант поставил первым. Полный порядок — в подробностях.
@@ -334,20 +331,20 @@ result-empty-seats = { $count ->
        *[other] { $count } мест не заняты
     }.
 result-withheld = Тайно проголосовало меньше кворума, поэтому голоса не публикуются.
-result-check-code = Контрольный код <code>{ $code }</code>
+result-check-code = Контрольный код итога <code>{ $code }</code>
 result-dissents = { $count ->
         [one] Записано { $count } особое мнение
         [few] Записано { $count } особых мнения
        *[other] Записано { $count } особых мнений
     }, они в подробностях.
-result-no-dissents = Пока нет. Ваше встанет рядом с решением.
+result-no-dissents = Пока нет. Не согласны — напишите почему.
 
 # The details.
 
 ballot-details-heading = Подробности голосования № { $number }
 ballot-rules = Правила
 ballot-verify = Как проверить итог
-ballot-fact-body = Орган
+ballot-fact-body = Кто решает
 ballot-fact-quorum = Кворум
 ballot-fact-majority = Для решения
 ballot-fact-seats = Мест
@@ -378,7 +375,7 @@ ballot-rule-schulze = победить в попарных сравнениях 
 ballot-rule-order-only = победителя нет, варианты только упорядочиваются
 ballot-force-advisory = рекомендация
 ballot-force-founding_preparatory = подготовка к учреждению; само учреждение оформляют и подписывают все учредители
-ballot-force-statutory = орган действует по уставу; итог окончателен только после подписания протокола
+ballot-force-statutory = принимается по уставу; итог окончателен только после подписания протокола
 ballot-force-procedural = поправка или порядок ведения: только в протокол
 ballot-secrecy-limits = <b>Пределы тайны.</b> Выбор хранится отдельно от названия организации, но:
     • тот, кто обслуживает сервер, и Telegram могут узнать голос;
@@ -388,8 +385,8 @@ ballot-secrecy-limits = <b>Пределы тайны.</b> Выбор храни�
     • подмену до закрытия обнаружат только сами голосовавшие, проверив свои коды.
 ballot-file = Файл голосования
 ballot-file-not-yet = Файл появится после подсчёта голосов.
-ballot-file-hash = SHA-256 файла голосования: <code>{ $sha256 }</code>
-ballot-code-hint = Свой голос можно найти по коду из подтверждения: пришлите код боту или введите на этой странице сайта.
+ballot-file-hash = Контрольный код изменится, если изменить хоть один голос. Это начало отпечатка файла голосования (SHA-256): <code>{ $sha256 }</code>
+ballot-code-hint = Чтобы найти свой голос, пришлите код голоса боту или введите его на этой странице сайта.
 ballot-code-field = Код голоса
 ballot-previous-round = Предыдущий тур
 ballot-all-options = Все варианты
@@ -408,7 +405,7 @@ ballot-roll-absent = отсутствие
 ballot-source-own = представителем, { $person }
 ballot-source-entered = внесён организатором, { $person }
 ballot-source-hand = по поднятой руке
-ballot-source-listed_late = представителем, внесённым после открытия, { $person }
+ballot-source-listed_late = представителем, добавленным после начала, { $person }
 ballot-source-expired_power = по истёкшей доверенности, { $person }
 ballot-source-organiser = организатором за вторую организацию, { $person }
 

@@ -1,6 +1,6 @@
 # Bodies: the general assembly, a council, a working group.
 
-bodies = Органы
+bodies = Органы кластера
 bodies-only-assembly = Пока есть только общее собрание
 bodies-hint = У совета или рабочей группы свой состав и свои правила: на их собрания зовут только их членов, и кворум считается от них.
 body-new = Создать орган
@@ -113,7 +113,7 @@ body-rule-ballot = Заочное голосование идёт не мень�
 body-rule-force = { $force ->
        *[advisory] Решения рекомендательные.
         [founding_preparatory] Решения готовят учреждение организации.
-        [statutory] Орган действует по уставу: любой итог окончателен только после подписания протокола.
+        [statutory] Решения принимаются по уставу: любой итог окончателен только после подписания протокола.
     }
 body-meetings = Собрания и протоколы
 body-meetings-none = Собраний и заочных голосований ещё не было
@@ -126,10 +126,10 @@ body-call-meeting = Созвать собрание
 body-repeat-meeting = Как в прошлый раз
 body-elect = Провести выборы
 body-election = Итоги выборов
-ballot-subject-body = Об органе
-ballot-is-election = Орган избирается целиком: в его составе будут только избранные.
-ballot-is-election-round = Орган избирается целиком: в его составе будут только избранные во всех турах.
-ballot-is-by-election = Довыборы: избранные дополнят нынешний состав органа.
+ballot-subject-body = Состав
+ballot-is-election = Состав избирается целиком: в нём будут только избранные.
+ballot-is-election-round = Состав избирается целиком: в нём будут только избранные во всех турах.
+ballot-is-by-election = Довыборы: избранные дополнят нынешний состав.
 body-is-dissolved = Орган «{ $name }» распущен.
 body-assembly-not-elected = Общее собрание не избирают: в него входят все участники.
 
@@ -145,9 +145,9 @@ body-cancelled-by = Распущен { $at }, { $name }
 
 body-joined = { $organisation } теперь входит в состав органа «{ $name }». Вам будут приходить его приглашения и голосования.
 body-left = { $organisation } больше не входит в состав органа «{ $name }».
-body-deleted-notice = Организаторы удалили орган, в состав которого входила ваша организация ({ $organisation }). Он ни разу не собирался.
+body-deleted-notice = Организаторы удалили совет или группу, куда входила ваша организация ({ $organisation }). Собраний там не было.
 
-activity-body_added = Новый орган: { $value }
+activity-body_added = Новый орган кластера: { $value }
 activity-body_renamed = Орган переименован: { $value }
 activity-body_rules_changed = { $value }: изменены правила
 activity-body_joined = { $value }: в состав внесена организация { $organisation }

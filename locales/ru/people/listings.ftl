@@ -98,7 +98,7 @@ listing-no-longer-main-body = Вы остаётесь представителе
 listing-now-contact = { $organisation }: вы теперь контактное лицо
 listing-now-contact-body = Сообщения будут приходить, но голосовать вы больше не можете.
 listing-power-now-expired = { $organisation }: ваша доверенность теперь записана как истёкшая
-listing-power-now-expired-body = Ваш голос учитывается, но не как собственный голос организации.
+listing-power-now-expired-body = Ваш голос учитывается, но с пометкой, что срок доверенности истёк.
 listing-ended-add-email = Если вместо этого указали вашу почту, нажмите «Указать свою почту», и доступ вернётся.
 power-of-attorney = доверенность{ $number }{ $issued }{ $until }
 power-number = {" "}№ { $value }
@@ -106,7 +106,7 @@ power-issued = {" "}от { $value }
 power-until = , действует по { $value }
 power-expired = { $power } — срок истёк
 power-ends = Доверенность действует по { $day }: { $name }
-power-ends-body = Внесите новую в карточку ({ $organisation }). Иначе голоса этого представителя будут отмечены и учтены как внесённые организаторами.
+power-ends-body = Внесите новую в карточку ({ $organisation }). Иначе голоса этого представителя будут учтены с пометкой, что её срок истёк.
 merge-person = { $name }, { $email }
 merge-people-body = <b>Уйдёт из списков:</b> { $duplicate }
     <b>Останется:</b> { $survivor }

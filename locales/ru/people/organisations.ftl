@@ -200,7 +200,7 @@ directory-role-changed = Теперь у организации { $name } рол
 choice-empty = Выбрать
 choice-date = Новая дата
 activity-log = Журнал изменений
-activity-log-body = Кто и когда менял реестр, списки представителей, органы и правила. Журнал видят все участники.
+activity-log-body = Кто и когда менял реестр, списки представителей, органы кластера и правила. Журнал видят все участники.
 activity-none = Изменений пока не было
 activity-organisation_added = { $organisation } — { $value ->
         [votes] новый участник с правом голоса

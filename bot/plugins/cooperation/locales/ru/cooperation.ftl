@@ -109,7 +109,7 @@ links-own = Наши связи
 links-of = Связи: { $organisation }
 links-none = Связей пока нет
 links-how = Связь — это поставка, услуга или общая работа двух участников. Одна сторона указывает её, другая подтверждает.
-links-customers = Заказчики
+links-customers = Получатели
 links-suppliers = Поставщики
 links-on-map = На карте
 links-open-card = Карточка организации
@@ -145,9 +145,9 @@ connectedness-unlinked = Без действующих связей · { $count 
 connectedness-linked = Участники со связями · { $count }
 connectedness-unconfirmed = Не подтверждены
 connectedness-given = { $count ->
-        [one] { $count } связь с заказчиками
-        [few] { $count } связи с заказчиками
-       *[other] { $count } связей с заказчиками
+        [one] { $count } связь с получателями
+        [few] { $count } связи с получателями
+       *[other] { $count } связей с получателями
     }
 connectedness-received = { $count ->
         [one] { $count } связь с поставщиками

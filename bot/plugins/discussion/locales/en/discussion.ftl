@@ -14,8 +14,8 @@ discussion-count = The discussion has { $count ->
 discussion-of-previous-round = Discussion of the last round
 discussion-is-empty = There are no comments yet. Ask a question or make your case.
 discussion-is-closed = The discussion closed with the ballot.
-discussion-is-for-members = Only organisers and the representatives of this body’s organisations can write here.
-discussion-is-only-remote = Only an absentee vote that has begun has a discussion.
+discussion-is-for-members = Only organisers and the representatives of this council’s or group’s members can write here.
+discussion-is-only-remote = Only a remote ballot that has begun has a discussion.
 
 discussion-comment = Comment
 discussion-by-staff = Organisers

@@ -106,7 +106,7 @@ async def close_with_second_vote(world: World, ballot: Ballot) -> Ballot:
 @pytest.mark.parametrize("case", OWN)
 async def test_somebody_whom_a_colleague_brought_in_casts_an_own_vote(cluster, case):
     ballot = await open_remote_ballot(cluster)
-    assert "внесённым" not in await vote(
+    assert "с пометкой" not in await vote(
         cluster, await OWN[case](cluster), ballot, ru("ballot-choice-for")
     )
     assert (await close_with_second_vote(cluster, ballot)).final_at
@@ -117,11 +117,11 @@ async def test_somebody_whom_a_colleague_brought_in_casts_an_own_vote(cluster, c
 async def test_any_other_vote_counts_as_entered_and_awaits_a_signature(cluster, case, procedure):
     ballot = await open_remote_ballot(cluster, procedure=procedure)
     receipt = await vote(cluster, await NOT_OWN[case](cluster), ballot, ru("ballot-choice-for"))
-    assert "считается внесённым" in receipt
+    assert "учитывается с пометкой" in receipt
     assert (await close_with_second_vote(cluster, ballot)).awaits_signature
     assert "когда подпишут протокол" in await open_card(cluster, THIRD, ballot)
     details = await open_details(cluster, THIRD, ballot)
-    assert ("истёкшей" if case == "expired power" else "внесённым после открытия") in details
+    assert ("истёкшей" if case == "expired power" else "добавленным после начала") in details
     assert (f"{NAME}\nЗа" in details) == (procedure is Procedure.OPEN)
 
 
@@ -160,10 +160,10 @@ async def test_an_organiser_has_an_own_vote_for_one_organisation_only(cluster):
     for number in (2, 3):
         await add_representative(cluster, number, ORGANISER)
     ballot = await open_remote_ballot(cluster)
-    assert "внесённым" not in await vote(
+    assert "с пометкой" not in await vote(
         cluster, ORGANISER, ballot, ru("ballot-vote-for", name=NAME), ru("ballot-choice-for")
     )
-    assert "считается внесённым" in await cluster.presses(
+    assert "учитывается с пометкой" in await cluster.presses(
         ORGANISER, ru("ballot-next-organisation"), ru("ballot-choice-for")
     )
     assert (await assembly.close_ballot(cluster, ballot)).awaits_signature

@@ -208,7 +208,7 @@ async def test_an_organiser_casts_no_secret_vote_that_is_not_own(cluster, reason
     if steps_down:
         await step_down(cluster)
 
-    assert "нельзя внести голос" in await open_card(cluster, ORGANISER, ballot)
+    assert "Тайный голос нельзя внести" in await open_card(cluster, ORGANISER, ballot)
     assert FOR not in cluster.labels(ORGANISER)
     await press(cluster, ORGANISER, callbacks.CastVote(1, 2, 0, "for"))
     assert await cluster.rows("SELECT organisation_id FROM votes") == [(1,)]

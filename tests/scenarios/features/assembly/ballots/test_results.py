@@ -81,7 +81,7 @@ async def test_a_result_is_the_verdict_bars_and_numbers(cluster, fields, choices
     for account in (MEMBER, ORGANISER):
         await cluster.says(account, "/language")
         await cluster.presses(account, ru("language-en"))
-        assert "Check code" in await open_card(cluster, account, ballot)
+        assert "Result check code" in await open_card(cluster, account, ballot)
         assert "Quorum" in await open_details(cluster, account, ballot)
 
 

@@ -283,7 +283,7 @@ async def test_staff_cannot_enter_or_remove_a_secret_vote(cluster: World) -> Non
     assert ru("ballot-enter-vote") not in await cluster.all_labels(ORGANISER)
     for callback in (Choose(1, 1, ""), CastVote(1, 1, 0, "for"), TakeBackVote(1, 2)):
         await press(cluster, ORGANISER, callback)
-        assert "В тайном голосовании нельзя" in cluster.alert(ORGANISER)
+        assert "Тайный голос нельзя внести" in cluster.alert(ORGANISER)
     assert await cluster.rows("SELECT organisation_id FROM votes") == [(2,)]
 
 

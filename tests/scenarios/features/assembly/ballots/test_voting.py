@@ -329,7 +329,7 @@ async def test_an_entry_is_corrected_after_the_count_until_the_result_is_final(c
 
     await assembly.finalise(cluster, ballot)
     await press(cluster, ORGANISER, CastVote(ballot.id, 1, 0, "against"))
-    assert "уже вступил в силу" in cluster.alert(ORGANISER)
+    assert "уже окончательный" in cluster.alert(ORGANISER)
     assert ru("ballot-correct-entry") not in await cluster.all_labels(ORGANISER)
 
 

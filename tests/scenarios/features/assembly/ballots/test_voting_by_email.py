@@ -82,6 +82,7 @@ async def test_a_link_shows_no_vote_and_offers_no_secret_choice(cluster, browser
     page = await browser.opens(link)
     assert not TRACKING_CODE.search(page)
     assert "внесён" not in page
+    assert "с пометкой" not in page
 
     secret = await absentee.send_vote(cluster, fields=SECRET)
     assert secret.ballots[0].procedure is Procedure.SECRET

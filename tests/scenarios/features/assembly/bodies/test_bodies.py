@@ -170,7 +170,7 @@ async def test_deleting_a_body_takes_back_its_messages(cluster: World):
     await create_body(cluster, "Совте", NAMES[0])
     await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     assert count_messages(cluster, PEOPLE[0], "Совте") == 0
-    assert "удалили орган" in cluster.screen(PEOPLE[0])
+    assert "удалили совет или группу" in cluster.screen(PEOPLE[0])
 
 
 async def test_membership_follows_a_merge(cluster: World):

@@ -122,7 +122,7 @@ async def test_reversed_votes_are_a_problem_and_stop_the_result_until_it_is_canc
         await assembly.finalise(world, ballot)
     assert await world.rows("SELECT id FROM decisions") == []
     for show in (open_card, open_details):
-        assert "расходятся с журналом" in await show(world, VOTER, ballot)
+        assert "изменены в обход бота" in await show(world, VOTER, ballot)
         assert "Решение принято" not in world.screen(VOTER)
 
     await as_organiser(world, lambda request: ballots.cancel_ballot(request, ballot, "Подмена"))
@@ -234,7 +234,7 @@ async def test_a_typed_code_is_answered_after_the_count_and_never_stored(secret:
     code, typed = "a1b2-c3d4-e5f6", "a1b2c3d4e5f6"
     await secret.says(ORGANISER, "/announce")  # a form that would take any text
     for person, text in ((VOTER, typed), (ORGANISER, typed), (VOTER, "7kq2-m9xd-01tb")):
-        assert "такого кода нет" in await secret.says(person, text)
+        assert "нет такого кода" in await secret.says(person, text)
     await assembly.close_ballot(secret, BALLOT)
     assert (await secret.says(VOTER, f"мой код {code}")).endswith(ru("ballot-choice-against"))
     stored = await dump(secret)
