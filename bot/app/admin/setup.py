@@ -20,6 +20,7 @@ from bot.app.admin.organiser_link import describe_use
 from bot.app.registry import build_app_context
 from bot.channels.telegram.client import create_configured_client
 from bot.channels.telegram.sender import TelegramSender
+from bot.channels.telegram.updates import get_updates
 from bot.config import data_dir
 from bot.config.clusters import host_name
 from bot.config.errors import FatalError
@@ -59,7 +60,7 @@ async def list_waiting_people(settings: Settings) -> dict[int, str]:
     The messages stay with Telegram. Raises CheckFailedError on failure.
     """
     async with _telegram(settings) as sender:
-        updates = await sender.call_api(lambda client: client.get_updates())
+        updates = await get_updates(sender, None, 0)
     names = {}
     for update in updates:
         if user := update.effective_user:

@@ -95,6 +95,11 @@ def load_first_update(payload: bytes) -> Json | None:
         return {"update_id": int(start[1])}
 
 
+def read_update(fields: Json) -> Update:
+    """Parse an update or, if it is malformed, what can still be answered and acknowledged of it."""
+    return parse_update(fields) or Update.de_json(reduce_update(fields), None)
+
+
 def parse_update(fields: Json) -> Update | None:
     """Return the library's object for an update; if it is malformed, log that and return None."""
     try:

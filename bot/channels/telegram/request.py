@@ -1,8 +1,8 @@
 """The library's `BaseRequest`, over our own connections.
 
-By itself the library takes any HTTP status for Telegram's verdict, does not say whether a failed
-call was sent, and rejects a whole batch of updates if one of them is malformed. It also fails on a
-message that Telegram has sent, if it cannot parse one of its fields.
+By itself the library takes any HTTP status for Telegram's verdict, and does not say whether a
+failed call was sent. It also fails on a message that Telegram has sent, if it cannot parse one of
+its fields.
 """
 
 from __future__ import annotations
@@ -16,13 +16,7 @@ from telegram.error import NetworkError, RetryAfter
 from telegram.request import BaseRequest, RequestData
 
 from bot.channels.telegram.connections import ConnectionPool, Timeouts
-from bot.channels.telegram.decode import (
-    Json,
-    is_update,
-    load_first_update,
-    parse_update,
-    reduce_update,
-)
+from bot.channels.telegram.decode import Json, load_first_update
 from bot.channels.telegram.failures import NotSentError, clamp_retry_after
 
 CONNECT_TIMEOUT_SECONDS = 10.0
@@ -30,6 +24,9 @@ CONNECT_TIMEOUT_SECONDS = 10.0
 READ_TIMEOUT_SECONDS = 30.0
 UPLOAD_TIMEOUT_SECONDS = 120.0
 """The wait for the answer to an upload, megabytes of which may still be in buffers on the way."""
+_EDIT_METHODS = ("/editMessageText", "/editMessageCaption", "/editMessageReplyMarkup")
+_EDIT_DONE = b'{"ok": true, "result": true}'
+"""Takes the place of an edited message, which nobody reads and the library is slow to parse."""
 
 
 class BotApiRequest(BaseRequest):
@@ -78,17 +75,14 @@ class BotApiRequest(BaseRequest):
         status, body = await self._pool.fetch(method, url, request_data, timeouts)
         if not HTTPStatus.OK <= status < HTTPStatus.MULTIPLE_CHOICES:
             _check_refusal(status, body)
+        elif url.endswith(_EDIT_METHODS) and _load_response(body).get("result"):
+            return status, _EDIT_DONE
         return status, body
 
     @staticmethod
     def parse_json_payload(payload: bytes) -> Json:
         """Return a response of the Bot API; raise NetworkError for anything else."""
-        try:
-            response = json.loads(payload.decode(errors="replace"))
-        except json.JSONDecodeError:
-            response = None
-        if not isinstance(response, dict) or not isinstance(response.get("ok"), bool):
-            raise NetworkError("the response is not from Telegram")
+        response = _load_response(payload)
         match response.get("result"):
             case {"message_id": int()}:
                 response["result"] = _without_unreadable_fields(response["result"])
@@ -98,30 +92,26 @@ class BotApiRequest(BaseRequest):
 
 
 class UpdatesRequest(BotApiRequest):
-    """The pool for getUpdates. An update that the library cannot parse is reduced.
-
-    It can then be acknowledged with the rest, and the library does not log people's messages.
-    """
+    """The pool for getUpdates, where one update that Python cannot load must not block the rest."""
 
     @staticmethod
     def parse_json_payload(payload: bytes) -> Json:
         try:
-            response = BotApiRequest.parse_json_payload(payload)
+            return _load_response(payload)
         except (ValueError, RecursionError):  # a number too long, or nesting too deep, for Python
             if (first := load_first_update(payload)) is None:
                 raise
-            response = {"ok": True, "result": [first]}  # the next poll brings the rest
-        if response["ok"]:
-            updates = []
-            for fields in response["result"]:
-                if not is_update(fields):
-                    continue
-                if parse_update(fields):
-                    updates.append(fields)
-                else:
-                    updates.append(reduce_update(fields))
-            response["result"] = updates
-        return response
+            return {"ok": True, "result": [first]}  # the next poll brings the rest
+
+
+def _load_response(payload: bytes) -> Json:
+    try:
+        response = json.loads(payload.decode(errors="replace"))
+    except json.JSONDecodeError:
+        response = None
+    if not isinstance(response, dict) or not isinstance(response.get("ok"), bool):
+        raise NetworkError("the response is not from Telegram")
+    return response
 
 
 def _without_unreadable_fields(message: Json) -> Json:

@@ -8,7 +8,6 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import timedelta
 from functools import partial
 
 import structlog
@@ -18,8 +17,7 @@ from bot.channels.telegram.decode import (
     Json,
     decode_update,
     log_unreadable_update,
-    parse_update,
-    reduce_update,
+    read_update,
 )
 from bot.channels.telegram.replies import ReplySender
 from bot.channels.telegram.sender import TelegramSender
@@ -108,8 +106,7 @@ class UpdateReceiver:
         A malformed update is reduced and a quarantined one dropped, or it would block later ones.
         Raises DatabaseUnavailableError if the database could not commit.
         """
-        if update := parse_update(fields) or parse_update(reduce_update(fields)):
-            await self._accept_untrusted(update)
+        await self._accept_untrusted(read_update(fields))
 
     async def _accept_untrusted(self, update: Update) -> None:
         async def decode_and_handle() -> None:
@@ -382,7 +379,5 @@ async def get_updates(
 ) -> Sequence[Update]:
     """Return the waiting updates. Telegram forgets all that are before `offset`."""
     return await sender.call_api(
-        lambda client: client.get_updates(
-            offset, timeout=timedelta(seconds=poll_seconds), allowed_updates=ALLOWED_UPDATES
-        )
+        lambda client: client.read_updates(offset, poll_seconds, ALLOWED_UPDATES)
     )

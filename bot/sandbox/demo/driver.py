@@ -11,7 +11,7 @@ from textwrap import shorten
 from telegram import Message, Update
 
 from bot.app.composition import App
-from bot.channels.telegram.updates import ALLOWED_UPDATES
+from bot.channels.telegram.updates import get_updates
 from bot.framework.callbacks import (
     Callback,
     ShowMoreButtons,
@@ -194,11 +194,9 @@ class ChatDriver:
     def _check_replies(self, updates: Sequence[Update], replies: Sequence[Reply | None]) -> None:
         """Accept any reply: a test reads a refusal in the chat, as a user would."""
 
-    async def fetch_updates(self) -> tuple[Update, ...]:
+    async def fetch_updates(self) -> Sequence[Update]:
         """Acknowledge the handled updates and return the new ones."""
-        return await self.app.telegram_sender.call_api(
-            lambda client: client.get_updates(self._offset, allowed_updates=ALLOWED_UPDATES)
-        )
+        return await get_updates(self.app.telegram_sender, self._offset, 0)
 
     async def _run_workers(self) -> bool:
         """Run each background worker once; return whether a job or a message was due."""

@@ -7,7 +7,6 @@ import random
 from collections.abc import Awaitable, Callable
 
 import pytest
-from telegram import Update
 
 from bot.framework.rendered import RenderedScreen
 from bot.sandbox.telegram import api_sending
@@ -123,7 +122,7 @@ async def test_slow_download_holds_no_reply_and_no_other_download(
         await asyncio.Event().wait()
 
     async def handle_updates() -> None:
-        batch: tuple[Update, ...] = await cluster.fetch_updates()
+        batch = await cluster.fetch_updates()
         await asyncio.gather(*map(cluster.app.update_receiver.accept, batch))
         await cluster.app.update_receiver.drain()
         fetcher.wake()
