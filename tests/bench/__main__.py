@@ -1,6 +1,7 @@
 """`make bench`: prints the figures of docs/benchmarks.md and writes `build/bench.json`.
 
-The exit code is 1 if a benchmark could not be run. A missed goal is a result, not an error.
+The exit code is 1 if a benchmark could not be run, or met a fallback that it did not provoke.
+A missed goal is a result, not an error.
 """
 
 from __future__ import annotations
@@ -12,6 +13,8 @@ import gc
 import sys
 import time
 import traceback
+
+from structlog.testing import capture_logs
 
 from tests.bench import (
     attachment,
@@ -28,6 +31,7 @@ from tests.bench import (
     years,
 )
 from tests.bench.effort import FULL, QUICK, Effort
+from tests.bench.fallbacks import check_no_fallback
 from tests.bench.results import Result, format_row, format_table, write_report
 from tests.support.paths import ROOT
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
@@ -86,7 +90,9 @@ async def run_benchmark(name: str, effort: Effort) -> list[Result]:
     """Run one benchmark, and show its results and duration on stderr as progress."""
     started_at = time.monotonic()
     async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
-        results = await BENCHMARKS[name](effort)
+        with capture_logs() as entries:  # of the clusters that run in this process
+            results = await BENCHMARKS[name](effort)
+    check_no_fallback("\n".join(map(str, entries)))
     rows = "\n".join(map(format_row, results))
     print(f"{rows} took {time.monotonic() - started_at:.0f} s", file=sys.stderr)
     return results

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sqlite3
 from contextlib import closing
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from bot.features.assembly.absentee.services import find, open_vote
@@ -20,6 +20,8 @@ ORGANISER = FIRST_ACCOUNT + 1
 """The Telegram account of the organiser, who also represents the first organisation."""
 BALLOT_ID = 1
 OPENS_AT = datetime(2026, 1, 1, tzinfo=UTC)
+TIME_TO_DEADLINE = timedelta(days=90)
+"""Too far for a reminder to be due. Telegram would refuse a date that is years ahead."""
 QUESTION = "Утвердить название?"
 SEQUENCE_SQL = (
     "WITH RECURSIVE n (id) AS (SELECT 1 UNION ALL SELECT id + 1 FROM n WHERE id < :count)"
@@ -74,6 +76,15 @@ async def create_cluster(folder: Path, organisations: int) -> Path:
     return path
 
 
+def add_email_addresses(folder: Path) -> None:
+    """Give everybody an email address besides their Telegram account."""
+    with closing(sqlite3.connect(database_path(folder))) as connection, connection:
+        connection.execute(
+            """INSERT INTO identities (person_id, channel, address, verified_at)
+            SELECT id, 'email', 'member' || id || '@example.org', 0 FROM people"""
+        )
+
+
 def database_path(folder: Path) -> Path:
     return folder / "data" / "veche.db"
 
@@ -90,8 +101,9 @@ def check_votes_saved(folder: Path, votes: int) -> None:
 
 
 def _open_ballot(context: Context) -> None:
-    """Open an absentee vote that lasts for decades, without sending its notice."""
-    store, ends_at = context.store, OPENS_AT.replace(year=2090)
+    """Open an absentee vote without sending its notice."""
+    store = context.store
+    ends_at = datetime.now(UTC) + TIME_TO_DEADLINE
     vote = store.meetings.add(
         AbsenteeVote(ref="remote", title=QUESTION, starts_at=OPENS_AT, ends_at=ends_at)
     )

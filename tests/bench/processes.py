@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from tests.bench.cluster import ORGANISER
+from tests.bench.fallbacks import check_no_fallback
 from tests.bench.stub_api import StubApi, serve_stub_api
 from tests.support.bot_process import free_port
 from tests.support.paths import ROOT
@@ -64,7 +65,8 @@ async def run_process(
 ) -> AsyncIterator[Process]:
     """Run a command in `folder` during the block, with `settings` as its environment.
 
-    An exception in the block gets the end of the process's output as a note.
+    An exception in the block gets the end of the process's output as a note. A fallback in that
+    output raises AssertionError.
     """
     environment = {"PATH": os.environ["PATH"], "PYTHONPATH": str(ROOT), **settings}
     with tempfile.TemporaryFile() as log:
@@ -73,6 +75,8 @@ async def run_process(
         )
         try:
             yield process
+            log.seek(0)
+            check_no_fallback(log.read().decode(errors="replace"))
         except BaseException as error:
             log.seek(0)
             tail = log.read()[-LOG_TAIL_BYTES:].decode(errors="replace")
@@ -82,6 +86,13 @@ async def run_process(
             with suppress(ProcessLookupError):
                 process.terminate()
             await process.wait()
+
+
+def processor_seconds(pid: int) -> float:
+    """Return the processor time that all threads of a process have used. Source: proc(5)."""
+    stat = Path(f"/proc/{pid}/stat").read_text(encoding="ascii")
+    user_ticks, system_ticks = stat.rpartition(")")[2].split()[11:13]
+    return (int(user_ticks) + int(system_ticks)) / os.sysconf("SC_CLK_TCK")
 
 
 def resident_megabytes(pid: int, field: str = "VmRSS") -> float:

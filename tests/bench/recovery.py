@@ -7,6 +7,7 @@ import time
 from pathlib import Path
 
 from tests.bench.effort import Effort
+from tests.bench.fallbacks import check_no_fallback
 from tests.bench.results import Result
 from tests.support.bot_process import process_harness, wait_until
 from tests.support.chaos.checker import InvariantChecker
@@ -37,7 +38,9 @@ async def _seconds_without_owner(folder: Path, _effort: Effort) -> float:
                 await workers.add()
             await _time_answer(workers)
             workers.kill(await workers.wait_for_owner())
-            return await _time_answer(workers)
+            seconds = await _time_answer(workers)
+            check_no_fallback(harness.output.read_text(encoding="utf-8"))
+    return seconds
 
 
 async def _time_answer(workers: Workers) -> float:

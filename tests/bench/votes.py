@@ -11,15 +11,21 @@ from pathlib import Path
 import psycopg
 
 from tests.bench.actions import cast_vote, open_ballot
-from tests.bench.cluster import ORGANISATIONS, check_votes_saved, create_cluster
+from tests.bench.cluster import (
+    ORGANISATIONS,
+    add_email_addresses,
+    check_votes_saved,
+    create_cluster,
+)
 from tests.bench.effort import Effort
-from tests.bench.processes import BASELINES, VECHE, run_bot
+from tests.bench.processes import BASELINES, VECHE, processor_seconds, run_bot
 from tests.bench.results import Pair, Result, compare, medians
 from tests.bench.stub_api import StubApi
 from tests.support.postgres_server import run_postgres
+from tests.support.smtp_server import SENDER, serve_smtp
 from tests.support.workers import copy_to_postgres
 
-THROUGHPUT_GOALS = {"python-telegram-bot": 0.5, "aiogram": None}
+THROUGHPUT_GOALS = {"python-telegram-bot": 0.75, "aiogram": None}
 """The lowest share of each baseline's rate."""
 BURSTS, VOTES_PER_BURST = 4, 250
 SETTLE_SECONDS = 1.5
@@ -29,31 +35,39 @@ POSTGRES_VOTES = 200
 
 
 async def measure_throughput(effort: Effort) -> list[Result]:
-    rounds = await effort.repeat(_votes_per_second)
+    rate_rounds, cost_rounds = zip(*await effort.repeat(_rates_and_costs), strict=True)
     results = []
     for bot, goal in THROUGHPUT_GOALS.items():
-        rates = [(each["Veche"], each[bot]) for each in rounds]
+        rates = [(each["Veche"], each[bot]) for each in rate_rounds]
         result = compare(
             "vote.throughput", rates, "a second", against=bot, goal=goal, is_higher_better=True
         )
         results.append(result)
-    return results
+    echo = "python-telegram-bot"
+    costs = [(each["Veche"], each[echo]) for each in cost_rounds]
+    return [*results, compare("vote.cost", costs, "ms", against=echo)]
 
 
-async def _votes_per_second(folder: Path, effort: Effort) -> dict[str, float]:
-    """The bots take turns, so that a change in the machine's speed affects them alike.
+async def _rates_and_costs(
+    folder: Path, effort: Effort
+) -> tuple[dict[str, float], dict[str, float]]:
+    """Return each bot's votes a second, and its milliseconds of processor time for one.
 
+    The bots take turns, so that a change in the machine's speed affects them alike.
     Each voter opens the ballot beforehand. Otherwise the vote would be their first contact with
     the bot, at which it also sets their command menu.
     """
     burst_size = effort.scale(VOTES_PER_BURST)
     votes = BURSTS * burst_size
     await create_cluster(folder, votes)
+    add_email_addresses(folder)
     commands = {"Veche": VECHE, **BASELINES}
     seconds = dict.fromkeys(commands, 0.0)
-    async with AsyncExitStack() as stack:
+    busy_seconds = dict.fromkeys(commands, 0.0)
+    async with serve_smtp() as mail, AsyncExitStack() as stack:
+        settings = {"MAIL_URL": mail.url, "MAIL_FROM": SENDER, "PUBLIC_URL": "https://example.org"}
         bots = {
-            name: await stack.enter_async_context(run_bot(folder, command))
+            name: await stack.enter_async_context(run_bot(folder, command, **settings))
             for name, command in commands.items()
         }
         for first in range(1, votes, burst_size):
@@ -62,11 +76,17 @@ async def _votes_per_second(folder: Path, effort: Effort) -> dict[str, float]:
                 await asyncio.gather(*(open_ballot(bot.api, voter) for voter in voters))
                 await asyncio.sleep(SETTLE_SECONDS)
                 await bot.api.wait_for_poll()
+                busy_before = processor_seconds(bot.pid)
                 started_at = time.perf_counter()
                 await asyncio.gather(*(cast_vote(bot.api, voter) for voter in voters))
                 seconds[name] += time.perf_counter() - started_at
+                await asyncio.sleep(SETTLE_SECONDS)
+                busy_seconds[name] += processor_seconds(bot.pid) - busy_before
     check_votes_saved(folder, votes)
-    return {name: votes / total for name, total in seconds.items()}
+    assert not mail.received, "a message fell back on email"
+    rates = {name: votes / total for name, total in seconds.items()}
+    costs = {name: 1000 * total / votes for name, total in busy_seconds.items()}
+    return rates, costs
 
 
 async def measure_growth(effort: Effort) -> list[Result]:
