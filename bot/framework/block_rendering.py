@@ -119,7 +119,7 @@ class BlockRenderer:
             row = self._cells(fact.text)
             if not row.cells[0]:
                 continue
-            if fact.label:
+            if fact.label and not self.translator.is_for_chat:  # a chat shows the text alone
                 row = self._cells(fact.text, fact.label, fact.note)
             meta.append(replace(row, lead=self._lead(fact.icon)))
         return RenderedBlock(

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
+from functools import cached_property
 from typing import Any, ClassVar
 
 from bot.framework.callbacks import Callback
@@ -74,8 +75,8 @@ class Options:
     is_ballot: bool = False
     """Whether they are those of a ballot or poll, which an email lists."""
 
-    @property
-    def actions(self) -> list[Button]:
+    @cached_property
+    def actions(self) -> Sequence[Button]:
         return [
             replace(button, kind=ButtonKind.OPTION, is_ballot_option=self.is_ballot)
             for button in self.buttons
