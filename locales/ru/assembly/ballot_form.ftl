@@ -146,11 +146,11 @@ roll-count-removed = из списка голосующих { $count ->
         [few] выбыли { $count } организации
        *[other] выбыли { $count } организаций
     }
-roll-count-listed = организаторы добавили { $count ->
+roll-count-listed = организаторы внесли { $count ->
         [one] { $count } представителя
        *[other] { $count } представителей
     }
 roll-changes = Что изменилось после голосования { $day }
 roll-change-added = { $organisation }: теперь голосует — { $people }
 roll-change-removed = { $organisation }: больше не голосует
-roll-change-listed = { $organisation }: организаторы добавили представителя — { $name }
+roll-change-listed = { $organisation }: организаторы внесли представителя — { $name }

@@ -141,7 +141,7 @@ class Promises:
                     person not in last.roll[organisation] and people[person].listed_by == ORGANISER
                 ):
                     names.append(f"Человек {person}")
-                    words.append("организаторы добавили")
+                    words.append("организаторы внесли")
         if last:
             words += _count_changes(last, ballot)
         return words, names
