@@ -89,6 +89,10 @@ class ListingRepository(Repository):
         """Return the people of all organisations but former ones, once for each listing."""
         return self._sql.list_of("list_participant_listings", _listing_from_row)
 
+    def count_joined_participants(self) -> int:
+        """Return how many organisations, but for former ones, have somebody who has signed in."""
+        return int(self._sql.value("count_joined_participants"))
+
     def count_places(self, person_id: int) -> int:
         """Return how many listings, terms as an organiser and places as a guest a person has."""
         return int(self._sql.value("count_places_of_person", id=person_id))

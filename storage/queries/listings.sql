@@ -193,6 +193,14 @@ LEFT JOIN people p ON p.id = a.person_id
 LEFT JOIN listings r ON r.id = a.listing_id
 ORDER BY a.id DESC;
 
+-- name: count_joined_participants$
+-- Count the organisations, except former participants, that have somebody who has signed in.
+-- Full scan: it reads every present listing.
+SELECT COUNT(DISTINCT r.organisation_id) FROM listings r
+JOIN people p ON p.id = r.person_id
+JOIN organisations o ON o.id = r.organisation_id
+WHERE r.ended_at IS NULL AND p.signed_in_at IS NOT NULL AND o.status <> 'former';
+
 -- name: list_participant_listings
 -- List the present listings of all organisations except former participants, by person.
 -- Full scan: it reads every present listing.

@@ -37,14 +37,13 @@ def show_checklist(request: Request) -> Screen:
             been called. Never before somebody has joined.
     """
     store = request.store
+    joined = store.listings.count_joined_participants()
+    if joined and store.meetings.has_any(is_remote=False, must_be_closed=True):
+        raise Refusal("checklist-done")
     total = len(store.bodies.list_members(ASSEMBLY_ID))
-    listings = store.listings.list_of_participants()
-    joined = len({listing.organisation_id for listing in listings if listing.has_signed_in})
     have_most_joined = 2 * joined > total
     has_meeting = store.meetings.has_any(is_remote=False)
     if have_most_joined and (has_meeting or store.meetings.has_any(is_remote=True)):
-        raise Refusal("checklist-done")
-    if joined and store.meetings.has_any(is_remote=False, must_be_closed=True):
         raise Refusal("checklist-done")
 
     steps = [
