@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from bot.channels.web import urls
-from bot.channels.web.navigation import is_waiting_applicant
+from bot.channels.web.navigation import Viewer, is_waiting_applicant, load_viewer
 from bot.features.home.callbacks import ShowDashboard, ShowMenu
 from bot.framework import acting
 from bot.framework.callbacks import CallbackCodec
@@ -141,6 +141,27 @@ def load_card(request: Request, path: str, query: Mapping[str, str]) -> Card:
         card = _without_caption_link(card, section)
         card = replace(card, sections=(*card.sections, section))
     return card
+
+
+def load_page(request: Request, path: str, query: Mapping[str, str]) -> tuple[Viewer, Card]:
+    """Load a card and the frame around it."""
+    card = load_card(request, path, query)
+    return load_card_viewer(request, card), card
+
+
+def load_card_viewer(request: Request, card: Card) -> Viewer:
+    files = list(card.rendered.files)
+    for section in card.sections:
+        files += section.rendered.files
+    data = card.rendered.source or urls.to_callback_data(request.app.renderer.codec, card.path)
+    way_back = find_way_back(card.rendered)
+    return load_viewer(
+        request,
+        callback_data=data,
+        files=files,
+        parent_data=way_back.data if way_back else "",
+        task_count=card.task_count,
+    )
 
 
 def _render_card(

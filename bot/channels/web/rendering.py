@@ -15,7 +15,7 @@ from markupsafe import Markup
 from starlette.requests import Request as HttpRequest
 from starlette.responses import HTMLResponse, Response
 
-from bot.channels.web import layout, navigation, urls
+from bot.channels.web import layout, urls
 from bot.channels.web.cards import Card, find_linked_button, find_way_back, without_offered
 from bot.channels.web.files import is_inline_image, recording_type, start_download
 from bot.channels.web.markup import name_sections, split_prompt, to_page_html
@@ -101,7 +101,7 @@ class PageRenderer:
     throttle: Throttle
     screens: ScreenCache = field(default_factory=ScreenCache, init=False)
 
-    async def render_card(self, visitor: Visitor, card: Card) -> Response:
+    def render_card(self, visitor: Visitor, viewer: Viewer, card: Card) -> Response:
         """Render a card and its sections; for a step of a form, redirect to the form's page.
 
         A screen reached through a link to a state-changing button says that the button still has
@@ -111,19 +111,6 @@ class PageRenderer:
         if card.rendered.source.startswith(f"{ResumeForm.TAG}:"):
             return redirect(urls.to_path(codec, card.rendered.source))
         data = urls.to_callback_data(codec, card.path)
-        files = list(card.rendered.files)
-        for section in card.sections:
-            files += section.rendered.files
-        way_back = find_way_back(card.rendered)
-        load_viewer = partial(
-            navigation.load_viewer,
-            callback_data=card.rendered.source or data,
-            files=files,
-            parent_data=way_back.data if way_back else "",
-            task_count=card.task_count,
-        )
-        viewer = await self.read_as(visitor, load_viewer)
-
         unpressed = None
         if not self.dispatcher.is_read_only_callback(data):
             unpressed = find_linked_button(codec, card.rendered.all_buttons, data)

@@ -17,7 +17,7 @@ from starlette.routing import Mount, Route
 
 from bot.channels.web import urls
 from bot.channels.web.actions import WebActions
-from bot.channels.web.cards import Card, load_card, load_screen
+from bot.channels.web.cards import Card, load_card_viewer, load_page, load_screen
 from bot.channels.web.files import (
     detect_image_type,
     download_response,
@@ -107,16 +107,16 @@ class WebRoutes:
             headers = {**SECURITY_HEADERS, "ETag": version}
             return Response(status_code=HTTPStatus.NOT_MODIFIED, headers=headers)
         path = request.scope["path"]
-        load = partial(load_card, path=path, query=request.query_params)
+        load = partial(load_page, path=path, query=request.query_params)
         try:
-            card = await self.pages.read_as(visitor, load)
+            viewer, card = await self.pages.read_as(visitor, load)
         except Refusal as refusal:
             return await self._show_refusal(visitor, path, refusal)
         except ReadOnlyError:
             return await self._offer_action(visitor, path)
         if card.is_only_file:
             return await self._download_card_file(request, visitor, card)
-        response = await self.pages.render_card(visitor, card)
+        response = self.pages.render_card(visitor, viewer, card)
         if card.download_path:  # the page has something to be read about its file
             start_download(response, card.download_path)
         response.headers["ETag"] = version
@@ -192,7 +192,8 @@ class WebRoutes:
         if saved is None:
             return redirect("/")
         card = Card(saved.reply.rendered, path, saved.reply.file)
-        return await self.pages.render_card(visitor, card)
+        viewer = await self.pages.read_as(visitor, partial(load_card_viewer, card=card))
+        return self.pages.render_card(visitor, viewer, card)
 
     async def _show_framed_email(self, request: Request, visitor: Visitor) -> Response:
         """Return the email of a saved reply, for the frame on that reply's page."""

@@ -216,15 +216,13 @@ class SessionGuard:
 
         async def check_and_call(request: Request) -> Response:
             cookie_visitor = self.auth.read_session_cookie(request)
+            if cookie_visitor is None:
+                return redirect(_login_url(request))
             # The body is read first, or a slow one would outlast the end of its session.
-            is_forged = cookie_visitor is not None and not await self._passes_csrf_check(
-                request, cookie_visitor
-            )
-            visitor = await self.find_visitor(request)
+            is_forged = not await self._passes_csrf_check(request, cookie_visitor)
+            visitor = await self._find_current(cookie_visitor)
             if visitor is None:
-                signed_out = "&ended=1" if cookie_visitor else ""
-                target = f"{request.url.path}?{request.url.query}".rstrip("?")
-                return redirect(f"/login?next={quote(target)}{signed_out}")
+                return redirect(f"{_login_url(request)}&ended=1")
             if is_forged:
                 return await on_invalid_form(request, visitor)
             if await _has_long_text(request):
@@ -298,6 +296,11 @@ class SessionGuard:
                 self.auth.set_session_cookie(response, stranger)
                 return stranger
         return visitor
+
+
+def _login_url(request: Request) -> str:
+    target = f"{request.url.path}?{request.url.query}".rstrip("?")
+    return f"/login?next={quote(target)}"
 
 
 def is_same_origin(request: Request) -> bool:
