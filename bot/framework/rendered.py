@@ -307,6 +307,8 @@ class RenderedScreen:
 
         The blocks lose them too. The chat's `buttons` stay as they are.
         """
+        if not targets:
+            return self
 
         def keep(buttons: Iterable[RenderedButton]) -> tuple[RenderedButton, ...]:
             return tuple(button for button in buttons if button.target not in targets)

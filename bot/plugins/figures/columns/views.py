@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from decimal import Decimal
+from functools import cache
 
 from babel.numbers import get_decimal_symbol
 
@@ -157,7 +158,12 @@ def cell_choice(
     return Choice(text, value_buttons(column, value, edit), field=field, anchor=anchor)
 
 
+@cache
+def _decimal_symbol(language: Language) -> str:
+    return get_decimal_symbol(language)
+
+
 def to_typed(value: CellValue | None, language: Language) -> str:
     if isinstance(value, Decimal):
-        return decimals.to_typed(value, get_decimal_symbol(language))
+        return decimals.to_typed(value, _decimal_symbol(language))
     return rules.to_stored(value) or ""
