@@ -332,6 +332,10 @@ class Request(Context):
         organisations = self.store.organisations.list_for_person(self.actor.id)
         return [organisation for organisation in organisations if organisation.is_participant]
 
+    def list_own_ids(self) -> list[int]:
+        """Return the ids of `list_own_organisations`."""
+        return [organisation.id for organisation in self.list_own_organisations()]
+
     def list_acting_ids(self) -> list[int]:
         """Return the ids of the participants for which the user may act."""
         return self.store.organisations.list_acting_ids(self.actor.id)

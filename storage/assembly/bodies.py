@@ -55,6 +55,12 @@ class BodyRepository(Repository):
         ids = json.dumps(list(only_ids))
         return self._sql.list_by_name("list_body_members_among", Member, body_id=body_id, ids=ids)
 
+    def list_member_ids(self, body_id: int) -> list[int]:
+        return [member.organisation_id for member in self.list_members(body_id)]
+
+    def list_voter_ids(self, body_id: int) -> list[int]:
+        return [member.organisation_id for member in self.list_members(body_id) if member.votes]
+
     def replace_members(
         self,
         body_id: int,

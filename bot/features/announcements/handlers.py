@@ -71,7 +71,7 @@ from bot.lib.refusal import Refusal
 
 
 def _list_search_entries(request: Request) -> Iterator[SearchEntry]:
-    own_ids = [organisation.id for organisation in request.list_own_organisations()]
+    own_ids = request.list_own_ids()
     is_staff = request.actor.is_organiser
     return request.store.announcements.list_search_entries(own_ids, is_staff=is_staff)
 
@@ -131,7 +131,7 @@ routes.tab(MenuSection.MESSAGES, callbacks.ShowAnnouncements(), "menu-announceme
 @routes.page(callbacks.ShowAnnouncements, path="/announcements")
 def show_announcements(request: Request) -> Screen:
     """List all announcements for staff, and for a member those that were sent to them."""
-    own_ids = [organisation.id for organisation in request.list_own_organisations()]
+    own_ids = request.list_own_ids()
     if request.actor.is_organiser:
         headlines = request.store.announcements.list_all()
     else:
@@ -203,7 +203,7 @@ def _show_notice(request: Request, announcement: Announcement, place: Place) -> 
     notice = views.notice(request, announcement, place)
     if _awaits_acknowledgement(request, announcement):
         return notice
-    own_ids = {organisation.id for organisation in request.list_own_organisations()}
+    own_ids = set(request.list_own_ids())
     if any(each.organisation_id in own_ids for each in responses.list_for(request, announcement)):
         return with_answer(notice, views.CONFIRMED)
     return views.notice(request, replace(announcement, acknowledge_by=None))  # they were not asked

@@ -12,7 +12,7 @@ def _may_read(request: Request, announcement: Announcement) -> bool:
     """Let staff read everything, and members what was sent to all or to their organisation."""
     if request.actor.is_organiser:
         return True
-    own_ids = {organisation.id for organisation in request.list_own_organisations()}
+    own_ids = set(request.list_own_ids())
     if not announcement.is_sent or not own_ids:
         return False
     if announcement.is_for_everybody:

@@ -121,8 +121,7 @@ def _describe_meeting(request: Request, meeting: Meeting, quorum: Quorum) -> Tex
     when = Text.of("overview-meeting-in", meeting=name, days=days, time=time)
     if quorum.stage is not Stage.BEFORE or not quorum.eligible:
         return when
-    missing_count = max(quorum.needed - quorum.count, 0)
-    return Text.of("overview-meeting-summary", when=when, missing=missing_count)
+    return Text.of("overview-meeting-summary", when=when, missing=quorum.missing)
 
 
 # Figures
@@ -199,8 +198,7 @@ def _poll_figure(request: Request, poll: Poll) -> Figure:
     label = shorten(poll.question)
     link = callbacks.ShowPoll(poll.id)
     dates = option_dates(poll)
-    members = request.store.bodies.list_members(poll.body_id) if dates else []
-    voter_ids = {member.organisation_id for member in members if member.votes}
+    voter_ids = set(request.store.bodies.list_voter_ids(poll.body_id) if dates else ())
     counts = Counter[int]()
     for answer in answers:
         if answer.organisation_id in voter_ids:

@@ -108,9 +108,15 @@ def sentences(*texts: Text | None) -> Text | None:
     return paragraph
 
 
-def join_texts(texts: Iterable[Text]) -> Text:
-    """Join at least one text with semicolons, since titles may contain commas."""
-    joined, *others = texts
-    for text in others:
-        joined = Text.of("ballot-and", before=joined, last=text)
-    return joined
+def join_texts(texts: Iterable[Text], key: str = "minutes-semicolon") -> Text:
+    """Join at least one text, by default with semicolons, since titles may contain commas.
+
+    The message `key` joins two of them, `first` and `second`.
+    """
+    items = list(texts)
+    if len(items) <= 1:
+        return items[0]
+    middle = len(items) // 2  # halving keeps the nesting shallow for a long list
+    return Text.of(
+        key, first=join_texts(items[:middle], key), second=join_texts(items[middle:], key)
+    )

@@ -57,7 +57,7 @@ ORGANISATION_POLICY = Policy(
 
 
 def _may_read_listing(request: Request, listing: Listing) -> bool:
-    own_ids = [organisation.id for organisation in request.list_own_organisations()]
+    own_ids = request.list_own_ids()
     return request.actor.is_organiser or listing.organisation_id in own_ids
 
 

@@ -184,7 +184,7 @@ def _describe_reports(request: Request, item: ActionItem, entry: Button | None) 
 
 
 def _list_readable_reports(request: Request, item: ActionItem) -> list[Report]:
-    own_ids = {organisation.id for organisation in request.list_own_organisations()}
+    own_ids = set(request.list_own_ids())
     reports = request.store.action_items.list_reports(item.id)
     if not request.has_permission(Permission.READ):  # a guest of the item's meeting
         return []

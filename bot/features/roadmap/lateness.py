@@ -34,7 +34,7 @@ def visible_stages(request: Request) -> StageFinder:
 
     @cache
     def list_own_ids() -> set[int]:
-        return {organisation.id for organisation in request.list_own_organisations()}
+        return set(request.list_own_ids())
 
     @cache
     def list_owed() -> set[Subject]:

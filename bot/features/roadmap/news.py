@@ -63,8 +63,7 @@ def list_owner_ids(context: Context, item: ActionItem) -> list[int]:
     if item.organisation_id:
         return [item.organisation_id]
     if item.body_id:
-        members = context.store.bodies.list_members(item.body_id)
-        return [member.organisation_id for member in members if member.votes]
+        return context.store.bodies.list_voter_ids(item.body_id)
     return _list_voter_ids(context)
 
 

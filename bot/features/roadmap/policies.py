@@ -46,7 +46,7 @@ def may_read_report(request: Request, item: ActionItem, report: Report, own_ids:
 
 def _may_open_report(request: Request, report: Report) -> bool:
     item = request.store.action_items.get(report.action_item_id)
-    own_ids = {organisation.id for organisation in request.list_own_organisations()}
+    own_ids = set(request.list_own_ids())
     return may_read_report(request, item, report, own_ids)
 
 

@@ -188,3 +188,8 @@ def reason_parser(limit: int) -> Callable[[str], str]:
         return value
 
     return validate
+
+
+def join_filled(separator: str, parts: Iterable[str | None]) -> str:
+    """Join the parts that are neither None nor empty."""
+    return separator.join(part for part in parts if part)

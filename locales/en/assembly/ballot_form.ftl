@@ -134,7 +134,6 @@ roll-first-with-organisers = The voters and their representatives are under “D
 roll-with-representatives = Voters and their representatives
 roll-organiser = { $name } (organiser)
 roll-no-representative = no representative
-roll-counts = { $first }, { $second }
 roll-count-added = { $count ->
         [one] { $count } organisation
        *[other] { $count } organisations

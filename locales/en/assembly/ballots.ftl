@@ -1,6 +1,5 @@
 # A ballot's card, voting, results and details.
 
-ballot-and = { $before }; { $last }
 ballot-sentences = { $first } { $second }
 ballot-numbered-option = { $place }. { $option }
 ballot-listed-option = • { $option }

@@ -54,7 +54,6 @@ poll-why-cancelled = Why the poll was withdrawn
 poll-is-by-name = Answers are shown by name
 poll-date = { $weekday } { $day }, { $time }
 poll-none-suits = None of these
-poll-joined = { $first }; { $second }
 poll-terms = { $several ->
         [1] Several options can be chosen.
        *[0] One option can be chosen.

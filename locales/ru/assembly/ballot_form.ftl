@@ -135,7 +135,6 @@ roll-first-with-organisers = Список голосующих и их пред�
 roll-with-representatives = Голосующие и их представители
 roll-organiser = { $name } (организатор)
 roll-no-representative = представителя нет
-roll-counts = { $first }, { $second }
 roll-count-added = в список { $count ->
         [one] добавилась { $count } организация
         [few] добавились { $count } организации

@@ -55,7 +55,6 @@ poll-why-cancelled = Почему опрос отозван
 poll-is-by-name = Ответы видны поимённо
 poll-date = { $weekday }, { $day }, { $time }
 poll-none-suits = Ни одна не подходит
-poll-joined = { $first }; { $second }
 poll-terms = { $several ->
         [1] Можно выбрать несколько вариантов.
        *[0] Можно выбрать один вариант.

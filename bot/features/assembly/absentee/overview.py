@@ -103,7 +103,7 @@ def _list_open(request: Request) -> list[Meeting | Ballot]:
 
 def _find_own_states(request: Request) -> dict[Subject, Status]:
     """Return whether the user's organisations have answered, for each record that asks them."""
-    own_ids = [organisation.id for organisation in request.list_own_organisations()]
+    own_ids = request.list_own_ids()
     states = {}
     for response in responses.list_given_by(request, own_ids):
         states[response.subject] = Status(Text("ballots-has-answered"), "good")

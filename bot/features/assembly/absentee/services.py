@@ -344,7 +344,7 @@ def _extend(context: Context, vote: AbsenteeVote) -> None:
 
 
 def _with_staff(context: Context, others: Audience) -> Audience:
-    staff_ids = [organiser.person_id for organiser in context.store.organisers.list_all()]
+    staff_ids = context.store.organisers.list_ids()
     return Audience(others.organisation_ids, staff_ids)
 
 
@@ -389,7 +389,7 @@ def tell_result(context: Context, vote: AbsenteeVote) -> None:
 
     for_members = views.result_notice(context, vote, outcomes)
     for_staff = for_members.prepend_buttons(*views.next_round_buttons(context, vote, outcomes))
-    member_ids = {member.organisation_id for member in store.bodies.list_members(vote.body_id)}
+    member_ids = set(store.bodies.list_member_ids(vote.body_id))
     roll_ids = store.absentee_votes.list_roll(vote.id).keys()
     everybody = _with_staff(context, Audience(member_ids | roll_ids))
     for_others = copies.for_guest(context, for_members)

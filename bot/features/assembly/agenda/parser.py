@@ -17,7 +17,7 @@ from dataclasses import dataclass
 from itertools import pairwise
 
 from bot.features.assembly.models import AgendaLine
-from bot.lib.parsing.text import normalise_text
+from bot.lib.parsing.text import join_filled, normalise_text
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary import meetings as vocabulary
 from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER
@@ -217,10 +217,6 @@ def _normalise_all(texts: Iterable[str]) -> list[str]:
     """Return the normalised texts that are not empty."""
     normalised = [normalise_text(text) for text in texts]
     return [text for text in normalised if text]
-
-
-def _join_filled(separator: str, parts: Iterable[str]) -> str:
-    return separator.join(part for part in parts if part)
 
 
 def _split_lines(text: str) -> list[str]:
@@ -449,9 +445,9 @@ def _build_item(parts: Sequence[str]) -> tuple[AgendaLine, list[str]]:
     fields = [_split_fields(part) for part in parts]
     titles, speakers, durations = zip(*fields, strict=True)
 
-    sub_items = _join_filled("; ", titles[1:])
-    title = _join_filled(": ", [titles[0].rstrip(": "), sub_items])
-    speaker = _join_filled(", ", dict.fromkeys(speakers))
+    sub_items = join_filled("; ", titles[1:])
+    title = join_filled(": ", [titles[0].rstrip(": "), sub_items])
+    speaker = join_filled(", ", dict.fromkeys(speakers))
     title, title_excess = _cut(title, MAX_ITEM_TITLE_CHARS)
     speaker, speaker_excess = _cut(speaker, MAX_SPEAKER_CHARS)
     excess = [title_excess, speaker_excess]

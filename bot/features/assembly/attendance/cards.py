@@ -15,7 +15,11 @@ from bot.features.assembly.attendance.callbacks import (
 )
 from bot.features.assembly.attendance.labels import RSVP_LABELS, RSVP_RECEIPTS, RSVP_STATUS_LABELS
 from bot.features.assembly.attendance.quorum import quorum_bar, quorum_figures
-from bot.features.assembly.attendance.seats import count_quorum, find_coming_colleague
+from bot.features.assembly.attendance.seats import (
+    count_quorum,
+    find_coming_colleague,
+    list_own_seats,
+)
 from bot.features.assembly.attendance.sign_in_sheet import build_sign_in_sheet
 from bot.features.assembly.models import Meeting, Rsvp, Seat, Stage
 from bot.features.assembly.operations.roll import list_seats
@@ -47,7 +51,7 @@ EXCERPT_ROWS = 5
 
 def own_answer(request: Request, meeting: Meeting) -> Options | Text | None:
     """Ask the user to check in or else to RSVP. If neither is needed, say what is on record."""
-    own_seats = _list_own_seats(request, meeting)
+    own_seats = list_own_seats(request, meeting, request.actor.id)
     if not own_seats:
         return guests.own_answer(request, meeting)
     stage = meeting.stage(request.now)
@@ -70,11 +74,6 @@ def own_answer(request: Request, meeting: Meeting) -> Options | Text | None:
     return receipt
 
 
-def _list_own_seats(request: Request, meeting: Meeting) -> Sequence[Seat]:
-    listings = request.store.listings.list_for_person(request.actor.id)
-    return list_seats(request, meeting, [listing.organisation_id for listing in listings])
-
-
 def _name_colleague(request: Request, seat: Seat) -> Text | None:
     colleague = find_coming_colleague(request, seat)
     if colleague is None:
@@ -89,7 +88,9 @@ def for_one_of_several(
     """Turn a chat's card to the organisation just answered for, if the user has others too."""
     if not request.is_in_chat or meeting.stage(request.now) is not Stage.BEFORE:
         return card
-    others = {seat.organisation_id: seat for seat in _list_own_seats(request, meeting)}
+    others = {
+        seat.organisation_id: seat for seat in list_own_seats(request, meeting, request.actor.id)
+    }
     answered = others.pop(organisation_id)
     if not others:
         return card

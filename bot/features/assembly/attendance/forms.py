@@ -14,7 +14,7 @@ from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, Suggestions
 from bot.framework.request import Context
 from bot.framework.screen import Text
-from bot.lib.parsing.text import name_parser
+from bot.lib.parsing.text import join_filled, name_parser
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
 
@@ -71,7 +71,7 @@ TICKS_FORM = Form(
 
 
 def describe_person(name: str | None, position: str | None) -> str:
-    return ", ".join(part for part in (name, position) if part)
+    return join_filled(", ", (name, position))
 
 
 def list_named(listings: Sequence[Listing]) -> dict[str, Listing]:

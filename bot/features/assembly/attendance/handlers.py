@@ -35,7 +35,7 @@ from bot.features.assembly.attendance.seats import (
 from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
 from bot.features.assembly.operations import attendance
 from bot.features.assembly.operations.meetings import correct_roll, list_later_seats
-from bot.features.assembly.operations.roll import list_seats
+from bot.features.assembly.operations.roll import list_invited_ids, list_seats
 from bot.features.assembly.policies import may_see, runs_meeting
 from bot.features.people.callbacks import NewListing
 from bot.features.people.policies import may_manage_people
@@ -160,7 +160,7 @@ def record_guest_rsvp(
 
 
 def list_own_invited_ids(request: Request, meeting: Meeting) -> list[int]:
-    own_ids = [organisation.id for organisation in request.list_own_organisations()]
+    own_ids = request.list_own_ids()
     return [seat.organisation_id for seat in list_seats(request, meeting, own_ids)]
 
 
@@ -197,8 +197,7 @@ def check_in_by_link(request: Request, payload: str) -> Screen | None:
     if seats:
         return _show_after_check_in(request, meeting, seats)
 
-    guest_ids = [guest.person_id for guest in request.store.meetings.list_guests(meeting.id)]
-    if request.actor.id not in guest_ids:
+    if guests.find_guest(request, meeting, request.actor.id) is None:
         raise Refusal("attendance-not-representative")
     services.set_guests_present(request, meeting, [request.actor.id], is_present=True)
     return show_card(request, meeting).prepend(Text("attendance-guest-checked-in"))

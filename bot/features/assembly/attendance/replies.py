@@ -8,7 +8,11 @@ from dataclasses import replace
 from bot.features.assembly.attendance import guests, rules, services
 from bot.features.assembly.attendance.callbacks import RecordGuestRsvp, RecordRsvp
 from bot.features.assembly.attendance.labels import RSVP_LABELS
-from bot.features.assembly.attendance.seats import filter_own, get_seat, rsvp_version
+from bot.features.assembly.attendance.seats import (
+    get_seat,
+    list_own_seats,
+    rsvp_version,
+)
 from bot.features.assembly.models import Meeting, Rsvp
 from bot.features.assembly.operations.roll import list_seats
 from bot.framework.acting import ActingFor
@@ -51,7 +55,7 @@ def list_calendar_rsvps(
         return []
     is_accepted = status == "accepted"
     presses: list[Callback] = []
-    for seat in filter_own(context, person_id, list_seats(context, meeting)):
+    for seat in list_own_seats(context, meeting, person_id):
         answer = rules.answer_from_calendar(meeting, seat, is_accepted=is_accepted)
         presses.append(RecordRsvp(meeting.id, answer, seat.organisation_id))
     guest = guests.find_guest(context, meeting, person_id)
@@ -79,8 +83,8 @@ def _file_rsvp(
 
 
 def _list_chosen(context: Context, meeting: Meeting, organisation_id: int) -> list[int]:
-    for seat in list_seats(context, meeting):
-        if seat.organisation_id == organisation_id and seat.rsvp:
+    for seat in list_seats(context, meeting, [organisation_id]):
+        if seat.rsvp:
             return [_FILING_OPTIONS.index(seat.rsvp)]
     return []
 
@@ -90,8 +94,7 @@ def _restore(
 ) -> None:
     """Bring back the RSVP that a filing replaced. `options` is what `_list_chosen` returned."""
     seat = get_seat(request, meeting, earlier.organisation_id)
-    answers = [_FILING_OPTIONS[option] for option in options]
-    answer = answers[0] if answers else None
+    answer = _FILING_OPTIONS[min(options)] if options else None
     request.store.seats.save(meeting.id, [replace(seat, rsvp=answer, rsvp_by=earlier.answered_by)])
 
 

@@ -66,17 +66,6 @@ def get_seat(context: Context, meeting: Meeting, organisation_id: int) -> Seat:
     return seats[0]
 
 
-def list_invited_ids(context: Context, meeting: Meeting) -> list[int]:
-    return [seat.organisation_id for seat in list_seats(context, meeting)]
-
-
-def filter_own(context: Context, person_id: int, seats: Sequence[Seat]) -> list[Seat]:
-    """Return the seats of the organisations for which a person is listed, even as a contact."""
-    listings = context.store.listings.list_for_person(person_id)
-    own_ids = {listing.organisation_id for listing in listings}
-    return [seat for seat in seats if seat.organisation_id in own_ids]
-
-
 def find_coming_colleague(context: Context, seat: Seat) -> Listing | None:
     """Return who, other than the user, has promised to attend for the organisation themselves."""
     if seat.rsvp not in {Rsvp.COMING, Rsvp.ONLINE} or seat.rsvp_by == context.actor_id:
@@ -118,3 +107,9 @@ def rsvp_version(invitee: Seat | Guest) -> int:
     if invitee.rsvp is None:
         return 0
     return list(Rsvp).index(invitee.rsvp) + 1
+
+
+def list_own_seats(context: Context, meeting: Meeting, person_id: int) -> list[Seat]:
+    """Return the seats of the organisations for which a person is listed, even as a contact."""
+    listings = context.store.listings.list_for_person(person_id)
+    return list_seats(context, meeting, [listing.organisation_id for listing in listings])

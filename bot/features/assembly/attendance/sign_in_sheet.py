@@ -15,6 +15,7 @@ from bot.features.people.listings.views import describe_power
 from bot.features.people.models import Listing
 from bot.framework.request import Request
 from bot.framework.screen import LazyFile
+from bot.lib.parsing.text import join_filled
 from bot.lib.refusal import Refusal
 from bot.lib.reports import layout
 from bot.lib.reports.docx_model import Block, Column, Style, heading, paragraph, table
@@ -107,7 +108,7 @@ def _to_cells(
         position = listing.position
         if listing.power:
             authority = translate("as-is", text=describe_power(listing.power, day))
-    person = "\n".join(part for part in (name, position) if part)
+    person = join_filled("\n", (name, position))
     return seat.name, person, authority
 
 

@@ -168,7 +168,7 @@ def _describe_own_vote(request: Request, ballot: Ballot, box: BallotBox) -> Meta
     """Say how the reader's only organisation voted in a counted ballot, if that is public."""
     if ballot.is_secret:
         return question_heading.publicity_meta(ballot)
-    own_ids = {organisation.id for organisation in request.list_own_organisations()}
+    own_ids = request.list_own_ids()
     own_votes = [vote for vote in box.votes.values() if vote.organisation_id in own_ids]
     if len(own_votes) != 1 or takes_several(ballot):
         return Meta(Icon.CHECK, None)
@@ -178,7 +178,7 @@ def _describe_own_vote(request: Request, ballot: Ballot, box: BallotBox) -> Meta
 
 def _own_receipts(request: Request, ballot: Ballot, box: BallotBox) -> Block:
     """Repeat the reader's open votes, since in a chat the result may replace their receipt."""
-    own_ids = {organisation.id for organisation in request.list_own_organisations()}
+    own_ids = request.list_own_ids()
     receipts = []
     for entry in box.voters:
         vote = box.votes.get(entry.organisation_id)

@@ -27,7 +27,7 @@ from bot.features.assembly.operations.ballots import (
     may_change_procedural,
     may_reword,
 )
-from bot.features.assembly.operations.roll import list_seats
+from bot.features.assembly.operations.roll import list_invited_ids
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
     HIDDEN_KEY,
@@ -373,7 +373,7 @@ def initial_answers(_context: Context) -> dict[str, str]:
 def offer_former_members(context: Context, meeting: Meeting) -> dict[str, str]:
     """Let those who have left since a past meeting stand in its ballots, or be left out of them."""
     participant_ids = questions.list_participants(context).keys()
-    seat_ids = {seat.organisation_id for seat in list_seats(context, meeting)}
+    seat_ids = set(list_invited_ids(context, meeting))
     former_ids = to_picked(seat_ids - participant_ids)
     return {also_offered_key(CANDIDATES): former_ids, also_offered_key(LEFT_OUT): former_ids}
 

@@ -46,8 +46,8 @@ def _announce(
     copies.update_copies(context, record)
 
     audience = Audience(
-        [member.organisation_id for member in store.bodies.list_members(meeting.body_id)],
-        [organiser.person_id for organiser in store.organisers.list_all()],
+        store.bodies.list_member_ids(meeting.body_id),
+        store.organisers.list_ids(),
     )
     addressees = store.copies.list_addressees(audience)
     recipients = [person for person in addressees if person.person_id not in notified_ids]

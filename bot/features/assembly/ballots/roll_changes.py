@@ -13,6 +13,7 @@ from datetime import datetime
 
 from bot.features.assembly.ballots.models import RollListing
 from bot.features.assembly.models import Ballot, RollEntry
+from bot.features.assembly.views import join_texts
 from bot.framework import dates
 from bot.framework.request import Context
 from bot.framework.screen import Row, ShortDate, Table, Text
@@ -191,8 +192,4 @@ def _describe_all(representatives: Sequence[RollListing]) -> Text:
 
 
 def _join(parts: Sequence[Text]) -> Text:
-    """Join texts with commas. Halving keeps the nesting shallow however many there are."""
-    if len(parts) == 1:
-        return parts[0]
-    middle = len(parts) // 2
-    return Text.of("roll-counts", first=_join(parts[:middle]), second=_join(parts[middle:]))
+    return join_texts(parts, "minutes-comma")

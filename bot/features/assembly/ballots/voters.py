@@ -59,7 +59,7 @@ def get_voter(request: Request, ballot: Ballot, box: BallotBox, organisation_id:
 
 def list_own_voters(request: Request, ballot: Ballot, box: BallotBox) -> list[Voter]:
     """Return those of the user's organisations that have a vote in the ballot."""
-    own_ids = {organisation.id for organisation in request.list_own_organisations()}
+    own_ids = request.list_own_ids()
     entries = (entry for entry in box.voters if entry.organisation_id in own_ids)
     return [load_voter(request, ballot, box, entry) for entry in entries]
 

@@ -36,7 +36,7 @@ def audience(context: Context, body: Body) -> Audience:
 
     These are the people of its members, except those who have never had a message from us.
     """
-    ids = [member.organisation_id for member in context.store.bodies.list_members(body.id)]
+    ids = context.store.bodies.list_member_ids(body.id)
     return Audience(person_ids=context.store.listings.list_contacted_ids(ids))
 
 

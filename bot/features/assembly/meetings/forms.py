@@ -23,7 +23,13 @@ from bot.framework.request import Context, Request
 from bot.framework.screen import Linkified, Text
 from bot.lib.parsing.datetimes import parse_period
 from bot.lib.parsing.phone_and_email import parse_email
-from bot.lib.parsing.text import line_parser, name_parser, paragraph_parser, strip_list_markers
+from bot.lib.parsing.text import (
+    join_filled,
+    line_parser,
+    name_parser,
+    paragraph_parser,
+    strip_list_markers,
+)
 from bot.lib.refusal import Refusal
 
 MAX_TITLE_CHARS = 200
@@ -166,9 +172,7 @@ def _list_people(context: Context, *, with_former: bool = False) -> dict[int, st
     labels = {}
     for person in context.store.meetings.list_possible_officers():
         if person.is_insider or person.is_guest or with_former:
-            labels[person.id] = ", ".join(
-                part for part in (person.name, person.organisation) if part
-            )
+            labels[person.id] = join_filled(", ", (person.name, person.organisation))
     return labels
 
 

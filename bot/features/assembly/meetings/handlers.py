@@ -198,7 +198,7 @@ def describe_calling(request: Request, answers: Answers) -> Review:
     if meeting.ends_at <= request.now:
         return Review(Text("meeting-review-past"), Text("meeting-preview-past"))
     body = request.store.bodies.get(meeting.body_id)
-    member_ids = [member.organisation_id for member in request.store.bodies.list_members(body.id)]
+    member_ids = request.store.bodies.list_member_ids(body.id)
     warnings = sending_time.warn_of_silence(request)
     if warning := _warn_of_short_notice(request, meeting):
         warnings.append(warning)

@@ -20,7 +20,7 @@ from bot.features.assembly.meetings.agenda_question import AGENDA
 from bot.features.assembly.meetings.rules import GuestLine
 from bot.features.assembly.models import OVERRUN, Guest, Meeting, Rsvp, Stage
 from bot.features.assembly.operations import meetings
-from bot.features.assembly.operations.roll import list_seats
+from bot.features.assembly.operations.roll import list_invited_ids, list_seats
 from bot.features.assembly.operations.times import follow_edit
 from bot.features.people.listings.services import find_or_add_person, find_other_holder
 from bot.features.roadmap.template import follow_moved_meeting
@@ -63,7 +63,7 @@ def audience(context: Context, meeting: Meeting) -> Audience:
     """Return the body's members, the guests and the officers; nobody if it was never called."""
     if meeting.called_at is None:
         return Audience()
-    organisation_ids = [seat.organisation_id for seat in list_seats(context, meeting)]
+    organisation_ids = list_invited_ids(context, meeting)
     person_ids = context.store.meetings.list_invited_person_ids(meeting)
     guest_ids = [guest.person_id for guest in context.store.meetings.list_guests(meeting.id)]
     return Audience(organisation_ids, person_ids, invited_ids=guest_ids)
@@ -351,7 +351,7 @@ def _ask_for_rsvps(context: Context, meeting: Meeting) -> None:
     old_deadlines = {response.organisation_id: response.due_at for response in asked}
     if due_at.date() <= context.today and due_at not in old_deadlines.values():  # at short notice
         due_at = meeting.starts_at
-    invited_ids = [seat.organisation_id for seat in list_seats(context, meeting)]
+    invited_ids = list_invited_ids(context, meeting)
     known_deadlines = {old_deadlines[id_] for id_ in invited_ids if id_ in old_deadlines}
     if known_deadlines == {due_at}:
         responses.update_asked(context, meeting, invited_ids, due_at)

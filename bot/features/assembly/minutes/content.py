@@ -31,6 +31,7 @@ from bot.features.roadmap.models import ActionItem
 from bot.framework.records.models import Subject
 from bot.framework.request import Context
 from bot.lib.parsing.person_names import is_full_name
+from bot.lib.parsing.text import join_filled
 
 _OLD_EXCERPT_CHARS = 200
 """How much of a resolution version 1.0.0 showed above its Sign button."""
@@ -324,7 +325,7 @@ def _name_assignee(action_item: ActionItem) -> str | None:
     """Return "person, organisation", or a dash if it has neither; None if it is for everybody."""
     if action_item.is_for_everybody:
         return None
-    return ", ".join(name for name in (action_item.person, action_item.organisation) if name) or "—"
+    return join_filled(", ", (action_item.person, action_item.organisation)) or "—"
 
 
 class _People:

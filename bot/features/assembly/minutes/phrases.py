@@ -15,6 +15,7 @@ from bot.features.assembly.views import body_as_object
 from bot.framework.i18n import Language, Translator
 from bot.framework.screen import TableDate, Text
 from bot.lib.parsing.person_names import is_full_name
+from bot.lib.parsing.text import join_filled
 from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER
 
 BLANK = "_" * 24
@@ -113,7 +114,7 @@ class Phrases:
         if position and organisation and not _CAPITALISED_RUSSIAN.match(organisation):
             parts = [name, self.translate("minutes-doc-post", position=position, name=organisation)]
             return ", ".join(parts)
-        return ", ".join(part for part in (name, position, organisation) if part)
+        return join_filled(", ", (name, position, organisation))
 
 
 def one_line(text: str) -> str:

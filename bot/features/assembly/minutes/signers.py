@@ -12,6 +12,7 @@ from bot.features.assembly.policies import runs_meeting
 from bot.features.people.models import Listing
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text
+from bot.lib.parsing.text import join_filled
 
 
 def may_issue(request: Request, meeting: Meeting) -> bool:
@@ -79,7 +80,7 @@ def identify(context: Context, person_id: int) -> str:
     elif not places:
         places = [context.app.in_default_language(Text("minutes-signer-is-guest"))]
     name = name_person(context, person_id).name
-    return ", ".join(part for part in (name, *places) if part)
+    return join_filled(", ", (name, *places))
 
 
 def name_signers(context: Context, edition: Edition, content: Content) -> list[Text]:
@@ -131,7 +132,7 @@ def label_representatives(
 
 
 def label(name: str | None, organisation: str | None) -> str:
-    return ", ".join(part for part in (name, organisation) if part)
+    return join_filled(", ", (name, organisation))
 
 
 def propose(context: Context, state: MinutesState, content: Content) -> int | None:

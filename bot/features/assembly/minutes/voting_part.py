@@ -20,6 +20,8 @@ from bot.features.assembly.models import (
     Threshold,
     Verdict,
 )
+from bot.features.assembly.views import join_texts
+from bot.lib.parsing.text import join_filled
 from bot.lib.reports.docx_model import Block, Column, Strong, Table, paragraph
 
 BUILT_IN_CHOICE_TEXT_KEYS = {
@@ -161,7 +163,7 @@ class VotingPart:
     def _state_motion(self) -> str:
         """Return what follows "Voted" for a motion, with its numbers."""
         vote = self._describe_vote("minutes-doc-on-motion")
-        tallies = self.phrases.plain(wording.join(wording.list_tallies(self.result)))
+        tallies = self.phrases.plain(join_texts(wording.list_tallies(self.result), "minutes-comma"))
         return f"{vote}: {tallies}."
 
     def _count_seats(self) -> str:
@@ -274,7 +276,7 @@ class VotingPart:
             others = tallies[len(ballot.keys) :]
         if not others:
             return ""
-        text = self.phrases.plain(wording.join(others))
+        text = self.phrases.plain(join_texts(others, "minutes-comma"))
         if text[0].isalpha():
             return f"{upper_first(text)}."
         return f"{text[0]}{upper_first(text[1:])}."  # after the opening quotation mark
@@ -372,4 +374,4 @@ class VotingPart:
 
 
 def _join(*sentences: str) -> str:
-    return " ".join(sentence for sentence in sentences if sentence)
+    return join_filled(" ", sentences)

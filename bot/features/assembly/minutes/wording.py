@@ -25,6 +25,7 @@ from bot.features.assembly.models import (
     ThresholdBase,
     Verdict,
 )
+from bot.features.assembly.views import join_texts
 from bot.framework.i18n import Language, Translator
 from bot.framework.screen import TableDate, Text
 
@@ -40,15 +41,6 @@ def with_full_stop(text: str) -> str:
     if text.endswith((".", "!", "?", "…", ":", ";")):
         return text
     return f"{text}."
-
-
-def join(texts: Iterable[Text], key: str = "minutes-comma") -> Text:
-    """Join at least one text with the message `key`, which takes `first` and `second`."""
-    items = list(texts)
-    if len(items) == 1:
-        return items[0]
-    middle = len(items) // 2  # halving keeps the nesting shallow for a long list
-    return Text.of(key, first=join(items[:middle], key), second=join(items[middle:], key))
 
 
 def list_titles(ballot: Ballot, keys: Iterable[str], separator: str = "; ") -> str:
@@ -139,7 +131,7 @@ def _order(result: Result) -> Text:
     for place, keys in enumerate(result.outcome.order, 1):
         titles = _titles_text(result.ballot, keys, ", ")
         places.append(Text.of("minutes-ranked-place", place=place, titles=titles))
-    return join(places, "minutes-semicolon")
+    return join_texts(places)
 
 
 def numbers_line(result: Result, results: Sequence[Result]) -> Text:
@@ -160,7 +152,7 @@ def numbers_line(result: Result, results: Sequence[Result]) -> Text:
     if has_several_seats and is_deciding_round and result.outcome.winners:
         names = _titles_text(ballot, result.outcome.winners)
         parts.append(Text.of("minutes-round-winners", names=names))
-    return join(parts, "minutes-space")
+    return join_texts(parts, "minutes-space")
 
 
 def _numbers(result: Result) -> Text:
@@ -169,10 +161,10 @@ def _numbers(result: Result) -> Text:
         return Text("minutes-withheld")
     if ballot.is_for_or_against:
         kind = BallotKind.MOTION
-        tallies = join(list_tallies(result), "minutes-comma")
+        tallies = join_texts(list_tallies(result), "minutes-comma")
     else:
         kind = ballot.kind
-        tallies = join(list_tallies(result), "minutes-semicolon")
+        tallies = join_texts(list_tallies(result))
     issued = ballot.paper_count.issued if ballot.paper_count else 0
     return Text.of(
         "minutes-numbers",

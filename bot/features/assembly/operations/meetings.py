@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.features.assembly.models import Body, Meeting, Member, Seat, Stage
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.past_members import list_members_at
-from bot.features.assembly.operations.roll import list_seats, to_seats
+from bot.features.assembly.operations.roll import list_invited_ids, list_seats, to_seats
 from bot.features.roadmap.template import allow_time_to_sign, follow_held_meeting
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
@@ -81,7 +81,7 @@ def list_later_seats(context: Context, meeting: Meeting) -> list[Seat]:
     """
     if not may_correct_roll(context, meeting):
         return []
-    on_roll_ids = {seat.organisation_id for seat in list_seats(context, meeting)}
+    on_roll_ids = set(list_invited_ids(context, meeting))
     members = context.store.bodies.list_members(meeting.body_id)
     return to_seats([member for member in members if member.organisation_id not in on_roll_ids], [])
 

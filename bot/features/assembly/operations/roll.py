@@ -28,6 +28,10 @@ def list_seats(
     return to_seats(members, stored_seats)
 
 
+def list_invited_ids(context: Context, meeting: Meeting) -> list[int]:
+    return [seat.organisation_id for seat in list_seats(context, meeting)]
+
+
 def has_reached_end(context: Context, meeting: Meeting) -> bool:
     """Return whether a meeting's time is over, so that a change of members no longer reaches it."""
     return not meeting.is_remote and meeting.ends_at < context.now

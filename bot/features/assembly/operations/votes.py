@@ -71,7 +71,7 @@ def load_accessible_box(request: Request, ballot: Ballot) -> BallotBox:
 
 def load_own_box(request: Request, ballot: Ballot) -> BallotBox:
     """Return the part of the box with the user's own organisations, even for staff."""
-    own_ids = [organisation.id for organisation in request.list_own_organisations()]
+    own_ids = request.list_own_ids()
     return request.store.votes.load_part(ballot.id, own_ids, request.actor.id)
 
 

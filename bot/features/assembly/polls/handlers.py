@@ -55,7 +55,7 @@ def _save_edit(request: Request, poll: Poll, answers: Answers) -> None:
 
 
 def _list_scheduled_ids(context: Context) -> list[int]:
-    return [poll.id for poll in context.store.polls.list_all() if poll.is_open(context.now)]
+    return context.store.polls.list_open_ids(context.now)
 
 
 POLL = RecordType[Poll](

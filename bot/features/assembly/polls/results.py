@@ -121,7 +121,7 @@ def answer_blocks(
     if the user could answer for them, and are otherwise named in one line, which a
     grid has only for staff.
     """
-    own_ids = {organisation.id for organisation in request.list_own_organisations()}
+    own_ids = set(request.list_own_ids())
     answerable_ids = services.list_answerable(request, poll, answers)
     all_responses = responses.list_for(request, poll)
     entered_ids = {response.organisation_id for response in all_responses if response.is_entered}

@@ -44,7 +44,7 @@ def is_answered(context: Context, poll: Poll) -> bool:
 
 def list_member_ids(context: Context, body_id: int) -> list[int]:
     """Return whom a poll of this body asks; in the general assembly, observers too."""
-    return [member.organisation_id for member in context.store.bodies.list_members(body_id)]
+    return context.store.bodies.list_member_ids(body_id)
 
 
 def add(context: Context, poll: Poll) -> int:
@@ -175,7 +175,7 @@ def list_answerable(request: Request, poll: Poll, answers: Sequence[PollAnswer])
     if not poll.is_open(request.now):
         return set()
     asked_ids = {answer.organisation_id for answer in answers}
-    own_ids = {organisation.id for organisation in request.list_own_organisations()}
+    own_ids = set(request.list_own_ids())
     if not request.actor.is_organiser:
         return own_ids & asked_ids
     self_answered_ids = set()

@@ -35,8 +35,7 @@ class DateTally:
 
 def tally_dates(context: Context, poll: Poll, answers: Sequence[PollAnswer]) -> DateTally:
     bodies = context.store.bodies
-    members = bodies.list_members(poll.body_id)
-    voter_ids = {member.organisation_id for member in members if member.votes}
+    voter_ids = set(bodies.list_voter_ids(poll.body_id))
     quorum = 0
     if voter_ids:
         quorum = quorum_needed(bodies.get(poll.body_id).terms.quorum, len(voter_ids))

@@ -13,6 +13,7 @@ from bot.features.assembly.polls.rules import (
     read_end,
     repeats_a_day,
 )
+from bot.features.assembly.views import join_texts
 from bot.framework.screen import LocalTime, ShortDate, Text, lines
 
 
@@ -92,10 +93,7 @@ def short_marks_text(poll: Poll, keys: Collection[int]) -> Text:
 def join_labels(labels: Sequence[Text]) -> Text:
     if not labels:
         return Text("poll-no-answer")
-    text = labels[0]
-    for label in labels[1:]:
-        text = Text.of("poll-joined", first=text, second=label)
-    return text
+    return join_texts(labels)
 
 
 def names_text(names: Sequence[str], max_chars: int) -> Text | None:

@@ -32,6 +32,7 @@ from bot.lib.parsing.person_names import MAX_POSITION_CHARS, split_name_and_posi
 from bot.lib.parsing.tax_numbers import check_ogrn_matches_inn, parse_inn, parse_kpp, parse_ogrn
 from bot.lib.parsing.text import (
     count_letters,
+    join_filled,
     line_parser,
     name_parser,
     normalise_text,
@@ -121,7 +122,7 @@ def _to_updates(found: requisites.Requisites, context: ParseContext) -> _Updates
     full_name = found.full_name
     if full_name == expand_legal_form(found.short_name):  # it adds nothing to the short one
         full_name = ""
-    head = ", ".join(part for part in (found.person.name, found.person.position) if part)
+    head = join_filled(", ", (found.person.name, found.person.position))
     values = {
         ORGANISATION: found.short_name,
         FULL_NAME: full_name,

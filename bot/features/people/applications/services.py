@@ -139,7 +139,7 @@ def send(request: Request, answers: Answers) -> Application:
             request.audit("application corrected", application=latest.id)
             request.refresh_live_cards(callbacks.ShowApplication(latest.id))
         return applications.get(latest.id)
-    own_ids = [organisation.id for organisation in request.list_own_organisations()]
+    own_ids = request.list_own_ids()
     if latest and latest.organisation_id in own_ids and _repeats(latest, answers):
         raise Refusal("application-is-accepted")
     # By address, so that erasing oneself does not reset the limit.

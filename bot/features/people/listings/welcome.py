@@ -44,6 +44,7 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.address import EMAIL
+from bot.lib.parsing.text import join_filled
 from bot.lib.refusal import Refusal
 
 RECIPIENTS = "welcome_recipients"
@@ -89,9 +90,7 @@ def list_unwelcomed_ids(context: Context) -> set[int]:
 def _list_recipients(context: Context) -> dict[int, str]:
     labels = {}
     for listing in _list_reachable(context):
-        labels[listing.person_id] = ", ".join(
-            part for part in (listing.name, listing.email) if part
-        )
+        labels[listing.person_id] = join_filled(", ", (listing.name, listing.email))
     return labels
 
 

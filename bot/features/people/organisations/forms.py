@@ -15,7 +15,13 @@ from bot.framework.screen import Text
 from bot.lib.parsing.requisites import Requisites, extract_requisites
 from bot.lib.parsing.shapes import list_people
 from bot.lib.parsing.tax_numbers import parse_inn, parse_kpp, parse_ogrn
-from bot.lib.parsing.text import line_parser, name_parser, paragraph_parser, reason_parser
+from bot.lib.parsing.text import (
+    join_filled,
+    line_parser,
+    name_parser,
+    paragraph_parser,
+    reason_parser,
+)
 from bot.lib.refusal import Refusal
 
 PREFIX = "organisation_"
@@ -76,7 +82,7 @@ def _quote_personal(text: str, found: Requisites) -> str:
     phone = found.phone
     if not phone and (unlabelled := _GROUPED_PHONE.search(text)):
         phone = unlabelled[0]
-    return ", ".join(part for part in (*people, phone, found.email) if part)
+    return join_filled(", ", (*people, phone, found.email))
 
 
 def _note_personal(answers: Answers) -> list[Text]:

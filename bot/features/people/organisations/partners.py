@@ -6,6 +6,7 @@ from collections.abc import Iterable
 
 from bot.features.people.models import Organisation
 from bot.lib.parsing.matching import Term, list_keywords
+from bot.lib.parsing.text import join_filled
 from bot.lib.parsing.text_folding import contains_words, fold_spelling
 
 ROOT_CHARS = 6
@@ -14,7 +15,7 @@ ROOT_CHARS = 6
 
 def describe_offers(organisation: Organisation) -> str:
     details = organisation.details
-    return "\n".join(text for text in (details.offers, details.specialisation) if text)
+    return join_filled("\n", (details.offers, details.specialisation))
 
 
 def find_by_words(words: str, organisations: Iterable[Organisation]) -> list[Organisation]:

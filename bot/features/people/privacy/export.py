@@ -18,6 +18,7 @@ from bot.framework.i18n import LANGUAGE_LABELS, Translator, restore_links
 from bot.framework.request import Request
 from bot.framework.screen import Text, TextFile, Value
 from bot.lib.parsing.rich_text import strip_html
+from bot.lib.parsing.text import join_filled
 from bot.lib.reports.html_page import PageSection, render_html_page
 from storage.people.privacy import list_references
 from storage.sql import from_micros
@@ -111,6 +112,6 @@ def _in_words(column: str, value: str | int) -> Value:
         return strip_html(str(value))
     if column == "answers":
         answers = json.loads(str(value)).values()
-        return "; ".join(answer for answer in answers if answer)
+        return join_filled("; ", answers)
     labels = _VALUE_LABELS.get(column, {})
     return labels.get(str(value), str(value))

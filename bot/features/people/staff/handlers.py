@@ -35,6 +35,7 @@ from bot.framework.screen import (
 )
 from bot.lib.address import EMAIL, email_address
 from bot.lib.mailboxes import is_same_mailbox
+from bot.lib.parsing.text import join_filled
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowOrganisers)
@@ -48,7 +49,7 @@ def _list_candidates(context: Context) -> dict[int, str]:
         can_sign_in = candidate.has_signed_in or (has_email and candidate.email)
         if can_sign_in and (candidate.name or candidate.email):
             parts = (candidate.name, candidate.organisation or candidate.email)
-            labels[candidate.person_id] = ", ".join(part for part in parts if part)
+            labels[candidate.person_id] = join_filled(", ", parts)
     return labels
 
 
