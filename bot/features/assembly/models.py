@@ -8,6 +8,8 @@ from datetime import date, datetime, timedelta
 from enum import StrEnum
 from typing import NamedTuple
 
+from bot.lib.refusal import Refusal
+
 ASSEMBLY_ID = 1
 """The id of the general assembly, which is built in."""
 CHECK_IN_LEAD = timedelta(hours=1)
@@ -119,6 +121,10 @@ class Body:
     def is_assembly(self) -> bool:
         return self.id == ASSEMBLY_ID
 
+    @property
+    def is_electable(self) -> bool:
+        return not (self.is_assembly or self.cancel_reason)
+
 
 @dataclass(frozen=True)
 class Member:
@@ -188,6 +194,15 @@ class Meeting:
         return min(self.starts_at, self.closed_at or self.starts_at)
 
     @property
+    def is_finished(self) -> bool:
+        """Whether it has been closed or cancelled."""
+        return bool(self.closed_at or self.cancel_reason)
+
+    def check_is_not_cancelled(self) -> None:
+        if self.cancel_reason:
+            raise Refusal("record-is-cancelled")
+
+    @property
     def officer_ids(self) -> list[int]:
         """The chair and the secretary, who run it together with staff.
 
@@ -203,7 +218,7 @@ class Meeting:
         A meeting is RUNNING from the opening of check-in until it is closed or cancelled. If nobody
         closes it, it ends OVERRUN after its announced end.
         """
-        if self.closed_at or self.cancel_reason or now >= self.ends_at + OVERRUN:
+        if self.is_finished or now >= self.ends_at + OVERRUN:
             return Stage.AFTER
         if now < self.starts_at - CHECK_IN_LEAD:
             return Stage.BEFORE
@@ -232,7 +247,7 @@ class AbsenteeVote(Meeting):
 
     def stage(self, now: datetime) -> Stage:
         """Return RUNNING from its notice until the deadline, even if the closing job is late."""
-        if self.closed_at or self.cancel_reason:
+        if self.is_finished:
             return Stage.AFTER
         if self.called_at is None:
             return Stage.BEFORE
@@ -409,6 +424,13 @@ class Option:
     resolution: Bilingual | None = None
     """What is resolved if this option wins."""
 
+    @property
+    def typed_resolution(self) -> str | None:
+        """Its resolution, unless that is a ready-made one."""
+        if self.resolution and self.resolution.is_typed:
+            return self.resolution.ru
+        return None
+
 
 @dataclass(frozen=True)
 class PaperCount:
@@ -488,6 +510,16 @@ class Ballot:
         return bool(self.opened_at and not self.closed_at and not self.cancel_reason)
 
     @property
+    def is_open_electronically(self) -> bool:
+        """Whether it is open for pressed votes or entered hands, rather than for papers."""
+        return self.is_open and not self.is_on_paper
+
+    @property
+    def is_prepared(self) -> bool:
+        """Whether it is neither opened nor cancelled yet."""
+        return not (self.opened_at or self.cancel_reason)
+
+    @property
     def awaits_signature(self) -> bool:
         """Whether it is counted, but neither final nor cancelled."""
         return bool(self.verdict and not self.final_at and not self.cancel_reason)
@@ -531,6 +563,18 @@ class Ballot:
         return not is_single_choice
 
     @property
+    def is_ranked(self) -> bool:
+        """Whether it is a ranking with more than one option."""
+        return self.kind is BallotKind.RANKING and not self.is_for_or_against
+
+    @property
+    def option_keys(self) -> list[str]:
+        return [option.key for option in self.options]
+
+    def get_option(self, key: str) -> Option:
+        return self.options[self.option_keys.index(key)]
+
+    @property
     def built_in_choices(self) -> tuple[str, ...]:
         """The choices that it offers besides its options."""
         if self.is_for_or_against:
@@ -544,8 +588,7 @@ class Ballot:
         """The keys of everything that can be voted for, in the order of the buttons."""
         if self.is_for_or_against:
             return self.built_in_choices
-        option_keys = tuple(option.key for option in self.options)
-        return option_keys + self.built_in_choices
+        return (*self.option_keys, *self.built_in_choices)
 
 
 @dataclass(frozen=True)
@@ -617,6 +660,31 @@ class BallotBox:
         """The roll without the organisations that were left out."""
         return tuple(entry for entry in self.roll if not entry.is_left_out)
 
+    @property
+    def present(self) -> list[RollEntry]:
+        """The voters that were in the hall."""
+        return [entry for entry in self.voters if entry.is_present]
+
+    @property
+    def left_out_names(self) -> tuple[str, ...]:
+        return tuple(entry.name for entry in self.roll if entry.is_left_out)
+
+    @property
+    def pressed_votes(self) -> dict[int, Vote]:
+        """The votes that representatives pressed, by organisation id."""
+        return {id_: vote for id_, vote in self.votes.items() if vote.source.is_pressed}
+
+    def has_pressed(self, organisation_id: int) -> bool:
+        vote = self.votes.get(organisation_id)
+        return vote is not None and vote.source.is_pressed
+
+    def get_voter(self, organisation_id: int) -> RollEntry:
+        """Return an organisation's entry; raise Refusal if it has no vote in the ballot."""
+        for entry in self.voters:
+            if entry.organisation_id == organisation_id:
+                return entry
+        raise Refusal("ballot-not-on-roll")
+
 
 @dataclass(frozen=True)
 class Outcome:
@@ -656,6 +724,11 @@ class Outcome:
     def is_withheld(self) -> bool:
         """Whether it is a secret ballot in which so few voted that numbers would expose them."""
         return not self.tallies
+
+    @property
+    def has_decided(self) -> bool:
+        """Whether it adopted something, if only some of the seats or an order."""
+        return bool(self.winners) or self.verdict is Verdict.ORDERED
 
 
 @dataclass(frozen=True)

@@ -19,7 +19,7 @@ from bot.features.assembly.models import ASSEMBLY_ID, Ballot, Decision, Meeting,
 from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.policies import may_see
 from bot.features.assembly.polls.models import Poll
-from bot.features.assembly.polls.rules import option_dates
+from bot.features.assembly.polls.rules import count_answered, option_dates
 from bot.framework.callbacks import Callback
 from bot.framework.dates import clock_time, local_day, short_day, until_time, weekday_and_time
 from bot.framework.feature import Feature, Overview
@@ -204,7 +204,7 @@ def _poll_figure(request: Request, poll: Poll) -> Figure:
         if answer.organisation_id in voter_ids:
             counts.update(answer.keys & dates.keys())
     if not counts:
-        answered_count = sum(bool(answer.keys) for answer in answers)
+        answered_count = count_answered(answers)
         return _turnout(label, Text("overview-answered"), answered_count, len(answers), link)
 
     best_key = max(dates, key=lambda key: counts[key])

@@ -28,7 +28,7 @@ from bot.features.assembly.models import ASSEMBLY_ID, AbsenteeVote, Ballot, Meet
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.polls import views as poll_views
 from bot.features.assembly.polls.models import Poll
-from bot.features.assembly.polls.rules import result_useful_until
+from bot.features.assembly.polls.rules import count_answered, result_useful_until
 from bot.features.assembly.views import lines
 from bot.features.groups.models import GroupChat
 from bot.features.roadmap import notices as milestone_notices
@@ -266,7 +266,7 @@ def _poll_card(context: Context, poll: Poll) -> Screen | None:
         terms = poll_views.terms_text(poll)
         options = replace(poll_views.options(_with_public_options(poll)), prompt=None, note=None)
     answers = context.store.polls.list_answers(poll.id)
-    answered_count = sum(bool(answer.keys) for answer in answers)
+    answered_count = count_answered(answers)
     return screen(
         Heading(_public(poll.question)),
         terms,

@@ -41,7 +41,6 @@ from bot.framework.screen import (
 def item_card(request: Request, item: ActionItem, receipt: Text | None = None) -> Screen:
     """Return the card. A chat ends it with the `receipt` of what was just done."""
     is_staff = request.actor.is_organiser
-    awaits_report = item.is_open and not item.is_reported
     blocks: list[Block | None] = [
         _state_callout(request, item),
         *_describe_waiting_news(request, item, receipt),
@@ -54,7 +53,7 @@ def item_card(request: Request, item: ActionItem, receipt: Text | None = None) -
         edit_row = 0
     buttons = []
     entry = None
-    if awaits_report and item.published_on:
+    if item.awaits_report and item.published_on:
         owner_ids = news.list_owner_ids(request, item)
         is_owner = not set(owner_ids).isdisjoint(request.list_acting_ids())
         if is_owner:
@@ -76,7 +75,7 @@ def item_card(request: Request, item: ActionItem, receipt: Text | None = None) -
         *_describe_reports(request, item, entry),
         heading=_heading(request, item),
         buttons=[entry, *buttons],
-        has_progress=awaits_report and not item.is_backdated,
+        has_progress=item.awaits_report and not item.is_backdated,
         has_own_turnout=not item.is_for_everybody,
         edit_row=edit_row,
     )

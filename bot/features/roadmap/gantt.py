@@ -78,7 +78,7 @@ class Schedule:
     def _row(self, position: int) -> GanttRow[Value]:
         # Like the page, a row gives one date: with two it would tell what was reached late.
         milestone = self.milestones[position]
-        day = milestone.done_on or milestone.due
+        day = milestone.day
         start = min(rules.start_date(milestone, self.milestones), day)
         mark = self.find_mark(milestone)
         return GanttRow(

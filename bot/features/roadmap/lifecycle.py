@@ -61,7 +61,7 @@ def close(
 
 def reopen(context: Context, item: ActionItem) -> None:
     """Await the missing reports again or, if none is missing, all of them. Reports stay."""
-    if item.is_open and not item.is_reported:
+    if item.awaits_report:
         return
     context.store.changes.undo_cancellation(Subject.of(item))
     reopened = replace(item, state=State.OPEN, done_on=None, decision_id=None, achieved_result=None)

@@ -105,6 +105,15 @@ class ActionItem:
         return self.state is State.OPEN
 
     @property
+    def awaits_report(self) -> bool:
+        return self.is_open and not self.is_reported
+
+    @property
+    def day(self) -> date:
+        """When it was done or, until then, when it is due."""
+        return self.done_on or self.due
+
+    @property
     def is_for_staff(self) -> bool:
         return not (self.organisation_id or self.is_for_everybody)
 

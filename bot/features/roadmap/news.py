@@ -223,8 +223,7 @@ def _collect_news(
         if event := public_events.get(item.id):
             layers.append(dict.fromkeys(list_public_ids(event), event))
         layers.append(_find_private_events(context, item))
-        awaits_report = item.is_open and not item.is_backdated and not item.is_reported
-        if awaits_report and not item.is_assignee_notified:
+        if item.awaits_report and not item.is_backdated and not item.is_assignee_notified:
             layers.append(dict.fromkeys(_list_assignee_ids(context, item), Event.ASSIGNED))
 
         events_by_person = {}

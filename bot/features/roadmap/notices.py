@@ -136,7 +136,7 @@ def _details(event: Event, item: ActionItem) -> Text:
     if _names_old_date(event, item):
         return Text.of("news-moved", old=item.notified_due, due=item.due)
     if item.is_unassigned:
-        return Text.of("news-details-no-owner", event=str(event), day=item.done_on or item.due)
+        return Text.of("news-details-no-owner", event=str(event), day=item.day)
     who = assignee_in_sentence(replace(item, person=None))
     return Text.of("news-details", event=str(event), due=item.due, who=who)
 

@@ -141,7 +141,7 @@ def _find_span(
     """Return the days of an item's bar. An old one has none, which keeps the axis short."""
     if item.state is State.CANCELLED or rules.is_long_closed(item, today):
         return None
-    last_day = item.done_on or item.due
+    last_day = item.day
     if item.is_milestone:
         first_day = rules.start_date(item, milestones)
     else:
@@ -164,7 +164,7 @@ def _with_choices(row: Row, item: ActionItem, owner_labels: Mapping[int, Text]) 
     day: Value = row.details[0]
     if item.state is not State.CANCELLED:
         save = Button(Text("record-save"), callbacks.SetDue(item.id, ""))
-        day = Choice(day, (), date_button=save, day=item.done_on or item.due)
+        day = Choice(day, (), date_button=save, day=item.day)
     owner = Choice(row.details[1], _owner_buttons(item, owner_labels))
     status = Choice(row.status, views.state_buttons(item, callbacks.Place.TABLE))
     return replace(row, details=[day, owner], status=status)

@@ -149,7 +149,7 @@ def by_urgency(items: Sequence[ActionItem]) -> list[ActionItem]:
 
 
 def is_long_closed(item: ActionItem, today: date) -> bool:
-    return not item.is_open and (item.done_on or item.due) < today - LONG_CLOSED_AFTER
+    return not item.is_open and item.day < today - LONG_CLOSED_AFTER
 
 
 def by_phase(milestones: Sequence[ActionItem]) -> list[ActionItem]:

@@ -122,7 +122,7 @@ def compare_forms(request: Request, ballot: Ballot) -> Screen:
     """Show the forms that a ballot offers side by side, to anybody who can see the ballot."""
     guide = load_guide()
     language = request.language
-    offered_keys = {option.key for option in ballot.options}
+    offered_keys = set(ballot.option_keys)
     forms = [form for form in guide.forms if form.id in offered_keys]
 
     def show_form(form: LegalForm) -> ShowComparedForm:

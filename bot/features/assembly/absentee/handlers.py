@@ -88,7 +88,7 @@ def _entry_button(vote: AbsenteeVote, response: Response) -> Button | None:
 
 def _list_scheduled_ids(context: Context) -> list[int]:
     votes = context.store.meetings.list_all(is_remote=True)
-    return [vote.id for vote in votes if not (vote.closed_at or vote.cancel_reason)]
+    return [vote.id for vote in votes if not vote.is_finished]
 
 
 ABSENTEE_VOTE = RecordType[AbsenteeVote](
@@ -364,7 +364,7 @@ def show_body(request: Request, body: Body) -> Screen:
 
 @routes.button(callbacks.NewElection, refresh=show_body)
 def propose_election(request: Request, body: Body) -> Screen:
-    if body.is_assembly or body.cancel_reason:
+    if not body.is_electable:
         raise Refusal("button-expired")
     title = Text.of("absentee-election", body=body_as_object(body.name or ""))
     question = request.app.in_default_language(title)

@@ -302,7 +302,7 @@ def watch(job: JobContext) -> None:
     """Add up the downtime of the last day, and after the deadline close the vote or extend it."""
     vote = find(job, int(job.key))
     availability = job.app.availability
-    if vote is None or vote.closed_at or vote.cancel_reason:
+    if vote is None or vote.is_finished:
         return
     lost_minutes = 0
     if not job.has_failed:  # while only this job was failing, members could vote

@@ -40,7 +40,6 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.batches import load_in_batches
-from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.RUN_MEETING, marker=Marker.MILESTONE)
 routes.tab(
@@ -110,8 +109,7 @@ def show_action_items(request: Request, agenda_item: AgendaItem) -> Screen:
 
 
 def _check_may_add(request: Request, agenda_item: AgendaItem) -> Answers:
-    if request.store.meetings.get(agenda_item.meeting_id).cancel_reason:
-        raise Refusal("record-is-cancelled")
+    request.store.meetings.get(agenda_item.meeting_id).check_is_not_cancelled()
     return {}
 
 

@@ -87,8 +87,7 @@ def show_meeting(request: Request, meeting: Meeting) -> Screen:
 
 
 def check_may_add(request: Request, meeting: Meeting) -> Answers:
-    if meeting.cancel_reason:
-        raise Refusal("record-is-cancelled")
+    meeting.check_is_not_cancelled()
     if len(request.store.agenda.list_for(meeting.id)) >= MAX_AGENDA_ITEMS:
         raise Refusal("item-too-many", limit=MAX_AGENDA_ITEMS)
     return {}
@@ -148,7 +147,7 @@ def warn_of_finishing(request: Request, meeting: Meeting) -> Confirmation:
     skipped = [str(item.number) for item in items if not item.is_reached]
 
     blocks: list[Block] = [Heading(Text("item-finish-sure")), Text("item-finish-effect")]
-    if any(ballot.is_open and not ballot.is_on_paper for ballot in ballots):
+    if any(ballot.is_open_electronically for ballot in ballots):
         blocks.append(Text("item-finish-open"))
     if skipped:
         blocks.append(

@@ -81,7 +81,7 @@ def _pending_ballot_button(context: Context, ballots: Sequence[Ballot]) -> Butto
     if open_ballots:
         return Button(Text("item-to-vote"), callbacks.ShowHands(open_ballots[-1].id))
 
-    prepared = [ballot for ballot in ballots if not ballot.opened_at and not ballot.cancel_reason]
+    prepared = [ballot for ballot in ballots if ballot.is_prepared]
     if prepared:
         urgent = [ballot for ballot in prepared if ballot.is_procedural or ballot.previous_id]
         next_ballot = urgent[-1] if urgent else prepared[0]

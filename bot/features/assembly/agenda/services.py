@@ -34,8 +34,7 @@ def is_changeable(meeting: Meeting) -> bool:
 def get_meeting(context: Context, part: AgendaItem | Ballot) -> Meeting:
     """Return the meeting of an item or a ballot; raise Refusal unless it `is_changeable`."""
     meeting = context.store.meetings.get(part.meeting_id)
-    if meeting.cancel_reason:
-        raise Refusal("record-is-cancelled")
+    meeting.check_is_not_cancelled()
     if not is_changeable(meeting):
         raise Refusal("button-expired")
     return meeting

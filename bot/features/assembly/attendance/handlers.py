@@ -30,7 +30,6 @@ from bot.features.assembly.attendance.labels import (
 )
 from bot.features.assembly.attendance.seats import (
     get_seat,
-    list_invited_ids,
 )
 from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
 from bot.features.assembly.operations import attendance
@@ -208,7 +207,7 @@ def _show_after_check_in(request: Request, meeting: Meeting, seats: Sequence[Sea
     own_ids = {seat.organisation_id for seat in seats}
     receipt = Text.of("attendance-checked-in", names=", ".join(seat.name for seat in seats))
     for ballot in request.store.ballots.list_for_meeting(meeting.id):
-        if ballot.is_open and not ballot.is_on_paper:
+        if ballot.is_open_electronically:
             box = request.store.votes.load_part(ballot.id, own_ids, request.actor.id)
             waiting_ids = {entry.organisation_id for entry in box.voters} - box.votes.keys()
             if own_ids & waiting_ids:

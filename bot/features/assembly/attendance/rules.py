@@ -54,8 +54,7 @@ def takes_rsvps(meeting: Meeting, now: datetime) -> bool:
 
 def check_rsvp(meeting: Meeting, answer: Rsvp, now: datetime) -> None:
     """Raise Refusal unless the meeting takes this answer now."""
-    if meeting.cancel_reason:
-        raise Refusal("record-is-cancelled")
+    meeting.check_is_not_cancelled()
     if not takes_rsvps(meeting, now):
         raise Refusal("rsvp-closed")
     if answer not in list_answers(meeting):
@@ -68,8 +67,7 @@ def takes_attendance(meeting: Meeting, now: datetime) -> bool:
 
 
 def check_takes_attendance(meeting: Meeting, now: datetime) -> None:
-    if meeting.cancel_reason:
-        raise Refusal("record-is-cancelled")
+    meeting.check_is_not_cancelled()
     if not takes_attendance(meeting, now):
         raise Refusal("attendance-not-open", at=meeting.starts_at)
 

@@ -103,7 +103,7 @@ def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: 
     if not ballot.cancel_reason:
         dissent_buttons = decisions.dissent_buttons(request, ballot, box)
     opening = None
-    if meeting.is_remote and not (ballot.opened_at or ballot.cancel_reason):
+    if meeting.is_remote and ballot.is_prepared:
         opening = NotInChat(covering_text(meeting))
     page = screen(
         _heading(request, meeting, ballot, box),

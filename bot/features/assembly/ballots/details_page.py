@@ -31,6 +31,7 @@ from bot.features.assembly.models import (
     LegalForce,
     Meeting,
     Outcome,
+    Procedure,
     RollEntry,
     VoteSource,
 )
@@ -102,7 +103,7 @@ def _rules_aside(ballot: Ballot, box: BallotBox, body: Body) -> Aside:
     rules: list[Block] = [Heading(Text("ballot-rules")), Facts(facts)]
     if ballot.is_secret or not ballot.verdict:
         rules.append(status_and_terms.publicity_text(ballot))
-    if ballot.is_secret and not ballot.is_on_paper:
+    if ballot.procedure is Procedure.SECRET:
         rules.append(Text("ballot-secrecy-limits"))
     return Aside(*rules)
 
@@ -137,7 +138,7 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
         blocks.append(ChatOnly(file_table(request, meeting)))
     if ballot.verdict:
         blocks += _describe_count(ballot, box)
-    elif ballot.is_open and not ballot.is_on_paper:  # a voter's card in a chat leaves it out
+    elif ballot.is_open_electronically:  # a voter's card in a chat leaves it out
         blocks.append(turnout_in_chat(turnout_figure(request, meeting, ballot)))
     blocks.append(Table(dissent_blocks(request, ballot), Row, caption=Text("ballot-dissents")))
     blocks += _roll_tables(request, meeting, ballot, box)
@@ -269,7 +270,7 @@ def _votes_table(
 
 
 def _left_out_table(ballot: Ballot, box: BallotBox) -> Block:
-    names = [entry.name for entry in box.roll if entry.is_left_out]
+    names = box.left_out_names
     return Table(names, Row, caption=Text.of("ballot-left-out", reason=ballot.left_out_reason))
 
 

@@ -75,7 +75,7 @@ def list_electable_bodies(context: Context) -> list[Body]:
     if isinstance(context, Request) and not context.has_permission(Permission.READ):
         return []
     bodies = context.store.bodies.list_all()
-    return [body for body in bodies if not (body.is_assembly or body.cancel_reason)]
+    return [body for body in bodies if body.is_electable]
 
 
 def _may_add_body(context: Context) -> bool:

@@ -9,7 +9,6 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballots.callbacks import Choose
 from bot.features.assembly.ballots.status_and_terms import (
     describe_option,
-    get_option,
     key_text,
     numbered,
     publicity_text,
@@ -139,7 +138,7 @@ def choice_buttons(ballot: Ballot, organisation_id: int, chosen: str = "") -> li
 def _find_hint(ballot: Ballot, key: str) -> Text | None:
     """Return the line under a choice. A built-in one is explained only if the options are."""
     if key not in BUILT_IN_CHOICES:
-        return describe_option(get_option(ballot, key))
+        return describe_option(ballot.get_option(key))
     if not ballot.is_for_or_against and any(map(describe_option, ballot.options)):
         return _BUILT_IN_HINTS.get(key)
     return None

@@ -178,21 +178,19 @@ def _quote_resolution(ballot: Ballot) -> Block | None:
 def _quote_typed_options(ballot: Ballot) -> Block | None:
     """Quote the resolutions typed for single options. A page has them inside the buttons."""
     caption = Text("ballot-resolutions-heading")
-    typed = [status_and_terms.option_line(option) for option in ballot.options if _is_typed(option)]
+    typed = [
+        status_and_terms.option_line(option) for option in ballot.options if option.typed_resolution
+    ]
     if not typed or ballot.is_for_or_against:
         return None
     return ChatOnly(Callout("neutral", caption, text=lines(*typed)))
-
-
-def _is_typed(option: Option) -> bool:
-    return bool(option.resolution and option.resolution.is_typed)
 
 
 def _find_gist(ballot: Ballot) -> Text | None:
     """Sum up the resolutions, if each option has its own."""
     if not ballot.has_option_resolutions or status_and_terms.find_draft_resolution(ballot):
         return None
-    if all(option.resolution and not _is_typed(option) for option in ballot.options):
+    if all(option.resolution and not option.typed_resolution for option in ballot.options):
         return Text("guide-resolution-gist")
     return Text("ballot-resolutions-intro")
 
@@ -214,7 +212,7 @@ def _fold(meeting: Meeting, ballot: Ballot, roll: RollNotes) -> Folded:
         paragraphs.append(covering_text(meeting))
     hints = []
     for option in ballot.options:
-        if option.hint and not _is_typed(option):
+        if option.hint and not option.typed_resolution:
             hint = status_and_terms.describe_option(option)
             hints.append(Text.of("ballot-captioned", caption=show_title(option), text=hint))
     paragraphs.append(lines(*hints))
@@ -250,7 +248,7 @@ def notice_part(context: Context, meeting: Meeting, ballot: Ballot) -> Screen:
     blocks = [*list_blocks(context, meeting, ballot, roll), resolutions_part(ballot)]
     buttons = reading_row(context, meeting, ballot)
     panel = choice_panel(meeting, ballot)
-    if not ballot.is_open or ballot.is_on_paper:
+    if not ballot.is_open_electronically:
         blocks.append(option_list(ballot))
     elif takes_one_press(ballot):
         blocks.append(panel)

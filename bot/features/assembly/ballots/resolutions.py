@@ -43,8 +43,8 @@ def list_typed(ballot: Ballot) -> Resolutions:
     """Return a ballot's resolutions without the ready-made ones."""
     by_title = {}
     for option in ballot.options:
-        if option.resolution and option.resolution.is_typed:
-            by_title[option.title] = option.resolution.ru
+        if option.typed_resolution:
+            by_title[option.title] = option.typed_resolution
     return Resolutions(ballot.resolution, by_title)
 
 

@@ -21,7 +21,7 @@ def cancel_open_ballots(context: Context) -> None:
     store = context.store
     reason = context.app.in_default_language(Text("ballot-restore-reason"))
     for vote in store.meetings.list_all(is_remote=True):
-        if vote.starts_at <= context.now and not (vote.closed_at or vote.cancel_reason):
+        if vote.starts_at <= context.now and not vote.is_finished:
             meetings.cancel_meeting(context, vote, reason)
             responses.stop_asking(context, vote)
             _announce(context, vote, vote, vote.title, reason)

@@ -60,10 +60,10 @@ def send_ballot(
     box = context.store.votes.load_box(ballot)
     listings_by_organisation = context.store.listings.list_by_organisation()
     recipients = []
-    for entry in box.voters:
+    for entry in box.present:
         if only_ids is not None and entry.organisation_id not in only_ids:
             continue
-        if entry.is_present and entry.organisation_id not in box.votes:
+        if entry.organisation_id not in box.votes:
             listings = listings_by_organisation.get(entry.organisation_id, ())
             recipients += [listing for listing in listings if not listing.is_contact]
     context.notify_all(recipients, voting_notice(context, ballot), kind=HALL_BALLOT, about=ballot)
@@ -85,11 +85,8 @@ def correct_sent_ballot(context: Context, ballot: Ballot) -> None:
 
     Whoever has pressed a vote keeps its receipt.
     """
-    voter_ids = {
-        vote.person_id
-        for vote in context.store.votes.load_box(ballot).votes.values()
-        if vote.source.is_pressed
-    }
+    box = context.store.votes.load_box(ballot)
+    voter_ids = {vote.person_id for vote in box.pressed_votes.values()}
     notice = voting_notice(context, ballot)
     key = context.app.new_ref()
     replacements = []

@@ -90,12 +90,7 @@ def key_text(ballot: Ballot, key: str) -> Text:
     """Return the label of one of `Ballot.keys`."""
     if key in BUILT_IN_CHOICES:
         return _CHOICE_LABELS[key]
-    return show_title(get_option(ballot, key))
-
-
-def get_option(ballot: Ballot, key: str) -> Option:
-    options = {option.key: option for option in ballot.options}
-    return options[key]
+    return show_title(ballot.get_option(key))
 
 
 def choice_text(ballot: Ballot, choice: str) -> Text:
@@ -153,8 +148,8 @@ def describe_option(option: Option) -> Text | None:
 
     Typed words may say anything, so nobody votes for them without having them in view.
     """
-    if option.resolution and option.resolution.is_typed:
-        return bilingual_text(option.resolution)
+    if option.typed_resolution:
+        return Text.of("as-is", text=option.typed_resolution)
     if option.hint:
         return bilingual_text(option.hint)
     return None
@@ -245,7 +240,7 @@ def describe_majority(ballot: Ballot) -> Text:
     """Say what it takes to win, which in a ranking is not a share of the votes."""
     if not ballot.seats:
         return Text("ballot-rule-order-only")
-    if ballot.kind is BallotKind.RANKING and ballot.has_selection:
+    if ballot.is_ranked:
         return Text("ballot-rule-schulze")
     return majority_text(ballot.terms)
 
@@ -267,7 +262,7 @@ def _majority_note(context: Context, ballot: Ballot) -> Text | None:
 
     If the body's rules have changed since the ballot was prepared, say what that means for it.
     """
-    if ballot.is_for_or_against or ballot.opened_at or ballot.cancel_reason:
+    if ballot.is_for_or_against or not ballot.is_prepared:
         return None
     if must_be_edited(context, ballot):
         return Text("ballot-ranking-must-change")

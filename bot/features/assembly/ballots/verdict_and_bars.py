@@ -189,7 +189,7 @@ def _join_titles(ballot: Ballot, keys: Sequence[str]) -> Text:
 
 def _has_threshold(ballot: Ballot) -> bool:
     """Return whether an option needs a number of votes, and not only more than the others."""
-    if ballot.kind is BallotKind.RANKING and ballot.has_selection:
+    if ballot.is_ranked:
         return False
     return bool(ballot.seats) and ballot.terms.threshold is not Threshold.PLURALITY
 
@@ -205,8 +205,7 @@ def _describe_force(ballot: Ballot, outcome: Outcome) -> Text | None:
         return Text("result-undecided")
     if ballot.final_at:
         return None
-    is_decision = bool(outcome.winners) or outcome.verdict is Verdict.ORDERED
-    if is_decision and not ballot.is_procedural:
+    if outcome.has_decided and not ballot.is_procedural:
         return Text("result-unsigned")
     return Text("result-correctable")
 
@@ -217,7 +216,7 @@ def list_ordered_keys(ballot: Ballot, outcome: Outcome) -> list[str]:
         return []
     if outcome.order:
         return list(chain.from_iterable(outcome.order))
-    keys = [option.key for option in ballot.options]
+    keys = ballot.option_keys
     return sorted(keys, key=lambda key: -outcome.tallies[key])
 
 

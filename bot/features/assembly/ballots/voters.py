@@ -53,8 +53,7 @@ def load_voter(request: Request, ballot: Ballot, box: BallotBox, entry: RollEntr
 
 def get_voter(request: Request, ballot: Ballot, box: BallotBox, organisation_id: int) -> Voter:
     """Return an organisation that has a vote in the ballot."""
-    entry = next(entry for entry in box.voters if entry.organisation_id == organisation_id)
-    return load_voter(request, ballot, box, entry)
+    return load_voter(request, ballot, box, box.get_voter(organisation_id))
 
 
 def list_own_voters(request: Request, ballot: Ballot, box: BallotBox) -> list[Voter]:
@@ -69,8 +68,7 @@ def list_enterable_ids(request: Request, ballot: Ballot, box: BallotBox) -> set[
     if ballot.is_secret:
         return set()
     voter_ids = {entry.organisation_id for entry in box.voters}
-    pressed_ids = {vote.organisation_id for vote in box.votes.values() if vote.source.is_pressed}
-    return voter_ids - pressed_ids - set(request.list_acting_ids())
+    return voter_ids - box.pressed_votes.keys() - set(request.list_acting_ids())
 
 
 def may_enter_any(request: Request, ballot: Ballot, own_box: BallotBox) -> bool:
@@ -78,13 +76,11 @@ def may_enter_any(request: Request, ballot: Ballot, own_box: BallotBox) -> bool:
     if ballot.is_secret:
         return False
     counts = request.store.votes.count_roll(ballot.id)
-    unpressed_count = counts.eligible - counts.pressed
-    for organisation_id in set(request.list_acting_ids()):
-        is_voter = any(entry.organisation_id == organisation_id for entry in own_box.voters)
-        vote = own_box.votes.get(organisation_id)
-        if is_voter and not (vote and vote.source.is_pressed):
-            unpressed_count -= 1
-    return unpressed_count > 0
+    acting_ids = {entry.organisation_id for entry in own_box.voters} & set(
+        request.list_acting_ids()
+    )
+    own_unpressed_ids = acting_ids - own_box.pressed_votes.keys()
+    return counts.eligible - counts.pressed > len(own_unpressed_ids)
 
 
 def explain_refusal(request: Request, ballot: Ballot, voter: Voter) -> Refusal:

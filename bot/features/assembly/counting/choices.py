@@ -57,14 +57,12 @@ def winning_options(ballot: Ballot, outcome: Outcome) -> tuple[Option, ...]:
     """Return the options that won, best first, a single candidate too. A motion has none."""
     if ballot.is_for_or_against:
         return ballot.options if FOR in outcome.winners else ()
-    by_key = {option.key: option for option in ballot.options}
-    return tuple(by_key[key] for key in outcome.winners)
+    return tuple(ballot.get_option(key) for key in outcome.winners)
 
 
 def list_places(ballot: Ballot, outcome: Outcome) -> list[str]:
     """Return the titles of the options by place, best first. Those that share one are joined."""
-    titles = {option.key: option.title for option in ballot.options}
     places = []
     for keys in outcome.order:
-        places.append(", ".join(titles[key] for key in keys))
+        places.append(", ".join(ballot.get_option(key).title for key in keys))
     return places

@@ -140,7 +140,7 @@ def _list_option_keys(ballot: Ballot) -> list[str]:
     """Return the keys that can win."""
     if ballot.is_for_or_against:
         return [FOR]
-    return [option.key for option in ballot.options]
+    return ballot.option_keys
 
 
 def _to_rankings(ballot: Ballot, choices: Mapping[str, int]) -> dict[Ranking, int]:
@@ -251,7 +251,7 @@ def _list_runners_up(ballot: Ballot, outcome: Outcome) -> set[str]:
     """Return the options that could still take a seat, if some seats were filled and some not."""
     if not 0 < len(outcome.winners) < ballot.seats or ballot.is_for_or_against:
         return set()
-    return {option.key for option in ballot.options} - {*outcome.winners}
+    return set(ballot.option_keys) - {*outcome.winners}
 
 
 def may_have_next_round(ballot: Ballot, outcome: Outcome) -> bool:
@@ -373,13 +373,8 @@ def is_decided_by_own_votes(ballot: Ballot, box: BallotBox) -> bool:
         return False
     if ballot.is_secret:
         return len(own_votes) == len(box.votes)
-    pressed_votes = {
-        organisation_id: vote
-        for organisation_id, vote in box.votes.items()
-        if vote.source.is_pressed
-    }
     with_all_votes = _effect(count_box(ballot, box))
-    with_pressed_votes = _effect(count_box(ballot, replace(box, votes=pressed_votes)))
+    with_pressed_votes = _effect(count_box(ballot, replace(box, votes=box.pressed_votes)))
     with_own_votes = _effect(count_box(ballot, replace(box, votes=own_votes)))
     return with_all_votes == with_pressed_votes == with_own_votes
 

@@ -244,7 +244,7 @@ def enter_hand(
         return _show_after_hand(request, ballot, mark)
 
     vote = hall.box.votes.get(voter)
-    if vote and vote.source.is_pressed:
+    if hall.box.has_pressed(voter):
         raise Refusal("hall-has-pressed")
     old_choice = vote.choice if vote else None
     choice = rules.apply_mark(ballot, old_choice, mark, is_ticked=bool(is_ticked))

@@ -101,7 +101,7 @@ def _steps_screen(request: Request, hall: Hall, *, is_on_phones: bool) -> Screen
     if is_on_phones:
         blocks.append(Closing(Text("hall-sent")))
         actions += _list_hands_after_phones(hall)
-    if ballot.is_open and not ballot.is_on_paper:  # only an organiser's screen is live
+    if ballot.is_open_electronically:  # only an organiser's screen is live
         actions.append(Button(Text("hall-refresh"), callbacks.ShowHands(ballot.id)))
 
     buttons = _arrange_steps(hall, actions)
@@ -154,9 +154,9 @@ def _describe_turnout(hall: Hall) -> Text | None:
         return None
     present = len(hall.present)
     if hall.awaits_hands_for:
-        hands = [vote.choice for vote in hall.box.votes.values()]
+        hands = hall.hands
         return Text.of("hall-hands", against=hands.count(AGAINST), abstaining=hands.count(ABSTAIN))
-    if ballot.is_open and not ballot.is_on_paper:
+    if ballot.is_open_electronically:
         return Text.of("hall-turnout", voted=len(hall.box.votes), present=present)
     if not hall.has_quorum:
         return None

@@ -122,7 +122,7 @@ def _list_ballot_blocks(request: Request, hall: Hall, mark: str) -> list[Block]:
     tone: StatusTone = "active" if ballot.is_open else "neutral"
     title = Text("hall-is-open") if ballot.is_open or mark else Text("hall-is-prepared")
     motion = Callout(tone, title, show_question(ballot.question), lines(*notes, *hints), buttons)
-    if ballot.is_open and not ballot.is_on_paper and hall.present:
+    if ballot.is_open_electronically and hall.present:
         return [motion, _figures(hall)]
     return [motion]
 
@@ -169,7 +169,7 @@ def _figures(hall: Hall) -> Figures:
         voted = len(votes)
         return Figures([Figure(Text("hall-voted"), voted, unit, done=voted, total=present)])
 
-    hands = [vote.choice for vote in votes if not vote.source.is_pressed]
+    hands = hall.hands
     pressed_count = len(votes) - len(hands)
     in_favour = Figure(_SEGMENT_LABELS[FOR], hands.count(FOR))
     if _shows_needed(hall):

@@ -87,7 +87,7 @@ def start_count(request: Request, ballot: Ballot) -> Answers:
     )
     translator = request.app.renderer.translator
     legend = translator.to_plain_text(Text.of("lines", lines=lines), request.language)
-    prompt = "paper_rankings" if rules.is_ranked(ballot) else TOTALS
+    prompt = "paper_rankings" if ballot.is_ranked else TOTALS
     answers = {LEGEND: legend, PROMPT: prompt}
     if count := ballot.paper_count:
         totals = rules.format_totals(ballot, count)
@@ -99,7 +99,7 @@ def check_issued(request: Request, draft: Draft, answer: str) -> None:
     """Raise Refusal if more papers were handed out than there were voters in the hall."""
     ballot = request.store.ballots.get(draft.subject)
     box = request.store.votes.load_box(ballot)
-    present = sum(entry.is_present for entry in box.voters)
+    present = len(box.present)
     if int(answer) > present:
         raise Refusal("paper-too-many-issued", present=present)
 

@@ -106,15 +106,11 @@ def parse_number(text: str) -> int:
     return int(text)
 
 
-def is_ranked(ballot: Ballot) -> bool:
-    return ballot.kind is BallotKind.RANKING and not ballot.is_for_or_against
-
-
 def number_keys(ballot: Ballot) -> dict[str, str]:
     """Return `Ballot.keys` by the numbers that a count uses. In a ranking, 0 is an abstention."""
     keys_by_number = {}
     for number, key in enumerate(ballot.keys, 1):
-        if key == ABSTAIN and is_ranked(ballot):
+        if key == ABSTAIN and ballot.is_ranked:
             keys_by_number["0"] = key
         else:
             keys_by_number[str(number)] = key
@@ -127,7 +123,7 @@ def parse_totals(ballot: Ballot, text: str) -> dict[str, int]:
     The text has a number for each of `Ballot.keys`. For a ranking it has a line for each order,
     such as "3 1 = 5": five papers put option 3 before option 1. In "0 = 2", two abstain.
     """
-    if is_ranked(ballot):
+    if ballot.is_ranked:
         rankings = Counter[str]()
         for line in text.splitlines():
             if line.strip():
@@ -145,7 +141,7 @@ def parse_totals(ballot: Ballot, text: str) -> dict[str, int]:
 
 def _parse_ranking(ballot: Ballot, line: str) -> tuple[str, int]:
     """Return the choice and the number of papers in a line such as "3 1 = 5"."""
-    option_keys = {option.key for option in ballot.options}
+    option_keys = set(ballot.option_keys)
     match = _RANKING_LINE.fullmatch(line)
     if match:
         keys_by_number = number_keys(ballot)
@@ -164,7 +160,7 @@ def format_totals(ballot: Ballot, count: PaperCount) -> str:
     numbers = {
         choice_from_keys(ballot, [key]): number for number, key in number_keys(ballot).items()
     }
-    if not is_ranked(ballot):
+    if not ballot.is_ranked:
         return " ".join(str(count.totals.get(choice, 0)) for choice in numbers)
     lines = []
     for choice, papers in count.totals.items():
@@ -176,7 +172,7 @@ def format_totals(ballot: Ballot, count: PaperCount) -> str:
 
 def has_several_marks(ballot: Ballot) -> bool:
     """Return whether one paper can add to several totals."""
-    return ballot.has_selection and not is_ranked(ballot) and ballot.max_marks > 1
+    return ballot.has_selection and not ballot.is_ranked and ballot.max_marks > 1
 
 
 def check_totals(ballot: Ballot, count: PaperCount) -> None:

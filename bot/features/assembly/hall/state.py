@@ -26,7 +26,7 @@ class Hall:
 
     @property
     def present(self) -> list[RollEntry]:
-        return [entry for entry in self.box.voters if entry.is_present]
+        return self.box.present
 
     @property
     def has_quorum(self) -> bool:
@@ -42,8 +42,7 @@ class Hall:
         """Whether it is a prepared main motion whose words can be edited."""
         ballot = self.ballot
         is_main_motion = not (ballot.options or ballot.is_procedural or ballot.subject_kind)
-        is_prepared = not (ballot.opened_at or ballot.cancel_reason)
-        return is_main_motion and is_prepared and self.stage is not Stage.BEFORE
+        return is_main_motion and ballot.is_prepared and self.stage is not Stage.BEFORE
 
     @property
     def has_table(self) -> bool:
@@ -56,10 +55,14 @@ class Hall:
         return self.has_table and bool(self.ballot.opened_at or mark)
 
     @property
+    def hands(self) -> list[str]:
+        """The choices that were entered, rather than pressed."""
+        return [vote.choice for vote in self.box.votes.values() if not vote.source.is_pressed]
+
+    @property
     def is_counted_with_others_for(self) -> bool:
         """Whether whoever was not ticked at the count was entered as for the motion."""
-        hands = [vote for vote in self.box.votes.values() if not vote.source.is_pressed]
-        return bool(self.ballot.verdict) and any(hand.choice == FOR for hand in hands)
+        return bool(self.ballot.verdict) and FOR in self.hands
 
     @property
     def awaits_hands_for(self) -> bool:
@@ -81,8 +84,7 @@ class Hall:
         return vote.choice if vote else None
 
     def has_pressed(self, entry: RollEntry) -> bool:
-        vote = self.box.votes.get(entry.organisation_id)
-        return vote is not None and vote.source.is_pressed
+        return self.box.has_pressed(entry.organisation_id)
 
 
 def load_hall(context: Context, meeting: Meeting, ballot: Ballot) -> Hall:

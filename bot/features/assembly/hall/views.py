@@ -109,7 +109,7 @@ def closing_button(hall: Hall) -> Button:
     ballot = hall.ballot
     if not ballot.opened_at:
         return Button(Text("record-edit"), EditRecord.of(ballot))
-    if ballot.is_open and not ballot.is_on_paper:
+    if ballot.is_open_electronically:
         if not hall.box.votes:
             return card_button(ballot)
         close = Button(Text("hall-close"), CloseInHall(ballot.id))

@@ -224,7 +224,7 @@ def _to_result(context: Context, ballot: Ballot, box: BallotBox) -> Result:
         replace(ballot, final_at=None, file_sha256=sha256),
         replace(outcome, pairwise={}),
         _list_named_votes(ballot, box),
-        left_out=tuple(entry.name for entry in box.roll if entry.is_left_out),
+        left_out=box.left_out_names,
         own_count=own_count,
         present_ids=tuple(sorted(entry.organisation_id for entry in box.roll if entry.is_present)),
         round_number=len(earlier_rounds) + 1,

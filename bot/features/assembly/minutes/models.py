@@ -10,6 +10,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 
+from bot.features.assembly.agenda.rules import has_notes
 from bot.features.assembly.models import (
     AgendaItem,
     Ballot,
@@ -162,8 +163,7 @@ class Section:
     @property
     def was_considered(self) -> bool:
         item = self.item
-        has_notes = item.heard or item.spoke or item.decided
-        return bool(item.is_reached or has_notes or self.results or self.assignments)
+        return bool(item.is_reached or has_notes(item) or self.results or self.assignments)
 
 
 @dataclass(frozen=True, kw_only=True)

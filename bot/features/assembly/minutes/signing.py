@@ -21,8 +21,7 @@ SCAN_CHECK_INTERVAL = timedelta(seconds=5)
 
 def get_signable(state: MinutesState, number: int) -> tuple[Edition, Content]:
     """Return the edition with this number; raise Refusal unless it is the latest, and current."""
-    if state.meeting.cancel_reason:
-        raise Refusal("record-is-cancelled")
+    state.meeting.check_is_not_cancelled()
     if not (state.edition and state.content) or state.edition.edition != number:
         raise Refusal("minutes-are-replaced")
     if state.is_outdated:

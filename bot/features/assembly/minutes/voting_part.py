@@ -193,7 +193,7 @@ class VotingPart:
         return Column(self.phrases.translate("minutes-doc-column-votes"), 28, is_centred=True)
 
     def _list_keys_by_votes(self) -> list[str]:
-        keys = [option.key for option in self.ballot.options]
+        keys = self.ballot.option_keys
         return sorted(keys, key=lambda key: -self.outcome.tallies[key])
 
     def _count_winners(self) -> int:
@@ -301,7 +301,7 @@ class VotingPart:
         ballot = self.ballot
         if ballot.is_for_or_against and not wording.is_majority_in_doubt(self.result):
             return ""
-        if ballot.kind is BallotKind.RANKING and not ballot.is_for_or_against:
+        if ballot.is_ranked:
             return translate("minutes-doc-by-schulze")
         if ballot.terms.threshold is Threshold.PLURALITY:
             return translate("minutes-doc-by-most-votes", count=self.outcome.needed)

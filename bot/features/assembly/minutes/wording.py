@@ -44,13 +44,11 @@ def with_full_stop(text: str) -> str:
 
 
 def list_titles(ballot: Ballot, keys: Iterable[str], separator: str = "; ") -> str:
-    titles = {option.key: option.title for option in ballot.options}
-    return separator.join(titles[key] for key in keys)
+    return separator.join(ballot.get_option(key).title for key in keys)
 
 
 def _titles_text(ballot: Ballot, keys: Iterable[str], separator: str = "; ") -> Text:
-    options = {option.key: option for option in ballot.options}
-    return show_titles([options[key] for key in keys], separator)
+    return show_titles([ballot.get_option(key) for key in keys], separator)
 
 
 def choice_text(ballot: Ballot, choice: str) -> Text:
@@ -63,7 +61,7 @@ def is_resolution(result: Result) -> bool:
     """Return whether the ballot decided something, if only some of its seats."""
     if result.ballot.is_procedural or result.ballot.cancel_reason:
         return False
-    return bool(result.outcome.winners) or result.outcome.verdict is Verdict.ORDERED
+    return result.outcome.has_decided
 
 
 def has_next_round(result: Result, results: Sequence[Result]) -> bool:
@@ -182,7 +180,7 @@ def list_keys_in_order(result: Result) -> list[str]:
     keys = result.ballot.keys
     options = [key for key in keys if key not in BUILT_IN_CHOICES]
     options.sort(key=lambda key: -result.outcome.tallies[key])
-    return options + [key for key in keys if key in BUILT_IN_CHOICES]
+    return [*options, *result.ballot.built_in_choices]
 
 
 def list_tallies(result: Result) -> list[Text]:
@@ -212,7 +210,7 @@ def _verdict_text(result: Result) -> Text:
         return Text.of("minutes-tie", names=_titles_text(ballot, outcome.tied))
 
     verdict = adoption_text(result)
-    if ballot.kind is BallotKind.RANKING and not ballot.is_for_or_against:
+    if ballot.is_ranked:
         is_stated = is_resolution(result) and outcome.verdict is Verdict.ORDERED
         key = "minutes-ranked" if is_stated else "minutes-ranked-order"
         verdict = Text.of(key, verdict=verdict, order=_order(result))

@@ -67,10 +67,9 @@ def remove_attendance(context: Context, meeting: Meeting, seats: Sequence[Seat])
         if ballot.cancel_reason or not present:
             continue
         for entry in present:
-            vote = box.votes.get(entry.organisation_id)
             if ballot.final_at:
                 raise Refusal("attendance-is-final", name=entry.name)
-            if vote and vote.source.is_pressed:
+            if box.has_pressed(entry.organisation_id):
                 raise Refusal("attendance-has-vote", name=entry.name)
         ballots.check_is_intact(context, ballot)
         store.votes.delete(ballot.id, ids)

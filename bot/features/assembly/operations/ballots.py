@@ -47,7 +47,7 @@ def get_body_terms(context: Context, ballot: Ballot) -> VotingTerms:
 
 def must_be_edited(context: Context, ballot: Ballot) -> bool:
     """Return whether a prepared ballot is a ranking that its body's rules no longer allow."""
-    if ballot.opened_at or ballot.cancel_reason:
+    if not ballot.is_prepared:
         return False
     return is_forbidden_ranking(ballot, get_body_terms(context, ballot))
 
@@ -77,8 +77,7 @@ def open_ballot(context: Context, ballot: Ballot) -> Ballot:
         raise Refusal("ballot-is-opened")
     store = context.store
     meeting = context.store.meetings.get(ballot.meeting_id)
-    if meeting.cancel_reason:
-        raise Refusal("record-is-cancelled")
+    meeting.check_is_not_cancelled()
     roll = build_roll(context, meeting, ballot)
     if all(entry.is_left_out for entry in roll):
         raise Refusal("ballot-has-no-voters")

@@ -20,7 +20,7 @@ MeetingT = TypeVar("MeetingT", bound=Meeting)
 
 def close_meeting(context: Context, meeting: MeetingT) -> MeetingT:
     """Fix the roll and count the open ballots, except paper ones. It is safe to repeat."""
-    if meeting.closed_at or meeting.cancel_reason:
+    if meeting.is_finished:
         return meeting
     store = context.store
     seats = _list_final_seats(context, meeting)
@@ -30,7 +30,7 @@ def close_meeting(context: Context, meeting: MeetingT) -> MeetingT:
     store.meetings.update(meeting)
     context.audit("meeting closed", meeting=meeting.id)
     for ballot in store.ballots.list_for_meeting(meeting.id):
-        if ballot.is_open and not ballot.is_on_paper:
+        if ballot.is_open_electronically:
             ballots.close_ballot(context, ballot)
     allow_time_to_sign(context, meeting)
     # One that closed by itself, with no sign that it took place, may yet be postponed.

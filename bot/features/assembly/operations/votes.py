@@ -47,7 +47,7 @@ class Receipt:
 def is_taking_votes(context: Context, meeting: Meeting, ballot: Ballot) -> bool:
     """Return whether representatives can press a vote now."""
     is_running = meeting.stage(context.now) is Stage.RUNNING
-    return is_running and ballot.is_open and not ballot.is_on_paper
+    return is_running and ballot.is_open_electronically
 
 
 def check_is_taking_votes(context: Context, meeting: Meeting, ballot: Ballot) -> None:
@@ -143,7 +143,7 @@ def list_able_to_replace(context: Context, ballot: Ballot, organisation_id: int)
         if listing.is_contact:
             continue
         box = store.votes.load_part(ballot.id, [organisation_id], listing.person_id)
-        source = _classify_press(context, ballot, box, _get_voter(box, organisation_id), listing)
+        source = _classify_press(context, ballot, box, box.get_voter(organisation_id), listing)
         if may_cast(context, ballot, box.votes.get(organisation_id), listing.person_id, source):
             able.append(listing)
     return able
@@ -180,7 +180,7 @@ def cast_vote(request: Request, ballot: Ballot, organisation_id: int, choice: st
     _check_was_opened(ballot)
     meeting = request.store.meetings.get(ballot.meeting_id)
     box = request.store.votes.load_part(ballot.id, [organisation_id], request.actor.id)
-    entry = _get_voter(box, organisation_id)
+    entry = box.get_voter(organisation_id)
     source = find_source(request, ballot, box, entry)
     previous = box.votes.get(organisation_id)
     if source is None:
@@ -255,9 +255,9 @@ def enter_hands(request: Request, ballot: Ballot, choices: Mapping[int, str | No
     new_votes = []
     removed_ids = []
     for organisation_id, choice in choices.items():
-        entry = _get_voter(box, organisation_id)
+        entry = box.get_voter(organisation_id)
         previous = box.votes.get(organisation_id)
-        if previous and previous.source.is_pressed:
+        if box.has_pressed(organisation_id):
             raise explain_refusal(request, ballot, organisation_id, entry.name, has_voted=True)
         if choice is None:
             if previous:
@@ -300,9 +300,8 @@ def mark_absent(request: Request, ballot: Ballot, organisation_id: int) -> Ballo
     """
     ballots.check_is_unfinished(ballot)
     box = _load_box(request, ballot)
-    entry = _get_voter(box, organisation_id)
-    vote = box.votes.get(organisation_id)
-    if vote and vote.source.is_pressed:
+    entry = box.get_voter(organisation_id)
+    if box.has_pressed(organisation_id):
         raise Refusal("attendance-has-vote", name=entry.name)
     ballots.check_is_intact(request, ballot)
     request.store.votes.delete(ballot.id, [organisation_id])
@@ -335,13 +334,6 @@ def _check_was_opened(ballot: Ballot) -> None:
 def _load_box(context: Context, ballot: Ballot) -> BallotBox:
     _check_was_opened(ballot)
     return context.store.votes.load_box(ballot)
-
-
-def _get_voter(box: BallotBox, organisation_id: int) -> RollEntry:
-    for entry in box.voters:
-        if entry.organisation_id == organisation_id:
-            return entry
-    raise Refusal("ballot-not-on-roll")
 
 
 def _new_vote(request: Request, organisation_id: int, choice: str, source: VoteSource) -> Vote:

@@ -68,7 +68,7 @@ def poll_card(request: Request, poll: Poll) -> Screen:
             edit_row=3,
         )
         return staff_card.append(NotInChat(next_steps))
-    if _is_answered(answers):
+    if rules.count_answered(answers):
         blocks.append(NotInChat(Aside(results.turnout_figure(answers))))
     if question and rules.option_dates(poll):
         next_steps = Aside(Heading(Text("poll-what-next")), Text("poll-staff-choose-date"))
@@ -91,7 +91,7 @@ def _result_blocks(
         link = Button(link_label, show_answers) if link_label else None
         return _option_blocks(request, poll, answers, link, is_asked=is_asked)
     blocks = _date_blocks(request, poll, answers, is_asked=is_asked)
-    if link_label and (_is_answered(answers) or (is_open and request.actor.is_organiser)):
+    if link_label and (rules.count_answered(answers) or (is_open and request.actor.is_organiser)):
         blocks.append(Section(link_label, show_answers))
     return blocks
 
@@ -100,10 +100,10 @@ def _chat_blocks(
     request: Request, poll: Poll, answers: Sequence[PollAnswer], *, is_asked: bool
 ) -> list[Block]:
     """Return the bars and, for a reader who has no buttons for them, the unmarked options."""
-    if is_asked and (views.has_long_options(poll) or not _is_answered(answers)):
+    if is_asked and (views.has_long_options(poll) or not rules.count_answered(answers)):
         return []
     blocks = [chat_bars(request, poll, answers)]
-    if not _is_answered(answers):
+    if not rules.count_answered(answers):
         return [numbered_options(poll), Unfolded(*blocks)]
     unmarked = {option.key for option in poll.options}.difference(rules.count_marks(answers))
     if unmarked and not is_asked:
@@ -115,10 +115,6 @@ def list_own_answers(request: Request, answers: Sequence[PollAnswer]) -> list[Po
     """Return them in the order of "For which organisation?", so that the numbers agree."""
     by_id = {answer.organisation_id: answer for answer in answers}
     return [by_id[own.id] for own in request.list_own_organisations() if own.id in by_id]
-
-
-def _is_answered(answers: Sequence[PollAnswer]) -> bool:
-    return any(answer.keys for answer in answers)
 
 
 def _question_block(poll: Poll, own_answers: Sequence[PollAnswer]) -> Block | None:
@@ -155,7 +151,7 @@ def _option_blocks(
 ) -> list[Block]:
     """Return the results of a poll that is not on dates. `link` stands beside their caption."""
     caption = Heading(Text("poll-results"), link=link)
-    if not _is_answered(answers):
+    if not rules.count_answered(answers):
         blocks: list[Block] = [caption, _no_answers_callout(request, poll)]
         if not is_asked:  # nothing else would show the options
             blocks.append(results.option_bars(poll, answers))
@@ -172,7 +168,7 @@ def _date_blocks(
 ) -> list[Block]:
     """Return the best date beside the question or, for whoever is not asked, in its place."""
     tally = tally_dates(request, poll, answers)
-    if _is_answered(answers):
+    if rules.count_answered(answers):
         best_date = results.best_date_callout(request, poll, answers, tally)
     else:
         best_date = _no_answers_callout(request, poll)
@@ -216,7 +212,7 @@ def answers_screen(request: Request, poll: Poll) -> Screen:
         blocks.append(Callout("neutral", Text("poll-state-cancelled")))
     else:
         answers = request.store.polls.list_answers(poll.id)
-        if views.has_long_options(poll) or not _is_answered(answers):
+        if views.has_long_options(poll) or not rules.count_answered(answers):
             blocks.append(ChatOnly(chat_bars(request, poll, answers)))
         blocks += results.answer_blocks(request, poll, answers)
     back = Button(Text("form-back"), callbacks.ShowPoll(poll.id)).as_back()

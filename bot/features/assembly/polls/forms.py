@@ -211,7 +211,7 @@ POLL_FORM = Form(
 def to_answers(poll: Poll) -> Answers:
     return {
         QUESTION: poll.question,
-        OPTIONS: "\n".join(option.title for option in poll.options),
+        OPTIONS: "\n".join(poll.titles),
         BODY: str(poll.body_id),
         SEVERAL: YES if poll.allows_several else NO,
         DEADLINE: poll.closes_at.isoformat(),

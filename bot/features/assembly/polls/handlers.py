@@ -167,7 +167,7 @@ def describe_sending(request: Request, answers: Answers) -> Review:
     """Say how many will be asked and until when, and whether the options were read as dates."""
     poll = forms.from_answers(request, answers)
     member_ids = services.list_member_ids(request, poll.body_id)
-    titles = [option.title for option in poll.options]
+    titles = poll.titles
     notes = [views.terms_text(poll)]
     if rules.option_dates(poll):
         notes.append(Text("poll-on-dates"))

@@ -31,6 +31,10 @@ class Poll:
     closes_at: datetime
     cancel_reason: str | None = None
 
+    @property
+    def titles(self) -> list[str]:
+        return [option.title for option in self.options]
+
     def title_of(self, key: int) -> str:
         return next(option.title for option in self.options if option.key == key)
 

@@ -47,7 +47,7 @@ MAX_ROWS_WITHOUT_SEARCH = 40
 
 
 def turnout_figure(answers: Sequence[PollAnswer]) -> Figures:
-    count = sum(bool(answer.keys) for answer in answers)
+    count = rules.count_answered(answers)
     total = len(answers)
     unit = Text.of("poll-of-organisations", total=total)
     return Figures([Figure(Text("poll-answered"), count, unit, done=count, total=total)])

@@ -65,7 +65,7 @@ def read_dates(titles: Sequence[str]) -> list[date]:
 
 def option_dates(poll: Poll) -> dict[int, date]:
     """Return the dates by key; {} unless it is a poll on dates."""
-    dates = read_dates([option.title for option in poll.options])
+    dates = read_dates(poll.titles)
     return {option.key: day for option, day in zip(poll.options, dates, strict=False)}
 
 
@@ -159,6 +159,10 @@ def restored_marks(poll: Poll, dropped: DroppedAnswer) -> frozenset[int]:
     if option_dates(poll) and set(titles.values()) <= set(dropped.offered):
         return frozenset({NONE_SUITS})
     return frozenset()
+
+
+def count_answered(answers: Sequence[PollAnswer]) -> int:
+    return sum(bool(answer.keys) for answer in answers)
 
 
 def count_marks(answers: Sequence[PollAnswer]) -> Counter[int]:

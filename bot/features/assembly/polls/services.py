@@ -39,7 +39,7 @@ def audience(context: Context, poll: Poll) -> Audience:
 
 
 def is_answered(context: Context, poll: Poll) -> bool:
-    return any(answer.keys for answer in context.store.polls.list_answers(poll.id))
+    return rules.count_answered(context.store.polls.list_answers(poll.id)) > 0
 
 
 def list_member_ids(context: Context, body_id: int) -> list[int]:

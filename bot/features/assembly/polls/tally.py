@@ -58,7 +58,7 @@ def chat_bars(context: Context, poll: Poll, answers: Sequence[PollAnswer]) -> Bl
         return Text("poll-no-answers-yet" if is_open else "poll-no-answers")
     turnout = Text.of(
         "poll-turnout-so-far" if is_open else "poll-turnout",
-        count=sum(bool(answer.keys) for answer in answers),
+        count=rules.count_answered(answers),
         total=len(answers),
     )
     bars[-1] = replace(bars[-1], note=lines(turnout, _describe_quorum(context, poll, answers)))

@@ -117,7 +117,7 @@ def options(poll: Poll, answer: PollAnswer | None = None) -> Options:
 
 def has_long_options(poll: Poll) -> bool:
     """Return whether a chat numbers its typed options, which leaves no room for their bars."""
-    titles = [option.title for option in poll.options]
+    titles = poll.titles
     return not rules.option_dates(poll) and become_numbers(titles)
 
 

@@ -44,7 +44,7 @@ def hours_of(title: str) -> LocalTime | None:
 
 
 def numbered_options(poll: Poll) -> Text:
-    labels = enumerate(option_labels([option.title for option in poll.options]), 1)
+    labels = enumerate(option_labels(poll.titles), 1)
     return lines(
         *(Text.of("poll-numbered", number=number, option=label) for number, label in labels)
     )
@@ -52,7 +52,7 @@ def numbered_options(poll: Poll) -> Text:
 
 def answer_labels(poll: Poll) -> dict[int, Text]:
     """Return the label of everything that can be marked, by key."""
-    labels = option_labels([option.title for option in poll.options])
+    labels = option_labels(poll.titles)
     labels_by_key = {option.key: label for option, label in zip(poll.options, labels, strict=True)}
     if option_dates(poll):
         labels_by_key[NONE_SUITS] = Text("poll-none-suits")
